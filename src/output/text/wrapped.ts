@@ -32,6 +32,7 @@ export function wrapped(
   first: string = rest,
   columns: number = textColumns,
 ): readonly string[] {
+  if (textWidth(first) + textWidth(text) <= columns) return [(first + text).trimEnd()];
   const lines: string[] = [];
   let line = first;
   for (const [index, word] of text.split(breakable).entries()) {

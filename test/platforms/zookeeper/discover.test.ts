@@ -69,6 +69,30 @@ test.each([
   });
 });
 
+async function idsAt(address: string): Promise<readonly string[]> {
+  const host = await readServers({ transport, signal }, address);
+  return host.kind === 'read' ? host.servers.map(({ myid }) => myid).sort() : [];
+}
+
+test('of the servers of one machine, those with another address in their own line are not read', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'succession-servers-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  // The script can't read the line of the third server.
+  const list = 'server.1=many-a:2888:3888\nserver.2=many-b:2888:3888\nserver.3 = many-c:2888:3888\n';
+  for (const id of ['1', '2', '3']) {
+    const data = join(folder, id);
+    mkdirSync(data);
+    writeFileSync(join(data, 'myid'), id);
+    writeFileSync(join(data, 'zoo.cfg'), `dataDir=${data}\n${list}`);
+    const main = ['org.apache.zookeeper.server.quorum.QuorumPeerMain', join(data, 'zoo.cfg')];
+    const child = spawn(process.execPath, ['-e', 'console.log(1); setInterval(() => 0, 1e6)', ...main]);
+    onTestFinished(() => void child.kill());
+    await once(child.stdout, 'data');
+  }
+  expect(await idsAt('many-b')).toEqual(['2', '3']);
+  expect(await idsAt('many-c')).toEqual(['1', '2', '3']);
+});
+
 test.each(['org.apache.hadoop.hbase.zookeeper.HQuorumPeer', 'org.apache.pulsar.zookeeper.ZooKeeperStarter'])(
   'a program that contains a server is found: %s',
   async (name) => {

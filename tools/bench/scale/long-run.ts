@@ -48,6 +48,7 @@ export function longRun(rounds: number): Promise<Table> {
       ],
       ['`resume`, until its first write', ...(await timedCells(rounds, resume))],
       ['`show -o json`', ...(await timedCells(1, () => show('-o', 'json')))],
+      ['`show --details`', ...(await timedCells(1, () => show('--details')))],
     ];
   });
 }

@@ -174,10 +174,18 @@ if [ "$(id -u)" != 0 ] && sudo -n true 2>/dev/null </dev/null; then say sudo yes
 all=$(servers | head -n ${maxServers})
 # A machine for tests can have many servers. The files of the right one contain its address.
 near=
+own=
+exact=
 for id in $all; do
   file=$(setting_file "$id")
-  if grep -qiF -- "$asked" "$file" "$(sed -n 's/^dynamicConfigFile=//p' "$file" 2>/dev/null)" 2>/dev/null; then near="$near $id"; fi
+  set -- "$file" "$(sed -n 's/^dynamicConfigFile=//p' "$file" 2>/dev/null)"
+  if grep -qiF -- "$asked" "$@" 2>/dev/null; then near="$near $id"; else continue; fi
+  myid=; read -r myid 2>/dev/null <"$(sed -n 's/^dataDir=//p' "$file")/myid"
+  line=$(grep -h -- "^server[.]$myid=" "$@" 2>/dev/null)
+  case $line in *"=$asked:"*) exact=yes own="$own $id" ;; '' | *"$asked"*) own="$own $id" ;; esac
 done
+# If the address is in the own line of a server, those with another address there take only time.
+[ -z "$exact" ] || [ -n "$only" ] || near=$own
 describe() {
   id=$1
   file=$2
