@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config';
+import { allCases } from './test/support/all-cases.js';
 
 /** Registers the platforms. */
 const setupFiles = ['src/platforms/registry.ts'];
@@ -13,9 +14,10 @@ const servers = [
   'test/browser/dashboard.test.ts',
   'test/{dcos-runs,existing-ensembles}/*.test.ts',
   'test/{zookeeper-runs,zookeeper-servers}/**/*.test.ts',
-  'test/withstand/*/{hosts,servers}.test.ts',
   'tools/dcos-lab/{,stand-ins/}*.test.ts',
 ];
+/** Tries of the campaign on real servers. They wait even more, and accept a busy machine. */
+const tries = 'test/withstand/*/{hosts,servers}.test.ts';
 /** They measure times of real servers, or need the whole processor themselves. */
 const alone = [
   'test/conformance/servers/*.test.ts',
@@ -46,7 +48,7 @@ export default defineConfig({
           name: 'edge',
           setupFiles,
           include: ['{src,test,tools}/**/*.test.ts'],
-          exclude: [core, hosts, mocking, ...servers, ...alone],
+          exclude: [core, hosts, mocking, tries, ...servers, ...alone],
           pool: 'forks',
           // The next file finds the modules loaded: a third less processor time.
           isolate: false,
@@ -74,6 +76,19 @@ export default defineConfig({
           exclude: alone,
           pool: 'forks',
           sequence: { groupOrder: 1 },
+          testTimeout: 1_200_000,
+          hookTimeout: 900_000,
+        },
+      },
+      {
+        test: {
+          name: 'tries',
+          setupFiles,
+          include: [tries],
+          pool: 'forks',
+          // In the full campaign, a file has two labs.
+          maxWorkers: allCases ? 2 : 3,
+          sequence: { groupOrder: 2 },
           testTimeout: 1_200_000,
           hookTimeout: 900_000,
         },

@@ -33,13 +33,12 @@ export function judge({ task }: Pick<TestContext, 'task'>, row: string, tries: r
   expect(failed).toEqual([]);
 }
 
-/** The seeds of a part: `short` ones in the short form. The full campaign has `full` in each of its rounds, and always the `failed` ones. */
-export function seeds(short: number, full: number, failed: readonly number[] = []): readonly number[] {
+/** The seeds of a part: `short` ones in the short form. The full campaign has `full` in each of its rounds. */
+export function seeds(short: number, full: number): readonly number[] {
   const { SUCCESSION_FIRST_ROUND = '1', SUCCESSION_ROUNDS = '1' } = process.env;
   const before = allCases ? (Number(SUCCESSION_FIRST_ROUND) - 1) * full : 0;
   const length = allCases ? Number(SUCCESSION_ROUNDS) * full : short;
-  const chosen = Array.from({ length }, (_, index) => before + index + 1);
-  return [...new Set([...chosen, ...(allCases ? failed : [])])];
+  return Array.from({ length }, (_, index) => before + index + 1);
 }
 
 /** Options of a test with many tries. Its time grows with the rounds and with the load of the machine. */

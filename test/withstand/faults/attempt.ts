@@ -36,6 +36,7 @@ export async function attempt(hosts: Hosts, scenario: Scenario, log: string[]): 
   try {
     const { problems, isUndone } = await operateToEnd(scenario, place, clusterFile, faults, log);
     await faults.over();
+    if (faults.phase() === 0) throw new Error('the run has ended before its first fault');
     const end = await verdict(hosts, observer, isUndone ? members : changeOf(scenario).target);
     return { faults: [...problems, ...end.faults], lostWrites: end.lostWrites };
   } finally {

@@ -1,15 +1,33 @@
 // Seeded faults during a run on real hosts. No rule breaks, and `resume` or `rollback` leads to a whole ensemble.
 
 import { describe } from 'vitest';
+import { allCases } from '../../support/all-cases.js';
 import { seeds } from '../campaign.js';
+import { members } from '../rig/hosts.js';
 import { testOnHosts } from '../rig/hosts-test.js';
 import { attempt } from './attempt.js';
-import { scenarioOf } from './scenario.js';
+import { type Scenario, scenarioOf } from './scenario.js';
 
-/** Seeds that have found a fault. 5: `resume` on a full disk called that bad input. */
-const failedSeeds = [5];
+/** Tries that have found a fault. They are written out, because a new kind of fault changes the meaning of each seed. */
+const found: Readonly<Record<string, Scenario>> = {
+  '`resume` on a full disk does not call that bad input': {
+    change: 'replace',
+    member: members[1],
+    faults: [
+      {
+        kind: 'disk of the operator full',
+        host: members[2],
+        variant: 48,
+        record: 13,
+        delayMs: 0,
+        lastsMs: 9705,
+      },
+    ],
+    way: 'resume',
+  },
+};
 
 describe('faults', () => {
-  const seeded = seeds(1, 12, failedSeeds).map((seed) => [`seed ${seed}`, scenarioOf(seed)] as const);
-  testOnHosts('Faults: real hosts', seeded, attempt);
+  const seeded = seeds(1, 12).map((seed) => [`seed ${seed}`, scenarioOf(seed)] as const);
+  testOnHosts('Faults: real hosts', [...(allCases ? Object.entries(found) : []), ...seeded], attempt);
 });

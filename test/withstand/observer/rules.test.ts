@@ -37,13 +37,15 @@ test('a write is lost only if it was acknowledged before the question', () => {
 
 describe('the end of a voter while another one does not serve', () => {
   const serving = [role('zk1', 'leader'), role('zk2')];
-  function afterStop(before: (rules: Rules) => void): readonly string[] {
-    const rules = new Rules([1, 2, 3]);
+  function afterStop(before: (rules: Rules) => void, gateMs = 1000): readonly string[] {
+    let nowMs = 0;
+    const rules = new Rules([1, 2, 3], () => nowMs);
     rules.seeProcesses(servers);
     rules.seeRole(role('zk3'));
     rules.beginWait();
-    for (const one of serving) rules.seeRole(one);
     before(rules);
+    nowMs += gateMs;
+    for (const one of serving) rules.seeRole(one);
     rules.beginAction(serving);
     rules.seeProcesses(servers.slice(1));
     return broken(rules);
@@ -52,6 +54,8 @@ describe('the end of a voter while another one does not serve', () => {
   test('breaks a rule', () => expect(afterStop(() => undefined)).toEqual(['one-at-a-time']));
   test('breaks none if the run has seen that one serve', () =>
     expect(afterStop((rules) => rules.seeRole(role('zk3')))).toEqual([]));
+  test('breaks a rule if that one has served only early in the gate', () =>
+    expect(afterStop((rules) => rules.seeRole(role('zk3')), 5000)).toEqual(['one-at-a-time']));
   test('breaks none if the campaign has caused it', () =>
     expect(afterStop((rules) => rules.disturb('zk1'))).toEqual([]));
 });

@@ -22,23 +22,28 @@ export interface Findings {
   readonly lostWrites: number;
 }
 
+/** A run can act on an observation of this age: it waits for its slowest host, and then checks its lock. */
+const observationMs = 4000;
+
 /** Receives observations in the order of time, and keeps each broken rule. */
 export class Rules {
   readonly #voters: readonly number[];
+  readonly #nowMs: () => number;
   readonly #faults = new Set<string>();
   readonly #leaders = new Map<number, string>();
   readonly #acknowledged: string[] = [];
   readonly #lost = new Set<string>();
   #processes: readonly ServerProcess[] = [];
-  /** Ids that have served since the run began to wait. */
-  #served = new Set<number>();
+  /** When each id has served last, since the run began to wait. */
+  #servedAt = new Map<number, number>();
   /** During an action: the processes that it must not end, and the ids that it would leave the ensemble without. */
   #needed: { readonly processes: readonly ServerProcess[]; readonly missing: readonly number[] } | null =
     null;
   #disturbed: string | null = null;
 
   /** `voters`: the server ids of the ensemble. They are the same before and after the run. */
-  constructor(voters: readonly number[]) {
+  constructor(voters: readonly number[], nowMs = () => performance.now()) {
+    this.#nowMs = nowMs;
     this.#voters = voters;
   }
 
@@ -60,7 +65,7 @@ export class Rules {
   /** One quorum: an epoch has one leader. Two quorums with different epochs lose each other's writes. */
   seeRole({ address, mode, epoch }: Role): void {
     if (mode === 'observer') return;
-    for (const { id } of this.#votersOn([address])) if (id !== null) this.#served.add(id);
+    for (const { id } of this.#votersOn([address])) if (id !== null) this.#servedAt.set(id, this.#nowMs());
     if (mode === 'follower') return;
     const first = this.#leaders.get(epoch) ?? address;
     this.#leaders.set(epoch, first);
@@ -85,13 +90,14 @@ export class Rules {
 
   /** The run has not yet begun the observations for its next action. */
   beginWait(): void {
-    this.#served = new Set();
+    this.#servedAt = new Map();
     this.#needed = null;
   }
 
-  /** The run begins an action. A voter that has failed after the run saw it serve is not the fault of the run. */
+  /** The run begins an action. A voter that has failed just after the run saw it serve is not the fault of the run. */
   beginAction(serving: readonly Role[]): void {
-    const missing = this.#voters.filter((id) => !this.#served.has(id));
+    const since = this.#nowMs() - observationMs;
+    const missing = this.#voters.filter((id) => (this.#servedAt.get(id) ?? -Infinity) < since);
     const voters = serving.filter(({ mode }) => mode !== 'observer').map(({ address }) => address);
     const processes = this.#votersOn(voters).filter(({ address }) => address !== this.#disturbed);
     this.#needed = missing.length === 0 ? null : { processes, missing };

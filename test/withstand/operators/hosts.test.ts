@@ -9,6 +9,7 @@ import { type Takeover, takeOver, takeoverOf } from './takeover.js';
 const row = 'Two operators: real hosts';
 /** The holder has checked its lock, and its next action would stop a member of the restored ensemble. */
 const late = { holder: 'paused until the end', record: 'step-intent stop', way: 'rollback' } as const;
+const early = { holder: 'paused for one action', way: 'resume' } as const;
 
 const fixed: Readonly<Record<string, Takeover>> = {
   'rivals are refused, and a holder that returns stops no member': {
@@ -23,13 +24,21 @@ const fixed: Readonly<Record<string, Takeover>> = {
       record: 'step-intent install',
       pausedMs: 125_000,
     },
+    // These two have found a fault. They are written out, because a new place changes the meaning of each seed.
+    'a holder that returns does not start the seed again': {
+      ...early,
+      place: 'a copied folder',
+      record: 'step-intent seed',
+    },
+    'a holder that returns does not spoil the ledger of its successor': {
+      ...early,
+      place: 'another machine with a second mount',
+      record: 'step-intent install',
+    },
   }),
 };
 
-/** Seeds that have found a fault. A holder that returned restarted the seed (4), or spoiled the ledger of its successor (7). */
-const failedSeeds = [4, 7];
-
 describe('two operators', () => {
-  const seeded = seeds(0, 12, failedSeeds).map((seed) => [`seed ${seed}`, takeoverOf(seed)] as const);
+  const seeded = seeds(0, 12).map((seed) => [`seed ${seed}`, takeoverOf(seed)] as const);
   testOnHosts(row, [...Object.entries(fixed), ...seeded], takeOver);
 });

@@ -1,0 +1,3 @@
+import { testMutations } from './test-mutations.js';
+
+await testMutations(1);
