@@ -70,6 +70,8 @@ export interface TaskState {
   readonly agents: AgentsProgress | null;
   /** One for each `agent-ended` of all sessions. */
   readonly agentResults: readonly AgentResult[];
+  /** The agents that the run first saw in an inventory of this task. */
+  readonly addedAgents?: readonly Address[];
   readonly startedAt: number;
   readonly result: RecordOf<'task-acted'>['result'] | null;
   readonly done:

@@ -13,6 +13,7 @@ import type { AgentResult, AgentsLeft } from '../engine/ports/task-data.js';
 import type { RunSettings } from '../engine/settings.js';
 import type { Plan } from '../planner/plan.js';
 import type { StageFindings } from '../planner/request.js';
+import { quote } from '../remote/quote.js';
 import type { Transport } from '../remote/transport.js';
 import type { NotifySettings } from './cluster-keys.js';
 
@@ -24,7 +25,15 @@ export interface PlannedHost {
 }
 
 /** What work on agents needs, inside or outside of a run. */
-export type AgentsContext = Pick<TaskContext, 'id' | 'elapsedMs' | 'sleep' | 'progress' | 'agentLog'>;
+export type AgentsContext = Pick<
+  TaskContext,
+  'id' | 'clusterFile' | 'elapsedMs' | 'sleep' | 'progress' | 'agentLog'
+>;
+
+/** The command that finishes the agents that a run has left out. */
+export function agentsCommandLine(clusterFile: string): string {
+  return `succession agents --cluster ${quote(clusterFile)}`;
+}
 
 /** The agents of a cluster, and the configuration of its masters. */
 export interface ClusterAgents {

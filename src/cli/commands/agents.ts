@@ -3,7 +3,6 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Command, Option } from 'commander';
 import type { HostFault } from '../../engine/failures/host-fault.js';
-import { agentsCommandLine } from '../../engine/journal/event-wording.js';
 import { listRuns, readableRun, runFolder } from '../../engine/journal/run-folder.js';
 import type { AgentResult, AgentsLeft } from '../../engine/ports/task-data.js';
 import { agentsLeftAfter } from '../../engine/tasks/run-tasks.js';
@@ -11,10 +10,14 @@ import type { Address } from '../../model/ensemble.js';
 import { countWords } from '../../model/wording.js';
 import { taskProgressText } from '../../output/live/task-progress-text.js';
 import { agentsDocument, type AgentsReport } from '../../output/status/agents.js';
-import type { AgentsContext, ClusterAgents, LiveCluster } from '../../platforms/live-cluster.js';
+import {
+  agentsCommandLine,
+  type AgentsContext,
+  type ClusterAgents,
+  type LiveCluster,
+} from '../../platforms/live-cluster.js';
 import { zookeeperLock } from '../../platforms/zookeeper/cluster-lock.js';
 import { pause } from '../../remote/pause.js';
-import { quote } from '../../remote/quote.js';
 import { deadline, withTransport } from '../cluster/cluster.js';
 import { clusterFile, clusterOption } from '../cluster/cluster-file.js';
 import { readCluster } from '../cluster/observe-cluster.js';
@@ -138,11 +141,11 @@ async function finish(
 ): Promise<ExitStatus> {
   const { masters, addresses, notes, script } = agents;
   const results: AgentResult[] = [];
-  const work = workContext(context, results, interrupts);
+  const work = workContext(context, options.cluster, results, interrupts);
   const report = (left: AgentsLeft, total: number, status: ExitStatus): ExitStatus => {
     const about = { cluster, package: agents.package, masters, total, left, notes };
     const value: AgentsReport = { schema: 'succession.agents/1', ...about };
-    printResult(context, value, viewsOf(agentsDocument(value, agentsCommandLine(quote(options.cluster)))));
+    printResult(context, value, viewsOf(agentsDocument(value, agentsCommandLine(options.cluster))));
     return left.length === 0 ? exitStatus.done : status;
   };
   const open: AgentResult[] = [];
@@ -167,12 +170,14 @@ async function finish(
 
 function workContext(
   { terminal, say }: CommandContext,
+  file: string,
   results: AgentResult[],
   interrupts: Interrupts,
 ): AgentsContext {
   let saidAt = performance.now();
   return {
     id: randomUUID(),
+    clusterFile: file,
     elapsedMs: () => performance.now(),
     sleep: pause,
     progress: (progress) => {

@@ -2,9 +2,8 @@
 
 import { sameEnsemble } from '../../model/ensemble.js';
 import { countWords } from '../../model/wording.js';
-import { agentsCommandLine } from '../../engine/journal/event-wording.js';
 import { outputsOf } from '../../engine/tasks/run-tasks.js';
-import { quote } from '../../remote/quote.js';
+import { agentsCommandLine } from '../../platforms/live-cluster.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import type { RunFolder } from '../../engine/journal/run-folder.js';
 import type { RunState } from '../../engine/run-state.js';
@@ -48,7 +47,7 @@ function warnOfAgents({ warn }: CommandContext, state: RunState): void {
   warn(
     `${countWords(agentsLeft.length, 'agent')} left out or down:`,
     ...agentsLeft.map(({ agent, seen }) => `  ${agent}: ${seen}`),
-    `Finish them when they are back: ${agentsCommandLine(quote(state.clusterFile))}`,
+    `Finish them when they are back: ${agentsCommandLine(state.clusterFile)}`,
   );
 }
 

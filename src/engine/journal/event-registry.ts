@@ -5,7 +5,7 @@ import { duration } from '../../model/duration.js';
 import { type Address, describeEnsemble } from '../../model/ensemble.js';
 import type { Plan, Stage } from '../../planner/plan.js';
 import { stageChange } from '../../planner/wording.js';
-import { agentsCommandLine, givenWords, stepWords } from './event-wording.js';
+import { givenWords, stepWords } from './event-wording.js';
 import type { RunEvent, StepAction } from './events.js';
 
 /** `detail`: an event within a stage that went as planned. */
@@ -68,8 +68,7 @@ export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
     message: ({ total, down }) =>
       down.length === 0
         ? null
-        : `${down.length} of ${countWords(total, 'agent')} down: ${down.map(({ agent }) => agent).join(', ')}. ` +
-          `The run tries them too. Finish the rest later: ${agentsCommandLine()}`,
+        : `${down.length} of ${countWords(total, 'agent')} down: ${down.map(({ agent }) => agent).join(', ')}. The run tries them too`,
   },
   'agent-ended': {
     level: 'warning',

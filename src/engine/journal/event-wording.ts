@@ -34,8 +34,3 @@ export function givenWords(given: {
 }): string {
   return given.via === 'timer' ? 'the quiet time ended' : `by ${given.by}, ${decisionPlaceWords(given)}`;
 }
-
-/** The command that finishes the agents that a run has left out. */
-export function agentsCommandLine(clusterFile = 'FILE'): string {
-  return `succession agents --cluster ${clusterFile}`;
-}

@@ -144,8 +144,13 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
     part: taskPartSchema.optional(),
     sentence: z.string(),
   }),
-  /** The inventory of the task `id`, before it changes an agent. */
-  event('agents-listed', { id: z.string(), total: count, down: agentsLeftSchema }),
+  /** The inventory of the task `id`, before it changes an agent. `added`: the agents that no earlier record names. */
+  event('agents-listed', {
+    id: z.string(),
+    total: count,
+    down: agentsLeftSchema,
+    added: z.array(z.string()).readonly().optional(),
+  }),
   event('agent-ended', { id: z.string(), ...agentResultSchema.shape }),
   event('task-acted', {
     id: z.string(),

@@ -148,12 +148,14 @@ function change(draft: Draft, record: LaterRecord, at: number): void {
     }
     case 'task-intent': {
       const { id, task: kind, place, part = null, sentence } = record;
-      const { agents = null, agentResults = [] } = draft.tasks.get(id) ?? {};
-      const open = { startedAt: at, result: null, done: null };
+      const { agents = null, agentResults = [], addedAgents = [] } = draft.tasks.get(id) ?? {};
+      const open = { addedAgents, startedAt: at, result: null, done: null };
       return putLast(draft.tasks, { id, kind, place, part, sentence, agents, agentResults, ...open });
     }
-    case 'agents-listed':
-      return;
+    case 'agents-listed': {
+      const before = draft.tasks.get(record.id)?.addedAgents ?? [];
+      return edit(draft.tasks, record.id, { addedAgents: [...before, ...(record.added ?? [])] });
+    }
     case 'agent-ended': {
       const { id, agent, result, seen, remedy, isReached, tasks, lostTasks } = record;
       draft.tasks.get(id)?.agentResults.push({ agent, result, seen, remedy, isReached, tasks, lostTasks });

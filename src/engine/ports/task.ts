@@ -30,8 +30,8 @@ export interface AgentLog {
   results(): readonly AgentResult[];
   /** The agents that the preflight or any round of this run has selected. Mesos can have forgotten them. */
   known(): readonly Address[];
-  /** Before the first agent is changed. */
-  listed(total: number, down: AgentsLeft): Promise<void>;
+  /** Before the first of these agents is changed. From then on they are `known`. */
+  listed(agents: readonly Address[], down: AgentsLeft): Promise<void>;
   ended(result: AgentResult): Promise<void>;
   /** Whether the operator has requested a pause: no further agent begins. */
   isPausing(): boolean;
@@ -41,6 +41,8 @@ export interface AgentLog {
 export interface TaskContext extends Pick<GateHost, 'now' | 'elapsedMs' | 'sleep'> {
   /** Id of the run. */
   readonly run: string;
+  /** Path of the cluster file, for commands in messages. */
+  readonly clusterFile: string;
   /** `<run>-<task>`: names what is started on hosts, so that it is found again and never started twice. */
   readonly id: string;
   /** Outputs of the tasks that are done; later ones replace earlier ones. */

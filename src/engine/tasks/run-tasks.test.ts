@@ -151,6 +151,29 @@ describe('tasks', () => {
     }
   });
 
+  test('after a death, a round knows the agents that it has only listed', async () => {
+    const known: (readonly string[])[] = [];
+    const trial = await trialWith((work) => {
+      const perform: Task['perform'] = async ({ agentLog }) => {
+        known.push(agentLog.known());
+        await agentLog.listed(known.length === 1 ? ['a', 'b'] : ['b', 'c'], []);
+        work.done.add('agents');
+        return acted;
+      };
+      return plannedTasks(work, [task(work, 'agents', 'agents', { perform })]);
+    });
+    trial.onRecord = ({ kind }) => {
+      if (kind === 'agents-listed' && known.length === 1) throw new Crash();
+    };
+    await trial.start();
+    expect(await trial.resume()).toEqual({ kind: 'finished' });
+    expect(known).toEqual([[], ['a', 'b']]);
+    expect(trial.records.filter(({ kind }) => kind === 'agents-listed')).toMatchObject([
+      { total: 2, added: ['a', 'b'] },
+      { total: 2, added: ['c'] },
+    ]);
+  });
+
   test('a refusal before the first change leaves no run and no lock', async () => {
     const trial = await trialWith((work) =>
       plannedTasks(work, [task(work, 'audit', 'audit', refusing('audit'))]),

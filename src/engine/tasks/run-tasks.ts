@@ -47,8 +47,10 @@ export function outputsOf({ tasks }: Pick<RunState, 'tasks'>): TaskOutputs {
 
 /** The agents of the preflight and of all rounds, also of those that failed. */
 export function knownAgents(state: Pick<RunState, 'tasks'>): readonly Address[] {
-  const tried = state.tasks.flatMap(({ agentResults }) => agentResults.map(({ agent }) => agent));
-  return [...new Set([...(outputsOf(state).knownAgents ?? []), ...tried])];
+  const ofRounds = state.tasks.flatMap(({ addedAgents = [], agentResults }) =>
+    addedAgents.concat(agentResults.map(({ agent }) => agent)),
+  );
+  return [...new Set([...(outputsOf(state).knownAgents ?? []), ...ofRounds])];
 }
 
 /** `left`, the agents that earlier runs have left, after one more run. Only its last round can finish an agent. */
@@ -73,6 +75,7 @@ export function contextOf(host: TaskHost, { id }: Task): Omit<TaskContext, 'prog
   const state = host.log.state();
   return {
     run: state.run,
+    clusterFile: state.clusterFile,
     id: `${state.run}-${id}`,
     outputs: outputsOf(state),
     signal,
@@ -82,7 +85,11 @@ export function contextOf(host: TaskHost, { id }: Task): Omit<TaskContext, 'prog
     agentLog: {
       results: () => host.log.state().tasks.find((known) => known.id === id)?.agentResults ?? [],
       known: () => knownAgents(host.log.state()),
-      listed: (total, down) => host.log.append({ kind: 'agents-listed', id, total, down }),
+      listed: (agents, down) => {
+        const known = new Set(knownAgents(host.log.state()));
+        const added = agents.filter((agent) => !known.has(agent));
+        return host.log.append({ kind: 'agents-listed', id, total: agents.length, down, added });
+      },
       ended: (result) => host.log.append({ kind: 'agent-ended', id, ...result }),
       isPausing: () => host.pauseRequested(),
     },

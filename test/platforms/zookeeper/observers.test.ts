@@ -98,6 +98,7 @@ async function firstLook(known: KnownObserver, more: Partial<Stage> = {}): Promi
   const context: TaskContext = {
     ...actionContext(never),
     run: 'test',
+    clusterFile: 'succession.yaml',
     now: Date.now,
     elapsedMs: () => performance.now(),
     sleep: () => Promise.resolve(),

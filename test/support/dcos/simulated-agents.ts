@@ -48,7 +48,7 @@ export class SimulatedAgents {
   mostAtWork = 0;
   mostInRack = 0;
   down: AgentsLeft = [];
-  /** The agents of earlier tasks of the run. */
+  /** The agents that the journal names. */
   known: readonly string[] = [];
   onShell?: (agent: SimulatedAgent) => void;
   onResult?: (result: AgentResult) => void;
@@ -103,7 +103,10 @@ export class SimulatedAgents {
       agentLog: {
         ...memoryLog(this.results),
         known: () => this.known,
-        listed: async (_, down) => void (this.down = down),
+        listed: async (listed, down) => {
+          this.known = [...new Set([...this.known, ...listed])];
+          this.down = [...this.down, ...down];
+        },
         ended: async (result) => {
           this.results.push(result);
           this.onResult?.(result);

@@ -34,6 +34,7 @@ export function testTask(outputs: TaskOutputs = {}): {
   let elapsedMs = 0;
   const context: TaskContext = {
     run: 'test',
+    clusterFile: 'my cluster.yaml',
     id: 'test-1.task',
     outputs,
     signal: new AbortController().signal,

@@ -2,6 +2,7 @@
 //
 // npm run bench:agents [-- --only cpu,ansible,xargs,faults,simulation,thousand] [-- --rounds 3]
 
+import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
@@ -102,8 +103,9 @@ const parts: Readonly<Record<string, () => Promise<void>>> = {
     onFleet(50, async (fleet) => {
       const [own = [], other = []] = await interleaved(succession(fleet, 8), ansible(fleet, 8));
       say(`50 agents, 8 at once: succession ${figures(own, 50)}; Ansible ${figures(other, 50)}`);
+      const [version] = execFileSync('ansible-playbook', ['--version'], { encoding: 'utf8' }).split('\n');
       say(
-        `Ansible : succession: CPU ${ratio(other, own, 'cpuMs')}, wall time ${ratio(other, own, 'wallMs')}`,
+        `${version} : succession: CPU ${ratio(other, own, 'cpuMs')}, wall time ${ratio(other, own, 'wallMs')}`,
       );
     }),
   xargs: () =>
@@ -134,8 +136,9 @@ const parts: Readonly<Record<string, () => Promise<void>>> = {
   simulation: async () => say(`10,000 simulated agents: ${JSON.stringify(await tenThousandAgents(1))}`),
   thousand: () =>
     onFleet(1000, async (fleet) => {
-      const end = await succession(fleet, 64, 'sleep 60')();
-      say(`1000 agents, 64 at once, 60 s each, one run: ${duration(end.wallMs)}; ${figures([end], 1000)}`);
+      const [own = []] = await interleaved(succession(fleet, 64, 'sleep 60'));
+      const times = own.map(({ wallMs }) => duration(wallMs)).join(', ');
+      say(`1000 agents, 64 at once, 60 s each: ${figures(own, 1000)}; runs: ${times}`);
     }),
 };
 

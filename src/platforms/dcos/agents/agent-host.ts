@@ -24,6 +24,7 @@ export const dockerScript = `text=$(env -u LD_LIBRARY_PATH timeout 30 docker ps 
 dockerStatus=$?; [ "$dockerStatus" -eq 0 ] && text= || text="docker ps ends with status $dockerStatus: $(printf %s "$text" | tail -c 300)"
 say dockerFault "$text"`;
 
+const masterListSchema = z.array(z.string());
 const hostSchema = z.object({
   dockerFault: printed.text,
   /** The active configuration; empty: none. */
@@ -57,7 +58,7 @@ export function agentHostIn(
 
 /** Parses `/opt/mesosphere/etc/master_list`, a JSON array. Any other text has no masters. */
 export function masterListIn(text: string): readonly Address[] {
-  return z.array(z.string()).safeParse(jsonIn(text)).data ?? [];
+  return masterListSchema.safeParse(jsonIn(text)).data ?? [];
 }
 
 /** The times of the activation and of Mesos' start are in whole seconds and read one after the other. */

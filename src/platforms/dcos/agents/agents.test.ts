@@ -50,7 +50,7 @@ describe('a round over the agents', () => {
     const end = await fleet.round({ concurrency: 1, failureBudget });
     expect([end?.outcome.kind, results(fleet)]).toEqual([kind, expected]);
     expect(end?.outcome.evidence.join()).toMatch(
-      new RegExp(`succession agents.*${broken[0]?.address}: .*docker ps`),
+      new RegExp(`succession agents --cluster 'my cluster.yaml'.*${broken[0]?.address}: .*docker ps`),
     );
   });
 
@@ -162,6 +162,25 @@ describe('the inventory', () => {
     const end = await fleet.round({}, { except: ['pool:gpu'] });
     expect(shells(fleet)).toEqual([1, 0]);
     expect(end?.reading).toMatchObject({ outputs: { agentsLeft: [{ agent }] } });
+  });
+
+  test('the cluster file can give the address of an agent that Mesos knows only by name', async () => {
+    const fleet = new SimulatedAgents(2);
+    const { address } = fleet.set(1, { listed: 'no-address' });
+    const end = await fleet.round({}, { private: [address], except: ['hostname:lost.example'] });
+    expect(results(fleet)).toEqual(['done', 'done']);
+    expect(end?.reading).toMatchObject({ outputs: { agentsLeft: [] } });
+  });
+
+  test.each([0, 30_000])('keeps an agent that joins at %i ms, and is gone after a crash', async (joinMs) => {
+    const fleet = new SimulatedAgents(2);
+    const late = fleet.set(1, { listed: joinMs === 0 ? 'active' : 'no' });
+    fleet.later(joinMs, () => (late.listed = 'active'));
+    expect(await fleet.round({}, {}, () => fleet.atWork.has(late))).toBeNull();
+    fleet.set(1, { trouble: 'dead', listed: 'no' });
+    expect((await fleet.round())?.reading).toMatchObject({
+      outputs: { agentsLeft: [{ agent: late.address }] },
+    });
   });
 
   test('is needed: without a leader no agent is touched', async () => {

@@ -103,11 +103,11 @@ export async function readInventory(
   const isDoubtful = ({ address }: Agent): boolean => hasAttribute(except) && !certain.has(address);
   const selected = wanted.filter((agent) => !isDoubtful(agent));
   const unnamed = inMesos.flatMap(({ address, name, attributes }) =>
-    address === null ? [{ address: name, attributes }] : [],
+    address === null ? [{ address: name, attributes: { ...attributes, hostname: name } }] : [],
   );
   const untouched = [
     ...wanted.filter(isDoubtful).map(({ address }) => ({ agent: address, seen: doubtful })),
-    ...select(unnamed, cluster).map(({ address }) => ({ agent: address, seen: withoutAddress })),
+    ...select(unnamed, cluster).map(({ address }) => ({ agent: address, seen: withoutAddress(address) })),
   ];
   const [clusterId = '', ...otherIds] = new Set(valuesOf('clusterId').filter((id) => id !== ''));
   return {
@@ -132,7 +132,8 @@ export async function readInventory(
 
 const doubtful =
   'not touched: only dcos-history knows it, and agents.except can mean it; name it in agents.private, .public or .except';
-const withoutAddress = 'Mesos has no address of it; list its address in the cluster file';
+const withoutAddress = (name: string): string =>
+  `Mesos has no address of it; add its address to agents.private or .public, and hostname:${name} to agents.except`;
 
 /** Whether `agents.only` or `agents.except` has an entry `NAME:VALUE`. */
 function hasAttribute(names: readonly string[] = []): boolean {
@@ -171,6 +172,11 @@ export function select<One extends Pick<Agent, 'address' | 'attributes'>>(
     const isWanted = only === undefined || names.some((name) => wanted.has(name));
     return isWanted && !names.some((name) => unwanted.has(name));
   });
+}
+
+/** The addresses of all agents, in their order. */
+export function addressesOf({ agents }: Inventory): readonly Address[] {
+  return agents.map(({ address }) => address);
 }
 
 /** The agents that are down, with the reasons. */

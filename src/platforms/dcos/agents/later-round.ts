@@ -14,7 +14,7 @@ import { mapConcurrent } from '../map-concurrent.js';
 import { type MesosAccess, mesosAccess } from '../services/mesos-access.js';
 import type { AgentTarget } from './agent-host.js';
 import { agentScript } from './agent-script.js';
-import { downIn, readInventory } from './inventory.js';
+import { addressesOf, downIn, readInventory } from './inventory.js';
 import { lookAtAgents, runRound } from './round.js';
 
 type Hosts = DcosHosts & HostReach;
@@ -39,7 +39,7 @@ export async function openAgents(
     clusterId: inventory.clusterId,
     upgradeUrl: typeof upgradeUrl === 'string' ? upgradeUrl : '',
   };
-  const addresses = inventory.agents.map(({ address }) => address);
+  const addresses = addressesOf(inventory);
   return {
     ...running,
     addresses,

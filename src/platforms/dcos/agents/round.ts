@@ -1,14 +1,13 @@
 // A round over the agents: list them, update those that are left, list them again, and judge the results.
 
-import { agentsCommandLine } from '../../../engine/journal/event-wording.js';
 import type { Outcome } from '../../../engine/ports/platform.js';
 import type { AgentResult } from '../../../engine/ports/task-data.js';
 import type { Address } from '../../../model/ensemble.js';
 import { compact } from '../../compact.js';
-import type { RoundEnd } from '../../live-cluster.js';
+import { agentsCommandLine, type RoundEnd } from '../../live-cluster.js';
 import { mapConcurrent } from '../map-concurrent.js';
 import { agentScript } from './agent-script.js';
-import { type Agent, deadAmong, downIn, type Inventory, readInventory } from './inventory.js';
+import { addressesOf, type Agent, deadAmong, downIn, type Inventory, readInventory } from './inventory.js';
 import { removalWatch, watchMs } from './removal-watch.js';
 import { rollOut, rolloutOf } from './roll-out.js';
 import { isHarmed, Tally } from './tally.js';
@@ -32,7 +31,7 @@ export async function runRound(given: Round, earlier: readonly Address[]): Promi
   const round = { ...given, target: { ...given.target, clusterId: first.clusterId } };
   const tally = new Tally(rolloutOf(cluster), first.agents, results);
   if (first.trouble !== null) return judge(round, tally, first, first.trouble);
-  await context.agentLog.listed(first.agents.length, downIn(first));
+  await context.agentLog.listed(addressesOf(first), downIn(first));
   if (tally.rollout.external) {
     const toDo = first.agents.filter(({ address }) => !tally.done.has(address));
     await lookAtAgents(round, toDo, async (result) => {
@@ -56,13 +55,11 @@ export async function runRound(given: Round, earlier: readonly Address[]): Promi
   if (halt !== null || tally.isSpent || isStopping(round)) return judge(round, tally, first, halt);
 
   // Agents can join during a round, return after a lost connection, and leave after their update.
-  const second = await awaitInventory(
-    round,
-    first.agents.map(({ address }) => address),
-    [],
-  );
+  const second = await awaitInventory(round, addressesOf(first), []);
   if (second.trouble !== null) return judge(round, tally, first, second.trouble);
   tally.agents = second.agents;
+  if (second.agents.some((agent) => tally.isNew(agent)))
+    await context.agentLog.listed(addressesOf(second), []);
   const again = second.agents.filter(
     (agent) => tally.isNew(agent) || (agent.down !== null && tally.done.has(agent.address)),
   );
@@ -194,7 +191,7 @@ async function judge(
     ...waiting.map(({ address }) => ({ agent: address, seen: 'not updated yet' })),
     ...inventory.untouched,
   ];
-  const later = agentsCommandLine();
+  const later = agentsCommandLine(round.context.clusterFile);
   const evidence = compact([
     `${tally.done.size} of ${total} agents done`,
     faults.length > 0 && `${faults.length} left out; finish them later: ${later}`,

@@ -40,6 +40,7 @@ function taskFor(stage: typeof forward, outputs: TaskOutputs = {}) {
 function inRun(task: Task, outputs: TaskOutputs = {}) {
   const context: TaskContext = {
     run: 'r1',
+    clusterFile: 'succession.yaml',
     id: `r1-${task.id}`,
     outputs,
     signal: new AbortController().signal,

@@ -1,5 +1,4 @@
 import { type Address, addressesIn, describeEnsemble } from '../../../model/ensemble.js';
-import { agentsCommandLine } from '../../../engine/journal/event-wording.js';
 import type { HostFault } from '../../../engine/failures/host-fault.js';
 import { type ListedPlan, livesUntilRound } from '../agents/agent-rounds.js';
 import { type Agent, agentReach, deadAmong, downIn, readInventory } from '../agents/inventory.js';
@@ -18,6 +17,7 @@ import { newMasterFaults } from './judge-new-master.js';
 import { readBootstrap, readClock, readClusterNode } from './read-hosts.js';
 import { readNewMaster } from './read-new-master.js';
 import { compact } from '../../compact.js';
+import { agentsCommandLine } from '../../live-cluster.js';
 
 /** Checks the host of every master, agent and new master, and the bootstrap node. */
 export async function checkHosts(preflight: Preflight): Promise<Findings> {
@@ -68,7 +68,7 @@ export async function checkHosts(preflight: Preflight): Promise<Findings> {
   const notes = compact([
     ...lineAbout(
       [...down.keys()],
-      `agents that are down or unreachable; finish them later: ${agentsCommandLine()}`,
+      `agents that are down or unreachable; finish them later: ${agentsCommandLine(preflight.context.clusterFile)}`,
     ),
     inventory.trouble !== null &&
       `only agents of the cluster file and of dcos-history were checked: ${inventory.trouble}`,
