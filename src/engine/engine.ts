@@ -186,6 +186,7 @@ async function runStage(
       memory.expected = 'anything';
       continue;
     }
+    const passed = { services: gate.services, atMs: host.elapsedMs() };
     const wrong = wrongVersion(host.log.state(), stage, stageState, gate.services);
     if (wrong !== null) return { kind: 'stopped', failure: wrong };
     if (holdMs > 0) memory.heldEpoch = gate.evidence.epoch;
@@ -220,13 +221,12 @@ async function runStage(
     // The cluster could have changed while the run waited.
     if (approval.kind === 'given-now') continue;
     if (approval.kind === 'ended') return approval.end;
-    memory.expected = remaining.slice(1);
     memory.begunMs = host.elapsedMs();
-    const failure = await takeStep(host, stage, step, settled, {
-      faults: rest.faults,
-      states: rest.states,
-    });
+    const proof = { faults: rest.faults, states: rest.states };
+    const failure = await takeStep(host, stage, { step, stageState: settled, proof, gate: passed });
+    if (failure === 'outdated') continue;
     if (failure) return { kind: 'stopped', failure };
+    memory.expected = remaining.slice(1);
   }
 }
 

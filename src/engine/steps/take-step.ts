@@ -14,6 +14,7 @@ import type { Failure } from '../failures/failure.js';
 import { reseedsOf } from './reseed.js';
 import type { StepProof } from '../journal/events.js';
 import type { RunState, StepState } from '../run-state.js';
+import { observeServices, type Services, servingOf } from '../observe/cluster-snapshot.js';
 import { reseedStamp } from '../observe/stage-state.js';
 
 function stampFor(state: RunState, stage: Stage, address: Address): string {
@@ -143,26 +144,47 @@ export function nextStepId(state: RunState, stage: Stage): string {
   return `${stage.number}.${taken + 1}`;
 }
 
-/** Checks the lock, journals the intent, acts, and journals the outcome. Returns why the run must stop, or null. */
+/** A step, and what allows it. */
+interface AllowedStep {
+  readonly step: PlannedStep;
+  readonly stageState: StageState;
+  readonly proof: StepProof;
+  /** What the gate has seen, and when it has passed, by `elapsedMs`. */
+  readonly gate: { readonly services: Services; readonly atMs: number };
+}
+
+/** A gate of this age still counts. A proof can take longer, and so does a lock check that meets a silent member. */
+const FRESH_GATE_MS = 1000;
+
+/** Whether the members that served at the gate still have their roles. */
+async function stillHolds(host: EngineHost, { services, atMs }: AllowedStep['gate']): Promise<boolean> {
+  if (host.elapsedMs() - atMs <= FRESH_GATE_MS) return true;
+  const present = await observeServices(host.platform, servingOf(services), host.signal);
+  return [...present.values()].every(({ address, mode }) => mode === services.get(address)?.mode);
+}
+
+/**
+ * Checks the lock, journals the intent, acts, and journals the outcome. Returns why the run must stop, or null. `outdated`: nothing
+ * was done, because the servers have changed since the gate.
+ */
 export function takeStep(
   host: EngineHost,
   stage: Stage,
-  step: PlannedStep,
-  stageState: StageState,
-  proof: StepProof,
-): Promise<Failure | null> {
+  allowed: AllowedStep,
+): Promise<Failure | 'outdated' | null> {
   return host.lock.guard(async (watch) => {
     // Without a leader no process can have taken the lock.
-    const lost = stageState.leader === null ? null : await host.lock.objection();
+    const lost = allowed.stageState.leader === null ? null : await host.lock.objection();
+    const isOutdated = lost === null && !(await stillHolds(host, allowed.gate));
     if (host.signal.aborted) return null;
-    return lost ?? act(host, stage, { step, stageState, proof }, watch);
+    return isOutdated ? 'outdated' : (lost ?? act(host, stage, allowed, watch));
   });
 }
 
 async function act(
   host: EngineHost,
   stage: Stage,
-  { step, stageState, proof }: { step: PlannedStep; stageState: StageState; proof: StepProof },
+  { step, stageState, proof }: AllowedStep,
   { signal, check }: PauseWatch,
 ): Promise<Failure | null> {
   const state = host.log.state();
