@@ -46,10 +46,14 @@ export function campaignOf(args) {
 /** Adds up what the tests have counted (`judge` in test/withstand/campaign.ts). @param {string} report of Vitest */
 export function campaignTable(report) {
   if (!existsSync(report)) return '';
-  /** @type {{ testResults: { assertionResults: { meta: { tally?: Tally } }[] }[] }} */
+  /** @type {{ testResults: { assertionResults: { status: string, meta: { tally?: Tally } }[] }[] }} */
   const { testResults } = JSON.parse(readFileSync(report, 'utf8'));
   const tallies = testResults.flatMap((file) =>
-    file.assertionResults.flatMap(({ meta }) => meta.tally ?? []),
+    file.assertionResults.flatMap(({ status, meta }) => {
+      if (status !== 'failed') return meta.tally ?? [];
+      const { row = 'Other tests that failed', tries = 1, failures = 0, lostWrites = 0 } = meta.tally ?? {};
+      return { row, tries, failures: Math.max(1, failures), lostWrites };
+    }),
   );
   const rows = [...new Set(tallies.map(({ row }) => row))].sort().map((row) => {
     /** @param {'tries' | 'failures' | 'lostWrites'} key */

@@ -29,10 +29,10 @@ export interface Scenario {
 
 const kinds = Object.keys(causes).filter((name): name is FaultKind => name in causes);
 
-/** Each seed has three faults. The first ones take turns, so that every round has each kind. */
+/** Each seed has three faults. The changes and the first faults take turns, so that every round has each kind. */
 export function scenarioOf(seed: number): Scenario {
   const random = randomFrom(seed, 'hosts');
-  const change = oneOf(random, ['replace', 'replace', 'replace', 'rebuild', 'restart'] as const);
+  const change = inTurn(['replace', 'replace', 'rebuild', 'replace', 'restart'] as const, seed);
   const fault = (kind: FaultKind, lastRecord: number): Fault => ({
     kind,
     host: oneOf(random, change === 'replace' ? servers : members),

@@ -65,9 +65,10 @@ async function verify(members: readonly string[]): Promise<readonly string[]> {
 }
 
 async function answer(message: Message): Promise<Findings> {
+  const atMs = performance.now();
   rules.seeProcesses(findProcesses());
   if (message.kind === 'wait') rules.beginWait();
-  if (message.kind === 'action') rules.beginAction((await Promise.all(addresses.map(look))).flat());
+  if (message.kind === 'action') rules.beginAction((await Promise.all(addresses.map(look))).flat(), atMs);
   if (message.kind === 'disturb') rules.disturb(message.address);
   const more = message.kind === 'verify' ? await verify(message.members) : [];
   const findings = rules.findings();

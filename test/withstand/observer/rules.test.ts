@@ -46,7 +46,7 @@ describe('the end of a voter while another one does not serve', () => {
     before(rules);
     nowMs += gateMs;
     for (const one of serving) rules.seeRole(one);
-    rules.beginAction(serving);
+    rules.beginAction(serving, nowMs);
     rules.seeProcesses(servers.slice(1));
     return broken(rules);
   }

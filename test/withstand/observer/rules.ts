@@ -22,7 +22,7 @@ export interface Findings {
   readonly lostWrites: number;
 }
 
-/** A run can act on an observation of this age: it waits for its slowest host, and then checks its lock. */
+/** A run can act on an observation of this age: it waits for its slowest answer, and a gate counts for a second. */
 const observationMs = 4000;
 
 /** Receives observations in the order of time, and keeps each broken rule. */
@@ -94,9 +94,9 @@ export class Rules {
     this.#needed = null;
   }
 
-  /** The run begins an action. A voter that has failed just after the run saw it serve is not the fault of the run. */
-  beginAction(serving: readonly Role[]): void {
-    const since = this.#nowMs() - observationMs;
+  /** The run has begun an action at `atMs`. A voter that has failed just after the run saw it serve is not the fault of the run. */
+  beginAction(serving: readonly Role[], atMs: number): void {
+    const since = atMs - observationMs;
     const missing = this.#voters.filter((id) => (this.#servedAt.get(id) ?? -Infinity) < since);
     const voters = serving.filter(({ mode }) => mode !== 'observer').map(({ address }) => address);
     const processes = this.#votersOn(voters).filter(({ address }) => address !== this.#disturbed);

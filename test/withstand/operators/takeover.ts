@@ -34,14 +34,14 @@ const records = ['step-intent', 'step-acted'].flatMap((kind) =>
   ['seed', 'stop', 'fence', 'install', 'update'].map((step) => `${kind} ${step}`),
 );
 
-/** Twelve seeds in a row have each place with each kind of holder. */
+/** Twelve seeds in a row have each place with each kind of holder, and each holder with both ways. */
 export function takeoverOf(seed: number): Takeover {
   const random = randomFrom(seed, 'operators');
   return {
     place: inTurn(withRun, seed),
     holder: inTurn(holders, seed),
     record: oneOf(random, records),
-    way: oneOf(random, ['resume', 'rollback'] as const),
+    way: inTurn(['resume', 'rollback'] as const, Math.floor(seed / holders.length)),
   };
 }
 

@@ -28,6 +28,8 @@ export function testOnHosts<Scenario>(
       test.sequential(name, async (context) => {
         const log = [JSON.stringify(scenario)];
         context.onTestFailed(() => void process.stderr.write(`${log.join('\n')}\n`));
+        // A try that throws counts too.
+        context.task.meta.tally = { row, tries: 1, failures: 1, lostWrites: 0 };
         judge(context, row, [await attempt(hosts, scenario, log)]);
       });
   });
