@@ -182,7 +182,8 @@ for id in $all; do
   if grep -qiF -- "$asked" "$@" 2>/dev/null; then near="$near $id"; else continue; fi
   myid=; read -r myid 2>/dev/null <"$(sed -n 's/^dataDir=//p' "$file")/myid"
   line=$(grep -h -- "^server[.]$myid=" "$@" 2>/dev/null)
-  case $line in *"=$asked:"*) exact=yes own="$own $id" ;; '' | *"$asked"*) own="$own $id" ;; esac
+  case $line in *"=$asked:"*) exact=yes ;; esac
+  if [ -z "$line" ] || printf %s "$line" | grep -qiF -- "$asked"; then own="$own $id"; fi
 done
 # If the address is in the own line of a server, those with another address there take only time.
 [ -z "$exact" ] || [ -n "$only" ] || near=$own
