@@ -72,6 +72,8 @@ export interface TaskState {
   readonly agentResults: readonly AgentResult[];
   /** The agents that the run first saw in an inventory of this task. */
   readonly addedAgents?: readonly Address[];
+  /** Whether it has failed after the last of `agentResults`. */
+  readonly hasFailed?: boolean;
   readonly startedAt: number;
   readonly result: RecordOf<'task-acted'>['result'] | null;
   readonly done:

@@ -11,6 +11,7 @@ import type { Outcome, Platform } from '../engine/ports/platform.js';
 import type { RunTasks, TaskContext } from '../engine/ports/task.js';
 import type { AgentResult, AgentsLeft } from '../engine/ports/task-data.js';
 import type { RunSettings } from '../engine/settings.js';
+import type { UnfinishedAgents } from '../engine/tasks/run-tasks.js';
 import type { Plan } from '../planner/plan.js';
 import type { StageFindings } from '../planner/request.js';
 import { quote } from '../remote/quote.js';
@@ -33,6 +34,12 @@ export type AgentsContext = Pick<
 /** The command that finishes the agents that a run has left out. */
 export function agentsCommandLine(clusterFile: string): string {
   return `succession agents --cluster ${quote(clusterFile)}`;
+}
+
+/** What the journals know beyond the cluster and its file. */
+export interface EarlierRuns extends UnfinishedAgents {
+  /** The masters that an unfinished run has reached. The cluster file gets them only at the end of the run. */
+  readonly masters: readonly Address[];
 }
 
 /** The agents of a cluster, and the configuration of its masters. */
@@ -116,10 +123,10 @@ export interface LiveCluster {
     plan: Plan,
     signal: AbortSignal,
   ) => Promise<Plan | { readonly faults: readonly HostFault[] }>;
-  /** Reads the agents, with `earlier` ones that the cluster can have forgotten. Read-only. Absent: the platform has none. */
+  /** Reads the agents. Read-only. Absent: the platform has none. */
   readonly openAgents?: (
     transport: Transport,
-    earlier: readonly Address[],
+    earlier: EarlierRuns,
     signal: AbortSignal,
   ) => Promise<ClusterAgents | HostFault>;
   settingsFor(plan: Plan): RunSettings;

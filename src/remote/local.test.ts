@@ -36,6 +36,11 @@ async function pidIn(path: string): Promise<number> {
 }
 
 describe('local transport', () => {
+  test('gives up a command that prints nothing any more', async () => {
+    const result = await transport.run('any', 'sleep 600', { ...patient(), silenceMs: 100 });
+    expect(result).toMatchObject({ kind: 'unknown', cause: 'timeout', reason: 'no output for 100 ms' });
+  });
+
   test('passes the input, and returns status and outputs', async () => {
     const result = await transport.run('any', 'cat; echo oops >&2; exit 7', {
       ...patient(),

@@ -112,6 +112,12 @@ describe.skipIf(process.getuid?.() !== 0)('a fleet of agents', { timeout: 300_00
     expect(fleet.agents.map(fleet.logins)).toEqual([0]);
   });
 
+  test('`agents` finds the masters of an unfinished run, which the cluster file does not have yet', async () => {
+    fleet = await startFleet(1);
+    await prepareRound(fleet, { masters: ['127.2.0.5', '127.2.0.6', '127.2.0.7'] });
+    expect(await agents('--yes')).toMatchObject({ status: 0, left: [] });
+  });
+
   test.runIf(allCases).each(['ansible-playbook', 'clush'])(
     '%s runs the export as the how-to says',
     async (engine) => {

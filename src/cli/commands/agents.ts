@@ -5,8 +5,9 @@ import { type Command, Option } from 'commander';
 import type { HostFault } from '../../engine/failures/host-fault.js';
 import { listRuns, readableRun, runFolder } from '../../engine/journal/run-folder.js';
 import type { AgentResult, AgentsLeft } from '../../engine/ports/task-data.js';
-import { agentsLeftAfter } from '../../engine/tasks/run-tasks.js';
-import type { Address } from '../../model/ensemble.js';
+import { lastSafeEnsemble } from '../../engine/run-state.js';
+import { unfinishedAfter } from '../../engine/tasks/run-tasks.js';
+import { addressesIn } from '../../model/ensemble.js';
 import { countWords } from '../../model/wording.js';
 import { taskProgressText } from '../../output/live/task-progress-text.js';
 import { agentsDocument, type AgentsReport } from '../../output/status/agents.js';
@@ -14,6 +15,7 @@ import {
   agentsCommandLine,
   type AgentsContext,
   type ClusterAgents,
+  type EarlierRuns,
   type LiveCluster,
 } from '../../platforms/live-cluster.js';
 import { zookeeperLock } from '../../platforms/zookeeper/cluster-lock.js';
@@ -69,7 +71,7 @@ export function agentsCommand(host: CommandHost): Command {
       const interrupts = listenForInterrupts(context.warn);
       try {
         await withTransport(cluster, async (transport) => {
-          const agents = await openAgents(transport, await leftByRuns(context, cluster), interrupts.signal);
+          const agents = await openAgents(transport, await earlierRuns(context, cluster), interrupts.signal);
           if ('remedy' in agents) throw notReadyError(agents);
           if (options.export !== undefined) return exportTo(context, options.export, agents);
           host.end(await finish(context, { ...options, cluster: file }, cluster.name, agents, interrupts));
@@ -89,14 +91,16 @@ async function refuseDuringRun(context: CommandContext, { reach, ensemble }: Liv
   if (holder.kind === 'unknown') context.warn(`It is not known whether a run is active: ${holder.reason}`);
 }
 
-/** Mesos and its history have forgotten these agents after an hour. */
-async function leftByRuns({ home }: CommandContext, { name }: LiveCluster): Promise<readonly Address[]> {
-  let left: readonly Address[] = [];
+/** What the journals know. Mesos and its history forget an agent after an hour. */
+async function earlierRuns({ home }: CommandContext, { name }: LiveCluster): Promise<EarlierRuns> {
+  let earlier: EarlierRuns = { known: [], left: [], masters: [] };
   for (const run of await listRuns(home)) {
     const state = await readableRun(runFolder(home, run));
-    if (state?.cluster === name && state.purpose === 'apply') left = agentsLeftAfter(left, state);
+    if (state?.cluster !== name || state.purpose !== 'apply') continue;
+    const masters = state.status === 'finished' ? [] : addressesIn(lastSafeEnsemble(state));
+    earlier = { ...unfinishedAfter(earlier, state), masters };
   }
-  return left;
+  return earlier;
 }
 
 function notReadyError({ host, seen, remedy }: HostFault): CommandError {
@@ -188,6 +192,7 @@ function workContext(
     agentLog: {
       results: () => results,
       known: () => [],
+      hasStopped: () => false,
       listed: () => Promise.resolve(),
       ended: async ({ agent, result, seen }) => say(`${agent} ${result}${seen === '' ? '' : `: ${seen}`}`),
       isPausing: interrupts.pauseRequested,

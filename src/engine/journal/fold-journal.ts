@@ -148,8 +148,13 @@ function change(draft: Draft, record: LaterRecord, at: number): void {
     }
     case 'task-intent': {
       const { id, task: kind, place, part = null, sentence } = record;
-      const { agents = null, agentResults = [], addedAgents = [] } = draft.tasks.get(id) ?? {};
-      const open = { addedAgents, startedAt: at, result: null, done: null };
+      const {
+        agents = null,
+        agentResults = [],
+        addedAgents = [],
+        hasFailed = false,
+      } = draft.tasks.get(id) ?? {};
+      const open = { addedAgents, hasFailed, startedAt: at, result: null, done: null };
       return putLast(draft.tasks, { id, kind, place, part, sentence, agents, agentResults, ...open });
     }
     case 'agents-listed': {
@@ -159,10 +164,12 @@ function change(draft: Draft, record: LaterRecord, at: number): void {
     case 'agent-ended': {
       const { id, agent, result, seen, remedy, isReached, tasks, lostTasks } = record;
       draft.tasks.get(id)?.agentResults.push({ agent, result, seen, remedy, isReached, tasks, lostTasks });
-      return;
+      return edit(draft.tasks, id, { hasFailed: false });
     }
-    case 'task-acted':
-      return edit(draft.tasks, record.id, { result: record.result, agents: record.agents ?? null });
+    case 'task-acted': {
+      const { id, result, agents = null } = record;
+      return edit(draft.tasks, id, { result, agents, hasFailed: result === 'failed' });
+    }
     case 'task-done': {
       const { tookMs, evidence, outputs, agents, ignoredBy } = record;
       const done = { at, tookMs, evidence, outputs, ignoredBy };

@@ -33,6 +33,8 @@ export interface AgentLog {
   /** Before the first of these agents is changed. From then on they are `known`. */
   listed(agents: readonly Address[], down: AgentsLeft): Promise<void>;
   ended(result: AgentResult): Promise<void>;
+  /** Whether the run has stopped for this task since its last result. Only then does the operator know its failures. */
+  hasStopped(): boolean;
   /** Whether the operator has requested a pause: no further agent begins. */
   isPausing(): boolean;
 }

@@ -174,6 +174,23 @@ describe('tasks', () => {
     ]);
   });
 
+  test('a round knows whether the run has stopped since its last result', async () => {
+    const stops: boolean[] = [];
+    const rest = { seen: '', remedy: '', isReached: true, tasks: 0, lostTasks: 0 };
+    const perform: Task['perform'] = async ({ agentLog }) => {
+      stops.push(agentLog.hasStopped());
+      await agentLog.ended({ agent: 'a', result: 'failed', ...rest });
+      if (stops.length === 2) throw new Crash();
+      return { kind: 'failed', reason: '', evidence: [], remedy: '' };
+    };
+    const trial = await trialWith((work) => ({
+      ...plannedTasks(work),
+      afterStage: () => [task(work, 'agents', 'agents', { perform })],
+    }));
+    for (const command of [trial.start, trial.resume, trial.resume]) await command();
+    expect(stops).toEqual([false, true, false]);
+  });
+
   test('a refusal before the first change leaves no run and no lock', async () => {
     const trial = await trialWith((work) =>
       plannedTasks(work, [task(work, 'audit', 'audit', refusing('audit'))]),

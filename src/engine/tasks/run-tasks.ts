@@ -53,15 +53,22 @@ export function knownAgents(state: Pick<RunState, 'tasks'>): readonly Address[] 
   return [...new Set([...(outputsOf(state).knownAgents ?? []), ...ofRounds])];
 }
 
-/** `left`, the agents that earlier runs have left, after one more run. Only its last round can finish an agent. */
-export function agentsLeftAfter(
-  left: readonly Address[],
-  state: Pick<RunState, 'tasks'>,
-): readonly Address[] {
+/** Agents that runs have not finished. `known`: a run has selected them. `left`: a run has reported them, also untouched ones. */
+export interface UnfinishedAgents {
+  readonly known: readonly Address[];
+  readonly left: readonly Address[];
+}
+
+/** The unfinished agents after one more run. Only its last round can finish an agent. */
+export function unfinishedAfter(before: UnfinishedAgents, state: Pick<RunState, 'tasks'>): UnfinishedAgents {
   const round = state.tasks.findLast(({ kind }) => kind === 'agents');
-  if (round === undefined) return left;
-  const results = new Map(round.agentResults.map(({ agent, result }) => [agent, result]));
-  return [...new Set([...left, ...knownAgents(state)])].filter((agent) => results.get(agent) !== 'done');
+  const results = new Map(round?.agentResults.map(({ agent, result }) => [agent, result]));
+  const open = (agents: readonly Address[]): readonly Address[] =>
+    [...new Set(agents)].filter((agent) => results.get(agent) !== 'done');
+  return {
+    known: open([...before.known, ...(round === undefined ? [] : knownAgents(state))]),
+    left: open([...before.left, ...(outputsOf(state).agentsLeft ?? []).map(({ agent }) => agent)]),
+  };
 }
 
 /** Evidence of an outcome for the journal, with the reason of an unknown one. */
@@ -73,6 +80,7 @@ export function evidenceOf(outcome: Outcome): readonly string[] {
 export function contextOf(host: TaskHost, { id }: Task): Omit<TaskContext, 'progress' | 'watchEnsemble'> {
   const { signal, now, elapsedMs, sleep } = host;
   const state = host.log.state();
+  const own = () => host.log.state().tasks.find((known) => known.id === id);
   return {
     run: state.run,
     clusterFile: state.clusterFile,
@@ -83,7 +91,7 @@ export function contextOf(host: TaskHost, { id }: Task): Omit<TaskContext, 'prog
     elapsedMs,
     sleep,
     agentLog: {
-      results: () => host.log.state().tasks.find((known) => known.id === id)?.agentResults ?? [],
+      results: () => own()?.agentResults ?? [],
       known: () => knownAgents(host.log.state()),
       listed: (agents, down) => {
         const known = new Set(knownAgents(host.log.state()));
@@ -91,6 +99,7 @@ export function contextOf(host: TaskHost, { id }: Task): Omit<TaskContext, 'prog
         return host.log.append({ kind: 'agents-listed', id, total: agents.length, down, added });
       },
       ended: (result) => host.log.append({ kind: 'agent-ended', id, ...result }),
+      hasStopped: () => own()?.hasFailed === true,
       isPausing: () => host.pauseRequested(),
     },
   };

@@ -50,10 +50,13 @@ export class SimulatedAgents {
   down: AgentsLeft = [];
   /** The agents that the journal names. */
   known: readonly string[] = [];
+  /** The output `agentsLeft` of an earlier task. */
+  left: AgentsLeft = [];
   onShell?: (agent: SimulatedAgent) => void;
   onResult?: (result: AgentResult) => void;
   onProgress?: (progress: TaskProgress) => void;
   readonly #byAddress = new Map<string, SimulatedAgent>();
+  #hasStopped = false;
   #order = 0;
   #due = this.#newQueue();
 
@@ -96,7 +99,7 @@ export class SimulatedAgents {
     const transport = { run: this.#run, close: () => Promise.resolve() };
     const task = agentsTask({ cluster, transport }, { way: () => this.#ask, trouble: async () => null }, 1);
     const context: TaskContext = {
-      ...testTask(outputs).context,
+      ...testTask({ ...outputs, agentsLeft: this.left }).context,
       elapsedMs: () => this.nowMs,
       sleep: this.#sleep,
       progress: (progress) => this.onProgress?.(progress),
@@ -109,15 +112,18 @@ export class SimulatedAgents {
         },
         ended: async (result) => {
           this.results.push(result);
+          this.#hasStopped = false;
           this.onResult?.(result);
         },
+        hasStopped: () => this.#hasStopped,
         isPausing: () => this.isPausing,
       },
     };
     const state = { hasEnded: false };
-    const end = task
-      .perform(context)
-      .then(async (outcome) => ({ outcome, reading: await task.look(context) }));
+    const end = task.perform(context).then(async (outcome) => {
+      this.#hasStopped = outcome.kind === 'failed';
+      return { outcome, reading: await task.look(context) };
+    });
     const note = (): boolean => (state.hasEnded = true);
     end.then(note, note);
     for (;;) {

@@ -21,6 +21,7 @@ export function memoryLog(results: AgentResult[] = []): AgentLog {
     results: () => results,
     listed: () => Promise.resolve(),
     ended: async (result) => void results.push(result),
+    hasStopped: () => false,
     isPausing: () => false,
   };
 }

@@ -11,6 +11,11 @@ const shells = (fleet: SimulatedAgents): readonly number[] => fleet.all.map((age
 const results = (fleet: SimulatedAgents): readonly (string | undefined)[] =>
   fleet.all.map(({ address }) => fleet.results.findLast(({ agent }) => agent === address)?.result);
 
+const loses = (kept: number): Partial<SimulatedAgent> => ({
+  tasks: ten,
+  onUpdate: (agent) => void (agent.tasks = ten.slice(0, kept)),
+});
+
 describe('a round over the agents', () => {
   test('takes one shell and one record an agent; a second round takes none', async () => {
     const fleet = new SimulatedAgents(5);
@@ -65,6 +70,16 @@ describe('a round over the agents', () => {
     // The operator has seen this stop, so both get another try.
     expect((await fleet.round(rollout))?.outcome.kind).toBe('done');
     expect(results(fleet)).toEqual(['done', 'done', 'done', 'done', 'failed', 'done']);
+  });
+
+  test('after a crash with a spent budget, the round stops before it tries a failed agent again', async () => {
+    const fleet = new SimulatedAgents(4);
+    fleet.set(1, loses(0));
+    fleet.set(2, { upgradeMs: 600_000 });
+    expect(await fleet.round({ concurrency: 2 }, {}, () => fleet.results.length === 2)).toBeNull();
+    expect((await fleet.round({ concurrency: 2 }))?.outcome.kind).toBe('failed');
+    expect(shells(fleet)).toEqual([1, 1, 1, 0]);
+    expect((await fleet.round({ concurrency: 2 }))?.outcome.kind).toBe('done');
   });
 
   test('failures get another try if they exceed the budget together with unreachable agents', async () => {
@@ -164,13 +179,19 @@ describe('the inventory', () => {
     expect(end?.reading).toMatchObject({ outputs: { agentsLeft: [{ agent }] } });
   });
 
-  test('the cluster file can give the address of an agent that Mesos knows only by name', async () => {
-    const fleet = new SimulatedAgents(2);
-    const { address } = fleet.set(1, { listed: 'no-address' });
-    const end = await fleet.round({}, { private: [address], except: ['hostname:lost.example'] });
-    expect(results(fleet)).toEqual(['done', 'done']);
-    expect(end?.reading).toMatchObject({ outputs: { agentsLeft: [] } });
-  });
+  test.each([
+    [{}, 1, []],
+    [{ except: ['pool:gpu'] }, 0, [{ agent: '10.1.0.2' }]],
+  ])(
+    'with %j, an agent that an earlier task has left outlasts the history',
+    async (selection, logins, agentsLeft) => {
+      const fleet = new SimulatedAgents(2);
+      const agent = fleet.set(1, { listed: 'no' });
+      fleet.left = [agent.address, 'lost.example'].map((one) => ({ agent: one, seen: '' }));
+      const end = await fleet.round({}, selection);
+      expect([Math.min(agent.shells, 1), end?.reading]).toMatchObject([logins, { outputs: { agentsLeft } }]);
+    },
+  );
 
   test.each([0, 30_000])('keeps an agent that joins at %i ms, and is gone after a crash', async (joinMs) => {
     const fleet = new SimulatedAgents(2);
@@ -210,11 +231,6 @@ describe('the inventory', () => {
     const end = await fleet.round({ concurrency: 1 });
     expect(end?.reading).toMatchObject({ kind: 'done', outputs: { agentsLeft: [{ agent: '10.1.0.2' }] } });
   });
-});
-
-const loses = (kept: number): Partial<SimulatedAgent> => ({
-  tasks: ten,
-  onUpdate: (agent) => void (agent.tasks = ten.slice(0, kept)),
 });
 
 describe('tasks of an agent', () => {

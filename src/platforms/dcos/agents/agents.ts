@@ -28,8 +28,9 @@ export function agentsTask(
     perform: async (context) => {
       const { configuration: target } = context.outputs;
       invariant(target !== undefined, noConfiguration.message);
-      const round = { ...hosts, signal: context.signal, access, masters: target.masters, target, context };
-      last = await runRound(round, context.agentLog.known());
+      const left = context.outputs.agentsLeft?.map(({ agent }) => agent) ?? [];
+      const sources = { ...hosts, signal: context.signal, access, masters: target.masters, left };
+      last = await runRound({ ...sources, target, context }, context.agentLog.known());
       return last.outcome;
     },
   };

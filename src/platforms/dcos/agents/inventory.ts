@@ -15,6 +15,8 @@ import type { MesosAccess } from '../services/mesos-access.js';
 export interface AgentSources extends DcosHosts, HostReach {
   readonly access: MesosAccess;
   readonly masters: readonly Address[];
+  /** Agents that the journal has as left. They count like those of dcos-history, which forgets them after an hour. */
+  readonly left?: readonly Address[];
 }
 
 /** An agent of the inventory. */
@@ -76,7 +78,7 @@ export async function readInventory(
     for (const address of addresses) all.set(address, { address, role, attributes, down });
   };
   const valuesOf = (name: string): readonly string[] => history.flatMap((answer) => valuesIn(answer, name));
-  missing(earlier, null, 'an earlier look');
+  missing([...(sources.left ?? []).filter((one) => isIPv4(one)), ...earlier], null, 'an earlier look');
   missing(
     valuesOf('agent').filter((one) => isIPv4(one)),
     null,
@@ -103,11 +105,11 @@ export async function readInventory(
   const isDoubtful = ({ address }: Agent): boolean => hasAttribute(except) && !certain.has(address);
   const selected = wanted.filter((agent) => !isDoubtful(agent));
   const unnamed = inMesos.flatMap(({ address, name, attributes }) =>
-    address === null ? [{ address: name, attributes: { ...attributes, hostname: name } }] : [],
+    address === null ? [{ address: name, attributes }] : [],
   );
   const untouched = [
     ...wanted.filter(isDoubtful).map(({ address }) => ({ agent: address, seen: doubtful })),
-    ...select(unnamed, cluster).map(({ address }) => ({ agent: address, seen: withoutAddress(address) })),
+    ...select(unnamed, cluster).map(({ address }) => ({ agent: address, seen: withoutAddress })),
   ];
   const [clusterId = '', ...otherIds] = new Set(valuesOf('clusterId').filter((id) => id !== ''));
   return {
@@ -131,9 +133,8 @@ export async function readInventory(
 }
 
 const doubtful =
-  'not touched: only dcos-history knows it, and agents.except can mean it; name it in agents.private, .public or .except';
-const withoutAddress = (name: string): string =>
-  `Mesos has no address of it; add its address to agents.private or .public, and hostname:${name} to agents.except`;
+  'not touched: Mesos has forgotten its attributes, and agents.except can mean it; name it in agents.private, .public or .except';
+const withoutAddress = 'Mesos has no address of it until it registers again';
 
 /** Whether `agents.only` or `agents.except` has an entry `NAME:VALUE`. */
 function hasAttribute(names: readonly string[] = []): boolean {

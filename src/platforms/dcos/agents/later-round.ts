@@ -4,7 +4,7 @@ import { findMesosLeader } from '../../../clients/mesos-inventory.js';
 import type { HostFault } from '../../../engine/failures/host-fault.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { HostReach } from '../../hosts/ask-host.js';
-import type { ClusterAgents } from '../../live-cluster.js';
+import type { ClusterAgents, EarlierRuns } from '../../live-cluster.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { askBootstrap } from '../configuration/configuration-job.js';
 import { readBootstrapConfig } from '../configuration/genconf-files.js';
@@ -19,18 +19,17 @@ import { lookAtAgents, runRound } from './round.js';
 
 type Hosts = DcosHosts & HostReach;
 
-/** Reads the configuration of the masters and the inventory. `earlier`: agents that a run has left out. Read-only. */
-export async function openAgents(
-  hosts: Hosts,
-  earlier: readonly Address[],
-): Promise<ClusterAgents | HostFault> {
+/** Reads the configuration of the masters and the inventory. Read-only. */
+export async function openAgents(hosts: Hosts, earlier: EarlierRuns): Promise<ClusterAgents | HostFault> {
   const { cluster } = hosts;
   const access = mesosAccess(hosts);
-  const running = await runningConfiguration(hosts, access);
+  const running = await runningConfiguration(hosts, access, [
+    ...new Set([...cluster.masters, ...earlier.masters]),
+  ]);
   if ('remedy' in running) return running;
-  const sources = { ...hosts, access, masters: running.masters };
+  const sources = { ...hosts, access, masters: running.masters, left: earlier.left };
   const [inventory, upgradeUrl] = await Promise.all([
-    readInventory(sources, earlier),
+    readInventory(sources, earlier.known),
     upgradeUrlOf(hosts, running.package),
   ]);
   if (inventory.trouble !== null) return noLeader(inventory.trouble);
@@ -70,16 +69,17 @@ function noLeader(seen: string): HostFault {
   return { host: 'the masters', seen, remedy: '`succession status` shows the state of Mesos on each master' };
 }
 
-/** That of the leader of Mesos, if each master of its list that answers has it too. A stopped run has not updated the cluster file. */
+/** That of the leader of Mesos, if each master of its list that answers has it too. The lists of the `candidates` can name further masters. */
 async function runningConfiguration(
   hosts: Hosts,
   access: MesosAccess,
+  candidates: readonly Address[],
 ): Promise<Omit<AgentTarget, 'upgradeUrl'> | HostFault> {
   const read = (masters: readonly Address[]) =>
     mapConcurrent(masters, (master) => readMasterConfiguration(hosts, master, null));
-  const listed = await read(hosts.cluster.masters);
+  const listed = await read(candidates);
   const named = new Set(listed.flatMap((one) => (one.kind === 'known' ? one.masterList : [])));
-  const all = [...listed, ...(await read([...named].filter((one) => !hosts.cluster.masters.includes(one))))];
+  const all = [...listed, ...(await read([...named].filter((one) => !candidates.includes(one))))];
   const addresses = all.map(({ address }) => address);
   const options = { timeoutMs: 10_000, signal: hosts.signal, ask: access.way(addresses) };
   const found = await findMesosLeader(addresses, options);

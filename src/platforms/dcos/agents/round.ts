@@ -23,6 +23,7 @@ const maxLooks = 64;
 export async function runRound(given: Round, earlier: readonly Address[]): Promise<RoundEnd> {
   const { context, cluster, signal } = given;
   const results = context.agentLog.results();
+  const isTold = context.agentLog.hasStopped();
   const first = await awaitInventory(
     given,
     [...earlier, ...results.map(({ agent }) => agent)],
@@ -50,7 +51,7 @@ export async function runRound(given: Round, earlier: readonly Address[]): Promi
   const resumed = new Set(tally.open.values());
   const unknown = having((result) => result.result === 'unknown' && !(tally.isSpent && isHarmed(result)));
   // Failures stay until they stop the round. Then the operator has seen them, and they get another try.
-  let halt = tally.isSpent ? await pass(having(isHarmed), 'retry') : null;
+  let halt = tally.isSpent && isTold ? await pass(having(isHarmed), 'retry') : null;
   halt ??= await pass([...unknown, ...tally.agents.filter((agent) => tally.isNew(agent))], 'within-budget');
   if (halt !== null || tally.isSpent || isStopping(round)) return judge(round, tally, first, halt);
 
@@ -69,7 +70,8 @@ export async function runRound(given: Round, earlier: readonly Address[]): Promi
   const end = await judge(round, tally, both, halt);
   // Failures of an earlier process can exceed the budget together with unreachable agents. The operator can have repaired them.
   const old = having((result) => result.result === 'failed' && resumed.has(result));
-  if (end.outcome.kind !== 'failed' || halt !== null || tally.isSpent || old.length === 0) return end;
+  if (end.outcome.kind !== 'failed' || halt !== null || tally.isSpent || !isTold || old.length === 0)
+    return end;
   return judge(round, tally, both, await pass(old, 'retry'));
 }
 

@@ -37,29 +37,32 @@ export async function checkHosts(preflight: Preflight): Promise<Findings> {
       ? []
       : mapConcurrent(preflight.fresh, (address) => readNewMaster(preflight, address, bootstrap)),
   ]);
-  const silent = nodes.flatMap(({ reading }) =>
-    reading.kind === 'unknown' && reading.isReached !== true && agents.has(reading.address) ? [reading] : [],
+  const known = nodes.map(({ reading }) => reading).filter((reading) => reading.kind === 'known');
+  const knownNew = newMasters.flatMap((reading) => (reading.kind === 'known' ? [reading] : []));
+  const answering = new Set([...known, ...knownNew].map(({ address }) => address));
+  const clocks = await mapConcurrent([...answering], (address) => readClock(reachOf(address), address));
+  const silent = [...nodes.map(({ reading }) => reading), ...clocks].flatMap((reading) =>
+    'reason' in reading && reading.isReached !== true && agents.has(reading.address) ? [reading] : [],
   );
   const dead = await deadAmong(
     preflight,
     silent.map(({ address }) => address),
   );
-  const nodeErrors = nodes.flatMap(({ faults }) => faults).filter(({ host }) => !dead.has(host));
+  const unread = clockFaults(clocks.filter((clock) => 'reason' in clock));
+  const nodeErrors = [...nodes.flatMap(({ faults }) => faults), ...unread].filter(
+    ({ host }) => !dead.has(host),
+  );
   const ignored = ignoredFaults(cluster, nodeErrors, agents);
   const down = new Map([
     ...(inventory.trouble === null ? downIn(inventory) : []).map(({ agent, seen }) => [agent, seen] as const),
     ...silent.map(({ address, reason }) => [address, `does not answer: ${reason}`] as const),
   ]);
-  const known = nodes.map(({ reading }) => reading).filter((reading) => reading.kind === 'known');
-  const knownNew = newMasters.flatMap((reading) => (reading.kind === 'known' ? [reading] : []));
-  const answering = new Set([...known, ...knownNew].map(({ address }) => address));
-  const clocks = await mapConcurrent([...answering], (address) => readClock(reachOf(address), address));
   const members = addressesIn(plan.from);
   const faults = [
     ...bootstrapFaults(bootstrap),
     ...nodeErrors.filter((fault) => !ignored.includes(fault)),
     ...newMasters.flatMap((one) => newMasterFaults(one, members.includes(one.address) ? 'wiped' : 'refused')),
-    ...clockFaults(clocks),
+    ...clockFaults(clocks.filter((clock) => 'offsetMs' in clock)),
     ...synchronisationFaults(known, knownNew),
   ];
   const list = describeEnsemble(plan.from);
@@ -86,7 +89,7 @@ export async function checkHosts(preflight: Preflight): Promise<Findings> {
       `the bootstrap node still serves ${oldUpgrades} upgrade scripts with older server lists`,
     ...lineAbout(outdated, 'an older server list, with enough masters that stay until the update'),
   ]);
-  const agentsLeft = [...down].map(([agent, seen]) => ({ agent, seen }));
+  const agentsLeft = [...Array.from(down, ([agent, seen]) => ({ agent, seen })), ...inventory.untouched];
   return { faults: distinct(faults), notes, agentsLeft, knownAgents: [...agents] };
 }
 

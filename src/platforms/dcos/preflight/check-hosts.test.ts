@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import { testCluster, testTask } from '../../../../test/support/dcos/task-context.js';
+import { describeEnsemble, sortedEnsemble } from '../../../model/ensemble.js';
+import type { Transport } from '../../../remote/transport.js';
+import { rolloutSchema } from '../cluster-file.js';
+import { checkHosts } from './check-hosts.js';
+import { preflightOf } from './findings.js';
+
+const from = sortedEnsemble(testCluster.masters);
+const [good, silent] = ['10.1.0.1', '10.1.0.2'];
+
+function answer(address: string, command: string): string {
+  if (command.includes('say now')) return `now=${Date.now()}`;
+  const role = testCluster.masters.includes(address) ? 'master' : 'slave';
+  const list = `serversSpec=${describeEnsemble(from)}\nmasters=${JSON.stringify(testCluster.masters)}`;
+  return `root=yes\ndockerFault=\nversion=1.9.10\n${list}\nroles=${role}\nisInterrupted=no`;
+}
+
+test.each([
+  [0, [silent]],
+  [1, []],
+])('an agent whose clock is not read counts against a failure budget of %i', async (failureBudget, hosts) => {
+  const transport: Transport = {
+    run: async (address, command) =>
+      address === silent && command.includes('say now')
+        ? { kind: 'unknown', reason: 'no connection' }
+        : { kind: 'exited', status: 0, stdout: answer(address, command), stderr: '' },
+    close: () => Promise.resolve(),
+  };
+  const agentsRollout = rolloutSchema.parse({ failureBudget });
+  const cluster = { ...testCluster, agents: { private: [good, silent], public: [] }, agentsRollout };
+  const noMesos = {
+    way: () => async () => ({ kind: 'refused', reason: '' }) as const,
+    trouble: async () => null,
+  };
+  const plan = { from, down: [], stages: [] };
+  const found = await checkHosts(preflightOf({ cluster, transport }, plan, testTask().context, noMesos));
+  expect(found.faults.map(({ host }) => host).filter((host) => host !== cluster.bootstrap.address)).toEqual(
+    hosts,
+  );
+  expect(found).toMatchObject({ knownAgents: [good, silent], agentsLeft: [{ agent: silent }] });
+  expect(found.notes[0]).toContain("succession agents --cluster 'my cluster.yaml'");
+});
