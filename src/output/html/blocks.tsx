@@ -110,8 +110,9 @@ const LONG_CELL = 16;
 /** A table. With many columns, or several with sentences, each of its rows is a card on a phone. */
 function Table({ table }: { readonly table: TableBlock }): JSX.Element {
   const { head, rows, wideFrom } = table;
+  const numeric = head.map((_, column) => isNumeric(table, column));
   const classOf = (column: number, text = ''): string => {
-    if (isNumeric(table, column)) return 'number';
+    if (numeric[column] === true) return 'number';
     const length = text.length > LONG_CELL ? 'long' : 'short';
     return column < wideFrom ? `${length} nowrap` : length;
   };

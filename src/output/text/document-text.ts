@@ -110,11 +110,12 @@ function tableText(table: TableBlock, indent: string, palette: Palette, columns:
   const widths = head.map((title, column) =>
     rows.reduce((width, row) => Math.max(width, textWidth(plainText(row[column] ?? ''))), textWidth(title)),
   );
+  const numeric = head.map((_, column) => isNumeric(table, column));
   return [head, ...rows].flatMap((row) => {
     const cells = row.map((cell, column) => {
       const missing = ' '.repeat((widths[column] ?? 0) - textWidth(plainText(cell)));
       const text = inlineText(cell, palette);
-      if (isNumeric(table, column)) return `${missing}${text}`;
+      if (numeric[column] === true) return `${missing}${text}`;
       return column === head.length - 1 ? text : `${text}${missing}`;
     });
     const last = cells.pop() ?? '';
