@@ -186,7 +186,6 @@ async function runStage(
       memory.expected = 'anything';
       continue;
     }
-    const passed = { services: gate.services, atMs: host.elapsedMs() };
     const wrong = wrongVersion(host.log.state(), stage, stageState, gate.services);
     if (wrong !== null) return { kind: 'stopped', failure: wrong };
     if (holdMs > 0) memory.heldEpoch = gate.evidence.epoch;
@@ -223,7 +222,7 @@ async function runStage(
     if (approval.kind === 'ended') return approval.end;
     memory.begunMs = host.elapsedMs();
     const proof = { faults: rest.faults, states: rest.states };
-    const failure = await takeStep(host, stage, { step, stageState: settled, proof, gate: passed });
+    const failure = await takeStep(host, stage, { step, stageState: settled, proof, gate });
     if (failure === 'outdated') continue;
     if (failure) return { kind: 'stopped', failure };
     memory.expected = remaining.slice(1);

@@ -38,6 +38,8 @@ export type GateResult =
       readonly heldMs: number;
       readonly evidence: GateEvidence;
       readonly services: Services;
+      /** When the servers were asked, by `elapsedMs`. The slowest answer can come seconds later. */
+      readonly askedAtMs: number;
       readonly expectation: Expectation;
       /** In ms. */
       readonly longestBreakMs: number;
@@ -115,6 +117,7 @@ export async function waitForGate(
   // When the gate could have passed first, if fewer requests had been in flight.
   let busySince: number | undefined;
   for (;;) {
+    const askedAtMs = host.elapsedMs();
     const services = await observeServices(host.platform, [...running, ...stopped, ...seeds], signal);
     if (signal.aborted) return { kind: 'interrupted' };
     const leader = soleLeader(services);
@@ -179,6 +182,7 @@ export async function waitForGate(
         if (writtenSince === state.passingSince) {
           return {
             kind: 'passed',
+            askedAtMs,
             heldMs: verdict.heldMs,
             evidence: evidenceOf(expectation, services),
             services,

@@ -12,9 +12,10 @@ import type { EngineHost } from '../ports/engine-ports.js';
 import { stampOf } from '../ports/platform.js';
 import type { Failure } from '../failures/failure.js';
 import { reseedsOf } from './reseed.js';
+import type { GateResult } from '../gate/wait-for-gate.js';
 import type { StepProof } from '../journal/events.js';
 import type { RunState, StepState } from '../run-state.js';
-import { observeServices, type Services, servingOf } from '../observe/cluster-snapshot.js';
+import { observeServices, servingOf } from '../observe/cluster-snapshot.js';
 import { reseedStamp } from '../observe/stage-state.js';
 
 function stampFor(state: RunState, stage: Stage, address: Address): string {
@@ -149,16 +150,15 @@ interface AllowedStep {
   readonly step: PlannedStep;
   readonly stageState: StageState;
   readonly proof: StepProof;
-  /** What the gate has seen, and when it has passed, by `elapsedMs`. */
-  readonly gate: { readonly services: Services; readonly atMs: number };
+  readonly gate: GateResult & { readonly kind: 'passed' };
 }
 
-/** A gate of this age still counts. A proof can take longer, and so does a lock check that meets a silent member. */
+/** Answers of this age still count. The gate or the proof can take longer, and so does a lock check that meets a silent member. */
 const FRESH_GATE_MS = 1000;
 
 /** Whether the members that served at the gate still have their roles. */
-async function stillHolds(host: EngineHost, { services, atMs }: AllowedStep['gate']): Promise<boolean> {
-  if (host.elapsedMs() - atMs <= FRESH_GATE_MS) return true;
+async function stillHolds(host: EngineHost, { services, askedAtMs }: AllowedStep['gate']): Promise<boolean> {
+  if (host.elapsedMs() - askedAtMs <= FRESH_GATE_MS) return true;
   const present = await observeServices(host.platform, servingOf(services), host.signal);
   return [...present.values()].every(({ address, mode }) => mode === services.get(address)?.mode);
 }
