@@ -42,19 +42,25 @@ export function campaignOf(args) {
 }
 
 /** @typedef {{ row: string, tries: number, failures: number, lostWrites: number }} Tally */
+/** @typedef {{ status: string, meta: { tally?: Tally } }} Result */
+
+/** A test that has failed has at least one failure. @param {Result} result @returns {Tally | []} */
+function tallyOf({ status, meta }) {
+  if (status !== 'failed') return meta.tally ?? [];
+  const { row = 'Other tests that failed', tries = 1, failures = 0, lostWrites = 0 } = meta.tally ?? {};
+  return { row, tries, failures: Math.max(1, failures), lostWrites };
+}
 
 /** Adds up what the tests have counted (`judge` in test/withstand/campaign.ts). @param {string} report of Vitest */
 export function campaignTable(report) {
   if (!existsSync(report)) return '';
-  /** @type {{ testResults: { assertionResults: { status: string, meta: { tally?: Tally } }[] }[] }} */
+  /** @type {{ testResults: { status: string, assertionResults: Result[] }[] }} */
   const { testResults } = JSON.parse(readFileSync(report, 'utf8'));
-  const tallies = testResults.flatMap((file) =>
-    file.assertionResults.flatMap(({ status, meta }) => {
-      if (status !== 'failed') return meta.tally ?? [];
-      const { row = 'Other tests that failed', tries = 1, failures = 0, lostWrites = 0 } = meta.tally ?? {};
-      return { row, tries, failures: Math.max(1, failures), lostWrites };
-    }),
-  );
+  const tallies = testResults.flatMap(({ status, assertionResults: tests }) => {
+    // A file can fail before its first test.
+    const isUnseen = status === 'failed' && tests.every((test) => test.status !== 'failed');
+    return [...tests, ...(isUnseen ? [{ status, meta: {} }] : [])].flatMap(tallyOf);
+  });
   const rows = [...new Set(tallies.map(({ row }) => row))].sort().map((row) => {
     /** @param {'tries' | 'failures' | 'lostWrites'} key */
     const sum = (key) => tallies.reduce((total, one) => total + (one.row === row ? one[key] : 0), 0);

@@ -34,14 +34,15 @@ const records = ['step-intent', 'step-acted'].flatMap((kind) =>
   ['seed', 'stop', 'fence', 'install', 'update'].map((step) => `${kind} ${step}`),
 );
 
-/** Twelve seeds in a row have each place with each kind of holder, and each holder with both ways. */
+/** Twelve seeds in a row have each place with each kind of holder, and each holder with both ways. The next twelve swap the ways. */
 export function takeoverOf(seed: number): Takeover {
   const random = randomFrom(seed, 'operators');
+  const round = Math.floor((seed - 1) / (withRun.length * holders.length));
   return {
     place: inTurn(withRun, seed),
     holder: inTurn(holders, seed),
     record: oneOf(random, records),
-    way: inTurn(['resume', 'rollback'] as const, Math.floor(seed / holders.length)),
+    way: inTurn(['resume', 'rollback'] as const, Math.floor(seed / holders.length) + round),
   };
 }
 
