@@ -67,11 +67,12 @@ export function agentsCommand(host: CommandHost): Command {
       const { openAgents } = cluster;
       if (openAgents === undefined)
         throw badInput(`${file} is not a DC/OS cluster.`, '  Only DC/OS has agents.');
-      if (options.check === undefined) await refuseDuringRun(context, cluster);
+      const earlier = await earlierRuns(context, cluster);
+      if (options.check === undefined) await refuseDuringRun(context, cluster, earlier);
       const interrupts = listenForInterrupts(context.warn);
       try {
         await withTransport(cluster, async (transport) => {
-          const agents = await openAgents(transport, await earlierRuns(context, cluster), interrupts.signal);
+          const agents = await openAgents(transport, earlier, interrupts.signal);
           if ('remedy' in agents) throw notReadyError(agents);
           if (options.export !== undefined) return exportTo(context, options.export, agents);
           host.end(await finish(context, { ...options, cluster: file }, cluster.name, agents, interrupts));
@@ -83,8 +84,12 @@ export function agentsCommand(host: CommandHost): Command {
 }
 
 /** A run that has stopped can wait for this command. The script itself keeps two updates of one agent apart. */
-async function refuseDuringRun(context: CommandContext, { reach, ensemble }: LiveCluster): Promise<void> {
-  const members = ensemble.map(({ address }) => address);
+async function refuseDuringRun(
+  context: CommandContext,
+  { reach, ensemble }: LiveCluster,
+  { masters }: EarlierRuns,
+): Promise<void> {
+  const members = [...new Set([...masters, ...addressesIn(ensemble)])];
   const holder = await zookeeperLock(reach, members).holder(deadline(3000));
   if (holder.kind === 'held' && holder.connected)
     throw new CommandError(exitStatus.locked, drivenLines(holder.by, context.palette));

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import type { AgentResult } from '../ports/task-data.js';
-import type { TaskState } from '../run-state.js';
+import type { StageProgress, TaskState } from '../run-state.js';
 import { knownAgents, unfinishedAfter } from './run-tasks.js';
+
+const stages = [{ number: 1 } as StageProgress];
 
 /** A round without outputs, as after a failure. */
 function round(results: Readonly<Record<string, AgentResult['result']>>): TaskState {
@@ -22,19 +24,21 @@ test('a run knows the agents of its preflight and of a round that failed', () =>
   const preflight: TaskState = { ...round({}), kind: 'preflight', done };
   const tasks = [preflight, round({ b: 'failed', c: 'done', d: 'done' }), round({ d: 'done' })];
   expect(knownAgents({ tasks })).toEqual(['a', 'b', 'c', 'd']);
-  expect(unfinishedAfter({ known: [], left: [] }, { tasks }).known).toEqual(['a', 'b', 'c']);
+  expect(unfinishedAfter({ known: [], left: [] }, { tasks, stages }).known).toEqual(['a', 'b', 'c']);
 });
 
 test('an agent stays left until a later run has it done', () => {
   const before = { known: ['a', 'b'], left: ['b', 'x'] };
-  expect(unfinishedAfter(before, { tasks: [] })).toEqual(before);
+  expect(unfinishedAfter(before, { tasks: [], stages })).toEqual(before);
   const tasks = [round({ b: 'done', c: 'unknown' })];
-  expect(unfinishedAfter(before, { tasks })).toEqual({ known: ['a', 'c'], left: ['x'] });
+  expect(unfinishedAfter(before, { tasks, stages })).toEqual({ known: ['a', 'c'], left: ['x'] });
 });
 
-test('a run that ends before its first round keeps the agents that were down', () => {
+test('a run that ends before its first round keeps the agents that were down, and after a change all', () => {
   const outputs = { knownAgents: ['a', 'b'], agentsLeft: [{ agent: 'b', seen: 'down' }] };
   const done = { at: 0, tookMs: 0, evidence: [], ignoredBy: null, outputs };
   const tasks: TaskState[] = [{ ...round({}), kind: 'preflight', done }];
-  expect(unfinishedAfter({ known: [], left: [] }, { tasks })).toEqual({ known: [], left: ['b'] });
+  const none = { known: [], left: [] };
+  expect(unfinishedAfter(none, { tasks, stages: [] })).toEqual({ known: [], left: ['b'] });
+  expect(unfinishedAfter(none, { tasks, stages })).toEqual({ known: ['a', 'b'], left: ['b'] });
 });

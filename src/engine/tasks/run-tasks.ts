@@ -60,13 +60,16 @@ export interface UnfinishedAgents {
 }
 
 /** The unfinished agents after one more run. Only its last round can finish an agent. */
-export function unfinishedAfter(before: UnfinishedAgents, state: Pick<RunState, 'tasks'>): UnfinishedAgents {
+export function unfinishedAfter(
+  before: UnfinishedAgents,
+  state: Pick<RunState, 'tasks' | 'stages'>,
+): UnfinishedAgents {
   const round = state.tasks.findLast(({ kind }) => kind === 'agents');
   const results = new Map(round?.agentResults.map(({ agent, result }) => [agent, result]));
   const open = (agents: readonly Address[]): readonly Address[] =>
     [...new Set(agents)].filter((agent) => results.get(agent) !== 'done');
   return {
-    known: open([...before.known, ...(round === undefined ? [] : knownAgents(state))]),
+    known: open([...before.known, ...(state.stages.length === 0 ? [] : knownAgents(state))]),
     left: open([...before.left, ...(outputsOf(state).agentsLeft ?? []).map(({ agent }) => agent)]),
   };
 }

@@ -180,8 +180,8 @@ describe('the inventory', () => {
   });
 
   test.each([
-    [{}, 1, []],
-    [{ except: ['pool:gpu'] }, 0, [{ agent: '10.1.0.2' }]],
+    [{}, 1, [{ agent: 'lost.example' }]],
+    [{ except: ['pool:gpu'] }, 0, [{ agent: '10.1.0.2' }, { agent: 'lost.example' }]],
   ])(
     'with %j, an agent that an earlier task has left outlasts the history',
     async (selection, logins, agentsLeft) => {

@@ -104,12 +104,9 @@ export async function readInventory(
   const certain = new Set([...withAttributes, ...earlier, ...only, ...privates, ...publics]);
   const isDoubtful = ({ address }: Agent): boolean => hasAttribute(except) && !certain.has(address);
   const selected = wanted.filter((agent) => !isDoubtful(agent));
-  const unnamed = inMesos.flatMap(({ address, name, attributes }) =>
-    address === null ? [{ address: name, attributes }] : [],
-  );
   const untouched = [
     ...wanted.filter(isDoubtful).map(({ address }) => ({ agent: address, seen: doubtful })),
-    ...select(unnamed, cluster).map(({ address }) => ({ agent: address, seen: withoutAddress })),
+    ...namesOnly(sources, inMesos).map((agent) => ({ agent, seen: withoutAddress })),
   ];
   const [clusterId = '', ...otherIds] = new Set(valuesOf('clusterId').filter((id) => id !== ''));
   return {
@@ -134,7 +131,17 @@ export async function readInventory(
 
 const doubtful =
   'not touched: Mesos has forgotten its attributes, and agents.except can mean it; name it in agents.private, .public or .except';
-const withoutAddress = 'Mesos has no address of it until it registers again';
+const withoutAddress =
+  'Mesos has no address of it; wait until it registers, or list its address in the cluster file';
+
+/** The names of the agents without an address, also of those that Mesos has forgotten since. */
+function namesOnly({ cluster, left = [] }: AgentSources, inMesos: readonly ListedAgent[]): readonly string[] {
+  const listed = inMesos.flatMap(({ address, name, attributes }) =>
+    address === null ? [{ address: name, attributes }] : [],
+  );
+  const forgotten = left.filter((one) => !isIPv4(one) && !inMesos.some(({ name }) => name === one));
+  return [...select(listed, cluster).map(({ address }) => address), ...forgotten];
+}
 
 /** Whether `agents.only` or `agents.except` has an entry `NAME:VALUE`. */
 function hasAttribute(names: readonly string[] = []): boolean {

@@ -1,5 +1,6 @@
 // The agents outside of a run. The masters show which configuration they must have.
 
+import { isIPv4 } from 'node:net';
 import { findMesosLeader } from '../../../clients/mesos-inventory.js';
 import type { HostFault } from '../../../engine/failures/host-fault.js';
 import type { Address } from '../../../model/ensemble.js';
@@ -27,7 +28,9 @@ export async function openAgents(hosts: Hosts, earlier: EarlierRuns): Promise<Cl
     ...new Set([...cluster.masters, ...earlier.masters]),
   ]);
   if ('remedy' in running) return running;
-  const sources = { ...hosts, access, masters: running.masters, left: earlier.left };
+  // The run has reported agents that had only a name. No command could ever finish that name.
+  const left = earlier.left.filter((agent) => isIPv4(agent));
+  const sources = { ...hosts, access, masters: running.masters, left };
   const [inventory, upgradeUrl] = await Promise.all([
     readInventory(sources, earlier.known),
     upgradeUrlOf(hosts, running.package),

@@ -65,6 +65,7 @@ export async function checkHosts(preflight: Preflight): Promise<Findings> {
     ...clockFaults(clocks.filter((clock) => 'offsetMs' in clock)),
     ...synchronisationFaults(known, knownNew),
   ];
+  const checked = known.filter(({ address }) => !unread.some(({ host }) => host === address));
   const list = describeEnsemble(plan.from);
   const outdated = known.filter((one) => one.serversSpec !== list).map((one) => one.address);
   const oldUpgrades = bootstrap.kind === 'known' ? bootstrap.oldUpgrades : 0;
@@ -76,7 +77,7 @@ export async function checkHosts(preflight: Preflight): Promise<Findings> {
     inventory.trouble !== null &&
       `only agents of the cluster file and of dcos-history were checked: ${inventory.trouble}`,
     ...inventory.notes,
-    `${known.length} masters and agents run DC/OS ${cluster.dcos.version}, and their clocks agree`,
+    `${checked.length} masters and agents run DC/OS ${cluster.dcos.version}, and their clocks agree`,
     ...ignored.map(
       ({ host, seen }) => `${host}: ${seen}; ignored: agentsRollout.failureBudget allows this agent to fail`,
     ),
