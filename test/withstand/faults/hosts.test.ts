@@ -25,6 +25,22 @@ const found: Readonly<Record<string, Scenario>> = {
     ],
     way: 'resume',
   },
+  // The observer took this for a second stop.
+  'a rollback stops the new member, so that a member with the old list can join': {
+    change: 'replace',
+    member: members[0],
+    faults: [
+      {
+        kind: 'restarted with other files',
+        host: members[2],
+        variant: 53,
+        record: 22,
+        delayMs: 0,
+        lastsMs: 8231,
+      },
+    ],
+    way: 'rollback',
+  },
 };
 
 describe('faults', () => {
