@@ -3,7 +3,7 @@
 import { describe } from 'vitest';
 import { allCases } from '../../support/all-cases.js';
 import { seeds } from '../campaign.js';
-import { members } from '../rig/hosts.js';
+import { members, spare } from '../rig/hosts.js';
 import { testOnHosts } from '../rig/hosts-test.js';
 import { attempt } from './attempt.js';
 import { type Scenario, scenarioOf } from './scenario.js';
@@ -22,11 +22,13 @@ const found: Readonly<Record<string, Scenario>> = {
         delayMs: 0,
         lastsMs: 9705,
       },
+      { kind: 'disk of a host full', host: members[2], variant: 4, record: 2, delayMs: 539, lastsMs: 3266 },
+      { kind: 'clock of a host stepped', host: spare, variant: 44, record: 4, delayMs: 250, lastsMs: 8782 },
     ],
     way: 'resume',
   },
-  // The observer took this for a second stop.
-  'a rollback stops the new member, so that a member with the old list can join': {
+  // This one still fails: see docs/benchmarks.md.
+  'a rollback stops no voter while a member with the old list waits to join': {
     change: 'replace',
     member: members[0],
     faults: [

@@ -1,3 +1,3 @@
 import { testMutations } from './test-mutations.js';
 
-await testMutations(0);
+await testMutations('mutated inputs: %s', 0);

@@ -19,7 +19,7 @@ function shortened(text: string): string {
 }
 
 /** Defines the tests of every second parser. The limit of time counts a whole process, so each core needs a file of its own. */
-export async function testMutations(half: 0 | 1): Promise<void> {
+export async function testMutations(title: string, half: 0 | 1): Promise<void> {
   const thread = await limitedThread('real-thread.ts');
   afterAll(() => thread.end());
   const own = new Map(
@@ -27,7 +27,7 @@ export async function testMutations(half: 0 | 1): Promise<void> {
   );
 
   test.for([...own])(
-    'mutated inputs: %s',
+    title,
     // The limits are those of the thread. This one only ends a parser that waits for ever.
     { timeout: inputs * 30 },
     async ([name, parser], { annotate, task }) => {

@@ -18,7 +18,7 @@ export function processFinder(
     const [program = '', ...args] = readFileSync(`/proc/${pid}/cmdline`, 'utf8').split('\0');
     const main = args.findIndex((arg) => arg.endsWith('.QuorumPeerMain'));
     if (!program.endsWith('java') || main < 0) return null;
-    return known.find((one) => one.pid === pid) ?? { pid, address, ...filesOf(pid, args[main + 1] ?? '') };
+    return known.find((one) => one.pid === pid) ?? { pid, address, id: idOf(pid, args[main + 1] ?? '') };
   };
   return () => {
     const found = readdirSync('/proc').flatMap((name) =>
@@ -30,15 +30,11 @@ export function processFinder(
   };
 }
 
-function filesOf(pid: number, configuration: string): Pick<ServerProcess, 'id' | 'listed'> {
+function idOf(pid: number, configuration: string): number | null {
   const onHost = (path: string): string => readFileSync(`/proc/${pid}/root/${path}`, 'utf8');
-  const settings = onHost(configuration);
-  const folder = /^dataDir=(.*)$/m.exec(settings)?.[1] ?? '';
+  const folder = /^dataDir=(.*)$/m.exec(onHost(configuration))?.[1] ?? '';
   const id = onHost(`${folder}/myid`).trim();
-  return {
-    id: /^\d+$/.test(id) ? Number(id) : null,
-    listed: settings.match(/(?<=^server\.\d+=)[^:]+/gm) ?? [],
-  };
+  return /^\d+$/.test(id) ? Number(id) : null;
 }
 
 function unlessGone<Found>(read: () => Found): Found | null {

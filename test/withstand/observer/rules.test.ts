@@ -3,8 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { type Role, Rules } from './rules.js';
 
-const listed = ['zk1', 'zk2', 'zk3'];
-const servers = [1, 2, 3].map((id) => ({ pid: 100 + id, address: `zk${id}`, id, listed }));
+const servers = [1, 2, 3].map((id) => ({ pid: 100 + id, address: `zk${id}`, id }));
 const role = (address: string, mode = 'follower', epoch = 1): Role => ({ address, mode, epoch });
 const broken = (rules: Rules): readonly string[] =>
   rules.findings().faults.map((line) => line.split(':')[0] ?? '');
@@ -57,13 +56,6 @@ describe('the end of a voter while another one does not serve', () => {
     expect(afterStop((rules) => rules.seeRole(role('zk3')))).toEqual([]));
   test('breaks a rule if that one has served only early in the gate', () =>
     expect(afterStop((rules) => rules.seeRole(role('zk3')), 5000)).toEqual(['one-at-a-time']));
-  test.each([
-    [['old', 'zk2', 'zk3'], []],
-    [['zk1', 'old', 'zk3'], ['one-at-a-time']],
-  ])('if that one runs with the list %j, it breaks %j', (other, expected) => {
-    const restarted = servers.map((one) => (one.id === 3 ? { ...one, listed: other } : one));
-    expect(afterStop((rules) => rules.seeProcesses(restarted))).toEqual(expected);
-  });
   test('breaks none if the campaign has caused it', () =>
     expect(afterStop((rules) => rules.disturb('zk1'))).toEqual([]));
 });

@@ -5,8 +5,6 @@ export interface ServerProcess {
   readonly pid: number;
   readonly address: string;
   readonly id: number | null;
-  /** The addresses of its server list at its start. */
-  readonly listed: readonly string[];
 }
 
 /** The answer of a server that serves, to `srvr`. */
@@ -101,12 +99,7 @@ export class Rules {
     const since = atMs - observationMs;
     const missing = this.#voters.filter((id) => (this.#servedAt.get(id) ?? -Infinity) < since);
     const voters = serving.filter(({ mode }) => mode !== 'observer').map(({ address }) => address);
-    // A server that has restarted with another list can get no quorum of votes. It joins when the voter that it does not list is gone.
-    const blocksAll = (address: string): boolean =>
-      missing.every((id) => this.#processes.some((one) => one.id === id && !one.listed.includes(address)));
-    const processes = this.#votersOn(voters).filter(
-      ({ address }) => address !== this.#disturbed && !blocksAll(address),
-    );
+    const processes = this.#votersOn(voters).filter(({ address }) => address !== this.#disturbed);
     this.#needed = missing.length === 0 ? null : { processes, missing };
   }
 
