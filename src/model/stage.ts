@@ -11,7 +11,8 @@ import type { Address } from './ensemble.js';
  *   empty.
  * - `update`: writes the new server list and restarts the server, or starts it if it is down.
  * - `start`: starts the server with its present server list.
- * - `restart`: restarts the server with its present server list: the stage restarts this member, or another one must lead.
+ * - `restart`: restarts the server with the old server list. The stage restarts this member, or another one must lead, or the
+ *   member can't join with the new list yet.
  *
  * Only by reconfiguration:
  * - `join`: starts the server with the present server list and itself. It copies the data and has no vote yet.

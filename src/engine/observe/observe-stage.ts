@@ -1,9 +1,11 @@
 // The present state of a stage, from observations and the journal.
 
+import { missingFrom } from '../../model/change.js';
 import { type Address, addressesIn, idOf } from '../../model/ensemble.js';
 import { familyOf } from '../../model/family.js';
 import { invariant } from '../../model/invariant.js';
 import type { Stage } from '../../planner/plan.js';
+import { traitsOf } from '../../planner/platform-traits.js';
 import { schedule } from '../../planner/schedule/schedule.js';
 import type { EngineHost } from '../ports/engine-ports.js';
 import { stampOf } from '../ports/platform.js';
@@ -15,7 +17,7 @@ import { readState } from './reconfigure-state.js';
 import { type ClusterSnapshot, servingOf, takeSnapshot, observeServices } from './cluster-snapshot.js';
 import type { StateReading } from './stage-state.js';
 import { seedContext } from './seed-state.js';
-import { noSchedule } from '../steps/take-step.js';
+import { acceptsOutage, noSchedule } from '../steps/take-step.js';
 import { goneIn, rulesOf, startedBy } from '../../planner/stage-state.js';
 
 /**
@@ -38,7 +40,14 @@ export async function observeStage(host: Observer, stage: Stage): Promise<StateR
     seeds: seedContext(state, stage),
     gone,
     down: startedBy(state.plan).filter((address) => !started.some(({ step }) => step.host === address)),
-    rules: rulesOf(state.plan, stage),
+    rules: {
+      ...rulesOf(state.plan, stage),
+      ...(traitsOf(state.plan.platform).supervised ? ({ isNewListFinal: true } as const) : {}),
+    },
+    // A start that fails would block a stage that can continue without it.
+    startable: acceptsOutage(state, stage)
+      ? []
+      : missingFrom(stage.ensemble, stage.from).filter((address) => !state.plan.down.includes(address)),
     loaded: state.loaded,
     // A rollback starts in the middle of the stage that it undoes.
     begun: hasBegun(state, stage) || state.undoes !== null,

@@ -40,14 +40,16 @@ export interface StageContext {
   readonly reseeds: readonly Address[];
   /** Members whose machines are gone. They are not observed. */
   readonly gone?: readonly Address[];
-  /** `rulesOf`; absent: none. */
-  readonly rules?: StageRules;
+  /** `rulesOf`, and that of the platform; absent: none. */
+  readonly rules?: StageRules & Pick<StageState, 'isNewListFinal'>;
   /** The server list that each process was started with, if the run observed it. */
   readonly loaded: readonly LoadedList[];
   /** Absent: the run has not begun. */
   readonly seeds?: SeedContext;
   /** Members that the plan starts with their present data, and the run has not started yet; absent: none. */
   readonly down?: readonly Address[];
+  /** Outgoing members that the run can start if they fail; absent: none. */
+  readonly startable?: readonly Address[];
   /** Whether the stage has begun: before that, every other member of its first ensemble must be up. */
   readonly begun: boolean;
 }
@@ -76,6 +78,9 @@ export function readStageState(context: StageContext, snapshot: ClusterSnapshot)
   const leaders = leadersOf(snapshot.services).filter((address) => addresses.includes(address));
   if (leaders.length > 1) return { kind: 'refused', failure: twoLeaders(leaders, snapshot) };
   const planned = context.seeds?.planned ?? [];
+  const startable = servers
+    .filter(({ address, running, fenced }) => !running && !fenced && !context.stopped?.includes(address))
+    .flatMap(({ address }) => (context.startable?.includes(address) ? [address] : []));
   return {
     kind: 'state',
     unwritten: context.openHosts.filter((address) => isUnwritten(context, snapshot, address)),
@@ -91,6 +96,7 @@ export function readStageState(context: StageContext, snapshot: ClusterSnapshot)
       ...context.rules,
       servers,
       leader: leaders[0] ?? null,
+      ...(startable.length > 0 ? { startable } : {}),
       ...(planned.length > 0 ? { seeds: planned } : {}),
       ...(planned.length > 0 && reconfigurableHost(snapshot) !== null ? { seedsFollow: true } : {}),
     },

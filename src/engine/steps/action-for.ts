@@ -61,7 +61,7 @@ export function actionFor(
         ...(stage.admits === undefined ? {} : { observers: listedObservers(state, stage) }),
       };
     case 'restart':
-      // Without `restarts`, a leader restarts with the old list, so that another server leads.
+      // Without `restarts`, the old list lets another server lead, or lets this one join.
       return {
         kind: 'update',
         address,

@@ -57,6 +57,11 @@ function endless({ kind, host }: PlannedStep, tries: readonly StepState[]): Fail
   };
 }
 
+/** The operator agreed to the outages of the plan, stage by stage. For a rollback, an incomplete state would be worse. */
+export function acceptsOutage({ undoes }: RunState, { fullStop, steps }: Stage): boolean {
+  return fullStop || steps.some((planned) => planned.failureTolerance < 0) || undoes !== null;
+}
+
 /** Why the first step of `schedule` must not be taken; null: it can be. */
 export function objection(
   host: EngineHost,
@@ -84,13 +89,9 @@ export function objection(
     const tries = taken.filter((one) => one.step.host === step.host);
     if (tries.length >= MAX_TRIES) return endless(step, tries);
   }
-  // The operator agreed to the outages of the plan, stage by stage.
-  const foreseen = stage.steps.some((planned) => planned.failureTolerance < 0);
-  // For a rollback, an incomplete state would be worse.
-  const agreed = stage.fullStop || foreseen || state.undoes !== null;
   // A server must not stop for a later step that the run would refuse.
   const outage = (step.kind === 'stop' ? schedule : [step]).find((one) => one.failureTolerance < 0);
-  if (outage === undefined || agreed) return null;
+  if (outage === undefined || acceptsOutage(state, stage)) return null;
   return {
     code: 'no-schedule',
     responsible: 'cluster',
@@ -126,7 +127,7 @@ export function isTaken({ kind, host }: Pick<PlannedStep, 'kind' | 'host'>, stag
     case 'start':
       return server.running;
     case 'restart':
-      return server.running && (stageState.restarts === undefined || server.holds === 'to');
+      return server.running && server.holds === (stageState.restarts === undefined ? 'from' : 'to');
     case 'install':
     case 'update':
       return server.running && server.installed && server.holds === 'to';

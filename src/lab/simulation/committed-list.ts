@@ -8,7 +8,7 @@ import {
   quorumOf,
   sameEnsemble,
 } from '../../model/ensemble.js';
-import { serverAt, type Servers, type SimulatedServer } from './server.js';
+import { isSeed, serverAt, type Servers, type SimulatedServer } from './server.js';
 
 /**
  * The service of all servers in phase `in` under this list. `voters` can lead: the members of the list, by ascending id.
@@ -68,9 +68,13 @@ export function learn(server: SimulatedServer, list: Ensemble, version: number):
   if (server.process !== null) server.process.list = list;
 }
 
-/** Whether a starting server is in its own list. If not, it exits: 'My id … not in the peer list' (3.8.0). */
-export function isInOwnList({ list, address }: SimulatedServer): boolean {
-  return list !== null && idOf(list, address) !== undefined;
+/**
+ * Whether a starting server is in its own list. If not, it exits: 'My id … not in the peer list' (3.8.0). The file of a seed has a
+ * line for the seed, which `list` leaves out.
+ */
+export function isInOwnList(server: SimulatedServer): boolean {
+  const { list, listVersion, address } = server;
+  return list !== null && (idOf(list, address) !== undefined || (listVersion === null && isSeed(server)));
 }
 
 /** A list version as servers write it: the zxid of a change in the first epoch. */

@@ -241,10 +241,11 @@ function failureTolerance(topology: Topology, moment: Moment, depth: FailureTole
   return failureToleranceOf(topology, votersOf(topology, moment), moment, depth);
 }
 
-/** The host runs again: with the new list, an empty disk, or unchanged. */
+/** The host runs again: with the new list, the old one, an empty disk, or unchanged. */
 function started(down: Moment, kind: 'install' | 'update' | 'start' | 'restart', bit: ServerSet): Moment {
   const back = { ...down, running: down.running | bit };
-  if (kind === 'start' || kind === 'restart') return back;
+  if (kind === 'start') return back;
+  if (kind === 'restart') return { ...back, to: down.to & ~bit, from: down.from | bit };
   const updated = { ...back, to: down.to | bit, from: down.from & ~bit, fenced: down.fenced & ~bit };
   if (kind === 'update') return updated;
   return {

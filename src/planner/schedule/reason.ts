@@ -60,6 +60,8 @@ function restartReason({ topology, before, step }: StepContext): string {
       ? 'the leader is last: one election instead of several'
       : 'it leads: the others elect a new leader';
   }
+  if (before.leader !== step.server)
+    return 'it can’t join with its list: it gets the list of the others and serves before another server stops';
   const { leader } = step.effect.after;
   const next = leader < 0 ? 'another member' : nameOf(topology, 1 << leader);
   if ((topology.outgoingMembers & (1 << before.leader)) !== 0)

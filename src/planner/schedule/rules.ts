@@ -47,6 +47,14 @@ export function allowedSteps(
   );
 }
 
+/** A step that no stage needs, if it is safe and its server serves afterwards. Otherwise null. */
+export function allowedReturn(topology: Topology, moment: Moment, step: ServerStep): AllowedStep | null {
+  if (!canBegin(topology, moment, step, 'strict')) return null;
+  const effect = stepEffect(topology, moment, step, 'leader');
+  const serves = (effect.after.serving & (1 << step.server)) !== 0;
+  return serves && isSafeAfter(topology, moment, step, effect.after) ? { ...step, effect } : null;
+}
+
 /**
  * Members with the new list can't follow a leader that leaves, or whose id changes. So it can also restart with the old list, and
  * another member leads. A leader that leaves does this only if its stop would leave no member that can restart without an outage.

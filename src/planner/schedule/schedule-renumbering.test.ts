@@ -92,17 +92,20 @@ describe('a member that crashed and returned with the old list', () => {
     });
   });
 
-  test('does not prevent a rollback: it serves again when the new member has stopped', () => {
+  test('does not prevent a rollback: it joins before the new member stops, or else by that stop', () => {
     const back = servers.map((one) => ({
       ...one,
       holds: one.address === '.230' ? ('from' as const) : ('to' as const),
     }));
     const undo = { ...stageState, from: to, to: from, fresh: [], servers: back };
-    for (const serving of [
-      ['.230', '.236'],
-      ['.149', '.230', '.236'],
-    ])
-      expect(schedule({ ...undo, serving })?.[0]).toMatchObject({ kind: 'stop', host: '.230' });
+    const [stop, all] = [{ kind: 'stop', host: '.230' }, ['.149', '.230', '.236']];
+    const keptOut = { ...undo, serving: ['.230', '.236'] };
+    expect(schedule(keptOut)?.slice(0, 2)).toMatchObject([
+      { kind: 'restart', host: '.149', serving: all },
+      stop,
+    ]);
+    expect(schedule({ ...keptOut, isNewListFinal: true })?.[0]).toMatchObject(stop);
+    expect(schedule({ ...undo, serving: all })?.[0]).toMatchObject(stop);
   });
 
   test('joins by itself where a quorum without the new member serves', () => {

@@ -1,14 +1,16 @@
 // Order of steps in a stage.
 
+import { setOf } from '../../model/bit-set.js';
 import { at } from '../../model/invariant.js';
 import { momentOf, playSteps } from '../predict/predict.js';
 import { topologyOf } from '../../proof/zookeeper/topology.js';
 import { isReconfigure } from '../predict/reconfigure.js';
+import { safestSteps } from './detours.js';
 import { fullStopSteps } from './full-stop.js';
 import { reasonFor } from './reason.js';
 import { pendingSeeds } from './seeds.js';
 import { keyedReconfigure } from './reconfigure.js';
-import { cheapestSteps, type ExcludedSteps, stepKey } from './search.js';
+import { type ExcludedSteps, stepKey } from './search.js';
 import type { StageState } from '../stage-state.js';
 import type { PlannedAction, PlannedStep, KeyedSchedule } from './planned-step.js';
 
@@ -27,7 +29,9 @@ export function keyedSchedule(stageState: StageState, excluded: ExcludedSteps): 
   const { fullStop } = stageState;
   const topology = topologyOf(stageState);
   const start = momentOf(topology, stageState);
-  const found = fullStop ? fullStopSteps(topology, start) : cheapestSteps(topology, start, excluded);
+  const startable = setOf(stageState.startable?.map((address) => topology.addresses.indexOf(address)) ?? []);
+  const search = { topology, excluded, canRevert: stageState.isNewListFinal !== true, startable };
+  const found = fullStop ? fullStopSteps(topology, start) : safestSteps(search, start);
   if (found === null) return null;
   const moments = [start, ...found.map((step) => step.effect.after)];
   const steps = found.map((step, index): PlannedAction => ({

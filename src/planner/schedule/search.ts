@@ -25,14 +25,6 @@ export function cheapestSteps(
   topology: Topology,
   start: Moment,
   excluded: ExcludedSteps,
-): readonly AllowedStep[] | null {
-  return cheapest(topology, start, excluded, 'strict') ?? cheapest(topology, start, excluded, 'lenient');
-}
-
-function cheapest(
-  topology: Topology,
-  start: Moment,
-  excluded: ExcludedSteps,
   strictness: Strictness,
 ): readonly AllowedStep[] | null {
   const first: Effect = { after: start, elections: 0, failureTolerance: 0 };

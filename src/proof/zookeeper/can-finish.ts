@@ -47,11 +47,11 @@ function canContinue(
   const { up, blank } = state;
   const point = at(points, state.point);
   const hearing = hearingAt(topology, point.to);
-  const before = new Map(script.servers.map((one) => [one.address, one.holds]));
+  const hasList = new Set(script.servers.filter((one) => one.holds !== 'nothing').map((one) => one.address));
   const canReplan = (leader: number, group: ServerSet): boolean =>
     replan(
       observableState(topology.addresses, point, { up, leader, group }, (address, server) =>
-        has(point.to, server) ? 'to' : (before.get(address) ?? 'nothing'),
+        has(point.to, server) ? 'to' : hasList.has(address) ? 'from' : 'nothing',
       ),
     );
   const services =

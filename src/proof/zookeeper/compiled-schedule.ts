@@ -99,6 +99,7 @@ export function compileSchedule(script: Script): CompiledSchedule {
     if (kind !== 'stop') fenced = kind === 'fence' ? fenced | target : fenced & ~target;
     if (kind === 'install') installed |= target;
     if (kind === 'install' || kind === 'update' || (kind === 'restart' && topology.restarts)) to |= target;
+    else if (kind === 'restart' && !topology.unchanged) to &= ~target;
     serving = setOfHosts(after);
   }
   const end = { step: script.steps.length, kind: null, target: 0, to, due, revivable, fenced, installed };

@@ -112,6 +112,7 @@ function factsAt(script: Script, { step, phase }: State): Facts {
     due = runs ? serversOf([...due, host]) : without(due, [host]);
     revivable = kind === 'stop' ? serversOf([...revivable, host]) : without(revivable, [host]);
     if (kind === 'install' || kind === 'update') holds.set(host, 'to');
+    if (kind === 'restart') holds.set(host, 'from');
   }
   const host = script.steps[step]?.host;
   const ensembles = { from: script.from, to: script.to };

@@ -36,7 +36,6 @@ export function forbidden(servers: SimulatedServers, action: Action, stage: Stag
     (address) =>
       address !== action.address &&
       !waitsForOthers(servers, address) &&
-      !isKeptOutBy(servers, address, action.address) &&
       (serving.length > 0 ? !serving.includes(address) : servers.server(address).process === null),
   );
   return missing === undefined ? null : `${missing} does not serve already`;
@@ -85,13 +84,6 @@ function waitsForOthers(servers: SimulatedServers, address: Address): boolean {
   const { leader } = servers.service;
   const led = leader === null ? undefined : servers.server(leader).process?.list;
   return list !== undefined && led !== undefined && !sameEnsemble(list, led);
-}
-
-/** A running server joins only a quorum of its own list. It can't while the quorum depends on `other`, which that list lacks. */
-function isKeptOutBy(servers: SimulatedServers, address: Address, other: Address): boolean {
-  const list = servers.server(address).process?.list;
-  if (list === undefined || idOf(list, other) !== undefined) return false;
-  return list.filter((one) => servers.serving.includes(one.address)).length < quorumOf(list.length);
 }
 
 /** Members that stay, except lost members that this stage restores, and machines that are gone. */

@@ -27,7 +27,6 @@ const found: Readonly<Record<string, Scenario>> = {
     ],
     way: 'resume',
   },
-  // This one still fails: see docs/benchmarks.md.
   'a rollback stops no voter while a member with the old list waits to join': {
     change: 'replace',
     member: members[0],

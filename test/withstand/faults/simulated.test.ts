@@ -19,10 +19,11 @@ import { triedBy } from '../rig/simulated.js';
 const trials = trialsFolder();
 
 /**
- * Seeds that have failed, both by a fault of the test rig. 128: a rollback must stop the new member before a restarted member can
- * join. 224: the simulation took a paused server without a vote for a seed.
+ * Seeds that have failed. 128: a rollback stopped the new member while a restarted member could not join. 786: the run fenced an
+ * outgoing member that it still needed, after half a restart. 224 and 735 were faults of the simulation: it took a paused server
+ * without a vote for a seed, and did not start a seed with `reconfigEnabled`.
  */
-const failedSeeds: readonly number[] = [128, 224];
+const failedSeeds: readonly number[] = [128, 224, 735, 786];
 
 /** Begins a fault, and returns its repair. */
 type Cause = (trial: Trial, host: string, random: Random) => () => void;

@@ -1,0 +1,71 @@
+// After a fault, a step backwards can be the safer way: it brings a member back before another one stops.
+
+import { membersOf, type ServerSet } from '../../model/bit-set.js';
+import type { Topology } from '../../proof/zookeeper/topology.js';
+import type { Moment, ServerStep } from '../predict/predict.js';
+import { allowedReturn, type AllowedStep } from './rules.js';
+import { cheapestSteps, type ExcludedSteps, stepKey } from './search.js';
+
+/** The search of one stage. */
+export interface DetourSearch {
+  readonly topology: Topology;
+  readonly excluded: ExcludedSteps;
+  /** Whether a member with the new list can get the old one back. */
+  readonly canRevert: boolean;
+  /** Outgoing members that are down, and that the run can start. */
+  readonly startable: ServerSet;
+}
+
+type Steps = readonly AllowedStep[];
+
+/** The steps that complete the stage; null: there are none. Outgoing members start again only if that saves an outage. */
+export function safestSteps(search: DetourSearch, start: Moment): Steps | null {
+  const direct = withoutStarts(search, start);
+  if (outagesIn(direct) === 0) return direct;
+  const down = search.startable & ~start.running & ~start.fenced;
+  const detour = after(search, start, 'start', down, (moment) => safestSteps(search, moment));
+  return outagesIn(detour) < outagesIn(direct) ? detour : direct;
+}
+
+/** A voter stops while a member waits for that stop only if no revert brings the member in, or if reverts cost the service. */
+function withoutStarts(search: DetourSearch, start: Moment): Steps | null {
+  const strict = cheapestSteps(search.topology, start, search.excluded, 'strict');
+  if (strict !== null) return strict;
+  const lenient = cheapestSteps(search.topology, start, search.excluded, 'lenient');
+  const detour = afterReverts(search, start);
+  return outagesIn(detour) <= outagesIn(lenient) ? detour : lenient;
+}
+
+/** A member with the new list can't join while the leader, or its quorum, needs a server that this list lacks. */
+function afterReverts(search: DetourSearch, start: Moment): Steps | null {
+  const { topology, excluded, canRevert } = search;
+  if (!canRevert || start.leader < 0 || topology.restarts || topology.unchanged) return null;
+  const waiting = topology.survivors & ~topology.fresh & start.running & start.to & ~start.serving;
+  return after(
+    search,
+    start,
+    'restart',
+    waiting,
+    (moment) => cheapestSteps(topology, moment, excluded, 'strict') ?? afterReverts(search, moment),
+  );
+}
+
+/** A step of this kind on the first of `servers` that it brings back, and then the `rest`. */
+function after(
+  { topology, excluded }: DetourSearch,
+  start: Moment,
+  kind: ServerStep['kind'],
+  servers: ServerSet,
+  rest: (moment: Moment) => Steps | null,
+): Steps | null {
+  const [step] = membersOf(servers)
+    .filter((server) => !excluded.has(stepKey(start, { kind, server })))
+    .flatMap((server) => allowedReturn(topology, start, { kind, server }) ?? []);
+  if (step === undefined) return null;
+  const others = rest(step.effect.after);
+  return others === null ? null : [step, ...others];
+}
+
+function outagesIn(steps: Steps | null): number {
+  return steps?.filter(({ effect }) => effect.failureTolerance < 0).length ?? Infinity;
+}
