@@ -8,7 +8,8 @@ const invisible = /(?![\n\t])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/gu;
  * same meaning, so JSON stays exact.
  */
 export function visible(text: string): string {
-  return text.replaceAll(invisible, escaped);
+  // Classes of Unicode are slower than a range, and most text is ASCII.
+  return text.replaceAll(/[^\n -~]+/g, (others) => others.replaceAll(invisible, escaped));
 }
 
 function escaped(character: string): string {

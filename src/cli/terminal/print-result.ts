@@ -8,7 +8,8 @@ import type { CommandContext } from './terminal.js';
 
 /** How a value reads. Text stands for HTML where there is none. */
 export interface Views<T> {
-  readonly text: (value: T, palette: Palette, columns: number) => string;
+  /** A long text comes in pieces of whole lines. */
+  readonly text: (value: T, palette: Palette, columns: number) => string | Iterable<string>;
   readonly markdown: (value: T) => string;
   readonly html?: (value: T) => string;
 }
@@ -21,10 +22,11 @@ export function printResult<T extends object>(
 ): void {
   if (output === 'json') terminal.out(`${JSON.stringify(value, null, 2)}\n`);
   else if (output === 'markdown') terminal.out(markdown(value));
-  else
-    terminal.out(
-      output === 'html' && html !== undefined ? html(value) : text(value, resultPalette, resultColumns),
-    );
+  else if (output === 'html' && html !== undefined) terminal.out(html(value));
+  else {
+    const pieces = text(value, resultPalette, resultColumns);
+    for (const piece of typeof pieces === 'string' ? [pieces] : pieces) terminal.out(piece);
+  }
 }
 
 /** The views of a document that stands for the value. */

@@ -52,13 +52,17 @@ function parseLine(line: string): ParsedLine {
   return header.success ? { kind: 'foreign', header: header.data, message } : { kind: 'broken', message };
 }
 
-const stepRecords: readonly unknown[] = ['step-intent', 'step-acted', 'step-done'];
+const stepRecords = ['step-intent', 'step-acted', 'step-done'] as const;
+let stepSchemas: ReadonlyMap<unknown, z.ZodType> | undefined;
 
-/** The schemas of these kinds change no value, and the copy that zod makes needs twice the memory. */
+/** Most lines of a long journal. Their schemas change no value, so a compiled check is enough: it makes no copy and is faster. */
 function isStepRecord(value: unknown): value is JournalRecord {
-  const isStep =
-    typeof value === 'object' && value !== null && 'kind' in value && stepRecords.includes(value.kind);
-  return isStep && journalRecordSchema.safeParse(value).success;
+  if (typeof value !== 'object' || value === null || !('kind' in value)) return false;
+  stepSchemas ??= new Map(
+    stepRecords.map((kind) => [kind, z.compile(z.getDiscriminatedOption(journalRecordSchema, kind))]),
+  );
+  const schema = stepSchemas.get(value.kind);
+  return schema !== undefined && z.validate(schema, value);
 }
 
 function fault(line: number, message: string): JournalFault {

@@ -5,7 +5,7 @@ import { planFingerprint } from '../plan/fingerprint.js';
 import { seenLines } from '../../engine/journal/event-wording.js';
 import { corrections, nextCommands, openRun } from '../status/failure-text.js';
 import { documentMarkdown } from '../text/document-markdown.js';
-import { documentText } from '../text/document-text.js';
+import { documentPieces } from '../text/document-text.js';
 import { type Document, list, paragraph, reference, type Section, section, span } from '../text/document.js';
 import type { Palette } from '../text/palette.js';
 import { buildReportBody, type ReportSources } from './report-body.js';
@@ -68,14 +68,14 @@ function referenceSections(report: RunReport): readonly Section[] {
   );
 }
 
-/** The report for a terminal, ending in a line break. */
+/** The report for a terminal, in pieces of whole lines. */
 export function reportText(
   report: RunReport,
   palette: Palette,
   columns?: number,
   extent: 'short' | 'full' = 'short',
-): string {
-  return documentText(reportDocument(report, extent), palette, columns, extent);
+): Iterable<string> {
+  return documentPieces(reportDocument(report, extent), palette, columns, extent);
 }
 
 /** The whole report as Markdown, ending in a line break. */

@@ -21,7 +21,9 @@ test('lost writes are an alarm', () => {
   const members = [{ address: '10.0.0.1', checked: 900, lost: 2, examples: ['a', 'b'] }];
   const report = { ...finished, verifiedWrites: { acknowledged: 900, lost: 2, members } };
   expect(tonesOf(report)).toEqual({ Data: 'bad' });
-  expect(reportText(report, plainPalette)).toMatch(/Lost writes\n.*examples\n.*10\.0\.0\.1 +900 +2 +a, b/);
+  expect([...reportText(report, plainPalette)].join('')).toMatch(
+    /Lost writes\n.*examples\n.*10\.0\.0\.1 +900 +2 +a, b/,
+  );
 });
 
 test('more time without writes than planned needs attention', () => {

@@ -134,11 +134,11 @@ describe('views of a run', () => {
   test('the reports of a finished and of a stopped run match their golden files', async () => {
     const finished = buildReport({ state: stateAfter(records.length), records, measured });
     const stopped = buildReport({ state: stateAfter(10), records: records.slice(0, 10), measured });
-    await expect(reportText(finished, plainPalette)).toMatchFileSnapshot(
+    await expect([...reportText(finished, plainPalette)].join('')).toMatchFileSnapshot(
       '../../../test/golden/view/report.txt',
     );
     await expect(reportMarkdown(finished)).toMatchFileSnapshot('../../../test/golden/view/report.md');
-    await expect(reportText(stopped, plainPalette)).toMatchFileSnapshot(
+    await expect([...reportText(stopped, plainPalette)].join('')).toMatchFileSnapshot(
       '../../../test/golden/view/stopped.txt',
     );
   });
@@ -148,7 +148,7 @@ describe('views of a run', () => {
     const state: RunState = { ...stateAfter(records.length), purpose: 'simulation', simulation };
     const struck = ['t=00012.340 s  crash  10.0.0.3  back in 3000 ms'];
     const report = buildReport({ state, records, measured, injected: struck });
-    await expect(reportText(report, plainPalette)).toMatchFileSnapshot(
+    await expect([...reportText(report, plainPalette)].join('')).toMatchFileSnapshot(
       '../../../test/golden/view/simulated.txt',
     );
     await expect(reportMarkdown(report)).toMatchFileSnapshot('../../../test/golden/view/simulated.md');

@@ -7,6 +7,7 @@ import {
   type Fact,
   type Inline,
   isNumeric,
+  type Item,
   plainText,
   type Section,
   spansOf,
@@ -19,23 +20,36 @@ import { textColumns, textWidth, wrapped } from './wrapped.js';
  * The document, ending in a line break. No line is longer than `columns`, except verbatim ones. The short form has no
  * reference and no details.
  */
-export function documentText(
+export function documentText(...args: Parameters<typeof documentPieces>): string {
+  return [...documentPieces(...args)].join('');
+}
+
+/** About 50 kB. */
+const linesInPiece = 500;
+
+/** {@link documentText} in pieces of whole lines. The text of a long run would take more memory than its journal. */
+export function* documentPieces(
   { title, blocks, sections = [] }: Document,
   palette: Palette,
   columns: number = textColumns,
   extent: 'short' | 'full' = 'full',
-): string {
-  const shown = extent === 'full' ? sections : sections.flatMap(withoutReference);
-  const lines = [
-    ...(title === undefined ? [] : headingText(title, palette, columns)),
-    ...blocksText(blocks, '', palette, columns),
-    ...shown.flatMap((one) => [
-      '',
-      ...headingText(one.title, palette, columns),
-      ...blocksText(one.blocks, '  ', palette, columns),
-    ]),
-  ];
-  return `${joinLines(lines)}\n`;
+): Generator<string> {
+  let piece = title === undefined ? [] : [...headingText(title, palette, columns)];
+  function* add(lines: Iterable<string>): Generator<string> {
+    for (const line of lines) {
+      if (piece.length >= linesInPiece) {
+        yield `${joinLines(piece)}\n`;
+        piece = [];
+      }
+      piece.push(line);
+    }
+  }
+  yield* add(blocksLines(blocks, '', palette, columns));
+  for (const one of extent === 'full' ? sections : sections.flatMap(withoutReference)) {
+    piece.push('', ...headingText(one.title, palette, columns));
+    yield* add(blocksLines(one.blocks, '  ', palette, columns));
+  }
+  yield `${joinLines(piece)}\n`;
 }
 
 function withoutReference(one: Section): readonly Section[] {
@@ -54,24 +68,29 @@ export function blocksText(
   palette: Palette,
   columns: number = textColumns,
 ): readonly string[] {
-  return blocks.flatMap((block, index) => {
-    const before = blocks[index - 1];
-    const isApart = before !== undefined && (before.kind === 'table' || block.kind === 'table');
-    return [...(isApart ? [''] : []), ...blockText(block, indent, palette, columns)];
-  });
+  return [...blocksLines(blocks, indent, palette, columns)];
 }
 
-function blockText(block: Block, indent: string, palette: Palette, columns: number): readonly string[] {
+function* blocksLines(
+  blocks: readonly Block[],
+  indent: string,
+  palette: Palette,
+  columns: number,
+): Generator<string> {
+  for (const [index, block] of blocks.entries()) {
+    const before = blocks[index - 1];
+    if (before !== undefined && (before.kind === 'table' || block.kind === 'table')) yield '';
+    if (block.kind === 'details') yield `${indent}${block.title}`;
+    yield* blockLines(block, indent, palette, columns);
+  }
+}
+
+function blockLines(block: Block, indent: string, palette: Palette, columns: number): Iterable<string> {
   switch (block.kind) {
     case 'paragraph':
       return wrapped(inlineText(block.text, palette), indent, indent, columns);
     case 'list':
-      return block.items.flatMap(({ text, more }) => [
-        ...wrapped(inlineText(text, palette), `${indent}    `, indent, columns),
-        ...more.flatMap((line) =>
-          wrapped(inlineText(line, palette), `${indent}      `, `${indent}    - `, columns),
-        ),
-      ]);
+      return listLines(block.items, indent, palette, columns);
     case 'numbered':
       return block.items.flatMap(({ text }, index) => {
         const number = `${indent}${String(index + 1).padStart(3)}  `;
@@ -80,11 +99,24 @@ function blockText(block: Block, indent: string, palette: Palette, columns: numb
     case 'code':
       return block.lines.map((line) => `${indent}${line}`);
     case 'details':
-      return [`${indent}${block.title}`, ...blocksText(block.blocks, `${indent}  `, palette, columns)];
+      return blocksLines(block.blocks, `${indent}  `, palette, columns);
     case 'facts':
       return factsText(block.facts, indent, palette, columns);
     case 'table':
-      return tableText(block, indent, palette, columns);
+      return tableLines(block, indent, palette, columns);
+  }
+}
+
+function* listLines(
+  items: readonly Item[],
+  indent: string,
+  palette: Palette,
+  columns: number,
+): Generator<string> {
+  for (const { text, more } of items) {
+    yield* wrapped(inlineText(text, palette), `${indent}    `, indent, columns);
+    for (const line of more)
+      yield* wrapped(inlineText(line, palette), `${indent}      `, `${indent}    - `, columns);
   }
 }
 
@@ -105,13 +137,18 @@ function factsText(
 /** In a narrow window the terminal breaks the lines of a wide table: a cell with a word a line would be harder to read. */
 const narrowestCell = 16;
 
-function tableText(table: TableBlock, indent: string, palette: Palette, columns: number): readonly string[] {
+function* tableLines(
+  table: TableBlock,
+  indent: string,
+  palette: Palette,
+  columns: number,
+): Generator<string> {
   const { head, rows } = table;
   const widths = head.map((title, column) =>
     rows.reduce((width, row) => Math.max(width, textWidth(plainText(row[column] ?? ''))), textWidth(title)),
   );
   const numeric = head.map((_, column) => isNumeric(table, column));
-  return [head, ...rows].flatMap((row) => {
+  for (const row of [head, ...rows]) {
     const cells = row.map((cell, column) => {
       const missing = ' '.repeat((widths[column] ?? 0) - textWidth(plainText(cell)));
       const text = inlineText(cell, palette);
@@ -121,11 +158,12 @@ function tableText(table: TableBlock, indent: string, palette: Palette, columns:
     const last = cells.pop() ?? '';
     const start = `${indent}${cells.map((cell) => `${cell}  `).join('')}`;
     const width = textWidth(start);
-    return wrapped(last, ' '.repeat(width), start, Math.max(columns, width + narrowestCell));
-  });
+    yield* wrapped(last, ' '.repeat(width), start, Math.max(columns, width + narrowestCell));
+  }
 }
 
 function inlineText(text: Inline, palette: Palette): string {
+  if (typeof text === 'string') return text;
   return spansOf(text)
     .map((part) => {
       if (typeof part === 'string') return part;

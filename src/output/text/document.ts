@@ -121,6 +121,7 @@ export function spansOf(text: Inline): readonly (string | Span)[] {
 
 /** The line without its styles. */
 export function plainText(text: Inline): string {
+  if (typeof text === 'string') return text;
   return spansOf(text)
     .map((part) => (typeof part === 'string' ? part : part.text))
     .join('');

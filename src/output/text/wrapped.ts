@@ -9,18 +9,20 @@ export const textColumns = 110;
 
 /** Marks join the character before them. */
 const mark = /\p{M}/u;
+const notAscii = /[^ -~]/;
 
 /** The columns that a text takes in a terminal. Colours take none. */
 export function textWidth(text: string): number {
-  if (/^[ -~]*$/.test(text)) return text.length;
+  if (!notAscii.test(text)) return text.length;
   let width = 0;
   for (const character of stripVTControlCharacters(text))
-    if (!mark.test(character)) width += eastAsianWidth(character.codePointAt(0) ?? 0);
+    if (character <= '~') width += 1;
+    else if (!mark.test(character)) width += eastAsianWidth(character.codePointAt(0) ?? 0);
   return width;
 }
 
 /** A space where a line can break. The spaces of a duration such as `2 min 00 s` are none. */
-const breakable = /(?<=\S)(?=\s)(?!(?<=\d)\s(?:ms|s|min|h)\b)(?!(?<=\d (?:min|h))\s\d)/;
+const breakable = /\s(?<=\S\s)(?!(?<=\d\s)(?:ms|s|min|h)\b)(?!(?<=\d (?:min|h)\s)\d)/g;
 
 /**
  * Breaks a line at its spaces, but not inside a duration. `first` starts the first line, `rest` the others. White space
@@ -32,16 +34,24 @@ export function wrapped(
   first: string = rest,
   columns: number = textColumns,
 ): readonly string[] {
-  if (textWidth(first) + textWidth(text) <= columns) return [(first + text).trimEnd()];
+  let width = textWidth(first);
+  if (width + textWidth(text) <= columns) return [(first + text).trimEnd()];
   const lines: string[] = [];
-  let line = first;
-  for (const [index, word] of text.split(breakable).entries()) {
-    if (index > 0 && textWidth(line) + textWidth(word) > columns) {
-      lines.push(line.trimEnd());
-      line = rest + word.trimStart();
-    } else line += word;
+  // `start`: what the line has before `from`.
+  let [start, from, word] = [first, 0, 0];
+  const isAscii = !notAscii.test(text);
+  while (word < text.length) {
+    breakable.lastIndex = word + 1;
+    const end = breakable.test(text) ? breakable.lastIndex - 1 : text.length;
+    width += isAscii ? end - word : textWidth(text.slice(word, end));
+    if (word > 0 && width > columns) {
+      lines.push((start + text.slice(from, word)).trimEnd());
+      [start, from] = [rest + text.slice(word, end).trimStart(), end];
+      width = textWidth(start);
+    }
+    word = end;
   }
-  return [...lines, line.trimEnd()];
+  return [...lines, (start + text.slice(from)).trimEnd()];
 }
 
 /** Escape sequences for colours take no cell. */
