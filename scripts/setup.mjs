@@ -21,7 +21,7 @@ const systemPrograms = {
   mvn: 'maven',
   javac: 'default-jdk-headless',
   spin: 'spin',
-  'ansible-playbook': 'ansible-core',
+  'ansible-playbook': 'ansible-core python3-venv',
   clush: 'clustershell',
   gcc: 'gcc libc6-dev',
   'g++': 'g++ make python3',

@@ -1,6 +1,8 @@
 // Measures the round over the agents of DC/OS on a fleet of real SSH hosts. As root.
 //
 // npm run bench:agents [-- --only cpu,ansible,xargs,faults,simulation,thousand] [-- --rounds 3]
+//
+// `--concurrency 67` applies to `thousand`. `--ansible /usr/bin/ansible-playbook` compares with that program.
 
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -16,7 +18,12 @@ import { type FleetMeasure, prepareRound, runOnFleet } from './fleet-run.js';
 import { type Fleet, startFleet } from './fleet.js';
 
 const { values } = parseArgs({
-  options: { only: { type: 'string' }, rounds: { type: 'string', default: '3' } },
+  options: {
+    only: { type: 'string' },
+    ansible: { type: 'string' },
+    rounds: { type: 'string', default: '3' },
+    concurrency: { type: 'string', default: '64' },
+  },
 });
 
 type Way = () => Promise<FleetMeasure>;
@@ -49,8 +56,20 @@ function succession(fleet: Fleet, concurrency: number, work?: string): Way {
   };
 }
 
+/** The newest version for Python 3.11 in December 2026. Debian 12 has 2.14, whose support ended in May 2024. */
+const ansibleCore = 'ansible-core==2.19.15';
+
+/** Installs Ansible into the fleet's folder, unless `--ansible` names a program. Returns the path of `ansible-playbook`. */
+function ansibleProgram({ folder }: Fleet): string {
+  if (values.ansible !== undefined) return values.ansible;
+  const environment = join(folder, 'python');
+  execFileSync('python3', ['-m', 'venv', environment], { stdio: 'inherit' });
+  execFileSync(join(environment, 'bin/pip'), ['install', '--quiet', ansibleCore], { stdio: 'inherit' });
+  return join(environment, 'bin/ansible-playbook');
+}
+
 /** With pipelining and open connections, without facts. */
-function ansible(fleet: Fleet, forks: number): Way {
+function ansible(fleet: Fleet, program: string, forks: number): Way {
   const playbook = fileURLToPath(new URL('ansible-round.yml', import.meta.url));
   const env = {
     ANSIBLE_PIPELINING: 'True',
@@ -58,7 +77,7 @@ function ansible(fleet: Fleet, forks: number): Way {
     ANSIBLE_HOME: join(fleet.folder, 'ansible'),
     ANSIBLE_PYTHON_INTERPRETER: '/usr/bin/python3',
   };
-  return () => runOnFleet(fleet, ['ansible-playbook', '-f', String(forks), '-i', 'list', playbook], { env });
+  return () => runOnFleet(fleet, [program, '-f', String(forks), '-i', 'list', playbook], { env });
 }
 
 /** Each round runs every way once, and the next one begins with another. Returns the runs of each way. */
@@ -101,9 +120,10 @@ const parts: Readonly<Record<string, () => Promise<void>>> = {
   },
   ansible: () =>
     onFleet(50, async (fleet) => {
-      const [own = [], other = []] = await interleaved(succession(fleet, 8), ansible(fleet, 8));
+      const program = ansibleProgram(fleet);
+      const [own = [], other = []] = await interleaved(succession(fleet, 8), ansible(fleet, program, 8));
       say(`50 agents, 8 at once: succession ${figures(own, 50)}; Ansible ${figures(other, 50)}`);
-      const [version] = execFileSync('ansible-playbook', ['--version'], { encoding: 'utf8' }).split('\n');
+      const [version] = execFileSync(program, ['--version'], { encoding: 'utf8' }).split('\n');
       say(
         `${version} : succession: CPU ${ratio(other, own, 'cpuMs')}, wall time ${ratio(other, own, 'wallMs')}`,
       );
@@ -136,9 +156,9 @@ const parts: Readonly<Record<string, () => Promise<void>>> = {
   simulation: async () => say(`10,000 simulated agents: ${JSON.stringify(await tenThousandAgents(1))}`),
   thousand: () =>
     onFleet(1000, async (fleet) => {
-      const [own = []] = await interleaved(succession(fleet, 64, 'sleep 60'));
+      const [own = []] = await interleaved(succession(fleet, Number(values.concurrency), 'sleep 60'));
       const times = own.map(({ wallMs }) => duration(wallMs)).join(', ');
-      say(`1000 agents, 64 at once, 60 s each: ${figures(own, 1000)}; runs: ${times}`);
+      say(`1000 agents, ${values.concurrency} at once, 60 s each: ${figures(own, 1000)}; runs: ${times}`);
     }),
 };
 

@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
@@ -41,7 +41,8 @@ export async function runOnFleet(
   const own = ['unshare', '--pid', '--kill-child', '--mount-proc', 'bash', '-c', supervisor, 'bash'];
   const child = spawn(fleet.enter[0], [fleet.enter[1], ...own, ...command], {
     cwd: fleet.folder,
-    env: { ...process.env, LC_ALL: 'C.UTF-8', ...env },
+    // Settings of this machine would count as the cost of a program: Node reads NODE_EXTRA_CA_CERTS at each start, for 35 ms.
+    env: { PATH: process.env['PATH'], HOME: process.env['HOME'], LC_ALL: 'C.UTF-8', ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   let [output, processes] = ['', 0];
@@ -72,11 +73,14 @@ function processesOf(pid: number | undefined): number {
 
 /** Prepares a run whose masters have a new configuration. `work`: see `release`. `command` does its round, or resumes it. */
 export async function prepareRound(fleet: Fleet, keys: object, work?: string) {
-  const program = join(fleet.folder, 'round-program.mjs');
+  const program = join(fleet.folder, 'program/round-program.mjs');
   await build({
     entryPoints: [fileURLToPath(new URL('round-program.ts', import.meta.url))],
-    outfile: program,
+    outdir: dirname(program),
+    outExtension: { '.js': '.mjs' },
     bundle: true,
+    // As in the product: the code of other platforms is not loaded.
+    splitting: true,
     platform: 'node',
     format: 'esm',
     banner: {
