@@ -56,7 +56,7 @@ function succession(fleet: Fleet, concurrency: number, work?: string): Way {
   };
 }
 
-/** The newest version for Python 3.11 in December 2026. Debian 12 has 2.14, whose support ended in May 2024. */
+/** The newest version for Python 3.11 in December 2026. Debian 12 has 2.14, whose support ended in 2024. */
 const ansibleCore = 'ansible-core==2.19.15';
 
 /** Installs Ansible into the fleet's folder, unless `--ansible` names a program. Returns the path of `ansible-playbook`. */

@@ -47,8 +47,8 @@ export function longRun(rounds: number): Promise<Table> {
         ...(await timedCells(rounds, () => timed(home, ['watch'], untilServed))),
       ],
       ['`resume`, until its first write', ...(await timedCells(rounds, resume))],
-      ['`show -o json`', ...(await timedCells(1, () => show('-o', 'json')))],
-      ['`show --details`', ...(await timedCells(1, () => show('--details')))],
+      ['`show -o json`', ...(await timedCells(rounds, () => show('-o', 'json')))],
+      ['`show --details`', ...(await timedCells(rounds, () => show('--details')))],
     ];
   });
 }
