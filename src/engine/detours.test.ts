@@ -7,6 +7,7 @@ import {
   afterAction,
   done,
   expectEnd,
+  standing,
   type Trial,
   trialsFolder,
 } from '../../test/support/run-model/model-run.js';
@@ -55,6 +56,27 @@ describe('a member whose server list lacks a member of the quorum', () => {
     expectEnd(trial, trial.plan.from);
   });
 
+  test('the journal has the list of its process before a step changes its files', async () => {
+    const trial = await keptOut();
+    const { servers } = trial.cluster;
+    trial.onRecord = ({ kind }, { undoes }) => {
+      if (kind === 'stage-started' && undoes !== null) throw new Crash();
+    };
+    expect((await trial.rollback()).kind).toBe('crashed');
+    trial.onRecord = () => undefined;
+    servers.halt(host(3));
+    servers.boot(host(3));
+    servers.advance(60_000);
+    const last = trial.cluster.changes.count + 2;
+    trial.cluster.trouble.onAction = (count) => {
+      if (count === last) throw new Crash();
+    };
+    expect((await trial.resume()).kind).toBe('crashed');
+    expect(standing(trial)[host(3)]).toContain('other files');
+    expect(await trial.resume()).toEqual({ kind: 'finished' });
+    expectEnd(trial, trial.plan.from);
+  });
+
   test.each([1, 2, 3, 4, 5, 6])('the rollback continues after a crash at its change %i', async (change) => {
     const trial = await keptOut();
     const last = trial.cluster.changes.count + change;
@@ -68,6 +90,17 @@ describe('a member whose server list lacks a member of the quorum', () => {
 });
 
 describe('an outgoing member that fails', () => {
+  test('stays down if it has lost its data', async () => {
+    const trial = await plainTrial('five to three', '3.4.8');
+    const { servers } = trial.cluster;
+    afterAction(trial, `fence ${host(4)}`, () => {
+      servers.halt(host(5));
+      Object.assign(servers.server(host(5)), { hasFiles: false, data: 'none' });
+    });
+    expect(await trial.start()).toMatchObject({ kind: 'stopped', failure: { code: 'no-schedule' } });
+    expect(done(trial)).not.toContain(`start ${host(5)}`);
+  });
+
   test('starts again if the rest of the stage would otherwise have an outage', async () => {
     const trial = await plainTrial('five to three', '3.4.8');
     afterAction(trial, `fence ${host(4)}`, () => trial.cluster.servers.halt(host(5)));

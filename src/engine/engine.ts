@@ -163,7 +163,7 @@ async function runStage(
     const reading = await observeStage(host, stage);
     if (host.signal.aborted) return atOnce();
     if (reading.kind === 'refused') return interrupted(host) ?? { kind: 'stopped', failure: reading.failure };
-    const { stageState, unwritten } = reading;
+    const { stageState, unwritten, loaded } = reading;
     const ahead = schedule(stageState);
     if (ahead === null) return { kind: 'stopped', failure: noSchedule(stage, stageState) };
 
@@ -222,7 +222,7 @@ async function runStage(
     if (approval.kind === 'ended') return approval.end;
     memory.begunMs = host.elapsedMs();
     const proof = { faults: rest.faults, states: rest.states };
-    const failure = await takeStep(host, stage, { step, stageState: settled, proof, gate });
+    const failure = await takeStep(host, stage, { step, stageState: settled, proof, gate, loaded });
     if (failure === 'outdated') continue;
     if (failure) return { kind: 'stopped', failure };
     memory.expected = remaining.slice(1);

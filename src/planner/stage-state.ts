@@ -18,7 +18,7 @@ export interface StageState extends StageEnsembles, Omit<ObservedState, 'serving
   readonly seeds?: readonly Address[];
   /** With `reconfigEnabled=true`, a seed takes over the leader's list and follows without a vote (`QuorumPeer.updateLearnerType`). */
   readonly seedsFollow?: true;
-  /** A member with the new list can't get the old one back in this stage: the platform installs only its newest configuration. */
+  /** A member with the new list can't get the old one back in this stage. */
   readonly isNewListFinal?: true;
   /** Outgoing members that have failed during the run. They start again if that saves an outage. Absent: none. */
   readonly startable?: readonly Address[];

@@ -88,7 +88,7 @@ export class StageLab {
     return this.#perform({ kind: 'stop', address: host });
   }
 
-  /** Takes a whole step. `restart` and `start` keep the server list. */
+  /** Takes a whole step. `start` keeps the server list, and `restart` writes the old one. */
   take(kind: StepKind, host: Address): Promise<void> {
     return this.#perform(actionOf(kind, host, this.stage));
   }

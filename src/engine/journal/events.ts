@@ -124,7 +124,7 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
   }),
   event('run-resumed', { by: z.string(), version: z.string() }),
   event('stage-started', { stage, ...gateEvidenceSchema.shape, loaded }),
-  event('step-intent', { step: takenStepSchema, proof: stepProofSchema.optional() }),
+  event('step-intent', { step: takenStepSchema, proof: stepProofSchema.optional(), loaded }),
   event('step-acted', { id: z.string(), result, evidence: strings }),
   event('step-done', {
     id: z.string(),

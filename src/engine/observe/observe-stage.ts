@@ -42,7 +42,7 @@ export async function observeStage(host: Observer, stage: Stage): Promise<StateR
     down: startedBy(state.plan).filter((address) => !started.some(({ step }) => step.host === address)),
     rules: {
       ...rulesOf(state.plan, stage),
-      ...(traitsOf(state.plan.platform).supervised ? ({ isNewListFinal: true } as const) : {}),
+      ...(isNewListFinal(state, stage) ? ({ isNewListFinal: true } as const) : {}),
     },
     // A start that fails would block a stage that can continue without it.
     startable: acceptsOutage(state, stage)
@@ -61,6 +61,11 @@ export async function observeStage(host: Observer, stage: Stage): Promise<StateR
     if (host.elapsedMs() - since >= patience || host.signal.aborted) return reading;
     await host.sleep(host.settings.pollMs, host.signal);
   }
+}
+
+/** A platform installs only its newest configuration. An update can remove the lines of observers, and of hosts that Kerberos admits. */
+function isNewListFinal({ plan }: RunState, { observers }: Stage): boolean {
+  return traitsOf(plan.platform).supervised || plan.quorumKerberos === true || observers !== undefined;
 }
 
 /** How long to wait for the end of a state that can end by itself. */

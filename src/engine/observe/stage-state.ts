@@ -78,9 +78,7 @@ export function readStageState(context: StageContext, snapshot: ClusterSnapshot)
   const leaders = leadersOf(snapshot.services).filter((address) => addresses.includes(address));
   if (leaders.length > 1) return { kind: 'refused', failure: twoLeaders(leaders, snapshot) };
   const planned = context.seeds?.planned ?? [];
-  const startable = servers
-    .filter(({ address, running, fenced }) => !running && !fenced && !context.stopped?.includes(address))
-    .flatMap(({ address }) => (context.startable?.includes(address) ? [address] : []));
+  const startable = (context.startable ?? []).filter((address) => canStartAgain(context, snapshot, address));
   return {
     kind: 'state',
     unwritten: context.openHosts.filter((address) => isUnwritten(context, snapshot, address)),
@@ -101,6 +99,21 @@ export function readStageState(context: StageContext, snapshot: ClusterSnapshot)
       ...(planned.length > 0 && reconfigurableHost(snapshot) !== null ? { seedsFollow: true } : {}),
     },
   };
+}
+
+/** Whether an outgoing member has failed with its files intact. Without data it would vote for a server that lacks writes. */
+function canStartAgain(
+  { stage, stopped = [] }: StageContext,
+  { hosts }: ClusterSnapshot,
+  address: Address,
+): boolean {
+  const host = hosts.get(address);
+  if (host?.kind !== 'observed' || host.running || isFenced(host) || stopped.includes(address)) return false;
+  return (
+    host.hasData &&
+    host.serverId === idOf(stage.from, address) &&
+    sameEnsemble(host.ensemble ?? [], stage.from)
+  );
 }
 
 /** A process reads its server list only when it starts. So the list in the file of a new process is its list. */

@@ -13,7 +13,7 @@ import { stampOf } from '../ports/platform.js';
 import type { Failure } from '../failures/failure.js';
 import { reseedsOf } from './reseed.js';
 import type { GateResult } from '../gate/wait-for-gate.js';
-import type { StepProof } from '../journal/events.js';
+import type { LoadedList, StepProof } from '../journal/events.js';
 import type { RunState, StepState } from '../run-state.js';
 import { observeServices, servingOf } from '../observe/cluster-snapshot.js';
 import { reseedStamp } from '../observe/stage-state.js';
@@ -83,7 +83,7 @@ export function objection(
   }
   const state = host.log.state();
   const taken = stepsOfSession(state, stage).filter((one) => one.step.kind === step.kind);
-  if (step.kind === 'restart' && stage.restarts === undefined) {
+  if (step.kind === 'restart' && stage.restarts === undefined && step.elections > 0) {
     if (taken.length >= MAX_RESTARTS) return leaderNotMoving(step);
   } else {
     const tries = taken.filter((one) => one.step.host === step.host);
@@ -151,6 +151,8 @@ interface AllowedStep {
   readonly step: PlannedStep;
   readonly stageState: StageState;
   readonly proof: StepProof;
+  /** The processes that the last observation has seen for the first time. */
+  readonly loaded?: readonly LoadedList[];
   readonly gate: GateResult & { readonly kind: 'passed' };
 }
 
@@ -185,16 +187,23 @@ export function takeStep(
 async function act(
   host: EngineHost,
   stage: Stage,
-  { step, stageState, proof }: AllowedStep,
+  { step, stageState, proof, loaded = [] }: AllowedStep,
   { signal, check }: PauseWatch,
 ): Promise<Failure | null> {
   const state = host.log.state();
   const id = nextStepId(state, stage);
   const { kind, reason, failureTolerance, serving } = step;
+  // After half a step, the files no longer show the list of a process that has restarted by itself.
+  const unrecorded = loaded.filter(
+    (one) =>
+      one.address === step.host &&
+      !state.loaded.some((known) => known.address === one.address && known.process === one.process),
+  );
   await host.log.append({
     kind: 'step-intent',
     step: { id, kind, host: step.host, reason, failureTolerance, serving },
     proof,
+    ...(unrecorded.length > 0 ? { loaded: unrecorded } : {}),
   });
   check();
   const outcome = await host.platform.perform(

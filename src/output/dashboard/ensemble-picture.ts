@@ -177,6 +177,7 @@ function listsAfter(
   const lists = new Map<Address, 'old' | 'new'>(stage.from.map(({ address }) => [address, 'old']));
   for (const { kind, host } of taken) {
     if (kind === 'install' || kind === 'update' || kind === 'join') lists.set(host, 'new');
+    if (kind === 'restart') lists.set(host, 'old');
     if (kind === 'add' || kind === 'remove')
       for (const { address } of stage.ensemble) lists.set(address, 'new');
   }

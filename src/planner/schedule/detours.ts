@@ -1,9 +1,9 @@
-// After a fault, a step backwards can be the safer way: it brings a member back before another one stops.
+// Detours: after a fault, additional steps bring a member back before another one stops.
 
 import { membersOf, type ServerSet } from '../../model/bit-set.js';
 import type { Topology } from '../../proof/zookeeper/topology.js';
 import type { Moment, ServerStep } from '../predict/predict.js';
-import { allowedReturn, type AllowedStep } from './rules.js';
+import { allowedDetour, type AllowedStep } from './rules.js';
 import { cheapestSteps, type ExcludedSteps, stepKey } from './search.js';
 
 /** The search of one stage. */
@@ -11,7 +11,7 @@ export interface DetourSearch {
   readonly topology: Topology;
   readonly excluded: ExcludedSteps;
   /** Whether a member with the new list can get the old one back. */
-  readonly canRevert: boolean;
+  readonly canGetOldList: boolean;
   /** Outgoing members that are down, and that the run can start. */
   readonly startable: ServerSet;
 }
@@ -27,26 +27,26 @@ export function safestSteps(search: DetourSearch, start: Moment): Steps | null {
   return outagesIn(detour) < outagesIn(direct) ? detour : direct;
 }
 
-/** A voter stops while a member waits for that stop only if no revert brings the member in, or if reverts cost the service. */
+/** A lenient order stops a voter while a member can't join. A detour avoids that, and wins unless it has more outages. */
 function withoutStarts(search: DetourSearch, start: Moment): Steps | null {
   const strict = cheapestSteps(search.topology, start, search.excluded, 'strict');
   if (strict !== null) return strict;
   const lenient = cheapestSteps(search.topology, start, search.excluded, 'lenient');
-  const detour = afterReverts(search, start);
+  const detour = withOldLists(search, start);
   return outagesIn(detour) <= outagesIn(lenient) ? detour : lenient;
 }
 
 /** A member with the new list can't join while the leader, or its quorum, needs a server that this list lacks. */
-function afterReverts(search: DetourSearch, start: Moment): Steps | null {
-  const { topology, excluded, canRevert } = search;
-  if (!canRevert || start.leader < 0 || topology.restarts || topology.unchanged) return null;
+function withOldLists(search: DetourSearch, start: Moment): Steps | null {
+  const { topology, excluded, canGetOldList } = search;
+  if (!canGetOldList || start.leader < 0 || topology.restarts || topology.unchanged) return null;
   const waiting = topology.survivors & ~topology.fresh & start.running & start.to & ~start.serving;
   return after(
     search,
     start,
     'restart',
     waiting,
-    (moment) => cheapestSteps(topology, moment, excluded, 'strict') ?? afterReverts(search, moment),
+    (moment) => cheapestSteps(topology, moment, excluded, 'strict') ?? withOldLists(search, moment),
   );
 }
 
@@ -60,7 +60,7 @@ function after(
 ): Steps | null {
   const [step] = membersOf(servers)
     .filter((server) => !excluded.has(stepKey(start, { kind, server })))
-    .flatMap((server) => allowedReturn(topology, start, { kind, server }) ?? []);
+    .flatMap((server) => allowedDetour(topology, start, { kind, server }) ?? []);
   if (step === undefined) return null;
   const others = rest(step.effect.after);
   return others === null ? null : [step, ...others];

@@ -1,7 +1,7 @@
 // Rules for the next step: one quorum, one server per id, one server at a time.
 
 import { at } from '../../model/invariant.js';
-import { count, filterSet, membersOf, type ServerSet } from '../../model/bit-set.js';
+import { count, filterSet, has, membersOf, type ServerSet } from '../../model/bit-set.js';
 import type { RestartStepKind } from '../../model/stage.js';
 import { type Topology } from '../../proof/zookeeper/topology.js';
 import { stepEffect, type Effect, type Moment, type ServerStep } from '../predict/predict.js';
@@ -34,7 +34,7 @@ export function allowedSteps(
   moment: Moment,
   strictness: Strictness = 'strict',
 ): readonly AllowedStep[] {
-  const differing = topology.reseeded & moment.running & ~moment.installed;
+  const differing = differingIn(topology, moment);
   const unfenced = topology.outgoingMembers & ~moment.running & ~moment.fenced;
   const present = topology.survivors | topology.newMembers | topology.outgoingMembers;
   return membersOf(differing || unfenced || present).flatMap((server) =>
@@ -47,8 +47,16 @@ export function allowedSteps(
   );
 }
 
-/** A step that no stage needs, if it is safe and its server serves afterwards. Otherwise null. */
-export function allowedReturn(topology: Topology, moment: Moment, step: ServerStep): AllowedStep | null {
+function differingIn({ reseeded }: Topology, { running, installed }: Moment): ServerSet {
+  return reseeded & running & ~installed;
+}
+
+/** The first step of a detour. Null: it breaks a rule, or its server would not serve afterwards. */
+export function allowedDetour(topology: Topology, moment: Moment, step: ServerStep): AllowedStep | null {
+  const isReplaced = membersOf(topology.newMembers & moment.installed).some((one) =>
+    has(at(topology.predecessors, one), step.server),
+  );
+  if (isReplaced || differingIn(topology, moment) !== 0) return null;
   if (!canBegin(topology, moment, step, 'strict')) return null;
   const effect = stepEffect(topology, moment, step, 'leader');
   const serves = (effect.after.serving & (1 << step.server)) !== 0;

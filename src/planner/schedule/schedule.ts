@@ -30,7 +30,7 @@ export function keyedSchedule(stageState: StageState, excluded: ExcludedSteps): 
   const topology = topologyOf(stageState);
   const start = momentOf(topology, stageState);
   const startable = setOf(stageState.startable?.map((address) => topology.addresses.indexOf(address)) ?? []);
-  const search = { topology, excluded, canRevert: stageState.isNewListFinal !== true, startable };
+  const search = { topology, excluded, canGetOldList: stageState.isNewListFinal !== true, startable };
   const found = fullStop ? fullStopSteps(topology, start) : safestSteps(search, start);
   if (found === null) return null;
   const moments = [start, ...found.map((step) => step.effect.after)];
