@@ -200,8 +200,11 @@ function GapNumbers({ gaps, size: { width }, x }: PartProps): JSX.Element {
   );
 }
 
-function WorkLane({ work, fromMs, toMs, size: { base }, x }: PartProps): JSX.Element {
-  const shown = work.filter((one) => one.toMs > fromMs && one.fromMs < toMs);
+function WorkLane({ work, fromMs, toMs, size: { base, width }, x }: PartProps): JSX.Element {
+  const all = work.filter((one) => one.toMs > fromMs && one.fromMs < toMs);
+  // Of the bars that begin at one pixel, the last covers the others.
+  const shown =
+    all.length <= width ? all : [...new Map(all.map((one) => [Math.floor(x(one.fromMs)), one])).values()];
   return (
     <>
       {shown.map((one, index) => {

@@ -31,8 +31,15 @@ export function buildReport(sources: ReportSources): RunReport {
   return { ...buildReportBody(sources), plan: planFingerprint(plan) };
 }
 
+/** Markdown and HTML are for a ticket or a browser. With 30,000 steps, a page would have 37 MB. */
+const stepsInFile = 1000;
+
 /** First what every reader needs, then the reference. A short document has none: in a long run it takes seconds. */
-export function reportDocument(report: RunReport, extent: 'short' | 'full' = 'full'): Document {
+export function reportDocument(
+  report: RunReport,
+  extent: 'short' | 'full' = 'full',
+  maxSteps: number = stepsInFile,
+): Document {
   const { purpose, status, change } = report;
   return {
     title:
@@ -51,15 +58,15 @@ export function reportDocument(report: RunReport, extent: 'short' | 'full' = 'fu
         'Injected faults',
         list((report.simulation?.injected ?? []).map((line) => span('code', line))),
       ),
-      ...(extent === 'full' ? referenceSections(report) : []),
+      ...(extent === 'full' ? referenceSections(report, maxSteps) : []),
     ],
   };
 }
 
-function referenceSections(report: RunReport): readonly Section[] {
+function referenceSections(report: RunReport, maxSteps: number): readonly Section[] {
   return reference(
     ...stagesSection(report),
-    ...stepsSection(report),
+    ...stepsSection(report, maxSteps),
     ...tasksSection(report),
     ...eventsSection(report),
     ...configurationSection(report),
@@ -75,7 +82,7 @@ export function reportText(
   columns?: number,
   extent: 'short' | 'full' = 'short',
 ): Iterable<string> {
-  return documentPieces(reportDocument(report, extent), palette, columns, extent);
+  return documentPieces(reportDocument(report, extent, Infinity), palette, columns, extent);
 }
 
 /** The whole report as Markdown, ending in a line break. */

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { measured, records, stateAfter } from '../../../test/support/run-model/sample-run.js';
+import { at } from '../../model/invariant.js';
 import { plainPalette } from '../text/palette.js';
-import { buildReport, reportText } from './report-document.js';
+import { buildReport, reportMarkdown, reportText } from './report-document.js';
 import { reportFacts } from './report-facts.js';
 import type { RunReport } from './report.js';
 
@@ -24,6 +25,22 @@ test('lost writes are an alarm', () => {
   expect([...reportText(report, plainPalette)].join('')).toMatch(
     /Lost writes\n.*examples\n.*10\.0\.0\.1 +900 +2 +a, b/,
   );
+});
+
+test('a file has the last 1,000 steps, and the text for a terminal has all', () => {
+  const stages = finished.stages.slice(0, 1).map((stage) => {
+    const steps = Array.from({ length: 1001 }, (_, index) => ({ ...at(stage.steps, 0), id: `9.${index}` }));
+    return { ...stage, steps };
+  });
+  const file = reportMarkdown({ ...finished, stages });
+  expect([file.includes('| 9.0 |'), file.includes('| 9.1 |'), file.includes('1000 of 1001')]).toEqual([
+    false,
+    true,
+    true,
+  ]);
+  const pieces = [...reportText({ ...finished, stages }, plainPalette, undefined, 'full')];
+  expect(pieces.length).toBeGreaterThan(2);
+  expect(new Set(pieces.join('').match(/^ +9\.\d+ {2}/gm)).size).toBe(1001);
 });
 
 test('more time without writes than planned needs attention', () => {

@@ -3,7 +3,16 @@
 import { capital, countWords, clock, moment } from '../../model/wording.js';
 import { serverLines, givenWords } from '../../engine/journal/event-wording.js';
 import { failureWords } from '../status/health-wording.js';
-import { type Block, type Inline, type Item, type Section, section, span, table } from '../text/document.js';
+import {
+  type Block,
+  type Inline,
+  type Item,
+  paragraph,
+  type Section,
+  section,
+  span,
+  table,
+} from '../text/document.js';
 import { duration } from '../../model/duration.js';
 import type { ReportBody } from './report.js';
 import { timedWork } from './timed-work.js';
@@ -143,11 +152,16 @@ function taskResult({ ignoredBy, result }: TaskReport): Inline {
   return ignoredBy === null ? result : span('warn', `ignored by ${ignoredBy}`);
 }
 
-/** The steps as they were taken, with their reasons and the evidence. */
-export function stepsSection({ stages }: RunReport): readonly Section[] {
-  const all = stages.flatMap((stage) => stage.steps);
+/** The steps as they were taken, with their reasons and the evidence. Only the last `maxSteps`. */
+export function stepsSection({ stages, run }: RunReport, maxSteps: number): readonly Section[] {
+  const taken = stages.flatMap((stage) => stage.steps);
+  const all = taken.slice(-maxSteps);
+  const omitted = `These are the last ${maxSteps} of ${taken.length} steps. All of them: `;
   return section(
     'Steps',
+    ...(all.length < taken.length
+      ? [paragraph([omitted, span('code', `succession show ${run} --details`)])]
+      : []),
     table(
       ['step', 'action', 'host', 'started', 'took', 'result', 'tolerated', 'why'],
       all.map((step) => [

@@ -48,6 +48,8 @@ export function longRun(rounds: number): Promise<Table> {
       ],
       ['`resume`, until its first write', ...(await timedCells(rounds, resume))],
       ['`show -o json`', ...(await timedCells(rounds, () => show('-o', 'json')))],
+      ['`show -o markdown`', ...(await timedCells(rounds, () => show('-o', 'markdown')))],
+      ['`show -o html`', ...(await timedCells(rounds, () => show('-o', 'html')))],
       ['`show --details`', ...(await timedCells(rounds, () => show('--details')))],
     ];
   });
