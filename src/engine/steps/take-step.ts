@@ -39,7 +39,7 @@ function leaderNotMoving({ host }: PlannedStep): Failure {
   return {
     code: 'no-schedule',
     responsible: 'cluster',
-    message: `the leader can’t be moved: leaders were restarted ${MAX_RESTARTS} times, and now ${host} leads`,
+    message: `the leader can’t be moved: servers were restarted ${MAX_RESTARTS} times, and now ${host} leads`,
     seen: [`${host} leads, and members with the new server list can't follow it`],
     expected: 'a leader that stays and keeps its id',
     next: ['resume: the run then tries again'],

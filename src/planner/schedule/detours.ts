@@ -21,7 +21,8 @@ type Steps = readonly AllowedStep[];
 /** The steps that complete the stage; null: there are none. Outgoing members start again only if that saves an outage. */
 export function safestSteps(search: DetourSearch, start: Moment): Steps | null {
   const direct = withoutStarts(search, start);
-  if (outagesIn(direct) === 0) return direct;
+  // Under a leader, a member gets all writes before it votes. Its disk can have lost some.
+  if (outagesIn(direct) === 0 || start.leader < 0) return direct;
   const down = search.startable & ~start.running & ~start.fenced;
   const detour = after(search, start, 'start', down, (moment) => safestSteps(search, moment));
   return outagesIn(detour) < outagesIn(direct) ? detour : direct;
