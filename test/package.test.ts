@@ -66,6 +66,17 @@ test('can be imported', () => {
   expect(out).toContain('10.0.0.1');
 });
 
+test('has each file of types that another one imports', () => {
+  const reached = new Set(['dist/types/index.d.ts']);
+  for (const path of reached)
+    for (const [, target = ''] of readFileSync(join(root, path), 'utf8').matchAll(
+      /['"](\.[./\w-]+)\.js['"]/g,
+    ))
+      reached.add(join(path, '..', `${target}.d.ts`));
+  expect(reached.size).toBeGreaterThan(10);
+  expect(packed.files.map(({ path }) => path)).toEqual(expect.arrayContaining([...reached]));
+});
+
 test('has an SBOM that names each bundled package with its locked version and hash', () => {
   const dist = join(folder, 'package/dist');
   const bill: unknown = JSON.parse(readFileSync(join(dist, 'sbom.cdx.json'), 'utf8'));

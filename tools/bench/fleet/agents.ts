@@ -123,9 +123,11 @@ const parts: Readonly<Record<string, () => Promise<void>>> = {
       const program = ansibleProgram(fleet);
       const [own = [], other = []] = await interleaved(succession(fleet, 8), ansible(fleet, program, 8));
       say(`50 agents, 8 at once: succession ${figures(own, 50)}; Ansible ${figures(other, 50)}`);
-      const [version] = execFileSync(program, ['--version'], { encoding: 'utf8' }).split('\n');
+      // The build of Python changes the cost of Ansible.
+      const about = execFileSync(program, ['--version'], { encoding: 'utf8' }).split('\n');
+      say(about.filter((line) => /core|python version/.test(line)).join(','));
       say(
-        `${version} : succession: CPU ${ratio(other, own, 'cpuMs')}, wall time ${ratio(other, own, 'wallMs')}`,
+        `Ansible : succession: CPU ${ratio(other, own, 'cpuMs')}, wall time ${ratio(other, own, 'wallMs')}`,
       );
     }),
   xargs: () =>
