@@ -18,18 +18,20 @@ export function stageChange({
   upgrade,
 }: Stage): string {
   const gone = missingFrom(ensemble, from);
+  // In a rollback, members return with their own disks.
+  const added = fresh.length > 0 ? fresh : missingFrom(from, ensemble);
   const ids = (hosts: readonly string[], where: typeof from): string =>
     `${hosts.length === 1 ? 'id' : 'ids'} ${formatList(hosts.map((host) => String(idOf(where, host))))}`;
   if (kind === 'admit') return `let the members accept ${formatList(admits.map(({ address }) => address))}`;
   if (kind === 'replace')
-    return `replace ${formatList(gone)} by ${formatList(fresh)}, ${ids(fresh, ensemble)}`;
+    return `replace ${formatList(gone)} by ${formatList(added)}, ${ids(added, ensemble)}`;
   if (upgrade !== undefined && upgrade.from !== upgrade.to)
     return `${compareVersions(upgrade.from, upgrade.to) < 0 ? 'upgrade' : 'go back'} from ZooKeeper ${upgrade.from} to ${upgrade.to}${newSettingWords(settings)}`;
   // Only a rollback has such a stage.
   if (kind === 'restart' && restarts.length === 0) return 'end the restarts, so that all members serve';
   if (kind === 'restart') return `restart ${formatList(restarts)}${newSettingWords(settings)}`;
   if (kind === 'rebuild') return `rebuild ${formatList(fresh)}, ${ids(fresh, ensemble)}`;
-  if (kind === 'grow') return `add ${formatList(fresh)}, ${ids(fresh, ensemble)}`;
+  if (kind === 'grow') return `add ${formatList(added)}, ${ids(added, ensemble)}`;
   if (kind === 'shrink') return `remove ${formatList(gone)}, ${ids(gone, from)}`;
   if (kind === 'observers') return observerWords(observers).join(' and ');
   return `renumber${fullStop ? ' with a full stop' : ''}`;

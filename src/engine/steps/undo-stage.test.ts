@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { ensemble, exampleTrial, host } from '../../../test/support/run-model/model-plans.js';
 import { standing, standingAt, type Trial, trialsFolder } from '../../../test/support/run-model/model-run.js';
 import { edits, planFrom, zookeeperRequest } from '../../../test/support/run-model/plan-request.js';
+import { stageChange } from '../../planner/wording.js';
 import type { Task } from '../ports/task.js';
 import type { TaskKind } from '../ports/task-kinds.js';
 
@@ -63,7 +64,9 @@ describe('a rollback', () => {
     expect(reached).not.toBeNull();
     expect(await trial.rollback()).toMatchObject({ kind: 'finished' });
     expect(standing(trial)).toEqual(standingAt(trial, trial.plan.from));
-    expect((await trial.state()).stages[0]?.endedAt).toBe(reached);
+    const { stages, plan } = await trial.state();
+    expect(stages[0]?.endedAt).toBe(reached);
+    expect(plan.stages.map(stageChange).at(-1)).toBe('replace 10.0.0.25 by 10.0.0.2, id 2');
     expect(trial.breaches).toEqual([]);
   });
 
