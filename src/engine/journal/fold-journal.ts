@@ -128,7 +128,7 @@ function change(draft: Draft, record: LaterRecord, at: number): void {
     case 'step-intent':
       interrupt(steps, at);
       steps.push(beginStep(record, draft.resumes, at));
-      return record.loaded && load(draft, record.loaded);
+      return load(draft, record.loaded);
     case 'step-acted': {
       const { id, result, evidence } = record;
       return editStep(steps, id, ({ startedAt }) => ({ result, actedMs: at - startedAt, evidence }));
