@@ -131,7 +131,7 @@ function readLists(script: Script, servers: readonly Address[]): readonly string
 }
 
 /** The events of a step. The last one continues the script before the next gate. */
-function transitionsOf(step: ScriptStep, bit: Bits, seeded: Bits): readonly string[] {
+function transitionsOf(script: Script, step: ScriptStep, bit: Bits, seeded: Bits): readonly string[] {
   const end = `end_process(${bit})`;
   const begin = `begin_process(${bit})`;
   const leave = `group = group & ~${bit}; leader = (HAS(${bit}, leader) -> NONE : leader)`;
@@ -145,8 +145,8 @@ function transitionsOf(step: ScriptStep, bit: Bits, seeded: Bits): readonly stri
     case 'start':
       return [begin];
     case 'restart':
-      // If a revival has started it, it restarts.
-      return [end, `${leave}; ${begin}`];
+      // If a revival has started it, it restarts. It gets the old list.
+      return [end, `${leave}; renewed = renewed & ~${sameLists(script) ? 0 : bit}; ${begin}`];
     case 'update':
       return [end, `${leave}; renewed = renewed | ${bit}; ${begin}`];
     case 'join':
@@ -168,7 +168,7 @@ function stepOptions(script: Script, servers: readonly Address[]): string {
     options.push(`    /* ${step.kind} ${step.host} */`);
     options.push(`    :: GATE(${point}, ${bitsOf(servers, expected)}) -> pass_gate()`);
     point += 1;
-    for (const transition of transitionsOf(step, bitsOf(servers, [step.host]), seeded)) {
+    for (const transition of transitionsOf(script, step, bitsOf(servers, [step.host]), seeded)) {
       options.push(`    :: point == ${point} -> d_step { ${transition}; unread = true; point++ }`);
       point += 1;
     }
