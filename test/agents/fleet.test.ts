@@ -1,6 +1,6 @@
 // The agents' script and `succession agents` on hosts with a real sshd.
 
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, describe, expect, test } from 'vitest';
@@ -13,11 +13,32 @@ import { allCases } from '../support/all-cases.js';
 const program = fileURLToPath(new URL('../../bin/succession', import.meta.url));
 let fleet: Fleet;
 
+const agentsCommand = [program, 'agents', '--home', 'home', '-o', 'json'];
+
 async function agents(...options: readonly string[]) {
-  const end = await runOnFleet(fleet, [program, 'agents', '--home', 'home', '-o', 'json', ...options]);
+  const end = await runOnFleet(fleet, [...agentsCommand, ...options]);
   const json = /^{\n[^]*^}$/m.exec(end.output)?.[0];
   const left = json === undefined ? null : agentsReportSchema.parse(JSON.parse(json)).left;
   return { ...end, left: left?.map(({ agent }) => agent).sort() };
+}
+
+/** For `release`: the upgrade waits while its host has the file `waits`. */
+const waiting = '[ ! -e waits ] || : >is-waiting; while [ -e waits ]; do sleep 0.1; done';
+
+/** Kills `succession agents` during the upgrade of `agent`, after `meanwhile`. That upgrade then ends without it. */
+async function killAt(agent: string, meanwhile: () => Promise<void> | void): Promise<void> {
+  fleet.put(agent, 'waits');
+  let isOver = false;
+  const killed = runOnFleet(fleet, [...agentsCommand, '--yes'], { killsWhen: () => isOver });
+  try {
+    await expect.poll(() => existsSync(fleet.pathOn(agent, 'is-waiting')), { timeout: 60_000 }).toBe(true);
+    await meanwhile();
+  } finally {
+    isOver = true;
+    await killed;
+  }
+  rmSync(fleet.pathOn(agent, 'waits'));
+  await expect.poll(() => fleet.upgrades(agent), { timeout: 60_000 }).toBe(1);
 }
 
 describe.skipIf(process.getuid?.() !== 0)('a fleet of agents', { timeout: 300_000 }, () => {
@@ -65,6 +86,53 @@ describe.skipIf(process.getuid?.() !== 0)('a fleet of agents', { timeout: 300_00
     const later = await agents('--yes');
     expect(later, later.output).toMatchObject({ status: 0, left: [] });
     expect(fleet.agents.map(fleet.upgrades)).toEqual([1, 1, 1, 1, 1, 1, 1, 1]);
+    // An agent that is finished can leave the cluster.
+    fleet.harm(dead, 'dead');
+    expect(await agents('--check')).toMatchObject({ status: 0, left: [] });
+  });
+
+  test('a killed `agents` keeps its failures and its budget; a second process is refused', async () => {
+    fleet = await startFleet(5);
+    const [, first = '', atWork = '', second = '', last = ''] = fleet.agents;
+    fleet.harm(first, 'upgrade-fails');
+    fleet.release(waiting);
+    fleet.clusterFile({ agentsRollout: { concurrency: 1, failureBudget: 1 } });
+    await killAt(atWork, async () => expect(await agents('--yes')).toMatchObject({ status: 6 }));
+    fleet.heal();
+    fleet.harm(second, 'upgrade-fails');
+    const continued = await agents('--yes');
+    expect(continued, continued.output).toMatchObject({ status: 4, left: [first, second, last] });
+    expect(fleet.agents.map(fleet.upgrades)).toEqual([1, 0, 1, 0, 0]);
+    // The operator has seen the failures, so the next call begins a new round.
+    fleet.heal();
+    expect(await agents('--yes')).toMatchObject({ status: 0, left: [] });
+    expect(fleet.agents.map(fleet.upgrades)).toEqual([1, 1, 1, 1, 1]);
+  });
+
+  test.runIf(allCases)('a canary that loses its tasks after a kill of `agents` stops the round', async () => {
+    fleet = await startFleet(2);
+    const [canary = ''] = fleet.agents;
+    fleet.release(waiting);
+    fleet.clusterFile();
+    await killAt(canary, () => fleet.put(canary, 'lost-tasks'));
+    const continued = await agents('--yes');
+    expect(continued, continued.output).toMatchObject({ status: 4, left: fleet.agents });
+    expect(continued.output).toContain('lost 10 of 10 tasks');
+    expect(fleet.agents.map(fleet.upgrades)).toEqual([1, 0]);
+  });
+
+  test('`agents` remembers a dead agent that Mesos forgets later, and refuses a damaged journal', async () => {
+    fleet = await startFleet(1);
+    fleet.release();
+    fleet.clusterFile();
+    for (const agent of fleet.agents) fleet.harm(agent, 'dead');
+    expect(await agents('--yes')).toMatchObject({ status: 5, left: fleet.agents });
+    fleet.register([]);
+    expect(await agents('--check')).toMatchObject({ status: 5, left: fleet.agents });
+    writeFileSync(join(fleet.folder, 'home/agents/fleet/journal.jsonl'), 'no record\n');
+    const refused = await agents('--yes');
+    expect(refused.status).toBe(2);
+    expect(refused.output).toContain('journal.jsonl, line 1');
   });
 
   test('a failed upgrade after a lost connection is not repeated; an agent of another cluster is refused', async () => {

@@ -1,12 +1,9 @@
-import { randomUUID } from 'node:crypto';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Command, Option } from 'commander';
 import type { HostFault } from '../../engine/failures/host-fault.js';
-import { listRuns, readableRun, runFolder } from '../../engine/journal/run-folder.js';
+import { type JournalledRound, journalledRound } from '../../engine/journal/agents-journal.js';
 import type { AgentResult, AgentsLeft } from '../../engine/ports/task-data.js';
-import { lastSafeEnsemble } from '../../engine/run-state.js';
-import { unfinishedAfter } from '../../engine/tasks/run-tasks.js';
 import { addressesIn } from '../../model/ensemble.js';
 import { countWords } from '../../model/wording.js';
 import { taskProgressText } from '../../output/live/task-progress-text.js';
@@ -17,6 +14,7 @@ import {
   type ClusterAgents,
   type EarlierRuns,
   type LiveCluster,
+  type RoundEnd,
 } from '../../platforms/live-cluster.js';
 import { zookeeperLock } from '../../platforms/zookeeper/cluster-lock.js';
 import { pause } from '../../remote/pause.js';
@@ -24,6 +22,12 @@ import { deadline, withTransport } from '../cluster/cluster.js';
 import { clusterFile, clusterOption } from '../cluster/cluster-file.js';
 import { readCluster } from '../cluster/observe-cluster.js';
 import { badInput, CommandError, exitStatus, type ExitStatus } from '../exit-status.js';
+import {
+  type AppendRecord,
+  earlierRuns,
+  readAgentsHistory,
+  withAgentsJournal,
+} from '../history/agents-history.js';
 import { EnvironmentCommand } from '../options/environment-command.js';
 import { drivenLines } from '../run/finish-run.js';
 import { type Interrupts, listenForInterrupts } from '../run/interrupts.js';
@@ -35,6 +39,16 @@ interface AgentsOptions {
   readonly check?: true;
   readonly export?: string;
   readonly yes?: true;
+}
+
+/** What one call works with. `file`: the cluster file. */
+interface Call {
+  readonly context: CommandContext;
+  readonly file: string;
+  readonly cluster: string;
+  readonly agents: ClusterAgents;
+  readonly round: JournalledRound;
+  readonly interrupts: Interrupts;
 }
 
 /** In ms, between two lines of progress. */
@@ -58,7 +72,7 @@ export function agentsCommand(host: CommandHost): Command {
       'succession agents --cluster succession.yaml --export agents',
     )
     .note(
-      'Exit status: 0 all agents are done; 4 some are left; 5 some are left, and nothing was changed; 6 a run is active.',
+      'Exit status: 0 all agents are done; 4 some are left; 5 some are left, and nothing was changed; 6 a run or another call is active.',
     )
     .action(async (options: AgentsOptions, command: Command) => {
       const context = host.context(command);
@@ -67,20 +81,31 @@ export function agentsCommand(host: CommandHost): Command {
       const { openAgents } = cluster;
       if (openAgents === undefined)
         throw badInput(`${file} is not a DC/OS cluster.`, '  Only DC/OS has agents.');
-      const earlier = await earlierRuns(context, cluster);
-      if (options.check === undefined) await refuseDuringRun(context, cluster, earlier);
-      const interrupts = listenForInterrupts(context.warn);
-      try {
-        await withTransport(cluster, async (transport) => {
-          const agents = await openAgents(transport, earlier, interrupts.signal);
-          if ('remedy' in agents) throw notReadyError(agents);
-          if (options.export !== undefined) return exportTo(context, options.export, agents);
-          host.end(await finish(context, { ...options, cluster: file }, cluster.name, agents, interrupts));
-        });
-      } finally {
-        interrupts.release();
-      }
+      const work = async (append: AppendRecord): Promise<void> => {
+        const history = await readAgentsHistory(context.home, cluster.name);
+        const earlier = await earlierRuns(context.home, cluster.name, history);
+        if (options.check === undefined) await refuseDuringRun(context, cluster, earlier);
+        const interrupts = listenForInterrupts(context.warn);
+        try {
+          await withTransport(cluster, async (transport) => {
+            const agents = await openAgents(transport, earlier, interrupts.signal);
+            if ('remedy' in agents) throw notReadyError(agents);
+            if (options.export !== undefined) return exportTo(context, options.export, agents);
+            const about = { package: agents.package, remembered: [...earlier.known, ...earlier.left] };
+            const call = { context, file, cluster: cluster.name, agents, interrupts };
+            host.end(await finish({ ...call, round: journalledRound(history, about, append) }, options));
+          });
+        } finally {
+          interrupts.release();
+        }
+      };
+      const isReadOnly = options.check !== undefined || options.export !== undefined;
+      await (isReadOnly ? work(refuseRecord) : withAgentsJournal(context.home, cluster.name, work));
     });
+}
+
+function refuseRecord(): never {
+  throw new Error('--check and --export write no journal');
 }
 
 /** A run that has stopped can wait for this command. The script itself keeps two updates of one agent apart. */
@@ -94,18 +119,6 @@ async function refuseDuringRun(
   if (holder.kind === 'held' && holder.connected)
     throw new CommandError(exitStatus.locked, drivenLines(holder.by, context.palette));
   if (holder.kind === 'unknown') context.warn(`It is not known whether a run is active: ${holder.reason}`);
-}
-
-/** What the journals know. Mesos and its history forget an agent after an hour. */
-async function earlierRuns({ home }: CommandContext, { name }: LiveCluster): Promise<EarlierRuns> {
-  let earlier: EarlierRuns = { known: [], left: [], masters: [] };
-  for (const run of await listRuns(home)) {
-    const state = await readableRun(runFolder(home, run));
-    if (state?.cluster !== name || state.purpose !== 'apply') continue;
-    const masters = state.status === 'finished' ? [] : addressesIn(lastSafeEnsemble(state));
-    earlier = { ...unfinishedAfter(earlier, state), masters };
-  }
-  return earlier;
 }
 
 function notReadyError({ host, seen, remedy }: HostFault): CommandError {
@@ -140,52 +153,66 @@ async function exportTo(context: CommandContext, folder: string, agents: Cluster
   context.say('Run the script as root on each host. `succession agents --check` then shows the outcome.');
 }
 
-/** Looks at all agents, lists those that are not done, and updates them. The hosts hold the state, so there is no journal. */
-async function finish(
-  context: CommandContext,
-  options: AgentsOptions & { readonly cluster: string },
-  cluster: string,
-  agents: ClusterAgents,
-  interrupts: Interrupts,
-): Promise<ExitStatus> {
-  const { masters, addresses, notes, script } = agents;
-  const results: AgentResult[] = [];
-  const work = workContext(context, options.cluster, results, interrupts);
-  const report = (left: AgentsLeft, total: number, status: ExitStatus): ExitStatus => {
-    const about = { cluster, package: agents.package, masters, total, left, notes };
-    const value: AgentsReport = { schema: 'succession.agents/1', ...about };
-    printResult(context, value, viewsOf(agentsDocument(value, agentsCommandLine(options.cluster))));
-    return left.length === 0 ? exitStatus.done : status;
-  };
-  const open: AgentResult[] = [];
-  await agents.look(work, async (result) => void (result.result === 'done' ? results : open).push(result));
-  const left = [...open.map(({ agent, seen }) => ({ agent, seen })), ...agents.untouched];
+/** Looks at all agents, lists those that are not done, and updates them. */
+async function finish(call: Call, options: AgentsOptions): Promise<ExitStatus> {
+  const { context, cluster, agents, round, interrupts } = call;
+  const { addresses, script } = agents;
+  const work = workContext(call);
+  const looks: AgentResult[] = [];
+  await agents.look(work, async (result) => void looks.push(result));
+  const open = looks.filter(({ result }) => result !== 'done');
   const silent = open.filter(({ isReached }) => !isReached);
-  if (options.check !== undefined || silent.length === open.length || interrupts.signal.aborted)
-    return report(left, addresses.length + agents.untouched.length, exitStatus.notAsExpected);
+  const asFound = {
+    left: [...open.map(({ agent, seen }) => ({ agent, seen })), ...agents.untouched],
+    total: addresses.length + agents.untouched.length,
+  };
+  if (options.check !== undefined || interrupts.signal.aborted)
+    return report(call, asFound, exitStatus.notAsExpected);
+  round.looked(looks);
+  if (silent.length === open.length && !round.isContinued) {
+    await round.log.listed(addresses, agents.down);
+    await round.close('done');
+    return report(call, asFound, exitStatus.notAsExpected);
+  }
   if (typeof script !== 'string') throw notReadyError(script);
   if (agents.down.length > 0) context.warn('Down in Mesos:', ...linesOf(agents.down));
   if (silent.length > 0) context.warn('Unreachable:', ...linesOf(silent));
-  const question = `Update ${open.length - silent.length} of ${countWords(addresses.length, 'agent')} of ${cluster}`;
-  if (options.yes === undefined) {
-    if (!context.terminal.asks) throw badInput(`${question}? There is no terminal to ask.`, '  Add --yes.');
-    if (!/^y(es)?$/i.test((await context.terminal.ask(`${question}? [y/N] `)).trim()))
-      throw new CommandError(exitStatus.stopped, ['Nothing was started.']);
-  } else context.say(`${question}.`);
+  const all = `${countWords(addresses.length, 'agent')} of ${cluster}`;
+  const question = round.isContinued
+    ? `Continue the interrupted round over ${all}`
+    : `Update ${open.length - silent.length} of ${all}`;
+  if (options.yes === undefined) await confirm(context, question);
+  else context.say(`${question}.`);
   const end = await agents.update(work);
   if (end.outcome.kind !== 'done') context.warn(`Stopped: ${end.outcome.reason}`, `  ${end.outcome.remedy}`);
-  return report(end.left, end.total, exitStatus.stopped);
+  const status = report(call, end, exitStatus.stopped);
+  // After a stop at once, the agents that were at work have no result yet.
+  if (!interrupts.signal.aborted) await round.close(end.outcome.kind);
+  return status;
 }
 
-function workContext(
-  { terminal, say }: CommandContext,
-  file: string,
-  results: AgentResult[],
-  interrupts: Interrupts,
-): AgentsContext {
+async function confirm({ terminal }: CommandContext, question: string): Promise<void> {
+  if (!terminal.asks) throw badInput(`${question}? There is no terminal to ask.`, '  Add --yes.');
+  if (!/^y(es)?$/i.test((await terminal.ask(`${question}? [y/N] `)).trim()))
+    throw new CommandError(exitStatus.stopped, ['Nothing was started.']);
+}
+
+/** Prints the result. `ifLeft`: the exit status if an agent is not done. */
+function report(
+  { context, file, cluster, agents: { package: name, masters, notes } }: Call,
+  { left, total }: Omit<RoundEnd, 'outcome'>,
+  ifLeft: ExitStatus,
+): ExitStatus {
+  const about = { cluster, package: name, masters, total, left, notes };
+  const value: AgentsReport = { schema: 'succession.agents/1', ...about };
+  printResult(context, value, viewsOf(agentsDocument(value, agentsCommandLine(file))));
+  return left.length === 0 ? exitStatus.done : ifLeft;
+}
+
+function workContext({ context: { terminal, say }, file, round, interrupts }: Call): AgentsContext {
   let saidAt = performance.now();
   return {
-    id: randomUUID(),
+    id: round.id,
     clusterFile: file,
     elapsedMs: () => performance.now(),
     sleep: pause,
@@ -195,11 +222,11 @@ function workContext(
       say(taskProgressText(progress, terminal.now()));
     },
     agentLog: {
-      results: () => results,
-      known: () => [],
-      hasStopped: () => false,
-      listed: () => Promise.resolve(),
-      ended: async ({ agent, result, seen }) => say(`${agent} ${result}${seen === '' ? '' : `: ${seen}`}`),
+      ...round.log,
+      ended: async (end) => {
+        await round.log.ended(end);
+        say(`${end.agent} ${end.result}${end.seen === '' ? '' : `: ${end.seen}`}`);
+      },
       isPausing: interrupts.pauseRequested,
     },
   };

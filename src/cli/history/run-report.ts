@@ -24,17 +24,22 @@ import type { CommandContext } from '../terminal/terminal.js';
 
 /** The state of a run. Throws bad input when its journal is missing or damaged. */
 export async function readRun(folder: RunFolder): Promise<RunState> {
-  const state = foldJournal(await readRecords(folder));
+  const state = foldJournal(await readRecords(folder.journal));
   if (state === null) throw badInput(`There is no run ${folder.run}.`, '  `succession runs` lists them.');
   return state;
 }
 
-async function readRecords({ journal }: RunFolder): Promise<readonly JournalRecord[]> {
+/** No records if the file is missing. Throws bad input when it is damaged, with `more` as its last lines. */
+export async function readRecords(
+  journal: string,
+  ...more: readonly string[]
+): Promise<readonly JournalRecord[]> {
   const reading = await readJournal(journal);
   if (reading.kind === 'damaged') {
     throw badInput(
       `${journal}, line ${reading.fault.line}: ${reading.fault.message}`,
       `  ${reading.fault.remedy}`,
+      ...more,
     );
   }
   return reading.kind === 'read' ? reading.records : [];
@@ -42,7 +47,7 @@ async function readRecords({ journal }: RunFolder): Promise<readonly JournalReco
 
 /** The report at this moment. */
 export async function reportOfRun(folder: RunFolder, state: RunState): Promise<RunReport> {
-  const records = (await readRecords(folder)).slice(0, state.records);
+  const records = (await readRecords(folder.journal)).slice(0, state.records);
   const measured = await measure(folder, state);
   const report = buildReport({ state, records, measured, injected: await injectedIn(folder, state) });
   // The journal does not show that its process was killed; the lock of the process does.

@@ -150,6 +150,8 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
     total: count,
     down: agentsLeftSchema,
     added: z.array(z.string()).readonly().optional(),
+    /** Outside of a run only: the configuration that the agents get. */
+    package: z.string().optional(),
   }),
   event('agent-ended', { id: z.string(), ...agentResultSchema.shape }),
   event('task-acted', {

@@ -1,6 +1,6 @@
 // mesos.mjs FOLDER: stands in for Mesos on every host of a fleet, and for the web server of its bootstrap node.
 
-import { readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import process from 'node:process';
 
@@ -20,7 +20,8 @@ function listen(port, answer) {
 }
 
 await listen(5051, (path, address) => {
-  const tasks = Array.from({ length: 10 }, (_, index) => ({ id: `task.${index}`, state: 'TASK_RUNNING' }));
+  const length = existsSync(`${folder}/hosts/${address}/lost-tasks`) ? 0 : 10;
+  const tasks = Array.from({ length }, (_, index) => ({ id: `task.${index}`, state: 'TASK_RUNNING' }));
   const executors = tasks.map((task) => ({ tasks: [task], completed_tasks: [] }));
   if (path === '/state') return JSON.stringify({ id: `agent-${address}`, frameworks: [{ executors }] });
   const uptimeMs = Date.now() - statSync(`${folder}/hosts/${address}/upgrades`).mtimeMs;
