@@ -103,7 +103,7 @@ describe.skipIf(process.getuid?.() !== 0)('a fleet of agents', { timeout: 300_00
     const continued = await agents('--yes');
     expect(continued, continued.output).toMatchObject({ status: 4, left: [first, second, last] });
     expect(fleet.agents.map(fleet.upgrades)).toEqual([1, 0, 1, 0, 0]);
-    // The operator has seen the failures, so the next call begins a new round.
+    // The operator has seen the failures, so they get another try.
     fleet.heal();
     expect(await agents('--yes')).toMatchObject({ status: 0, left: [] });
     expect(fleet.agents.map(fleet.upgrades)).toEqual([1, 1, 1, 1, 1]);
@@ -121,7 +121,7 @@ describe.skipIf(process.getuid?.() !== 0)('a fleet of agents', { timeout: 300_00
     expect(fleet.agents.map(fleet.upgrades)).toEqual([1, 0]);
   });
 
-  test('`agents` remembers a dead agent that Mesos forgets later, and refuses a damaged journal', async () => {
+  test('`agents` remembers a dead agent until a run finishes it, and refuses a damaged journal', async () => {
     fleet = await startFleet(1);
     fleet.release();
     fleet.clusterFile();
@@ -129,6 +129,12 @@ describe.skipIf(process.getuid?.() !== 0)('a fleet of agents', { timeout: 300_00
     expect(await agents('--yes')).toMatchObject({ status: 5, left: fleet.agents });
     fleet.register([]);
     expect(await agents('--check')).toMatchObject({ status: 5, left: fleet.agents });
+    fleet.heal();
+    fleet.register(fleet.agents);
+    expect(await runOnFleet(fleet, (await prepareRound(fleet, {})).command)).toMatchObject({ status: 0 });
+    fleet.register([]);
+    for (const agent of fleet.agents) fleet.harm(agent, 'dead');
+    expect(await agents('--check')).toMatchObject({ status: 0, left: [] });
     writeFileSync(join(fleet.folder, 'home/agents/fleet/journal.jsonl'), 'no record\n');
     const refused = await agents('--yes');
     expect(refused.status).toBe(2);

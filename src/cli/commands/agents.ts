@@ -2,7 +2,11 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Command, Option } from 'commander';
 import type { HostFault } from '../../engine/failures/host-fault.js';
-import { type JournalledRound, journalledRound } from '../../engine/journal/agents-journal.js';
+import {
+  type JournalledRound,
+  journalledRound,
+  type RoundStart,
+} from '../../engine/journal/agents-journal.js';
 import type { AgentResult, AgentsLeft } from '../../engine/ports/task-data.js';
 import { addressesIn } from '../../model/ensemble.js';
 import { countWords } from '../../model/wording.js';
@@ -25,14 +29,15 @@ import { badInput, CommandError, exitStatus, type ExitStatus } from '../exit-sta
 import {
   type AppendRecord,
   earlierRuns,
-  readAgentsHistory,
+  earlierRounds,
   withAgentsJournal,
-} from '../history/agents-history.js';
+} from '../history/agent-journals.js';
 import { EnvironmentCommand } from '../options/environment-command.js';
 import { drivenLines } from '../run/finish-run.js';
 import { type Interrupts, listenForInterrupts } from '../run/interrupts.js';
 import { printResult, viewsOf } from '../terminal/print-result.js';
 import type { CommandContext, CommandHost } from '../terminal/terminal.js';
+import { version } from '../version.js';
 
 interface AgentsOptions {
   readonly cluster?: string;
@@ -82,8 +87,8 @@ export function agentsCommand(host: CommandHost): Command {
       if (openAgents === undefined)
         throw badInput(`${file} is not a DC/OS cluster.`, '  Only DC/OS has agents.');
       const work = async (append: AppendRecord): Promise<void> => {
-        const history = await readAgentsHistory(context.home, cluster.name);
-        const earlier = await earlierRuns(context.home, cluster.name, history);
+        const rounds = await earlierRounds(context.home, cluster.name);
+        const earlier = await earlierRuns(context.home, cluster.name, rounds);
         if (options.check === undefined) await refuseDuringRun(context, cluster, earlier);
         const interrupts = listenForInterrupts(context.warn);
         try {
@@ -91,9 +96,10 @@ export function agentsCommand(host: CommandHost): Command {
             const agents = await openAgents(transport, earlier, interrupts.signal);
             if ('remedy' in agents) throw notReadyError(agents);
             if (options.export !== undefined) return exportTo(context, options.export, agents);
-            const about = { package: agents.package, remembered: [...earlier.known, ...earlier.left] };
-            const call = { context, file, cluster: cluster.name, agents, interrupts };
-            host.end(await finish({ ...call, round: journalledRound(history, about, append) }, options));
+            const round = journalledRound(rounds, roundStart(agents, earlier), append);
+            host.end(
+              await finish({ context, file, cluster: cluster.name, agents, round, interrupts }, options),
+            );
           });
         } finally {
           interrupts.release();
@@ -102,6 +108,11 @@ export function agentsCommand(host: CommandHost): Command {
       const isReadOnly = options.check !== undefined || options.export !== undefined;
       await (isReadOnly ? work(refuseRecord) : withAgentsJournal(context.home, cluster.name, work));
     });
+}
+
+function roundStart(agents: ClusterAgents, { known, left }: EarlierRuns): RoundStart {
+  const untouched = agents.untouched.map(({ agent }) => agent);
+  return { package: agents.package, version, now: Date.now(), remembered: [...known, ...left], untouched };
 }
 
 function refuseRecord(): never {
@@ -171,7 +182,7 @@ async function finish(call: Call, options: AgentsOptions): Promise<ExitStatus> {
   round.looked(looks);
   if (silent.length === open.length && !round.isContinued) {
     await round.log.listed(addresses, agents.down);
-    await round.close('done');
+    await round.reported('done');
     return report(call, asFound, exitStatus.notAsExpected);
   }
   if (typeof script !== 'string') throw notReadyError(script);
@@ -179,15 +190,14 @@ async function finish(call: Call, options: AgentsOptions): Promise<ExitStatus> {
   if (silent.length > 0) context.warn('Unreachable:', ...linesOf(silent));
   const all = `${countWords(addresses.length, 'agent')} of ${cluster}`;
   const question = round.isContinued
-    ? `Continue the interrupted round over ${all}`
+    ? `Continue the last round over ${all}`
     : `Update ${open.length - silent.length} of ${all}`;
   if (options.yes === undefined) await confirm(context, question);
   else context.say(`${question}.`);
   const end = await agents.update(work);
   if (end.outcome.kind !== 'done') context.warn(`Stopped: ${end.outcome.reason}`, `  ${end.outcome.remedy}`);
   const status = report(call, end, exitStatus.stopped);
-  // After a stop at once, the agents that were at work have no result yet.
-  if (!interrupts.signal.aborted) await round.close(end.outcome.kind);
+  await round.reported(end.outcome.kind);
   return status;
 }
 

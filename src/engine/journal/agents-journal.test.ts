@@ -1,20 +1,26 @@
 import { expect, test } from 'vitest';
 import type { AgentResult } from '../ports/task-data.js';
-import { foldAgentsJournal, journalledRound } from './agents-journal.js';
+import { foldAgentsJournal, journalledRound, type RoundStart } from './agents-journal.js';
 import type { JournalRecord } from './events.js';
 
 type Results = Readonly<Record<string, AgentResult['result']>>;
+
+const header = { seq: 0, at: '2026-11-23T06:31:44.000Z', previous: '' };
+const now = Date.parse(header.at);
 
 function resultsOf(results: Results): readonly AgentResult[] {
   const rest = { seen: '', remedy: '', isReached: true, tasks: 0, lostTasks: 0 };
   return Object.entries(results).map(([agent, result]) => ({ agent, result, ...rest }));
 }
 
+function leftIn(records: readonly JournalRecord[]): readonly string[] {
+  return [...foldAgentsJournal(records).agents].flatMap(([agent, { isDone }]) => (isDone ? [] : [agent]));
+}
+
 /** One call until its first update. `begins`: the results that its round begins with. */
-async function call(records: JournalRecord[], name: string, looks: Results) {
-  const history = foldAgentsJournal(records);
-  const header = { seq: 0, at: '2026-11-23T06:31:44.000Z', previous: '' };
-  const round = journalledRound(history, { package: name, remembered: [...history.unfinished] }, (event) =>
+async function call(records: JournalRecord[], looks: Results, other: Partial<RoundStart> = {}) {
+  const start = { package: 'one', version: '1', now, remembered: leftIn(records), untouched: [], ...other };
+  const round = journalledRound(foldAgentsJournal(records), start, (event) =>
     Promise.resolve(records.push({ ...header, ...event })),
   );
   round.looked(resultsOf(looks));
@@ -23,15 +29,9 @@ async function call(records: JournalRecord[], name: string, looks: Results) {
   return { ...round, begins };
 }
 
-async function interruptedRound() {
+async function killedRound() {
   const records: JournalRecord[] = [];
-  const round = await call(records, 'one', {
-    old: 'done',
-    a: 'failed',
-    b: 'failed',
-    c: 'failed',
-    d: 'failed',
-  });
+  const round = await call(records, { old: 'done', a: 'failed', b: 'failed', c: 'failed', d: 'failed' });
   for (const result of resultsOf({ a: 'done', b: 'done', c: 'failed' })) await round.log.ended(result);
   return { records, round };
 }
@@ -39,22 +39,29 @@ async function interruptedRound() {
 const later = { old: 'done', a: 'done', b: 'failed', c: 'done', d: 'done' } as const;
 
 test('a continued round keeps failures, and repeats agents that were at work or are no longer done', async () => {
-  const { records, round } = await interruptedRound();
-  for (let kills = 0; kills < 2; kills += 1) {
-    const next = await call(records, 'one', later);
+  const { records, round } = await killedRound();
+  const stops: boolean[] = [];
+  for (const end of ['unknown', 'failed', 'done'] as const) {
+    const next = await call(records, later);
     expect(next).toMatchObject({ id: round.id, isContinued: true });
     expect(next.begins).toEqual({ old: 'done', a: 'done', c: 'failed' });
+    stops.push(next.log.hasStopped());
+    await next.reported(end);
   }
+  expect(stops).toEqual([false, false, true]);
 });
 
-test.each(['a report', 'a new configuration'])('after %s, only the look counts', async (cause) => {
-  const { records, round } = await interruptedRound();
-  if (cause === 'a report') await round.close('failed');
-  expect([...foldAgentsJournal(records).unfinished]).toEqual(['c', 'd']);
-  const next = await call(records, cause === 'a report' ? 'one' : 'two', later);
+test.each([
+  ['a success', null],
+  ['a new configuration', { package: 'two' }],
+  ['a day', { now: now + 86_400_000 }],
+])('after %s, only the look counts', async (_, other) => {
+  const { records, round } = await killedRound();
+  if (other === null) await round.reported('done');
+  expect(leftIn(records)).toEqual(['c', 'd']);
+  const next = await call(records, later, { ...other, untouched: ['x'] });
   expect(next.id).not.toBe(round.id);
   expect(next.begins).toEqual({ old: 'done', a: 'done', c: 'done', d: 'done' });
-  const { unfinished, doneAt } = foldAgentsJournal(records);
-  expect([...unfinished]).toEqual(['b']);
-  expect(doneAt.has('old')).toBe(false);
+  expect(leftIn(records)).toEqual(['b', 'x']);
+  expect(foldAgentsJournal(records).agents.has('old')).toBe(false);
 });

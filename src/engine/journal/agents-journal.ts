@@ -8,81 +8,104 @@ import type { AgentLog } from '../ports/task.js';
 import type { AgentResult } from '../ports/task-data.js';
 import type { JournalRecord, RunEvent } from './events.js';
 
+/** An older round is not continued. Too many tasks have ended by themselves, and would count as lost. */
+const staleMs = 24 * 3_600_000;
+
 /** The journal of the agents of a cluster under `home`. */
 export function agentsJournalFile(home: string, cluster: string): string {
   return join(home, 'agents', cluster, 'journal.jsonl');
 }
 
-/** What earlier calls of `succession agents` have left. */
-export interface AgentsHistory {
-  /** Agents that a call has listed, and that none has finished. */
-  readonly unfinished: ReadonlySet<Address>;
-  /** When a call last saw an agent done, in ms since the epoch. */
-  readonly doneAt: ReadonlyMap<Address, number>;
-  /** The last round, if its process ended before its report. */
-  readonly interrupted: OpenRound | null;
+/** What earlier calls of `succession agents` have recorded. Times are in ms since the epoch. */
+export interface EarlierRounds {
+  /** The last record of each agent. */
+  readonly agents: ReadonlyMap<Address, { readonly isDone: boolean; readonly at: number }>;
+  /** The last round, unless it has succeeded. */
+  readonly open: OpenRound | null;
 }
 
-/** `agents`: those that were not done when the round listed them. */
 interface OpenRound {
   readonly id: string;
   readonly package: string | undefined;
-  readonly agents: Set<Address>;
+  /** The agents that were not done when the round listed them. */
+  readonly listed: Set<Address>;
   readonly results: AgentResult[];
+  /** See `AgentLog.hasStopped`. */
+  hasStopped: boolean;
+  lastAt: number;
 }
 
-/** Computes the history from the records of the journal. */
-export function foldAgentsJournal(records: readonly JournalRecord[]): AgentsHistory {
-  const unfinished = new Set<Address>();
-  const doneAt = new Map<Address, number>();
-  let round: OpenRound | undefined;
+/** Computes what the records of the journal say. */
+export function foldAgentsJournal(records: readonly JournalRecord[]): EarlierRounds {
+  const agents = new Map<Address, { readonly isDone: boolean; readonly at: number }>();
+  let open: OpenRound | undefined;
   for (const record of records) {
+    const at = Date.parse(record.at);
+    if (record.kind === 'agents-listed' && open?.id !== record.id)
+      open = {
+        id: record.id,
+        package: record.package,
+        listed: new Set(),
+        results: [],
+        hasStopped: false,
+        lastAt: at,
+      };
+    if (open === undefined) continue;
+    open.lastAt = at;
     if (record.kind === 'agents-listed') {
-      if (round?.id !== record.id)
-        round = { id: record.id, package: record.package, agents: new Set(), results: [] };
       for (const agent of record.added ?? []) {
-        round.agents.add(agent);
-        unfinished.add(agent);
+        open.listed.add(agent);
+        agents.set(agent, { isDone: false, at });
       }
     } else if (record.kind === 'agent-ended') {
-      round?.results.push(record);
-      if (record.result === 'done') {
-        unfinished.delete(record.agent);
-        doneAt.set(record.agent, Date.parse(record.at));
-      } else unfinished.add(record.agent);
-    } else if (record.kind === 'task-acted') round = undefined;
+      open.results.push(record);
+      open.hasStopped = false;
+      agents.set(record.agent, { isDone: record.result === 'done', at });
+    } else if (record.kind === 'task-acted') {
+      open.hasStopped = record.result === 'failed';
+      if (record.result === 'done') open = undefined;
+    }
   }
-  return { unfinished, doneAt, interrupted: round ?? null };
+  return { agents, open: open ?? null };
 }
 
 /** The round of one call of `succession agents`. */
 export interface JournalledRound {
   /** Hosts keep their tasks before the upgrade under this name. */
   readonly id: string;
-  /** Whether it continues an interrupted round, with its failures and its budget. */
+  /** Whether it continues the round of an earlier call, as `resume` does. */
   readonly isContinued: boolean;
   readonly log: Omit<AgentLog, 'isPausing'>;
   /** Takes the results of the look at all agents. Call it before the round lists them. Writes nothing. */
   looked(looks: readonly AgentResult[]): void;
-  /** Call it when the operator has the report. The next call then begins a new round. */
-  close(result: Outcome['kind']): Promise<void>;
+  /** Call it when the operator has the report. After `done`, the next call begins a new round. */
+  reported(result: Outcome['kind']): Promise<void>;
 }
 
-/**
- * Continues the interrupted round of this configuration, or begins a new one. `remembered`: the agents that any journal has as not
- * done. Of the agents that are done already, only these get a record: 10,000 others would add 2 MB at each call.
- */
+/** What a call knows before its round. */
+export interface RoundStart {
+  readonly package: string;
+  /** Of this program. */
+  readonly version: string;
+  /** In ms since the epoch. */
+  readonly now: number;
+  /** The agents that any journal has as left. Other agents that are done already get no record: 10,000 would take 2 MB. */
+  readonly remembered: readonly Address[];
+  /** Agents that count as left, but that no round touches. */
+  readonly untouched: readonly Address[];
+}
+
+/** Continues the open round of this configuration, or begins a new one. */
 export function journalledRound(
-  { interrupted }: AgentsHistory,
-  about: { readonly package: string; readonly remembered: readonly Address[] },
+  { open }: EarlierRounds,
+  start: RoundStart,
   append: (event: RunEvent) => Promise<unknown>,
 ): JournalledRound {
-  const earlier = interrupted?.package === about.package ? interrupted : null;
+  const earlier = open?.package === start.package && start.now - open.lastAt < staleMs ? open : null;
   const id = earlier?.id ?? randomUUID();
-  const remembered = new Set(about.remembered);
+  const listed = new Set(earlier?.listed);
   let results: readonly AgentResult[] = [];
   let unrecorded: AgentResult[] = [];
-  const listed = new Set(earlier?.agents);
   const ended = async (result: AgentResult): Promise<void> =>
     void (await append({ kind: 'agent-ended', id, ...result }));
   return {
@@ -90,33 +113,30 @@ export function journalledRound(
     isContinued: earlier !== null,
     looked: (looks) => {
       const doneNow = new Set(looks.flatMap(({ agent, result }) => (result === 'done' ? [agent] : [])));
-      // A look can't show lost tasks. So an agent that can have been at work still gets its script, which prints them.
+      // A look does not show lost tasks. So a listed agent without a result gets its script, which prints the old tasks.
       const doneBefore = looks.filter(({ agent }) => doneNow.has(agent) && !listed.has(agent));
       const last = new Map(earlier?.results.map((one) => [one.agent, one])).values();
       const kept = [...last].filter(({ agent, result }) => result !== 'done' || doneNow.has(agent));
+      const remembered = new Set(start.remembered);
       results = [...doneBefore, ...kept];
       unrecorded = doneBefore.filter(({ agent }) => remembered.has(agent));
     },
     log: {
       results: () => results,
       known: () => [],
-      hasStopped: () => false,
+      hasStopped: () => earlier?.hasStopped === true,
       listed: async (agents, down) => {
         const withResult = new Set(results.map(({ agent }) => agent));
-        const added = agents.filter((agent) => !withResult.has(agent) && !listed.has(agent));
-        await append({
-          kind: 'agents-listed',
-          id,
-          package: about.package,
-          total: agents.length,
-          down,
-          added,
-        });
+        const added = [...agents, ...start.untouched].filter(
+          (one) => !withResult.has(one) && !listed.has(one),
+        );
+        const about = { package: start.package, version: start.version };
+        await append({ kind: 'agents-listed', id, total: agents.length, down, added, ...about });
         for (const agent of added) listed.add(agent);
         for (const result of unrecorded.splice(0)) await ended(result);
       },
       ended,
     },
-    close: async (result) => void (await append({ kind: 'task-acted', id, result, evidence: [] })),
+    reported: async (result) => void (await append({ kind: 'task-acted', id, result, evidence: [] })),
   };
 }

@@ -150,8 +150,9 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
     total: count,
     down: agentsLeftSchema,
     added: z.array(z.string()).readonly().optional(),
-    /** Outside of a run only: the configuration that the agents get. */
+    /** Outside of a run only: the configuration that the agents get, and the version of this program. */
     package: z.string().optional(),
+    version: z.string().optional(),
   }),
   event('agent-ended', { id: z.string(), ...agentResultSchema.shape }),
   event('task-acted', {

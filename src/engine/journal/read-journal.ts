@@ -139,8 +139,8 @@ class Chain {
   }
 
   #ofOtherVersion(header: Header): JournalFault {
-    const writer = this.records.findLast((record) => 'version' in record);
-    const version = header.version ?? writer?.version ?? 'of an unknown version';
+    const writers = this.records.flatMap((record) => ('version' in record ? [record.version] : []));
+    const version = header.version ?? writers.at(-1) ?? 'of an unknown version';
     const message = `Succession ${version} wrote this line. The installed version can't read its format.`;
     const remedy = `Install that version or a later one: npm install --global succession@${version}`;
     return { line: this.records.length + 1, message, remedy };

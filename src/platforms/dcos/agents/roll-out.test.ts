@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SimulatedAgents } from '../../../../test/support/dcos/simulated-agents.js';
 import { tenThousandAgents } from '../../../../test/support/dcos/ten-thousand-agents.js';
 import { rolloutSchema } from '../cluster-file.js';
-import { countOf } from './roll-out.js';
+import { countOf, rollOut } from './roll-out.js';
 
 test('a percentage is rounded down', () => {
   const counts = [countOf('1%', 99), countOf('1%', 99, 1), countOf('0.57%', 10_000), countOf(7, 3)];
@@ -43,6 +43,21 @@ test.each([
   if (backAt !== null) fleet.later(backAt, () => (fleet.removals -= 1));
   expect((await fleet.round({ concurrency: 1 }))?.outcome.kind).toBe('done');
   expect(fleet.nowMs).toBe(expectedMs);
+});
+
+test('no agent begins after an error, also if it comes during a pause', async () => {
+  const agents = ['a', 'b'].map((address) => ({ address, role: null, attributes: {}, down: null }));
+  const begun: string[] = [];
+  const rolling = rollOut(agents, agents, undefined, {
+    slots: () => 2,
+    admits: () => new Promise((resolve) => setImmediate(resolve, true)),
+    work: ({ address }) => {
+      begun.push(address);
+      return Promise.reject(new Error('full'));
+    },
+  });
+  await expect(rolling).rejects.toThrow('full');
+  expect(begun).toEqual(['a']);
 });
 
 test('a round pauses without a leader, and stops after half an hour', async () => {

@@ -64,7 +64,7 @@ export async function rollOut(
       await anyEnd();
       continue;
     }
-    const agent = (await admits()) ? zone.waiting.shift() : undefined;
+    const agent = (await admits()) && errors.length === 0 ? zone.waiting.shift() : undefined;
     if (agent === undefined) break;
     zones.delete(zone);
     if (zone.waiting.length > 0) zones.add(zone);

@@ -3,7 +3,7 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
 import {
-  type AgentsHistory,
+  type EarlierRounds,
   agentsJournalFile,
   foldAgentsJournal,
 } from '../../engine/journal/agents-journal.js';
@@ -12,7 +12,7 @@ import { Journal, JournalUnwritableError } from '../../engine/journal/journal.js
 import { listRuns, readableRun, runFolder } from '../../engine/journal/run-folder.js';
 import { takeProcessLock } from '../../engine/lock/process-lock.js';
 import { lastSafeEnsemble } from '../../engine/run-state.js';
-import { unfinishedAfter } from '../../engine/tasks/run-tasks.js';
+import { unfinishedAfter, type UnfinishedAgents } from '../../engine/tasks/run-tasks.js';
 import { type Address, addressesIn } from '../../model/ensemble.js';
 import type { EarlierRuns } from '../../platforms/live-cluster.js';
 import { CommandError, exitStatus } from '../exit-status.js';
@@ -20,24 +20,40 @@ import { makeStateFolder } from '../state-folder.js';
 import { readRecords } from './run-report.js';
 
 /** Reads the journal of `succession agents`. Throws bad input when it is damaged. */
-export async function readAgentsHistory(home: string, cluster: string): Promise<AgentsHistory> {
-  const without =
-    '  Or move the file away. The command then forgets its failures, and agents that only it has listed.';
+export async function earlierRounds(home: string, cluster: string): Promise<EarlierRounds> {
+  const without = '  Without a backup, move the file away. The command then forgets its earlier rounds.';
   return foldAgentsJournal(await readRecords(agentsJournalFile(home, cluster), without));
 }
 
-/** What the journals know. Mesos and its history forget an agent after an hour. */
-export async function earlierRuns(home: string, cluster: string, own: AgentsHistory): Promise<EarlierRuns> {
-  let earlier: EarlierRuns = { known: [], left: [], masters: [] };
+/** What all journals know, in the order of time. Mesos and dcos-history forget an agent after an hour. */
+export async function earlierRuns(
+  home: string,
+  cluster: string,
+  rounds: EarlierRounds,
+): Promise<EarlierRuns> {
+  let agents: UnfinishedAgents = { known: [], left: [] };
+  let masters: readonly Address[] = [];
+  let fromMs = 0;
   for (const run of await listRuns(home)) {
     const state = await readableRun(runFolder(home, run));
     if (state?.cluster !== cluster || state.purpose !== 'apply') continue;
-    const masters = state.status === 'finished' ? [] : addressesIn(lastSafeEnsemble(state));
-    const { known, left } = unfinishedAfter(earlier, state);
-    const isOpen = (agent: Address): boolean => (own.doneAt.get(agent) ?? 0) <= state.lastAt;
-    earlier = { known: known.filter(isOpen), left: left.filter(isOpen), masters };
+    masters = state.status === 'finished' ? [] : addressesIn(lastSafeEnsemble(state));
+    agents = unfinishedAfter(afterRounds(agents, rounds, fromMs, state.lastAt), state);
+    fromMs = state.lastAt;
   }
-  return { ...earlier, known: [...new Set([...earlier.known, ...own.unfinished])] };
+  return { ...afterRounds(agents, rounds, fromMs, Infinity), masters };
+}
+
+/** Applies the records of `succession agents` between two times. Its agents are only `left`, so the present filters apply to them. */
+function afterRounds(
+  { known, left }: UnfinishedAgents,
+  { agents }: EarlierRounds,
+  fromMs: number,
+  toMs: number,
+): UnfinishedAgents {
+  const between = new Map([...agents].filter(([, { at }]) => at > fromMs && at <= toMs));
+  const isOpen = (agent: Address): boolean => between.get(agent)?.isDone !== true;
+  return { known: known.filter(isOpen), left: [...new Set([...left, ...between.keys()])].filter(isOpen) };
 }
 
 /** Writes one record, and waits until the disk has it. */
