@@ -100,7 +100,7 @@ echo "$status" >status
  * 0: the agent is done. Safe to repeat, also at the same time. The unit survives a lost connection.
  *
  * `runDetached` does a part of this, but needs a shell for each part and polls. The variable `before` can hold a line that
- * the host prints at each end, and keeps until another task upgrades it. The host can't know when the result is in the journal,
+ * the host prints at each end, and keeps until another try upgrades it. The host can't know when the result is in the journal,
  * and after a crash the next process must still compare the agent's tasks.
  */
 export function agentScript(cluster: DcosCluster, target: AgentTarget): string {
@@ -144,7 +144,7 @@ main() {
     [ ! -d "$folder" ] || rm -rf "$folder"
     [ -n "$fault" ] || end '' 'nothing'
     [ -z "$docker" ] || end docker "$docker"
-    # The first field names the task. Its oldest state counts.
+    # The first field names the try. Its oldest state counts.
     line=; read -r line 2>/dev/null <"$folder.before"
     [ -n "$before" ] && [ "\${line%%,*}" = "before=\${before%%,*}" ] ||
       { say before "$before"; say idBefore "$id"; } >"$folder.before" || end host "can't write to $folder.before"

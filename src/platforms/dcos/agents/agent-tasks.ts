@@ -5,7 +5,7 @@ import type { AgentReading } from '../../../clients/mesos-agent.js';
 import type { AgentResult } from '../../../engine/ports/task-data.js';
 import type { AgentHost } from './agent-host.js';
 
-/** Agent id and tasks before the update. `by`: the task of the run that has read them. `id` null: not known. */
+/** Agent id and tasks before the update. `by`: the task and the try that have read them. `id` null: not known. */
 export const beforeSchema = z.object({
   by: z.string(),
   id: z.string().nullable(),

@@ -273,6 +273,16 @@ describe('tasks of an agent', () => {
     expect(fleet.results).toMatchObject([{ result: 'failed', lostTasks: 10 }]);
   });
 
+  test('a loss in the second try of a canary is also found after a crash', async () => {
+    const fleet = new SimulatedAgents(2);
+    const agent = fleet.set(0, { trouble: 'upgrade' });
+    await fleet.round();
+    fleet.set(0, { trouble: null, ...loses(0) });
+    expect(await fleet.round({}, {}, () => agent.isUpdated)).toBeNull();
+    expect((await fleet.round())?.outcome.kind).toBe('failed');
+    expect(fleet.results.at(-1)).toMatchObject({ agent: agent.address, result: 'failed', lostTasks: 10 });
+  });
+
   test('the cluster file sets the share that can be lost', async () => {
     const fleet = new SimulatedAgents(1);
     fleet.set(0, loses(0));

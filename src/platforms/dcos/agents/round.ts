@@ -136,7 +136,7 @@ function passOver(round: Round, tally: Tally) {
     const result = await updateAgent(round, address, {
       script,
       losses: tally.losses,
-      isJudged: before?.result === 'failed' || tally.done.has(address),
+      earlierTries: tally.triesOf(address),
       say,
     });
     tally.atWork.delete(address);

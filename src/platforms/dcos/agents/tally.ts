@@ -22,6 +22,8 @@ export class Tally {
   readonly done: Map<Address, string> = new Map();
   agents: readonly Agent[];
   #harmed = 0;
+  /** How many results `done` or `failed` a later result has replaced. Most agents have no entry. */
+  readonly #replaced = new Map<Address, number>();
   /** Updates of this process that have ended, and their time together. */
   readonly #timed = { count: 0, ms: 0 };
 
@@ -31,9 +33,9 @@ export class Tally {
     this.agents = agents;
     this.losses = { share: rollout.taskLoss, tasks: 0, lostTasks: 0 };
     const selected = new Set(agents.map(({ address }) => address));
-    for (const result of new Map(earlier.map((one) => [one.agent, one])).values()) {
-      if (!selected.has(result.agent)) continue;
-      this.add(result);
+    const own = earlier.filter(({ agent }) => selected.has(agent));
+    for (const result of own) this.add(result);
+    for (const result of new Map(own.map((one) => [one.agent, one])).values()) {
       this.losses.tasks += result.tasks;
       this.losses.lostTasks += result.lostTasks;
     }
@@ -47,10 +49,18 @@ export class Tally {
       this.#timed.count += 1;
       this.#timed.ms += tookMs;
     }
+    const tries = this.triesOf(result.agent);
+    if (tries > 0) this.#replaced.set(result.agent, tries);
     this.open.delete(result.agent);
     this.done.delete(result.agent);
     if (result.result === 'done') this.done.set(result.agent, result.seen);
     else this.open.set(result.agent, result);
+  }
+
+  /** How often the agent has ended as done or failed. */
+  triesOf(agent: Address): number {
+    const hasEnded = this.done.has(agent) || this.open.get(agent)?.result === 'failed';
+    return (this.#replaced.get(agent) ?? 0) + Number(hasEnded);
   }
 
   /** Whether the agent has no result yet. */

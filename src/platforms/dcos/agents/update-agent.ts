@@ -26,8 +26,8 @@ export interface Update {
   /** `agentScript`, the same for all. */
   readonly script: string;
   readonly losses: Losses;
-  /** Whether the log has it as done or failed. The state that its host has kept is then out of date. */
-  readonly isJudged: boolean;
+  /** How often the log has it as done or failed. The state that its host has kept for an earlier try is out of date. */
+  readonly earlierTries: number;
   readonly say: (line: string) => void;
 }
 
@@ -52,7 +52,8 @@ const failures: Readonly<Record<string, readonly [seen: string, remedy: string]>
 export async function updateAgent(round: Round, agent: Address, update: Update): Promise<AgentResult> {
   const { context, signal } = round;
   const mesos = await mesosOf(round, agent, 'tasks');
-  const own: AgentBefore = { by: context.id, id: null, tasks: [] };
+  const by = update.earlierTries === 0 ? context.id : `${context.id}/${update.earlierTries}`;
+  const own: AgentBefore = { by, id: null, tasks: [] };
   if (mesos.kind === 'known') Object.assign(own, { id: mesos.id, tasks: mesos.tasks });
   const script = `before=${quote(JSON.stringify(own))}\n${update.script}`;
   const until = context.elapsedMs() + agentScriptMs;
@@ -83,15 +84,14 @@ async function judgeEnd(
   agent: Address,
   end: CommandResult & { readonly kind: 'exited' },
   own: AgentBefore,
-  { losses, isJudged }: Update,
+  { losses }: Update,
 ): Promise<AgentResult> {
   const { context, signal } = round;
   const { values, host } = readEnd(round, agent, end);
   if ('result' in host) return host;
   const kept = beforeSchema.safeParse(jsonIn(values.get('before') ?? '')).data;
-  // An earlier process of this task could have started the unit. The host has then kept the older state.
-  const known =
-    kept?.by === own.by && !isJudged ? { ...kept, id: kept.id ?? (values.get('idBefore') || null) } : own;
+  // An earlier process of this try could have started the unit. The host has then kept the older state.
+  const known = kept?.by === own.by ? { ...kept, id: kept.id ?? (values.get('idBefore') || null) } : own;
   const lookedAt = context.elapsedMs();
   // The script has read the metrics, unless they need a token.
   const parts = round.cluster.dcos.security === 'strict' ? 'all' : 'tasks';

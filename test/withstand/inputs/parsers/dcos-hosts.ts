@@ -126,7 +126,7 @@ export const dcosParsers: readonly Parser[] = [
       return updateAgent(roundWith(text), 'a', {
         script: '',
         losses,
-        isJudged: false,
+        earlierTries: 0,
         say: () => undefined,
       });
     },
