@@ -1,6 +1,6 @@
 // The agents' script and `succession agents` on hosts with a real sshd.
 
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, describe, expect, test } from 'vitest';
@@ -119,6 +119,18 @@ describe.skipIf(process.getuid?.() !== 0)('a fleet of agents', { timeout: 300_00
     expect(continued, continued.output).toMatchObject({ status: 4, left: fleet.agents });
     expect(continued.output).toContain('lost 10 of 10 tasks');
     expect(fleet.agents.map(fleet.upgrades)).toEqual([1, 0]);
+  });
+
+  test.runIf(allCases)('a killed `agents` keeps an agent of its rack that Mesos forgets', async () => {
+    fleet = await startFleet(1);
+    const [agent = ''] = fleet.agents;
+    fleet.release(waiting);
+    fleet.clusterFile({ agents: { only: ['rack:r0'] } });
+    await killAt(agent, () => fleet.register([]));
+    fleet.harm(agent, 'dead');
+    expect(await agents('--check')).toMatchObject({ status: 5, left: [agent] });
+    chmodSync(join(fleet.folder, 'home/agents'), 0o777);
+    expect(await agents('--check')).toMatchObject({ status: 2 });
   });
 
   test('`agents` remembers a dead agent until a run finishes it, and refuses a damaged journal', async () => {

@@ -9,6 +9,7 @@ import {
 } from '../../engine/journal/agents-journal.js';
 import type { AgentResult, AgentsLeft } from '../../engine/ports/task-data.js';
 import { addressesIn } from '../../model/ensemble.js';
+import { invariant } from '../../model/invariant.js';
 import { countWords } from '../../model/wording.js';
 import { taskProgressText } from '../../output/live/task-progress-text.js';
 import { agentsDocument, type AgentsReport } from '../../output/status/agents.js';
@@ -31,7 +32,7 @@ import {
   earlierRuns,
   earlierRounds,
   withAgentsJournal,
-} from '../history/agent-journals.js';
+} from '../history/earlier-agents.js';
 import { EnvironmentCommand } from '../options/environment-command.js';
 import { drivenLines } from '../run/finish-run.js';
 import { type Interrupts, listenForInterrupts } from '../run/interrupts.js';
@@ -110,13 +111,12 @@ export function agentsCommand(host: CommandHost): Command {
     });
 }
 
-function roundStart(agents: ClusterAgents, { known, left }: EarlierRuns): RoundStart {
-  const untouched = agents.untouched.map(({ agent }) => agent);
-  return { package: agents.package, version, now: Date.now(), remembered: [...known, ...left], untouched };
+function roundStart({ package: name, untouched }: ClusterAgents, { known, left }: EarlierRuns): RoundStart {
+  return { package: name, version, now: Date.now(), remembered: [...known, ...left], untouched };
 }
 
 function refuseRecord(): never {
-  throw new Error('--check and --export write no journal');
+  invariant(false, '--check and --export write no journal');
 }
 
 /** A run that has stopped can wait for this command. The script itself keeps two updates of one agent apart. */
@@ -188,10 +188,8 @@ async function finish(call: Call, options: AgentsOptions): Promise<ExitStatus> {
   if (typeof script !== 'string') throw notReadyError(script);
   if (agents.down.length > 0) context.warn('Down in Mesos:', ...linesOf(agents.down));
   if (silent.length > 0) context.warn('Unreachable:', ...linesOf(silent));
-  const all = `${countWords(addresses.length, 'agent')} of ${cluster}`;
-  const question = round.isContinued
-    ? `Continue the last round over ${all}`
-    : `Update ${open.length - silent.length} of ${all}`;
+  const verb = round.isContinued ? 'Continue the last round, and update' : 'Update';
+  const question = `${verb} ${open.length - silent.length} of ${countWords(addresses.length, 'agent')} of ${cluster}`;
   if (options.yes === undefined) await confirm(context, question);
   else context.say(`${question}.`);
   const end = await agents.update(work);

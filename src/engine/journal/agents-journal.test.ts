@@ -44,7 +44,8 @@ test('a continued round keeps failures, and repeats agents that were at work or 
   for (const end of ['unknown', 'failed', 'done'] as const) {
     const next = await call(records, later);
     expect(next).toMatchObject({ id: round.id, isContinued: true });
-    expect(next.begins).toEqual({ old: 'done', a: 'done', c: 'failed' });
+    expect(next.begins).toEqual({ old: 'done', a: 'done', b: 'unknown', c: 'failed' });
+    expect(leftIn(records)).toEqual(['b', 'c', 'd']);
     stops.push(next.log.hasStopped());
     await next.reported(end);
   }
@@ -59,9 +60,15 @@ test.each([
   const { records, round } = await killedRound();
   if (other === null) await round.reported('done');
   expect(leftIn(records)).toEqual(['c', 'd']);
-  const next = await call(records, later, { ...other, untouched: ['x'] });
+  const next = await call(records, later, { ...other, untouched: [{ agent: 'x', seen: '' }] });
   expect(next.id).not.toBe(round.id);
   expect(next.begins).toEqual({ old: 'done', a: 'done', c: 'done', d: 'done' });
   expect(leftIn(records)).toEqual(['b', 'x']);
   expect(foldAgentsJournal(records).agents.has('old')).toBe(false);
+});
+
+test('a round that lists no agent leaves the round before it as it is', async () => {
+  const { records } = await killedRound();
+  records.push({ ...header, kind: 'task-acted', id: 'another', result: 'failed', evidence: [] });
+  expect(foldAgentsJournal(records).open).toMatchObject({ hasStopped: false });
 });

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Address } from '../../model/ensemble.js';
 import type { Outcome } from '../ports/platform.js';
 import type { AgentLog } from '../ports/task.js';
-import type { AgentResult } from '../ports/task-data.js';
+import type { AgentResult, AgentsLeft } from '../ports/task-data.js';
 import type { JournalRecord, RunEvent } from './events.js';
 
 /** An older round is not continued. Too many tasks have ended by themselves, and would count as lost. */
@@ -32,7 +32,7 @@ interface OpenRound {
   readonly results: AgentResult[];
   /** See `AgentLog.hasStopped`. */
   hasStopped: boolean;
-  lastAt: number;
+  readonly startedAt: number;
 }
 
 /** Computes what the records of the journal say. */
@@ -48,11 +48,12 @@ export function foldAgentsJournal(records: readonly JournalRecord[]): EarlierRou
         listed: new Set(),
         results: [],
         hasStopped: false,
-        lastAt: at,
+        startedAt: at,
       };
-    if (open === undefined) continue;
-    open.lastAt = at;
+    // A round that finds no leader of Mesos ends before it lists any agent.
+    if (open === undefined || !('id' in record) || record.id !== open.id) continue;
     if (record.kind === 'agents-listed') {
+      for (const { agent } of record.down) agents.set(agent, { isDone: false, at });
       for (const agent of record.added ?? []) {
         open.listed.add(agent);
         agents.set(agent, { isDone: false, at });
@@ -92,8 +93,11 @@ export interface RoundStart {
   /** The agents that any journal has as left. Other agents that are done already get no record: 10,000 would take 2 MB. */
   readonly remembered: readonly Address[];
   /** Agents that count as left, but that no round touches. */
-  readonly untouched: readonly Address[];
+  readonly untouched: AgentsLeft;
 }
+
+/** For an agent that was done, and is no longer. It gets another try, and does not stop other agents before that. */
+const notTried = { result: 'unknown', isReached: false, remedy: 'repeat the command' } as const;
 
 /** Continues the open round of this configuration, or begins a new one. */
 export function journalledRound(
@@ -101,7 +105,7 @@ export function journalledRound(
   start: RoundStart,
   append: (event: RunEvent) => Promise<unknown>,
 ): JournalledRound {
-  const earlier = open?.package === start.package && start.now - open.lastAt < staleMs ? open : null;
+  const earlier = open?.package === start.package && start.now - open.startedAt < staleMs ? open : null;
   const id = earlier?.id ?? randomUUID();
   const listed = new Set(earlier?.listed);
   let results: readonly AgentResult[] = [];
@@ -112,14 +116,17 @@ export function journalledRound(
     id,
     isContinued: earlier !== null,
     looked: (looks) => {
-      const doneNow = new Set(looks.flatMap(({ agent, result }) => (result === 'done' ? [agent] : [])));
+      const last = new Map(earlier?.results.map(({ agent, result }) => [agent, result]));
       // A look does not show lost tasks. So a listed agent without a result gets its script, which prints the old tasks.
-      const doneBefore = looks.filter(({ agent }) => doneNow.has(agent) && !listed.has(agent));
-      const last = new Map(earlier?.results.map((one) => [one.agent, one])).values();
-      const kept = [...last].filter(({ agent, result }) => result !== 'done' || doneNow.has(agent));
+      const done = looks.filter(
+        ({ agent, result }) => result === 'done' && !listed.has(agent) && !last.has(agent),
+      );
+      const undone = looks
+        .filter(({ agent, result }) => result !== 'done' && last.get(agent) === 'done')
+        .map((look): AgentResult => (look.isReached ? { ...look, ...notTried } : look));
       const remembered = new Set(start.remembered);
-      results = [...doneBefore, ...kept];
-      unrecorded = doneBefore.filter(({ agent }) => remembered.has(agent));
+      results = [...done, ...(earlier?.results ?? []), ...undone];
+      unrecorded = [...done.filter(({ agent }) => remembered.has(agent)), ...undone];
     },
     log: {
       results: () => results,
@@ -127,11 +134,9 @@ export function journalledRound(
       hasStopped: () => earlier?.hasStopped === true,
       listed: async (agents, down) => {
         const withResult = new Set(results.map(({ agent }) => agent));
-        const added = [...agents, ...start.untouched].filter(
-          (one) => !withResult.has(one) && !listed.has(one),
-        );
-        const about = { package: start.package, version: start.version };
-        await append({ kind: 'agents-listed', id, total: agents.length, down, added, ...about });
+        const added = agents.filter((agent) => !withResult.has(agent) && !listed.has(agent));
+        const about = { id, package: start.package, version: start.version, total: agents.length };
+        await append({ kind: 'agents-listed', ...about, down: [...down, ...start.untouched], added });
         for (const agent of added) listed.add(agent);
         for (const result of unrecorded.splice(0)) await ended(result);
       },

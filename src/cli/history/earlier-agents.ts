@@ -17,12 +17,16 @@ import { type Address, addressesIn } from '../../model/ensemble.js';
 import type { EarlierRuns } from '../../platforms/live-cluster.js';
 import { CommandError, exitStatus } from '../exit-status.js';
 import { makeStateFolder } from '../state-folder.js';
+import { refuseForeign } from '../trusted-files.js';
 import { readRecords } from './run-report.js';
 
-/** Reads the journal of `succession agents`. Throws bad input when it is damaged. */
+/** Reads the journal of `succession agents`. Throws bad input when it is damaged, or when another user can change it. */
 export async function earlierRounds(home: string, cluster: string): Promise<EarlierRounds> {
   const without = '  Without a backup, move the file away. The command then forgets its earlier rounds.';
-  return foldAgentsJournal(await readRecords(agentsJournalFile(home, cluster), without));
+  const file = agentsJournalFile(home, cluster);
+  // It names hosts that get a script.
+  refuseForeign(dirname(dirname(file)), dirname(file), file);
+  return foldAgentsJournal(await readRecords(file, without));
 }
 
 /** What all journals know, in the order of time. Mesos and dcos-history forget an agent after an hour. */
@@ -44,16 +48,18 @@ export async function earlierRuns(
   return { ...afterRounds(agents, rounds, fromMs, Infinity), masters };
 }
 
-/** Applies the records of `succession agents` between two times. Its agents are only `left`, so the present filters apply to them. */
+/** Applies the records of `succession agents` between two times. Only an open round keeps its agents selected, as a run does. */
 function afterRounds(
   { known, left }: UnfinishedAgents,
-  { agents }: EarlierRounds,
+  { agents, open }: EarlierRounds,
   fromMs: number,
   toMs: number,
 ): UnfinishedAgents {
   const between = new Map([...agents].filter(([, { at }]) => at > fromMs && at <= toMs));
-  const isOpen = (agent: Address): boolean => between.get(agent)?.isDone !== true;
-  return { known: known.filter(isOpen), left: [...new Set([...left, ...between.keys()])].filter(isOpen) };
+  const selected = [...between.keys()].filter((agent) => open?.listed.has(agent) === true);
+  const notDone = (all: readonly Address[]): readonly Address[] =>
+    [...new Set(all)].filter((agent) => between.get(agent)?.isDone !== true);
+  return { known: notDone([...known, ...selected]), left: notDone([...left, ...between.keys()]) };
 }
 
 /** Writes one record, and waits until the disk has it. */
