@@ -124,8 +124,9 @@ function configurationOf(
   return [...limits, `dataDir=${dataFolder}`, ...settings, ...servers, ''].join('\n');
 }
 
-const ask = `bash -c 'exec 3<>/dev/tcp/127.0.0.1/2181; printf srvr >&3; cat <&3'`;
-const askSecurely = 'printf srvr | openssl s_client -quiet -connect 127.0.0.1:2281';
+/** A connection can stay open without an answer. After the limit, the question is repeated. */
+const ask = `timeout 10 bash -c 'exec 3<>/dev/tcp/127.0.0.1/2181; printf srvr >&3; cat <&3'`;
+const askSecurely = 'printf srvr | timeout 10 openssl s_client -quiet -connect 127.0.0.1:2281';
 
 function waitServing(question: string): string {
   return `n=0
