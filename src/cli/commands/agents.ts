@@ -34,6 +34,7 @@ import {
   withAgentsJournal,
 } from '../history/earlier-agents.js';
 import { EnvironmentCommand } from '../options/environment-command.js';
+import { requireYes } from '../run/consent.js';
 import { drivenLines } from '../run/finish-run.js';
 import { type Interrupts, listenForInterrupts } from '../run/interrupts.js';
 import { printResult, viewsOf } from '../terminal/print-result.js';
@@ -201,8 +202,7 @@ async function finish(call: Call, options: AgentsOptions): Promise<ExitStatus> {
 
 async function confirm({ terminal }: CommandContext, question: string): Promise<void> {
   if (!terminal.asks) throw badInput(`${question}? There is no terminal to ask.`, '  Add --yes.');
-  if (!/^y(es)?$/i.test((await terminal.ask(`${question}? [y/N] `)).trim()))
-    throw new CommandError(exitStatus.stopped, ['Nothing was started.']);
+  await requireYes(terminal, question);
 }
 
 /** Prints the result. `ifLeft`: the exit status if an agent is not done. */

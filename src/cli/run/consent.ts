@@ -31,6 +31,11 @@ export async function askConsent(
   if (risks.length > 0 || yes) return;
   if (!terminal.asks)
     throw badInput('apply asks a question before it starts, but there is no terminal.', '  Add --yes.');
-  const answer = await terminal.ask(`Run this plan on ${cluster}? [y/N] `);
+  await requireYes(terminal, `Run this plan on ${cluster}`);
+}
+
+/** Asks a question, given without its question mark. Throws with exit status 4 unless the answer is yes. */
+export async function requireYes(terminal: Pick<Terminal, 'ask'>, question: string): Promise<void> {
+  const answer = await terminal.ask(`${question}? [y/N] `);
   if (!/^y(es)?$/i.test(answer.trim())) throw new CommandError(exitStatus.stopped, ['Nothing was started.']);
 }
