@@ -22,12 +22,12 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
     meaning:
       'The server list or `myid` of a server, or the list of a running ensemble, belongs to no state of this stage. Or the file changed after its process started.',
     cause:
-      'A person or a configuration management system changed it during the run. On DC/OS an old `dcos_node_update.sh` does this.',
+      'A person or a configuration management system changed it during the run. On DC/OS an old `dcos_node_upgrade.sh` does this.',
     responsible: 'operator',
     evidence: 'The list and the id on the host, and those that the stage expects.',
     remedy: [
       'Find out what changed it, and stop that.',
-      'Restore the expected list. On DC/OS run the `dcos_node_update.sh` that the log of this run names after `configure`.',
+      'Restore the expected list. On DC/OS run the `dcos_node_upgrade.sh` that the log of this run names after `configure`.',
       'Resume.',
     ],
   },
