@@ -6,6 +6,7 @@ import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { buildPage } from './build-page.mjs';
+import { commitOf } from './commit.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const to = join(root, 'dist');
@@ -51,6 +52,7 @@ async function buildPrograms(pageInputs) {
     target: 'node20',
     jsx: 'automatic',
     jsxImportSource: 'preact',
+    define: { builtFromCommit: JSON.stringify(commitOf(root)) },
     // Some packages are CommonJS.
     banner: {
       js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);",

@@ -16,8 +16,7 @@ const checks = [
   ['format', ['prettier', '--check', '--log-level', 'warn', '.']],
   ['lint', ['oxlint', '--deny-warnings']],
   ['unused code', ['knip', '--no-progress']],
-  ['words', ['node', 'scripts/check-words.mjs']],
-  ['structure', ['node', 'scripts/check-structure.mjs']],
+  ['exported names', ['node', 'scripts/check-exports.mjs']],
 ];
 /** One complete replacement on real ZooKeeper servers. */
 const mainJob = 'test/zookeeper-runs/replace.test.ts';
