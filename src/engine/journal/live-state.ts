@@ -41,7 +41,7 @@ export const liveReadingSchema = z.object({
   schema: z.literal('succession.live/1'),
   /** In ms since the epoch. */
   at: ms,
-  pid: z.int(),
+  pid: z.int().min(1),
   /** Null: the run waits for no gate. */
   gate: liveGateSchema.nullable(),
   services: z.array(serverReportSchema).readonly(),

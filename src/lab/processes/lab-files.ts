@@ -19,7 +19,7 @@ export type LabPlan = z.infer<typeof labPlanSchema>;
 
 /** How to reach a lab's daemon. Written by the daemon. */
 export const daemonSchema = z.object({
-  pid: z.number(),
+  pid: z.int().min(1),
   /** Second octet of the lab's addresses: 64 to 199. */
   subnet: z.number(),
   /** Required with every order: other users of this machine can reach the port, but cannot read this file. */

@@ -154,7 +154,7 @@ export function containerCommands({ program, name, restart }: Container): Cluste
     stop: `${found('')}
 [ -z "$id" ] || ${program} stop -t 60 ${one}`,
     running: `${read('.State.Pid')}
-[ "$value" != 0 ] || exit 1
+[ "$value" -gt 0 ] 2>/dev/null || exit 1
 echo "$value"`,
     ...(program === 'podman'
       ? podmanBoot(one, policy, found('--all'))

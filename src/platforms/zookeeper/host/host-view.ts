@@ -200,6 +200,9 @@ export const outdatedName = 'succession.outdated';
 /**
  * The start of every script: {@link serverFunctions}, the variables `configuration`, `data` and `log`, and `alive`, which sets
  * `pid`. `alive` is true when the server's process runs, and ends the script when that can't be told. {@link hostFiles} has more.
+ *
+ * Status 0 of `commands.running` does not show that a server runs. For a stopped server, `docker inspect -f '{{.State.Pid}}'` and
+ * `supervisorctl pid` print 0, and a pid file can name a process that has ended.
  */
 export function hostFunctions(host: HostView): string {
   return `${serverFunctions}configuration=${quote(host.configurationPath)}
@@ -213,10 +216,21 @@ doomed() {
   read_id
   case $id in *"$mark") [ "$(cat "$data/${outdatedName}" 2>/dev/null)" != "$(process_name "$pid")" ] ;; *) false ;; esac
 }
+# Sets pid to the first existing process among the lines of numbers in $1. Other lines can be warnings of the command.
+find_process() {
+  case $1 in *[!0-9]*) set -- $(printf '%s\\n' "$1" | tr -d '\\r' | grep -x '[0-9[:blank:]]*') ;; esac
+  for pid do
+    case $pid in '' | 0*) continue ;; esac
+    [ ! -d "/proc/$pid" ] || return 0
+    # With hidepid, /proc lacks the processes of other accounts.
+    case $(export LC_ALL=C; kill -0 "$pid" 2>&1) in *permitted*) return 0 ;; esac
+  done
+  return 1
+}
 alive() {
   pid=$(sh -c "$running" 2>&1 </dev/null)
   case $? in
-    0) if doomed; then pid=; return 1; fi ;;
+    0) if ! find_process "$pid" || doomed; then pid=; return 1; fi ;;
     1) pid=; return 1 ;;
     *) fail running "$pid" ;;
   esac
