@@ -8,6 +8,7 @@ import type {
   GateEvidence,
   JournalRecord,
   LoadedList,
+  RunOptions,
   SimulationFacts,
   StepProof,
   TakenStep,
@@ -94,6 +95,8 @@ export interface RunState extends Pick<
 > {
   /** The observers at the start. */
   readonly observers: readonly KnownObserver[];
+  /** The options that hold now. Null: the journal has none, as in a simulation and in a run of Succession 0.1.0. */
+  readonly options: RunOptions | null;
   /** Null: the servers are real. */
   readonly simulation: SimulationFacts | null;
   /** The stage that a rollback undoes; null: no rollback. */

@@ -15,7 +15,7 @@ import { execute, areWritesVerified } from './engine.js';
 import { obstacleToUndo } from './observe/observe-stage.js';
 import type { Failure } from './failures/failure.js';
 import { heldLock, released, unanswered, objectionWithoutQuorum } from './lock/held-lock.js';
-import type { JournalRecord, Purpose, RunEvent, SimulationFacts } from './journal/events.js';
+import type { JournalRecord, Purpose, RunEvent, RunOptions, SimulationFacts } from './journal/events.js';
 import { Journal, type JournalOptions, writing } from './journal/journal.js';
 import { type JournalFault, readJournal } from './journal/read-journal.js';
 import { takeLock, pidSpace } from './lock/living-holder.js';
@@ -38,6 +38,10 @@ export interface SessionHost extends Omit<EngineHost, 'log' | 'lock'> {
   readonly note?: (text: string) => void;
   /** This program's version. */
   readonly version: string;
+  /** The commit that this program was built from. */
+  readonly commit?: string;
+  /** The options that the ports of this host were built with, for the journal. */
+  readonly options?: RunOptions;
   /** Called with each record once it is on disk, and with the new state. */
   readonly onRecord: (record: JournalRecord, state: RunState) => void;
 }
@@ -150,11 +154,16 @@ async function openLog(
   return { journal, log };
 }
 
-function beginning({ version, by }: SessionHost, request: NewRun): RunEvent {
+/** What this process writes about itself into its first record. */
+function aboutProcess({ by, version, commit, options, force }: SessionHost) {
+  return { by, version, commit, options, force: force === true ? force : undefined };
+}
+
+function beginning(host: SessionHost, request: NewRun): RunEvent {
   const { folder, purpose, cluster, clusterFile, plan, settings, observers, approvals, simulation } = request;
   const schema = 'succession.journal/1';
   const { run } = folder;
-  const about = { schema, version, run, purpose, cluster, clusterFile, by } as const;
+  const about = { schema, ...aboutProcess(host), run, purpose, cluster, clusterFile } as const;
   return { kind: 'run-started', ...about, plan, settings, observers, approvals, simulation };
 }
 
@@ -174,7 +183,7 @@ export async function resumeRun(host: SessionHost, folder: RunFolder): Promise<S
   return reopen(
     host,
     folder,
-    (engine) => resumeEngine(engine, host.version),
+    (engine) => resumeEngine(engine, host),
     (state) => checkAgain(host, folder, state),
   );
 }
@@ -187,13 +196,13 @@ async function checkAgain(host: SessionHost, folder: RunFolder, state: RunState)
   if (unexpected?.kind !== 'stopped') return unexpected;
   const { journal, log } = await openLog(host, folder.journal, state);
   return closing(journal, async () => {
-    await log.append({ kind: 'run-resumed', by: host.by, version: host.version });
+    await log.append({ kind: 'run-resumed', ...aboutProcess(host) });
     return stopBeforeLock(log, unexpected.failure);
   });
 }
 
-async function resumeEngine(engine: EngineHost, version: string): Promise<RunEnd> {
-  await engine.log.append({ kind: 'run-resumed', by: engine.by, version });
+async function resumeEngine(engine: EngineHost, host: SessionHost): Promise<RunEnd> {
+  await engine.log.append({ kind: 'run-resumed', ...aboutProcess(host) });
   const first = await doTasks(engine, beforeRun, beforeRunOf(engine), nothingToWatch);
   if (first.kind === 'failed') return recordEnd(engine, { kind: 'stopped', failure: first.failure });
   if (first.kind === 'interrupted') return pauseBeforeStages(engine);
@@ -213,7 +222,7 @@ async function pauseBeforeStages(engine: EngineHost): Promise<RunEnd> {
 export async function rollbackRun(host: SessionHost, folder: RunFolder): Promise<SessionEnd> {
   const undo = async (engine: EngineHost): Promise<SessionEnd> => {
     const state = engine.log.state();
-    if (state.undoes !== null) return resumeEngine(engine, host.version);
+    if (state.undoes !== null) return resumeEngine(engine, host);
     const way = await planRollback(engine, state);
     if (way.kind === 'nothing-to-undo') return (await removeSeeds(engine, [])) ?? way;
     if (way.kind === 'refused') return way;
@@ -222,7 +231,12 @@ export async function rollbackRun(host: SessionHost, folder: RunFolder): Promise
     if (failure) return { kind: 'refused', failure };
     const stopped = await removeSeeds(engine, copies);
     if (stopped !== null) return stopped;
-    await engine.log.append({ kind: 'rollback-started', by: host.by, undoes: stage.number - 1, stage });
+    await engine.log.append({
+      kind: 'rollback-started',
+      ...aboutProcess(host),
+      undoes: stage.number - 1,
+      stage,
+    });
     return execute(engine);
   };
   return reopen(host, folder, undo, () => Promise.resolve({ kind: 'nothing-to-undo' }));

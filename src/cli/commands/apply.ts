@@ -28,21 +28,16 @@ import {
   withEditOptions,
 } from '../options/change-options.js';
 import { detailsOption, EnvironmentCommand } from '../options/environment-command.js';
-import {
-  ignoredKinds,
-  ignoreOption,
-  type NotifyOptions,
-  recipientsOf,
-  withNotifyOptions,
-} from '../options/run-options.js';
+import { ignoredKinds, ignoreOption, type NotifyOptions, withNotifyOptions } from '../options/run-options.js';
 import { type NewPlan, planLive, unlistedHosts, withPlannedHosts } from '../plan/live-plan.js';
 import { commandAfterPlan } from '../plan/next-command.js';
 import { printPlan, readPlanFile, showPlan } from '../plan/plan-document.js';
 import { planToRun } from '../plan/plan-to-run.js';
 import { askConsent, type ConsentOptions } from '../run/consent.js';
-import { executeRun, productionLoad } from '../run/execute-run.js';
+import { executeRun } from '../run/execute-run.js';
 import { conclude } from '../run/finish-run.js';
 import { interruptsHint } from '../run/interrupts.js';
+import { productionLoad, saveRecipients } from '../run/run-choices.js';
 import { makeStateFolder } from '../state-folder.js';
 import type { CommandContext, CommandHost } from '../terminal/terminal.js';
 import { visible } from '../../model/visible.js';
@@ -98,7 +93,7 @@ export function applyCommand(host: CommandHost): Command {
     .note(`${interruptsHint} \`succession resume\` continues it.`)
     .action(async (file: string | undefined, options: ApplyOptions, self: Command) => {
       const context = host.context(self);
-      const ignored = ignoredKinds(options.ignore);
+      const ignore = ignoredKinds(options.ignore);
       const given = file === undefined ? null : { file, plan: await readPlanFile(file) };
       if ((given === null) !== namesChange(options))
         throw badInput(
@@ -142,13 +137,14 @@ export function applyCommand(host: CommandHost): Command {
       await mkdir(folder.path, { recursive: true, mode: 0o700 });
       await writeFile(folder.cluster, cluster.completeFile, { mode: 0o600 });
       await writeFile(folder.plan, `${visible(JSON.stringify(plan, null, 2))}\n`);
+      await saveRecipients(folder, options);
       const settings = withSyncTime(cluster.settingsFor(plan), longestSyncMs(snapshot));
       const end = await executeRun(
         context,
         { cluster, plan, observers },
         folder,
         settings,
-        { load: productionLoad, ignored, recipients: recipientsOf(options, cluster.notify) },
+        { backup: options.backup, ignore, load: productionLoad, notify: options },
         (session) =>
           startRun(session, {
             folder,

@@ -93,14 +93,14 @@ export function rehearseCommand(host: CommandHost): Command {
       if (plan === null) return host.end(exitStatus.noSafePlan);
       if (plan.stages.length === 0)
         return context.say('The ensemble already matches the target. There is nothing to do.');
-      const recipients = recipientsOf(options, null);
       const isWatched = options.watch === true;
       const load = { clients: options.clients, pauseMs: options.pause };
       if (distribution !== null) {
         const reconfig = options.reconfig === true;
         const setting = { distribution, tickMs: options.tick, reconfig };
-        return host.end(await rehearseOnLab(context, plan, setting, { load, recipients }, isWatched));
+        return host.end(await rehearseOnLab(context, plan, setting, { load, notify: options }, isWatched));
       }
+      const recipients = recipientsOf(options, null);
       const down = downMembers(plan, options.down);
       const facts = { seed: options.seed ?? 1, faults: options.simulateFaults ?? 0, ...load, down };
       host.end(await rehearseSimulated(context, plan, options.tick, facts, recipients, isWatched));

@@ -9,8 +9,8 @@ import { repeatable } from './change-options.js';
 
 /** What `withNotifyOptions` adds. */
 export interface NotifyOptions {
-  readonly notifyCommand?: string;
-  readonly notifyUrl?: string;
+  readonly notifyCommand?: string | undefined;
+  readonly notifyUrl?: string | undefined;
 }
 
 /** Adds `--notify-command` and `--notify-url`. */
@@ -42,9 +42,12 @@ function webAddress(text: string): string {
 
 const ignorable = taskKinds.filter((kind) => taskTraits[kind].ignorable);
 
+/** `--ignore none` ends the `--ignore` options that a run has from earlier commands. */
+export const noCheck = 'none';
+
 /** `--ignore CHECK`. */
 export function ignoreOption(): Option {
-  const option = repeatable('--ignore <check>', 'ignore failures of this check');
+  const option = repeatable('--ignore <check>', 'ignore failures of this check until the run ends');
   // For help and completion. `choices()` would replace the parser.
   option.argChoices = [...ignorable];
   return option;
@@ -52,10 +55,12 @@ export function ignoreOption(): Option {
 
 /** Throws bad input for a check that can't be ignored. */
 export function ignoredKinds(names: readonly string[]): readonly TaskKind[] {
-  return names.map((name) => {
-    const kind = ignorable.find((known) => known === name);
-    if (kind === undefined)
-      throw badInput(`--ignore: '${name}' can't be ignored.`, `  Only ${ignorable.join(', ')} can be.`);
-    return kind;
-  });
+  return names
+    .filter((name) => name !== noCheck)
+    .map((name) => {
+      const kind = ignorable.find((known) => known === name);
+      if (kind === undefined)
+        throw badInput(`--ignore: '${name}' can't be ignored.`, `  Only ${ignorable.join(', ')} can be.`);
+      return kind;
+    });
 }

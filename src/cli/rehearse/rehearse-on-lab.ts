@@ -10,27 +10,29 @@ import { addressesIn, idOf, noObservers } from '../../model/ensemble.js';
 import type { Plan } from '../../planner/plan.js';
 import { liveZookeeper } from '../../platforms/zookeeper/live-cluster.js';
 import type { ExitStatus } from '../exit-status.js';
-import { executeRun, type RunConditions } from '../run/execute-run.js';
+import { executeRun } from '../run/execute-run.js';
 import { conclude } from '../run/finish-run.js';
+import { type RunChoices, saveRecipients } from '../run/run-choices.js';
 import { makeStateFolder } from '../state-folder.js';
 import type { CommandContext } from '../terminal/terminal.js';
 import { withDashboard } from './rehearsal-dashboard.js';
 import { distributionFor, LINGER_MS, rehearsalLab } from './rehearsal-lab.js';
 
 type ServerSetting = Pick<LabOptions, 'distribution' | 'tickMs' | 'reconfig'>;
+type RehearsalChoices = Pick<RunChoices, 'load' | 'notify'>;
 
 /** Runs the plan on a new lab. The lab ends with the run, or waits for `resume` after a failure. */
 export async function rehearseOnLab(
   context: CommandContext,
   plan: Plan,
   setting: ServerSetting,
-  conditions: RunConditions,
+  choices: RehearsalChoices,
   isWatched: boolean,
 ): Promise<ExitStatus> {
   makeStateFolder(context.home);
   const folder = runFolder(context.home, newRunName(context.terminal.now()));
   return withDashboard(context, folder, isWatched, () =>
-    runOnLab(context, folder, withLabInstall(plan), setting, conditions),
+    runOnLab(context, folder, withLabInstall(plan), setting, choices),
   );
 }
 
@@ -47,7 +49,7 @@ async function runOnLab(
   folder: RunFolder,
   plan: Plan,
   setting: ServerSetting,
-  conditions: RunConditions,
+  choices: RehearsalChoices,
 ): Promise<ExitStatus> {
   const { from, to } = plan.observers ?? noObservers;
   const hosts = addressesIn(plan.from, ...plan.stages.map((stage) => stage.ensemble), from, to);
@@ -67,6 +69,7 @@ async function runOnLab(
     await offerVersions(lab.directory, offered);
     await mkdir(folder.path, { recursive: true, mode: 0o700 });
     await copyFile(lab.clusterFile, folder.cluster);
+    await saveRecipients(folder, choices.notify);
     const settings = settingsFor(setting.tickMs, plan.expected.unavailableMs);
     const { name } = lab.cluster;
     const about = { purpose: 'rehearsal', cluster: name, clusterFile: lab.clusterFile } as const;
@@ -75,7 +78,7 @@ async function runOnLab(
       { cluster: liveZookeeper(lab.cluster), plan, observers },
       folder,
       settings,
-      conditions,
+      choices,
       (session) => startRun(session, { folder, ...about, plan, settings, observers }),
     );
     const status = await conclude(context, folder, end);

@@ -2,24 +2,24 @@
 
 import { ownLab } from '../../lab/processes/daemon-client.js';
 import { stopLab } from '../../lab/processes/lab.js';
+import { isWorkedOn } from '../../engine/lock/process-lock.js';
 import type { RunFolder } from '../../engine/journal/run-folder.js';
 import type { SessionEnd, SessionHost } from '../../engine/session.js';
-import { executeRun, productionLoad } from './execute-run.js';
+import { executeRun } from './execute-run.js';
+import { continuedChoices, type FurtherChoices, saveRecipients } from './run-choices.js';
 import { chooseOpenRun } from '../history/choose-run.js';
 import { conclude } from './finish-run.js';
 import { CommandError, exitStatus, type ExitStatus } from '../exit-status.js';
 import { labOfRun } from '../rehearse/rehearsal-lab.js';
 import { readCluster } from '../cluster/observe-cluster.js';
-import { ignoredKinds, type NotifyOptions, recipientsOf } from '../options/run-options.js';
 import { readRun } from '../history/run-report.js';
-import { repeatLines, usualRehearsal } from '../rehearse/repeat-simulation.js';
+import { repeatLines } from '../rehearse/repeat-simulation.js';
 import { makeStateFolder } from '../state-folder.js';
 import type { CommandContext } from '../terminal/terminal.js';
 import { clusterFileOfRun } from '../trusted-files.js';
 
 /** The options of `resume` and `rollback`. */
-export interface ContinueOptions extends NotifyOptions {
-  readonly ignore: readonly string[];
+export interface ContinueOptions extends FurtherChoices {
   readonly force?: true;
 }
 
@@ -28,7 +28,7 @@ export async function continueRun(
   context: CommandContext,
   name: string | undefined,
   work: (host: SessionHost, folder: RunFolder) => Promise<SessionEnd>,
-  { ignore, force, ...notify }: ContinueOptions,
+  { force, ...further }: ContinueOptions,
 ): Promise<ExitStatus> {
   const folder = await chooseOpenRun(context, name);
   const clusterFile = clusterFileOfRun(folder);
@@ -55,17 +55,15 @@ export async function continueRun(
   }
   try {
     const cluster = await readCluster(clusterFile);
+    const choices = await continuedChoices(context, folder, state, further);
+    // A command that finds the run busy changes nothing.
+    if (!(await isWorkedOn(folder.path))) await saveRecipients(folder, further);
     const end = await executeRun(
       context,
       { cluster, plan: state.plan, observers: state.observers },
       folder,
       state.settings,
-      {
-        load: rehearsal ? usualRehearsal : productionLoad,
-        ignored: ignoredKinds(ignore),
-        force: force === true,
-        recipients: recipientsOf(notify, cluster.notify),
-      },
+      { ...choices, force: force === true },
       (session) => work(session, folder),
     );
     const status = await conclude(context, folder, end);

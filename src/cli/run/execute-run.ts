@@ -1,39 +1,28 @@
 // One session of a run on a cluster: for apply, resume, rollback and rehearse.
 
-import type { WriteProbeOptions } from '../../clients/write-probe/write-probe.js';
 import type { RunFolder } from '../../engine/journal/run-folder.js';
 import type { KnownObserver } from '../../engine/ports/observer.js';
-import type { TaskKind } from '../../engine/ports/task-kinds.js';
 import type { SessionEnd, SessionHost } from '../../engine/session.js';
 import type { RunSettings } from '../../engine/settings.js';
 import type { Plan } from '../../planner/plan.js';
 import type { LiveCluster } from '../../platforms/live-cluster.js';
 import { zookeeperLock } from '../../platforms/zookeeper/cluster-lock.js';
 import { zookeeperWriteProbe } from '../../platforms/zookeeper/platform.js';
-import type { Recipient } from '../../remote/deliver.js';
 import { pause } from '../../remote/pause.js';
-import { knownAddresses, withTransport } from '../cluster/cluster.js';
+import { knownAddresses, withoutBackup, withTransport } from '../cluster/cluster.js';
+import { recipientsOf } from '../options/run-options.js';
 import { withProver } from '../proof-workers/prove-ahead.js';
 import type { CommandContext } from '../terminal/terminal.js';
 import { approvalChannel } from './approval-channel.js';
 import { withLiveFile } from './live-file.js';
+import { journalOptions, type RunChoices } from './run-choices.js';
 import { withRunViews } from './run-views.js';
 
-/** Clients of the write probe, and the time between two writes of one. */
-type Load = Pick<WriteProbeOptions, 'clients' | 'pauseMs'>;
-
-/** About ten writes a second, for production ensembles. */
-export const productionLoad: Load = { clients: 1, pauseMs: 100 };
-
 /** Options of a session. */
-export interface RunConditions {
-  readonly load: Load;
-  /** Checks whose failures are ignored. */
-  readonly ignored?: readonly TaskKind[];
+interface RunConditions extends Partial<RunChoices> {
+  readonly load: RunChoices['load'];
   /** The operator knows that no other process drives the run. */
   readonly force?: boolean;
-  /** Recipients of notifications. */
-  readonly recipients?: readonly Recipient[];
 }
 
 /** What a run works on. */
@@ -49,12 +38,13 @@ export function executeRun(
   { cluster, plan, observers = [] }: RunSubject,
   folder: RunFolder,
   settings: RunSettings,
-  { load, ignored = [], force = false, recipients = [] }: RunConditions,
+  { load, backup = true, ignore = [], notify = {}, force = false }: RunConditions,
   work: (host: SessionHost) => Promise<SessionEnd>,
 ): Promise<SessionEnd> {
   const { now } = context.terminal;
+  const recipients = recipientsOf(notify, cluster.notify);
   return withTransport(cluster, (transport) => {
-    const runTasks = cluster.runTasks(transport, plan, observers);
+    const runTasks = (backup ? cluster : withoutBackup(cluster)).runTasks(transport, plan, observers);
     const writeProbe = zookeeperWriteProbe(cluster.reach, {
       run: folder.run,
       ledgerFile: folder.ledger,
@@ -70,7 +60,8 @@ export function executeRun(
             writeProbe,
             lock: zookeeperLock(cluster.reach, knownAddresses(cluster, plan)),
             ...(runTasks === null ? {} : { runTasks }),
-            ignored,
+            ignored: ignore,
+            options: journalOptions({ backup, ignore, load, notify }),
             force,
             settings,
             now,

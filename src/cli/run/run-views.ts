@@ -4,14 +4,14 @@ import type { WriteProbe } from '../../engine/ports/write-probe.js';
 import type { SessionEnd, SessionHost } from '../../engine/session.js';
 import type { Recipient } from '../../remote/deliver.js';
 import type { CommandContext } from '../terminal/terminal.js';
-import { version } from '../version.js';
+import { commit, version } from '../version.js';
 import { listenForInterrupts } from './interrupts.js';
 import { notifier } from './notifier.js';
 import { type RunDisplay, runDisplay } from './run-display.js';
 
 /** The part of a session's host that the views fill in. */
 export type RunViews = Omit<RunDisplay, 'warn' | 'end'> &
-  Required<Pick<SessionHost, 'signal' | 'pauseRequested' | 'version'>>;
+  Required<Pick<SessionHost, 'signal' | 'pauseRequested' | 'version' | 'commit'>>;
 
 /** Does `work` with these views, and ends them after it. */
 export async function withRunViews(
@@ -31,6 +31,7 @@ export async function withRunViews(
       signal,
       pauseRequested,
       version,
+      commit,
       onRecord: (record, state) => {
         shown.onRecord(record, state);
         notifications.onRecord(record, state);

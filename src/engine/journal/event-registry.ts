@@ -5,7 +5,7 @@ import { duration } from '../../model/duration.js';
 import { type Address, describeEnsemble } from '../../model/ensemble.js';
 import type { Plan, Stage } from '../../planner/plan.js';
 import { stageChange } from '../../planner/wording.js';
-import { givenWords, stepWords } from './event-wording.js';
+import { givenWords, programWords, stepWords } from './event-wording.js';
 import type { RunEvent, StepAction } from './events.js';
 
 /** `detail`: an event within a stage that went as planned. */
@@ -26,6 +26,13 @@ interface EventEntry<K extends Kind> {
   readonly message: (event: EventOf<K>, context: EventContext) => string | null;
 }
 
+/** Who continues a run, and with which program: it can be a later one than the program that started the run. */
+function operatorWords({ by, version, commit, force }: EventOf<'run-resumed' | 'rollback-started'>): string {
+  const program =
+    version === undefined || commit === undefined ? '' : ` with ${programWords(version, commit)}`;
+  return `${by}${program}${force === true ? ' and --force' : ''}`;
+}
+
 /** Every event of a run. */
 export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
   'run-started': {
@@ -33,7 +40,7 @@ export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
     message: ({ purpose, run, cluster, plan }) =>
       `${purpose} ${run} on ${cluster}: ${countWords(plan.stages.length, 'stage')}`,
   },
-  'run-resumed': { level: 'info', message: ({ by }) => `resumed by ${by}` },
+  'run-resumed': { level: 'info', message: (event) => `resumed by ${operatorWords(event)}` },
   'stage-started': {
     level: 'info',
     message: ({ stage, leader, epoch }, { plan }) => {
@@ -107,7 +114,8 @@ export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
   },
   'rollback-started': {
     level: 'info',
-    message: ({ by, stage }) => `rollback by ${by}: back to ${describeEnsemble(stage.ensemble)}`,
+    message: (event) =>
+      `rollback by ${operatorWords(event)}: back to ${describeEnsemble(event.stage.ensemble)}`,
   },
   'run-paused': { level: 'info', message: ({ reason }) => `paused: ${reason}` },
   'run-stopped': {

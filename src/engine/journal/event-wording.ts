@@ -16,6 +16,11 @@ export function seenLines({ servers = [], seen }: Failure): readonly string[] {
   return [...serverLines(servers), ...seen];
 }
 
+/** `succession 0.2.0 (commit c547619d0a1b)`. The journals of Succession 0.1.0 have no commit. */
+export function programWords(version: string, commit: string | undefined): string {
+  return `succession ${version}${commit === undefined ? '' : ` (commit ${commit})`}`;
+}
+
 /** `update 10.0.0.1`. */
 export function stepWords({ kind, host }: StepAction): string {
   return `${kind} ${host}`;

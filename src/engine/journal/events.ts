@@ -45,6 +45,29 @@ const simulationFactsSchema = z.object({
 });
 export type SimulationFacts = Readonly<z.infer<typeof simulationFactsSchema>>;
 
+/** The options that shape a run, besides those in its plan, its settings and its approvals. They hold until the run ends. */
+const runOptionsSchema = z.object({
+  /** False: `--no-backup`. */
+  backup: z.boolean(),
+  /** `--ignore`: the checks whose failures do not stop the run. */
+  ignore: z.array(z.enum(taskKinds)).readonly(),
+  /** The clients of the write probe, and the time between two writes of one client. */
+  load: z.object({ clients: z.int().min(1), pauseMs: ms }),
+  /** Which of `--notify-command` and `--notify-url` were given. Their values can be secret, and are not in the journal. */
+  notify: z.array(z.enum(['command', 'url'])).readonly(),
+});
+export type RunOptions = Readonly<z.infer<typeof runOptionsSchema>>;
+
+/** What a process says about itself when it starts, resumes or rolls back a run. Succession 0.1.0 wrote none of these fields. */
+const processFields = {
+  /** The commit that the program was built from. */
+  commit: z.string().optional(),
+  /** The options from this record on. A simulation has none. */
+  options: runOptionsSchema.optional(),
+  /** `--force`. It holds for this process only. */
+  force: z.literal(true).optional(),
+};
+
 /** What was proved before a step: from the observed state to the end of the stage. */
 export const stepProofSchema = z.object({
   /** Further faults that the rest tolerates. */
@@ -121,8 +144,9 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
     /** What must be approved; absent: nothing. */
     approvals: z.enum(approvalScopes).optional(),
     simulation: simulationFactsSchema.optional(),
+    ...processFields,
   }),
-  event('run-resumed', { by: z.string(), version: z.string() }),
+  event('run-resumed', { by: z.string(), version: z.string(), ...processFields }),
   event('stage-started', { stage, ...gateEvidenceSchema.shape, loaded }),
   event('step-intent', { step: takenStepSchema, proof: stepProofSchema.optional(), loaded }),
   event('step-acted', { id: z.string(), result, evidence: strings }),
@@ -180,7 +204,13 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
   /** Before a rollback, the run is about to remove the servers that only copy the data on these hosts. */
   event('seeds-given-up', { by: z.string(), hosts: addresses }),
   /** The run leaves the stage `undoes`. `stage` leads back to the ensemble before it. */
-  event('rollback-started', { by: z.string(), undoes: stage, stage: stageSchema }),
+  event('rollback-started', {
+    by: z.string(),
+    undoes: stage,
+    stage: stageSchema,
+    version: z.string().optional(),
+    ...processFields,
+  }),
   event('run-paused', { reason: z.string() }),
   event('run-stopped', { failure: failureSchema }),
   event('writes-verified', {

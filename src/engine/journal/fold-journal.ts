@@ -82,7 +82,7 @@ function advanced(draft: Draft | null, record: JournalRecord): Draft {
 
 function beginRun(record: RecordOf<'run-started'>, at: number): Draft {
   const { run, purpose, cluster, clusterFile, by, plan, settings } = record;
-  const { observers = [], simulation = null, approvals: approvalScope = null } = record;
+  const { observers = [], simulation = null, options = null, approvals: approvalScope = null } = record;
   return {
     run,
     purpose,
@@ -92,6 +92,7 @@ function beginRun(record: RecordOf<'run-started'>, at: number): Draft {
     plan,
     settings,
     observers,
+    options,
     simulation,
     approvalScope,
     undoes: null,
@@ -121,6 +122,7 @@ function change(draft: Draft, record: LaterRecord, at: number): void {
     case 'run-resumed':
       setStatus(draft, 'running', null);
       draft.resumes += 1;
+      draft.options = record.options ?? draft.options;
       return interrupt(steps, draft.lastAt);
     case 'stage-started':
       draft.stages.push(beginStage(record, at));
@@ -191,6 +193,7 @@ function change(draft: Draft, record: LaterRecord, at: number): void {
     case 'seeds-given-up':
       return;
     case 'rollback-started':
+      draft.options = record.options ?? draft.options;
       return beginRollback(draft, record, at);
     case 'run-paused':
       return setStatus(draft, 'paused');

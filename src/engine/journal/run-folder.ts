@@ -21,6 +21,8 @@ export function runFolder(home: string, run: string) {
     report: join(path, 'report.json'),
     /** A copy of the cluster file that the run works with. */
     cluster: join(path, 'cluster.yaml'),
+    /** The values of `--notify-command` and `--notify-url`, which can be secret. */
+    notify: join(path, 'notify.json'),
     /** Distinguishes this folder from a copy. */
     origin: join(path, 'origin'),
     /** The present state, for other processes. It is deleted when the process ends. */

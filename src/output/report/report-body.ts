@@ -69,6 +69,7 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
     platform: state.plan.platform,
     change: `${state.undoes === null ? '' : `roll back stage ${state.undoes} of the plan to `}${changeWords(planned)}`,
     program: begun?.version ?? '',
+    ...(begun?.commit === undefined ? {} : { commit: begun.commit }),
     by: state.by,
     status: state.status,
     startedAt: timeOf(state.startedAt),

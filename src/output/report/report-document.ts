@@ -2,7 +2,7 @@
 
 import { capital, moment } from '../../model/wording.js';
 import { planFingerprint } from '../plan/fingerprint.js';
-import { seenLines } from '../../engine/journal/event-wording.js';
+import { programWords, seenLines } from '../../engine/journal/event-wording.js';
 import { corrections, nextCommands, openRun } from '../status/failure-text.js';
 import { documentMarkdown } from '../text/document-markdown.js';
 import { documentPieces } from '../text/document-text.js';
@@ -100,8 +100,8 @@ function simulationWords({ seed }: NonNullable<RunReport['simulation']>): string
 }
 
 /** Which run it was, for what plan, and who started it. */
-function aboutRun({ run, by, startedAt, zookeeper, program }: RunReport): string {
-  return `Run ${run}, started by ${by} at ${moment(startedAt)}, ZooKeeper ${zookeeper}, succession ${program}.`;
+function aboutRun({ run, by, startedAt, zookeeper, program, commit }: RunReport): string {
+  return `Run ${run}, started by ${by} at ${moment(startedAt)}, ZooKeeper ${zookeeper}, ${programWords(program, commit)}.`;
 }
 
 /** What to correct, and the commands that help. HTML has buttons and colours for it. */

@@ -120,6 +120,8 @@ export const reportSchema = z.object({
   change: z.string(),
   /** Version of succession that started the run. */
   program: z.string(),
+  /** The commit that this version was built from. Absent for a run of Succession 0.1.0. */
+  commit: z.string().optional(),
   /** SHA-256 of the plan, as on the change request. */
   plan: z.string(),
   by: z.string(),

@@ -1,5 +1,6 @@
 // The files of a run and of a lab. A crash, a full disk or another version can have written them.
 
+import { recipientsSchema } from '../../../../src/cli/run/run-choices.js';
 import { dashboardAddressSchema } from '../../../../src/cli/watch/dashboard-address.js';
 import { keptStagesSchema } from '../../../../src/cli/history/measured-times.js';
 import { windowFigures, windowSamples } from '../../../../src/clients/write-probe/ledger-figures.js';
@@ -134,6 +135,11 @@ export const fileParsers: readonly Parser[] = [
     by: 'a',
     via: 'command',
     from: 'b',
+  }),
+  jsonFile('notify.json', 'cli/run/run-choices', recipientsSchema, {
+    schema: 'succession.notify/1',
+    notifyCommand: 'cat',
+    notifyUrl: 'https://chat.example/hook',
   }),
   jsonFile('page.json', 'cli/watch/dashboard-address', dashboardAddressSchema, {
     token: 'a'.repeat(32),

@@ -1,0 +1,107 @@
+import { mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { journalRecordSchema, type RunOptions } from '../../engine/journal/events.js';
+import { runFolder } from '../../engine/journal/run-folder.js';
+import { buildProgram } from '../program.js';
+import { processTerminal } from '../terminal/terminal.js';
+import { continuedChoices, type FurtherChoices, productionLoad, saveRecipients } from './run-choices.js';
+
+/** Each option that shapes a run, under the field of the journal that holds it. */
+const journalled = {
+  plan: `--platform --current --ensemble --target --replace --add --remove --rebuild --restart --upgrade-to --while-stopped --set
+    --add-observer --promote --demote --down --gone --leader --spare --candidate --zookeeper --dcos --allow-rebuild --allow-renumber
+    --allow-outage --reconfig --faults`,
+  clusterFile: '--cluster',
+  settings: '--tick',
+  approvals: '--approve',
+  simulation: '--simulate --seed --simulate-faults',
+  options: '--no-backup --ignore --clients --pause --notify-command --notify-url',
+  force: '--force',
+};
+
+/** Each option that leaves no mark on a run, under the reason. */
+const others = {
+  'answers a question before the run exists': '--yes --confirm',
+  'starts no run': '--dry-run --counterexample --version',
+  'says where the journal is': '--home',
+  'changes only what one command shows': '--output --no-color --quiet --verbose --details --watch',
+};
+
+// Each environment variable of a command is one of its options. A hidden option is an earlier name of another one.
+test('each option of a command that drives a run is in the journal, or has a reason not to be', async () => {
+  const program = await buildProgram(processTerminal(), () => undefined, null);
+  const commands = program.commands.filter((one) =>
+    ['apply', 'rehearse', 'resume', 'rollback'].includes(one.name()),
+  );
+  const options = [program, ...commands].flatMap((one) =>
+    one.options.filter(({ hidden }) => !hidden).map(({ long }) => long),
+  );
+  const classified = [...Object.values(journalled), ...Object.values(others)].flatMap((names) =>
+    names.split(/\s+/),
+  );
+  expect(new Set(options)).toEqual(new Set(classified));
+  expect(Object.keys(journalRecordSchema.options[0].shape)).toEqual(
+    expect.arrayContaining(Object.keys(journalled)),
+  );
+});
+
+function newFolder() {
+  const home = mkdtempSync(join(tmpdir(), 'succession-choices-'));
+  onTestFinished(() => rmSync(home, { recursive: true }));
+  const folder = runFolder(home, 'run');
+  mkdirSync(folder.path, { recursive: true });
+  return folder;
+}
+
+async function continued(options: RunOptions | null, given: Partial<FurtherChoices>, folder = newFolder()) {
+  const [said, warned]: [string[], string[]] = [[], []];
+  const context = { say: said.push.bind(said), warn: warned.push.bind(warned) };
+  const choices = await continuedChoices(
+    context,
+    folder,
+    { options, purpose: 'apply' },
+    { ignore: [], ...given },
+  );
+  return { choices, said, warned };
+}
+
+const options: RunOptions = { backup: false, ignore: ['dns'], load: { clients: 7, pauseMs: 9 }, notify: [] };
+
+test('earlier options hold, are named, and further checks can be ignored', async () => {
+  const { choices, said } = await continued(options, { ignore: ['audit', 'dns'] });
+  expect(choices).toEqual({ ...options, ignore: ['dns', 'audit'], notify: {} });
+  expect(said.join()).toContain('--no-backup, --ignore dns');
+});
+
+test('--ignore none ends the earlier --ignore', async () => {
+  expect((await continued(options, { ignore: ['none', 'audit'] })).choices.ignore).toEqual(['audit']);
+});
+
+test('a journal without options continues with the defaults', async () => {
+  const { choices, said } = await continued(null, {});
+  expect(choices).toEqual({ backup: true, ignore: [], load: productionLoad, notify: {} });
+  expect(said).toEqual([]);
+});
+
+test('a further recipient replaces only the one of its kind, and only the operator can read them', async () => {
+  const folder = newFolder();
+  await saveRecipients(folder, { notifyCommand: 'first', notifyUrl: 'https://chat.example/secret' });
+  await saveRecipients(folder, { notifyCommand: 'second' });
+  const { choices, said } = await continued({ ...options, notify: ['command', 'url'] }, {}, folder);
+  expect(choices.notify).toEqual({
+    notifyCommand: expect.stringMatching(/\nsecond$/) as string,
+    notifyUrl: 'https://chat.example/secret',
+  });
+  expect(said.join()).not.toContain('secret');
+  expect(statSync(folder.notify).mode & 0o777).toBe(0o600);
+});
+
+test('a damaged file of recipients gives a warning, and the run continues', async () => {
+  const folder = newFolder();
+  writeFileSync(folder.notify, '{');
+  const { choices, warned } = await continued({ ...options, notify: ['url'] }, {}, folder);
+  expect(choices.notify).toEqual({});
+  expect(warned.join()).toContain('--notify-url');
+});

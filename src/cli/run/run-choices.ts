@@ -1,0 +1,118 @@
+// The options that shape a run. The run keeps them, so that they still hold after `resume` and `rollback`.
+
+import { open, readFile, rename } from 'node:fs/promises';
+import * as z from 'zod';
+import type { RunOptions } from '../../engine/journal/events.js';
+import { writing } from '../../engine/journal/journal.js';
+import type { RunFolder } from '../../engine/journal/run-folder.js';
+import type { RunState } from '../../engine/run-state.js';
+import { quote } from '../../remote/quote.js';
+import { ignoredKinds, noCheck, type NotifyOptions } from '../options/run-options.js';
+import { usualRehearsal } from '../rehearse/repeat-simulation.js';
+import type { CommandContext } from '../terminal/terminal.js';
+import { refuseForeign } from '../trusted-files.js';
+
+/** The options of the journal, with the values of `--notify-command` and `--notify-url`. */
+export interface RunChoices extends Omit<RunOptions, 'notify'> {
+  readonly notify: NotifyOptions;
+}
+
+/** What the operator gave to `resume` or `rollback`. */
+export interface FurtherChoices extends NotifyOptions {
+  readonly ignore: readonly string[];
+}
+
+/** About ten writes a second, for production ensembles. */
+export const productionLoad: RunOptions['load'] = { clients: 1, pauseMs: 100 };
+
+/** The choices as the journal has them. A command or a URL can contain a secret, so the journal only names its kind. */
+export function journalOptions({ notify, ...options }: RunChoices): RunOptions {
+  return {
+    ...options,
+    notify: [
+      ...(notify.notifyCommand === undefined ? [] : (['command'] as const)),
+      ...(notify.notifyUrl === undefined ? [] : (['url'] as const)),
+    ],
+  };
+}
+
+/** The content of `notify.json` in the folder of a run. */
+export const recipientsSchema = z.object({
+  schema: z.literal('succession.notify/1'),
+  notifyCommand: z.string().optional(),
+  notifyUrl: z.url({ protocol: /^https?$/ }).optional(),
+});
+
+/**
+ * Saves the recipients that options have named, in a file that only the operator can read. They replace saved recipients of the same
+ * kind. Throws `JournalUnwritableError`.
+ */
+export async function saveRecipients(folder: RunFolder, given: NotifyOptions): Promise<void> {
+  if (given.notifyCommand === undefined && given.notifyUrl === undefined) return;
+  const saved = await savedRecipients(folder);
+  const recipients: z.infer<typeof recipientsSchema> = {
+    schema: 'succession.notify/1',
+    // `resume` can be typed in another folder, where `./notify-team` is missing or is another program.
+    notifyCommand:
+      given.notifyCommand === undefined
+        ? saved.notifyCommand
+        : `cd ${quote(process.cwd())} || exit\n${given.notifyCommand}`,
+    notifyUrl: given.notifyUrl ?? saved.notifyUrl,
+  };
+  await writing(async () => {
+    const draft = `${folder.notify}.${process.pid}`;
+    const handle = await open(draft, 'w', 0o600);
+    try {
+      await handle.writeFile(`${JSON.stringify(recipients)}\n`);
+      await handle.sync();
+    } finally {
+      await handle.close();
+    }
+    await rename(draft, folder.notify);
+  });
+}
+
+/** No recipients if the file is missing or damaged: that must not prevent a run from continuing. */
+async function savedRecipients({ notify: file }: RunFolder): Promise<NotifyOptions> {
+  refuseForeign(file);
+  try {
+    return recipientsSchema.parse(JSON.parse(await readFile(file, 'utf8')));
+  } catch {
+    return {};
+  }
+}
+
+/** The choices of the run so far, together with the further ones. Tells the operator which earlier options still hold. */
+export async function continuedChoices(
+  context: Pick<CommandContext, 'say' | 'warn'>,
+  folder: RunFolder,
+  state: Pick<RunState, 'options' | 'purpose'>,
+  given: FurtherChoices,
+): Promise<RunChoices> {
+  const before = state.options ?? defaultOptions(state);
+  const added = ignoredKinds(given.ignore);
+  const stillIgnored = given.ignore.includes(noCheck) ? [] : before.ignore;
+  const saved = await savedRecipients(folder);
+  const held = [...(before.backup ? [] : ['--no-backup']), ...stillIgnored.map((kind) => `--ignore ${kind}`)];
+  const recipient = (kind: RunOptions['notify'][number], name: keyof NotifyOptions): string | undefined => {
+    if (given[name] !== undefined || !before.notify.includes(kind)) return given[name];
+    if (saved[name] !== undefined) held.push(`--notify-${kind}`);
+    else
+      context.warn(
+        `The run had --notify-${kind}, but its value can't be read from ${folder.notify}. To get notifications, give the option again.`,
+      );
+    return saved[name];
+  };
+  const notify = {
+    notifyCommand: recipient('command', 'notifyCommand'),
+    notifyUrl: recipient('url', 'notifyUrl'),
+  };
+  if (held.length > 0) context.say(`These options of the run still hold: ${held.join(', ')}.`);
+  return { ...before, ignore: [...new Set([...stillIgnored, ...added])], notify };
+}
+
+/** For a run of Succession 0.1.0, which did not record its options. */
+function defaultOptions({ purpose }: Pick<RunState, 'purpose'>): RunOptions {
+  const { clients, pauseMs } = purpose === 'rehearsal' ? usualRehearsal : productionLoad;
+  return { backup: true, ignore: [], load: { clients, pauseMs }, notify: [] };
+}
