@@ -1,4 +1,5 @@
 import { Argument, type Command } from 'commander';
+import { currentFailureCode } from '../../compat/stored/journal.js';
 import { failureCodes } from '../../engine/failures/failure.js';
 import { explanationDocument, explanationOf } from '../../output/status/failure-pages.js';
 import { badInput } from '../exit-status.js';
@@ -17,7 +18,7 @@ export function explainCommand(host: CommandHost): Command {
     .addArgument(argument)
     .example('Explain why a run stopped', 'succession explain gate-limit')
     .action((text: string, _options: object, command: Command) => {
-      const code = failureCodes.find((known) => known === text);
+      const code = failureCodes.find((known) => known === currentFailureCode(text));
       if (code === undefined)
         throw badInput(
           `There is no failure code '${text}'.${didYouMean(text, failureCodes)}`,

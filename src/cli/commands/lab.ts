@@ -2,6 +2,7 @@
 
 import { join, resolve } from 'node:path';
 import type { Command } from 'commander';
+import { type HostsLabCall, leadToHostsLab, withHostsLab } from '../../compat/hosts-lab.js';
 import {
   type LabStatus,
   labStatus,
@@ -51,7 +52,14 @@ export function labCommand(host: CommandHost): Command {
     .example('Stop the lab', 'succession lab down');
   for (const part of [up(host), status(host), down(host)]) lab.addCommand(part);
   for (const order of serverOrders) lab.addCommand(serverCommand(host, order));
-  return lab;
+  return withHostsLab(lab, (command) => hostsLabCall(host, command));
+}
+
+function hostsLabCall(host: CommandHost, command: Command): HostsLabCall {
+  const context = host.context(command);
+  const { output, terminal } = context;
+  const folder = labFolder(context, command.opts<LabOption>());
+  return { command, folder, isJson: output === 'json', terminal, end: host.end };
 }
 
 function labPart(name: string, description: string): EnvironmentCommand {
@@ -77,6 +85,7 @@ function up(host: CommandHost): Command {
       'succession lab up --current 10.0.0.1,10.0.0.2,10.0.0.3 --spare 10.0.0.25 --zookeeper 3.4.8',
     )
     .action(async (options: UpOptions, command: Command) => {
+      if (await leadToHostsLab(hostsLabCall(host, command))) return;
       const context = host.context(command);
       const directory = labFolder(context, options);
       const distribution = await distributionFor(options.zookeeper ?? null);
@@ -106,6 +115,7 @@ function status(host: CommandHost): Command {
   return labPart('status', 'Show the servers of the lab and their loopback addresses.')
     .example('Show the lab', 'succession lab status')
     .action(async (options: LabOption, command: Command) => {
+      if (await leadToHostsLab(hostsLabCall(host, command))) return;
       const context = host.context(command);
       const seen = await labStatus(labFolder(context, options), deadline(30_000));
       printStatus(context, seen);
@@ -146,6 +156,7 @@ function down(host: CommandHost): Command {
     .option('--keep-files', 'keep the folder with its logs and data')
     .example('Stop the lab and keep its logs', 'succession lab down --keep-files')
     .action(async (options: LabOption & { keepFiles?: true }, command: Command) => {
+      if (await leadToHostsLab(hostsLabCall(host, command))) return;
       const context = host.context(command);
       await stopLab(labFolder(context, options), options.keepFiles ? 'keep' : 'remove');
       context.say('The lab is down.');
@@ -166,6 +177,7 @@ function serverCommand(host: CommandHost, order: ServerOrder): Command {
     .argument('<address>', 'address of the server, as in `succession lab status`')
     .example('Choose a server by its address', `succession lab ${order} 10.0.0.2`)
     .action(async (address: string, options: LabOption, command: Command) => {
+      if (await leadToHostsLab(hostsLabCall(host, command))) return;
       const context = host.context(command);
       const result = await orderServer(labFolder(context, options), order, address);
       if (result.kind !== 'done')

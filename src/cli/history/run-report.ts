@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
+import { injectedFaultsIn } from '../../compat/stored/run-files.js';
 import { readLedger } from '../../clients/write-probe/ledger.js';
 import {
   type LedgerFigures,
@@ -88,7 +89,8 @@ function reported({ acknowledged, longestGapMs, unavailableMs }: LedgerFigures):
 /** The injected faults of a simulation; empty for a real run. */
 async function injectedIn(folder: RunFolder, state: RunState): Promise<readonly string[]> {
   if (state.simulation === null) return [];
-  const text = await readFile(folder.faults, 'utf8').catch(() => '');
+  const text = await readFile(folder.faults, 'utf8').catch(() => null);
+  if (text === null) return injectedFaultsIn(await readFile(folder.events, 'utf8').catch(() => ''));
   return text.split('\n').filter((line) => line !== '');
 }
 

@@ -153,6 +153,13 @@ export function namesChange(options: Omit<ChangeOptions, 'platform'>): boolean {
   );
 }
 
+/** Whether the command line names a change. A script can export SUCCESSION_REPLACE for `plan`, and then run the plan file. */
+export function typesChange(command: Command): boolean {
+  return ['target', 'restart', 'upgradeTo', ...editOptions].some(
+    (name) => command.getOptionValueSource(name) === 'cli',
+  );
+}
+
 /** The options that name single changes. */
 const editOptions = ['replace', 'add', 'remove', 'rebuild', 'addObserver', 'promote', 'demote'] as const;
 

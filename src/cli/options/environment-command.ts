@@ -1,6 +1,7 @@
 // A command whose options are also environment variables, with examples in its help.
 
 import { type Argument, Command, type Help, type HelpContext, InvalidArgumentError, Option } from 'commander';
+import { formerNamesOf } from '../../compat/options.js';
 import { didYouMean } from './suggestions.js';
 
 /** `--dry-run` is also `SUCCESSION_DRY_RUN`. */
@@ -48,12 +49,12 @@ export class EnvironmentCommand extends Command {
   }
 
   override addOption(option: Option): this {
-    const name = option
-      .attributeName()
-      .replaceAll(/[A-Z]/g, (letter) => `_${letter}`)
-      .toUpperCase();
-    // `--no-color` has NO_COLOR, which all programs share.
-    return super.addOption(option.negate ? option : option.env(`SUCCESSION_${name}`));
+    for (const named of [option, ...formerNamesOf(option)]) {
+      const variable = `SUCCESSION_${named.name().replaceAll('-', '_').toUpperCase()}`;
+      // `--no-color` has NO_COLOR, which all programs share.
+      super.addOption(named.negate ? named : named.env(variable));
+    }
+    return this;
   }
 
   /** Commander answers `help pln` with the whole help and no reason. */
@@ -126,7 +127,9 @@ function helpTail(command: EnvironmentCommand): string {
   const paragraphs = [
     ...(shown.length === 0 ? [] : [['Examples:', ...shown].join('\n')]),
     ...(isAbridged
-      ? [`All ${command.options.length} options: succession ${command.name()} --help --details`]
+      ? [
+          `All ${command.options.filter(({ hidden }) => !hidden).length} options: succession ${command.name()} --help --details`,
+        ]
       : command.notes),
   ];
   return paragraphs.map((paragraph) => `\n${paragraph}`).join('\n');

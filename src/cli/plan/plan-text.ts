@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { currentPlan } from '../../compat/stored/plan.js';
 import { type Plan, planSchema } from '../../planner/plan.js';
 import { badInput } from '../exit-status.js';
 
@@ -13,7 +14,7 @@ export function planIn(content: string, file: string): Plan {
       '  The file can be incomplete. Make it again with `succession plan --output json`.',
     );
   }
-  const parsed = planSchema.safeParse(value);
+  const parsed = planSchema.safeParse(currentPlan(value));
   if (!parsed.success) {
     if (parsed.error.issues.some(({ path }) => path[0] === 'schema'))
       throw badInput(

@@ -3,6 +3,7 @@
 import crypto, { createHash, type Hash } from 'node:crypto';
 import { type FileHandle, open } from 'node:fs/promises';
 import * as z from 'zod';
+import { currentRecord } from '../../compat/stored/journal.js';
 import { type JournalRecord, journalRecordSchema } from './events.js';
 
 /** A journal that can't be used, with the faulty line. */
@@ -47,6 +48,8 @@ function parseLine(line: string): ParsedLine {
   if (isStepRecord(value)) return { kind: 'record', record: value };
   const parsed = journalRecordSchema.safeParse(value);
   if (parsed.success) return { kind: 'record', record: parsed.data };
+  const converted = journalRecordSchema.safeParse(currentRecord(value));
+  if (converted.success) return { kind: 'record', record: converted.data };
   const message = z.prettifyError(parsed.error);
   const header = headerSchema.safeParse(value);
   return header.success ? { kind: 'foreign', header: header.data, message } : { kind: 'broken', message };
@@ -142,7 +145,7 @@ class Chain {
     const writers = this.records.flatMap((record) => ('version' in record ? [record.version] : []));
     const version = header.version ?? writers.at(-1) ?? 'of an unknown version';
     const message = `Succession ${version} wrote this line. The installed version can't read its format.`;
-    const remedy = `Install that version or a later one: npm install --global succession@${version}`;
+    const remedy = 'Use that version or a later one. The README says how to install and update Succession.';
     return { line: this.records.length + 1, message, remedy };
   }
 }

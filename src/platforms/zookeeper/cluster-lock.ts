@@ -1,5 +1,6 @@
 // The lock of a cluster: a node in the ensemble, so that it blocks other runs from any machine.
 
+import { currentLockHolder } from '../../compat/stored/locks.js';
 import type { Address } from '../../model/ensemble.js';
 import {
   createNode,
@@ -125,7 +126,7 @@ async function readLock(
   try {
     const { data, version } = (await readVersion(connection, lockPath(reach))).value;
     const text = data.toString('utf8');
-    const parsed = lockHolderSchema.safeParse(jsonIn(text));
+    const parsed = lockHolderSchema.safeParse(currentLockHolder(jsonIn(text)));
     return { by: parsed.success ? parsed.data : unreadable(text), version };
   } catch (error) {
     if (hasCode(error, 'NONODE')) return null;

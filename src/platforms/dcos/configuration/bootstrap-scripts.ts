@@ -1,5 +1,6 @@
 // Scripts that read and change `genconf/` on the bootstrap node.
 
+import { earlierConfigCopyName } from '../../../compat/stored/bootstrap-node.js';
 import { quote } from '../../../remote/quote.js';
 import { outputFunctions } from '../../hosts/shell-report.js';
 import type { DcosCluster } from '../cluster-file.js';
@@ -52,6 +53,7 @@ say64 text <"$config"
 state=${quote(`${stateFolder}/${taskId}.json`)}
 if [ -r "$state" ]; then say64 state <"$state"; fi
 earlier=genconf/${quote(backupName(before))}
+[ -r "$earlier" ] || earlier=genconf/${quote(earlierConfigCopyName(before))}
 if [ -r "$earlier" ]; then say64 earlier <"$earlier"; fi
 `;
 }

@@ -2,6 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import * as z from 'zod';
+import { currentConfigurationState } from '../../../compat/stored/bootstrap-node.js';
 import type { Outcome } from '../../../engine/ports/platform.js';
 import type { TaskContext, TaskReading } from '../../../engine/ports/task.js';
 import { type TaskOutputs, taskOutputsSchema } from '../../../engine/ports/task-data.js';
@@ -72,7 +73,7 @@ export async function readGenconf(job: ConfigurationJob) {
       kind: 'unknown' as const,
       reason: `${job.file} is not valid UTF-8, or was not transferred completely`,
     };
-  const state = stateIn(values.get('state') ?? '');
+  const state = stateIn(values.get('state') ?? '', job);
   return {
     kind: 'known' as const,
     text,
@@ -165,6 +166,11 @@ export function bootstrapUnknown(reason: string): TaskReading {
 }
 
 /** Parses the state that a task has left on the bootstrap node; null: there is none. */
-export function stateIn(text: string): z.infer<typeof stateSchema> | null {
-  return stateSchema.safeParse(jsonIn(text)).data ?? null;
+export function stateIn(
+  text: string,
+  { present, target }: Pick<ConfigurationJob, 'present' | 'target'> = { present: [], target: [] },
+): ConfigurationState | null {
+  return (
+    stateSchema.safeParse(currentConfigurationState(jsonIn(text), present, addressesIn(target))).data ?? null
+  );
 }
