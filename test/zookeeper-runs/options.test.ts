@@ -98,3 +98,12 @@ test.runIf(allCases)('a resumed rehearsal has the same clients', async () => {
     options: { load: { clients: 2, pauseMs: 70 } },
   });
 });
+
+test('a plan file that lists a backup does not claim one with --no-backup', async () => {
+  const apply = await lab.plan('--restart', '10.0.0.2');
+  const withoutConsent = apply.filter((word) => word !== '--yes');
+  expect((await run(lab.home, ...withoutConsent)).err).not.toContain('other tasks');
+  const end = await run(lab.home, ...withoutConsent, '--no-backup', '--details');
+  expect(end.err).toContain('Not in this run: backup before the run.');
+  expect(end.err).not.toContain('copy the present snapshots');
+});

@@ -32,6 +32,7 @@ import { ignoredKinds, ignoreOption, type NotifyOptions, withNotifyOptions } fro
 import { type NewPlan, planLive, unlistedHosts, withPlannedHosts } from '../plan/live-plan.js';
 import { commandAfterPlan } from '../plan/next-command.js';
 import { printPlan, readPlanFile, showPlan } from '../plan/plan-document.js';
+import { withTrueTasks } from '../plan/true-tasks.js';
 import { planToRun } from '../plan/plan-to-run.js';
 import { askConsent, type ConsentOptions } from '../run/consent.js';
 import { executeRun } from '../run/execute-run.js';
@@ -104,7 +105,7 @@ export function applyCommand(host: CommandHost): Command {
       const described = await readCluster(path);
       const known = options.backup ? described : withoutBackup(described);
       const {
-        plan,
+        plan: reviewed,
         notes,
         assumesHealth,
         snapshot: planned,
@@ -112,8 +113,9 @@ export function applyCommand(host: CommandHost): Command {
       } = given === null
         ? await planLive(context, { ...options, platform: known.platform }, { file: path, cluster: known })
         : await provedPlan(context, given, known, path);
-      const cluster = await withPlannedHosts(known, plan);
-      if (plan.stages.length === 0 || options.dryRun) {
+      const cluster = await withPlannedHosts(known, reviewed);
+      if (reviewed.stages.length === 0 || options.dryRun) {
+        const plan = reviewed;
         await printPlan(context, plan, { notes, assumesHealth, next: commandAfterPlan(plan, self, true) });
         const isRefused = plan.findings.some((finding) => finding.severity === 'error');
         return host.end(isRefused ? exitStatus.noSafePlan : exitStatus.done);
@@ -123,7 +125,8 @@ export function applyCommand(host: CommandHost): Command {
         ? null
         : (planned ?? (await observeCluster(cluster)));
       const observers = snapshot === null ? [] : observersIn(snapshot, cluster.ensemble);
-      refuseConflicts(plan, observers);
+      refuseConflicts(reviewed, observers);
+      const plan = given === null ? reviewed : await withTrueTasks(context, cluster, reviewed, observers);
       const facts = new Set([
         ...notes,
         ...observerNotes(observers, cluster.hosts.listed),
@@ -205,6 +208,11 @@ function* faultsOf(plan: Plan, cluster: LiveCluster, file: string): Iterable<str
   // A plain ensemble can run the plan of any platform, as a test.
   if (cluster.platform !== plan.platform && traitsOf(cluster.platform).supervised)
     yield `The plan is for ${plan.platform}, but ${file} describes a cluster of ${cluster.platform}.`;
+  if (
+    !traitsOf(cluster.platform).supervised &&
+    plan.stages.some((stage) => stage.newConfiguration !== undefined)
+  )
+    yield `The plan changes the configuration of ${traitsOf(plan.platform).title}, but ${file} describes a plain ensemble.`;
   const unlisted = unlistedHosts(plan, cluster);
   if (unlisted.length > 0)
     yield `The plan needs ${formatList(unlisted)}, but ${file} has no such entry under hosts.`;

@@ -1,6 +1,7 @@
 // Words for the parts of a plan, the same in every view.
 
 import { capital, countWords, formatList, secondsWords } from '../../model/wording.js';
+import { trustsEmptyKey } from '../../model/change/release-notes.js';
 import { missingFrom } from '../../model/change.js';
 import { type Address, addressOf, type Ensemble, idOf, noObservers } from '../../model/ensemble.js';
 import type { Expected, Plan, Stage, Step } from '../../planner/plan.js';
@@ -19,7 +20,7 @@ export function changeWords({
   const [oldest, ...newer] = versionsOf(stages);
   if (oldest !== undefined) {
     const through = newer.length > 1 ? ` through ${formatList(newer.slice(0, -1))}` : '';
-    return `upgrade ${countWords(from.length, noun)} from ZooKeeper ${oldest}${through} to ${newer.at(-1)}`;
+    return `upgrade ${countWords(from.length, noun)} from ZooKeeper ${oldest}${through} to ${newer.at(-1)}${upgradeSettingWords(stages)}`;
   }
   const promoted = missingFrom(from, to).filter((address) => isAmong(observers.from, address));
   const demoted = missingFrom(to, from).filter((address) => isAmong(observers.to, address));
@@ -36,7 +37,11 @@ export function changeWords({
       ? [`restart ${restarted} of ${countWords(from.length, noun)}${newSettingWords(restarts?.settings)}`]
       : []),
     ...(changed > 0 ? [`change ${countWords(changed, 'setting')} of all hosts`] : []),
-    ...(restartedObservers > 0 ? [`restart ${countWords(restartedObservers, 'observer')}`] : []),
+    ...(restartedObservers > 0
+      ? [
+          `restart ${countWords(restartedObservers, 'observer')}${restarted > 0 ? '' : newSettingWords(restarts?.settings)}`,
+        ]
+      : []),
     ...(replaced > 0 ? [`replace ${replaced} of ${countWords(from.length, noun)}`] : []),
     ...(added > replaced ? [`add ${countWords(added - replaced, noun)}`] : []),
     ...(removed > replaced ? [`remove ${countWords(removed - replaced, noun)}`] : []),
@@ -50,6 +55,12 @@ export function changeWords({
     }),
   ];
   return parts.length === 0 ? `change nothing of ${countWords(from.length, noun)}` : formatList(parts);
+}
+
+/** ` with syncLimit=7`. Leaves out the setting that an upgrade from 3.4 turns on and off again: its stages name it. */
+function upgradeSettingWords(stages: Plan['stages']): string {
+  const all = stages.flatMap(({ settings = {} }) => Object.entries(settings));
+  return newSettingWords(Object.fromEntries(all.filter(([key]) => key !== trustsEmptyKey)));
 }
 
 /** The versions of an upgrade, the present one first. Empty for other plans. */

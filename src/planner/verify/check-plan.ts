@@ -14,13 +14,14 @@ import { parseSetting } from '../../model/change/setting.js';
 import { upgradeSteps } from '../../model/change/upgrade.js';
 import { familyOf, hasRollingChangeBug } from '../../model/family.js';
 import type { Plan, Stage } from '../plan.js';
+import { contradictionsIn } from './contradictions.js';
 
 /** A proof counts faults in 3 bits. */
 const maxFaults = 7;
 
 /** All reasons why the plan cannot be applied, in complete sentences. Empty for a valid plan. */
 export function checkPlan(plan: Plan): readonly string[] {
-  return [...forbiddenTexts(plan), ...unsupportedParts(plan)];
+  return [...forbiddenTexts(plan), ...unsupportedParts(plan), ...contradictionsIn(plan)];
 }
 
 /** Addresses and settings reach `zoo.cfg`. A file must not contain any that the options refuse. */

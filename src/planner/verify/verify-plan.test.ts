@@ -136,7 +136,7 @@ describe('an edited plan', () => {
     }));
     const { verdict, rules } = verify(strange, 1);
     expect(verdict).toBe('unproved');
-    expect(new Set(rules)).toEqual(new Set(['unknown-host']));
+    expect(new Set(rules)).toEqual(new Set(['malformed-plan', 'unknown-host']));
   });
 
   test.each<[string, (stage: Stage) => Stage]>([
