@@ -1,149 +1,190 @@
-// Bundles the programs into dist/, with all packages that they use. `tsc -b` checks the types and writes dist/types/.
+// Builds the checkout: `npm run build`. bin/succession does the same when the sources have changed.
+//
+// A run can last for hours, and loads parts of its program late. A build in the meantime must not change those parts. So
+// each build gets a folder of its own in dist/builds/, which never changes, and bin/succession runs from there. dist/ has a
+// copy of the last build: it goes into the package, and programs that import the library use it.
 
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { createHash } from 'node:crypto';
+import * as fs from 'node:fs';
+import { dirname, join, relative } from 'node:path';
 import process from 'node:process';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { build } from 'esbuild';
-import { buildPage } from './build-page.mjs';
-import { commitOf } from './commit.mjs';
+import { changeTimesOf, readSources, root } from './checkout.mjs';
+import { doJobs, say, stop } from './jobs.mjs';
+import { npmJobs } from './npm-packages.mjs';
 
-const root = fileURLToPath(new URL('..', import.meta.url));
-const to = join(root, 'dist');
+/** @typedef {import('./checkout.mjs').Sources & { build: string }} BuildRecord `build` is a folder in the checkout. */
 
-const programs = {
-  main: 'src/cli/main.ts',
-  index: 'src/index.ts',
-  'proving-thread': 'src/cli/proof-workers/thread-program.ts',
-  'kerberos-program': 'src/platforms/zookeeper/security/kerberos-program.ts',
-  'lab-daemon': 'src/lab/processes/daemon.ts',
-};
+const dist = join(root, 'dist');
+const builds = join(dist, 'builds');
+const recordFile = join(builds, 'last.json');
+const lockFile = join(builds, 'lock');
 
-/**
- * Code that most commands use. `by`: the modules that load it, although some of them don't need all of it. Otherwise esbuild
- * writes 40 files with parts of it, one for each set of commands, and Node needs a millisecond for each.
- */
-const shared = [
-  { by: /\/commands\/(?!completion|explain)|-cluster\.ts$/, code: ['cli/commands/status.ts'] },
-  {
-    by: /\/commands\/(?:apply|approve|audit|init|lab|rehearse|resume|runs|watch)|-cluster\.ts$/,
-    code: ['platforms/read-cluster.ts', 'platforms/zookeeper/live-cluster.ts'],
-  },
-];
+/** Each has 2 MB. A run keeps its files until this many newer builds exist. */
+const keptBuilds = 20;
+/** No build takes this long. The process with the id in an older lock is another program. */
+const lockLimitMs = 600_000;
 
-/** Builds the programs and the dashboard. Vitest does this before the tests. */
+/** Builds, and returns the folder of the build. */
+export function build() {
+  return withLock(makeBuild);
+}
+
+/** Vitest calls this before the tests. */
 export async function setup() {
-  await buildPrograms(await buildPage());
+  await build();
 }
 
-/** @param {readonly string[]} pageInputs the files in the bundle of the dashboard */
-async function buildPrograms(pageInputs) {
-  const { outputFiles, metafile } = await build({
-    absWorkingDir: root,
-    entryPoints: programs,
-    outdir: to,
-    bundle: true,
-    // A command loads only its own part. Names stay, so that stack traces can be read.
-    splitting: true,
-    plugins: [sharing],
-    chunkNames: '[name]-[hash]',
-    format: 'esm',
-    platform: 'node',
-    target: 'node20',
-    jsx: 'automatic',
-    jsxImportSource: 'preact',
-    define: { builtFromCommit: JSON.stringify(commitOf(root)) },
-    // Some packages are CommonJS.
-    banner: {
-      js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);",
-    },
-    logLevel: 'warning',
-    metafile: true,
-    write: false,
-  });
-  const files = new Map(outputFiles.map(({ path, text }) => [basename(path), text]));
-  const styles = join(root, 'src', 'output', 'html');
-  for (const name of readdirSync(styles).filter((file) => file.endsWith('.css')))
-    files.set(name, readFileSync(join(styles, name), 'utf8'));
-  const inputs = [...Object.keys(metafile.inputs), ...pageInputs];
-  const packages = [
-    ...new Set(inputs.flatMap((path) => /^node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? [])),
-  ];
-  files.set('licenses.txt', licenses(packages));
-  files.set('sbom.cdx.json', billOfMaterials(packages.sort()));
-  replaceFiles(files);
+/** The folder of a build of the present sources. Ends the process if there is none and none can be made. */
+export async function buildForCommand() {
+  try {
+    return await withLock(async () => {
+      const sources = readSources();
+      const last = lastBuildOf(sources);
+      // Another process has built in the meantime, or files were written again with the same content.
+      if (last?.commit === sources.commit) return record({ ...sources, build: last.build });
+      say(
+        `building Succession, because ${fs.existsSync(recordFile) ? 'the checkout has changed' : 'it is new'}`,
+      );
+      return makeBuild();
+    });
+  } catch (error) {
+    if (!['EACCES', 'EPERM', 'EROFS'].includes(codeOf(error)))
+      return stop(`The build failed, and the command did not run: ${firstLineOf(error)}`);
+    // A copy of a built checkout, as in a container image, has other change times but the same sources.
+    const last = lastBuildOf(readSources());
+    if (last !== null) return join(root, last.build);
+    return stop(
+      `This checkout has no build of its present sources, and you can't write to it: ${firstLineOf(error)}\n` +
+        `  The command did not run. As the owner of ${root}, run \`npm run build\` there.`,
+    );
+  }
+}
+
+async function makeBuild() {
+  if (Number.parseInt(process.versions.node) < 20)
+    stop(`Node ${process.versions.node} is too old: Node 20 or later is needed.`);
+  const [failure] = await doJobs(npmJobs('build'));
+  if (failure !== undefined) stop(`npm could not install the packages that the build needs:\n${failure}`);
+  // It imports esbuild, which may have been installed just now.
+  const { bundle } = await import('./bundle.mjs');
+  for (let attempt = 0; attempt < 5; attempt++) {
+    const sources = readSources();
+    const files = await bundle(sources.commit);
+    if (changeTimesOf(sources.paths).join() !== sources.changeTimes.join()) continue;
+    const folder = writeBuild(files);
+    copyToDist(files);
+    deleteOldBuilds();
+    return record({ ...sources, build: relative(root, folder) });
+  }
+  throw new Error('the sources changed during each of five builds');
+}
+
+/** The record of the last build, if that build exists and has these sources. @param {{ digest: string }} sources */
+function lastBuildOf({ digest }) {
+  try {
+    /** @type {BuildRecord} */
+    const last = JSON.parse(fs.readFileSync(recordFile, 'utf8'));
+    return last.digest === digest && fs.existsSync(join(root, last.build, 'main.js')) ? last : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Writes the record that bin/succession reads, and returns the folder of its build. @param {BuildRecord} last */
+function record(last) {
+  writeAtOnce(recordFile, JSON.stringify(last));
+  return join(root, last.build);
+}
+
+/** The name of the folder follows from the files, so equal builds share it. @param {ReadonlyMap<string, string>} files */
+function writeBuild(files) {
+  const hash = createHash('sha256');
+  for (const [name, text] of files) hash.update(`\0${name}\0${text}`);
+  const folder = join(builds, hash.digest('hex').slice(0, 16));
+  for (const [name, text] of files) writeAtOnce(join(folder, name), text);
+  fs.utimesSync(folder, new Date(), new Date());
+  return folder;
+}
+
+/** @param {ReadonlyMap<string, string>} files */
+function copyToDist(files) {
+  for (const [name, text] of files) writeAtOnce(join(dist, name), text);
+  for (const entry of fs.readdirSync(dist, { withFileTypes: true }))
+    if (entry.isFile() && !files.has(entry.name)) fs.rmSync(join(dist, entry.name));
+}
+
+function deleteOldBuilds() {
+  const newestFirst = fs
+    .readdirSync(builds, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => ({ folder: join(builds, name), madeAt: fs.statSync(join(builds, name)).mtimeMs }))
+    .sort((a, b) => b.madeAt - a.madeAt);
+  for (const { folder } of newestFirst.slice(keptBuilds)) fs.rmSync(folder, { recursive: true, force: true });
+}
+
+/** A program that reads the file meanwhile gets the whole old text or the whole new one. @param {string} path @param {string} text */
+function writeAtOnce(path, text) {
+  if (fs.existsSync(path) && fs.readFileSync(path, 'utf8') === text) return;
+  fs.mkdirSync(dirname(path), { recursive: true });
+  const draft = join(builds, `draft-${process.pid}`);
+  fs.writeFileSync(draft, text);
+  fs.renameSync(draft, path);
 }
 
 /**
- * Each module that is loaded later also loads its {@link shared} code.
+ * Only one process builds at a time, because `npm ci` deletes the packages that another build would read. The lock is a
+ * symbolic link to the id of its process: one system call creates it together with its content.
  *
- * @type {import('esbuild').Plugin}
+ * @param {() => Promise<string>} work
  */
-const sharing = {
-  name: 'sharing',
-  setup(bundle) {
-    bundle.onResolve({ filter: /^\./ }, async ({ kind, path, resolveDir }) => {
-      if (kind !== 'dynamic-import') return undefined;
-      const { path: file, errors } = await bundle.resolve(path, { kind: 'import-statement', resolveDir });
-      return { path: file, errors, namespace: 'later' };
-    });
-    bundle.onLoad({ filter: /./, namespace: 'later' }, ({ path }) => {
-      const code = shared.filter(({ by }) => by.test(path)).flatMap((one) => one.code);
-      const imports = code.map((file) => `import ${JSON.stringify(join(root, 'src', file))};`);
-      return {
-        contents: [`export * from ${JSON.stringify(path)};`, ...imports].join('\n'),
-        resolveDir: root,
-      };
-    });
-  },
-};
-
-/** Running programs read these files: only those that changed are written. @param {ReadonlyMap<string, string>} files */
-function replaceFiles(files) {
-  mkdirSync(to, { recursive: true });
-  const present = readdirSync(to, { withFileTypes: true }).filter((entry) => entry.isFile());
-  for (const [name, text] of files) {
-    const path = join(to, name);
-    if (!present.some((entry) => entry.name === name) || readFileSync(path, 'utf8') !== text)
-      writeFileSync(path, text);
+async function withLock(work) {
+  fs.mkdirSync(builds, { recursive: true });
+  for (let tries = 1; !takeLock(); tries++) {
+    if (tries === 50) say(`waiting for another build of this checkout, which holds ${lockFile}`);
+    await sleep(100);
   }
-  for (const { name } of present) if (!files.has(name)) rmSync(join(to, name));
+  try {
+    return await work();
+  } finally {
+    fs.rmSync(lockFile, { force: true });
+  }
 }
 
-/** The licenses of the bundled packages, which their authors require. @param {readonly string[]} packages */
-function licenses(packages) {
-  return packages
-    .map((folder) => {
-      const file = readdirSync(join(root, folder)).find((name) => /^licen[cs]e/i.test(name));
-      if (file === undefined) throw new Error(`${folder} has no license file`);
-      return `${folder.slice('node_modules/'.length)}\n\n${readFileSync(join(root, folder, file), 'utf8')}`;
-    })
-    .join('\n\n');
+function takeLock() {
+  try {
+    fs.symlinkSync(String(process.pid), lockFile);
+    return true;
+  } catch (error) {
+    if (codeOf(error) !== 'EEXIST') throw error;
+    if (isLockAbandoned()) fs.rmSync(lockFile, { force: true });
+    return false;
+  }
 }
 
-/** The bundled packages as CycloneDX. `npm sbom` would list the tools instead. @param {readonly string[]} packages their folders */
-function billOfMaterials(packages) {
-  const locked = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8')).packages;
-  const component = (/** @type {string} */ folder) => {
-    const { name, version, license } = JSON.parse(readFileSync(join(root, folder, 'package.json'), 'utf8'));
-    const purl = `pkg:npm/${name.replace('@', '%40')}@${version}`;
-    const digest =
-      locked[folder]?.version === version ? /^sha512-(.+)$/.exec(locked[folder].integrity)?.[1] : undefined;
-    const hashes =
-      digest === undefined
-        ? []
-        : [{ alg: 'SHA-512', content: Buffer.from(digest, 'base64').toString('hex') }];
-    return { type: 'library', name, version, purl, licenses: [{ expression: license }], hashes };
-  };
-  const metadata = { component: { ...component(''), type: 'application' } };
-  const bill = {
-    bomFormat: 'CycloneDX',
-    specVersion: '1.5',
-    version: 1,
-    metadata,
-    components: packages.map(component),
-  };
-  return `${JSON.stringify(bill, null, 2)}\n`;
+function isLockAbandoned() {
+  try {
+    const owner = Number(fs.readlinkSync(lockFile));
+    process.kill(owner, 0);
+    // In a container, each start can have the same process id.
+    if (owner === process.pid) return true;
+  } catch (error) {
+    if (codeOf(error) !== 'EPERM') return codeOf(error) === 'ESRCH';
+  }
+  const takenAt = fs.lstatSync(lockFile, { throwIfNoEntry: false })?.mtimeMs ?? Date.now();
+  return Date.now() - takenAt > lockLimitMs;
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) await setup();
+/** @param {unknown} error */
+function codeOf(error) {
+  return error instanceof Error && 'code' in error ? String(error.code) : '';
+}
+
+/** esbuild has printed the details of its errors already. @param {unknown} error */
+function firstLineOf(error) {
+  return (error instanceof Error ? error.message : String(error)).replace(/:?\n[^]*/, '');
+}
+
+if (process.argv[1] === fileURLToPath(import.meta.url))
+  await build().catch((/** @type {unknown} */ error) => stop(`The build failed: ${firstLineOf(error)}`));

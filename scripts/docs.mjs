@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { format } from 'prettier';
 import { failuresPage } from '../src/output/status/failure-pages.js';
-import { root } from './setup.mjs';
+import { root } from './checkout.mjs';
 
 writeFileSync(
   join(root, 'docs', 'reference', 'failures.md'),

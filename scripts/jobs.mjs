@@ -1,8 +1,9 @@
-// Runs the jobs of a set-up at the same time, and shows their progress in one line.
+// Runs the programs of a set-up, and tells the user about them. Jobs run at the same time, with their progress in one line.
 
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import process from 'node:process';
 import { createInterface } from 'node:readline';
+import { root } from './checkout.mjs';
 
 /** @typedef {(progress: string) => void} Tell */
 /**
@@ -17,6 +18,7 @@ const logMs = 5000;
 
 /** Resolves to the reasons of the jobs that failed. @param {readonly Job[]} jobs */
 export async function doJobs(jobs) {
+  if (jobs.length === 0) return [];
   const { stderr } = process;
   const startedAt = performance.now();
   const progress = new Map(jobs.map(({ name }) => [name, '…']));
@@ -63,4 +65,27 @@ export function execute([program = '', ...args], cwd, onLine = () => undefined) 
     child.once('error', (error) => resolve(error.message));
     child.once('close', (status) => resolve(status === 0 ? null : lines.slice(-20).join('\n')));
   });
+}
+
+/**
+ * Runs a program in the checkout.
+ *
+ * @param {string} program
+ * @param {readonly string[]} args
+ * @param {1 | 2} output where its standard output goes; by default to standard error, so that ours stays clean
+ * @returns {number} its exit status, 1 when it did not start or a signal ended it
+ */
+export function run(program, args, output = 2) {
+  return spawnSync(program, args, { cwd: root, stdio: ['ignore', output, 2] }).status ?? 1;
+}
+
+/** @param {string} text */
+export function say(text) {
+  process.stderr.write(`setup: ${text}\n`);
+}
+
+/** @param {string} text @returns {never} */
+export function stop(text) {
+  say(text);
+  process.exit(1);
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import process from 'node:process';
 import { buildProgram } from '../src/cli/program.js';
 import { processTerminal } from '../src/cli/terminal/terminal.js';
-import { root } from './setup.mjs';
+import { root } from './checkout.mjs';
 
 /**
  * @typedef {import('commander').Command & { examples?: readonly { what: string, lines: readonly string[] }[], notes?:

@@ -1,11 +1,13 @@
 // Installs and builds what a fresh clone lacks. `node scripts/setup.mjs [test|system]`
 
-import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
-import { doJobs, execute } from './jobs.mjs';
+import { buildForCommand } from './build.mjs';
+import { root } from './checkout.mjs';
+import { doJobs, execute, run, say, stop } from './jobs.mjs';
+import { missingNpmPackages, npmJobs } from './npm-packages.mjs';
 
 /**
  * `test` adds what `npm test` needs to `run`, and `system` what `npm run test:system` needs.
@@ -40,42 +42,36 @@ const labPrograms = {
   'mkfs.ext4': 'e2fsprogs',
 };
 
-/** The checkout. */
-export const root = fileURLToPath(new URL('..', import.meta.url));
-
-/** The bundler, and the packages in its bundles. `npm start` installs no others: it is the first that a user sees. */
-export const buildPackages = [
-  '@hono/node-server',
-  'commander',
-  'esbuild',
-  'get-east-asian-width',
-  'hono',
-  'preact',
-  'yaml',
-  'zod',
-].map((name) => `node_modules/${name}`);
-
 /**
- * Ends the process when a step fails. `needsServers`: whether to install Java and ZooKeeper too.
+ * Returns the folder of the build. Ends the process when a step fails.
  *
  * @param {Purpose} purpose
+ * @param {readonly string[]} debian the Debian packages to install
  */
-export async function setUp(purpose, needsServers = true) {
-  checkNode();
-  const { npm, debian: packages } = missingFor(purpose);
-  const debian = needsServers ? packages : [];
-  const jobs = [
-    ...(npm.length === 0 ? [] : [{ name: 'npm packages', work: installPackages(purpose, npm) }]),
+export async function setUp(purpose, debian = missingDebianPackages(purpose)) {
+  const choice = purpose === 'run' ? 'build' : 'all';
+  if (debian.length > 0 && !hasApt())
+    stop(`This machine has no apt-get. Install what these Debian packages contain: ${debian.join(' ')}`);
+  if (debian.length > 0) say(`installing with apt-get: ${debian.join(' ')}`);
+  const failures = await doJobs([
+    ...npmJobs(choice),
     ...(debian.length === 0
       ? []
       : [{ name: 'Debian packages', work: installDebianPackages(purpose, debian) }]),
-  ];
-  const failures = jobs.length === 0 ? [] : await doJobs(jobs);
+  ]);
   for (const failure of failures) say(failure);
   // `npm start` simulates the servers without Java.
-  if (failures.length > 0 && (purpose !== 'run' || missingPackages(purpose).length > 0)) process.exit(1);
+  if (failures.length > 0 && (purpose !== 'run' || missingNpmPackages(choice).length > 0)) process.exit(1);
   if (purpose === 'system' && !existsSync(join(root, 'node_modules', 'kerberos'))) installKerberos();
-  build(purpose);
+  const folder = await buildForCommand();
+  if (purpose !== 'run' && run(process.execPath, [join(root, 'tools', 'dcos-lab', 'build.mjs')]) !== 0)
+    stop('The DC/OS lab was not built: see above.');
+  return folder;
+}
+
+/** Whether this machine installs Debian packages. */
+export function hasApt() {
+  return hasProgram('apt-get');
 }
 
 /**
@@ -92,72 +88,8 @@ function installKerberos() {
     say('Tests of Kerberos will fail: its npm package was not built.');
 }
 
-function checkNode() {
-  const major = Number(process.versions.node.split('.')[0]);
-  if (major < 20) stop(`Node ${process.versions.node} is too old: Node 20 or later is needed.`);
-}
-
-/**
- * The npm packages, as folders, and the Debian packages that this machine lacks.
- *
- * @param {Purpose} purpose
- */
-export function missingFor(purpose) {
-  return { npm: missingPackages(purpose), debian: missingDebianPackages(purpose) };
-}
-
-/** Those that are not in node_modules, or of another version than in package-lock.json. @param {Purpose} purpose */
-function missingPackages(purpose) {
-  const wanted = packagesIn(join(root, 'package-lock.json'));
-  const present = packagesIn(join(root, 'node_modules', '.package-lock.json'));
-  return Object.entries(wanted)
-    .filter(([path]) => (purpose === 'run' ? buildPackages.includes(path) : path !== ''))
-    .filter(([path, { version, optional }]) =>
-      path in present ? present[path].version !== version : optional !== true,
-    )
-    .map(([path]) => path);
-}
-
-/** @param {string} path */
-function packagesIn(path) {
-  return existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')).packages : {};
-}
-
-/** @param {Purpose} purpose @param {readonly string[]} missing @returns {Job['work']} */
-function installPackages(purpose, missing) {
-  const wanted = packagesIn(join(root, 'package-lock.json'));
-  const versions = buildPackages.map(
-    (path) => `${path.slice('node_modules/'.length)}@${wanted[path].version}`,
-  );
-  const isFirst = Object.keys(packagesIn(join(root, 'node_modules', '.package-lock.json'))).length === 0;
-  const command =
-    purpose === 'run' && isFirst
-      ? // Where more packages are installed, this command would delete them.
-        ['npm', 'install', '--no-save', '--save-prod', '--omit=dev', ...versions]
-      : ['npm', 'ci'];
-  // Not in .npmrc: there it would also turn off our own `prepack`. esbuild works without its script.
-  const noScripts = '--ignore-scripts';
-  return async (tell) => {
-    const count = () => missing.filter((path) => existsSync(join(root, path, 'package.json'))).length;
-    const timer = setInterval(() => tell(`${count()} of ${missing.length}`), 200);
-    // A registry that lacks the packages of other platforms leaves them out of the lock file, and `npm ci` then refuses it.
-    const failure =
-      (await execute([...command, noScripts], root)) &&
-      (await execute(['npm', 'install', '--no-save', noScripts], root));
-    clearInterval(timer);
-    return failure;
-  };
-}
-
 /** @param {Purpose} purpose */
-function build(purpose) {
-  if (run(process.execPath, [join(root, 'scripts', 'build.mjs')]) !== 0) stop('The build failed: see above.');
-  if (purpose !== 'run' && run(process.execPath, [join(root, 'tools', 'dcos-lab', 'build.mjs')]) !== 0)
-    stop('The DC/OS lab was not built: see above.');
-}
-
-/** @param {Purpose} purpose */
-function missingDebianPackages(purpose) {
+export function missingDebianPackages(purpose) {
   const { ZOOKEEPER_HOME, JAVA_HOME } = process.env;
   return [
     ...(JAVA_HOME || hasProgram('java') ? [] : ['default-jre-headless']),
@@ -217,29 +149,6 @@ function hasProgram(name) {
   // Programs of root, which the PATH of other users lacks.
   const folders = [...(process.env['PATH'] ?? '').split(':'), '/usr/sbin'].filter((folder) => folder !== '');
   return folders.some((folder) => existsSync(join(folder, name)));
-}
-
-/**
- * Runs a program in the checkout.
- *
- * @param {string} program
- * @param {readonly string[]} args
- * @param {1 | 2} output where its standard output goes; by default to standard error, so that ours stays clean
- * @returns {number} its exit status, 1 when it did not start or a signal ended it
- */
-export function run(program, args, output = 2) {
-  return spawnSync(program, args, { cwd: root, stdio: ['ignore', output, 2] }).status ?? 1;
-}
-
-/** @param {string} text */
-function say(text) {
-  process.stderr.write(`setup: ${text}\n`);
-}
-
-/** @param {string} text @returns {never} */
-function stop(text) {
-  say(text);
-  process.exit(1);
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

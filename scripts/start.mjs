@@ -1,12 +1,26 @@
 // `npm start`: set-up, then the replacement of one of three members on real ZooKeeper servers, with the dashboard.
 //
-// `--worked-example` replaces all five masters of the runbook's example instead. Other arguments go to `succession
-// rehearse`. If this machine cannot run servers, it simulates them.
+// It asks no question. Where this machine cannot run servers, it simulates them.
 
 import process from 'node:process';
-import { fileURLToPath } from 'node:url';
-import { missingFor, setUp } from './setup.mjs';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { missingNpmPackages } from './npm-packages.mjs';
+import { hasApt, missingDebianPackages, setUp } from './setup.mjs';
 import { workedExample } from './worked-example.mjs';
+
+const usage = `Usage: npm start [-- OPTION...]
+Replaces one of three real ZooKeeper servers on this machine, while three clients write.
+It installs npm packages into this checkout, and Java and ZooKeeper with apt-get if they are missing.
+  --no-system-packages  install nothing with apt-get; without Java and ZooKeeper, simulate the servers
+  --simulate            simulate the servers; this needs no system packages
+  --worked-example      replace all five masters of the runbook's example
+Other options go to \`succession rehearse\`.
+`;
+const args = process.argv.slice(2);
+if (args.includes('--help') || args.includes('-h')) {
+  process.stdout.write(usage);
+  process.exit(0);
+}
 
 const { current, target } = workedExample;
 const shows = {
@@ -21,36 +35,36 @@ const shows = {
     change: ['--current', current.join(), '--target', target.join()],
   },
 };
-const given = process.argv.slice(2).filter((arg) => arg !== '--worked-example');
-const { title, duration, change } = process.argv.includes('--worked-example') ? shows.five : shows.one;
+const given = args.filter((arg) => !['--worked-example', '--no-system-packages'].includes(arg));
+const { title, duration, change } = args.includes('--worked-example') ? shows.five : shows.one;
+// In `npm start --no-system-packages`, without `--`, npm keeps the option and passes it as this variable.
+const skipsSystemPackages =
+  args.includes('--no-system-packages') ||
+  ['', 'false'].includes(process.env['npm_config_system_packages'] ?? 'unset');
 
-const { npm, debian } = missingFor('run');
-const lacking = [
-  ...(npm.length === 0 ? [] : [`${npm.length} npm packages`]),
-  ...(debian.length === 0 ? [] : ['Java and ZooKeeper']),
-];
+const npm = missingNpmPackages('build');
+const { debian, explanation } = chooseSystemPackages();
 say(
   'Succession replaces members of a running ZooKeeper ensemble, while clients write.',
   '',
   `npm start shows it on this machine, in about ${duration}: ${title}.`,
-  ...(lacking.length === 0
+  ...(npm.length === 0
     ? []
-    : [
-        `First it installs ${lacking.join(', ')}. This takes about ${debian.length === 0 ? '15 s' : 'a minute'}, once.`,
-      ]),
+    : [`First it installs ${npm.length} npm packages into this checkout, in about 15 s.`]),
+  ...explanation,
   '',
 );
-await setUp('run');
+const build = await setUp('run', debian);
 
 // In this process, so that signals to `npm start` reach the run. Its messages name commands as this path.
 process.argv[1] = fileURLToPath(new URL('../bin/succession', import.meta.url));
-const built = new URL('../dist/main.js', import.meta.url).href;
 /** @type {typeof import('../src/cli/main.js')} */
-const { main } = await import(built);
+const { main } = await import(pathToFileURL(`${build}/main.js`).href);
 // Elections do not depend on the tick, so the gaps are as long as with the usual one.
 const rehearse = ['rehearse', ...change, '--tick', '300', '--watch', ...given];
 const notAsExpected = 5;
-let status = await main(rehearse);
+let status =
+  process.platform === 'linux' || given.includes('--simulate') ? await main(rehearse) : notAsExpected;
 if (status === notAsExpected && !given.includes('--simulate')) {
   say(
     '',
@@ -72,6 +86,30 @@ if (status === 0)
     '  Use your own ensemble. HOST is any of its members. This changes no server:',
     '    ./bin/succession init HOST',
   );
+
+/** The Debian packages to install, and the lines that tell the user what happens with system packages. */
+function chooseSystemPackages() {
+  if (given.includes('--simulate')) return { debian: [], explanation: [] };
+  if (process.platform !== 'linux')
+    return { debian: [], explanation: ['Real servers need Linux, so it installs no system packages.'] };
+  const missing = missingDebianPackages('run');
+  if (missing.length === 0) return { debian: [], explanation: [] };
+  if (skipsSystemPackages || !hasApt())
+    return {
+      debian: [],
+      explanation: [
+        `It installs no system packages, because ${skipsSystemPackages ? 'of --no-system-packages' : 'this machine has no apt-get'}.`,
+        `Real servers need the Debian packages ${missing.join(' and ')}, or Java in JAVA_HOME and a ZooKeeper release in ZOOKEEPER_HOME.`,
+      ],
+    };
+  return {
+    debian: missing,
+    explanation: [
+      `It installs these system packages with apt-get, in about a minute: ${missing.join(', ')}, and those that they need.`,
+      'To install none: npm start -- --no-system-packages',
+    ],
+  };
+}
 
 /** @param {readonly string[]} lines */
 function say(...lines) {

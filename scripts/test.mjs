@@ -5,7 +5,9 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
-import { root, run, setUp } from './setup.mjs';
+import { root } from './checkout.mjs';
+import { run } from './jobs.mjs';
+import { setUp } from './setup.mjs';
 import { campaignOf, campaignTable } from './withstand.mjs';
 
 /** @typedef {readonly [name: string, command: readonly string[]]} Check */

@@ -1,13 +1,26 @@
-// The npm package holds what an operator runs, and no more. It needs no other package.
+// Each way to install Succession gives a program that works. The package holds what an operator runs, and no more.
 
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import * as z from 'zod';
+import { reportSchema } from '../src/output/report/report.js';
+import { allCases } from './support/all-cases.js';
+import { commitAll, copyCheckout, git } from './support/checkout-copy.js';
 
 const root = join(import.meta.dirname, '..');
+const limitMs = 240_000;
 const packedSchema = z.tuple([
   z.object({
     filename: z.string(),
@@ -16,31 +29,121 @@ const packedSchema = z.tuple([
   }),
 ]);
 let folder: string;
+let url: string;
+let commit: string;
 let packed: z.infer<typeof packedSchema>[0];
 
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'succession-package-'));
-  const pack = ['pack', '--json', '--ignore-scripts', '--pack-destination', folder];
-  [packed] = packedSchema.parse(JSON.parse(execFileSync('npm', pack, { cwd: root, encoding: 'utf8' })));
+  // npm finds the packages that the set-up has downloaded, but npx leaves nothing in the user's cache.
+  const downloads = join(
+    execFileSync('npm', ['config', 'get', 'cache'], { encoding: 'utf8' }).trim(),
+    '_cacache',
+  );
+  mkdirSync(downloads, { recursive: true });
+  symlinkSync(downloads, join(newFolder('cache'), '_cacache'));
+  commit = copyCheckout(join(folder, 'origin'));
+  url = `git+file://${folder}/origin`;
+  git(folder, 'clone', 'origin', 'clone');
+  const listing = execute(join(folder, 'clone'), 'npm', 'pack', '--json', '--pack-destination', folder);
+  [packed] = packedSchema.parse(JSON.parse(listing));
   execFileSync('tar', ['xf', packed.filename], { cwd: folder });
-});
+  rmSync(join(folder, 'clone'), { recursive: true });
+}, limitMs);
 
 afterAll(() => rmSync(folder, { recursive: true }));
 
+function newFolder(name: string): string {
+  mkdirSync(join(folder, name));
+  return join(folder, name);
+}
+
+/** Runs a program as in a user's shell: without the variables and the PATH that `npm test` has added. */
+function execute(cwd: string, program: string, ...args: readonly string[]): string {
+  const added =
+    /^(?:npm_(?:package|lifecycle|command|config_(?:local_prefix|global_prefix|prefix))|INIT_CWD)/;
+  const env = {
+    ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !added.test(name))),
+    PATH: process.env['PATH']?.replaceAll(/[^:]*node_modules[^:]*:/g, ''),
+    SUCCESSION_HOME: join(folder, 'home'),
+    npm_config_cache: join(folder, 'cache'),
+    npm_config_prefer_offline: 'true',
+    npm_config_audit: 'false',
+  };
+  return execFileSync(program, args, { cwd, env, encoding: 'utf8', stdio: 'pipe', timeout: limitMs });
+}
+
 /** Runs the unpacked program. */
 function succession(...args: readonly string[]): string {
-  return execFileSync(join(folder, 'package/bin/succession'), args, {
-    encoding: 'utf8',
-    env: { ...process.env, SUCCESSION_HOME: join(folder, 'home') },
+  return execute(folder, join(folder, 'package/bin/succession'), ...args);
+}
+
+function expectToWork(program: string): void {
+  expect(execute(folder, program, '--version', '--details')).toContain(`\ncommit ${commit}\n`);
+  const change = ['--platform', 'zookeeper', '--ensemble', '1:zk1,2:zk2,3:zk3', '--replace', 'zk2=zk4'];
+  const report = execute(folder, program, 'rehearse', ...change, '--simulate', '--seed', '1', '-o', 'json');
+  expect(reportSchema.parse(JSON.parse(report))).toMatchObject({
+    status: 'finished',
+    verifiedWrites: { lost: 0 },
   });
 }
+
+describe('a simulated replacement runs after', { timeout: limitMs }, () => {
+  test('npm pack in a fresh clone, and a global install of the file', () => {
+    const prefix = newFolder('from-file');
+    execute(folder, 'npm', 'install', '--global', '--prefix', prefix, `./${packed.filename}`);
+    expectToWork(join(prefix, 'bin/succession'));
+  });
+
+  test('npm install git+file://… in a project', () => {
+    const project = newFolder('project');
+    writeFileSync(join(project, 'package.json'), '{}');
+    execute(project, 'npm', 'install', url);
+    expectToWork(join(project, 'node_modules/.bin/succession'));
+    expect(existsSync(join(project, 'node_modules/succession/dist/types/index.d.ts'))).toBe(true);
+  });
+
+  test('npx git+file://…', () => {
+    expect(execute(folder, 'npx', '--yes', url, '--version', '--details')).toContain(`\ncommit ${commit}\n`);
+    // A second call of npx would clone again.
+    const [installation = ''] = readdirSync(join(folder, 'cache/_npx'));
+    expectToWork(join(folder, 'cache/_npx', installation, 'node_modules/.bin/succession'));
+  });
+
+  test('npm install --global git+file://…', () => {
+    const prefix = newFolder('global');
+    execute(folder, 'npm', 'install', '--global', '--prefix', prefix, url);
+    expectToWork(join(prefix, 'bin/succession'));
+  });
+
+  test.runIf(allCases).each([[[]], [['--install-links']]])(
+    'a global install and its update, with %j',
+    (options) => {
+      const prefix = newFolder(`updated${options.join('')}`);
+      execute(folder, 'npm', 'install', '--global', '--prefix', prefix, ...options, url);
+      commit = commitAll(join(folder, 'origin'));
+      execute(folder, 'npm', 'install', '--global', '--prefix', prefix, ...options, url);
+      expectToWork(join(prefix, 'bin/succession'));
+    },
+  );
+});
+
+test('a package without dist/ says so', () => {
+  const broken = newFolder('broken');
+  execFileSync('tar', ['xf', join(folder, packed.filename), '--exclude', 'package/dist'], { cwd: broken });
+  const end = spawnSync(join(broken, 'package/bin/succession'), ['--version'], { encoding: 'utf8' });
+  expect(end).toMatchObject({ status: 1, stdout: '' });
+  expect(end.stderr).toMatch(/^This installation .* is incomplete.*\n.*without --ignore-scripts\.\n$/);
+});
 
 test('has the program, its documents and examples; no tests or tools', () => {
   const paths = packed.files.map(({ path }) => path);
   const expected =
     /^(?:bin\/succession|dist\/[\w-]+\.(?:js|css)|dist\/(?:licenses\.txt|sbom\.cdx\.json)|dist\/types\/.+\.d\.ts|dist\/web\/.+|(?:examples|man|schemas)\/[^/]+|[A-Z]+(?:\.md)?|package\.json)$/;
   expect(paths.filter((path) => !expected.test(path) || path.includes('.test.'))).toEqual([]);
-  expect(paths).toEqual(expect.arrayContaining(['dist/web/page.js', 'examples/succession.yaml']));
+  expect(paths).toEqual(
+    expect.arrayContaining(['dist/web/page.js', 'examples/succession.yaml', 'man/succession.1']),
+  );
   expect(packed.unpackedSize).toBeLessThan(3_500_000);
 });
 
@@ -69,7 +172,7 @@ test('can be imported', () => {
 test('has each file of types that another one imports', () => {
   const reached = new Set(['dist/types/index.d.ts']);
   for (const path of reached)
-    for (const [, target = ''] of readFileSync(join(root, path), 'utf8').matchAll(
+    for (const [, target = ''] of readFileSync(join(folder, 'package', path), 'utf8').matchAll(
       /['"](\.[./\w-]+)\.js['"]/g,
     ))
       reached.add(join(path, '..', `${target}.d.ts`));

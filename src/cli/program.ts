@@ -5,7 +5,7 @@ import { visible } from '../model/visible.js';
 import { badInput } from './exit-status.js';
 import { EnvironmentCommand } from './options/environment-command.js';
 import { commandContext, type CommandHost, type GlobalOptions, type Terminal } from './terminal/terminal.js';
-import { version } from './version.js';
+import { commit, version } from './version.js';
 
 /** The commands in the order of `succession --help`. */
 const summaries = {
@@ -67,7 +67,12 @@ export async function buildProgram(
   };
   const program = new EnvironmentCommand('succession')
     .description('Replace, add and remove members of a running ZooKeeper ensemble without an outage.')
-    .version(version, '-V, --version', 'print the version')
+    // Commander prints this text as soon as it reads --version, before it reads further options.
+    .version(
+      argv?.includes('--details') === true ? versionDetails() : version,
+      '-V, --version',
+      'print the version; with --details also the commit',
+    )
     .helpOption('-h, --help', 'print help')
     .helpCommand('help [command]', 'Print the help of a command')
     .addOption(
@@ -109,6 +114,14 @@ export async function buildProgram(
     program.addCommand((await import('./commands/completion.js')).completeCommand(host), { hidden: true });
   program.hook('preAction', (_, command) => refuseControlCharacters(command));
   return prepare(program);
+}
+
+function versionDetails(): string {
+  return [
+    version,
+    `commit ${commit}`,
+    `Node ${process.versions.node} on ${process.platform} ${process.arch}`,
+  ].join('\n');
 }
 
 /** Every command throws instead of exiting. */

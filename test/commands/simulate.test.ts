@@ -1,19 +1,15 @@
 // Rehearsals on simulated servers, by the command line. They are repeatable, marked as simulated, and need no Java.
 
-import { spawnSync } from 'node:child_process';
-import { cp, mkdir, mkdtemp, readdir, readFile, rm, symlink } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { basename, dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { basename, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { buildPackages } from '../../scripts/setup.mjs';
 import { reportSchema } from '../../src/output/report/report.js';
 import { eventLegend } from '../../src/lab/simulation/events.js';
 import { sortedEnsemble } from '../../src/model/ensemble.js';
 import { readJournal } from '../../src/engine/journal/read-journal.js';
 import { beginKilled, run } from '../support/commands/command.js';
 
-const root = fileURLToPath(new URL('../..', import.meta.url));
 const change = ['--current', '10.0.0.1,10.0.0.2,10.0.0.3', '--replace', '10.0.0.2=10.0.0.25'];
 const simulate = ['rehearse', ...change, '--simulate', '--seed', '42'];
 let home: string;
@@ -100,30 +96,5 @@ describe('rehearse --simulate', () => {
     const end = await run(home, 'rehearse', ...change, '--seed', '3');
     expect(end.status).toBe(2);
     expect(end.err).toMatch(/--seed .*\n.*--simulate/);
-  });
-});
-
-describe('npm start', () => {
-  test('builds a new clone with the packages that it installs, and simulates the servers without Java', async () => {
-    const clone = join(home, 'clone');
-    for (const part of ['bin', 'dashboard', 'scripts', 'src', 'package.json', 'package-lock.json'])
-      await cp(join(root, part), join(clone, part), { recursive: true });
-    for (const path of ['node_modules/.package-lock.json', ...buildPackages]) {
-      await mkdir(dirname(join(clone, path)), { recursive: true });
-      await symlink(join(root, path), join(clone, path));
-    }
-    const bin = join(home, 'bin');
-    await mkdir(bin);
-    await symlink(process.execPath, join(bin, 'node'));
-    const end = spawnSync(process.execPath, [join(clone, 'scripts', 'start.mjs'), '-o', 'json'], {
-      env: { PATH: bin, HOME: home, SUCCESSION_HOME: home },
-      encoding: 'utf8',
-    });
-    expect(end.status, end.stderr).toBe(0);
-    expect(end.stderr).toMatch(/no Java[^]*SIMULATION/);
-    expect(reportSchema.parse(JSON.parse(end.stdout))).toMatchObject({
-      purpose: 'simulation',
-      verifiedWrites: { lost: 0 },
-    });
   });
 });

@@ -23,7 +23,8 @@ interface KerberosContext {
   readonly unwrap: (message: string) => Promise<string | null>;
 }
 
-const folder = fileURLToPath(new URL('..', import.meta.url));
+/** The package or the checkout. This program runs from its dist/, or from a folder in its dist/builds/. */
+const folder = fileURLToPath(import.meta.url).replace(/\/dist\/(?:builds\/\w+\/)?[^/]+$/, '/');
 const installCommand = `cd ${quote(folder)} && npm install --no-save --save-peer kerberos`;
 
 const contexts = new Map<number, KerberosContext>();
