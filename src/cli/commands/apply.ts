@@ -25,6 +25,7 @@ import {
   type ChangeOptions,
   commonChangeOptions,
   namesChange,
+  typesChange,
   withEditOptions,
 } from '../options/change-options.js';
 import { detailsOption, EnvironmentCommand } from '../options/environment-command.js';
@@ -96,7 +97,7 @@ export function applyCommand(host: CommandHost): Command {
       const context = host.context(self);
       const ignore = ignoredKinds(options.ignore);
       const given = file === undefined ? null : { file, plan: await readPlanFile(file) };
-      if ((given === null) !== namesChange(options))
+      if (given === null ? !namesChange(options) : typesChange(self))
         throw badInput(
           given === null ? 'No change is named.' : 'The plan file has the change, but options name one too.',
           '  Give a plan file, or any of --replace OLD=NEW, --add A, --remove A, --rebuild A, --restart, --target A,B,C.',

@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import { stat } from 'node:fs/promises';
 import { createServer, type ListenOptions } from 'node:net';
 import { basename } from 'node:path';
+import { isEarlierProcessAtWork } from '../../compat/stored/locks.js';
 
 export type ReleaseProcessLock = () => Promise<void>;
 
@@ -12,6 +13,7 @@ export type ReleaseProcessLock = () => Promise<void>;
  * only simulations run, it is a port. Neither leaves a file.
  */
 export async function takeProcessLock(folder: string): Promise<ReleaseProcessLock | null> {
+  if (await isEarlierProcessAtWork(folder)) return null;
   // The inode is the same under every mount of a file system; the path is not.
   const { dev, ino } = await stat(folder);
   const name = createHash('sha256')
