@@ -262,7 +262,7 @@ function unscheduledFinding({ transition, number, refuted }: Unscheduled): Findi
     subject: `stage ${number}`,
     message: `No safe order of steps is known for stage ${number} (${transition.kind}, ${transition.from.length} to ${transition.to.length} servers).`,
     remedy:
-      'Start members that are down. If ids are free, give new members the highest ones: older versions admit those first.',
+      'Start members that are down and still have their data. If ids are free, give new members the highest ones: older versions admit those first.',
   };
 }
 

@@ -22,6 +22,8 @@ import { failureLines } from '../../output/status/failure-text.js';
 import { plainPalette } from '../../output/text/palette.js';
 import { conflictWords } from '../../output/status/health-wording.js';
 import { closedPort, unmonitoredWords } from '../../output/status/silence.js';
+import { halfGrownLines } from '../../output/status/standalone-wording.js';
+import { traitsOf } from '../../planner/platform-traits.js';
 import { pause } from '../../remote/pause.js';
 import { deadline, withTransport } from './cluster.js';
 import { CommandError, exitStatus } from '../exit-status.js';
@@ -66,13 +68,29 @@ async function withOneLeader(cluster: LiveCluster): Promise<ClusterSnapshot> {
   throw new CommandError(exitStatus.notAsExpected, [
     conflictWords({ kind: 'two-leaders', about: leaders, found: null }),
     ...serverLines(snapshot.services.values()).map((line) => `  ${line}`),
+    ...halfGrown(cluster, snapshot).map((line) => `  ${line}`),
     '  `succession explain two-leaders` says what to do. Then plan again.',
   ]);
+}
+
+/** The way on if one of several members runs standalone; otherwise empty. On DC/OS, Exhibitor writes the server list. */
+function halfGrown({ ensemble, platform }: LiveCluster, snapshot: ClusterSnapshot): readonly string[] {
+  if (traitsOf(platform).supervised) return [];
+  return halfGrownLines(
+    ensemble.map(({ address }) => {
+      const host = snapshot.hosts.get(address);
+      const running = host?.kind === 'observed' ? host.running : null;
+      return { address, running, mode: snapshot.services.get(address)?.mode ?? null };
+    }),
+  );
 }
 
 /** The state of a live cluster. Throws with exit status 5 when it does not match the cluster file. */
 export async function planningFacts(cluster: LiveCluster, file: string): Promise<PlanningFacts> {
   const snapshot = await withOneLeader(cluster);
+  const [danger, ...way] = halfGrown(cluster, snapshot);
+  if (danger !== undefined)
+    throw new CommandError(exitStatus.notAsExpected, [danger, ...way.map((line) => `  ${line}`)]);
   for (const member of cluster.ensemble) {
     const host = snapshot.hosts.get(member.address);
     const list = host?.kind === 'observed' ? host.ensemble : null;

@@ -52,9 +52,15 @@ export function initCommand(host: CommandHost): Command {
       const { text, summary, open } = await plainStarter(hosts, options);
       await writeNew(options.outputFile, text);
       context.say(`${options.outputFile}: ${summary[0] ?? ''}`, ...summary.slice(1));
-      await printStatus(host, context, open(options.outputFile));
+      const cluster = open(options.outputFile);
+      await printStatus(host, context, cluster);
       const file = options.outputFile === usualClusterFile ? '' : ` --cluster ${options.outputFile}`;
-      context.say(`Replace a member: ${programName()} apply${file} --replace OLD=NEW`);
+      const apply = `${programName()} apply${file}`;
+      context.say(
+        cluster.ensemble.length === 1
+          ? `Grow it to an ensemble of three: ${apply} --add HOST --add HOST`
+          : `Replace a member: ${apply} --replace OLD=NEW`,
+      );
     });
 }
 

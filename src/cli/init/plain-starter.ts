@@ -139,7 +139,15 @@ function summaryOf(name: string, found: FoundEnsemble): readonly string[] {
   const voters = found.servers.filter(({ role }) => role === 'participant').length;
   const observers = found.servers.length - voters;
   const also = observers === 0 ? '' : ` and ${countWords(observers, 'observer')}`;
-  const open = openQuestions(found);
+  const [only] = found.servers.length === 1 ? found.servers : [];
+  const open = [
+    ...openQuestions(found),
+    ...(only !== undefined && isLoopback(only.address)
+      ? [
+          `Other hosts can't reach ${only.address}. To add members, run init with a name of this host that they know.`,
+        ]
+      : []),
+  ];
   return [
     `${countWords(voters, 'member')}${also} of ${name}.`,
     ...(open.length === 0 ? [] : ['Open questions:', ...open.map((line) => `  ${line}`)]),

@@ -18,6 +18,11 @@ export function commandAfterPlan(plan: Plan, command: Command, hasCluster: boole
   return { purpose: 'Plan it with this consent', command: commandLine(command.name(), command, consents) };
 }
 
+/** The same command, with the operator's consent to outages and other risks. `cluster`: its name. */
+export function confirmedCommand(command: Command, cluster: string): string {
+  return commandLine(command.name(), command, ['--confirm', cluster]);
+}
+
 /** Options that the next command does not need. */
 const ownOptions: readonly string[] = [
   'details',

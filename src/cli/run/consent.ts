@@ -13,17 +13,23 @@ export interface ConsentOptions {
   readonly confirm?: string;
 }
 
-/** Gets the operator's consent to the plan. Throws when the operator does not give it. `cluster`: its name. */
+/** Gets the operator's consent to the plan. Throws when the operator does not give it. `cluster`: its name. `confirmed`: the command
+ * line with the consent to risks. */
 export async function askConsent(
   terminal: Terminal,
   plan: Plan,
   cluster: string,
   { yes, confirm }: ConsentOptions,
+  confirmed?: string,
 ): Promise<void> {
   const risks = confirmedRisks(plan).map(confirmedRiskText);
   for (const risk of risks) {
     if (confirm === undefined && !terminal.asks)
-      throw badInput(risk, `  Confirm it with --confirm ${cluster}. --yes does not include this.`);
+      throw badInput(
+        risk,
+        `  Confirm it with --confirm ${cluster}. --yes does not include this.`,
+        ...(confirmed === undefined ? [] : [`  ${confirmed}`]),
+      );
     const typed = confirm ?? (await terminal.ask(`${risk}\nType the name of the cluster to confirm: `));
     if (typed.trim() !== cluster)
       throw badInput(`'${typed.trim()}' is not the name of the cluster.`, `  ${risk} Nothing was changed.`);

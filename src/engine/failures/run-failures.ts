@@ -1,5 +1,6 @@
 // Failures of the engine: the cluster, the journal or the lock is not as the run needs it.
 
+import { emptyQuorumWarning, emptyServersGuide } from '../../model/empty-servers.js';
 import type { FailureEntry, RunFailureCode } from './failure.js';
 
 export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
@@ -34,12 +35,13 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
   'leftover-data': {
     meaning: 'A new member already runs ZooKeeper or has its data.',
     cause:
-      'The host was a member before, or an earlier run installed it. A server with old data would vote like a member.',
+      'The name is wrong, and the host belongs to another ensemble. Or it was a member before, or an earlier run installed it. A server with old data would vote like a member.',
     responsible: 'operator',
     evidence: 'The process, the data directory, and the stamp of the run that installed it, if there is one.',
     remedy: [
-      'If a stamp names a run, resume that run or roll it back.',
-      'After a rollback, or if the data are not needed: empty the data directory and try again.',
+      'Check the name. If the host belongs to another ensemble, leave it as it is.',
+      'If a stamp names a run of this cluster, resume that run or roll it back.',
+      'After a rollback, or if no ensemble and no client needs the data: empty the data directory and try again.',
     ],
   },
   'member-down': {
@@ -49,7 +51,8 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
     responsible: 'cluster',
     evidence: 'The member, and the servers that serve without it.',
     remedy: [
-      'Read its log and start it.',
+      'Read its log. If it still has its data, start it.',
+      `${emptyQuorumWarning} ${emptyServersGuide}`,
       'Check that it follows: `succession status --cluster FILE`.',
       'Resume.',
     ],
@@ -63,6 +66,7 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
     remedy: [
       'Restart nothing.',
       'Find the side that has a majority of the last safe ensemble.',
+      'If one leader is a standalone server with the data that you need, its side is the one to keep: see docs/how-to/grow-a-standalone-server.md.',
       'Stop the servers of the other side, and keep their disks.',
     ],
   },
@@ -160,7 +164,10 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
     cause: 'Members that the rest of the stage needs are missing.',
     responsible: 'cluster',
     evidence: 'Which servers serve, and which list each one holds.',
-    remedy: ['Start missing members, with their disks, and resume; or `succession rollback`.'],
+    remedy: [
+      'Start missing members that still have their data, and resume; or `succession rollback`.',
+      emptyQuorumWarning,
+    ],
   },
   refuted: {
     meaning:
@@ -169,7 +176,8 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
     responsible: 'cluster',
     evidence: 'The shortest counterexample of the proof.',
     remedy: [
-      'Start every member that is down or does not serve, with its disk.',
+      'Start every member that is down and still has its data.',
+      emptyQuorumWarning,
       'Resume; or `succession rollback`.',
     ],
   },

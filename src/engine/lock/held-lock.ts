@@ -1,5 +1,6 @@
 // The lock in the cluster, as this process holds it.
 
+import { startOnlyWithData } from '../../model/empty-servers.js';
 import { withLimit } from '../../time/limit.js';
 import { type PauseWatch, watchForPause } from '../../time/pause-watch.js';
 import type { ClusterLock, LockHolder, Unanswered } from '../ports/cluster-lock.js';
@@ -108,7 +109,10 @@ export function unanswered({ reason, isRefused }: Omit<Unanswered, 'kind'>): Fai
     ...failure,
     responsible: 'cluster',
     expected: 'a quorum that serves /succession/lock',
-    next: ['start the members that do not serve, or let this machine reach their client ports'],
+    next: [
+      'start the members that do not serve, or let this machine reach their client ports',
+      startOnlyWithData,
+    ],
     commands: [{ command: 'succession status --cluster FILE', purpose: 'show which members serve' }],
   };
 }

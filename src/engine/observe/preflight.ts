@@ -20,7 +20,7 @@ import { serverReports } from '../../model/server-report.js';
 import { readState } from './reconfigure-state.js';
 import { reconfigurableHost, takeSnapshot, type ClusterSnapshot } from './cluster-snapshot.js';
 import { unplannedVersion } from '../steps/check-versions.js';
-import { remarksOf } from './state-failures.js';
+import { inOtherEnsemble, remarksOf } from './state-failures.js';
 
 /** `stopped`: only new members are not ready, so the run can begin after their correction. `refused`: the cluster is not as planned. */
 export interface PreflightEnd {
@@ -64,6 +64,12 @@ export function checkSnapshot(plan: Plan, snapshot: ClusterSnapshot): Failure | 
   const [stage] = plan.stages;
   const family = familyOf(plan.zookeeper);
   if (stage === undefined || family === undefined) return null;
+  const added = [...plan.stages.flatMap((one) => one.fresh), ...newObservers(plan)].filter((address) =>
+    [plan.from, plan.observers?.from ?? []].every((servers) => idOf(servers, address) === undefined),
+  );
+  // This comes first: the version and the settings of such a host would be taken for those of the members.
+  const [inUse] = added.flatMap((address) => inOtherEnsemble(address, plan.from, snapshot) ?? []);
+  if (inUse !== undefined) return inUse;
   const versions = [...snapshot.services.values()].flatMap((service) =>
     service.version === null ? [] : [service.version],
   );
@@ -132,9 +138,7 @@ export function checkSnapshot(plan: Plan, snapshot: ClusterSnapshot): Failure | 
       ],
     );
   }
-  for (const address of [...plan.stages.flatMap((one) => one.fresh), ...newObservers(plan)]) {
-    if ([plan.from, plan.observers?.from ?? []].some((servers) => idOf(servers, address) !== undefined))
-      continue;
+  for (const address of added) {
     const failure = newMemberIsClean(address, snapshot);
     if (failure) return failure;
   }
@@ -189,7 +193,7 @@ function newMemberIsClean(address: Address, snapshot: ClusterSnapshot): Failure 
       snapshot,
       'an empty data directory on every new member',
       [
-        `remove the data and the earlier installation on ${address} if they are not needed, or use another host`,
+        `check the name. Only if no ensemble and no client needs them: remove the data and the earlier installation on ${address}`,
       ],
     ),
     code: 'leftover-data',

@@ -124,7 +124,7 @@ function toServerState(
     return memberDown(host, snapshot);
   const isUnexpected = idOf(stage.from, address) === undefined && host.running && !installed;
   return isUnexpected && !isMember && !openHosts.includes(address) && !context.reseeds.includes(address)
-    ? unexpectedServer(host)
+    ? unexpectedServer(host, stage.from, snapshot)
     : server;
 }
 

@@ -181,7 +181,7 @@ function toServerState(
   if (!installed) {
     const rebuilt = idOf(stage.from, address) !== undefined;
     if (host.running && !rebuilt && !reseed && !context.openHosts.includes(address))
-      return unexpectedServer(host);
+      return unexpectedServer(host, stage.from, snapshot);
     const held = reseed ? listHeld(context, snapshot, host) : rebuilt ? 'from' : 'nothing';
     const seeded =
       !reseed && hasSecondServer(context, snapshot, host)

@@ -1,11 +1,13 @@
 // The failures for observations that match no state of a stage.
 
-import { type Address, describeEnsemble } from '../../model/ensemble.js';
+import { emptyQuorumDanger } from '../../model/empty-servers.js';
+import { type Address, describeEnsemble, type Ensemble } from '../../model/ensemble.js';
 import { serverReports } from '../../model/server-report.js';
 import type { Stage } from '../../planner/plan.js';
 import type { Failure } from '../failures/failure.js';
 import type { HostObservation } from '../ports/platform.js';
 import type { ClusterSnapshot } from './cluster-snapshot.js';
+import { otherUse } from './other-ensemble.js';
 
 /** A host of the stage does not report its server. */
 export function hostUnknown(address: Address, reason: string): Failure {
@@ -19,19 +21,40 @@ export function hostUnknown(address: Address, reason: string): Failure {
   };
 }
 
-/** A new member runs a server that the run has not started. */
-export function unexpectedServer(host: HostObservation): Failure {
+/** The host of a new member belongs to another ensemble than `ours`; null: nothing shows that. */
+export function inOtherEnsemble(address: Address, ours: Ensemble, snapshot: ClusterSnapshot): Failure | null {
+  const found = snapshot.hosts.get(address);
+  const host = found?.kind === 'observed' ? found : undefined;
+  const use = otherUse(ours, host, snapshot.services.get(address));
+  if (use === null) return null;
   return {
     code: 'leftover-data',
     responsible: 'operator',
-    message: `the new member ${host.address} runs a ZooKeeper that this run did not install`,
-    seen: [
-      `${host.address}: process ${host.process ?? 'unknown'}, stamp ${host.stamp ?? 'none'}`,
-      ...remarksOf(host),
-    ],
-    expected: 'no ZooKeeper on a new member before its install',
-    next: [`stop that server and empty its data directory on ${host.address}`],
+    message: `${address} ${use.seen}`,
+    servers: serverReports(snapshot.services),
+    seen: host === undefined ? [] : remarksOf(host),
+    expected: 'a new member that belongs to no ensemble',
+    next: [use.remedy],
   };
+}
+
+/** A new member runs a server that the run has not started. `ours`: the ensemble before the stage. */
+export function unexpectedServer(host: HostObservation, ours: Ensemble, snapshot: ClusterSnapshot): Failure {
+  return (
+    inOtherEnsemble(host.address, ours, snapshot) ?? {
+      code: 'leftover-data',
+      responsible: 'operator',
+      message: `the new member ${host.address} runs a ZooKeeper that this run did not install`,
+      seen: [
+        `${host.address}: process ${host.process ?? 'unknown'}, stamp ${host.stamp ?? 'none'}`,
+        ...remarksOf(host),
+      ],
+      expected: 'no ZooKeeper on a new member before its install',
+      next: [
+        `check the name. Only if no ensemble and no client uses the server on ${host.address}: stop it, and move its data away`,
+      ],
+    }
+  );
 }
 
 /** A member has no process, and no step explains that. */
@@ -43,7 +66,12 @@ export function memberDown(host: HostObservation, snapshot: ClusterSnapshot): Fa
     servers: serverReports(snapshot.services),
     seen: [`${host.address}: no process`, ...remarksOf(host)],
     expected: 'every member that no step works on runs',
-    next: [`read its log on ${host.address}, correct the cause, and start it`],
+    next: host.hasData
+      ? [`read its log on ${host.address}, correct the cause, and start it`]
+      : [
+          `do not start ${host.address} by hand, because it has no data: ${emptyQuorumDanger}`,
+          `if its disk is not mounted, mount it and start the server; otherwise end an unfinished run with \`succession runs --abandon\`, and run \`succession apply --rebuild ${host.address}\``,
+        ],
   };
 }
 
@@ -79,6 +107,12 @@ export function twoLeaders(
     next: [
       'restart and update nothing',
       'stop the servers outside the majority of the last safe ensemble, and keep their disks',
+      ...leaders
+        .filter((address) => snapshot.services.get(address)?.mode === 'standalone')
+        .map(
+          (address) =>
+            `${address} is standalone: if it has the data that you need, keep it running, and stop the others instead`,
+        ),
     ],
   };
 }

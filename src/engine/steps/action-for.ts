@@ -1,7 +1,7 @@
 // Turns a step into an action on its host.
 
 import { addressesIn, idOf, type Address, ensembleOf, type Member } from '../../model/ensemble.js';
-import type { Stage } from '../../planner/plan.js';
+import type { Plan, Stage } from '../../planner/plan.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import type { StageState } from '../../planner/stage-state.js';
 import type { Action, InUse, Returning, JoinAction, ListAction } from '../ports/platform.js';
@@ -96,6 +96,12 @@ const firstSeedId = 200;
  * The id is above all others: a server opens connections only to lower ids, and no member knows the seed. Ids above 254 are
  * impossible with `extendedTypesEnabled`. Several seeds of a stage have different ids.
  */
+export function seedIdOf(address: Address, stage: Stage, plan: Plan, observers: readonly Member[]): number {
+  const ensembles = [plan.from, ...plan.stages.map((one) => one.ensemble)];
+  const taken = [...ensembles.flat(), ...observers].map((one) => one.id + 1);
+  return Math.max(firstSeedId, ...taken) + addressesIn(stage.ensemble).indexOf(address);
+}
+
 function seedAction(
   address: Address,
   stage: Stage,
@@ -108,14 +114,11 @@ function seedAction(
     const id = idOf(server.holds === 'to' ? to : from, server.address);
     return server.running && id !== undefined ? [{ id, address: server.address }] : [];
   });
-  const ensembles = [plan.from, ...plan.stages.map((one) => one.ensemble)];
-  const taken = [...ensembles.flat(), ...observers].map((one) => one.id + 1);
-  const id = Math.max(firstSeedId, ...taken) + addressesIn(stage.ensemble).indexOf(address);
   const beside = idOf(members, address) === undefined ? {} : ({ isBeside: true } as const);
   return {
     kind: 'seed',
     address,
-    id,
+    id: seedIdOf(address, stage, plan, observers),
     ensemble: ensembleOf(members),
     target: to,
     stamp: address === leader ? leaderCopyStamp(stamp) : stamp,

@@ -1,5 +1,6 @@
 // Proves the remaining steps of a stage from the observed state.
 
+import { startOnlyWithData } from '../../model/empty-servers.js';
 import type { ServerState } from '../../model/stage.js';
 import type { Stage } from '../../planner/plan.js';
 import { predictStep } from '../../planner/predict/predict.js';
@@ -99,6 +100,6 @@ function refuted(stage: Stage, counterexample: readonly string[]): Failure {
     message: `from the present state, every order of the remaining steps of stage ${stage.number} can break a rule: ${counterexample.at(-1) ?? ''}`,
     seen: counterexample,
     expected: 'an order of steps that is proved from the present state',
-    next: ['start every member that is down or does not serve, with its disk'],
+    next: ['start every member that is down or does not serve, with its disk', startOnlyWithData],
   };
 }

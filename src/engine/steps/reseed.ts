@@ -58,6 +58,6 @@ export function unprovedReseed(
     ...failure,
     message: `${failure.message}; it can't start again from an empty disk now, because no order of the remaining steps is proved with that`,
     seen: [...failure.seen, ...(rest.kind === 'refuted' ? rest.failure.seen : [])],
-    next: [`when the other members tolerate it, stop ${host}, empty its data directory and start it`],
+    next: [`while a quorum of the other members serves, stop ${host}, empty its data directory and start it`],
   };
 }

@@ -1,5 +1,6 @@
 // Takes one step of a stage, with journal records before and after the action.
 
+import { startOnlyWithData } from '../../model/empty-servers.js';
 import { type Address, idOf } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
 import { predictStep } from '../../planner/predict/predict.js';
@@ -100,6 +101,7 @@ export function objection(
     expected: 'a quorum that serves during every step',
     next: [
       'start the missing members',
+      startOnlyWithData,
       'if all of them run and do not join, roll back: a rollback accepts an outage',
     ],
   };
@@ -243,6 +245,6 @@ export function noSchedule(stage: Stage, stageState: StageState): Failure {
         `${server.address}: ${server.running ? 'running' : 'down'}, ${server.holds === 'to' ? 'new list' : server.holds === 'from' ? 'old list' : 'no list'}${stageState.leader === server.address ? ', leads' : ''}`,
     ),
     expected: 'a state of the stage',
-    next: ['start missing members, with their disks'],
+    next: ['start the missing members', startOnlyWithData],
   };
 }

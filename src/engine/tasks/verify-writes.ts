@@ -1,5 +1,6 @@
 // Looks up every acknowledged write on every member at the end of a run.
 
+import { startOnlyWithData } from '../../model/empty-servers.js';
 import type { WriteProbeReading } from '../../model/write-probe.js';
 import type { EngineHost, RunEnd } from '../ports/engine-ports.js';
 import type { Failure } from '../failures/failure.js';
@@ -57,6 +58,6 @@ function unasked(reason: string): Failure {
     message: `the acknowledged writes can't be looked up: ${reason}`,
     seen: [reason],
     expected: 'every member answers',
-    next: ['start members that do not serve: the run then looks up the writes'],
+    next: ['start members that do not serve: the run then looks up the writes', startOnlyWithData],
   };
 }

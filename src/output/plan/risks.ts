@@ -56,7 +56,8 @@ export function risksOf(plan: Plan): readonly Risk[] {
     {
       what: 'Another server than predicted becomes the leader',
       tool: 'The run orders the rest of the stage again, proves it, and reports a deviation. When no safe order is left, it stops.',
-      people: 'Nothing. After a stop, start the missing servers, then resume or roll back.',
+      people:
+        'Nothing. After a stop, start the missing servers that still have their data, then resume or roll back.',
       codes: ['no-schedule', 'refuted'],
     },
     {

@@ -145,3 +145,15 @@ test('a wildcard in the line of its own id stands for the member itself', () => 
   const own = { ...follower, ensemble: list('0.0.0.0', b, c) };
   expect(statusOf({ [a]: own, [b]: follower, [c]: leader }).conflicts).toEqual([]);
 });
+
+test('a standalone server that the cluster file lists with others gets a safe way on', () => {
+  const empty = { mode: null, port: 'refused' } as const;
+  const textOf = (run: string | null) =>
+    documentText(
+      statusDocument(statusOf({ [a]: { mode: 'standalone' }, [b]: empty, [c]: empty }, run)),
+      plainPalette,
+    ).replace(/\s+/g, ' ');
+  expect(textOf(null)).toContain(`Do not restart ${a}`);
+  expect(textOf(null)).toContain(`succession apply --add ${b} --add ${c}`);
+  expect(textOf('a-run')).not.toContain('--add');
+});

@@ -13,6 +13,7 @@ import { reconfigurableHost, type ClusterSnapshot } from '../../engine/observe/c
 import { type Document, list, type Span, span, table } from '../text/document.js';
 import { conflictWords, failureToleranceWords } from './health-wording.js';
 import { closedPort, silenceWords, unmonitoredWords } from './silence.js';
+import { halfGrownLines } from './standalone-wording.js';
 
 /** One host of `status`, as JSON. */
 const memberSchema = z.object({
@@ -183,7 +184,7 @@ export function statusDocument(status: ClusterStatus): Document {
         ['id', 'address', 'role', 'epoch', 'version', 'starts at boot', ...serviceNames(status.services)],
         statusRows(status),
       ),
-      list(serviceNotes(status)),
+      list([...halfGrownNotes(status), ...serviceNotes(status)]),
     ],
   };
 }
@@ -191,6 +192,8 @@ export function statusDocument(status: ClusterStatus): Document {
 function statusTitle({ cluster, members, writes }: ClusterStatus): string {
   const leaders = members.filter(({ mode }) => mode === 'leader' || mode === 'standalone');
   if (leaders.length === 0) return `${cluster}: ${writes === 'no' ? 'no leader' : 'the leader is unknown'}`;
+  if (leaders.length === 1 && leaders[0]?.mode === 'standalone')
+    return `${cluster}: ${leaders[0].address} runs standalone`;
   return `${cluster}: ${leaders.map((one) => one.address).join(' and ')} ${leaders.length === 1 ? 'leads' : 'lead'}`;
 }
 
@@ -232,6 +235,13 @@ function healthNotes({
     ...(run === null ? [] : [span('strong', `Run ${run} holds the cluster's lock.`)]),
     ...(lockRefusal === undefined ? [] : [span('warn', `No run can take the lock. ${lockRefusal}.`)]),
   ];
+}
+
+/** A run passes through this state. On DC/OS, Exhibitor writes the server list. */
+function halfGrownNotes({ members, run, services }: ClusterStatus): readonly Span[] {
+  if (run !== null || services !== undefined) return [];
+  const voters = members.filter(({ id, observer }) => id !== null && observer !== true);
+  return halfGrownLines(voters).map((line) => span('warn', line));
 }
 
 function serviceNotes(status: ClusterStatus): readonly Span[] {

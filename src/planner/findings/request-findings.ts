@@ -1,5 +1,6 @@
 // Findings about a request, before planning.
 
+import { emptyQuorumWarning } from '../../model/empty-servers.js';
 import { countWords, formatList } from '../../model/wording.js';
 import { type Goal, missingFrom, unsortedIds } from '../../model/change.js';
 import { unknownMember } from '../../model/change/edit-faults.js';
@@ -141,7 +142,7 @@ export function* blockers(
       severity: 'error',
       subject: formatList(lost),
       message: `${lost.length} of ${current.length} members are down, so there is no quorum, and the last write is unknown.`,
-      remedy: `Start at least ${missing} of them with their data, then plan again.`,
+      remedy: `Start at least ${missing} of them with their data, then plan again. ${emptyQuorumWarning}`,
     };
 }
 

@@ -126,6 +126,6 @@ function noRoute({ current, target, alternatives }: UnreachableTarget): Finding 
     remedy:
       alternatives.length > 0
         ? consentRemedy
-        : 'Name spare hosts (--spare) that can be members temporarily. On DC/OS, their addresses must sort last.',
+        : `${current.length === 1 ? 'Add members first (--add), or name' : 'Name'} spare hosts (--spare) that can be members temporarily. On DC/OS, their addresses must sort last.`,
   };
 }

@@ -21,6 +21,7 @@ import { clientsTasks } from './clients/clients-tasks.js';
 import { readClients } from './clients/read-clients.js';
 import { joinTasks } from '../../engine/tasks/join-tasks.js';
 import { serverListTasks } from './server-list/list-tasks.js';
+import { trialTasks } from './standalone/trial-task.js';
 import { zookeeperPlatform } from './platform.js';
 
 /** Parses the file of a plain ensemble. */
@@ -82,6 +83,7 @@ export function liveZookeeper(cluster: Cluster): LiveCluster {
         backupTasks(cluster, transport, plan),
         observerTasks(cluster, transport, plan, observers, settingsOf(plan).gateLimitMs),
         serverListTasks(cluster, transport, plan),
+        trialTasks(cluster, transport, plan),
       ]),
     clientsOf: (transport, members, signal) =>
       Promise.all(members.map((member) => readClients({ cluster, transport, signal }, member))),

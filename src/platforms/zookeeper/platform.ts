@@ -34,7 +34,7 @@ export function zookeeperPlatform(
   const refused = new Map<Address, Refusals>();
   const reached = new Map<Address, string>();
   const serverRuns = watchStart();
-  return {
+  const platform: Platform = {
     observeService: async (address, signal) => {
       const findSettings = async (): Promise<ReadonlyMap<string, string>> =>
         settings.get(address) ?? usualSettings;
@@ -61,7 +61,10 @@ export function zookeeperPlatform(
       return observation;
     },
     perform: (action, { signal }) => perform({ cluster, transport, signal }, action, observers),
-    checkHosts: (plan, signal) => checkPlannedHosts({ cluster, transport, signal }, plan, observers),
+    checkHosts: (plan, signal) =>
+      checkPlannedHosts({ cluster, transport, signal }, plan, observers, (address) =>
+        platform.observeService(address, signal),
+      ),
     furtherConditions: async (moment, signal) => {
       const hosts = { cluster, transport, signal };
       return [...(await newMembersReached(hosts, moment, reached)), ...(await serverRuns(hosts, moment))];
@@ -70,6 +73,7 @@ export function zookeeperPlatform(
     removeSecondServer: (address, signal) => removeSecondServer({ cluster, transport, signal }, address),
     roundTrip: (addresses, signal) => roundTrip(addresses, reach, signal),
   };
+  return platform;
 }
 
 /**

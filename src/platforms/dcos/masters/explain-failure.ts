@@ -17,11 +17,11 @@ export function explainFailure(
     ],
     leftovers: [
       `${host} has an earlier DC/OS or its data`,
-      `save the data that you need and uninstall DC/OS on ${host}, or use a fresh host`,
+      `check the address, or use a fresh host. Only if ${host} belongs to no cluster: save the data that you need, and uninstall DC/OS`,
     ],
     'installed-otherwise': [
       `${host} runs a DC/OS that this step did not install`,
-      `find out which cluster it belongs to, and stop it`,
+      'check the address. Stop that DC/OS only if the host belongs to no cluster',
     ],
     'ip-detect': [
       `genconf/ip-detect prints '${detail}' on ${host}, not its address; nothing was installed`,

@@ -51,7 +51,7 @@ export function newMasterFaults(
       [
         !isFresh && earlier === 'refused',
         `has a DC/OS already: ${installed.join(', ')}`,
-        'use a fresh host, or remove DC/OS: /opt/mesosphere/bin/pkgpanda uninstall, then delete these paths',
+        'check the address, or use a fresh host. Only if this one belongs to no cluster, remove DC/OS: /opt/mesosphere/bin/pkgpanda uninstall, then delete these paths',
       ],
       [
         detected !== address && detected !== detectedLater,

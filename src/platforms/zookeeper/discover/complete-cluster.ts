@@ -22,6 +22,7 @@ import type { ClusterHost, Ports } from '../host-keys.js';
 import { type Aliases, findAliases } from './aliases.js';
 import { secureClient } from '../security/client-access.js';
 import {
+  aloneOrNone,
   type FoundMember,
   type FoundServer,
   type MemberReading,
@@ -101,7 +102,11 @@ export async function findEnsemble(hosts: HostReach, given: GivenCluster): Promi
   const ask = (addresses: readonly Address[]): Promise<readonly MemberReading[]> =>
     Promise.all(
       addresses.map(async (address) => {
-        const reading = memberOn(await readServers(hosts, address, configuration));
+        const found = memberOn(await readServers(hosts, address, configuration));
+        const reading = aloneOrNone(
+          found,
+          ensemble.map((member) => member.address),
+        );
         return reading.kind === 'member' ? withVersion(given, reading, hosts.signal) : reading;
       }),
     );

@@ -14,10 +14,13 @@ export const serviceFiles = `service_files() {
 const usualPlaces =
   '/etc/zookeeper/conf/zoo.cfg /etc/zookeeper/zoo.cfg /opt/*/conf/zoo.cfg /usr/local/*/conf/zoo.cfg /opt/*/config/zookeeper.properties /etc/kafka/zookeeper.properties';
 
-/** A shell function that prints those of the named files that have a server list, each once. */
+/** A shell function that prints those of the named files that have a server list, or the transaction logs of a standalone server, each once. */
 export const filterSettingsFiles = `with_list() {
   while IFS= read -r name; do
-    if grep -qsE '^[[:space:]]*(server\\.|dynamicConfigFile)' "$name"; then stat -L -c '%d:%i %n' "$name"; fi
+    if grep -qsE '^[[:space:]]*(server\\.|dynamicConfigFile)' "$name" ||
+      ls "$(sed -n 's/^dataDir=//p' "$name" 2>/dev/null)"/version-2/log.* >/dev/null 2>&1 ||
+      ls "$(sed -n 's/^dataLogDir=//p' "$name" 2>/dev/null)"/version-2/log.* >/dev/null 2>&1
+    then stat -L -c '%d:%i %n' "$name"; fi
   done | awk '!seen[$1]++ { sub(/^[^ ]* /, ""); print }'
 }
 `;

@@ -108,7 +108,6 @@ test.each([
   ['no server', [], /no ZooKeeper server runs/],
   ['a port instead of a file', [serverProcess({ configuration: '2181' })], /without a zoo\.cfg/],
   ['an unreadable zoo.cfg', [serverProcess({ text: '' })], /root can't read/],
-  ['a server alone', [serverProcess({ text: 'clientPort=2181\n' })], /runs alone/],
   ['a list that ZooKeeper refuses', [serverProcess({ text: 'a=1\nserver.1=zk1\n' })], /zoo\.cfg:2: /],
 ])('says why a host tells nothing: %s', (_, servers, reason) => {
   const found = reading('zk1', ...servers);

@@ -3,11 +3,13 @@
 import { canonicalHost, serverIdIn } from '../../../clients/zookeeper/server-lines.js';
 import { isLoopback } from '../../../model/address.js';
 import type { Address } from '../../../model/ensemble.js';
+import { emptyQuorumDanger } from '../../../model/empty-servers.js';
 import { formatList } from '../../../model/wording.js';
 import { settingsIn } from '../server-list/properties.js';
 import { listFileOf, type ServerFiles } from '../server-list/server-files.js';
 import { isWildcard } from '../server-list/named-list.js';
 import { type ListedServer, readServerList } from '../server-list/server-list.js';
+import { standaloneLines } from '../server-list/standalone.js';
 import type { HostServers, ServerProcess } from './read-servers.js';
 
 /** A server with the list in its files. It can be stopped. */
@@ -17,6 +19,7 @@ export interface FoundMember {
   readonly server: ServerProcess;
   readonly settings: ReadonlyMap<string, string>;
   readonly id: number | null;
+  /** Empty for a standalone server without a server line. */
   readonly servers: readonly ListedServer[];
 }
 
@@ -73,17 +76,45 @@ export function memberOn(host: HostServers): MemberReading {
 }
 
 const mainClass = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
-const stoppedRemedy = 'start the server, or name a member that runs';
+const stoppedRemedy = 'name a member that runs';
 const localRemedy = 'run succession init localhost on that machine';
 
 /** Running servers know more than the files of stopped ones. So if one runs, the stopped ones tell nothing. */
 export function preferRunning(readings: readonly MemberReading[]): readonly MemberReading[] {
   const runs = (one: MemberReading): boolean => one.kind === 'member' && one.member.server.pid !== 0;
   if (!readings.some(runs)) return readings;
-  return readings.map((one) =>
-    one.kind === 'none' || runs(one)
-      ? one
-      : none(one.member.asked, 'its ZooKeeper server is stopped', 'start it'),
+  return readings.map((one) => (one.kind === 'none' || runs(one) ? one : stopped(one.member)));
+}
+
+/** Whether the server has files in `version-2`. */
+export function hasData({ server }: FoundMember): boolean {
+  return server.dataSince > 0;
+}
+
+function stopped(member: FoundMember): MemberReading {
+  const { asked } = member;
+  return hasData(member)
+    ? none(
+        asked,
+        'its ZooKeeper server is stopped',
+        `start it only if it has the data of this ensemble: ${emptyQuorumDanger}`,
+      )
+    : none(
+        asked,
+        'its ZooKeeper server is stopped, and no data were found',
+        `do not start it by hand: ${emptyQuorumDanger}. While a quorum serves, \`succession apply --rebuild ${asked}\` starts it safely`,
+      );
+}
+
+/** A server without server lines is a cluster only by itself. `members`: those that the operator names. */
+export function aloneOrNone(reading: MemberReading, members: readonly Address[]): MemberReading {
+  if (reading.kind === 'none' || reading.member.servers.length > 0) return reading;
+  const { asked, server } = reading.member;
+  if (members.length === 1 && members[0] === asked) return reading;
+  return none(
+    asked,
+    `${server.configuration} has no server lines, so its server is standalone`,
+    `if it has your data, name only ${asked}, for init or under \`ensemble\` in the cluster file. \`succession apply --add HOST\` then adds the others`,
   );
 }
 
@@ -102,7 +133,7 @@ function readMember(asked: Address, account: string, server: ServerProcess): Mem
     return none(
       asked,
       'its server runs alone, without a zoo.cfg',
-      'start it with a zoo.cfg that lists all servers',
+      'start it with a zoo.cfg that has its present dataDir and clientPort, and no server lines',
     );
   if (text === '')
     return none(
@@ -117,14 +148,10 @@ function readMember(asked: Address, account: string, server: ServerProcess): Mem
   if (list.kind === 'unsupported')
     return none(asked, `${file.path}:${list.line}: ${list.reason}`, 'correct this line');
   const servers = withOwnAddresses(list.servers);
-  if (servers.length === 0)
-    return none(
-      asked,
-      `${configuration} has no server lines: the server runs alone`,
-      'add a line for each server',
-    );
   const settings = settingsIn(text);
-  return { kind: 'member', member: { asked, server, settings, id: files.serverId, servers } };
+  // A standalone server needs no `myid`.
+  const id = standaloneLines(file) === null ? files.serverId : (servers[0]?.id ?? files.serverId ?? 1);
+  return { kind: 'member', member: { asked, server, settings, id, servers } };
 }
 
 /**
@@ -201,6 +228,7 @@ export function serversOf(
 ): readonly FoundServer[] {
   const [first] = members;
   if (first === undefined) return [];
+  if (first.servers.length === 0) return [{ id: first.id ?? 1, address: first.asked, role: 'participant' }];
   const isOneMachine = isOnOneMachine(first);
   return first.servers.flatMap(({ id, role }) => {
     const lines = members

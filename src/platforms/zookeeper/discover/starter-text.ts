@@ -1,9 +1,10 @@
 // The cluster file that `init` writes for a plain ensemble: what can't be derived, and comments with what was found. Pure.
 
+import { emptyQuorumWarning, emptyServersGuide } from '../../../model/empty-servers.js';
 import { capital, formatList } from '../../../model/wording.js';
 import type { GivenCluster } from '../cluster-file.js';
 import type { FoundEnsemble } from './complete-cluster.js';
-import { type FoundMember, plainPort } from './found-member.js';
+import { type FoundMember, hasData, plainPort } from './found-member.js';
 import { rewriteFault } from './settings-writer.js';
 import { managerOf, type ServiceManager } from './service-manager.js';
 
@@ -164,13 +165,23 @@ function managerWords(manager: ServiceManager, startsAtBoot: readonly string[]):
   }
 }
 
+function allStopped(members: FoundEnsemble['members']): string {
+  const empty = [...members].flatMap(([address, member]) => (hasData(member) ? [] : [address]));
+  const others = [...members.keys()].filter((address) => !empty.includes(address));
+  return [
+    'No server runs. All values are from the files on the hosts.',
+    ...(others.length === 0 ? [] : [`Start ${formatList(others)} before a change.`]),
+    ...(empty.length === 0
+      ? []
+      : [`No data were found on ${formatList(empty)}. ${emptyQuorumWarning} ${emptyServersGuide}`]),
+  ].join(' ');
+}
+
 /** What the operator must still do, each with its host. */
 export function openQuestions({ members, silent, servers, isRunning }: FoundEnsemble): readonly string[] {
   const listed = new Set(servers.map(({ address }) => address));
   return [
-    ...(isRunning || members.size === 0
-      ? []
-      : ['No server runs. All values are from the files on the hosts. Start the servers before a change.']),
+    ...(isRunning || members.size === 0 ? [] : [allStopped(members)]),
     ...silent.map(({ asked, reason, remedy }) => `${asked}: ${reason}. ${capital(remedy)}.`),
     ...[...members].flatMap(([address, { asked, server }]) => {
       const manager = managerOf(server);

@@ -53,7 +53,9 @@ export function scriptStart(
   return `${hostFunctions(host)}dynamic=${quote(dynamicFile ?? '')}\n${owners(ownership)}${changes(host, isInUse)}${secondChanges}`;
 }
 
-const restart = 'put_configuration; enable_server; stop_server; start_server';
+/** A standalone server has no `myid`, and ignores one. With a server list and without `myid`, it would not start after a reboot. */
+const restart =
+  '[ -e "$data/myid" ] || put "$data/myid" "$myid"; put_configuration; enable_server; stop_server; start_server';
 
 /** A server that could not be stopped must be able to start again. Without output, a lost connection can't end the script in between. */
 const stopForGood = `block_server >/dev/null

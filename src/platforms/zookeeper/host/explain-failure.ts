@@ -10,11 +10,11 @@ export function explain(
   const known = {
     leftovers: [
       `${detail} on ${address} holds the data of an earlier ZooKeeper`,
-      `save the data that you need and empty ${detail}`,
+      `check the name of the host. Only if no ensemble and no client needs these data: move the content of ${detail} away`,
     ],
     'installed-otherwise': [
       `a server that this step did not install runs on ${address} (process ${detail})`,
-      'find out which ensemble it belongs to, and stop it',
+      'check the name of the host. Stop that server only if no ensemble and no client uses it',
     ],
     busy: [`an earlier script of Succession still runs on ${address}`, 'wait until it has ended'],
     'still-running': [

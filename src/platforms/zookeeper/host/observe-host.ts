@@ -7,7 +7,8 @@ import { printed, readServer } from '../../hosts/ask-host.js';
 import { type Cluster, type ClusterHosts, syncTimeMs } from '../cluster-file.js';
 import { observersOf } from '../server-list/named-list.js';
 import { settingsIn } from '../server-list/properties.js';
-import { listOf, type ServerFiles, writesItsList } from '../server-list/server-files.js';
+import { listFileOf, listOf, type ServerFiles, writesItsList } from '../server-list/server-files.js';
+import { standaloneMember } from '../server-list/standalone.js';
 import { hostFunctions, hostView, type HostView, outdatedName, removedMark, stampName } from './host-view.js';
 import { secondFunctions } from './second-server.js';
 
@@ -72,7 +73,10 @@ export async function observeHost(
 
 function observationOf(cluster: Cluster, host: HostView, answer: z.infer<typeof answerSchema>): SeenHost {
   const { address } = host;
-  const files = filesOf(host, answer);
+  const found = filesOf(host, answer);
+  const file = found && listFileOf(cluster, address, found);
+  const standalone = file === null || 'kind' in file ? null : standaloneMember(cluster, address, file);
+  const files = found && standalone ? { ...found, serverId: standalone.id } : found;
   // `zoo.cfg` has priority: a server sets its other keys as Java options (`QuorumPeerConfig.parseProperties`).
   const settings = settingsIn([...answer.option, answer.configuration].join('\n'));
   const list = files === null ? null : listOf(cluster, address, files);
@@ -86,8 +90,8 @@ function observationOf(cluster: Cluster, host: HostView, answer: z.infer<typeof 
     enabled: answer.enabled === '' ? null : answer.enabled === 'yes',
     ...(answer.process === '' && serverIdIn(answer.myid) !== null ? { isStartable: true } : {}),
     ...(answer.process !== '' && answer.myid.includes(removedMark) ? { isStartable: false } : {}),
-    serverId: idIn(answer),
-    ensemble: list?.kind === 'list' ? list.ensemble : null,
+    serverId: standalone?.id ?? idIn(answer),
+    ensemble: standalone !== null ? [standalone] : list?.kind === 'list' ? list.ensemble : null,
     observers: list?.kind === 'list' ? observersOf(list.servers) : [],
     ...(list?.kind === 'list' && list.groups !== undefined ? { groups: list.groups } : {}),
     ...(list?.kind === 'list'

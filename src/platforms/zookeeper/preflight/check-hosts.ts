@@ -1,5 +1,7 @@
 import { type Address, idOf } from '../../../model/ensemble.js';
 import type { HostFault } from '../../../engine/failures/host-fault.js';
+import { otherUse } from '../../../engine/observe/other-ensemble.js';
+import type { ServiceObservation } from '../../../model/server-report.js';
 import type { KnownObserver } from '../../../engine/ports/observer.js';
 import type { PlannedSteps } from '../../../engine/ports/platform.js';
 import { openPorts } from '../../hosts/open-ports.js';
@@ -9,6 +11,7 @@ import { dialAddress, haveSamePlaces, hostView, portsAt } from '../host/host-vie
 import { observeHost, type SeenHost } from '../host/observe-host.js';
 import { missingFiles } from '../security/member-files.js';
 import { newMemberFiles } from '../server-list/new-member-files.js';
+import { growthFaults } from '../standalone/growth-faults.js';
 import { upgradeFaults } from '../upgrade/upgrade-faults.js';
 import { networkFaults } from './check-network.js';
 import { type FilesOfHosts, listFaults, contradictions, membersWith } from './file-faults.js';
@@ -36,6 +39,7 @@ export async function checkPlannedHosts(
   hosts: ClusterHosts,
   plan: PlannedSteps,
   observers: readonly KnownObserver[],
+  observeService: (address: Address) => Promise<ServiceObservation>,
 ): Promise<readonly HostFault[]> {
   const { cluster } = hosts;
   const planned = hostsOf(cluster, plan, observers);
@@ -47,10 +51,12 @@ export async function checkPlannedHosts(
   const seen = answers.filter((answer) => answer.kind === 'observed');
   const files = new Map(seen.map((host) => [host.address, host.files]));
   const running = seen.filter((host) => host.running).map((host) => host.address);
-  const [readiness, network, upgrade] = await Promise.all([
+  const [readiness, network, upgrade, growth, inUse] = await Promise.all([
     readinessFaults(hosts, planned, seen, (address) => newSettings(cluster, plan, files, address)),
     networkFaults(hosts, plan.stages, running),
     upgradeFaults(hosts, plan, seen),
+    growthFaults(hosts, plan, seen),
+    inOtherEnsembles(plan, seen, observeService),
   ]);
   const faults: readonly HostFault[] = [
     ...unreadable.map(({ address: host, reason }) => ({
@@ -66,14 +72,35 @@ export async function checkPlannedHosts(
     ...commandFaults(cluster, planned),
     ...readiness,
     ...upgrade,
+    ...growth,
   ];
   // A member that runs until it is rebuilt is a part of the ensemble.
   const isNew = (host: Address): boolean =>
     planned.fresh.includes(host) && !(planned.members.includes(host) && running.includes(host));
+  // Remedies for such a host would harm the other ensemble. The checks before the first step refuse it.
+  if (inUse.length > 0) return [...inUse, ...faults.filter((fault) => !isNew(fault.host))];
   return [
     ...faults.map((fault) => (isNew(fault.host) ? ofNewMember(fault) : fault)),
     ...network.map(ofNewMember),
   ];
+}
+
+/** A hint for each new member that belongs to another ensemble. */
+async function inOtherEnsembles(
+  { from, stages }: PlannedSteps,
+  seen: readonly SeenHost[],
+  observeService: (address: Address) => Promise<ServiceObservation>,
+): Promise<readonly HostFault[]> {
+  const added = seen.filter(
+    ({ address }) => idOf(from, address) === undefined && stages.some(({ fresh }) => fresh.includes(address)),
+  );
+  const hints = await Promise.all(
+    added.map(async (host): Promise<readonly HostFault[]> => {
+      const use = otherUse(from, host, await observeService(host.address));
+      return use === null ? [] : [{ host: host.address, ...use, isHint: true }];
+    }),
+  );
+  return hints.flat();
 }
 
 function ofNewMember(fault: HostFault): HostFault {

@@ -58,7 +58,10 @@ export function listFaults(
   // Also for a member that no step changes: quorums of groups and weights are not those of the plan.
   for (const { address } of from)
     if (!gone.includes(address) && files.get(address) != null) rewrite(address, from);
-  for (const { steps, ensemble, fresh } of stages) {
+  for (const { steps, from: before, ensemble, fresh } of stages) {
+    // A single server gets the list first, and with it the settings that the new members are compared with.
+    if (before.length === 1 && ensemble.length > 1)
+      for (const { address } of before) rewrite(address, ensemble);
     for (const address of fresh) {
       const host = hostView(cluster, address);
       const members = membersWith(cluster, files, [address, ...ensemble.map((member) => member.address)]);

@@ -204,7 +204,10 @@ export function newMemberFaults(
   const [lacks, remedy = 'install it'] = reading.unready;
   if (lacks !== undefined) add(lacks, remedy);
   if (ports.length > 0)
-    add(`another program listens on port ${ports.join(', ')}`, 'stop it, or use another host');
+    add(
+      `another program listens on port ${ports.join(', ')}`,
+      'use another host, or stop that program if nothing needs it',
+    );
   if (members.some((member) => member.hasJava) && !reading.hasJava)
     add('there is no Java', 'install the Java version of the other members');
   const account = accountOf(members);

@@ -2,7 +2,7 @@
 
 import { type Address, ensembleOf, type Ensemble } from '../../../model/ensemble.js';
 import type { Cluster } from '../cluster-file.js';
-import { javaTrim, propertyLines } from './properties.js';
+import { javaTrim, propertyLines, settingsIn } from './properties.js';
 import { valueWithRole } from './rewrite-list.js';
 import { listOf, type NewMemberFiles, type ServerFiles, withList } from './server-files.js';
 
@@ -21,16 +21,32 @@ export function seedFiles(
 ): NewMemberFiles {
   const list = ensembleOf([...ensemble, { id, address }]);
   const listed = withList(address, files, { cluster, ensemble: list, reader: address });
-  return listed.kind === 'files'
-    ? { kind: 'files', files: withRole({ ...listed.files, serverId: id }, 'observer') }
-    : listed;
+  if (listed.kind !== 'files') return listed;
+  const observer = withRole({ ...listed.files, serverId: id }, 'observer');
+  return { kind: 'files', files: ensemble.length > 1 ? observer : withVotingLine(observer) };
+}
+
+/**
+ * ZooKeeper refuses an observer beside a single voter, so the server that tests a second host has the line of a voter. It is no quorum
+ * of two by itself, and no other server counts its id. ZooKeeper takes the role from the line; `peerType` only marks the files as ours.
+ */
+function withVotingLine({ zooCfg, dynamic, serverId }: ServerFiles): ServerFiles {
+  return {
+    zooCfg: { ...zooCfg, text: ownLineAs(zooCfg.text, serverId, 'participant') },
+    dynamic: dynamic && { ...dynamic, text: ownLineAs(dynamic.text, serverId, 'participant') },
+    serverId,
+  };
 }
 
 /** The files of an observer with its own line as a voter's; null: the server is no observer. */
 export function asVoter(cluster: Cluster, address: Address, files: ServerFiles): ServerFiles | null {
   const list = listOf(cluster, address, files);
   const own = list.kind === 'list' ? list.servers.find((server) => server.address === address) : undefined;
-  return own?.role === 'observer' ? withRole(files, 'participant') : null;
+  const isMarked =
+    list.kind === 'list' &&
+    list.servers.length === 2 &&
+    settingsIn(files.zooCfg.text).get('peerType') === 'observer';
+  return own?.role === 'observer' || (own !== undefined && isMarked) ? withRole(files, 'participant') : null;
 }
 
 /** Changes the server's own line, if there is one, and `peerType`. */

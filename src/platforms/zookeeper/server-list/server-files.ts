@@ -1,6 +1,8 @@
 // The files of a server that hold its settings and its server list.
 
-import type { Address } from '../../../model/ensemble.js';
+import { isLoopback } from '../../../model/address.js';
+import { type Address, sameEnsemble } from '../../../model/ensemble.js';
+import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
 import { syntaxOf } from '../../../clients/zookeeper/server-value.js';
 import type { Cluster } from '../cluster-file.js';
 import type { HostView } from '../host/host-view.js';
@@ -8,6 +10,7 @@ import { namedList, type NamedList, namesFor } from './named-list.js';
 import { propertyLines, settingsIn } from './properties.js';
 import { type ListFile, type NewList, rewriteList } from './rewrite-list.js';
 import { isListLine, readServerList } from './server-list.js';
+import { standaloneLines, withEnsembleLimits } from './standalone.js';
 
 /** A text in Latin-1, as Java reads it: one character for each byte. */
 export interface TextFile {
@@ -102,12 +105,23 @@ export function listOf(
 export function withList(owner: Address, files: ServerFiles, list: NewList): NewMemberFiles {
   const file = otherElection(files.zooCfg) ?? listFileOf(list.cluster, owner, files);
   if ('kind' in file) return file;
-  const written = rewriteList(file, list);
+  const lines = standaloneLines(file);
+  const isGrowing = lines !== null && list.ensemble.length > 1;
+  // A standalone server that stays one needs no line.
+  const staysAlone = !isGrowing && (list.observers ?? []).length === 0;
+  if (lines?.length === 0 && staysAlone && sameEnsemble(list.ensemble, list.cluster.ensemble))
+    return { kind: 'files', files };
+  // A standalone server ignores its line, which often has `localhost`.
+  const isLocal = isGrowing && lines.some(({ addresses }) => isLoopback(canonicalHost(addresses[0].host)));
+  const written = rewriteList(file, isLocal ? { ...list, isNamed: true } : list);
   if (written.kind === 'unsupported') return unsupportedAt(file, written.line, written.reason);
   const { path } = file;
   const next = { path, text: written.text };
-  const changed = file.format.file === 'static' ? { zooCfg: next } : { dynamic: next };
-  return { kind: 'files', files: { ...files, ...changed } };
+  const listed = { ...files, ...(file.format.file === 'static' ? { zooCfg: next } : { dynamic: next }) };
+  // In a larger cluster, a file without lines is that of a new member, which has the limits of the others.
+  if (!isGrowing || list.cluster.ensemble.length > 1) return { kind: 'files', files: listed };
+  const zooCfg = { ...listed.zooCfg, text: withEnsembleLimits(list.cluster, listed.zooCfg.text) };
+  return { kind: 'files', files: { ...listed, zooCfg } };
 }
 
 /**

@@ -1,0 +1,33 @@
+// The way on for a standalone server that someone has begun to turn into an ensemble by hand.
+
+import type { Address } from '../../model/ensemble.js';
+import { formatList } from '../../model/wording.js';
+
+/** A voting member by the cluster file. */
+export interface ListedMember {
+  readonly address: Address;
+  readonly mode: string | null;
+  readonly running: boolean | null;
+}
+
+/** What to do if one of several members runs standalone, one sentence or step for each line. Empty: that is not the case. */
+export function halfGrownLines(members: readonly ListedMember[]): readonly string[] {
+  const [standalone, second] = members.filter(({ mode }) => mode === 'standalone');
+  const others = members.filter((member) => member !== standalone);
+  if (standalone === undefined || second !== undefined || others.length === 0) return [];
+  const { address } = standalone;
+  const names = formatList(others.map((other) => other.address));
+  const running = others.filter((other) => other.running !== false).map((other) => other.address);
+  const steps = [
+    ...(running.length === 0 ? [] : [`Stop ZooKeeper on ${formatList(running)}.`]),
+    `Remove all server.N lines from the configuration file of ${address}. The server needs no restart for that.`,
+    `Leave only ${address} under \`ensemble\` in the cluster file.`,
+    `Run: succession apply ${others.map((other) => `--add ${other.address}`).join(' ')}`,
+  ];
+  return [
+    `${address} runs standalone, not in an ensemble with ${names}. Do not restart ${address}, and do not start another server: ${address} can lose all its data when it joins them.`,
+    `If ${address} has the data that you need:`,
+    ...steps.map((step, index) => `${index + 1}. ${step}`),
+    `If the ensemble of ${names} has these data instead, stop ${address}, and run: succession apply --rebuild ${address}`,
+  ];
+}

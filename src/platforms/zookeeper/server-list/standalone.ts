@@ -1,0 +1,41 @@
+// The files of a standalone server. It needs no server line, no `myid`, and no limits for other servers.
+
+import type { Address, Member } from '../../../model/ensemble.js';
+import type { Cluster } from '../cluster-file.js';
+import { withSettings } from './edit-settings.js';
+import { settingsIn } from './properties.js';
+import type { ListFile } from './rewrite-list.js';
+import { type ListedServer, readServerList } from './server-list.js';
+
+/**
+ * The server lines with which a server starts standalone: none, or one. Null: it starts as a member of an ensemble, or not at all.
+ * With `standaloneEnabled=false`, one line is an ensemble.
+ */
+export function standaloneLines({ text, format }: ListFile): readonly ListedServer[] | null {
+  const list = readServerList(text, format);
+  const isAlone = list.kind === 'list' && list.servers.length <= 1 && format.isNeverStandalone !== true;
+  return isAlone ? list.servers : null;
+}
+
+/**
+ * The standalone server of a cluster with one member. It ignores `myid`, so its id is that of its line, or else that of the cluster
+ * file. Null: the host is not that member, or its file is that of an ensemble. A new member can have a file without server lines too,
+ * from its package.
+ */
+export function standaloneMember({ ensemble }: Cluster, address: Address, file: ListFile): Member | null {
+  const [only, ...others] = ensemble;
+  const lines = only?.address === address && others.length === 0 ? standaloneLines(file) : null;
+  return only === undefined || lines === null ? null : { id: lines[0]?.id ?? only.id, address };
+}
+
+/** In ticks, as in ZooKeeper's `zoo_sample.cfg`. A member of an ensemble does not start without them. */
+const usualLimits = { initLimit: 10, syncLimit: 5 };
+
+/** The `zoo.cfg` with the limits that it lacks. `tickTime` stays as it is, because the timeouts of sessions depend on it. */
+export function withEnsembleLimits({ zookeeper }: Cluster, zooCfg: string): string {
+  const present = settingsIn(zooCfg);
+  const lacking = Object.entries(usualLimits)
+    .filter(([key]) => !present.has(key))
+    .map(([key, usual]) => [key, String(zookeeper.settings[key] ?? usual)] as const);
+  return withSettings(zooCfg, Object.fromEntries(lacking));
+}

@@ -1,0 +1,134 @@
+// Tests the hosts of new members while a single server still serves. A standalone server accepts no observer, so no seed can do that.
+//
+// Each new host starts its server as a seed would, with its own service and files, and under an id that no server list contains. The
+// server finds no leader and copies nothing. It is stopped again, and its files stay: if a reboot starts it, it has no vote. So files
+// that were prepared by hand can't make a quorum of empty servers either. `install` takes the files over, and a rollback removes them.
+
+import { type Outcome, type Platform, stampOf } from '../../../engine/ports/platform.js';
+import type { RunTasks, Task, TaskContext } from '../../../engine/ports/task.js';
+import { seedIdOf } from '../../../engine/steps/action-for.js';
+import { type Address, addressesIn, idOf, noObservers } from '../../../model/ensemble.js';
+import { formatList } from '../../../model/wording.js';
+import type { Plan, Stage } from '../../../planner/plan.js';
+import type { Transport } from '../../../remote/transport.js';
+import { networkFault, obstacleOn } from '../../hosts/blocked-ports.js';
+import { failed } from '../../outcome.js';
+import type { Cluster, ClusterHosts } from '../cluster-file.js';
+import { portsAt } from '../host/host-view.js';
+import { observeSeed } from '../host/observe-seed.js';
+import { zookeeperPlatform } from '../platform.js';
+import { openPeerPorts, wayBetween } from '../preflight/check-network.js';
+
+/** An empty server answers after a few seconds, also on a busy host. */
+const startLimitMs = 60_000;
+const pollMs = 500;
+
+/** One task before the stage that adds members to a single server. None for all other plans. */
+export function trialTasks(cluster: Cluster, transport: Transport, plan: Plan): RunTasks {
+  const first = plan.from.length === 1 ? plan.stages.find(({ fresh }) => fresh.length > 0) : undefined;
+  const { from: observers } = plan.observers ?? noObservers;
+  // An observer that becomes a voter has tested its host.
+  const fresh = first?.fresh.filter((address) => idOf(observers, address) === undefined) ?? [];
+  const tasks =
+    first?.method === 'restart' && fresh.length > 0
+      ? [trialTask(cluster, transport, plan, first, fresh)]
+      : [];
+  return {
+    beforeRun: () => [],
+    // The stage of a rollback can have the same number, but it has no new members.
+    beforeStage: (stage) => (stage.number === first?.number && stage.fresh.length > 0 ? tasks : []),
+    afterStage: () => [],
+    afterRun: () => [],
+  };
+}
+
+function trialTask(
+  cluster: Cluster,
+  transport: Transport,
+  plan: Plan,
+  stage: Stage,
+  fresh: readonly Address[],
+): Task {
+  const platform = zookeeperPlatform(cluster, transport);
+  const evidence: string[] = [];
+  const tested = new Set<Address>();
+  return {
+    id: `${stage.number}.trial`,
+    kind: 'preflight',
+    sentence: `test ${formatList(fresh)} with a server that has no vote, while ${formatList(addressesIn(stage.from))} still serves`,
+    look: () => Promise.resolve({ kind: tested.size === fresh.length ? 'done' : 'to-do', evidence }),
+    perform: async (context) => {
+      const hosts = { cluster, transport, signal: context.signal };
+      for (const address of fresh.filter((one) => !tested.has(one))) {
+        context.progress({ kind: 'note', text: `starting a server without a vote on ${address}` });
+        const outcome = await testHost({ hosts, platform, context, stage, address }, plan);
+        if (outcome.kind !== 'done') return outcome;
+        tested.add(address);
+        evidence.push(`${address}: its server started, answered, and was reached by the other hosts`);
+      }
+      return { kind: 'done', evidence };
+    },
+  };
+}
+
+interface Trial {
+  readonly hosts: ClusterHosts;
+  readonly platform: Platform;
+  readonly context: TaskContext;
+  readonly stage: Stage;
+  readonly address: Address;
+}
+
+async function testHost(trial: Trial, plan: Plan): Promise<Outcome> {
+  const { platform, context, stage, address } = trial;
+  const started = await platform.perform(
+    {
+      kind: 'seed',
+      address,
+      id: seedIdOf(address, stage, plan, plan.observers?.from ?? []),
+      ensemble: stage.ensemble.filter((member) => member.address !== address),
+      target: stage.ensemble,
+      stamp: stampOf(context.run, stage.number),
+      leftovers: 'refuse',
+    },
+    context,
+  );
+  if (started.kind !== 'done') return started;
+  const fault = (await startFault(trial)) ?? (await reachFault(trial));
+  // Also after a fault, so that a supervisor does not start the server again and again.
+  const stopped = await platform.perform({ kind: 'stop', address }, context);
+  return fault ?? stopped;
+}
+
+/** Null: the server answers at its client port. It has read its files and written to its folders by then. */
+async function startFault({ hosts, platform, context, address }: Trial): Promise<Outcome | null> {
+  const { signal } = context;
+  const until = context.elapsedMs() + startLimitMs;
+  for (;;) {
+    const { port, isStatusUnknown, evidence } = await platform.observeService(address, signal);
+    if (port === 'open' && isStatusUnknown !== true) return null;
+    const host = await platform.observeHost(address, signal);
+    const hasEnded = host.kind === 'observed' && !host.running;
+    if (hasEnded || signal.aborted || context.elapsedMs() > until)
+      return failed(
+        `the server on ${address} ${hasEnded ? 'has ended after its start' : `does not answer: ${evidence}`}`,
+        `read the log of the server on ${address} and correct what it reports`,
+        (await observeSeed(hosts, address, address))?.logs ?? [],
+      );
+    await context.sleep(pollMs, signal);
+  }
+}
+
+/** Null: the other hosts reach its election port. Only a port that listens shows a firewall that refuses connections. */
+async function reachFault({ hosts, context, stage, address: to }: Trial): Promise<Outcome | null> {
+  const { quorumPort, electionPort } = portsAt(hosts.cluster, to);
+  const ports = [quorumPort, electionPort];
+  for (const from of addressesIn(stage.ensemble).filter((address) => address !== to)) {
+    const way = wayBetween(hosts.cluster, from, to, [electionPort]);
+    const obstacle = await obstacleOn(hosts, way, ports, context.sleep);
+    const remedy = `${openPeerPorts(ports)}, and check that ${to} does not resolve its own name to a loopback address`;
+    const [fault] = networkFault({ from, to }, obstacle, remedy);
+    if (fault !== undefined && fault.isHint !== true) return failed(`${from} ${fault.seen}`, fault.remedy);
+  }
+  return null;
+}
