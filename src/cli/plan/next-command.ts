@@ -41,7 +41,7 @@ function commandLine(name: string, command: Command, more: readonly string[] = [
   const given = [command, command.parent ?? command].flatMap((level) =>
     level.options
       .filter((option) => level.getOptionValueSource(option.attributeName()) === 'cli')
-      .filter((option) => !omitted.includes(option.attributeName()))
+      .filter((option) => !option.hidden && !omitted.includes(option.attributeName()))
       .flatMap((option) => wordsOf(option.long ?? '', level.getOptionValue(option.attributeName()))),
   );
   const files = name === command.name() ? command.args : [];
