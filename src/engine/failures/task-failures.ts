@@ -6,7 +6,7 @@ import type { FailureEntry } from './failure.js';
 export const taskFailures: Readonly<Record<TaskKind, FailureEntry>> = {
   preflight: {
     meaning:
-      'The hosts are not ready. Nothing was changed. Checked on each host: the server list of `zoo.cfg`, folders, space, service commands, ports, Java. On DC/OS: state, clock, space and version of each master and agent, and genconf.',
+      'The hosts are not ready. No member was changed. Checked on each host: the server list of `zoo.cfg`, folders, space, service commands, ports, Java. Before a single server grows, each new host also starts a server without a vote. On DC/OS: state, clock, space and version of each master and agent, and genconf.',
     cause:
       'A host lacks something that a later step needs, the cluster was not healthy before the change, or the cluster file is wrong.',
     responsible: 'operator',

@@ -35,7 +35,9 @@ export function serverListTasks(
       const lists = hosts.flatMap((host) => {
         if (host.kind === 'unknown' || host.files === null) return [];
         const list = listOf(cluster, host.address, host.files);
-        return list.kind === 'list' ? [{ host: host.address, ...list }] : [];
+        // The file of a standalone server needs no line.
+        const ensemble = host.ensemble ?? [];
+        return list.kind === 'list' ? [{ host: host.address, ...list, ensemble }] : [];
       });
       const others = lists.filter(({ ensemble }) => !sameEnsemble(ensemble, reached));
       if (others.length > 0)

@@ -118,8 +118,8 @@ export function withList(owner: Address, files: ServerFiles, list: NewList): New
   const { path } = file;
   const next = { path, text: written.text };
   const listed = { ...files, ...(file.format.file === 'static' ? { zooCfg: next } : { dynamic: next }) };
-  // In a larger cluster, a file without lines is that of a new member, which has the limits of the others.
-  if (!isGrowing || list.cluster.ensemble.length > 1) return { kind: 'files', files: listed };
+  // A file that was prepared for a new member of a single server can lack the limits too.
+  if (list.cluster.ensemble.length > 1 || list.ensemble.length === 1) return { kind: 'files', files: listed };
   const zooCfg = { ...listed.zooCfg, text: withEnsembleLimits(list.cluster, listed.zooCfg.text) };
   return { kind: 'files', files: { ...listed, zooCfg } };
 }

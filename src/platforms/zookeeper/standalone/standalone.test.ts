@@ -67,6 +67,10 @@ describe('its file', () => {
     expect(written(`${limits}server.1=localhost:2888:3888;2181\n`)).toBe(`${limits}${lines(';2181')}`);
   });
 
+  test('a list that was prepared by hand gets the limits too', () => {
+    expect(written(lines())).toBe(`${lines()}initLimit=10\nsyncLimit=5\n`);
+  });
+
   test('stays as it is in a restart', () => {
     expect(written(kafka, cluster.ensemble)).toBe(kafka);
   });
