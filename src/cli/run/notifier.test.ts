@@ -1,6 +1,7 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import MarkdownIt from 'markdown-it';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { notificationServer } from '../../../test/support/network/local-servers.js';
 import type { JournalRecord } from '../../engine/journal/events.js';
@@ -64,6 +65,19 @@ function play(people: ReturnType<typeof notifier>): void {
 
 const warn = (text: string): void => void warnings.push(text);
 const stopped = { kind: 'paused', reason: 'as the journal says' } as const;
+
+test('a notification has its text also as Markdown that shows the same', async () => {
+  const cluster = '*west* <b>';
+  records = records.slice(0, 1).map((record) => ({ ...record, cluster }));
+  const file = join(folder, 'sent');
+  const people = notifier([{ kind: 'command', command: `cat >'${file}'` }], 'ada', warn, patience);
+  play(people);
+  await people.end(stopped);
+  const { text, markdown = '' } = notificationSchema.parse(JSON.parse(await readFile(file, 'utf8')));
+  const renderer = new MarkdownIt({ html: true });
+  expect(text).toContain(cluster);
+  expect(renderer.renderInline(markdown)).toBe(renderer.utils.escapeHtml(text));
+});
 
 describe('a URL', () => {
   test('that fails twice gets each notification once, in order, and nothing that was seen on hosts', async () => {

@@ -12,6 +12,9 @@ import { type Notification, notificationOf } from '../../engine/ports/notificati
 import { failureSummarySchema } from '../../engine/failures/failure.js';
 import type { RunState } from '../../engine/run-state.js';
 import type { SessionEnd } from '../../engine/session.js';
+import { settingsOf } from '../../output/plan/wording.js';
+import { valueMarker } from '../../output/text/exact-text.js';
+import { lineMarkdown } from '../../output/text/markdown-line.js';
 import { type Limit, withLimit } from '../../time/limit.js';
 
 /** A notification that fails gives a warning only. */
@@ -37,14 +40,18 @@ export function notifier(
   const stop = new AbortController();
   const queues = recipients.map((recipient) => queueFor(recipient, stop.signal, warn, retries));
   let last: Notification | null = null;
+  let settings: readonly string[] = [];
   const tell = (notification: Notification): void => {
     last = notification;
-    for (const queue of queues) queue.add(notification);
+    const markdown = lineMarkdown(valueMarker(settings)(notification.text));
+    for (const queue of queues) queue.add({ ...notification, markdown });
   };
   return {
     onRecord: (record, state) => {
       const notification = notificationOf(record, state, by);
-      if (notification !== null) tell(notification);
+      if (notification === null) return;
+      settings = settingsOf(state.plan.stages);
+      tell(notification);
     },
     end: async (end) => {
       const open = unfinished(last, end);

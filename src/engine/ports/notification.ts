@@ -19,6 +19,8 @@ export const notificationSchema = z.object({
   at: z.iso.datetime(),
   /** Everything in one line, for people. */
   text: z.string(),
+  /** The same line for a chat that renders Markdown. Succession 0.1.0 did not send it. */
+  markdown: z.string().optional(),
   run: z.string(),
   purpose: purposeSchema,
   cluster: z.string(),

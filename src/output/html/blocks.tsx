@@ -12,6 +12,7 @@ import {
   spansOf,
   type TableBlock,
 } from '../text/document.js';
+import { withCodeSpans } from '../text/exact-text.js';
 
 /** All blocks, one after the other. */
 export function Blocks({ blocks }: { readonly blocks: readonly Block[] }): JSX.Element {
@@ -154,8 +155,9 @@ function Line({ text }: { readonly text: Inline }): JSX.Element {
 }
 
 function withCode(text: string): ComponentChildren {
-  // oxlint-disable-next-line no-restricted-properties -- Markdown marks code
-  return text.split('`').map((part, index) => (index % 2 === 1 ? <code key={index}>{part}</code> : part));
+  return withCodeSpans(text).map((part, index) =>
+    typeof part === 'string' ? part : <code key={index}>{part.text}</code>,
+  );
 }
 
 function SpanElement({ part: { style, text } }: { readonly part: Span }): JSX.Element {

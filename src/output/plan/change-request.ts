@@ -14,6 +14,7 @@ import {
   span,
   table,
 } from '../text/document.js';
+import { withValuesAsCode } from '../text/exact-text.js';
 import { findingList, findingsSection } from './findings.js';
 import { planFingerprint } from './fingerprint.js';
 import {
@@ -33,6 +34,7 @@ import {
   onlyRestarts,
   planTitle,
   serverRows,
+  settingsOf,
   settingWords,
   unavailableBasis,
 } from './wording.js';
@@ -41,7 +43,7 @@ import {
 export function changeRequest(plan: Plan, measured: MeasuredTimes | null): Document {
   const { stages } = plan;
   const facts = planFacts(plan, measured);
-  return {
+  const document: Document = {
     title: `Change request: ${planTitle(plan)}`,
     blocks: [
       ...(facts.length === 0 ? [] : [{ kind: 'facts' as const, facts }]),
@@ -71,6 +73,8 @@ export function changeRequest(plan: Plan, measured: MeasuredTimes | null): Docum
       ),
     ],
   };
+  const commands = stages.flatMap(({ whileStopped }) => whileStopped ?? []);
+  return withValuesAsCode(document, [...commands, ...settingsOf(stages)]);
 }
 
 /** The findings of the planner, and what can go wrong during the run. */

@@ -63,6 +63,14 @@ function upgradeSettingWords(stages: Plan['stages']): string {
   return newSettingWords(Object.fromEntries(all.filter(([key]) => key !== trustsEmptyKey)));
 }
 
+/** All lines that the stages write into `zoo.cfg`, as `KEY=VALUE`. */
+export function settingsOf(stages: Plan['stages']): readonly string[] {
+  const lines = stages.flatMap(({ settings = {} }) =>
+    Object.entries(settings).map(([key, value]) => `${key}=${value}`),
+  );
+  return [...new Set(lines)];
+}
+
 /** The versions of an upgrade, the present one first. Empty for other plans. */
 export function versionsOf(stages: Plan['stages']): readonly string[] {
   return [...new Set(stages.flatMap(({ upgrade }) => (upgrade ? [upgrade.from, upgrade.to] : [])))];

@@ -13,7 +13,7 @@ import {
 } from '../../engine/run-state.js';
 import { stageChange } from '../../planner/wording.js';
 import { type EnsemblePicture, pictureNow } from '../dashboard/ensemble-picture.js';
-import { changeWords } from '../plan/wording.js';
+import { changeWords, settingsOf } from '../plan/wording.js';
 import { causesOf, type TimedWork, timedWork, type TimeSpan } from './timed-work.js';
 import type {
   AvailabilityReport,
@@ -61,6 +61,7 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
   const begun = first?.kind === 'run-started' ? first : null;
   const planned = begun?.plan ?? state.plan;
   const picture = pictureNow(state, null);
+  const settings = settingsOf(planned.stages);
   const summary: ReportBody = {
     schema: 'succession.report/1',
     run: state.run,
@@ -68,6 +69,7 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
     cluster: state.cluster,
     platform: state.plan.platform,
     change: `${state.undoes === null ? '' : `roll back stage ${state.undoes} of the plan to `}${changeWords(planned)}`,
+    ...(settings.length === 0 ? {} : { settings }),
     program: begun?.version ?? '',
     ...(begun?.commit === undefined ? {} : { commit: begun.commit }),
     by: state.by,

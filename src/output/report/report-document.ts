@@ -7,6 +7,7 @@ import { corrections, nextCommands, openRun } from '../status/failure-text.js';
 import { documentMarkdown } from '../text/document-markdown.js';
 import { documentPieces } from '../text/document-text.js';
 import { type Document, list, paragraph, reference, type Section, section, span } from '../text/document.js';
+import { hostText, withValuesAsCode } from '../text/exact-text.js';
 import type { Palette } from '../text/palette.js';
 import { buildReportBody, type ReportSources } from './report-body.js';
 import { reportFacts } from './report-facts.js';
@@ -41,7 +42,7 @@ export function reportDocument(
   maxSteps: number = stepsInFile,
 ): Document {
   const { purpose, status, change } = report;
-  return {
+  const document: Document = {
     title:
       purpose === 'apply' ? `${reportTitle(report)}: ${status}` : `${capital(purpose)} ${status}: ${change}`,
     blocks: [
@@ -61,6 +62,7 @@ export function reportDocument(
       ...(extent === 'full' ? referenceSections(report, maxSteps) : []),
     ],
   };
+  return withValuesAsCode(document, report.settings ?? []);
 }
 
 function referenceSections(report: RunReport, maxSteps: number): readonly Section[] {
@@ -119,7 +121,7 @@ function failureSection(report: RunReport): readonly Section[] {
       ...commands.map(({ command, purpose }) => [`${capital(purpose)}: `, span('code', command)]),
     ]),
     paragraph([span('strong', 'Expected'), `: ${failure.expected}`]),
-    { kind: 'details', title: 'Seen', blocks: [list(seenLines(failure))] },
+    { kind: 'details', title: 'Seen', blocks: [list(seenLines(failure).map(hostText))] },
   );
   return one === undefined ? [] : [{ ...one, picture: 'failure' }];
 }

@@ -13,6 +13,7 @@ import {
   span,
   table,
 } from '../text/document.js';
+import { hostText } from '../text/exact-text.js';
 import { duration } from '../../model/duration.js';
 import type { ReportBody } from './report.js';
 import { timedWork } from './timed-work.js';
@@ -135,7 +136,7 @@ export function tasksSection({ tasks }: RunReport): readonly Section[] {
         task.sentence,
       ]),
     ),
-    evidenceBlock(tasks.map(({ id, evidence }) => ({ text: id, more: evidence }))),
+    evidenceBlock(tasks.map(({ id, evidence }) => ({ text: id, more: evidence.map(hostText) }))),
   );
 }
 
@@ -176,7 +177,10 @@ export function stepsSection({ stages, run }: RunReport, maxSteps: number): read
       ]),
     ),
     evidenceBlock(
-      all.map((step) => ({ text: `${step.id} ${step.kind} ${step.host}`, more: stepEvidence(step) })),
+      all.map((step) => ({
+        text: `${step.id} ${step.kind} ${step.host}`,
+        more: stepEvidence(step).map(hostText),
+      })),
     ),
   );
 }

@@ -118,6 +118,8 @@ export const reportSchema = z.object({
   platform: z.string(),
   /** `replace 5 of 5 masters`. */
   change: z.string(),
+  /** The lines that the plan writes into `zoo.cfg`, as `KEY=VALUE`. Absent: none. */
+  settings: strings.optional(),
   /** Version of succession that started the run. */
   program: z.string(),
   /** The commit that this version was built from. Absent for a run of Succession 0.1.0. */

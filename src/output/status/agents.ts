@@ -4,6 +4,7 @@ import * as z from 'zod';
 import { agentsLeftSchema } from '../../engine/ports/task-data.js';
 import { countWords } from '../../model/wording.js';
 import { type Document, list, paragraph, section } from '../text/document.js';
+import { hostText } from '../text/exact-text.js';
 
 export const agentsReportSchema = z.object({
   schema: z.literal('succession.agents/1'),
@@ -34,7 +35,7 @@ export function agentsDocument(report: AgentsReport, command: string): Document 
         ? []
         : section(
             'Not done',
-            list(left.map(({ agent, seen }) => `${agent}: ${seen}`)),
+            list(left.map(({ agent, seen }) => hostText(`${agent}: ${seen}`))),
             paragraph(`Finish them: ${command}`),
           ),
   };

@@ -8,7 +8,7 @@ import {
   type FailureEntry,
 } from '../../engine/failures/failure.js';
 import { documentMarkdown } from '../text/document-markdown.js';
-import { type Document, type Section, list, numbered, paragraph, span } from '../text/document.js';
+import { type Section, list, numbered, paragraph, span } from '../text/document.js';
 import { responsibleWords } from './failure-text.js';
 import { runFailures } from '../../engine/failures/run-failures.js';
 import { taskFailures } from '../../engine/failures/task-failures.js';
@@ -44,19 +44,13 @@ export function explanationDocument(code: FailureCode): Section {
 
 /** The whole page. */
 export function failuresPage(): string {
-  const page: Document = {
-    title: 'Why a run stops',
-    blocks: [
-      paragraph(
-        'A stopped run changes nothing more. It prints one of these codes, what it saw, what it expected and what to do. Then [resume it or roll back](../how-to/resume-and-rollback.md). `succession explain CODE` also describes the evidence.',
-      ),
-      paragraph(
-        'The codes are stable (`.failure.code` in the JSON report). The operators of the hosts must act unless the entry names another; `.failure.responsible` has the present case.',
-      ),
-    ],
-    sections: failureCodes.map(pageEntry),
-  };
-  return `<!-- \`npm run docs\` writes this page from src/engine/failures: change it there. -->\n\n${documentMarkdown(page)}`;
+  return [
+    '<!-- `npm run docs` writes this page from src/engine/failures: change it there. -->',
+    '# Why a run stops',
+    'A stopped run changes nothing more. It prints one of these codes, what it saw, what it expected and what to do. Then [resume it or roll back](../how-to/resume-and-rollback.md). `succession explain CODE` also describes the evidence.',
+    'The codes are stable (`.failure.code` in the JSON report). The operators of the hosts must act unless the entry names another; `.failure.responsible` has the present case.',
+    documentMarkdown({ blocks: [], sections: failureCodes.map(pageEntry) }),
+  ].join('\n\n');
 }
 
 /** One entry in as few lines as possible. The run and `succession explain` describe the evidence. */
