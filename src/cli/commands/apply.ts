@@ -31,7 +31,7 @@ import {
 import { detailsOption, EnvironmentCommand } from '../options/environment-command.js';
 import { ignoredKinds, ignoreOption, type NotifyOptions, withNotifyOptions } from '../options/run-options.js';
 import { type NewPlan, planLive, unlistedHosts, withPlannedHosts } from '../plan/live-plan.js';
-import { commandAfterPlan } from '../plan/next-command.js';
+import { commandAfterPlan, confirmedCommand } from '../plan/next-command.js';
 import { printPlan, readPlanFile, showPlan } from '../plan/plan-document.js';
 import { withTrueTasks } from '../plan/true-tasks.js';
 import { planToRun } from '../plan/plan-to-run.js';
@@ -134,7 +134,7 @@ export function applyCommand(host: CommandHost): Command {
         ...unmonitoredWords([...(snapshot?.services.values() ?? [])]),
       ]);
       await showPlan(context, plan, { notes: [...facts], assumesHealth });
-      await askConsent(context.terminal, plan, cluster.name, options);
+      await askConsent(context.terminal, plan, cluster.name, options, confirmedCommand(self, cluster.name));
 
       makeStateFolder(context.home);
       const folder = runFolder(context.home, newRunName(context.terminal.now()));
