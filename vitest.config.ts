@@ -1,8 +1,9 @@
 import { defineConfig } from 'vitest/config';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { longestFirst } from './scripts/suites.mjs';
 import { allCases } from './test/support/all-cases.js';
 
-/** Registers the platforms. */
-const setupFiles = ['src/platforms/registry.ts'];
+const setupFiles = ['src/platforms/registry.ts', 'test/support/property-seed.ts'];
 /** Pure layers without state. */
 const core = 'src/{model,proof,planner,output}/**/*.test.ts';
 /** It replaces a module, so other files must not have loaded it before. */
@@ -25,12 +26,29 @@ const alone = [
   'test/zookeeper-servers/write-probe.test.ts',
 ];
 
+/** In a fresh clone, Vitest knows no times and starts large files first. Then a long file can run alone at the end. */
+class LongestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const sorted = await super.sort(files);
+    const projects = sorted.map(({ project }) => project);
+    return sorted.sort(
+      (a, b) => projects.indexOf(a.project) - projects.indexOf(b.project) || placeOf(a) - placeOf(b),
+    );
+  }
+}
+
+function placeOf({ moduleId }: TestSpecification): number {
+  const place = longestFirst.findIndex((file) => moduleId.endsWith(`/${file}`));
+  return place === -1 ? longestFirst.length : place;
+}
+
 export default defineConfig({
   test: {
     // Vitest leaves one core free, which is half of two.
     maxWorkers: '100%',
     // Many tests start `./bin/succession`.
     globalSetup: 'scripts/build.mjs',
+    sequence: { sequencer: LongestFirst },
     projects: [
       {
         // In one process: half the time.

@@ -1,13 +1,16 @@
 // `npm test`, `npm run test:system` and `npm run test:withstand`: set-up, then checks and tests. `npx vitest run FILE` runs single files.
 
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { randomInt } from 'node:crypto';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
 import { root } from './checkout.mjs';
 import { run } from './jobs.mjs';
 import { setUp } from './setup.mjs';
+import { leftToAll, mainJob } from './suites.mjs';
+import { patternWithout, summaryOf } from './test-summary.mjs';
 import { campaignOf, campaignTable } from './withstand.mjs';
 
 /** @typedef {readonly [name: string, command: readonly string[]]} Check */
@@ -20,11 +23,6 @@ const checks = [
   ['unused code', ['knip', '--no-progress']],
   ['exported names', ['node', 'scripts/check-exports.mjs']],
 ];
-/** One complete replacement on real ZooKeeper servers. */
-const mainJob = 'test/zookeeper-runs/replace.test.ts';
-/** More than an hour together. */
-const long =
-  /^test\/(?:conformance\/servers\/all-scenarios|existing-ensembles\/upgrade|dcos-runs\/(?!replace)[a-z-]+|zookeeper-runs\/(?:kill-observers|secured-reconfigure|upgrade))\.test\.ts$/;
 
 const [suite = '', ...options] = process.argv.slice(2);
 const all = options.length === 1 && options[0] === '--all';
@@ -34,8 +32,11 @@ else if (suite === 'withstand') await testWithstand();
 else {
   const [command, content] =
     suite === 'system'
-      ? ['npm run test:system [-- --all]', 'all other tests, 25 minutes; --all adds every long scenario']
-      : ['npm test', 'checks, unit tests and one replacement on real servers, 6 minutes'];
+      ? [
+          'npm run test:system [-- --all]',
+          'further tests; --all adds the long ones that scripts/suites.mjs lists',
+        ]
+      : ['npm test', 'checks, unit tests and one replacement on real servers'];
   process.stderr.write(`Usage: ${command}\n${content}. For single files: npx vitest run FILE...\n`);
   process.exitCode = options[0] === '--help' ? 0 : 2;
 }
@@ -46,11 +47,11 @@ async function testFast() {
   const failed = [...(await runChecks([types])), ...(await runChecks(checks))];
   if (failed.length > 0) {
     say(`failed: ${failed.join(', ')}`);
-    process.stdout.write(`0 passed, ${failed.length} failed\n`);
+    process.stdout.write(`0 passed, ${failed.length} failed, 0 skipped\n`);
     process.exitCode = 1;
   } else {
     say('unit tests, then one replacement on real ZooKeeper servers');
-    runTests(['src/', mainJob]);
+    runSuite([...testFilesIn('src'), mainJob], false);
   }
 }
 
@@ -91,57 +92,72 @@ function runCheck([program = '', ...args]) {
 async function testSystem() {
   say('set-up');
   await setUp('system');
-  // Its tests take a share of their cases in `npm test`.
-  const folders = ['test', 'tools', ...(all ? ['src/engine'] : [])];
-  const files = folders.flatMap((folder) =>
-    readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((file) => `${folder}/${file}`),
-  );
-  const chosen = files.filter(
-    (file) => file.endsWith('.test.ts') && file !== mainJob && (all || !long.test(file)),
-  );
+  // `npm test` has run src/, but only a share of the cases of src/engine.
+  const files = ['test', 'tools', ...(all ? ['src/engine'] : [])].flatMap(testFilesIn);
   if (all) process.env['SUCCESSION_ALL_CASES'] = '1';
-  say(`${chosen.length} files: Spin, browser, DC/OS lab, real ZooKeeper servers, crashes`);
-  runTests(chosen);
+  say('Spin, browser, DC/OS lab, real ZooKeeper servers, crashes');
+  runSuite(
+    files.filter((file) => file !== mainJob),
+    all,
+  );
 }
 
 async function testWithstand() {
-  const { parts, environment } = campaignOf(options);
+  const { parts, propertyRounds, environment } = campaignOf(options);
   say('set-up');
   await setUp('system');
   Object.assign(process.env, environment);
-  say(`campaign: ${parts.join(', ')}`);
-  runTests(parts, campaignTable);
+  if (parts.length > 0) say(`campaign: ${parts.join(', ')}`);
+  const campaign = parts.length === 0 ? [] : [runVitest(parts)];
+  const withProperties = ['src', 'test', 'tools']
+    .flatMap(testFilesIn)
+    .filter((file) => !file.startsWith('test/withstand/'))
+    .filter((file) => readFileSync(join(root, file), 'utf8').includes('fc.assert('));
+  const properties = Array.from({ length: propertyRounds }, () => {
+    process.env['SUCCESSION_PROPERTY_SEED'] = String(randomInt(2, 1e9));
+    say(
+      `${withProperties.length} files with property tests, SUCCESSION_PROPERTY_SEED=${process.env['SUCCESSION_PROPERTY_SEED']}`,
+    );
+    return runVitest(withProperties);
+  });
+  const runs = [...campaign, ...properties];
+  process.stdout.write(campaignTable(runs.flatMap(({ files }) => files)));
+  finish(runs, []);
 }
 
-/**
- * Runs these files and prints the last line.
- *
- * @param {readonly string[]} files
- * @param {(report: string) => string} summary what comes before that line, from the path of the report
- */
-function runTests(files, summary = () => '') {
+/** @param {string} folder */
+function testFilesIn(folder) {
+  return readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.test.ts'))
+    .map((file) => `${folder}/${file}`);
+}
+
+/** @param {readonly string[]} files @param {boolean} isComplete whether to run what is left to --all too */
+function runSuite(files, isComplete) {
+  const left = isComplete ? [] : leftToAll.filter(({ file }) => files.includes(file));
+  const chosen = files.filter((file) => !left.some((row) => row.file === file && row.tests === undefined));
+  const titles = left.flatMap(({ tests = [] }) => tests);
+  finish([runVitest([...chosen, ...(titles.length === 0 ? [] : ['-t', patternWithout(titles)])])], left);
+}
+
+/** @param {readonly string[]} args @returns {import('./test-summary.mjs').VitestRun} */
+function runVitest(args) {
   const folder = mkdtempSync(join(tmpdir(), 'succession-test-'));
   const report = join(folder, 'report.json');
-  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
-  const status = run(join(root, 'node_modules', '.bin', 'vitest'), ['run', ...reporters, ...files], 1);
-  process.exitCode = status;
-  process.stdout.write(`${summary(report)}${lastLine(report, status)}\n`);
+  process.env['SUCCESSION_TEST_RESULTS'] = report;
+  const reporters = ['--reporter=default', '--reporter=./scripts/test-reporter.mjs'];
+  const status = run(join(root, 'node_modules', '.bin', 'vitest'), ['run', ...reporters, ...args], 1);
+  const files = existsSync(report) ? JSON.parse(readFileSync(report, 'utf8')) : [];
   rmSync(folder, { recursive: true, force: true });
+  return { status, files };
 }
 
-/** A file that did not load has no tests to count: it is one failure. @param {string} report @param {number} status */
-function lastLine(report, status) {
-  try {
-    const { numPassedTests, numFailedTests, testResults } = JSON.parse(readFileSync(report, 'utf8'));
-    const notLoaded = testResults.filter(
-      (/** @type {{ status: string, assertionResults: unknown[] }} */ file) =>
-        file.status === 'failed' && file.assertionResults.length === 0,
-    );
-    const failed = numFailedTests + notLoaded.length;
-    return `${numPassedTests} passed, ${failed === 0 && status !== 0 ? 1 : failed} failed`;
-  } catch {
-    return '0 passed, 1 failed';
-  }
+/** @param {Parameters<typeof summaryOf>} results */
+function finish(...results) {
+  const { text, hasFailed } = summaryOf(...results);
+  say('finished');
+  process.stdout.write(text);
+  process.exitCode = hasFailed ? 1 : 0;
 }
 
 /** @param {string} text */

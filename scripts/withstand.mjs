@@ -1,19 +1,18 @@
 // The options and the table of `npm run test:withstand`.
 
-import { existsSync, readFileSync } from 'node:fs';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 
 const usage = `Usage: npm run test:withstand [-- OPTION... PART...]
-Crashes, faults, two operators and mutated inputs. Tests on real hosts need root.
-  PART               beginning of a path in test/withstand, such as crash or faults/hosts; default: all
+Crashes, faults, two operators, mutated inputs, and all property tests with new seeds. Tests on real hosts need root.
+  PART               beginning of a path in test/withstand, such as crash or faults/hosts, or properties; default: all
   --short            the short form, as in npm run test:system
   --rounds N         N times as many seeds; default: 1
   --first-round N    begin with the seeds of this round; default: 1
 `;
 
 /**
- * The filters for Vitest, and the variables for the tests. Ends the process for a wrong option.
+ * The filters for Vitest, the number of seeds for the property tests, and the variables for the tests. Ends the process for a wrong option.
  *
  * @param {readonly string[]} args
  */
@@ -27,8 +26,11 @@ export function campaignOf(args) {
     });
     const { short, rounds, 'first-round': first } = values;
     if (![rounds, first].every((text) => /^[1-9]\d{0,4}$/.test(text))) throw new Error('no number');
+    const everything = short === true ? [''] : ['', 'properties'];
+    const chosen = positionals.length === 0 ? everything : positionals;
     return {
-      parts: (positionals.length === 0 ? [''] : positionals).map((part) => `test/withstand/${part}`),
+      parts: chosen.filter((part) => part !== 'properties').map((part) => `test/withstand/${part}`),
+      propertyRounds: chosen.includes('properties') ? Number(rounds) : 0,
       environment: {
         SUCCESSION_ALL_CASES: short === true ? '' : '1',
         SUCCESSION_ROUNDS: rounds,
@@ -41,30 +43,28 @@ export function campaignOf(args) {
   }
 }
 
-/** @typedef {{ row: string, tries: number, failures: number, lostWrites: number }} Tally */
-/** @typedef {{ status: string, meta: { tally?: Tally } }} Result */
+/** @typedef {import('./test-reporter.mjs').Tally} Tally */
+/** @typedef {{ status: string, tally?: Tally | undefined }} Result */
 
 /** A test that has failed has at least one failure. @param {Result} result @returns {Tally | []} */
-function tallyOf({ status, meta }) {
-  if (status !== 'failed') return meta.tally ?? [];
-  const { row = 'Other tests that failed', tries = 1, failures = 0, lostWrites = 0 } = meta.tally ?? {};
+function tallyOf({ status, tally }) {
+  if (status !== 'failed') return tally ?? [];
+  const { row = 'Other tests that failed', tries = 1, failures = 0, lostWrites = 0 } = tally ?? {};
   return { row, tries, failures: Math.max(1, failures), lostWrites };
 }
 
-/** Adds up what the tests have counted (`judge` in test/withstand/campaign.ts). @param {string} report of Vitest */
-export function campaignTable(report) {
-  if (!existsSync(report)) return '';
-  /** @type {{ testResults: { status: string, assertionResults: Result[] }[] }} */
-  const { testResults } = JSON.parse(readFileSync(report, 'utf8'));
-  const tallies = testResults.flatMap(({ status, assertionResults: tests }) => {
+/** Adds up what the tests have counted (`judge` in test/withstand/campaign.ts). @param {readonly import('./test-reporter.mjs').FileResult[]} files */
+export function campaignTable(files) {
+  const tallies = files.flatMap(({ status, tests }) => {
     // A file can fail before its first test.
     const isUnseen = status === 'failed' && tests.every((test) => test.status !== 'failed');
-    return [...tests, ...(isUnseen ? [{ status, meta: {} }] : [])].flatMap(tallyOf);
+    return [...tests, ...(isUnseen ? [{ status }] : [])].flatMap(tallyOf);
   });
   const rows = [...new Set(tallies.map(({ row }) => row))].sort().map((row) => {
     /** @param {'tries' | 'failures' | 'lostWrites'} key */
     const sum = (key) => tallies.reduce((total, one) => total + (one.row === row ? one[key] : 0), 0);
     return `| ${row} | ${sum('tries')} | ${sum('failures')} | ${sum('lostWrites')} |\n`;
   });
+  if (rows.length === 0) return '';
   return `| part | tries | failures | lost writes |\n| --- | --- | --- | --- |\n${rows.join('')}\n`;
 }

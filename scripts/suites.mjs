@@ -1,0 +1,109 @@
+// Which tests run by default, and which start first. `npm run test:system` prints its slowest files: tune both lists by them.
+
+/** One complete replacement on real ZooKeeper servers. `npm test` runs it after the tests in src/. */
+export const mainJob = 'test/zookeeper-runs/replace.test.ts';
+
+/**
+ * Without `tests`, the whole file is left out. With `tests`, only those whose name contains one of these texts. The name
+ * of a test begins with the titles of its groups, joined by spaces.
+ *
+ * @typedef {{ file: string, tests?: readonly string[] }} LeftToAll
+ */
+
+/**
+ * What only `npm run test:system -- --all` runs. Every other file runs by default, also a new one. Single cases of a file
+ * can also ask `allCases` (test/support/all-cases.ts).
+ *
+ * These must stay in the default suite: kill -9 and resume, lost writes, the lock, one upgrade, one rollback on DC/OS.
+ *
+ * @type {readonly LeftToAll[]}
+ */
+export const leftToAll = [
+  // DC/OS. By default, one replacement and one rollback run.
+  {
+    file: 'test/dcos-runs/rollback.test.ts',
+    tests: ['kill -9 during the last update, after the new member'],
+  },
+  { file: 'test/dcos-runs/enterprise.test.ts' },
+  { file: 'test/dcos-runs/five-masters.test.ts' },
+  { file: 'test/dcos-runs/new-host.test.ts' },
+  { file: 'test/dcos-runs/resize.test.ts' },
+  { file: 'test/dcos-runs/restart.test.ts' },
+  { file: 'test/dcos-runs/trouble.test.ts' },
+  { file: 'test/dcos-runs/two-dead.test.ts' },
+  { file: 'test/dcos-runs/versions.test.ts' },
+
+  // Upgrades. By default, 3.4.14 goes to 3.9 with a failed command and kill -9.
+  {
+    file: 'test/zookeeper-runs/upgrade.test.ts',
+    tests: [
+      'from 3.4 a command',
+      'from 3.4 no write',
+      'from 3.5 all go back',
+      'from 3.5 after a',
+      'from 3.5 no write',
+    ],
+  },
+  { file: 'test/existing-ensembles/upgrade.test.ts' },
+
+  // Further variants of a change that the default suite also makes on real servers.
+  {
+    file: 'test/existing-ensembles/matrix.test.ts',
+    // By default: systemd with 3.4, zkServer.sh with 3.8 and TLS, and Docker Compose with 3.9.
+    tests: ['docker, ZooKeeper 3.', 'supervisord, ZooKeeper 3.'],
+  },
+  {
+    file: 'test/existing-ensembles/one-host.test.ts',
+    tests: [
+      'three servers on localhost, as in the guide',
+      'an ensemble in containers of one machine is described',
+    ],
+  },
+  { file: 'test/zookeeper-runs/ansible.test.ts' },
+  { file: 'test/zookeeper-runs/change-observers.test.ts' },
+  { file: 'test/zookeeper-runs/files-by-hand.test.ts' },
+  { file: 'test/zookeeper-runs/grow.test.ts' },
+  { file: 'test/zookeeper-runs/kill-observers.test.ts' },
+  { file: 'test/zookeeper-runs/no-commands.test.ts' },
+  { file: 'test/zookeeper-runs/rehearsal.test.ts' },
+  { file: 'test/zookeeper-runs/secured-reconfigure.test.ts' },
+  { file: 'test/zookeeper-runs/terminal.test.ts' },
+  { file: 'test/zookeeper-runs/versions.test.ts' },
+  { file: 'test/zookeeper-servers/bounded-nodes.test.ts' },
+
+  // They compare ZooKeeper with recordings of it, or test other tests. By default, the model meets all recordings.
+  { file: 'test/conformance/servers/all-scenarios.test.ts' },
+  { file: 'test/conformance/servers/few-scenarios.test.ts' },
+  { file: 'test/conformance/mutants.test.ts' },
+
+  // They test the DC/OS lab, which the runs on DC/OS use anyway.
+  { file: 'tools/dcos-lab/commands.test.ts' },
+  { file: 'tools/dcos-lab/stand-ins/exhibitor.test.ts' },
+  { file: 'tools/dcos-lab/stand-ins/mesos.test.ts' },
+];
+
+/** Within their group of vitest.config.ts these files start first, so that no core waits for a long file at the end. */
+export const longestFirst = [
+  // With real servers.
+  'test/dcos-runs/rollback.test.ts',
+  'test/dcos-runs/replace.test.ts',
+  'test/zookeeper-runs/upgrade.test.ts',
+  'test/zookeeper-runs/reconfigure.test.ts',
+  'test/existing-ensembles/new-host-faults.test.ts',
+  'test/zookeeper-runs/faults.test.ts',
+  'test/existing-ensembles/one-host.test.ts',
+  'test/existing-ensembles/failed-inputs.test.ts',
+  'test/browser/dashboard.test.ts',
+  'test/zookeeper-runs/restart.test.ts',
+  'test/zookeeper-runs/kerberos-servers.test.ts',
+  'test/zookeeper-runs/ssh.test.ts',
+  'test/zookeeper-runs/seed.test.ts',
+  'test/zookeeper-runs/member-returns.test.ts',
+  // Without.
+  'test/package.test.ts',
+  'test/agents/fleet.test.ts',
+  'test/withstand/inputs/even-parsers.test.ts',
+  'test/withstand/inputs/odd-parsers.test.ts',
+  'test/spin/spin.test.ts',
+  'test/mutation/mutation.test.ts',
+];

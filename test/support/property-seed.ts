@@ -1,0 +1,20 @@
+// Gives all property tests one seed, so that a commit that passes once passes always. The campaign sets other seeds.
+
+import { relative } from 'node:path';
+import fc from 'fast-check';
+import { beforeEach } from 'vitest';
+
+const given = process.env['SUCCESSION_PROPERTY_SEED'] ?? '1';
+if (!/^\d{1,9}$/.test(given))
+  throw new Error(`SUCCESSION_PROPERTY_SEED must be a number of up to nine digits, not '${given}'`);
+
+fc.configureGlobal({ seed: Number(given) });
+
+beforeEach(({ onTestFailed }) =>
+  onTestFailed(({ task }) => {
+    const file = relative(process.cwd(), task.file.filepath);
+    for (const error of task.result?.errors ?? [])
+      if (error.message.startsWith('Property '))
+        error.message += `\n\nRepeat it: SUCCESSION_PROPERTY_SEED=${given} npx vitest run ${file}`;
+  }),
+);
