@@ -5,12 +5,22 @@ import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { createNode, listChildren, syncServer } from '../../src/clients/zookeeper/client.js';
 import { withConnection } from '../../src/clients/zookeeper/connection.js';
-import { listRuns } from '../../src/engine/journal/run-folder.js';
+import { listRuns, runFolder } from '../../src/engine/journal/run-folder.js';
 import { orderServer, waitServing } from '../../src/lab/processes/lab.js';
+import type { TaskContext } from '../../src/engine/ports/task.js';
+import { planSchema } from '../../src/planner/plan.js';
+import { transportFor } from '../../src/platforms/transport-for.js';
+import { trialTasks } from '../../src/platforms/zookeeper/standalone/trial-task.js';
 import { renderClusterFile } from '../../src/platforms/zookeeper/cluster-file.js';
 import { hostView } from '../../src/platforms/zookeeper/host/host-view.js';
 import { allCases } from '../support/all-cases.js';
-import { beginKilled, type CommandEnd, run, runKilledAtEachRecord } from '../support/commands/command.js';
+import {
+  begin,
+  beginKilled,
+  type CommandEnd,
+  run,
+  runKilledAtEachRecord,
+} from '../support/commands/command.js';
 import { type TestLab, testLab } from '../support/zookeeper/lab.js';
 import { statusIn } from '../support/zookeeper/observer.js';
 import { never } from '../support/zookeeper/temporary-lab.js';
@@ -96,7 +106,9 @@ test('init accepts it, and it grows with all its data, but only with consent', a
 
   const unconfirmed = await run(lab.home, ...apply('--add', zk2, '--add', zk3, '--yes'));
   expect(unconfirmed.status).toBe(2);
-  expect(unconfirmed.err).toContain('--confirm test');
+  expect(unconfirmed.err).toContain(
+    `--add ${zk2},${zk3} --cluster ${lab.lab.clusterFile} --yes --confirm test`,
+  );
   expect(configurationOf(zk1)).toBe(kafkaFile(zk1, 'tickTime=300\n'));
 
   await expectFinished(await run(lab.home, ...grow()), zk1, zk2, zk3);
@@ -179,6 +191,31 @@ describe.runIf(allCases)('further cases', () => {
       expect(configurationOf(address)).toMatch(/^server\.2\d\d=.*:observer$/m);
     await orderServer(lab.lab.directory, 'continue', zk1);
     await expectFinished(await resume(), zk1, zk2, zk3);
+  });
+
+  test('the old server stalls while the first new member starts: the second one gets no vote', async () => {
+    await startStandalone(null);
+    await killAt(`step-acted update ${zk1}`);
+    await orderServer(lab.lab.directory, 'pause', zk1);
+    const resumed = begin(lab.home, ['resume', '-o', 'json']);
+    await resumed.says('"kind":"step-acted"');
+    // zk2 is no quorum by itself, so the run stops at the gate after its start.
+    expect((await resumed.end).status).toBe(4);
+    expect(configurationOf(zk3)).toMatch(/^server\.2\d\d=.*:observer$/m);
+    await orderServer(lab.lab.directory, 'continue', zk1);
+    await expectFinished(await resume(), zk1, zk2, zk3);
+  });
+
+  test('the test of the hosts leaves them alone when the stage has begun without it', async () => {
+    await startStandalone(null);
+    await killAt(`step-acted install ${zk2}`);
+    const [name = ''] = await listRuns(lab.home);
+    const plan = planSchema.parse(JSON.parse(readFileSync(runFolder(lab.home, name).plan, 'utf8')));
+    const { cluster } = lab.lab;
+    const [task] = plan.stages.flatMap((stage) =>
+      trialTasks(cluster, transportFor(cluster), plan).beforeStage(stage),
+    );
+    expect(await task?.look({ signal: never } as TaskContext)).toMatchObject({ kind: 'done' });
   });
 
   test.each([

@@ -4,10 +4,11 @@
 // server finds no leader and copies nothing. It is stopped again, and its files stay: if a reboot starts it, it has no vote. So files
 // that were prepared by hand can't make a quorum of empty servers either. `install` takes the files over, and a rollback removes them.
 
+import { hostUnknown } from '../../../engine/observe/state-failures.js';
 import { type Outcome, type Platform, stampOf } from '../../../engine/ports/platform.js';
-import type { RunTasks, Task, TaskContext } from '../../../engine/ports/task.js';
+import type { RunTasks, Task, TaskContext, TaskReading } from '../../../engine/ports/task.js';
 import { seedIdOf } from '../../../engine/steps/action-for.js';
-import { type Address, addressesIn, idOf, noObservers } from '../../../model/ensemble.js';
+import { type Address, addressesIn, idOf, noObservers, sameEnsemble } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import type { Plan, Stage } from '../../../planner/plan.js';
 import type { Transport } from '../../../remote/transport.js';
@@ -56,7 +57,8 @@ function trialTask(
     id: `${stage.number}.trial`,
     kind: 'preflight',
     sentence: `test ${formatList(fresh)} with a server that has no vote, while ${formatList(addressesIn(stage.from))} still serves`,
-    look: () => Promise.resolve({ kind: tested.size === fresh.length ? 'done' : 'to-do', evidence }),
+    look: async ({ signal }) =>
+      tested.size === fresh.length ? { kind: 'done', evidence } : lookBeforeTest(platform, stage, signal),
     perform: async (context) => {
       const hosts = { cluster, transport, signal: context.signal };
       for (const address of fresh.filter((one) => !tested.has(one))) {
@@ -69,6 +71,24 @@ function trialTask(
       return { kind: 'done', evidence };
     },
   };
+}
+
+/**
+ * A run that an earlier release began has no record of this task, and can be in the middle of the stage. A test would then take the
+ * vote from a new member. The first step of the stage gives the single server its new list.
+ */
+async function lookBeforeTest(
+  platform: Platform,
+  { from }: Stage,
+  signal: AbortSignal,
+): Promise<TaskReading> {
+  for (const { address } of from) {
+    const host = await platform.observeHost(address, signal);
+    if (host.kind === 'unknown') return { kind: 'refused', failure: hostUnknown(address, host.reason) };
+    if (!sameEnsemble(host.ensemble ?? [], from))
+      return { kind: 'done', evidence: [`no host was tested: ${address} has another server list already`] };
+  }
+  return { kind: 'to-do', evidence: [] };
 }
 
 interface Trial {
