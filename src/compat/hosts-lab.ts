@@ -69,10 +69,9 @@ export async function leadToHostsLab(call: HostsLabCall): Promise<boolean> {
 /** The exit status of release db89dd94 when it had no lab. */
 const notAsExpected = 5;
 
-/** The bundle is in dist/. */
-const tool = fileURLToPath(
-  new URL(import.meta.url.endsWith('.ts') ? '../../tools/dcos-lab' : '../tools/dcos-lab', import.meta.url),
-);
+/** This code runs from src/compat/, from dist/, or from a build of a checkout in dist/builds/. */
+const root = fileURLToPath(import.meta.url).replace(/\/(?:src\/compat|dist(?:\/builds\/\w+)?)\/[^/]+$/, '');
+const tool = join(root, 'tools/dcos-lab');
 
 async function forward({ command, folder, isJson, terminal, end }: HostsLabCall): Promise<void> {
   if (!existsSync(join(tool, 'build.mjs'))) {

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import * as z from 'zod';
 import { auditSchema } from '../../engine/journal/address-audit.js';
 import { journalRecordSchema } from '../../engine/journal/events.js';
+import { liveReadingSchema } from '../../engine/journal/live-state.js';
 import { notificationSchema } from '../../engine/ports/notification.js';
 import { replaySchema } from '../../output/plan/replay-document.js';
 import { reportSchema } from '../../output/report/report.js';
@@ -13,6 +14,7 @@ import { statusSchema } from '../../output/status/status.js';
 import { planSchema } from '../../planner/plan.js';
 import { verificationSchema } from '../../planner/verify/verification.js';
 import { runsSchema } from '../commands/runs.js';
+import { availabilitySchema, hostsSchema, labSchema, runSchema } from './view-schemas.js';
 
 const folder = fileURLToPath(new URL('../../../schemas', import.meta.url));
 
@@ -29,6 +31,11 @@ const documentSchemas: Readonly<Record<string, z.ZodType>> = {
   notification: notificationSchema,
   explanation: explanationSchema,
   'journal-record': journalRecordSchema,
+  live: liveReadingSchema,
+  run: runSchema,
+  availability: availabilitySchema,
+  lab: labSchema,
+  hosts: hostsSchema,
 };
 
 /** The text of `schemas/NAME.json`. */

@@ -14,8 +14,11 @@ function serverReport(line: string): JsonObject {
   const mode = /^(?:leader|follower|observer|standalone)\b/.exec(evidence)?.[0] ?? null;
   const zxid = /\bzxid (0x[0-9a-f]{1,16})\b/.exec(evidence)?.[1] ?? null;
   const synced = /\b(\d+) synced followers/.exec(evidence)?.[1];
-  const port =
-    evidence === 'connection refused' ? 'refused' : evidence.startsWith('silent') ? 'silent' : 'open';
+  const port = /^(?:connection )?refused$/.test(evidence)
+    ? 'refused'
+    : evidence.startsWith('silent')
+      ? 'silent'
+      : 'open';
   const isStatusUnknown = port === 'open' && mode === null && !/not serving|no leader/.test(evidence);
   return {
     address,

@@ -1,6 +1,6 @@
 // The generator is a short bash script, and the hosts are folders of this machine.
 
-import { chmod, mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type BootstrapStandIn, bootstrapStandIn } from '../../../../test/support/dcos/bootstrap-stand-in.js';
@@ -9,6 +9,7 @@ import { addressesIn, sortedEnsemble } from '../../../model/ensemble.js';
 import type { Task, TaskContext, TaskReading } from '../../../engine/ports/task.js';
 import type { TaskOutputs } from '../../../engine/ports/task-data.js';
 import { backupTask } from '../databases/backup.js';
+import { sha256 } from './configuration-job.js';
 import { configureTask } from './configure.js';
 
 const before = sortedEnsemble(['10.0.0.1', '10.0.0.2', '10.0.0.3']);
@@ -102,6 +103,27 @@ describe('configureTask', () => {
       kind: 'done',
       outputs: { configuration: { masters: ['10.0.0.1', '10.0.0.2', '10.0.0.3'], package: old } },
     });
+  });
+
+  test('uses the state and the copy of config.yaml that release db89dd94 left', async () => {
+    const old = await standIn.generate();
+    for (const address of ['10.0.0.1', '10.0.0.2']) await standIn.runsWith(address, old, before);
+    await taskFor(forward).perform();
+    const made = configurationOf(await taskFor(forward).look());
+    const { upgradeUrl, installUrl, package: configurationPackage, previous } = made;
+    const configSha = sha256(text(4));
+    const former = { previousPackage: previous.package, previousUrl: previous.upgradeUrl };
+    const state = { configSha, upgradeUrl, installUrl, configurationPackage, ...former };
+    const stateFile = standIn.on('10.0.0.9', 'state/r1-1.configure.json');
+    await rm(stateFile);
+    await writeFile(stateFile, JSON.stringify(state));
+    const copy = standIn.path('genconf/config.yaml.succession-r1-1');
+    await rename(`${copy}.configure`, copy);
+
+    expect(configurationOf(await taskFor(forward).look())).toEqual(made);
+    await standIn.runsWith('10.0.0.1', made.package, after);
+    expect(await taskFor(backward).perform()).toMatchObject({ kind: 'done' });
+    expect(await readFile(config(), 'utf8')).toBe(text(3));
   });
 
   test('refuses other changes in genconf, and names masters that can not be compared', async () => {

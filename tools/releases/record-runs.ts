@@ -1,0 +1,173 @@
+// Records real runs of a release: on ZooKeeper servers of this machine, and on the lab of DC/OS hosts.
+
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import {
+  checkout,
+  expectStatus,
+  killAt,
+  newestRun,
+  type Place,
+  type Release,
+  run,
+  stage,
+  store,
+  storeArchive,
+} from './release.js';
+
+const json = ['--output', 'json'];
+
+/** An empty state folder. */
+export function freshPlace(release: Release, name: string): Place {
+  const home = join(stage, name);
+  rmSync(home, { recursive: true, force: true });
+  mkdirSync(home, { recursive: true });
+  return { release, home };
+}
+
+/** Stores the newest run as it is now, with what the release itself reports about it, and `more` of the state folder. */
+async function storeRun(place: Place, name: string, more: readonly string[] = []): Promise<void> {
+  const folder = newestRun(place);
+  writeFileSync(join(place.home, 'show.json'), (await run(place, ['show', basename(folder), ...json])).out);
+  writeFileSync(join(place.home, 'runs.json'), await expectStatus(place, 0, 'runs', ...json));
+  storeArchive(place.release, `runs/${name}`, place.home, [folder, 'show.json', 'runs.json', ...more]);
+}
+
+/** Plans on a live cluster. Stores the cluster file, the plan, and the status before the change. */
+async function planLive(place: Place, name: string, cluster: string, ...change: string[]): Promise<void> {
+  store(place.release, `clusters/${name}.yaml`, readFileSync(cluster, 'utf8'));
+  const status = await expectStatus(place, 0, 'status', '--cluster', cluster, ...json);
+  store(place.release, `outputs/${name}-status.json`, status);
+  const plan = await expectStatus(place, 0, 'plan', '--cluster', cluster, ...change, ...json);
+  store(place.release, `plans/${name}.json`, plan);
+  writeFileSync(join(place.home, 'plan.json'), plan);
+}
+
+/** After this record the outgoing member is stopped and fenced, and the new member is not yet a voter. */
+const afterFence = /"kind":"fence".*\n.*"kind":"step-acted"/;
+
+/** One replacement that is killed, stopped and finished; a second one that is paused at an approval and rolled back. */
+export async function recordPlainRuns(release: Release): Promise<void> {
+  const place = freshPlace(release, 'plain');
+  const lab = 'labs/default';
+  const cluster = join(place.home, lab, 'cluster.yaml');
+  const apply = ['apply', 'plan.json', '--cluster', cluster, '--yes'];
+  const members = ['--platform', 'zookeeper', '--current', '10.0.0.1,10.0.0.2,10.0.0.3'];
+  try {
+    const spares = ['--spare', '10.0.0.4', '--spare', '10.0.0.5'];
+    const up = await expectStatus(place, 0, 'lab', 'up', ...members, ...spares, '--tick', '500', ...json);
+    store(release, 'outputs/lab.json', up);
+    await planLive(place, 'plain-lab', cluster, '--replace', '10.0.0.1=10.0.0.4');
+    await killAt(place, afterFence, ...apply);
+    const hosts = readdirSync(join(place.home, lab, 'hosts')).flatMap((address) =>
+      readdirSync(join(place.home, lab, 'hosts', address))
+        // The lab writes `ctl` for its own daemon. Logs of servers have the environment of this machine.
+        .filter((name) => name !== 'ctl' && name !== 'logs')
+        .map((name) => join(lab, 'hosts', address, name)),
+    );
+    await storeRun(place, 'plain-killed', [join(lab, 'cluster.yaml'), ...hosts]);
+
+    // Without its service commands, the host of the new member can't be observed.
+    const commands = join(place.home, lab, 'hosts/10.0.0.4/ctl');
+    renameSync(commands, `${commands}.away`);
+    await expectStatus(place, 4, 'resume');
+    await storeRun(place, 'plain-stopped');
+    renameSync(`${commands}.away`, commands);
+    await expectStatus(place, 0, 'resume');
+    await storeRun(place, 'plain-finished');
+
+    const plan = ['plan', '--cluster', cluster, '--replace', '10.0.0.2=10.0.0.5', ...json];
+    writeFileSync(join(place.home, 'plan.json'), await expectStatus(place, 0, ...plan));
+    const approving = run(place, [...apply, '--approve', 'steps']);
+    await answer(place, '--yes');
+    await answer(place, '--no');
+    await approving;
+    await storeRun(place, 'plain-paused');
+    await expectStatus(place, 0, 'rollback');
+    await storeRun(place, 'plain-rolled-back');
+  } finally {
+    await run(place, ['lab', 'down']);
+  }
+}
+
+/** Answers the next question of the running run. */
+async function answer(place: Place, decision: '--yes' | '--no'): Promise<void> {
+  for (let tries = 0; tries < 200; tries += 1) {
+    const journal = join(place.home, newestRun(place), 'journal.jsonl');
+    const last =
+      (existsSync(journal) ? readFileSync(journal, 'utf8') : '').trimEnd().split('\n').at(-1) ?? '';
+    if (/"kind":"approval-(wanted|requested)"/.test(last) && last !== answered) {
+      answered = last;
+      await expectStatus(place, 0, 'approve', decision);
+      return;
+    }
+    await new Promise((wake) => setTimeout(wake, 500));
+  }
+  throw new Error('The run asked for no approval.');
+}
+let answered = '';
+
+/** A simulation with injected faults, which make the run leave its plan. */
+export async function recordSimulation(release: Release): Promise<void> {
+  const place = freshPlace(release, 'simulation');
+  const change = [
+    '--current',
+    '10.0.0.1,10.0.0.2,10.0.0.3,10.0.0.4,10.0.0.5',
+    '--replace',
+    '10.0.0.5=10.0.0.6',
+  ];
+  const simulate = ['--simulate', '--seed', '3', '--simulate-faults', '3', '--pause', '1000'];
+  await run(place, ['rehearse', ...change, ...simulate]);
+  await storeRun(place, 'simulation');
+}
+
+const dcosLab = {
+  schema: 'succession.hosts-lab/1',
+  name: 'sample',
+  dcos: { version: '1.13.9', variant: 'enterprise', security: 'permissive' },
+  bootstrap: '172.31.16.198',
+  masters: ['172.31.27.11', '172.31.27.13', '172.31.27.15'],
+  spares: ['172.31.27.12', '172.31.27.14', '172.31.27.16'],
+  agents: { private: ['172.31.20.11'] },
+  dns: { names: ['masters.sample.example'] },
+  timing: { exhibitorCheckMs: 2000, bootstrapRetryMs: 2500, mesosRetryMs: 2500, mesosPingMs: 1000 },
+};
+
+/** One replacement of a master that is killed, stopped by a host that is off, and finished. `ignore`: the release's name of that option. */
+export async function recordDcosRuns(release: Release, ignore: string, keepsLab: boolean): Promise<void> {
+  const { home } = freshPlace(release, 'dcos');
+  const folder = join(home, 'lab');
+  const lab = [process.execPath, join(checkout, 'tools/dcos-lab/dist/dcos-lab.mjs'), '--lab', folder];
+  const order = (...words: string[]): void =>
+    void execFileSync(process.execPath, [...lab.slice(1), ...words], { stdio: 'inherit' });
+  const place = { release, home, enter: [...lab, 'run', '--'] };
+  execFileSync(process.execPath, [join(checkout, 'tools/dcos-lab/build.mjs')]);
+  writeFileSync(join(home, 'lab.yaml'), JSON.stringify(dcosLab));
+  try {
+    order('up', join(home, 'lab.yaml'));
+    const cluster = join(folder, 'succession.yaml');
+    const short = 'settleMs: 3000\nsoakMs: 2000';
+    writeFileSync(cluster, readFileSync(cluster, 'utf8').replace(/^soakMs: .*$/m, short));
+    const ssh = ['--ssh-config', join(folder, 'ssh_config'), '--ssh-user', 'core', '--sudo', 'passwordless'];
+    const bootstrap = ['--bootstrap', dcosLab.bootstrap, '--directory', '/root/dcos'];
+    await expectStatus(place, 0, 'init', ...bootstrap, ...ssh, '--output-file', 'init.yaml');
+    store(release, 'clusters/dcos-init.yaml', readFileSync(join(home, 'init.yaml'), 'utf8'));
+    const login = ['ssh', '-F', join(folder, 'ssh_config'), 'root@172.31.20.11'];
+    order('run', '--', ...login, 'echo 172.31.27.11 master >> /etc/hosts');
+    store(release, 'outputs/audit.json', (await run(place, ['audit', '--cluster', cluster, ...json])).out);
+
+    await planLive(place, 'dcos-lab', cluster, '--replace', '172.31.27.11=172.31.27.12');
+    const apply = ['apply', 'plan.json', '--cluster', cluster, '--yes', '--confirm', dcosLab.name];
+    await killAt(place, afterFence, ...apply, ignore, 'audit');
+    await storeRun(place, 'dcos-killed');
+    order('stop', '172.31.27.12');
+    await expectStatus(place, 4, 'resume');
+    await storeRun(place, 'dcos-stopped');
+    order('start', '172.31.27.12');
+    await expectStatus(place, 0, 'resume', ignore, 'audit');
+    await storeRun(place, 'dcos-finished');
+  } finally {
+    if (!keepsLab) order('down');
+  }
+}
