@@ -216,7 +216,8 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
     evidence: 'The last member that was tried, and the error of the connection.',
     remedy: [
       'If the message names a login or an access list, correct that in the cluster file.',
-      '`succession status --cluster FILE` names the members that do not serve, and closed ports. Start the members, or open the ports.',
+      '`succession status --cluster FILE` names the members that do not serve, and closed ports. Start the members that still have their data, or open the ports.',
+      emptyQuorumWarning,
       'Resume.',
       'Without a quorum a run continues only in the folder where its last process worked. For a copy of that folder, first make sure that no other process works on the run, then `succession resume RUN --force`.',
     ],

@@ -95,7 +95,7 @@ describe('install', () => {
     const outcome = await platform.perform(install, actionContext(never));
     if (outcome.kind !== 'failed') throw new Error(outcome.kind);
     expect(outcome.reason).toContain(join(home(newMember), 'data'));
-    expect(outcome.remedy).toContain('empty');
+    expect(outcome.remedy).toMatch(/^check the name.*Only if no ensemble/);
     expect(readFileSync(log, 'utf8')).toBe('precious');
     expect(readdirSync(home(newMember))).toEqual(['data']);
   });
