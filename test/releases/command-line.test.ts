@@ -109,7 +109,7 @@ describe('the lab of DC/OS hosts', () => {
     const home = scratchFolder();
     writeFileSync(join(home, 'hosts.yaml'), 'schema: succession.hosts-lab/1\nmasters: none\n');
     const up = await start([bin, 'lab', 'up', '--hosts', join(home, 'hosts.yaml'), '--bare'], home).end;
-    expect(up.err).toContain('hosts.yaml:2');
+    expect(up.err).toContain("hosts.yaml: 'masters'");
     expect(up.status).toBe(2);
     const skew = await start([bin, 'lab', 'clock-skew', '172.31.27.57', '--by', '-3600'], home).end;
     expect(skew.err).toContain(`there is no lab in ${join(home, 'labs/default')}`);

@@ -114,10 +114,3 @@ test.each(['unknown', 'missing'])('a write in the ledger that is %s', (kind) => 
   const entry = decodeEntry(JSON.stringify({ k: kind, t: 5, c: 1, n: 7, via: 'zk1' }));
   expect(entry).toEqual({ kind, at: 5, client: 1, number: 7, via: 'zk1', czxid: null });
 });
-
-test('a journal of a later version does not point to the npm registry, where the name is not ours', () => {
-  const line = JSON.stringify({ seq: 0, previous: firstDigest, version: '9.0.0', kind: 'of-the-future' });
-  const reading = readJournalText(`${line}\n`);
-  expect(reading).toMatchObject({ fault: { message: expect.stringContaining('9.0.0') as unknown } });
-  expect(JSON.stringify(reading)).not.toMatch(/npm|succession@/);
-});

@@ -172,7 +172,7 @@ describe('Journal', () => {
       expect(reading).toMatchObject({ kind: 'damaged', fault: { line: 2 } });
       const { message, remedy } = reading.kind === 'damaged' ? reading.fault : { message: '', remedy: '' };
       expect(message).toContain('7.8.9');
-      expect(remedy).toContain('succession@7.8.9');
+      expect(remedy).not.toContain('npm');
     }
   });
 
