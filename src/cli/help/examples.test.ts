@@ -4,7 +4,7 @@ import { EnvironmentCommand } from '../options/environment-command.js';
 import { buildProgram } from '../program.js';
 import { processTerminal } from '../terminal/terminal.js';
 
-const commands = everyCommand(await build()).filter((command) => command.name() !== 'complete');
+const commands = everyCommand(await build());
 
 /** The commands, none of which does anything. */
 async function build(): Promise<Command> {
@@ -26,7 +26,12 @@ function everyCommand(command: Command): readonly EnvironmentCommand[] {
   expect(command).toBeInstanceOf(EnvironmentCommand);
   return [
     ...(command instanceof EnvironmentCommand ? [command] : []),
-    ...command.commands.flatMap(everyCommand),
+    // Not hidden commands, and not `help`, which commander makes itself.
+    ...command
+      .createHelp()
+      .visibleCommands(command)
+      .filter((child) => child.name() !== 'help')
+      .flatMap(everyCommand),
   ];
 }
 

@@ -111,7 +111,9 @@ function deviation({ message, ...record }: JsonObject): JsonObject {
     const [after, before] = [Number(faults[1]), Number(faults[2])];
     return { ...record, kind: 'fewer-faults-tolerated', before, after, remaining };
   }
-  const [, leader, planned] = /ordered anew \((\S+) leads\): .* instead of (.*)$/.exec(String(message)) ?? [];
+  const [, leader, order = ''] =
+    /^the rest of the stage is ordered anew \((\S+) leads\): (.*)$/.exec(String(message)) ?? [];
+  const [, planned] = order.split(' instead of ');
   return {
     ...record,
     kind: 'steps-reordered',

@@ -15,6 +15,9 @@ const callers = new Set([
   'platforms/dcos/configuration/generate-configuration',
   'platforms/dcos/services/exhibitor-access',
   'cli/plan/plan-document',
+  'compat/library',
+  // It reads only the JSON of tools/dcos-lab.
+  'compat/hosts-lab',
   'platforms/read-cluster',
 ]);
 

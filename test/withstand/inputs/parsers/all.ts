@@ -1,6 +1,7 @@
 import type { Parser } from '../parser.js';
 import { hostParsers } from './any-host.js';
 import { dcosParsers } from './dcos-hosts.js';
+import { earlierReleaseParsers } from './earlier-releases.js';
 import { fileParsers } from './files.js';
 import { networkParsers } from './network.js';
 import { operatorParsers } from './operator.js';
@@ -14,4 +15,5 @@ export const parsers: readonly Parser[] = [
   ...dcosParsers,
   ...fileParsers,
   ...operatorParsers,
+  ...earlierReleaseParsers,
 ];
