@@ -3,7 +3,7 @@
 // this file reads them.
 
 import * as z from 'zod';
-import { type Edit, isObject, type JsonObject, object, word } from './json-edits.js';
+import { type Edit, isObject, type JsonObject, object, textOf, word } from './json-edits.js';
 import { currentPlan, stage, step, stepKind } from './plan.js';
 
 const strings = z.array(z.string());
@@ -61,13 +61,13 @@ function taskPlace(id: string): JsonObject {
 
 function taskIntent({ duty, ...record }: JsonObject): JsonObject {
   const [, sentence = record['sentence'], number, count] =
-    /^(.*), part (\d+) of (\d+)$/.exec(String(record['sentence'])) ?? [];
+    /^(.*), part (\d+) of (\d+)$/.exec(textOf(record['sentence'])) ?? [];
   const part = number === undefined ? {} : { part: { number: Number(number), count: Number(count) } };
   return {
     ...record,
     kind: 'task-intent',
     task: duty,
-    place: taskPlace(String(record['id'])),
+    place: taskPlace(textOf(record['id'])),
     ...part,
     sentence,
   };
@@ -106,13 +106,13 @@ function stepAction(label: string): JsonObject {
 /** One event with one of two sentences has become two events. */
 function deviation({ message, ...record }: JsonObject): JsonObject {
   const remaining = strings.safeParse(record['remaining']).data?.map(stepAction);
-  const faults = /proved for (\d+) further faults?, not (\d+)$/.exec(String(message));
+  const faults = /proved for (\d+) further faults?, not (\d+)$/.exec(textOf(message));
   if (faults !== null) {
     const [after, before] = [Number(faults[1]), Number(faults[2])];
     return { ...record, kind: 'fewer-faults-tolerated', before, after, remaining };
   }
   const [, leader, order = ''] =
-    /^the rest of the stage is ordered anew \((\S+) leads\): (.*)$/.exec(String(message)) ?? [];
+    /^the rest of the stage is ordered anew \((\S+) leads\): (.*)$/.exec(textOf(message)) ?? [];
   const [, planned] = order.split(' instead of ');
   return {
     ...record,
@@ -128,7 +128,7 @@ export function currentFailureCode(code: string): string {
   return code === 'intruder' ? 'unexpected-server' : code;
 }
 
-const failure = object({ blame: 'responsible' }, { code: (code) => currentFailureCode(String(code)) });
+const failure = object({ blame: 'responsible' }, { code: (code) => currentFailureCode(textOf(code)) });
 
 function renamedKind(kind: string, rest: Edit = (record) => record): (record: JsonObject) => unknown {
   return (record) => rest({ ...record, kind });
@@ -143,7 +143,7 @@ const conversions = new Map<unknown, (record: JsonObject) => unknown>([
   ['step-done', object({}, { gate })],
   [
     'approval-wanted',
-    (record) => ({ ...record, kind: 'approval-requested', subject: approvalSubject(String(record['id'])) }),
+    (record) => ({ ...record, kind: 'approval-requested', subject: approvalSubject(textOf(record['id'])) }),
   ],
   ['approval-given', object({}, { via: word('page', 'dashboard') })],
   ['duty-intent', taskIntent],

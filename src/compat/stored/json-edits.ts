@@ -33,3 +33,8 @@ export function each(edit: Edit): Edit {
 export function word(former: string, present: string): Edit {
   return (value) => (value === former ? present : value);
 }
+
+/** Empty for any other value: `String` throws for an object with a key `toString`. */
+export function textOf(value: unknown): string {
+  return typeof value === 'string' ? value : '';
+}

@@ -1,6 +1,6 @@
 // Plans of release db89dd94. They have the same `schema` as today's plans, and other names for five things.
 
-import { each, type Edit, isObject, object, word } from './json-edits.js';
+import { each, type Edit, isObject, object, textOf, word } from './json-edits.js';
 
 export const stepKind: Edit = word('upgrade', 'update');
 export const step: Edit = object({ margin: 'failureTolerance' }, { kind: stepKind });
@@ -9,7 +9,7 @@ export const stage: Edit = object({}, { steps: each(step) });
 /** It was a list of sentences, of which the first was "In stage 2:". */
 function counterexample(value: unknown): unknown {
   if (!Array.isArray(value)) return value;
-  const number = /^In stage (\d+):$/.exec(String(value[0]))?.[1];
+  const number = /^In stage (\d+):$/.exec(textOf(value[0]))?.[1];
   return number === undefined
     ? { stage: 1, events: value }
     : { stage: Number(number), events: value.slice(1) };

@@ -36,7 +36,15 @@ export async function limitedThread(entry: string): Promise<LimitedThread> {
     jsx: 'automatic',
     jsxImportSource: 'preact',
   } as const;
-  await build({ ...format, entryPoints: [join(import.meta.dirname, entry)], outfile, banner: { js } });
+  // src/cli/version.ts would look for package.json beside the bundle.
+  const define = { builtVersion: '"0.0.0"' };
+  await build({
+    ...format,
+    entryPoints: [join(import.meta.dirname, entry)],
+    outfile,
+    banner: { js },
+    define,
+  });
   const progress = new Int32Array(new SharedArrayBuffer(4));
   const resourceLimits = { maxOldGenerationSizeMb: limitMb };
   let worker: Worker | null = null;
