@@ -1,7 +1,7 @@
 // The commands of docs/how-to/restore-a-backup.md bring back the data from before a run, on real servers.
 
 import { execFile } from 'node:child_process';
-import { readFile, rm } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -59,6 +59,11 @@ async function checksums(address: string): Promise<string> {
   return (await execute('sh', ['-c', script, dataDirectory])).stdout;
 }
 
+async function epochOf(address: string): Promise<number> {
+  const { dataDirectory = '' } = hostView(lab.lab.cluster, address) ?? {};
+  return Number(await readFile(join(dataDirectory, 'version-2/currentEpoch'), 'utf8'));
+}
+
 async function killAll(): Promise<void> {
   for (const member of members) await orderServer(lab.lab.directory, 'kill', member);
 }
@@ -68,7 +73,7 @@ async function start(...addresses: readonly string[]): Promise<void> {
   expect(await waitServing(lab.lab.cluster, addresses)).toEqual([]);
 }
 
-test('a deleted node returns, and later writes are gone', async () => {
+test('a deleted node returns, later writes are gone, and the epoch does not go back', async () => {
   await on('10.0.0.2', (zookeeper) => createNode(zookeeper, '/precious', Buffer.from('data'), 'persistent'));
   await backUp('first');
   const before = await Promise.all(members.map(checksums));
@@ -83,6 +88,7 @@ test('a deleted node returns, and later writes are gone', async () => {
   expect(await Promise.all(members.map(checksums))).toEqual(before);
 
   await killAll();
+  const epoch = await epochOf('10.0.0.1');
   const commands = await commandsFor('first');
   await commands('10.0.0.3', 0);
   for (const member of members) await commands(member, 1);
@@ -90,6 +96,7 @@ test('a deleted node returns, and later writes are gone', async () => {
   for (const member of members)
     await on(member, async (zookeeper) => {
       await syncServer(zookeeper);
+      expect(await epochOf(member)).toBeGreaterThan(epoch);
       expect(String((await readNode(zookeeper, '/precious')).value)).toBe('data');
       await expect(readNode(zookeeper, '/later')).rejects.toMatchObject({ code: 'NONODE' });
     });
@@ -105,11 +112,7 @@ test('a member that drops transactions keeps them in its backup', async () => {
   await killAll();
   const commands = await commandsFor('second');
   await commands('10.0.0.3', 0);
-  for (const member of ['10.0.0.2', '10.0.0.3']) {
-    const { dataDirectory = '' } = hostView(lab.lab.cluster, member) ?? {};
-    await rm(join(dataDirectory, 'version-2.before-restore'), { recursive: true });
-    await commands(member, 1);
-  }
+  for (const member of ['10.0.0.2', '10.0.0.3']) await commands(member, 1);
   await start('10.0.0.2', '10.0.0.3');
   await start('10.0.0.1');
   await on('10.0.0.1', (zookeeper) =>

@@ -1,30 +1,74 @@
-import { dirname } from 'node:path';
+// The steps that restore the data from before a run, with the folders and the epoch of that run.
+
+import { dirname } from 'node:path/posix';
 import { paragraph, section, type Section, verbatim } from '../text/document.js';
 import type { RunReport } from './report.js';
 
-/** How to restore the data from before the run, as in docs/how-to/restore-a-backup.md. One backup restores every member. */
-export function backupSection({ tasks }: RunReport): readonly Section[] {
-  const [backup] = tasks.findLast(({ outputs }) => outputs.backups !== undefined)?.outputs.backups ?? [];
+/** The steps of docs/how-to/restore-a-backup.md. One backup restores every member. */
+export function backupSection(report: RunReport): readonly Section[] {
+  const [backup] =
+    report.tasks.findLast(({ outputs }) => outputs.backups !== undefined)?.outputs.backups ?? [];
   if (backup === undefined) return [];
   const { host, folder, logFolder } = backup;
-  const parts = [folder, ...(logFolder === undefined ? [] : [logFolder])].map((from, index) => ({
-    from: `"${from}"`,
-    archive: `/tmp/zookeeper-backup-${index + 1}.tar.gz`,
-    to: `"${dirname(dirname(from))}"`,
-  }));
+  const folders = logFolder === undefined ? [folder] : [folder, logFolder];
+  const epoch = highestEpoch(report);
   return section(
     'Restore the data from before the run',
     paragraph('Only if the change damaged the data: all later writes are lost.'),
-    paragraph('1. Stop ZooKeeper on every member.'),
-    paragraph(`2. On ${host}, pack the files:`),
-    verbatim(parts.map(({ from, archive }) => `tar -C ${from} -czf ${archive} version-2`)),
-    paragraph('3. Copy them to every member, and replace its data. The folder can have another path there:'),
-    verbatim(
-      parts.flatMap(({ archive, to }) => [
-        `cd ${to} && mv version-2 version-2.before-restore`,
-        `tar -xzpf ${archive} && chown -R --reference=. version-2`,
-      ]),
+    paragraph('Step 1: Stop ZooKeeper on every member and on every observer.'),
+    paragraph(`Step 2: On ${host}, pack the files:`),
+    verbatim(folders.map((from, index) => `tar -C ${shellWord(from)} -czf ${archiveOf(index)} version-2`)),
+    paragraph(
+      'Step 3: Copy them to each of these servers, and replace its data. The folder can have another path there. The commands keep the epoch, which must never go back:',
     ),
-    paragraph('4. Start ZooKeeper on every member. `succession status` must show a leader.'),
+    // ZooKeeper has its epoch in `dataDir`, which is the first folder.
+    verbatim(
+      folders.flatMap((from, index) =>
+        unpackCommand(dirname(dirname(from)), archiveOf(index), index === 0 ? epoch : null),
+      ),
+    ),
+    paragraph(
+      'Step 4: Start ZooKeeper only after step 3 has succeeded on all of them. `succession status` must show a leader.',
+    ),
   );
+}
+
+function archiveOf(index: number): string {
+  return `/tmp/zookeeper-backup-${index + 1}.tar.gz`;
+}
+
+/** The highest epoch that the run has seen; 0: it has seen none. */
+function highestEpoch({ stages, failure }: RunReport): number {
+  const seen = [...stages.flatMap(({ steps }) => steps.map(({ gate }) => gate)), ...(failure?.servers ?? [])];
+  return seen.reduce((highest, one) => Math.max(highest, one?.epoch ?? 0), 0);
+}
+
+/**
+ * One command in several lines, which ends at its first failure.
+ *
+ * A backup has only snapshots and logs. Without `currentEpoch` and `acceptedEpoch`, ZooKeeper takes the epoch of the last restored
+ * transaction (`QuorumPeer.loadDataBase`). But `zoo.cfg.dynamic` keeps its later version, so the servers would refuse every new server
+ * list as outdated (seen on 3.9.5). Therefore each server keeps its own epoch, or gets `leastEpoch` if it has missed or lost that.
+ */
+function unpackCommand(folder: string, archive: string, leastEpoch: number | null): readonly string[] {
+  const readEpoch = `epoch=$({ echo ${leastEpoch}; grep -hs '' version-2*/acceptedEpoch; } | sort -n | tail -n 1)`;
+  const writeEpoch =
+    '{ [ "$epoch" = 0 ] || printf %s "$epoch" | tee version-2/currentEpoch >version-2/acceptedEpoch; }';
+  const parts = [
+    `cd ${shellWord(folder)} && tar -tzf ${archive} >/dev/null`,
+    ...(leastEpoch === null ? [] : [readEpoch]),
+    'mkdir -p version-2 && mv version-2 "$(mktemp -u version-2.before-restore.XXXX)"',
+    `tar -xzpf ${archive}`,
+    ...(leastEpoch === null ? [] : [writeEpoch]),
+    'chown -R --reference=. version-2',
+  ];
+  return parts.map(
+    (part, index) => `${index === 0 ? '' : '  '}${part}${index === parts.length - 1 ? '' : ' &&'}`,
+  );
+}
+
+/** A path as one word of a shell. */
+function shellWord(path: string): string {
+  // oxlint-disable-next-line no-restricted-properties -- quotes any text
+  return `'${path.replaceAll("'", `'\\''`)}'`;
 }
