@@ -94,7 +94,8 @@ const cases: readonly Case[] = [
 
 function offeredByBash(words: readonly string[]): readonly string[] {
   const list = ['succession', ...words].map((word) => `'${word}'`).join(' ');
-  const script = `source ./succession.bash; COMP_WORDS=(${list}); COMP_CWORD=${words.length}; _succession; printf '%s\\n' "\${COMPREPLY[@]}"`;
+  // As in the bash 3.2 of macOS.
+  const script = `enable -n mapfile readarray compopt; source ./succession.bash; COMP_WORDS=(${list}); COMP_CWORD=${words.length}; _succession; printf '%s\\n' "\${COMPREPLY[@]}"`;
   return shell('bash', ['--norc', '-c', script]).trim().split('\n').sort();
 }
 
@@ -151,7 +152,8 @@ test('every command offers its own options and those of the program', async () =
     const path = [...(command.parent === program ? [] : ['lab']), command.name()];
     const offers = await offersFor(program, [...path, '--'], () => Promise.resolve([]));
     const names = offers.map((line) => line.split('\t')[0]);
-    for (const { long } of [...command.options, ...program.options]) expect(names).toContain(long);
+    for (const { long, hidden } of [...command.options, ...program.options])
+      expect(names.includes(long), long).toBe(!hidden);
   }
 });
 

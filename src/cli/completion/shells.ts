@@ -1,15 +1,18 @@
 // Completion scripts. They pass the words to `succession complete`, and offer the lines that it prints.
 
 const bash = String.raw`_succession() {
-  local cur=${'$'}{COMP_WORDS[COMP_CWORD]} offers
+  local cur=${'$'}{COMP_WORDS[COMP_CWORD]} offers offer
   offers=$(succession complete -- "${'$'}{COMP_WORDS[@]:1:COMP_CWORD}" 2> /dev/null)
   # bash breaks words at = and : as well.
   [[ $cur == [=:] ]] && cur=
   case $offers in
-    :file) compopt -o filenames 2> /dev/null; mapfile -t COMPREPLY < <(compgen -f -- "$cur") ;;
-    :folder) compopt -o filenames 2> /dev/null; mapfile -t COMPREPLY < <(compgen -d -- "$cur") ;;
-    *) mapfile -t COMPREPLY < <(compgen -W "$(cut -f 1 <<< "$offers")" -- "$cur") ;;
+    :file) compopt -o filenames 2> /dev/null; offers=$(compgen -f -- "$cur") ;;
+    :folder) compopt -o filenames 2> /dev/null; offers=$(compgen -d -- "$cur") ;;
+    *) offers=$(compgen -W "$(cut -f 1 <<< "$offers")" -- "$cur") ;;
   esac
+  # The bash 3.2 of macOS has no mapfile.
+  COMPREPLY=()
+  while IFS= read -r offer; do [[ -z $offer ]] || COMPREPLY+=("$offer"); done <<< "$offers"
 }
 complete -F _succession succession
 `;

@@ -20,10 +20,11 @@ export function labOfRun(home: string, run: string): string {
 
 /** ZooKeeper of this version, or the installed one for null. Throws with exit status 5 when there is none. */
 export async function distributionFor(version: string | null): Promise<Distribution> {
+  // Each server has its own address in 127.0.0.0/8, and `setpriv` ends it with its lab.
   if (process.platform !== 'linux')
     throw new CommandError(exitStatus.notAsExpected, [
-      `A lab needs Linux: it gives each server an address in 127.0.0.0/8. This is ${process.platform}.`,
-      '  Use a Linux machine, or simulate it: succession rehearse --simulate.',
+      `Labs and rehearsals on real ZooKeeper servers need Linux, and this machine runs ${process.platform === 'darwin' ? 'macOS' : process.platform}.`,
+      '  Use a Linux machine, or rehearse on simulated servers: succession rehearse --simulate',
     ]);
   const found = await findDistribution(version);
   if (found.kind === 'found') return found.distribution;

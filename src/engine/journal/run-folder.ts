@@ -105,11 +105,17 @@ export async function markOriginal(folder: RunFolder): Promise<void> {
 /** `own`: a process of this run took the cluster's lock here. `copied`: this is a copy. `none`: no process had the lock. */
 export async function readMark(folder: RunFolder): Promise<'own' | 'copied' | 'none'> {
   try {
-    return (await readFile(folder.origin, 'utf8')) === (await markOf(folder)) ? 'own' : 'copied';
+    const written = await readFile(folder.origin, 'utf8');
+    return lastingPart(written) === lastingPart(await markOf(folder)) ? 'own' : 'copied';
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return 'none';
     throw error;
   }
+}
+
+/** macOS takes its host name from the network, so the name changes when a laptop moves or joins a VPN. There only the inodes count. */
+function lastingPart(mark: string): string {
+  return process.platform === 'darwin' ? mark.slice(mark.indexOf(' ')) : mark;
 }
 
 async function markOf({ path, origin }: RunFolder): Promise<string> {

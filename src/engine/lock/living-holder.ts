@@ -86,11 +86,16 @@ export function processState(process_: {
   readonly pidSpace: string | null;
 }): 'runs' | 'ended' | 'unknown' {
   if (process_.pidSpace === null || process_.pidSpace !== pidSpace()) return 'unknown';
+  return processExists(process_.pid) ? 'runs' : 'ended';
+}
+
+/** Whether a process of this machine has this id, which must be above 0. */
+export function processExists(pid: number): boolean {
   try {
-    process.kill(process_.pid, 0);
-    return 'runs';
+    process.kill(pid, 0);
+    return true;
   } catch (error) {
     // EPERM: it runs as another user.
-    return error instanceof Error && 'code' in error && error.code === 'ESRCH' ? 'ended' : 'runs';
+    return !(error instanceof Error && 'code' in error && error.code === 'ESRCH');
   }
 }

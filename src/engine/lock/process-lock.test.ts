@@ -1,30 +1,64 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { createServer } from 'node:net';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
-import { lockAddress, takeProcessLock } from './process-lock.js';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { isWorkedOn, takeProcessLock } from './process-lock.js';
 
-test('has one holder at a time, and is free after its release', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'succession-lock-'));
-  const release = await takeProcessLock(folder);
-  expect(release).not.toBeNull();
-  expect(await takeProcessLock(folder)).toBeNull();
-  await release?.();
-  const again = await takeProcessLock(folder);
-  expect(again).not.toBeNull();
-  await again?.();
-  await rm(folder, { recursive: true });
+/** Its path is too long for a socket file. */
+function newFolder(): string {
+  const root = mkdtempSync(join(tmpdir(), 'succession-lock-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const folder = join(root, 'long'.repeat(40));
+  mkdirSync(folder);
+  return folder;
+}
+
+describe.each(['linux', 'darwin'] as const)('the lock of %s', (platform) => {
+  test('has one holder at a time, and is free after its release', async () => {
+    const folder = newFolder();
+    const release = await takeProcessLock(folder, platform);
+    expect(release).not.toBeNull();
+    expect(await takeProcessLock(folder, platform)).toBeNull();
+    expect(await isWorkedOn(folder, platform)).toBe(true);
+    await release?.();
+    expect(await isWorkedOn(folder, platform)).toBe(false);
+    expect(readdirSync(folder)).toEqual([]);
+  });
+
+  test('never has two holders that ask at the same moment', async () => {
+    const folder = newFolder();
+    const asking = Array.from({ length: 6 }, () => takeProcessLock(folder, platform));
+    const holders = (await Promise.all(asking)).filter((release) => release !== null);
+    expect(holders.length).toBeLessThanOrEqual(1);
+    await holders[0]?.();
+    expect(await isWorkedOn(folder, platform)).toBe(false);
+  });
+
+  test('does not lock a copy of the folder', async () => {
+    const [folder, copy] = [newFolder(), newFolder()];
+    const release = await takeProcessLock(folder, platform);
+    cpSync(folder, copy, { recursive: true });
+    expect(await isWorkedOn(copy, platform)).toBe(false);
+    await release?.();
+  });
 });
 
-test('is a port where there are no abstract sockets', async () => {
-  const place = lockAddress('0123456789abcdef01234567', 'darwin');
-  const [one, two] = [createServer(), createServer()];
-  await new Promise<void>((resolve) => one.listen(place, resolve));
-  const refused = await new Promise((resolve) => {
-    two.once('error', (error) => resolve('code' in error && error.code));
-    two.listen(place);
-  });
-  expect(refused).toBe('EADDRINUSE');
-  await new Promise((resolve) => one.close(resolve));
+test('a claim is dead if another program has only its process id or only its port', async () => {
+  const [folder, other] = [newFolder(), newFolder()];
+  const releases = [await takeProcessLock(folder, 'darwin'), await takeProcessLock(other, 'darwin')];
+  const [[claim = ''], [otherClaim = '']] = [readdirSync(folder), readdirSync(other)];
+  await releases[0]?.();
+  writeFileSync(join(folder, claim), '');
+  // No process has an id above 2 ** 22.
+  writeFileSync(
+    join(folder, claim.replace(/\d+-\d+$/, `${2 ** 22 + 1}-${otherClaim.split('-').at(-1)}`)),
+    '',
+  );
+
+  expect(await isWorkedOn(folder, 'darwin')).toBe(false);
+  await (
+    await takeProcessLock(folder, 'darwin')
+  )?.();
+  expect(readdirSync(folder)).toEqual([]);
+  await releases[1]?.();
 });
