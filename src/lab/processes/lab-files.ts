@@ -3,6 +3,7 @@
 import { readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as z from 'zod';
+import { earlierDaemonFile } from '../../compat/stored/lab.js';
 
 /** What the daemon must know about its lab. Written before the daemon starts. */
 export const labPlanSchema = z.object({
@@ -66,7 +67,9 @@ export async function readLabPlan(directory: string): Promise<LabPlan> {
 
 /** Null when the file does not exist. */
 export async function readDaemonAccess(directory: string): Promise<DaemonAccess | null> {
-  const text = await readFile(labPaths(directory).daemon, 'utf8').catch(() => null);
+  const text = await readFile(labPaths(directory).daemon, 'utf8')
+    .catch(() => readFile(join(directory, earlierDaemonFile), 'utf8'))
+    .catch(() => null);
   return text === null ? null : daemonSchema.parse(JSON.parse(text));
 }
 
