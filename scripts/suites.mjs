@@ -95,6 +95,7 @@ export const longestFirst = [
   'test/existing-ensembles/failed-inputs.test.ts',
   'test/browser/dashboard.test.ts',
   'test/zookeeper-runs/restart.test.ts',
+  'test/zookeeper-runs/earlier-releases.test.ts',
   'test/zookeeper-runs/kerberos-servers.test.ts',
   'test/zookeeper-runs/ssh.test.ts',
   'test/zookeeper-runs/seed.test.ts',

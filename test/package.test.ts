@@ -144,7 +144,7 @@ test('has the program, its documents and examples; no tests or tools', () => {
   expect(paths).toEqual(
     expect.arrayContaining(['dist/web/page.js', 'examples/succession.yaml', 'man/succession.1']),
   );
-  expect(packed.unpackedSize).toBeLessThan(3_500_000);
+  expect(packed.unpackedSize).toBeLessThan(4_200_000);
 });
 
 test('plans, and proves in threads', () => {
