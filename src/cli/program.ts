@@ -6,6 +6,7 @@ import { badInput } from './exit-status.js';
 import { EnvironmentCommand } from './options/environment-command.js';
 import { commandContext, type CommandHost, type GlobalOptions, type Terminal } from './terminal/terminal.js';
 import { commit, version } from './version.js';
+import { onFirstTunnel } from '../remote/notices.js';
 
 /** The commands in the order of `succession --help`. */
 const summaries = {
@@ -62,7 +63,15 @@ export async function buildProgram(
   argv: readonly string[] | null,
 ): Promise<Command> {
   const host: CommandHost = {
-    context: (command) => commandContext(terminal, command.optsWithGlobals<GlobalOptions>()),
+    context: (command) => {
+      const context = commandContext(terminal, command.optsWithGlobals<GlobalOptions>());
+      onFirstTunnel(({ host: member, port }) =>
+        context.say(
+          `This machine gets no direct connection to port ${port} of ${member}. Such ports are reached through SSH.`,
+        ),
+      );
+      return context;
+    },
     end,
   };
   const program = new EnvironmentCommand('succession')

@@ -1,10 +1,13 @@
 // Requests over HTTP and HTTPS, with limits and without redirections: the answer must come from the named host.
 
-import { type IncomingMessage, request as requestPlain } from 'node:http';
-import { request as requestSecure, type RequestOptions } from 'node:https';
+import { type IncomingMessage, request } from 'node:http';
+import { isIP } from 'node:net';
+import type { Duplex } from 'node:stream';
+import { connect as connectTls } from 'node:tls';
 import * as z from 'zod';
 import { type Limit, withLimit } from '../time/limit.js';
-import { connectTo, type SecureClient } from './socket.js';
+import { directRoute, type NoLink, type Route } from './route.js';
+import { type SecureClient, withTls } from './socket.js';
 
 /** The outcome of a request. Only `answered` counts as health. */
 export type HttpAnswer<T> =
@@ -21,6 +24,8 @@ export type HttpAnswer<T> =
 export interface AskOptions {
   readonly timeoutMs: number;
   readonly signal: AbortSignal;
+  /** Default: a direct connection. */
+  readonly route?: Route;
   /** Default 32 MiB. A longer answer is `unreadable`. */
   readonly maxBytes?: number;
   /** Basic authentication. Secret. */
@@ -57,6 +62,11 @@ export async function askJson<T>(
   return answer.kind === 'answered' ? parseBody(answer.value, schema) : answer;
 }
 
+/** {@link askJson} over this route. */
+export function askOver(route: Route): AskJson {
+  return (url, schema, options) => askJson(url, schema, { ...options, route });
+}
+
 /** Reads a JSON document of a service that usually listens on `port`. Never rejects. */
 export function askService<T>(
   address: string,
@@ -87,37 +97,60 @@ export function parseBody<T>(text: string, schema: z.ZodType<T>): HttpAnswer<T> 
 }
 
 /** Reads the body of a response with status 200. Never rejects. */
-export function askText(url: string, options: AskOptions): Promise<HttpAnswer<string>> {
-  const { timeoutMs, signal: stop, maxBytes = 32 * 1024 * 1024 } = options;
+export async function askText(url: string, options: AskOptions): Promise<HttpAnswer<string>> {
+  if (!URL.canParse(url)) return { kind: 'silent', reason: 'Invalid URL' };
+  const { timeoutMs, signal: stop, route = directRoute } = options;
+  const { protocol, hostname, port: written } = new URL(url);
+  const defaultPort = protocol === 'https:' ? 443 : 80;
+  const server = { host: hostname.replaceAll(/^\[|\]$/g, ''), port: Number(written || defaultPort) };
+  const link = await route.connect(server.host, server.port, options);
+  if (link.kind !== 'open') return unanswered(link);
   return withLimit({ limitMs: timeoutMs, stop }, async (limit) => {
     try {
-      const response = await responseTo(url, options, limit);
-      const chunks: Buffer[] = [];
-      let length = 0;
-      for await (const chunk of response) {
-        if (!Buffer.isBuffer(chunk)) continue;
-        chunks.push(chunk);
-        length += chunk.length;
-        if (length > maxBytes) return { kind: 'unreadable', reason: `more than ${maxBytes} bytes` };
-      }
-      const value = Buffer.concat(chunks).toString('utf8');
-      return statusFault(response.statusCode ?? 0) ?? { kind: 'answered', value };
+      const stream = protocol === 'https:' ? secured(link.stream, server, options.authority) : link.stream;
+      const response = await responseTo(url, { stream, defaultPort }, options, limit);
+      return await bodyOf(response, options.maxBytes ?? 32 * 1024 * 1024);
     } catch (error) {
-      if (limit.timedOut()) return { kind: 'silent', reason: `no answer within ${timeoutMs} ms` };
-      if (limit.signal.aborted) return { kind: 'silent', reason: 'stopped' };
-      const reason = error instanceof Error ? error.message : String(error);
-      const isRefused = error instanceof Error && 'code' in error && error.code === 'ECONNREFUSED';
-      return { kind: isRefused ? 'refused' : 'silent', reason };
+      if (stop.aborted) return { kind: 'silent', reason: 'stopped' };
+      const message = error instanceof Error ? error.message : String(error);
+      const reason = limit.timedOut() ? `no answer within ${timeoutMs} ms` : message;
+      return unanswered((await link.failure()) ?? { kind: 'silent', reason });
+    } finally {
+      link.stream.destroy();
     }
   });
 }
 
+function unanswered(failure: NoLink): HttpAnswer<never> {
+  if (failure.kind !== 'refused') return { kind: 'silent', reason: failure.reason };
+  const { reason, noTunnel } = failure;
+  return { kind: 'refused', reason: noTunnel === undefined ? reason : `${reason}, and ${noTunnel}` };
+}
+
+async function bodyOf(response: IncomingMessage, maxBytes: number): Promise<HttpAnswer<string>> {
+  const chunks: Buffer[] = [];
+  let length = 0;
+  for await (const chunk of response) {
+    if (!Buffer.isBuffer(chunk)) continue;
+    chunks.push(chunk);
+    length += chunk.length;
+    if (length > maxBytes) return { kind: 'unreadable', reason: `more than ${maxBytes} bytes` };
+  }
+  const value = Buffer.concat(chunks).toString('utf8');
+  return statusFault(response.statusCode ?? 0) ?? { kind: 'answered', value };
+}
+
+/** Sends the request on `stream`, which has TLS already if the URL needs it. */
 function responseTo(
   url: string,
-  { login, authorization, body, authority }: AskOptions,
+  { stream, defaultPort }: { readonly stream: Duplex; readonly defaultPort: number },
+  { login, authorization, body }: AskOptions,
   { signal }: Limit,
 ): Promise<IncomingMessage> {
   const options = {
+    protocol: 'http:',
+    defaultPort,
+    createConnection: () => stream,
     method: body === undefined ? 'GET' : 'POST',
     headers: {
       accept: 'application/json',
@@ -128,16 +161,19 @@ function responseTo(
     signal,
   } as const;
   return new Promise((resolve, reject) => {
-    const request = url.startsWith('https:')
-      ? requestSecure(url, { ...options, ...trustIn(authority) }, resolve)
-      : requestPlain(url, { ...options, agent: false }, resolve);
-    request.on('error', reject);
-    request.end(body);
+    request(url, options, resolve).on('error', reject).end(body);
   });
 }
 
-function trustIn(authority: AskOptions['authority']): RequestOptions {
-  if (authority === null) return { agent: false, rejectUnauthorized: false };
-  if (authority === undefined || typeof authority === 'string') return { agent: false, ca: authority };
-  return { createConnection: ({ host, port }) => connectTo(host ?? '', Number(port), authority).socket };
+function secured(
+  stream: Duplex,
+  server: { readonly host: string; readonly port: number },
+  authority: AskOptions['authority'],
+): Duplex {
+  if (typeof authority === 'object' && authority !== null)
+    return withTls(stream, server, authority, () => undefined);
+  const trust = authority === null ? { rejectUnauthorized: false } : { ca: authority };
+  // TLS allows only names here, no addresses.
+  const name = isIP(server.host) === 0 ? { servername: server.host } : {};
+  return connectTls({ socket: stream, host: server.host, ...name, ...trust });
 }

@@ -9,6 +9,8 @@ import { withLimit } from '../time/limit.js';
 export interface Lookout {
   /** Aborts when the host is unreachable, and at the end of the work. `port`: its client port. */
   readonly signalFor: (host: string, port: number) => AbortSignal;
+  /** The host has answered another way, such as through a jump host. It is not given up. */
+  readonly answered: (host: string) => void;
   /** Why the host was given up; null: it was not. */
   readonly reasonOf: (host: string) => string | null;
 }
@@ -27,14 +29,16 @@ export function withLookout<T>(stop: AbortSignal, work: (lookout: Lookout) => Pr
   return withLimit({ stop }, async ({ signal, abort }) => {
     const watched = new Map<string, AbortController>();
     const reasons = new Map<string, string>();
+    const answering = new Set<string>();
     let isAnyReached = false;
     const watch = async (host: string, port: number, own: AbortController): Promise<void> => {
       await wait(calmMs, undefined, { signal });
-      const client = isReached(host, port, silentMs, signal);
-      const early = await Promise.race([client, wait(calmMs, false, { signal })]);
-      const ssh = early || isReached(host, sshPort, silentMs - calmMs, signal);
-      if (await client) isAnyReached = true;
-      else if (!(await ssh) && isAnyReached && !signal.aborted) {
+      const client = knock(host, port, silentMs, signal);
+      const early = await Promise.race([client, wait(calmMs, 'silent', { signal })]);
+      const ssh = early === 'silent' ? knock(host, sshPort, silentMs - calmMs, signal) : early;
+      if ((await client) === 'answers') isAnyReached = true;
+      const isSilent = (await client) === 'silent' && (await ssh) === 'silent' && !answering.has(host);
+      if (isSilent && isAnyReached && !signal.aborted) {
         reasons.set(host, `no connection to port ${port} or ${sshPort} within ${silentMs} ms`);
         own.abort();
       }
@@ -52,26 +56,36 @@ export function withLookout<T>(stop: AbortSignal, work: (lookout: Lookout) => Pr
       return own.signal;
     };
     try {
-      return await work({ signalFor, reasonOf: (host) => reasons.get(host) ?? null });
+      return await work({
+        signalFor,
+        answered: (host) => void answering.add(host),
+        reasonOf: (host) => reasons.get(host) ?? null,
+      });
     } finally {
       abort();
     }
   });
 }
 
-/** False only for silence and for a missing route. A name without an address can be an alias of `ssh_config`. */
-function isReached(host: string, port: number, limitMs: number, stop: AbortSignal): Promise<boolean> {
+/**
+ * `answers`: the port accepts or refuses a connection. `silent`: no answer, or no route. `unknown`: another error. For
+ * example, a name without an address can be an alias of `ssh_config`.
+ */
+type Knock = 'answers' | 'silent' | 'unknown';
+
+function knock(host: string, port: number, limitMs: number, stop: AbortSignal): Promise<Knock> {
   return withLimit({ limitMs, stop }, async ({ ended }) => {
     const socket = connect({ host, port });
-    const answer = new Promise<boolean>((resolve) => {
+    const answer = new Promise<Knock>((resolve) => {
       // ZooKeeper logs a warning for a connection without a request.
-      socket.once('connect', () => socket.end(port === sshPort ? '' : 'srvr', () => resolve(true)));
+      socket.once('connect', () => socket.end(port === sshPort ? '' : 'srvr', () => resolve('answers')));
       socket.on('error', ({ code }: NodeJS.ErrnoException) => {
-        if (code !== 'EHOSTUNREACH' && code !== 'ENETUNREACH') resolve(true);
+        if (code === 'ECONNREFUSED' || code === 'ECONNRESET') resolve('answers');
+        else if (code !== 'EHOSTUNREACH' && code !== 'ENETUNREACH') resolve('unknown');
       });
     });
     try {
-      return await Promise.race([answer, ended.then(() => false)]);
+      return await Promise.race([answer, ended.then((): Knock => 'silent')]);
     } finally {
       socket.destroy();
     }

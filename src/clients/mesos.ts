@@ -6,6 +6,7 @@ import { askService, type HttpAnswer, type ServiceOptions } from './http.js';
 import { listChildren, readNode, syncServer } from './zookeeper/client.js';
 import { type Connection, withConnection } from './zookeeper/connection.js';
 import { hasCode } from './zookeeper/error.js';
+import type { LoadAccess } from './zookeeper/access.js';
 
 /** The state of a master's replica of one replicated log. */
 interface MesosLog {
@@ -63,23 +64,24 @@ const replicasPath = '/mesos/log_replicas';
 export async function mesosReplicas(
   members: readonly string[],
   clientPort: number,
-  options: { readonly timeoutMs: number; readonly signal: AbortSignal },
+  options: { readonly timeoutMs: number; readonly signal: AbortSignal; readonly access?: LoadAccess },
 ): Promise<MesosReplicas> {
   return withLimit({ limitMs: options.timeoutMs, stop: options.signal }, ({ signal }) =>
-    throughFirst(members, clientPort, signal),
+    throughFirst(members, clientPort, options.access, signal),
   );
 }
 
 async function throughFirst(
   members: readonly string[],
   clientPort: number,
+  access: LoadAccess | undefined,
   signal: AbortSignal,
 ): Promise<MesosReplicas> {
   let reason = 'there is no member to connect to';
   for (const member of members) {
     if (signal.aborted) break;
     try {
-      return await withConnection({ address: member, port: clientPort, signal }, replicasIn);
+      return await withConnection({ address: member, port: clientPort, access, signal }, replicasIn);
     } catch (error) {
       reason = `${member}: ${error instanceof Error ? error.message : String(error)}`;
       if (hasCode(error, 'NOAUTH')) return { kind: 'forbidden', reason };

@@ -1,6 +1,6 @@
-// Connections to the client port of ZooKeeper, with and without TLS.
+// TLS on a connection to the client port of ZooKeeper.
 
-import { connect as connectPlain, type Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
 import { connect, type SecureContext } from 'node:tls';
 
 /** How a client proves who it is, and what it accepts. Secret. */
@@ -16,37 +16,26 @@ export interface SecureClient {
   readonly sessions: Map<string, Buffer>;
 }
 
-/** A socket that connects, and the event after which the server can read what is written. */
-interface OpeningSocket {
-  readonly socket: Socket;
-  readonly ready: 'connect' | 'secureConnect';
-}
-
-/** The local ports of the open connections of this process. */
-const ownPorts = new Set<number>();
-
-/** Whether a client with this port is this process. Its address does not help: a host can see another one. */
-export function isOwnPort(port: number): boolean {
-  return ownPorts.has(port);
-}
-
-/** Connects to a server, over TLS unless `tls` is null. */
-export function connectTo(host: string, port: number, tls: SecureClient | null): OpeningSocket {
-  const socket = tls === null ? connectPlain({ host, port }) : connectSecure(host, port, tls);
-  socket.setNoDelay().once('connect', () => {
-    const { localPort = 0 } = socket;
-    ownPorts.add(localPort);
-    socket.once('close', () => ownPorts.delete(localPort));
-  });
-  return { socket, ready: tls === null ? 'connect' : 'secureConnect' };
-}
-
-function connectSecure(host: string, port: number, { context, checksNames, sessions }: SecureClient): Socket {
+/**
+ * Starts TLS on a connection, unless `tls` is null. The certificate must name `host`, wherever a tunnel ends. `onReady` is
+ * called, in a later turn, when the server can read what is written.
+ */
+export function withTls(
+  stream: Duplex,
+  { host, port }: { readonly host: string; readonly port: number },
+  tls: SecureClient | null,
+  onReady: () => void,
+): Duplex {
+  if (tls === null) {
+    queueMicrotask(onReady);
+    return stream;
+  }
+  const { context, checksNames, sessions } = tls;
   const anyName = checksNames ? {} : { checkServerIdentity: () => undefined };
   const server = `${host} ${port}`;
   const session = sessions.get(server);
   const resumed = session === undefined ? {} : { session };
-  const socket = connect({ host, port, secureContext: context, ...anyName, ...resumed });
+  const socket = connect({ socket: stream, host, secureContext: context, ...anyName, ...resumed }, onReady);
   return socket.on('session', (next) => sessions.set(server, next));
 }
 
@@ -55,9 +44,8 @@ function connectSecure(host: string, port: number, { context, checksNames, sessi
  * another reason. `isReady`: the handshake was complete. In TLS 1.3 a server can refuse the client's certificate after it.
  */
 export function explainTls(error: NodeJS.ErrnoException, isReady: boolean): string | null {
-  const { code = '', message, syscall } = error;
-  if (syscall === 'connect' || syscall === 'getaddrinfo' || (isReady && !code.startsWith('ERR_SSL')))
-    return null;
+  const { code = '', message } = error;
+  if (isReady && !code.startsWith('ERR_SSL')) return null;
   if (/SELF_SIGNED|UNABLE_TO_(?:GET_ISSUER|VERIFY)|CERT_(?:UNTRUSTED|SIGNATURE)/.test(code))
     return `no authority of security.authorityFile has signed its certificate (${code})`;
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID')

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { connect } from 'node:tls';
 import { withLimit } from '../time/limit.js';
+import { directRoute, type Route } from './route.js';
 
 /**
  * Whether a port speaks TLS instead of plain text. False as soon as `answer` settles. After `waitMs` without an answer, a
@@ -9,12 +10,13 @@ import { withLimit } from '../time/limit.js';
  */
 export function speaksTlsInstead(
   answer: Promise<unknown>,
+  route: Route,
   address: string,
   port: number,
   waitMs: number,
 ): Promise<boolean> {
   return new Promise((resolve) => {
-    const timer = setTimeout(() => resolve(speaksTls(address, port, waitMs)), waitMs);
+    const timer = setTimeout(() => resolve(speaksTls(route, address, port, waitMs)), waitMs);
     const settle = (): void => {
       clearTimeout(timer);
       resolve(false);
@@ -24,9 +26,11 @@ export function speaksTlsInstead(
 }
 
 /** Only does the handshake. A server that requires a client certificate speaks TLS too: it answers with an alert. */
-function speaksTls(address: string, port: number, limitMs: number): Promise<boolean> {
+function speaksTls(route: Route, address: string, port: number, limitMs: number): Promise<boolean> {
   return withLimit({ limitMs }, async ({ signal }) => {
-    const socket = connect({ host: address, port, rejectUnauthorized: false });
+    const link = await route.connect(address, port, { timeoutMs: limitMs, signal });
+    if (link.kind !== 'open') return false;
+    const socket = connect({ socket: link.stream, host: address, rejectUnauthorized: false });
     socket.on('error', () => undefined);
     try {
       await once(socket, 'secureConnect', { signal });
@@ -56,15 +60,22 @@ export type TlsReading =
  * Does a TLS handshake with `address`, and verifies the chain against `authority` only (PEM, one or more certificates). The
  * caller must check that `names` holds the address. Never rejects.
  */
-export function observeTls(
+export async function observeTls(
   address: string,
   port: number,
-  options: { readonly authority: string; readonly timeoutMs: number; readonly signal: AbortSignal },
+  options: {
+    readonly authority: string;
+    readonly timeoutMs: number;
+    readonly signal: AbortSignal;
+    readonly route?: Route;
+  },
 ): Promise<TlsReading> {
-  const { authority, timeoutMs, signal: stop } = options;
+  const { authority, timeoutMs, signal: stop, route = directRoute } = options;
+  const link = await route.connect(address, port, options);
+  if (link.kind !== 'open') return { kind: 'unknown', reason: link.reason };
   return withLimit({ limitMs: timeoutMs, stop }, async ({ signal, timedOut }) => {
     // An invalid certificate must not end the handshake: it is reported. Nothing is sent over this connection.
-    const socket = connect({ host: address, port, ca: authority, rejectUnauthorized: false });
+    const socket = connect({ socket: link.stream, host: address, ca: authority, rejectUnauthorized: false });
     socket.on('error', () => undefined);
     try {
       await once(socket, 'secureConnect', { signal });
@@ -78,6 +89,8 @@ export function observeTls(
       };
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
+      const failure = await link.failure();
+      if (failure !== null) return { kind: 'unknown', reason: failure.reason };
       return { kind: 'unknown', reason: timedOut() ? `no handshake within ${timeoutMs} ms` : reason };
     } finally {
       socket.destroy();

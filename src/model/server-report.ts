@@ -10,7 +10,10 @@ export const serverReportSchema = z.object({
   address: z.string().min(1),
   /** How the client port took the connection: `silent` is a timeout or an unreachable host. */
   port: z.enum(['open', 'refused', 'silent']),
-  /** Whether the port is open and no answer tells if the server serves; absent: no. */
+  /**
+   * Whether nothing tells if the server serves; absent: no. With an `open` port, its answer is of no use. With a `silent`
+   * port, the tunnel to the host is broken or forbidden, so the silence is not the server's.
+   */
   isStatusUnknown: z.boolean().optional(),
   /** Set only when the server has a leader and has finished its sync (measured on 3.4.8 and 3.8.0). */
   mode: z.enum(['leader', 'follower', 'observer', 'standalone']).nullable(),
@@ -31,6 +34,11 @@ export const serverReportSchema = z.object({
 });
 
 export type ServerReport = Readonly<z.infer<typeof serverReportSchema>>;
+
+/** Whether this machine has no path to the server. Such a server is not known to be down. */
+export function isCutOff(report: ServerReport | undefined): boolean {
+  return report?.port === 'silent' && report.isStatusUnknown === true;
+}
 
 /** The whole answer of a server. */
 export interface ServiceObservation extends ServerReport {

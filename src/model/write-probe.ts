@@ -21,7 +21,7 @@ export const writeProbeReadingSchema = z.object({
   unavailableMs: ms,
   /** Sum of the gaps longer than 3 s. Shorter ones can be slow writes. Absent: the same as `unavailableMs`. */
   interruptedMs: ms.optional(),
-  /** Why the write probe does not write now. Absent while it writes. */
+  /** Why the write probe does not write now, or can't reach a server. Absent while it writes. */
   held: z.string().optional(),
 });
 /** The figures of a write probe since its start. */

@@ -14,10 +14,15 @@ export function skippingTransport(
     run: async (host, command, options) => {
       const port = portOf(host);
       const signal = port === undefined ? options.signal : lookout.signalFor(host, port);
-      const result = await transport.run(host, command, { ...options, signal });
+      const onStart = (): void => {
+        lookout.answered(host);
+        options.onStart?.();
+      };
+      const result = await transport.run(host, command, { ...options, signal, onStart });
       const reason = result.kind === 'unknown' ? lookout.reasonOf(host) : null;
       return reason === null ? result : { kind: 'unknown', cause: 'unreachable', reason };
     },
+    tunnels: transport.tunnels,
     close: () => transport.close(),
   };
 }

@@ -24,6 +24,7 @@ export function transportFor({ transport, ssh }: HostAccess): Transport {
   open.set(key, shared);
   return {
     run: (host, command, options) => shared.run(host, command, options),
+    tunnels: shared.tunnels,
     close: () => Promise.resolve(),
   };
 }

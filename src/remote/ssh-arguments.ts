@@ -1,5 +1,7 @@
 // The arguments of `ssh`: settings of the cluster file and fixed ones. All others come from the operator's `ssh_config`.
 
+import type { Destination } from './tunnels.js';
+
 /** How to reach hosts. The operator's `ssh_config` decides what is absent here. */
 export interface SshSettings {
   /** Instead of `~/.ssh/config` and the system's file. */
@@ -30,9 +32,18 @@ export function sshEnvironment(): NodeJS.ProcessEnv {
   return { ...process.env, LC_ALL: 'C', SSH_ASKPASS_REQUIRE: 'never' };
 }
 
-/** Opens the connection to a host, authenticates, and leaves it in the background. */
-export function masterArguments(settings: SshSettings, host: string, socket: string): readonly string[] {
+/** Opens the connection to a host, authenticates, and leaves it in the background. `log` gets its messages. */
+export function masterArguments(
+  settings: SshSettings,
+  host: string,
+  socket: string,
+  log: string,
+): readonly string[] {
   return [
+    // At this level the log tells why sshd refused a tunnel. The first value of an option counts.
+    ...options({ LogLevel: 'INFO' }),
+    '-E',
+    log,
     ...settingsArguments(settings),
     ...options({ ControlMaster: 'yes', ControlPath: socket, ControlPersist: persistSeconds }),
     '-f',
@@ -73,6 +84,30 @@ export function controlArguments(
   return [...settingsArguments(settings), ...options({ ControlPath: socket }), '-O', order, '--', host];
 }
 
+/** Connects the input and output of `ssh` to a port, over the open connection. `-v` makes it print when the port has accepted. */
+export function stdioArguments(host: string, socket: string, to: Destination): readonly string[] {
+  return [...overOpenConnection(socket), '-v', '-W', destinationText(to), '--', host];
+}
+
+/** Makes the open connection listen on the local socket `path`, and forward each connection to a port. */
+export function forwardArguments(
+  host: string,
+  socket: string,
+  path: string,
+  to: Destination,
+): readonly string[] {
+  return [...overOpenConnection(socket), '-O', 'forward', '-L', `${path}:${destinationText(to)}`, '--', host];
+}
+
+/** Without `ssh_config`, whose own forwardings `ssh` would request too. `ClearAllForwardings` would also clear ours. */
+function overOpenConnection(socket: string): readonly string[] {
+  return ['-F', '/dev/null', ...options({ ControlPath: socket, ProxyCommand: 'false', BatchMode: 'yes' })];
+}
+
+function destinationText({ host, port }: Destination): string {
+  return `${host.includes(':') ? `[${host}]` : host}:${port}`;
+}
+
 function settingsArguments({ configFile, user, port, connectTimeoutMs }: SshSettings): readonly string[] {
   return [
     ...(configFile === undefined ? [] : ['-F', configFile]),
@@ -82,6 +117,9 @@ function settingsArguments({ configFile, user, port, connectTimeoutMs }: SshSett
     '-a',
     '-x',
     ...options({
+      // OpenSSH before 7.6 does not know `RemoteCommand`. This value replaces the operator's own, such as `UseKeychain`,
+      // so it must match every name.
+      IgnoreUnknown: '*',
       BatchMode: 'yes',
       StrictHostKeyChecking: 'yes',
       UpdateHostKeys: 'no',

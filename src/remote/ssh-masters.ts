@@ -7,13 +7,14 @@ import { join } from 'node:path';
 import { quote } from './quote.js';
 import { runProgram } from './run-program.js';
 import {
+  commandArguments,
   controlArguments,
   loginLimitMs,
   masterArguments,
   sshEnvironment,
   type SshSettings,
 } from './ssh-arguments.js';
-import { explainSshFailure, type SshFailure } from './ssh-outcome.js';
+import { explainSshFailure, isClosedAtOnce, nameFailure, type SshFailure } from './ssh-outcome.js';
 
 /** The control socket of an open connection, or why there is none. */
 export type Master = { readonly kind: 'open'; readonly socket: string } | SshFailure;
@@ -60,11 +61,14 @@ export function sshMasters(settings: SshSettings): SshMasters {
   return {
     open: async (host) => {
       if (closing.signal.aborted) return { kind: 'unknown', reason: 'the transport is closed' };
+      const badName = nameFailure(host);
+      if (badName !== null) return badName;
       const socket = socketOf(host);
       // The socket exists before the connection is ready for commands.
       return existsSync(socket) && !openings.has(host) ? { kind: 'open', socket } : opening(host, socket);
     },
     reopen: async (host) => {
+      if (closing.signal.aborted) return { kind: 'unknown', reason: 'the transport is closed' };
       const socket = socketOf(host);
       if (openings.has(host)) return opening(host, socket);
       const check = await control(host, 'check');
@@ -83,7 +87,15 @@ export function sshMasters(settings: SshSettings): SshMasters {
   };
 }
 
-/** A socket's path has at most 107 bytes, `ssh` appends 17 while it binds, and it expands `%`. */
+/** The file with the messages of the connection that has this control socket. */
+export function logOf(socket: string): string {
+  return `${socket}.log`;
+}
+
+/**
+ * A socket's path has at most 103 bytes on macOS, and 107 on Linux. Our folder and file add up to 24 bytes, and `ssh` adds
+ * 17 while it binds. It also expands `%`.
+ */
 function privateFolder(): string {
   const usual = tmpdir();
   return mkdtempSync(join(/^[\w./-]{1,60}$/.test(usual) ? usual : '/tmp', 'succession-'));
@@ -95,9 +107,10 @@ async function connect(
   socket: string,
   signal: AbortSignal,
 ): Promise<Master> {
-  const log = `${socket}.log`;
+  const [log, errors] = [logOf(socket), `${socket}.err`];
+  await rm(log, { force: true });
   // Older versions of `ssh` keep their outputs open in the background, so a pipe would never end.
-  const command = `exec ${quote('ssh', ...masterArguments(settings, host, socket))} >/dev/null 2>${quote(log)}`;
+  const command = `exec ${quote('ssh', ...masterArguments(settings, host, socket, log))} >/dev/null 2>${quote(errors)}`;
   const end = await runProgram({
     program: '/bin/sh',
     args: ['-c', command],
@@ -107,6 +120,30 @@ async function connect(
   });
   if (end.kind === 'exited' && end.status === 0) return { kind: 'open', socket };
   if (signal.aborted) return { kind: 'unknown', reason: 'stopped while connecting', cause: 'stopped' };
-  const printed = await readFile(log, 'utf8').catch(() => end.stderr);
-  return explainSshFailure(host, settings.port, end.kind === 'unknown' ? `timed out\n${printed}` : printed);
+  const [own, others] = await Promise.all([readOr(log, ''), readOr(errors, end.stderr)]);
+  if (end.kind === 'unknown') return explainSshFailure(host, settings.port, `timed out\n${own}`);
+  // If the host has answered, the standard error has its banner, which can say anything.
+  const printed = /Permission denied|authentication failures/.test(own) ? own : `${others}\n${own}`;
+  const whole = isClosedAtOnce(own) ? await proxyMessages(settings, host, signal) : null;
+  return explainSshFailure(host, settings.port, whole ?? printed);
+}
+
+/** `ssh` discards the messages of a jump host if its connection is to stay open. So it is tried once more, for one command. */
+async function proxyMessages(
+  settings: SshSettings,
+  host: string,
+  signal: AbortSignal,
+): Promise<string | null> {
+  const end = await runProgram({
+    program: 'ssh',
+    args: commandArguments(settings, host, null, 'true'),
+    environment: sshEnvironment(),
+    timeoutMs: loginLimitMs(settings),
+    signal,
+  });
+  return end.kind === 'exited' && end.status === 255 ? end.stderr : null;
+}
+
+function readOr(file: string, otherwise: string): Promise<string> {
+  return readFile(file, 'utf8').catch(() => otherwise);
 }

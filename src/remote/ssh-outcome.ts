@@ -12,6 +12,17 @@ interface Known {
 
 const knownFailures: readonly Known[] = [
   {
+    pattern: /Bad configuration option|Bad owner or permissions on|Can't open user config file/i,
+    cause: 'unreachable',
+    text: (host) => `ssh can't use its configuration, so it did not connect to ${host}: correct ssh_config`,
+  },
+  {
+    pattern: /open failed: administratively prohibited/i,
+    cause: 'unreachable',
+    text: (host) =>
+      `the jump host forbids forwarding to ${host}: allow it there with AllowTcpForwarding and PermitOpen in sshd_config`,
+  },
+  {
     pattern: /HOST IDENTIFICATION HAS CHANGED|REVOKED HOST KEY|host key for .* has changed/i,
     cause: 'host-key',
     text: (host) =>
@@ -26,7 +37,7 @@ const knownFailures: readonly Known[] = [
       `verify its fingerprint on the host's own console, then add it to known_hosts`,
   },
   {
-    pattern: /Could not resolve hostname/i,
+    pattern: /Could not resolve hostname|connect failed: (?:Name or service|Temporary failure in name)/i,
     cause: 'unreachable',
     text: (host) => `the name ${host} can't be resolved: check DNS, or set its HostName in ssh_config`,
   },
@@ -58,7 +69,7 @@ const knownFailures: readonly Known[] = [
     text: (host) => `sshd on ${host} allows no further session: raise MaxSessions`,
   },
   {
-    pattern: /Connection (?:closed|reset)|Broken pipe|kex_exchange_identification/i,
+    pattern: /Connection (?:closed|reset)|Broken pipe|_exchange_identification/i,
     cause: 'unreachable',
     text: (host) => `${host} closed the connection before the command started: read the log of sshd there`,
   },
@@ -66,12 +77,44 @@ const knownFailures: readonly Known[] = [
 
 /** Explains the standard error of an `ssh` that ran nothing. */
 export function explainSshFailure(host: string, port: number | undefined, stderr: string): SshFailure {
-  const detail = lastLines(stderr);
+  // These lines only follow from the message before them.
+  const effects =
+    /^(?:(?:kex|ssh)_exchange_identification: .*|stdio forwarding failed|.* by UNKNOWN port 65535)\r?$/gm;
+  const detail = lastLines(stderr.replaceAll(effects, '')) || lastLines(stderr);
   const known = knownFailures.find(({ pattern }) => pattern.test(stderr));
   if (known === undefined)
     return { kind: 'unknown', reason: `ssh to ${host} failed: ${detail || 'it printed nothing'}` };
-  const reason = `${known.text(host, port)} (ssh: ${detail})`;
-  return { kind: 'unknown', cause: known.cause, reason };
+  // `open failed` is the jump host's report about the host. Any other message before such an end is about the jump host.
+  const isOfJumpHost =
+    isClosedAtOnce(stderr) && !stderr.includes('open failed') && known !== knownFailures.at(-1);
+  const text = isOfJumpHost
+    ? `the login to the jump host of ${host} failed: make \`ssh ${host}\` work without a question`
+    : known.text(host, port);
+  return { kind: 'unknown', cause: known.cause, reason: `${text} (ssh: ${detail})` };
+}
+
+/** Whether the connection ended before the host said anything, as it does when the `ssh` to a jump host fails. */
+export function isClosedAtOnce(stderr: string): boolean {
+  return /_exchange_identification: Connection closed|by UNKNOWN port 65535/.test(stderr);
+}
+
+/**
+ * Null if `ssh` can be given this name. A host can name other hosts, and `ssh` before 9.6 puts a name into the shell
+ * commands of `ssh_config` (CVE-2023-51385).
+ */
+export function nameFailure(host: string): SshFailure | null {
+  return /^[\w:][\w.:%-]*$/.test(host)
+    ? null
+    : { kind: 'unknown', cause: 'unreachable', reason: `${JSON.stringify(host)} is not the name of a host` };
+}
+
+/** Explains the output of a `sudo` that ran nothing. `otherwise`: the reason if the output names no known cause. */
+export function sudoRefusal(host: string, output: string, otherwise: string): SshFailure {
+  const reason = /must have a tty/i.test(output)
+    ? `sudo on ${host} requires a terminal, and commands run without one: add \`Defaults:ACCOUNT !requiretty\` ` +
+      `for your account with visudo there, or log in as root (sudo printed: ${lastLines(output)})`
+    : otherwise;
+  return { kind: 'unknown', cause: 'sudo', reason };
 }
 
 /** The last lines of an output as one line, without the frame of `@` around a warning. */

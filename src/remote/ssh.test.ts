@@ -1,7 +1,7 @@
-import { existsSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { listening } from '../../test/support/network/local-servers.js';
 import { freePort, sshdMissing, testSshd, type TestSshd } from '../../test/support/zookeeper/ssh-server.js';
 import { quote } from './quote.js';
@@ -197,6 +197,48 @@ describe.skipIf(sshdMissing !== null)('ssh transport', () => {
     controller.abort();
     expect(await running).toMatchObject({ kind: 'unknown', cause: 'stopped' });
   });
+
+  test('works with an ssh that does not know RemoteCommand, and keeps the IgnoreUnknown of ssh_config', async () => {
+    const folder = join(sshd.folder, 'old');
+    mkdirSync(folder);
+    // A stand-in for OpenSSH before 7.6: the installed ssh, to which that option has a name that it does not know.
+    const rename = 'for word; do shift; set -- "$@" "${word/RemoteCommand/NoSuchOption}"; done';
+    writeFileSync(join(folder, 'ssh'), `#!/bin/bash\n${rename}\nexec /usr/bin/ssh "$@"\n`, { mode: 0o755 });
+    vi.stubEnv('PATH', `${folder}:${process.env['PATH']}`);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const transport = transportWith(configWith('keychain', 'IgnoreUnknown UseKeychain\nUseKeychain yes'));
+    expect(await transport.run(host, 'echo here', patient())).toMatchObject({ stdout: 'here\n' });
+  });
+
+  test("a refused login is named, whatever the host's banner says", async () => {
+    const banner = join(sshd.folder, 'banner');
+    writeFileSync(banner, 'Idle sessions end after a timeout.\n');
+    const other = await testSshd([host], [`Banner ${banner}`]);
+    onTestFinished(() => other.end());
+    writeFileSync(join(other.folder, 'authorized_keys'), '');
+    const result = await transportWith({ configFile: other.configFile }).run(host, 'true', patient());
+    expect(result).toMatchObject({ kind: 'unknown', cause: 'authentication' });
+  });
+
+  test('a jump host that refuses the login is named, and not the host behind it', async () => {
+    const jump = await testSshd([host]);
+    onTestFinished(() => jump.end());
+    writeFileSync(join(jump.folder, 'authorized_keys'), '');
+    const proxy = `ProxyCommand ssh -F ${jump.configFile} -W %h:%p ${host}`;
+    expect(await transportWith(configWith('jump', proxy)).run(host, 'true', patient())).toMatchObject({
+      cause: 'authentication',
+      reason: expect.stringMatching(/^the login to the jump host .*Permission denied/) as string,
+    });
+  });
+
+  test('a jump host that forbids forwarding is named', async () => {
+    const jump = await testSshd([host], ['AllowTcpForwarding no']);
+    onTestFinished(() => jump.end());
+    const proxy = `ProxyCommand ssh -F ${jump.configFile} -W %h:%p ${host}`;
+    expect(await transportWith(configWith('jump', proxy)).run(host, 'true', patient())).toMatchObject({
+      reason: expect.stringContaining('the jump host forbids forwarding') as string,
+    });
+  });
 });
 
 describe.skipIf(sshdMissing !== null)('ssh transport with sudo', () => {
@@ -234,6 +276,21 @@ describe.skipIf(sshdMissing !== null)('ssh transport with sudo', () => {
     expect(JSON.stringify(two)).not.toContain('wrong');
     expect(readFileSync(log, 'utf8').match(/asked/g)).toHaveLength(1);
   });
+
+  test.each(['password', 'passwordless'] as const)(
+    'requiretty is named, and not the password: %s',
+    async (sudo) => {
+      const program = join(sshd.folder, 'bin', 'sudo');
+      writeFileSync(program, "#!/bin/sh\necho 'sudo: sorry, you must have a tty to run sudo' >&2\nexit 1\n");
+      onTestFinished(() => writeFileSync(program, fakeSudo));
+      const result = await transportWith({ ...withPassword(password), sudo }).run(host, 'true', patient());
+      expect(result).toMatchObject({
+        cause: 'sudo',
+        reason: expect.stringContaining('!requiretty') as string,
+      });
+      expect(JSON.stringify(result)).not.toContain('password');
+    },
+  );
 
   test('passwordless sudo works, and an unreadable password is reported', async () => {
     const free = await transportWith({ sudo: 'passwordless' }).run(host, 'echo root', patient());

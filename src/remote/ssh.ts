@@ -4,7 +4,8 @@ import { runProgram } from './run-program.js';
 import { commandArguments, loginLimitMs, sshEnvironment, type SshSettings } from './ssh-arguments.js';
 import { wrapCommand, unwrapOutputs } from './ssh-command.js';
 import { sshMasters } from './ssh-masters.js';
-import { explainSshFailure, lastLines, type SshFailure } from './ssh-outcome.js';
+import { explainSshFailure, lastLines, nameFailure, sudoRefusal, type SshFailure } from './ssh-outcome.js';
+import { sshTunnels } from './ssh-tunnels.js';
 import { sudoLines, type SudoLine } from './sudo-password.js';
 import type { CommandOptions, CommandResult, Transport } from './transport.js';
 
@@ -24,6 +25,7 @@ const stopped: SshFailure = { kind: 'unknown', reason: 'stopped before it was ru
  */
 export function sshTransport(settings: SshSettings): Transport {
   const masters = sshMasters(settings);
+  const tunnels = sshTunnels(settings, masters);
   const sudoLineFor = sudoLines(settings);
   const loginTurn = loginTurns();
   // A copy of the environment takes half a millisecond.
@@ -31,13 +33,8 @@ export function sshTransport(settings: SshSettings): Transport {
 
   const run = async (host: string, command: string, options: CommandOptions): Promise<CommandResult> => {
     if (options.signal.aborted) return stopped;
-    // A host can name other hosts, and `ssh` before 9.6 puts a name into the shell commands of `ssh_config` (CVE-2023-51385).
-    if (!/^[\w:][\w.:%-]*$/.test(host))
-      return {
-        kind: 'unknown',
-        cause: 'unreachable',
-        reason: `${JSON.stringify(host)} is not the name of a host`,
-      };
+    const badName = nameFailure(host);
+    if (badName !== null) return badName;
     const until = performance.now() + options.timeoutMs;
     const left = (): CommandOptions => ({ ...options, timeoutMs: Math.max(1, until - performance.now()) });
     const attempt = async (socket: string | null, onStart = options.onStart): Promise<Attempt> => {
@@ -66,7 +63,11 @@ export function sshTransport(settings: SshSettings): Transport {
     return second.kind === 'no-connection' ? explainSshFailure(host, settings.port, second.stderr) : second;
   };
 
-  return { run, close: () => masters.close() };
+  const close = (): Promise<void> => {
+    tunnels.close();
+    return masters.close();
+  };
+  return { run, tunnels, close };
 }
 
 /**
@@ -133,8 +134,7 @@ async function send(
 /** The login succeeded, but the host did not run the command. */
 function refused(settings: SshSettings, host: string, status: number, output: string): SshFailure {
   const said = `status ${status}: ${lastLines(output)}`;
-  if (settings.sudo !== 'none')
-    return { kind: 'unknown', cause: 'sudo', reason: `sudo on ${host} refused (${said})` };
+  if (settings.sudo !== 'none') return sudoRefusal(host, output, `sudo on ${host} refused (${said})`);
   const reason = `the account on ${host} can't run commands (${said})`;
   return { kind: 'unknown', cause: 'authentication', reason };
 }

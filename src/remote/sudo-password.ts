@@ -3,7 +3,7 @@
 import { runProgram } from './run-program.js';
 import { commandArguments, sshEnvironment, type SshSettings } from './ssh-arguments.js';
 import { sudoWithPassword } from './ssh-command.js';
-import { lastLines, type SshFailure } from './ssh-outcome.js';
+import { lastLines, type SshFailure, sudoRefusal } from './ssh-outcome.js';
 
 /** The first line of a command's input; empty if `sudo` needs no password. */
 export type SudoLine =
@@ -48,7 +48,7 @@ async function ask(settings: SshSettings, host: string, socket: string | null): 
   const reason =
     `sudo on ${host} refused the password: correct the file of ssh.sudoPasswordFile or --sudo-password-file ` +
     `(it was tried once; sudo printed: ${lastLines(end.stderr)})`;
-  return { kind: 'unknown', cause: 'sudo', reason };
+  return sudoRefusal(host, end.stderr, reason);
 }
 
 async function passwordOf({ sudoPassword }: SshSettings): Promise<string | SshFailure> {

@@ -1,5 +1,7 @@
 // The port through which commands reach hosts. Implementations: SSH (`ssh.ts`) and this machine (`local.ts`).
 
+import type { Tunnels } from './tunnels.js';
+
 /**
  * Why the outcome of a command is unknown. `sudo`: the host refused root rights. `lost`: the connection broke after the
  * command had started. With `host-key`, `authentication`, `unreachable` and `sudo` nothing was run.
@@ -33,6 +35,8 @@ export interface CommandOptions {
 export interface Transport {
   /** Runs `command` with the host's `/bin/sh`. Write every argument in it with `quote`. Never throws. */
   run(host: string, command: string, options: CommandOptions): Promise<CommandResult>;
+  /** Absent: the transport can't carry TCP connections. */
+  readonly tunnels?: Tunnels | undefined;
   /** Closes all connections. */
   close(): Promise<void>;
 }
@@ -41,6 +45,7 @@ export interface Transport {
 export function singleConnections(transport: Transport): Transport {
   return {
     run: (host, command, options) => transport.run(host, command, { ...options, isSingle: true }),
+    tunnels: transport.tunnels,
     close: () => Promise.resolve(),
   };
 }

@@ -74,7 +74,8 @@ export async function printStatus(
 function sessionHosts({ ensemble }: LiveCluster, { services }: ClusterSnapshot): readonly string[] {
   return ensemble.flatMap(({ address }) => {
     const service = services.get(address);
-    return service !== undefined && (service.mode !== null || service.isStatusUnknown === true)
+    return service !== undefined &&
+      (service.mode !== null || (service.isStatusUnknown === true && service.port === 'open'))
       ? address
       : [];
   });

@@ -22,6 +22,7 @@ import type { RunReport, WriteFigures } from '../../output/report/report.js';
 import { badInput } from '../exit-status.js';
 import { printResult } from '../terminal/print-result.js';
 import type { CommandContext } from '../terminal/terminal.js';
+import { noticeableGapMs } from '../../clients/write-probe/gaps.js';
 
 /** The state of a run. Throws bad input when its journal is missing or damaged. */
 export async function readRun(folder: RunFolder): Promise<RunState> {
@@ -82,8 +83,8 @@ async function measure({ ledger }: RunFolder, state: RunState): Promise<Measured
   };
 }
 
-function reported({ acknowledged, longestGapMs, unavailableMs }: LedgerFigures): WriteFigures {
-  return { acknowledged, longestGapMs, unavailableMs };
+function reported({ acknowledged, longestGapMs, unavailableMs, cutOffMs }: LedgerFigures): WriteFigures {
+  return { acknowledged, longestGapMs, unavailableMs, ...(cutOffMs > noticeableGapMs && { cutOffMs }) };
 }
 
 /** The injected faults of a simulation; empty for a real run. */

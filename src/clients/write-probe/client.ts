@@ -1,9 +1,10 @@
 import { invariant } from '../../model/invariant.js';
 import { bucketPath, type WriteEntry, writePath } from './ledger.js';
-import { type ClientReach, serverReach } from '../zookeeper/access.js';
+import { type ClientReach, loadAccess, serverReach } from '../zookeeper/access.js';
 import { createNode, makeNode, statNode } from '../zookeeper/client.js';
 import { type Connection, newSession, openConnection } from '../zookeeper/connection.js';
 import { hasCode, ZooKeeperError } from '../zookeeper/error.js';
+import { directRoute, type Route } from '../route.js';
 
 /** The settings of one client. */
 export interface WriteProbeClientOptions extends ClientReach {
@@ -44,6 +45,11 @@ export class WriteProbeClient {
   #nextNumber = 0;
   #previous: Acknowledged | undefined;
   #endPause: (() => void) | undefined;
+  #route: Route = directRoute;
+  /** When the present attempt to write began, by `performance.now()`. */
+  #attemptAtMs = performance.now();
+  /** Since when all earlier attempts have met a broken tunnel; null: the last one has not. */
+  #cutOffAtMs: number | null = null;
 
   constructor(options: WriteProbeClientOptions, addresses: readonly string[]) {
     invariant(addresses.length > 0, 'a write probe has a server to talk to');
@@ -65,6 +71,23 @@ export class WriteProbeClient {
     setTimeout(() => connection.disconnect(), leaveLimitMs).unref();
   }
 
+  /**
+   * For how long every attempt of this client has met a broken tunnel, in ms; 0: the last one has not. The time lasts
+   * until an attempt gets through, because a client needs a new connection after the tunnel is back.
+   */
+  cutOffMs(): number {
+    const sinceMs = this.#cutOffAtMs ?? this.#breakInAttempt();
+    return sinceMs === null ? 0 : performance.now() - sinceMs;
+  }
+
+  /** Since when the present attempt has met a broken tunnel; null: it has met none. */
+  #breakInAttempt(): number | null {
+    if (this.#via === '') return null;
+    const { address, port } = serverReach(this.#options, this.#via);
+    const last = this.#route.lastBreak(address, port);
+    return last !== null && last.toMs >= this.#attemptAtMs ? Math.max(last.fromMs, this.#attemptAtMs) : null;
+  }
+
   /** Ends the current pause. */
   wake(): void {
     this.#endPause?.();
@@ -82,10 +105,14 @@ export class WriteProbeClient {
   async #run(): Promise<void> {
     while (!this.#stopping) {
       try {
+        this.#route = (await loadAccess(this.#options.access)).route;
+        this.#attemptAtMs = performance.now();
         await this.#writeOnce(await this.#connect());
         await this.#pause(this.#options.pauseMs('write'));
       } catch (error) {
         if (!(error instanceof ZooKeeperError)) throw error;
+        const brokenAtMs = this.#breakInAttempt();
+        this.#cutOffAtMs = brokenAtMs === null ? null : (this.#cutOffAtMs ?? brokenAtMs);
         if (error.code === 'SESSIONEXPIRED') {
           this.#session = newSession();
           this.#connection?.disconnect();
@@ -146,6 +173,8 @@ export class WriteProbeClient {
     try {
       const { zxid } = await createNode(connection, path, Buffer.alloc(0), 'persistent');
       this.#record('acknowledged', number, `0x${zxid.toString(16)}`);
+      this.#cutOffAtMs = null;
+      this.#attemptAtMs = performance.now();
       return zxid;
     } catch (error) {
       if (hasCode(error, 'CONNECTIONLOSS')) this.#record('unknown', number, null);

@@ -54,6 +54,7 @@ describe('GapMeter', () => {
         const all = gapsByDefinition(lives).filter((gap) => inside(gap) > 0);
         const noticeable = all.filter((gap) => gap.toMs - gap.fromMs > 500);
         expect(meter.read()).toEqual({
+          cutOffMs: 0,
           longestGapMs: Math.max(0, ...all.map(inside)),
           unavailableMs: noticeable.reduce((sum, gap) => sum + inside(gap), 0),
           gaps: noticeable,
@@ -67,7 +68,7 @@ describe('GapMeter', () => {
     meter.begin(10_000);
     meter.acknowledge(10_400);
     meter.acknowledge(5000);
-    expect(meter.read()).toEqual({ longestGapMs: 400, unavailableMs: 0, gaps: [] });
+    expect(meter.read()).toEqual({ cutOffMs: 0, longestGapMs: 400, unavailableMs: 0, gaps: [] });
   });
 
   test('pauses are no gaps while the write probe rests', () => {
@@ -109,9 +110,26 @@ describe('GapMeter', () => {
     meter.acknowledge(10_900 + byMs);
     meter.acknowledge(11_000 + byMs);
     expect(meter.read()).toEqual({
+      cutOffMs: 0,
       longestGapMs: 800,
       unavailableMs: 800,
       gaps: [{ fromMs: 10_100 + byMs, toMs: 10_900 + byMs }],
+    });
+  });
+
+  test('time without a path is no gap, also if that is noticed late, and the gap before it stays', () => {
+    const meter = new GapMeter(-Infinity, Infinity);
+    meter.begin(0);
+    meter.acknowledge(100);
+    meter.reach(2000);
+    meter.cutOff(1000, 2250);
+    meter.cutOff(1000, 9000);
+    meter.acknowledge(9100);
+    expect(meter.read()).toEqual({
+      longestGapMs: 900,
+      unavailableMs: 900,
+      cutOffMs: 8000,
+      gaps: [{ fromMs: 100, toMs: 1000 }],
     });
   });
 });

@@ -9,6 +9,8 @@ export interface GapFigures {
   readonly longestGapMs: number;
   /** Sum of the gaps longer than {@link noticeableGapMs}, in ms. */
   readonly unavailableMs: number;
+  /** The time in which a write was due, and the write probe had no path to any server, in ms. */
+  readonly cutOffMs: number;
   /** Those gaps, in order of time, at most {@link maxGapsListed} of them. */
   readonly gaps: readonly Gap[];
 }
@@ -28,6 +30,7 @@ export class GapMeter {
   readonly #gaps: Gap[] = [];
   #longestMs = 0;
   #unavailableMs = 0;
+  #cutOffMs = 0;
   /** When the next write is due: in the future while the probe rests. */
   #gapFromMs: number | undefined;
   #reachedMs = 0;
@@ -102,6 +105,18 @@ export class GapMeter {
     this.#gapFromMs = this.#reachedMs + this.#everyMs;
   }
 
+  /** The write probe had no path to any server from `fromMs` to `toMs`. An open gap ends where that began. */
+  cutOff(fromMs: number, toMs: number): void {
+    const dueMs = this.#gapFromMs;
+    if (dueMs !== undefined && dueMs < toMs) {
+      this.#reachedMs = Math.max(dueMs, fromMs);
+      this.#close();
+      this.#cutOffMs += this.#inside({ fromMs: this.#reachedMs, toMs });
+      this.#gapFromMs = toMs;
+    }
+    this.reach(toMs);
+  }
+
   /** The ends of the window, by the present clock. */
   window(): Gap {
     return { fromMs: this.#fromMs, toMs: this.#endMs() };
@@ -126,6 +141,7 @@ export class GapMeter {
     return {
       longestGapMs: Math.max(this.#longestMs, counted),
       unavailableMs: this.#unavailableMs + (noticeable ? counted : 0),
+      cutOffMs: this.#cutOffMs,
       gaps: noticeable ? [...this.#gaps, open].slice(0, maxGapsListed) : [...this.#gaps],
     };
   }

@@ -68,6 +68,9 @@ export function advance(meter: GapMeter, entry: LedgerEntry): void {
       meter.reach(entry.at);
       return meter.end();
     case 'alive':
+      return entry.cutOffMs === undefined
+        ? meter.reach(entry.at)
+        : meter.cutOff(entry.at - entry.cutOffMs, entry.at);
     case 'unknown':
     case 'missing':
     case 'verified':
@@ -79,7 +82,7 @@ export function advance(meter: GapMeter, entry: LedgerEntry): void {
 /** The data of an availability chart: writes in buckets of equal width, and gaps. */
 export interface LedgerSamples {
   readonly bucketMs: number;
-  /** Acknowledged writes in each bucket; null: no write probe ran. */
+  /** Acknowledged writes in each bucket; null: no write probe ran, or it had no path to a server. */
   readonly acknowledged: readonly (number | null)[];
   /** The noticeable gaps, in order of time, ms since the epoch. */
   readonly gaps: readonly Gap[];
@@ -103,6 +106,14 @@ export function windowSamples({ fromMs, toMs }: TimeWindow, buckets: number): Le
   return {
     add: (entry) => {
       advance(meter, entry);
+      if (entry.kind === 'alive' && entry.cutOffMs !== undefined) {
+        // Earlier entries have counted the start of this time as measured.
+        const last = Math.min(buckets, bucketOf(entry.at));
+        for (let bucket = Math.max(0, bucketOf(entry.at - entry.cutOffMs) + 1); bucket < last; bucket++)
+          if (acknowledged[bucket] === 0) acknowledged[bucket] = null;
+        reachedAt = entry.at;
+        return;
+      }
       const beginsAt = entry.kind === 'counted' ? entry.fromMs : entry.at;
       // The write probe also ran between two of its entries.
       const isAnew = entry.kind === 'start' || entry.kind === 'clock';

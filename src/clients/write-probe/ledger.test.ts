@@ -127,6 +127,7 @@ describe('measureLedger', () => {
     const after = [write(9100, 0), write(9200, 0, 'missing'), { kind: 'stop', at: 9900 } as const];
     await append(start(1000), ...before, start(9000), ...after);
     expect(await measureLedger(file, { fromMs: 0, toMs: Infinity })).toEqual({
+      cutOffMs: 0,
       acknowledged: 5,
       unknown: 1,
       readsMissing: 1,
@@ -138,6 +139,7 @@ describe('measureLedger', () => {
       ],
     });
     expect(await measureLedger(file, { fromMs: 1150, toMs: 1700 })).toEqual({
+      cutOffMs: 0,
       acknowledged: 1,
       unknown: 0,
       readsMissing: 0,

@@ -4,6 +4,7 @@ import { type FileHandle, open, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import * as z from 'zod';
 import { appendAlone } from './sole-writer.js';
+import { currentLedgerEntry } from '../../compat/stored/run-files.js';
 
 const at = z.number();
 
@@ -36,8 +37,12 @@ const countedSchema = z.object({
 const entrySchema = z.discriminatedUnion('kind', [
   /** A write probe starts. Its nodes are below `<root>/<incarnation>`, a name that no other write probe uses. */
   z.object({ kind: z.literal('start'), at, root: z.string(), incarnation: z.string() }),
-  /** `alive`: the write probe runs. Written when no other entry shows it. */
-  z.object({ kind: z.enum(['stop', 'alive']), at }),
+  z.object({ kind: z.literal('stop'), at }),
+  /**
+   * The write probe runs. Written when no other entry shows it. `cutOffMs`: for this long, the tunnels of all its clients
+   * have been broken. That time is not measured, so it is no gap.
+   */
+  z.object({ kind: z.literal('alive'), at, cutOffMs: z.number().min(0).optional() }),
   /** From now on a write is due `everyMs` after the last one; 0: at once. */
   z.object({ kind: z.literal('pace'), at, everyMs: z.number() }),
   /** The wall clock was set by `byMs`; `at` is the new time. Without this entry the jump would look like a gap. */
@@ -221,7 +226,7 @@ export async function* readLedger(file: string): AsyncGenerator<LedgerEntry> {
 /** Parses a line; undefined when it is malformed. */
 export function decodeEntry(line: string): LedgerEntry | undefined {
   try {
-    return entrySchema.safeParse(JSON.parse(line)).data;
+    return entrySchema.safeParse(currentLedgerEntry(JSON.parse(line))).data;
   } catch {
     return undefined;
   }

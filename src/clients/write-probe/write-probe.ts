@@ -4,7 +4,7 @@ import type { WriteProbeReading } from '../../model/write-probe.js';
 import { type LedgerVerification, openVerifyingMember, verifyLedger } from './verify-writes.js';
 import { WriteProbeClient } from './client.js';
 import { countAfterWrites, countVerifiedWrites } from './count-writes.js';
-import { GapMeter } from './gaps.js';
+import { GapMeter, noticeableGapMs } from './gaps.js';
 import { isWrite, type LedgerEntry, type LedgerWriter, openLedger, type WriteEntry } from './ledger.js';
 import { advance } from './ledger-figures.js';
 import { PendingWrites, readPendingWrites } from './pending-writes.js';
@@ -54,6 +54,8 @@ export class RunningWriteProbe {
   #recordedAt = 0;
   #isAlive = false;
   #isResting = false;
+  /** When the first write was due that broken tunnels have kept from the servers; null: a write has succeeded since. */
+  #cutOffDueAt: number | null = null;
   #everyMs = 0;
   #onWrite: (() => void) | undefined;
   #ledger: LedgerWriter | undefined;
@@ -91,6 +93,7 @@ export class RunningWriteProbe {
     const now = (): number => this.#now();
     const pauseMs = (after: 'write' | 'failure'): number => this.#pauseMs(after);
     const record = (entry: WriteEntry): void => {
+      if (entry.kind === 'acknowledged') this.#recordCutOff(entry.at);
       // A verified write can be deleted before its own client reads it back.
       if (entry.kind !== 'missing' || this.#pending.has(entry)) this.#record(entry);
     };
@@ -125,17 +128,24 @@ export class RunningWriteProbe {
 
   /** The figures up to now. */
   read(): WriteProbeReading {
-    this.#meter.reach(this.#now());
+    const at = this.#now();
+    this.#recordCutOff(at);
+    this.#meter.reach(at);
     const { longestGapMs, unavailableMs, gaps } = this.#meter.read();
     const interruptedMs = gaps
       .map(({ fromMs, toMs }) => toMs - fromMs)
       .filter((lengthMs) => lengthMs > slowWriteMs)
       .reduce((sum, lengthMs) => sum + lengthMs, 0);
     const { missing: readsMissing, ...written } = this.#counts;
-    const sinceLastWriteMs = written.acknowledged === 0 ? null : this.#meter.dueForMs();
+    // The meter leaves out the time without a path. But a gate must not take that time for a recent write.
+    const dueForMs =
+      this.#cutOffDueAt === null ? this.#meter.dueForMs() : Math.max(0, at - this.#cutOffDueAt);
+    const sinceLastWriteMs = written.acknowledged === 0 ? null : dueForMs;
     const held = this.#isHeld()
       ? `the write probe waits: ${this.#pending.nodes} of its nodes are not verified on any member`
-      : undefined;
+      : this.#cutOffMs() > 0 && this.#cutOffDueAt !== null
+        ? 'the write probe is cut off: the SSH connections to the members are interrupted'
+        : undefined;
     return { ...written, readsMissing, sinceLastWriteMs, longestGapMs, unavailableMs, interruptedMs, held };
   }
 
@@ -169,6 +179,7 @@ export class RunningWriteProbe {
       await Promise.all([this.#verifying, ...this.#clients.map((client) => client.stop())]);
     } finally {
       clearInterval(this.#heartbeat);
+      this.#recordCutOff(this.#now());
       this.#record({ kind: 'stop', at: this.#now() });
       this.#isAlive = false;
       await ledger.close();
@@ -190,15 +201,37 @@ export class RunningWriteProbe {
     advance(this.#meter, entry);
     if (!isWrite(entry)) return;
     this.#counts[entry.kind] += 1;
-    if (entry.kind === 'acknowledged') this.#onWrite?.();
+    if (entry.kind === 'acknowledged') {
+      this.#cutOffDueAt = null;
+      this.#onWrite?.();
+    }
     this.#setPace();
   }
 
   /** Records that the write probe runs, unless a recent entry shows it. */
   #beat(): void {
     const at = this.#now();
+    this.#recordCutOff(at);
     const silentMs = this.#everyMs > 0 ? 1.5 * restEveryMs : aliveEveryMs / 2;
     if (at - this.#recordedAt > silentMs) this.#record({ kind: 'alive', at });
+  }
+
+  /** For how long no client has had a path to its server, in ms. 0 also for a time that is too short to make a gap. */
+  #cutOffMs(): number {
+    const times = this.#clients.map((client) => client.cutOffMs());
+    const shortestMs = times.length === 0 ? 0 : Math.round(Math.min(...times));
+    return shortestMs < noticeableGapMs / 2 ? 0 : shortestMs;
+  }
+
+  /** Records the time without a path, if there is one now, before the meter can take it for a gap. */
+  #recordCutOff(at: number): void {
+    const cutOffMs = this.#cutOffMs();
+    if (cutOffMs === 0 || !this.#isAlive) return;
+    this.#meter.reach(at);
+    const dueForMs = this.#meter.dueForMs();
+    if (dueForMs === 0) return;
+    this.#cutOffDueAt ??= at - dueForMs;
+    this.#record({ kind: 'alive', at, cutOffMs });
   }
 
   #nextWrite(): Promise<void> {

@@ -1,5 +1,6 @@
 // How clients connect to the members of an ensemble, and log in.
 
+import { directRoute, type Route } from '../route.js';
 import type { SecureClient } from '../socket.js';
 import { ZooKeeperError } from './error.js';
 import type { StartLogin } from './login.js';
@@ -10,7 +11,7 @@ export interface ClientReach {
   readonly clientPort: (address: string) => number;
   /** The address to connect to for an address of the plan. */
   readonly dial: (address: string) => string;
-  /** Absent: plain connections without a login. */
+  /** Absent: direct, plain connections without a login. */
   readonly access?: LoadAccess | undefined;
   /** The parent of all nodes of this program; absent: {@link ownNode}. */
   readonly node?: string | undefined;
@@ -29,6 +30,7 @@ export type LoadAccess = () => Promise<ClientAccess>;
 
 /** Secret. */
 export interface ClientAccess {
+  readonly route: Route;
   /** Null: the client port speaks no TLS. */
   readonly tls: SecureClient | null;
   /** `NAME:PASSWORD` for the scheme `digest` of access lists; null: none. */
@@ -37,10 +39,15 @@ export interface ClientAccess {
   readonly sasl: StartLogin | null;
 }
 
+/** Connections without TLS and without a login. */
+export function plainAccess(route: Route): LoadAccess {
+  return async () => ({ route, tls: null, digest: null, sasl: null });
+}
+
 /** Rejects with `AUTHFAILED`. */
 export async function loadAccess(access: LoadAccess | undefined): Promise<ClientAccess> {
   try {
-    return (await access?.()) ?? { tls: null, digest: null, sasl: null };
+    return (await access?.()) ?? (await plainAccess(directRoute)());
   } catch (error) {
     throw new ZooKeeperError('AUTHFAILED', error instanceof Error ? error.message : String(error));
   }

@@ -6,6 +6,7 @@ import type { SecureClient } from '../socket.js';
 import { type ConfigurationAnswer, type MonitorAnswer, type Parsed } from './four-letter-answers.js';
 import { type NameServer, votersIn } from './server-lines.js';
 import { bracketed } from './server-value.js';
+import type { Route } from '../route.js';
 
 /** Where a member has its admin server. */
 export interface AdminPlace {
@@ -106,6 +107,8 @@ export async function askAdminServer(
     readonly timeoutMs: number;
     readonly signal: AbortSignal;
     readonly nameServer?: NameServer | undefined;
+    /** Default: a direct connection. */
+    readonly route?: Route;
     /** For HTTPS; null: any certificate. */
     readonly tls: SecureClient | null;
     /** Sends the requests another way than directly. */

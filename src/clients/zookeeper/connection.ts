@@ -1,7 +1,7 @@
 // A session's connection to one named server: handshake, pipelined requests, pings.
 
-import type { Socket } from 'node:net';
-import { connectTo, explainTls, type SecureClient } from '../socket.js';
+import type { Duplex } from 'node:stream';
+import { explainTls, type SecureClient, withTls } from '../socket.js';
 import { loadAccess, type LoadAccess } from './access.js';
 import {
   encodeBytes,
@@ -13,7 +13,7 @@ import {
   noFlag,
   WireFormatError,
 } from './jute.js';
-import { errorOfReply, ZooKeeperError } from './error.js';
+import { errorOfReply, hasCode, ZooKeeperError } from './error.js';
 import { logIn, startLogin } from './login.js';
 
 /** Pass it to the next {@link openConnection} to continue the session there. */
@@ -33,7 +33,7 @@ export interface ConnectionOptions {
   readonly session: Session;
   /** The server adjusts it to 2 to 20 of its ticks. */
   readonly sessionTimeoutMs: number;
-  /** Limit for connecting and the handshake. A new session is a write, so it needs a quorum. */
+  /** Limit for connecting, and again for the handshake. A new session is a write, so it needs a quorum. */
   readonly handshakeMs: number;
   /** Breaks the connection at any time. */
   readonly signal?: AbortSignal;
@@ -76,11 +76,20 @@ export function newSession(): Session {
 export async function openConnection(options: ConnectionOptions): Promise<Connection> {
   const access = await loadAccess(options.access);
   const login = await startLogin(options.address, access.sasl);
+  const { address, port, handshakeMs, signal } = options;
+  const lost = (reason: string): ZooKeeperError =>
+    new ZooKeeperError('CONNECTIONLOSS', lossMessage(address, reason));
+  const link = await access.route.connect(address, port, { timeoutMs: handshakeMs, signal });
+  if (link.kind !== 'open') throw lost(link.reason);
   const connection = await new Promise<Connection>((resolve, reject) => {
-    const opened: Connection = new Connection(options, access.tls, (error) => {
+    const opened: Connection = new Connection(options, link.stream, access.tls, (error) => {
       if (error) reject(error);
       else resolve(opened);
     });
+  }).catch(async (error: unknown) => {
+    const failure =
+      hasCode(error, 'CONNECTIONLOSS') && signal?.aborted !== true ? await link.failure() : null;
+    throw failure === null ? error : lost(failure.reason);
   });
   try {
     await logIn(connection, login, access.digest);
@@ -109,7 +118,7 @@ export async function withConnection<T>(
 export class Connection {
   readonly address: string;
   readonly session: Session;
-  readonly #socket: Socket;
+  readonly #socket: Duplex;
   readonly #frames = new FrameSplitter(longestHandshakeBytes);
   readonly #options: ConnectionOptions;
   readonly #handshakeLimit: NodeJS.Timeout;
@@ -123,18 +132,21 @@ export class Connection {
   #lostBecause: string | undefined;
 
   /** Use {@link openConnection}. */
-  constructor(options: ConnectionOptions, tls: SecureClient | null, answered: (error?: Error) => void) {
+  constructor(
+    options: ConnectionOptions,
+    stream: Duplex,
+    tls: SecureClient | null,
+    answered: (error?: Error) => void,
+  ) {
     this.address = options.address;
     this.session = options.session;
     this.#options = options;
     this.#answered = answered;
-    const { socket, ready } = connectTo(options.address, options.port, tls);
-    this.#socket = socket;
     this.#handshakeLimit = setTimeout(() => {
       this.#lose(`no handshake within ${options.handshakeMs} ms`);
     }, options.handshakeMs);
     let isReady = false;
-    this.#socket.once(ready, () => {
+    this.#socket = withTls(stream, { host: options.address, port: options.port }, tls, () => {
       isReady = true;
       this.#write([this.#connectRequest()]);
     });
@@ -288,6 +300,10 @@ export class Connection {
   }
 
   #lossMessage(): string {
-    return `connection to ${this.address} lost (${this.#lostBecause})`;
+    return lossMessage(this.address, this.#lostBecause ?? '');
   }
+}
+
+function lossMessage(address: string, reason: string): string {
+  return `connection to ${address} lost (${reason})`;
 }

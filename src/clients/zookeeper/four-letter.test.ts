@@ -40,7 +40,7 @@ describe('askFourLetterWord', () => {
   test('reports a refused connection', async () => {
     const port = await listen(() => undefined);
     cleanUps.splice(0).forEach((cleanUp) => cleanUp());
-    expect(await askFourLetterWord('127.0.0.1', port, 'srvr', { timeoutMs: 5000 })).toEqual({
+    expect(await askFourLetterWord('127.0.0.1', port, 'srvr', { timeoutMs: 5000 })).toMatchObject({
       kind: 'refused',
     });
   });

@@ -1,5 +1,6 @@
-import type { LoadAccess } from './access.js';
-import { connectTo, explainTls, type SecureClient } from '../socket.js';
+import { type LoadAccess, loadAccess } from './access.js';
+import type { Link, NoLink } from '../route.js';
+import { explainTls, type SecureClient, withTls } from '../socket.js';
 
 /** The read-only commands. */
 export type FourLetterWord =
@@ -8,10 +9,9 @@ export type FourLetterWord =
 /** The text is empty when the server closes the connection without an answer. `silent` must never count as health. */
 export type FourLetterAnswer =
   | { readonly kind: 'answered'; readonly text: string }
-  | { readonly kind: 'refused' }
   /** There is no TLS connection: a file can't be read, or the handshake with the open port failed. */
   | { readonly kind: 'insecure'; readonly reason: string }
-  | { readonly kind: 'silent'; readonly reason: string };
+  | NoLink;
 
 /** Of the kept lines, in characters. */
 const longestAnswer = 1024 * 1024;
@@ -22,7 +22,7 @@ const maxBytes = 8 * longestAnswer;
 export interface FourLetterOptions {
   readonly timeoutMs: number;
   readonly signal?: AbortSignal;
-  /** Absent: the port speaks no TLS. */
+  /** Absent: a direct connection without TLS. */
   readonly access?: LoadAccess | undefined;
   /** Other lines are dropped at once, so an answer can have 8 MB instead of 1 MB. Default: all lines are kept. */
   readonly keeps?: (line: string) => boolean;
@@ -36,26 +36,33 @@ export async function askFourLetterWord(
   options: FourLetterOptions,
 ): Promise<FourLetterAnswer> {
   try {
-    const tls = (await options.access?.())?.tls ?? null;
-    return await exchange({ address, port, tls }, word, options);
+    const { route, tls } = await loadAccess(options.access);
+    const link = await route.connect(address, port, options);
+    if (link.kind !== 'open') return link;
+    const answer = await exchange(link, { host: address, port, tls }, word, options);
+    // Each answer of ZooKeeper ends with a newline, except `imok`. Any other end can be the work of a tunnel.
+    const isWhole = answer.kind === 'answered' && /(?:\n|^imok)$/.test(answer.text);
+    return isWhole || options.signal?.aborted === true ? answer : ((await link.failure()) ?? answer);
   } catch (error) {
     return { kind: 'insecure', reason: error instanceof Error ? error.message : String(error) };
   }
 }
 
 function exchange(
-  {
-    address,
-    port,
-    tls,
-  }: { readonly address: string; readonly port: number; readonly tls: SecureClient | null },
+  { stream }: Link,
+  server: { readonly host: string; readonly port: number; readonly tls: SecureClient | null },
   word: FourLetterWord,
   options: FourLetterOptions,
 ): Promise<FourLetterAnswer> {
   return new Promise((resolve) => {
     const text = new AnswerText(options.keeps ?? (() => true));
-    let connected = false;
-    const { socket, ready } = connectTo(address, port, tls);
+    let isReady = false;
+    let bytes = 0;
+    const socket = withTls(stream, server, server.tls, () => {
+      isReady = true;
+      // Keep the connection open: a server that sees its end first can close it without an answer.
+      socket.write(word);
+    });
     const settle = (answer: FourLetterAnswer): void => {
       clearTimeout(limit);
       options.signal?.removeEventListener('abort', abort);
@@ -65,28 +72,22 @@ function exchange(
     const answered = (): void => settle({ kind: 'answered', text: text.read() });
     const abort = (): void => settle({ kind: 'silent', reason: 'stopped' });
     const limit = setTimeout(() => {
-      const what = connected ? 'connected, but no answer' : 'no connection';
+      const what = isReady ? 'connected, but no answer' : 'no TLS handshake';
       settle({ kind: 'silent', reason: `${what} within ${options.timeoutMs} ms` });
     }, options.timeoutMs);
-    socket.once(ready, () => {
-      connected = true;
-      // Keep the connection open: a server that sees its end first can close it without an answer.
-      socket.write(word);
-    });
     socket.on('data', (chunk: Buffer) => {
       text.push(chunk);
-      if (text.length > longestAnswer || socket.bytesRead > maxBytes)
+      bytes += chunk.length;
+      if (text.length > longestAnswer || bytes > maxBytes)
         settle({ kind: 'silent', reason: `the answer to ${word} is too long` });
     });
     socket.once('end', answered);
     socket.once('close', answered);
     socket.on('error', (error: NodeJS.ErrnoException) => {
-      const fault = tls === null ? null : explainTls(error, connected);
-      if (error.code === 'ECONNREFUSED') settle({ kind: 'refused' });
-      else if (fault !== null) settle({ kind: 'insecure', reason: fault });
-      // A reset: the server accepted the connection, and closed it without an answer or after it.
-      else if (connected || error.code === 'ECONNRESET') answered();
-      else settle({ kind: 'silent', reason: error.message });
+      const fault = server.tls === null ? null : explainTls(error, isReady);
+      // Otherwise a reset: the server accepted the connection, and closed it without an answer or after it.
+      if (fault === null) answered();
+      else settle({ kind: 'insecure', reason: fault });
     });
     if (options.signal?.aborted === true) abort();
     else options.signal?.addEventListener('abort', abort, { once: true });

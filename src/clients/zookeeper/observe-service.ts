@@ -57,14 +57,16 @@ export async function observeService(
     const refusal = refusals.get(word);
     return refusal === undefined ? ask(word, further) : Promise.resolve(refusal);
   };
-  const isSecured = await connectsOverTls(options.access);
+  const access = await loadAccess(options.access).catch(() => null);
+  // Files that can't be read are those for TLS, or credentials.
+  const isSecured = access?.tls !== null;
   const asked = ask('srvr');
   // A server that has just started needs seconds for a handshake. The others wait for the first, and continue its session.
   const first = isSecured ? await asked : null;
   const isSilent = first !== null && first.kind !== 'answered';
   const [srvr, isTls, mntr, conf] = await Promise.all([
     asked,
-    !isSecured && speaksTlsInstead(asked, address, clientPort, limits.timeoutMs / 2),
+    access?.tls === null && speaksTlsInstead(asked, access.route, address, clientPort, limits.timeoutMs / 2),
     isSilent ? first : askAgain('mntr', { keeps: isMonitorLine }),
     isSilent ? first : askAgain('conf'),
   ]);
@@ -84,10 +86,13 @@ export async function observeService(
   const { mode = null, zxid = null, version = null, outstanding = null } = parsedValue(server) ?? {};
   return {
     address,
-    port: srvr.kind === 'refused' || (srvr.kind === 'silent' && !isTls) ? srvr.kind : 'open',
+    port: isTls ? 'open' : portStates[srvr.kind],
     speaksTls: isTls,
     isStatusUnknown:
-      isTls || srvr.kind === 'insecure' || (srvr.kind === 'answered' && isStatusUnknown(srvr.text, server)),
+      isTls ||
+      srvr.kind === 'insecure' ||
+      srvr.kind === 'no-path' ||
+      (srvr.kind === 'answered' && isStatusUnknown(srvr.text, server)),
     mode,
     zxid,
     // The upper 32 bits.
@@ -109,6 +114,14 @@ export async function observeService(
   };
 }
 
+const portStates = {
+  answered: 'open',
+  insecure: 'open',
+  refused: 'refused',
+  silent: 'silent',
+  'no-path': 'silent',
+} as const satisfies Record<FourLetterAnswer['kind'], ServiceObservation['port']>;
+
 /** Replaces the answers that `4lw.commands.whitelist` forbids. 3.4 has no other source. */
 async function withOtherSources(
   words: Answers,
@@ -120,7 +133,7 @@ async function withOtherSources(
   if (isComplete || version.startsWith('3.4.')) return words;
   const settings = (await findSettings?.()) ?? new Map<string, string>();
   const place = adminPlaceIn(settings);
-  const { tls } = await loadAccess(access);
+  const { route, tls } = await loadAccess(access);
   const admin =
     place === null
       ? null
@@ -130,6 +143,7 @@ async function withOtherSources(
             timeoutMs: place.isSecure ? 3000 : 1000,
             signal,
             nameServer,
+            route,
             tls,
           }),
         );
@@ -175,7 +189,9 @@ function describeAnswers(
   monitor: MonitorAnswer | null,
   mntr: FourLetterAnswer,
 ): string {
-  if (srvr.kind === 'refused') return `port ${port} refuses connections`;
+  if (srvr.kind === 'refused')
+    return `port ${port} refuses connections${srvr.noTunnel === undefined ? '' : `, and ${srvr.noTunnel}`}`;
+  if (srvr.kind === 'no-path') return `port ${port} can't be asked: ${srvr.reason}`;
   if (srvr.kind === 'silent') return `port ${port} is silent: ${srvr.reason}`;
   if (srvr.kind === 'insecure') return srvr.reason;
   if (srvr.text === '') return 'port open, closed without an answer';
@@ -186,15 +202,6 @@ function describeAnswers(
   const synced = monitor?.syncedFollowers ?? null;
   const followers = synced === null ? '' : `, ${synced} synced followers`;
   const state = monitor?.peerState ?? null;
-  const unread = mntr.kind === 'silent' ? `, mntr unknown: ${mntr.reason}` : '';
+  const unread = mntr.kind === 'silent' || mntr.kind === 'no-path' ? `, mntr unknown: ${mntr.reason}` : '';
   return `${mode ?? 'no leader'}${followers}, zxid ${zxid}, version ${version}${state === null ? '' : `, ${state}`}${unread}`;
-}
-
-/** Whether we connect over TLS, or can't read the files for it. */
-async function connectsOverTls(access: LoadAccess | undefined): Promise<boolean> {
-  try {
-    return access !== undefined && (await access()).tls !== null;
-  } catch {
-    return true;
-  }
 }

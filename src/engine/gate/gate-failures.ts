@@ -1,7 +1,7 @@
 // Why a gate has not passed, and what to do.
 
 import type { Address } from '../../model/ensemble.js';
-import { serverReports } from '../../model/server-report.js';
+import { isCutOff, serverReports } from '../../model/server-report.js';
 import type { Failure, FailureCode } from '../failures/failure.js';
 import type { Services } from '../observe/cluster-snapshot.js';
 import type { Condition } from './expectation.js';
@@ -59,11 +59,16 @@ const expectedByCode: Partial<Record<FailureCode, string>> = {
 /** `what` happened to the conditions that are open. */
 export function notMet(what: string, conditions: readonly Condition[], services: Services): Failure {
   const open = conditions.filter((condition) => condition.state !== 'pass');
-  return gateFailure(services, {
+  const failure = gateFailure(services, {
     message: `${what}: ${open.map((one) => `${one.label} (${one.seen})`).join('; ')}`,
     expected: open.map((one) => one.label).join(', '),
     next: [remedyFor(open)],
   });
+  const awaited = new Set(open.flatMap((condition) => condition.about));
+  const cutOff = [...awaited].filter((address) => isCutOff(services.get(address)));
+  if (cutOff.length === 0) return failure;
+  const remedy = `restore the SSH connection to ${cutOff.join(' and ')}: until then it is not known whether ZooKeeper serves there`;
+  return { ...failure, responsible: 'operator', next: [remedy] };
 }
 
 /** Whether all conditions pass, except the one with this code. */

@@ -6,6 +6,7 @@ import type { Expectation } from './expectation.js';
 import { judge } from './gate.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import type { Services } from '../observe/cluster-snapshot.js';
+import { notMet } from './gate-failures.js';
 
 const ensemble: Ensemble = sortedEnsemble(['10.0.0.1', '10.0.0.2', '10.0.0.3']);
 const gone = '10.0.0.9';
@@ -192,5 +193,23 @@ describe('judge', () => {
     expect(
       judge(outage, silent, { ...flowing, sinceLastWriteMs: 9000 }, new Map()).map((one) => one.state),
     ).not.toContain('wait');
+  });
+});
+
+/** The gate while the first member is silent. */
+function withSilentMember(isStatusUnknown: boolean) {
+  const lost = service('10.0.0.1', { port: 'silent', isStatusUnknown, mode: null, epoch: null });
+  const services = healthy().set(lost.address, lost);
+  return { services, conditions: judge(expectation, services, flowing, new Map()) };
+}
+
+test('a member behind a broken tunnel is not known, and only a silent one is down', () => {
+  expect(withSilentMember(false).conditions.map(({ failureCode }) => failureCode)).toContain('member-down');
+  const { services, conditions } = withSilentMember(true);
+  expect(conditions.filter(({ state }) => state === 'alarm')).toEqual([]);
+  expect(conditions.find(({ code }) => code === 'members-up')?.state).toBe('wait');
+  expect(notMet('no end', conditions, services)).toMatchObject({
+    responsible: 'operator',
+    next: [expect.stringContaining('SSH connection to 10.0.0.1')],
   });
 });

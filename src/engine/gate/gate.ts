@@ -6,7 +6,7 @@ import type { WriteProbeReading } from '../../model/write-probe.js';
 import type { Condition, Expectation } from './expectation.js';
 import type { DigestTrack, DigestTracks } from '../observe/digest-tracks.js';
 import type { FailureCode } from '../failures/failure.js';
-import type { ServiceObservation } from '../../model/server-report.js';
+import { isCutOff, type ServiceObservation } from '../../model/server-report.js';
 import { leadersOf, type Services, servingOf } from '../observe/cluster-snapshot.js';
 
 /** Age of the newest acknowledged write from which on writes count as interrupted, in ms. */
@@ -112,7 +112,13 @@ function allServe(expectation: Expectation, services: Services): Condition {
   const counts = (address: Address): boolean =>
     expectation.serving.includes(address) || expectation.lists.has(address);
   const active = expectation.running.filter((address) => serving.includes(address) && counts(address)).length;
-  const seen = `${active} of ${active + missing.length}${missing.length > 0 ? ` (${missing.join(', ')} missing)` : ''}`;
+  const unknown = missing.filter((address) => isCutOff(services.get(address)));
+  const absent = missing.filter((address) => !unknown.includes(address));
+  const notes = [
+    ...(absent.length > 0 ? [`${absent.join(', ')} missing`] : []),
+    ...(unknown.length > 0 ? [`${unknown.join(', ')} not known`] : []),
+  ];
+  const seen = `${active} of ${active + missing.length}${notes.length > 0 ? ` (${notes.join('; ')})` : ''}`;
   return { ...condition('all-serving', missing.length === 0 ? 'pass' : 'wait', seen), about: missing };
 }
 
@@ -151,10 +157,16 @@ function noUnexpectedServer(
 }
 
 function noMemberDown(expectation: Expectation, services: Services): Condition {
-  const down = expectation.serving.filter(
+  const missing = expectation.serving.filter(
     (address) => address !== expectation.host && services.get(address)?.port !== 'open',
   );
+  const down = missing.filter((address) => !isCutOff(services.get(address)));
   if (down.length > 0) return alarm('members-up', 'member-down', `no connection to ${down.join(', ')}`, down);
+  const [first] = missing;
+  if (first !== undefined) {
+    const seen = `not known for ${missing.join(', ')}: ${services.get(first)?.evidence}`;
+    return { ...condition('members-up', 'wait', seen), about: missing };
+  }
   return condition('members-up', 'pass', 'all');
 }
 

@@ -4,7 +4,7 @@ import { type Address, addressesIn, idOf, sameEnsemble } from '../../model/ensem
 import { familyOf } from '../../model/family.js';
 import type { Plan, Stage, Step } from '../../planner/plan.js';
 import { type EnsembleHealth, ensembleHealth } from '../../engine/observe/ensemble-health.js';
-import type { ServerReport } from '../../model/server-report.js';
+import { isCutOff, type ServerReport } from '../../model/server-report.js';
 import type { RunState, StageProgress } from '../../engine/run-state.js';
 
 /** `silent`: it does not serve. `unknown`: not observed yet. */
@@ -192,7 +192,7 @@ function listSeen(stage: Stage, service: ServerReport | undefined): 'old' | 'new
 }
 
 function roleOf(service: ServerReport | undefined): PictureRole {
-  if (service === undefined) return 'unknown';
+  if (service === undefined || isCutOff(service)) return 'unknown';
   if (service.mode === null) return 'silent';
   return service.mode === 'standalone' ? 'leader' : service.mode;
 }

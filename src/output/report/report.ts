@@ -21,6 +21,8 @@ const writeFigures = {
   longestGapMs: ms,
   /** Sum of the gaps longer than 500 ms. */
   unavailableMs: ms,
+  /** The time that was not measured, because the SSH tunnels to the members were broken. Absent: there was none. */
+  cutOffMs: ms.optional(),
 };
 
 const step = takenStepSchema.extend({

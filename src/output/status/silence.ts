@@ -1,7 +1,7 @@
 // What hosts and servers do not tell, in few sentences.
 
 import type { ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
-import type { ServiceObservation } from '../../model/server-report.js';
+import { isCutOff, type ServiceObservation } from '../../model/server-report.js';
 import { formatList } from '../../model/wording.js';
 
 /** A host that does not answer, and why. */
@@ -15,14 +15,14 @@ export interface Silence {
 }
 
 /** A server that runs, and whose client port this machine does not reach. So it can serve others. Null: another case. */
-export function closedPort(
-  { address, port, evidence }: ServiceObservation,
-  { hosts }: ClusterSnapshot,
-): Silence | null {
+export function closedPort(service: ServiceObservation, { hosts }: ClusterSnapshot): Silence | null {
+  const { address, port, evidence } = service;
   const host = hosts.get(address);
   if (port === 'open' || host?.kind !== 'observed' || !host.running) return null;
-  const remedy = 'If it has not just started, let this machine reach the port';
-  const reason = `${evidence}, but ZooKeeper runs. ${remedy}`;
+  const remedy = 'let this machine reach the port, directly or by forwarding over SSH';
+  const reason = isCutOff(service)
+    ? `ZooKeeper runs, but ${evidence}. To see its role, ${remedy}`
+    : `ZooKeeper runs, but ${evidence}. If it has not just started, ${remedy}`;
   return { address, reason, cause: 'client-port', serves: false };
 }
 

@@ -1,4 +1,4 @@
-import type { ClientReach } from '../../clients/zookeeper/access.js';
+import { type ClientReach, plainAccess } from '../../clients/zookeeper/access.js';
 import { observeService } from '../../clients/zookeeper/observe-service.js';
 import { roundTrip } from '../../clients/write-probe/round-trip.js';
 import type { Platform } from '../../engine/ports/platform.js';
@@ -22,9 +22,9 @@ import { restartMaster } from './restart/restart-master.js';
 import { serviceFindings } from './services/service-findings.js';
 import { serviceStatus } from './services/service-status.js';
 import { clusterVersion } from './versions.js';
+import { routeOver } from '../route/cluster-route.js';
+import type { Transport } from '../../remote/transport.js';
 
-/** ZooKeeper's client port in DC/OS. */
-const reach: ClientReach = { clientPort: () => 2181, dial: (address) => address };
 /** `tickTime` in DC/OS (`packages/exhibitor/extra/start_exhibitor.py` in dcos/dcos). */
 const tickMs = 2000;
 
@@ -43,8 +43,14 @@ export const parseDcosFile: ParseFile = (text, fileName) => {
   };
 };
 
+/** How clients reach the ZooKeeper of the masters. */
+function reachOver(transport: Transport): ClientReach {
+  return { clientPort: () => 2181, dial: (address) => address, access: plainAccess(routeOver(transport)) };
+}
+
 function liveDcos(cluster: DcosCluster, completeFile: string): LiveCluster {
   const version = clusterVersion(cluster);
+  const openTransport = (): Transport => transportFor({ transport: 'ssh', ssh: cluster.ssh });
   const live: LiveCluster = {
     name: cluster.name,
     platform: 'dcos',
@@ -62,8 +68,8 @@ function liveDcos(cluster: DcosCluster, completeFile: string): LiveCluster {
     ],
     membersKey: 'masters',
     notify: cluster.notify ?? null,
-    reach,
-    transport: () => transportFor({ transport: 'ssh', ssh: cluster.ssh }),
+    reach: reachOver(openTransport()),
+    transport: openTransport,
     platformOver: (transport) => dcosPlatform({ cluster, transport }),
     runTasks: (transport, plan) => dcosTasks({ cluster, transport }, plan),
     withNewConfiguration: (transport, plan, signal) =>
@@ -87,8 +93,10 @@ function dcosPlatform(hosts: DcosHosts): Platform {
   const { cluster, transport } = hosts;
   const version = clusterVersion(cluster);
   const access = mesosAccess(hosts);
+  const reach = reachOver(transport);
   return {
-    observeService: (address, signal) => observeService(address, reach.clientPort(address), { signal }),
+    observeService: (address, signal) =>
+      observeService(address, reach.clientPort(address), { signal, access: reach.access }),
     observeHost: (address, signal) => observeMaster({ transport, signal }, address),
     perform: (action, context) =>
       action.kind === 'update' && action.stamp !== undefined

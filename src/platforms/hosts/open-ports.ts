@@ -1,31 +1,15 @@
-import { once } from 'node:events';
-import { connect } from 'node:net';
-import { withLimit } from '../../time/limit.js';
+import type { Route } from '../../clients/route.js';
 
 /** Far above a round trip. A slower host does not serve either. */
-const limitMs = 1000;
+const timeoutMs = 1000;
 
-/** Returns the ports that accept a connection. */
+/** Returns the ports that accept a connection over this route. */
 export async function openPorts(
+  route: Route,
   address: string,
   ports: readonly number[],
   signal: AbortSignal,
 ): Promise<readonly number[]> {
-  const open = await Promise.all(ports.map((port) => accepts(address, port, signal)));
+  const open = await Promise.all(ports.map((port) => route.accepts(address, port, { timeoutMs, signal })));
   return ports.filter((_, index) => open[index]);
-}
-
-function accepts(host: string, port: number, stop: AbortSignal): Promise<boolean> {
-  return withLimit({ limitMs, stop }, async ({ signal }) => {
-    const socket = connect({ host, port });
-    socket.on('error', () => undefined);
-    try {
-      await once(socket, 'connect', { signal });
-      return true;
-    } catch {
-      return false;
-    } finally {
-      socket.destroy();
-    }
-  });
 }

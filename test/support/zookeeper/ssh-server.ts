@@ -37,8 +37,11 @@ export const sshdMissing: string | null = existsSync(program)
   ? null
   : 'no sshd on this machine: apt-get install openssh-server';
 
-/** Starts sshd. Its commands find programs of the test in `bin` of the folder first. */
-export async function testSshd(addresses: readonly string[] = ['127.0.0.1']): Promise<TestSshd> {
+/** Starts sshd. Its commands find programs of the test in `bin` of the folder first. `settings`: further lines of `sshd_config`. */
+export async function testSshd(
+  addresses: readonly string[] = ['127.0.0.1'],
+  settings: readonly string[] = [],
+): Promise<TestSshd> {
   const folder = mkdtempSync(join(tmpdir(), 'succession-sshd-'));
   const file = (name: string): string => join(folder, name);
   mkdirSync(file('bin'));
@@ -56,6 +59,7 @@ export async function testSshd(addresses: readonly string[] = ['127.0.0.1']): Pr
       ...addresses.map((one) => `ListenAddress ${one}:${port}`),
       `HostKey ${file('host_key')}`,
       `AuthorizedKeysFile ${file('authorized_keys')}`,
+      ...settings,
       'PidFile none',
       'StrictModes no',
       'PermitRootLogin prohibit-password',

@@ -7,6 +7,7 @@ import { askHost, type HostReach } from '../../hosts/ask-host.js';
 import { portsScript } from '../../hosts/blocked-ports.js';
 import { masterFunctions } from './host-script.js';
 import { failed } from '../../outcome.js';
+import { directRoute } from '../../../clients/route.js';
 
 /** ZooKeeper: clients, followers, elections. Mesos. */
 const masterPorts: readonly number[] = [2181, 2888, 3888, 5050];
@@ -35,7 +36,7 @@ export async function proveFence(proof: FenceProof, evidence: readonly string[])
       `find the program that listens on ${address}, and stop it`,
       evidence,
     );
-  const open = await openPorts(address, masterPorts, signal);
+  const open = await openPorts(directRoute, address, masterPorts, signal);
   if (open.length > 0) return reachable('this machine', open);
   const witness = await askAnother(proof);
   if (signal.aborted) return stopped;
@@ -47,7 +48,7 @@ export async function proveFence(proof: FenceProof, evidence: readonly string[])
   const { from } = witness;
   if (witness.open.length > 0) return reachable(from, witness.open);
   // If this machine does not reach a running master either, a firewall can be the cause, and its own attempt proves nothing.
-  const compared = await openPorts(from, masterPorts, signal);
+  const compared = await openPorts(directRoute, from, masterPorts, signal);
   if (signal.aborted) return stopped;
   const proved = [
     ...evidence,

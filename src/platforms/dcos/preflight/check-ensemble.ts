@@ -9,6 +9,8 @@ import { clusterVersion } from '../versions.js';
 import { type Findings, oneFault, type Preflight } from './findings.js';
 import { disagrees, ensembleFaults, type MasterAnswers } from './judge-ensemble.js';
 import { judgeMesos } from './judge-mesos.js';
+import { routeOver } from '../../route/cluster-route.js';
+import { plainAccess } from '../../../clients/zookeeper/access.js';
 
 const clientPort = 2181;
 /** Exhibitor asks its peers one after the other, and waits 13 s for a silent one. */
@@ -44,7 +46,7 @@ export async function checkEnsemble(preflight: Preflight): Promise<Findings> {
       const [status, configuration, service, mesos] = await Promise.all([
         askClusterStatus(address, exhibitor),
         askConfiguration(address, { ...exhibitor, login }),
-        observeService(address, clientPort, { signal }),
+        observeService(address, clientPort, { signal, access: plainAccess(routeOver(transport)) }),
         trouble === null
           ? askMesosMaster(address, version, { timeoutMs, signal, ask })
           : ({ kind: 'silent', reason: trouble.reason } as const),

@@ -10,6 +10,8 @@ import { observeMaster } from '../masters/observe-host.js';
 import type { MesosAccess } from '../services/mesos-access.js';
 import { clusterVersion } from '../versions.js';
 import { restartMaster } from './restart-master.js';
+import { routeOver } from '../../route/cluster-route.js';
+import { plainAccess } from '../../../clients/zookeeper/access.js';
 
 /**
  * The first part of a rollback: restores the one master on which ZooKeeper or Mesos fails with the new configuration. Exhibitor
@@ -22,7 +24,7 @@ export function repairTask(hosts: DcosHosts, access: MesosAccess, stage: ListedS
   const works = async (address: Address, signal: AbortSignal): Promise<boolean> => {
     const options = { timeoutMs: 9000, signal, ask: access.way(masters) };
     const [{ mode }, mesos] = await Promise.all([
-      observeService(address, 2181, { signal }),
+      observeService(address, 2181, { signal, access: plainAccess(routeOver(transport)) }),
       askMesosMaster(address, clusterVersion(cluster), options),
     ]);
     if (mode === null || mesos.kind !== 'answered') return false;

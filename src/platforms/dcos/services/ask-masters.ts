@@ -13,6 +13,8 @@ import { clusterVersion } from '../versions.js';
 import type { MasterReadings } from './conditions.js';
 import { askExhibitor, exhibitorLogin } from './exhibitor-access.js';
 import type { MesosAccess } from './mesos-access.js';
+import { routeOver } from '../../route/cluster-route.js';
+import { plainAccess } from '../../../clients/zookeeper/access.js';
 
 /** Exhibitor's status is slow: it asks its peers one after the other. */
 const timeoutMs = 9000;
@@ -36,7 +38,9 @@ export async function askMasters(
         : loadedList(address, { ...options, login, ask: askExhibitor(hosts, address) }),
     ),
     byAddress(running, (address) => askMesosMaster(address, version, { ...options, ask })),
-    version.ensembleSize ? null : mesosReplicas(serving, 2181, options),
+    version.ensembleSize
+      ? null
+      : mesosReplicas(serving, 2181, { ...options, access: plainAccess(routeOver(hosts.transport)) }),
   ]);
   return { exhibitors, masters, replicas };
 }

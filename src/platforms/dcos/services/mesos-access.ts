@@ -6,11 +6,12 @@
 
 import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
-import { type AskJson, askJson } from '../../../clients/http.js';
+import { type AskJson, askJson, askOver } from '../../../clients/http.js';
 import { quote } from '../../../remote/quote.js';
 import type { HostReach } from '../../hosts/ask-host.js';
 import { readPasswordFile } from '../../secret-file.js';
 import type { DcosHosts } from '../cluster-file.js';
+import { routeOver } from '../../route/cluster-route.js';
 
 /** The token is secret. */
 interface Token {
@@ -27,7 +28,7 @@ export interface NoToken {
 
 /** Access to all Mesos masters and agents of a cluster. */
 export interface MesosAccess {
-  /** Sends requests. `through`: masters that can issue a token, in the order of the attempts. */
+  /** Sends requests. `through`: masters that can issue a token and forward a connection, in the order of the attempts. */
   way(through: readonly Address[]): AskJson;
   /** Why there is no token. Null: there is one, or none is necessary. */
   trouble(through: readonly Address[], signal: AbortSignal): Promise<NoToken | null>;
@@ -43,8 +44,11 @@ const loginSchema = z.object({ token: z.string().min(1) });
 
 /** Logs in at the first request. */
 export function mesosAccess(hosts: DcosHosts, loginPort = 443): MesosAccess {
+  // Agents are reached from a master: there can be too many of them for an SSH connection to each.
+  const askThrough = (masters: readonly Address[]): AskJson =>
+    askOver(routeOver(hosts.transport).through(masters));
   if (hosts.cluster.dcos.security !== 'strict')
-    return { way: () => askJson, trouble: () => Promise.resolve(null) };
+    return { way: askThrough, trouble: () => Promise.resolve(null) };
   let current: Promise<Token | NoToken> | null = null;
   let endedAt = 0;
   /** Simultaneous requests share one login. */
@@ -73,7 +77,7 @@ export function mesosAccess(hosts: DcosHosts, loginPort = 443): MesosAccess {
         if (given.kind !== 'given') return { kind: 'forbidden', reason: given.reason };
         const { authority, token } = given;
         const question = { authority, authorization: `token=${token}`, timeoutMs, signal };
-        const asked = await askJson(url.replace(/^http:/, 'https:'), schema, question);
+        const asked = await askThrough(through)(url.replace(/^http:/, 'https:'), schema, question);
         if (isRetry || asked.kind !== 'forbidden' || asked.status !== 401) return asked;
         await forget(given);
       }
@@ -107,7 +111,7 @@ async function login(
       continue;
     }
     const authority = bundle.stdout;
-    const question = { authority, body, timeoutMs: loginMs, signal };
+    const question = { route: routeOver(transport), authority, body, timeoutMs: loginMs, signal };
     const asked = await askJson(`https://${master}:${port}/acs/api/v1/auth/login`, loginSchema, question);
     if (asked.kind === 'answered') return { kind: 'given', authority, token: asked.value.token };
     if (asked.kind === 'forbidden') return refused(`${master} refuses the login of ${uid}: ${asked.reason}`);

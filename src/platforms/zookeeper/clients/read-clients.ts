@@ -2,14 +2,14 @@
 
 import { isIPv4 } from 'node:net';
 import * as z from 'zod';
-import { isOwnPort } from '../../../clients/socket.js';
+import { isOwnPort } from '../../../clients/route.js';
 import { type ClientsReading, clientsByAddress } from '../../../engine/ports/connected-clients.js';
 import type { Address } from '../../../model/ensemble.js';
 import { printed, readServer } from '../../hosts/ask-host.js';
 import type { ClusterHosts } from '../cluster-file.js';
 import { hostFunctions, type HostView, hostView } from '../host/host-view.js';
 
-const answerSchema = z.object({ client: printed.texts });
+const answerSchema = z.object({ client: printed.texts, tunnel: printed.texts });
 
 /** The addresses of all connections, one for each, or why they are not known. */
 type ConnectionsReading =
@@ -34,7 +34,10 @@ export async function readConnections(hosts: ClusterHosts, member: Address): Pro
     return { kind: 'unknown', address: member, reason: 'the cluster file has no such host' };
   const answer = await readServer(hosts, host, clientsScript(host), answerSchema);
   if (answer.kind === 'unknown') return answer;
-  const remote = answer.client.map(parseSocketAddress).filter(({ port }) => !isOwnPort(port));
+  const tunnelPorts = new Set(answer.tunnel.map((end) => parseSocketAddress(end).port));
+  const remote = answer.client
+    .map(parseSocketAddress)
+    .filter(({ port }) => !isOwnPort(port) && !tunnelPorts.has(port));
   return { kind: 'known', clients: remote.map(({ address }) => address) };
 }
 
@@ -54,8 +57,25 @@ ports=$(sed -n 's/^[[:space:]]*\\(secureC\\)*c*lientPort[[:space:]]*[=:[:space:]
   cat "/proc/$pid/net/tcp" "/proc/$pid/net/tcp6" 2>/dev/null
 } | awk -v ports="$(printf '%04X ' ${host.ports.clientPort} $ports)" 'NF == 1 { own[$1] = 1; next }
   $4 == "01" && ($10 in own) && index(ports, substr($2, length($2) - 3)) { print "client=" $3 }'
-`;
+${tunnelsScript}`;
 }
+
+/**
+ * Prints the local end of each tunnel of this process. They belong to the sshd that has started this script. Only root can
+ * read which sockets sshd has. For another account, they are its sockets that none of its other processes has.
+ */
+const tunnelsScript = `sshd=$$
+while [ "\${sshd:-0}" -gt 1 ] && ! grep -qs '^sshd' "/proc/$sshd/comm"; do
+  sshd=$(sed -n 's/^PPid:[[:space:]]*//p' "/proc/$sshd/status" 2>/dev/null)
+done
+[ "\${sshd:-0}" -gt 1 ] || exit 0
+if [ -r "/proc/$sshd/fd" ]; then account='' folders=/proc/$sshd/fd; else account=$(id -u) folders='/proc/[0-9]*/fd'; fi
+{
+  ls -l $folders 2>/dev/null | sed -n 's/.*socket:\\[\\([0-9]*\\)\\]$/\\1/p'
+  cat /proc/net/tcp /proc/net/tcp6 2>/dev/null
+} | awk -v account="$account" 'NF == 1 { listed[$1] = 1; next }
+  $4 == "01" && (account == "" ? ($10 in listed) : ($8 == account && !($10 in listed))) { print "tunnel=" $2 }'
+`;
 
 /** Parses `0100007F:08A5`. The kernel prints 32-bit words of the address in the byte order of the host, here little-endian. */
 export function parseSocketAddress(text: string): { readonly address: string; readonly port: number } {

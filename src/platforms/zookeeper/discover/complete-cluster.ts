@@ -36,6 +36,7 @@ import { readServers } from './read-servers.js';
 import { rewriteFault } from './settings-writer.js';
 import { commandsFor } from './service-commands.js';
 import { managerOf } from './service-manager.js';
+import { routeOver } from '../../route/cluster-route.js';
 
 /** The members, and all servers that they list. */
 export interface FoundEnsemble {
@@ -107,7 +108,7 @@ export async function findEnsemble(hosts: HostReach, given: GivenCluster): Promi
           found,
           ensemble.map((member) => member.address),
         );
-        return reading.kind === 'member' ? withVersion(given, reading, hosts.signal) : reading;
+        return reading.kind === 'member' ? withVersion(given, reading, hosts) : reading;
       }),
     );
   const first = await ask(named);
@@ -134,12 +135,17 @@ export async function findEnsemble(hosts: HostReach, given: GivenCluster): Promi
 async function withVersion(
   given: GivenCluster,
   reading: Extract<MemberReading, { readonly kind: 'member' }>,
-  signal: AbortSignal,
+  { transport, signal }: HostReach,
 ): Promise<MemberReading> {
   const { member } = reading;
   const { asked, server, id } = member;
   if (server.version !== '' || server.pid === 0 || given.zookeeper.version !== undefined) return reading;
-  const access = async () => ({ tls: await secureClient(given.security ?? {}), digest: null, sasl: null });
+  const access = async () => ({
+    route: routeOver(transport),
+    tls: await secureClient(given.security ?? {}),
+    digest: null,
+    sasl: null,
+  });
   const { clientPort } = portsOf(given, member, id);
   const answer = await askFourLetterWord(asked, clientPort, 'srvr', { timeoutMs: 5000, signal, access });
   const version = answer.kind === 'answered' ? serverVersionIn(answer.text) : null;

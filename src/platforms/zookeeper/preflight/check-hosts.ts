@@ -24,6 +24,7 @@ import {
   readResources,
   rebootHints,
 } from './read-resources.js';
+import { routeOver } from '../../route/cluster-route.js';
 
 /** The hosts of a plan. `observers`: those that get a new server list. */
 interface PlanHosts {
@@ -192,7 +193,12 @@ async function readinessFaults(
     // A running server uses its own ports.
     const isRunning = seen.some((host) => host.address === address && host.running);
     const ports = isRunning ? [] : [clientPort, quorumPort, electionPort];
-    const used = await openPorts(dialAddress(cluster, address), ports, hosts.signal);
+    const used = await openPorts(
+      routeOver(hosts.transport),
+      dialAddress(cluster, address),
+      ports,
+      hosts.signal,
+    );
     const models = modelsOf(address);
     faults.push(...newMemberFaults(reading, models, used));
     const host = hostView(cluster, address);

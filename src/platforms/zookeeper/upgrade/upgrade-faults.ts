@@ -14,6 +14,7 @@ import { hostFunctions, type HostView, hostView } from '../host/host-view.js';
 import type { SeenHost } from '../host/observe-host.js';
 import { findSnapshot } from '../host/restart-script.js';
 import { settingsOfServer } from './server-settings.js';
+import { routeOver } from '../../route/cluster-route.js';
 
 const answerSchema = z.object({
   /** The line `JAVA_VERSION` of the runtime of the server, or else the path of its program. Empty: unknown. */
@@ -69,7 +70,10 @@ async function serverFaults(
     // The image of a container has its Java.
     if (host.container === null) faults.push(...javaFaults(host.address, answer.java));
     const admin = adminPlaceIn(new Map([...settings, ...Object.entries(formerDefaults(step, settings))]));
-    if (admin !== null && (await openPorts(host.dial, [admin.port], hosts.signal)).length > 0)
+    if (
+      admin !== null &&
+      (await openPorts(routeOver(hosts.transport), host.dial, [admin.port], hosts.signal)).length > 0
+    )
       add(
         `another program listens on port ${admin.port}, which the admin server of ZooKeeper ${step.to} needs`,
         'plan it with --set admin.serverPort=PORT, or --set admin.enableServer=false',

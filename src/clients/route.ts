@@ -1,0 +1,110 @@
+// How this machine connects to a TCP port of a host. The direct route is here; `platforms/ssh-route.ts` adds tunnels.
+
+import { connect } from 'node:net';
+import { Duplex } from 'node:stream';
+
+/**
+ * Why there is no connection.
+ *
+ * - `refused`: no program listens on the port.
+ * - `silent`: the host or its port does not answer.
+ * - `no-path`: the tunnel to the host is broken or forbidden. This says nothing about the host or its server.
+ */
+export type NoLink =
+  | { readonly kind: 'silent'; readonly reason: string }
+  | { readonly kind: 'no-path'; readonly reason: string }
+  /** `noTunnel`: why the host itself could not be asked. Then the refusal can also come from a firewall. */
+  | { readonly kind: 'refused'; readonly reason: string; readonly noTunnel?: string };
+
+/** A connection. */
+export interface Link {
+  readonly kind: 'open';
+  readonly stream: Duplex;
+  /** Call it if the stream ends early or stays silent. Null: the path works, so the server is the cause. Never rejects. */
+  readonly failure: () => Promise<NoLink | null>;
+}
+
+/** `timeoutMs` does not include the first SSH login of a route that has no direct connections. */
+export interface ConnectLimits {
+  readonly timeoutMs: number;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** No method rejects. */
+export interface Route {
+  connect(host: string, port: number, limits: ConnectLimits): Promise<Link | NoLink>;
+  /** Whether the port accepts a connection. */
+  accepts(host: string, port: number, limits: ConnectLimits): Promise<boolean>;
+  /**
+   * The latest time in which the tunnel to this port carried nothing, by `performance.now()`. `toMs` is infinite while
+   * it lasts. Null: there was none, or the port is reached directly.
+   */
+  lastBreak(host: string, port: number): { readonly fromMs: number; readonly toMs: number } | null;
+}
+
+/** Connections from this machine itself. */
+export const directRoute: Route = {
+  connect: connectDirectly,
+  accepts: async (host, port, limits) => isAccepted(await connectDirectly(host, port, limits)),
+  lastBreak: () => null,
+};
+
+/** Whether there is a connection. Closes it. */
+export function isAccepted(link: Link | NoLink): boolean {
+  if (link.kind === 'open') link.stream.destroy();
+  return link.kind === 'open';
+}
+
+/** The local ports of the direct connections of this process. */
+const ownPorts = new Set<number>();
+
+/** Whether a client with this port is this process. Its address does not help: a host can see another one. */
+export function isOwnPort(port: number): boolean {
+  return ownPorts.has(port);
+}
+
+function connectDirectly(
+  host: string,
+  port: number,
+  { timeoutMs, signal }: ConnectLimits,
+): Promise<Link | NoLink> {
+  if (signal?.aborted === true) return Promise.resolve({ kind: 'silent', reason: 'stopped' });
+  return new Promise((resolve) => {
+    const socket = connect({ host, port, noDelay: true });
+    const settle = (end: Link | NoLink): void => {
+      clearTimeout(timer);
+      signal?.removeEventListener('abort', stop);
+      socket.off('error', fail).on('error', () => undefined);
+      if (end.kind !== 'open') socket.destroy();
+      resolve(end);
+    };
+    const open = (stream: Duplex): void => settle({ kind: 'open', stream, failure: async () => null });
+    const stop = (): void => settle({ kind: 'silent', reason: 'stopped' });
+    const fail = ({ code, message }: NodeJS.ErrnoException): void => {
+      // A reset: the server has accepted the connection, and has closed it before Node reported it.
+      if (code === 'ECONNRESET') open(endedStream());
+      // For a name with several addresses, Node's error has no message.
+      else settle({ kind: code === 'ECONNREFUSED' ? 'refused' : 'silent', reason: message || `${code}` });
+    };
+    const timer = setTimeout(
+      () => settle({ kind: 'silent', reason: `no connection within ${timeoutMs} ms` }),
+      timeoutMs,
+    );
+    signal?.addEventListener('abort', stop, { once: true });
+    socket.once('error', fail).once('connect', () => {
+      const { localPort = 0 } = socket;
+      ownPorts.add(localPort);
+      socket.once('close', () => ownPorts.delete(localPort));
+      open(socket);
+    });
+  });
+}
+
+function endedStream(): Duplex {
+  const stream = new Duplex({
+    read: () => void stream.push(null),
+    write: (_chunk, _encoding, done) => done(),
+    allowHalfOpen: false,
+  });
+  return stream;
+}

@@ -1,0 +1,219 @@
+// A real sshd on this machine. The name `member.invalid` has no address, so only `ssh_config` leads to it.
+
+import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { createServer as createHttpServer } from 'node:http';
+import { connect, createServer, type Server, type Socket } from 'node:net';
+import { join } from 'node:path';
+import { createSecureContext, createServer as createTlsServer } from 'node:tls';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { listening } from '../../../test/support/network/local-servers.js';
+import { freePort, sshdMissing, testSshd } from '../../../test/support/zookeeper/ssh-server.js';
+import { askText } from '../../clients/http.js';
+import { plainAccess } from '../../clients/zookeeper/access.js';
+import { askFourLetterWord } from '../../clients/zookeeper/four-letter.js';
+import { observeService } from '../../clients/zookeeper/observe-service.js';
+import { isCutOff } from '../../model/server-report.js';
+import { onFirstTunnel } from '../../remote/notices.js';
+import { sshTransport } from '../../remote/ssh.js';
+import { routeOver } from './cluster-route.js';
+import { directRoute } from '../../clients/route.js';
+
+const member = 'member.invalid';
+const limits = { timeoutMs: 10_000, signal: new AbortController().signal };
+const imok = { kind: 'answered', text: 'imok' };
+
+async function serve(server: Server): Promise<number> {
+  onTestFinished(() => void server.close());
+  return listening(server);
+}
+
+function answerImok(socket: Socket): void {
+  socket.on('error', () => undefined).once('data', () => socket.end('imok'));
+}
+
+/** The network between this machine and sshd. It can hold all packets back, or refuse connections. */
+async function networkTo(port: number) {
+  const sockets = new Set<Socket>();
+  let isRefusing = false;
+  const relay = createServer({ noDelay: true }, (near) => {
+    if (isRefusing) return void near.destroy();
+    const far = connect({ port, host: '127.0.0.1', noDelay: true });
+    for (const [from, to] of [
+      [near, far],
+      [far, near],
+    ] as const) {
+      sockets.add(from);
+      from
+        .on('data', (chunk) => to.write(chunk))
+        .on('error', () => undefined)
+        .on('close', () => to.destroy());
+    }
+  });
+  onTestFinished(() => sockets.forEach((socket) => socket.destroy()));
+  return {
+    port: await serve(relay),
+    hold: () => sockets.forEach((socket) => socket.pause()),
+    cut: () => {
+      isRefusing = true;
+      sockets.forEach((socket) => socket.destroy());
+    },
+    heal: () => {
+      isRefusing = false;
+      sockets.forEach((socket) => socket.resume());
+    },
+  };
+}
+
+async function setUp(...sshdSettings: readonly string[]) {
+  const sshd = await testSshd(['127.0.0.1'], sshdSettings);
+  const network = await networkTo(sshd.port);
+  const configFile = join(sshd.folder, 'aliases');
+  const alias = `Host ${member}\n  HostName 127.0.0.1\n  Port ${network.port}\n  HostKeyAlias [127.0.0.1]:${sshd.port}\n`;
+  writeFileSync(configFile, alias + readFileSync(sshd.configFile, 'utf8'), { mode: 0o600 });
+  const transport = sshTransport({ configFile, sudo: 'none' });
+  onTestFinished(async () => {
+    network.heal();
+    await transport.close();
+    await sshd.end();
+  });
+  const notices: unknown[] = [];
+  onFirstTunnel((notice) => notices.push(notice));
+  const route = routeOver(transport);
+  const access = plainAccess(route);
+  const ruok = (host: string, port: number, timeoutMs = limits.timeoutMs) =>
+    askFourLetterWord(host, port, 'ruok', { timeoutMs, access });
+  return { sshd, network, transport, route, access, ruok, notices };
+}
+
+describe.skipIf(sshdMissing !== null)('the route to a cluster', () => {
+  test('needs no login for a port that answers directly, also after its server has stopped', async () => {
+    const { sshd, ruok, notices } = await setUp();
+    const server = createServer(answerImok);
+    const port = await serve(server);
+    expect(await ruok('127.0.0.1', port)).toEqual(imok);
+    server.close();
+    expect(await ruok('127.0.0.1', port)).toMatchObject({ kind: 'refused' });
+    expect({ logins: sshd.logins(), notices }).toEqual({ logins: 0, notices: [] });
+  });
+
+  test('reaches closed ports in the connection of the commands, and says so once', async () => {
+    const { sshd, transport, route, ruok, notices } = await setUp();
+    const port = await serve(createServer(answerImok));
+    const httpPort = await serve(createHttpServer((request, response) => response.end(request.headers.host)));
+    expect(await Promise.all([1, 2, 3, 4].map(() => ruok(member, port)))).toEqual([imok, imok, imok, imok]);
+    const place = `${member}:${httpPort}`;
+    expect(await askText(`http://${place}/`, { ...limits, route })).toEqual({
+      kind: 'answered',
+      value: place,
+    });
+    expect(await transport.run(member, 'true', limits)).toMatchObject({ status: 0 });
+    expect({ logins: sshd.logins(), notices }).toEqual({ logins: 1, notices: [{ host: member, port }] });
+  });
+
+  test('tells a stopped server from one that runs, before and after its first answer', async () => {
+    const { route, ruok } = await setUp();
+    const port = await freePort('127.0.0.1');
+    expect(await ruok(member, port)).toMatchObject({ kind: 'refused' });
+    const server = createServer(answerImok).listen(port, '127.0.0.1');
+    await vi.waitFor(async () => expect(await ruok(member, port)).toEqual(imok), 20_000);
+    expect(await route.accepts(member, port, limits)).toBe(true);
+    server.close();
+    expect(await ruok(member, port)).toMatchObject({ kind: 'refused' });
+    expect(await route.accepts(member, port, limits)).toBe(false);
+    expect(await askText(`http://${member}:${port}/`, { ...limits, route })).toMatchObject({
+      kind: 'refused',
+    });
+  });
+
+  test('does not take a server that closes the connection for a stopped one', async () => {
+    const { ruok } = await setUp();
+    const port = await serve(createServer((socket) => socket.on('error', () => undefined).end()));
+    expect(await ruok(member, port)).toEqual({ kind: 'answered', text: '' });
+  });
+
+  test.each([
+    [member, imok],
+    ['localhost', { kind: 'insecure', reason: expect.stringContaining('does not name it') as string }],
+  ])(
+    'checks the name of the member, not the end of the tunnel: a certificate for %s',
+    async (name, answer) => {
+      const { sshd, route } = await setUp();
+      const file = join(sshd.folder, 'server.pem');
+      const key = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-keyout', file];
+      const names = ['-subj', '/CN=test', '-addext', `subjectAltName=DNS:${name}`];
+      const cert = execFileSync('openssl', ['req', '-x509', ...key, ...names], { stdio: 'pipe' });
+      const port = await serve(createTlsServer({ cert, key: readFileSync(file) }, answerImok));
+      const tls = { context: createSecureContext({ ca: cert }), checksNames: true, sessions: new Map() };
+      const access = async () => ({ route, tls, digest: null, sasl: null });
+      expect(await askFourLetterWord(member, port, 'ruok', { ...limits, access })).toEqual(answer);
+    },
+  );
+
+  test('does not take a stopped server for a failed TLS handshake', async () => {
+    const { route, ruok } = await setUp();
+    const server = createServer(answerImok);
+    const port = await serve(server);
+    expect(await ruok(member, port)).toEqual(imok);
+    const tls = { context: createSecureContext(), checksNames: true, sessions: new Map() };
+    const options = { ...limits, access: async () => ({ route, tls, digest: null, sasl: null }) };
+    server.close();
+    expect(await askFourLetterWord(member, port, 'ruok', options)).toMatchObject({ kind: 'refused' });
+  });
+
+  test('reaches other hosts from a gateway, and does not log in to them', async () => {
+    const { sshd, route } = await setUp();
+    const port = await serve(createHttpServer((_, response) => response.end('x'.repeat(3_000_000))));
+    // A stand-in for a firewall: sshd and this process are on one machine.
+    const direct = vi
+      .spyOn(directRoute, 'connect')
+      .mockResolvedValue({ kind: 'refused', reason: 'firewall' });
+    onTestFinished(() => direct.mockRestore());
+    const answer = await askText(`http://127.0.0.1:${port}/`, { ...limits, route: route.through([member]) });
+    expect(answer.kind === 'answered' && answer.value.length).toBe(3_000_000);
+    expect(sshd.logins()).toBe(1);
+  });
+
+  test.each(['AllowTcpForwarding no', 'PermitOpen 127.0.0.1:1'])(
+    'names forbidden forwarding: %s',
+    async (line) => {
+      const { access, notices } = await setUp(line);
+      const port = await serve(createServer(answerImok));
+      const service = await observeService(member, port, { ...limits, access });
+      expect(isCutOff(service)).toBe(true);
+      expect(service.evidence).toContain(`sshd on ${member} forbids forwarding`);
+      expect(notices).toEqual([]);
+    },
+  );
+
+  test('a stopped server stays a stopped server where forwarding is forbidden', async () => {
+    const { access } = await setUp('AllowTcpForwarding no');
+    const service = await observeService('127.0.0.1', await freePort('127.0.0.1'), { ...limits, access });
+    expect(service).toMatchObject({ port: 'refused', isStatusUnknown: false });
+  });
+
+  test.each(['hold', 'cut'] as const)('a broken tunnel is unknown, and returns: %s', async (fault) => {
+    const { network, route, access, ruok } = await setUp();
+    const port = await serve(createServer(answerImok));
+    expect(await ruok(member, port)).toEqual(imok);
+    const beforeMs = performance.now();
+    network[fault]();
+    await vi.waitFor(() => expect(route.lastBreak(member, port)?.toMs).toBe(Infinity), 20_000);
+    const service = await observeService(member, port, { timeoutMs: 500, access });
+    expect(isCutOff(service), service.evidence).toBe(true);
+    network.heal();
+    await vi.waitFor(async () => expect(await ruok(member, port)).toEqual(imok), 20_000);
+    await vi.waitFor(() => expect(route.lastBreak(member, port)?.toMs).toBeLessThan(Infinity), 20_000);
+    expect(route.lastBreak(member, port)?.toMs).toBeGreaterThan(beforeMs);
+  });
+
+  test('a refused login is not repeated for each question', async () => {
+    const { sshd, ruok } = await setUp();
+    writeFileSync(join(sshd.folder, 'authorized_keys'), '');
+    const port = await serve(createServer(answerImok));
+    const refused = { kind: 'no-path', reason: expect.stringContaining('refused the login') as string };
+    expect(await ruok(member, port)).toEqual(refused);
+    writeFileSync(join(sshd.folder, 'authorized_keys'), readFileSync(join(sshd.folder, 'key.pub')));
+    expect(await ruok(member, port)).toEqual(refused);
+  });
+});
