@@ -1,10 +1,13 @@
-// Finds names that two source files export. A search for a name then finds one definition with one meaning.
+// Finds names that two files of the product export. A search for a name then finds one definition with one meaning.
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import process from 'node:process';
 
-const sources = execFileSync('git', ['ls-files', 'src', 'dashboard', 'tools'], { encoding: 'utf8' })
+// src/compat/ exports the former shape of a function under its present name.
+const sources = execFileSync('git', ['ls-files', 'src', 'dashboard', ':(exclude)src/compat'], {
+  encoding: 'utf8',
+})
   .split('\n')
   .filter((file) => /\.(ts|tsx|mjs)$/.test(file) && !file.includes('.test.') && existsSync(file));
 const declaration = /^export (?:async )?(?:function|const|type|interface|class) (\w+)/gm;
