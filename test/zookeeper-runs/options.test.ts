@@ -72,7 +72,7 @@ test('a resumed run makes no backup, and notifies the same recipients', async ()
   expect(commit).toMatch(/^([0-9a-f]{12}|unknown)/);
   expect(await resumedRecord(folder.journal)).toMatchObject({
     commit,
-    options: { backup: false, ignore: ['dns'], notify: ['command', 'url'] },
+    options: { backup: false, ignore: [], notify: ['command', 'url'] },
   });
   for (const output of ['text', 'markdown', 'html']) {
     const shown = await run(lab.home, 'show', '-o', output);

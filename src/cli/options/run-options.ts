@@ -42,12 +42,9 @@ function webAddress(text: string): string {
 
 const ignorable = taskKinds.filter((kind) => taskTraits[kind].ignorable);
 
-/** `--ignore none` ends the `--ignore` options that a run has from earlier commands. */
-export const noCheck = 'none';
-
 /** `--ignore CHECK`. */
 export function ignoreOption(): Option {
-  const option = repeatable('--ignore <check>', 'ignore failures of this check until the run ends');
+  const option = repeatable('--ignore <check>', 'ignore failures of this check');
   // For help and completion. `choices()` would replace the parser.
   option.argChoices = [...ignorable];
   return option;
@@ -55,12 +52,10 @@ export function ignoreOption(): Option {
 
 /** Throws bad input for a check that can't be ignored. */
 export function ignoredKinds(names: readonly string[]): readonly TaskKind[] {
-  return names
-    .filter((name) => name !== noCheck)
-    .map((name) => {
-      const kind = ignorable.find((known) => known === name);
-      if (kind === undefined)
-        throw badInput(`--ignore: '${name}' can't be ignored.`, `  Only ${ignorable.join(', ')} can be.`);
-      return kind;
-    });
+  return names.map((name) => {
+    const kind = ignorable.find((known) => known === name);
+    if (kind === undefined)
+      throw badInput(`--ignore: '${name}' can't be ignored.`, `  Only ${ignorable.join(', ')} can be.`);
+    return kind;
+  });
 }

@@ -69,14 +69,16 @@ async function continued(options: RunOptions | null, given: Partial<FurtherChoic
 
 const options: RunOptions = { backup: false, ignore: ['dns'], load: { clients: 7, pauseMs: 9 }, notify: [] };
 
-test('earlier options hold, are named, and further checks can be ignored', async () => {
+test('earlier options hold, and are named', async () => {
   const { choices, said } = await continued(options, { ignore: ['audit', 'dns'] });
-  expect(choices).toEqual({ ...options, ignore: ['dns', 'audit'], notify: {} });
-  expect(said.join()).toContain('--no-backup, --ignore dns');
+  expect(choices).toEqual({ ...options, ignore: ['audit', 'dns'], notify: {} });
+  expect(said).toEqual([expect.stringContaining('--no-backup')]);
 });
 
-test('--ignore none ends the earlier --ignore', async () => {
-  expect((await continued(options, { ignore: ['none', 'audit'] })).choices.ignore).toEqual(['audit']);
+test('--ignore applies to one command, and the next one says so', async () => {
+  const { choices, said } = await continued(options, { ignore: ['audit'] });
+  expect(choices.ignore).toEqual(['audit']);
+  expect(said.at(-1)).toContain('--ignore dns');
 });
 
 test('a journal without options continues with the defaults', async () => {

@@ -7,7 +7,7 @@ import { writing } from '../../engine/journal/journal.js';
 import type { RunFolder } from '../../engine/journal/run-folder.js';
 import type { RunState } from '../../engine/run-state.js';
 import { quote } from '../../remote/quote.js';
-import { ignoredKinds, noCheck, type NotifyOptions } from '../options/run-options.js';
+import { ignoredKinds, type NotifyOptions } from '../options/run-options.js';
 import { usualRehearsal } from '../rehearse/repeat-simulation.js';
 import type { CommandContext } from '../terminal/terminal.js';
 import { refuseForeign } from '../trusted-files.js';
@@ -82,7 +82,10 @@ async function savedRecipients({ notify: file }: RunFolder): Promise<NotifyOptio
   }
 }
 
-/** The choices of the run so far, together with the further ones. Tells the operator which earlier options still hold. */
+/**
+ * The choices of the run so far, together with the further ones. Tells the operator which earlier options still hold.
+ * `--ignore` does not: whoever continues a run must decide to ignore a check, and the report names that person.
+ */
 export async function continuedChoices(
   context: Pick<CommandContext, 'say' | 'warn'>,
   folder: RunFolder,
@@ -90,10 +93,10 @@ export async function continuedChoices(
   given: FurtherChoices,
 ): Promise<RunChoices> {
   const before = state.options ?? defaultOptions(state);
-  const added = ignoredKinds(given.ignore);
-  const stillIgnored = given.ignore.includes(noCheck) ? [] : before.ignore;
+  const ignore = ignoredKinds(given.ignore);
+  const ended = before.ignore.filter((kind) => !ignore.includes(kind)).map((kind) => `--ignore ${kind}`);
   const saved = await savedRecipients(folder);
-  const held = [...(before.backup ? [] : ['--no-backup']), ...stillIgnored.map((kind) => `--ignore ${kind}`)];
+  const held = before.backup ? [] : ['--no-backup'];
   const recipient = (kind: RunOptions['notify'][number], name: keyof NotifyOptions): string | undefined => {
     if (given[name] !== undefined || !before.notify.includes(kind)) return given[name];
     if (saved[name] !== undefined) held.push(`--notify-${kind}`);
@@ -108,7 +111,11 @@ export async function continuedChoices(
     notifyUrl: recipient('url', 'notifyUrl'),
   };
   if (held.length > 0) context.say(`These options of the run still hold: ${held.join(', ')}.`);
-  return { ...before, ignore: [...new Set([...stillIgnored, ...added])], notify };
+  if (ended.length > 0)
+    context.say(
+      `The previous command had ${ended.join(' ')}. That applied only to it: add it again if you still need it.`,
+    );
+  return { ...before, ignore, notify };
 }
 
 /** For a run of Succession 0.1.0, which did not record its options. */

@@ -45,11 +45,11 @@ const simulationFactsSchema = z.object({
 });
 export type SimulationFacts = Readonly<z.infer<typeof simulationFactsSchema>>;
 
-/** The options that shape a run, besides those in its plan, its settings and its approvals. They hold until the run ends. */
+/** The options that shape a run, besides those in its plan, its settings and its approvals. All but `ignore` hold until the run ends. */
 const runOptionsSchema = z.object({
   /** False: `--no-backup`. */
   backup: z.boolean(),
-  /** `--ignore`: the checks whose failures do not stop the run. */
+  /** `--ignore`: the checks whose failures do not stop this command. */
   ignore: z.array(z.enum(taskKinds)).readonly(),
   /** The clients of the write probe, and the time between two writes of one client. */
   load: z.object({ clients: z.int().min(1), pauseMs: ms }),
