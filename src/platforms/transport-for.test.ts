@@ -1,6 +1,6 @@
 import { chmodSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { sshdMissing, testSshd } from '../../test/support/zookeeper/ssh-server.js';
 import { closeAll } from '../remote/at-end.js';
 import type { CommandResult } from '../remote/transport.js';
@@ -26,6 +26,12 @@ read -r line && [ "$line" = 'open sesame' ] && exec "$@"
 if (sshdMissing !== null) test.skip(`hosts over SSH (${sshdMissing})`, () => undefined);
 
 describe('transportFor', () => {
+  test('this machine, if it is a Mac', async ({ onTestFinished }) => {
+    const platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('darwin');
+    onTestFinished(() => platform.mockRestore());
+    expect(await runOnce({ transport: 'local' }, 'true')).toMatchObject({ kind: 'unknown' });
+  });
+
   test('this machine', async () => {
     expect(await runOnce({ transport: 'local' }, 'echo here')).toMatchObject({ stdout: 'here\n' });
   });

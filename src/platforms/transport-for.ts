@@ -5,6 +5,15 @@ import type { Transport } from '../remote/transport.js';
 import { readPasswordFile } from './secret-file.js';
 import type { HostAccess } from './cluster-keys.js';
 
+/** The scripts for hosts read /proc. Without it, they would take each running server for a stopped one. */
+const needsLinux: Transport = {
+  run: async () => ({
+    kind: 'unknown',
+    reason: '`transport: local` needs Linux: use `transport: ssh` on this machine',
+  }),
+  close: () => Promise.resolve(),
+};
+
 /** By their settings. */
 const open = new Map<string, Transport>();
 
@@ -13,7 +22,7 @@ const open = new Map<string, Transport>();
  * host sees one login. They stay open until `closeAll`.
  */
 export function transportFor({ transport, ssh }: HostAccess): Transport {
-  if (transport === 'local') return localTransport();
+  if (transport === 'local') return process.platform === 'linux' ? localTransport() : needsLinux;
   const key = JSON.stringify(ssh ?? null);
   const shared = open.get(key) ?? connect(ssh);
   if (!open.has(key))
