@@ -60,5 +60,5 @@ export const dcosTraits: PlatformTraits = {
     remedy:
       'If the new machine can use the old address, rebuild the master instead. Server ids and server lists stay the same.',
   },
-  clearHost: 'remove DC/OS and its data',
+  clearHost: 'remove DC/OS and its data from',
 };
