@@ -1,10 +1,10 @@
 // A real sshd on this machine. The name `member.invalid` has no address, so only `ssh_config` leads to it.
 
 import { execFileSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { createServer as createHttpServer } from 'node:http';
 import { connect, createServer, type Server, type Socket } from 'node:net';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { createSecureContext, createServer as createTlsServer } from 'node:tls';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { listening } from '../../../test/support/network/local-servers.js';
@@ -109,6 +109,17 @@ describe.skipIf(sshdMissing !== null)('the route to a cluster', () => {
     });
     expect(await transport.run(member, 'true', limits)).toMatchObject({ status: 0 });
     expect({ logins: sshd.logins(), notices }).toEqual({ logins: 1, notices: [{ host: member, port }] });
+  });
+
+  test('gives other users no way into a tunnel', async () => {
+    const { ruok } = await setUp();
+    const port = await serve(createServer(answerImok));
+    const before = new Set(readFileSync('/proc/net/unix', 'utf8').split(/\s/));
+    expect(await ruok(member, port)).toEqual(imok);
+    const sockets = readFileSync('/proc/net/unix', 'utf8').match(/\/\S*\/succession-\w+\/c\d+\.f\d+/g) ?? [];
+    const own = sockets.filter((path) => !before.has(path));
+    expect(own).not.toEqual([]);
+    for (const path of own) expect(statSync(dirname(path)).mode & 0o077).toBe(0);
   });
 
   test('tells a stopped server from one that runs, before and after its first answer', async () => {

@@ -22,6 +22,7 @@ import { withSettings } from '../../../../src/platforms/zookeeper/server-list/ed
 import { rewriteList } from '../../../../src/platforms/zookeeper/server-list/rewrite-list.js';
 import { withRole } from '../../../../src/platforms/zookeeper/server-list/seed-files.js';
 import { readServerList } from '../../../../src/platforms/zookeeper/server-list/server-list.js';
+import { judgeGrowth } from '../../../../src/platforms/zookeeper/standalone/growth-faults.js';
 import { javaFaults } from '../../../../src/platforms/zookeeper/upgrade/upgrade-faults.js';
 import { quote } from '../../../../src/remote/quote.js';
 import { linesOf, type Parser, reporting } from '../parser.js';
@@ -211,6 +212,16 @@ export const zookeeperParsers: readonly Parser[] = [
       javaFaults('a', text);
       const options = await javaOptions(hostsWith(text), host);
       return options && { lacking: lackingOptions(new Map(), new Map(), [options, options]) };
+    },
+  },
+  {
+    name: 'addresses and ports of a standalone server',
+    files: inZookeeper('standalone/growth-faults'),
+    seeds: [linesOf('10.0.0.1', '127.0.0.1', '0100000A:0B48', '00000000000000000000000000000000:0F30')],
+    parse: (text) => {
+      const lines = text.split('\n');
+      const reading = { ignoresList: false, resolved: lines, own: lines.slice(1), listening: lines };
+      return { faults: judgeGrowth(host, 'a', reading) };
     },
   },
   {
