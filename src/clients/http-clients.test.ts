@@ -4,6 +4,7 @@ import { listening } from '../../test/support/network/local-servers.js';
 import { askClusterStatus, askConfiguration, askOwnState, parseServersSpec } from './exhibitor.js';
 import { askMesosAgent } from './mesos-agent.js';
 import { askMesosMaster, mesosReplicas } from './mesos.js';
+import { directConnector } from './connector.js';
 
 const servers: Server[] = [];
 afterEach(async () => {
@@ -128,7 +129,9 @@ test("reads a master's logs by the names of its version, and an agent's registra
 });
 
 test('replicas are unknown when no member answers', async () => {
-  expect(await mesosReplicas([], 2181, options)).toMatchObject({ kind: 'unknown' });
+  expect(await mesosReplicas([], 2181, { ...options, connector: directConnector })).toMatchObject({
+    kind: 'unknown',
+  });
 });
 
 test.each([

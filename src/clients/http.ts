@@ -6,7 +6,7 @@ import type { Duplex } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
 import * as z from 'zod';
 import { type Limit, withLimit } from '../time/limit.js';
-import { directRoute, type NoLink, type Route } from './route.js';
+import { directConnector, type NoLink, type Connector } from './connector.js';
 import { type SecureClient, withTls } from './socket.js';
 
 /** The outcome of a request. Only `answered` counts as health. */
@@ -25,7 +25,7 @@ export interface AskOptions {
   readonly timeoutMs: number;
   readonly signal: AbortSignal;
   /** Default: a direct connection. */
-  readonly route?: Route;
+  readonly connector?: Connector;
   /** Default 32 MiB. A longer answer is `unreadable`. */
   readonly maxBytes?: number;
   /** Basic authentication. Secret. */
@@ -62,9 +62,9 @@ export async function askJson<T>(
   return answer.kind === 'answered' ? parseBody(answer.value, schema) : answer;
 }
 
-/** {@link askJson} over this route. */
-export function askOver(route: Route): AskJson {
-  return (url, schema, options) => askJson(url, schema, { ...options, route });
+/** {@link askJson} over this connector. */
+export function askOver(connector: Connector): AskJson {
+  return (url, schema, options) => askJson(url, schema, { ...options, connector });
 }
 
 /** Reads a JSON document of a service that usually listens on `port`. Never rejects. */
@@ -99,11 +99,11 @@ export function parseBody<T>(text: string, schema: z.ZodType<T>): HttpAnswer<T> 
 /** Reads the body of a response with status 200. Never rejects. */
 export async function askText(url: string, options: AskOptions): Promise<HttpAnswer<string>> {
   if (!URL.canParse(url)) return { kind: 'silent', reason: 'Invalid URL' };
-  const { timeoutMs, signal: stop, route = directRoute } = options;
+  const { timeoutMs, signal: stop, connector = directConnector } = options;
   const { protocol, hostname, port: written } = new URL(url);
   const defaultPort = protocol === 'https:' ? 443 : 80;
   const server = { host: hostname.replaceAll(/^\[|\]$/g, ''), port: Number(written || defaultPort) };
-  const link = await route.connect(server.host, server.port, options);
+  const link = await connector.connect(server.host, server.port, options);
   if (link.kind !== 'open') return unanswered(link);
   return withLimit({ limitMs: timeoutMs, stop }, async (limit) => {
     try {

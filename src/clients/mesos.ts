@@ -6,7 +6,8 @@ import { askService, type HttpAnswer, type ServiceOptions } from './http.js';
 import { listChildren, readNode, syncServer } from './zookeeper/client.js';
 import { type Connection, withConnection } from './zookeeper/connection.js';
 import { hasCode } from './zookeeper/error.js';
-import type { LoadAccess } from './zookeeper/access.js';
+import type { Connector } from './connector.js';
+import { type LoadAccess, plainAccess } from './zookeeper/access.js';
 
 /** The state of a master's replica of one replicated log. */
 interface MesosLog {
@@ -64,17 +65,17 @@ const replicasPath = '/mesos/log_replicas';
 export async function mesosReplicas(
   members: readonly string[],
   clientPort: number,
-  options: { readonly timeoutMs: number; readonly signal: AbortSignal; readonly access?: LoadAccess },
+  options: { readonly timeoutMs: number; readonly signal: AbortSignal; readonly connector: Connector },
 ): Promise<MesosReplicas> {
   return withLimit({ limitMs: options.timeoutMs, stop: options.signal }, ({ signal }) =>
-    throughFirst(members, clientPort, options.access, signal),
+    throughFirst(members, clientPort, plainAccess(options.connector), signal),
   );
 }
 
 async function throughFirst(
   members: readonly string[],
   clientPort: number,
-  access: LoadAccess | undefined,
+  access: LoadAccess,
   signal: AbortSignal,
 ): Promise<MesosReplicas> {
   let reason = 'there is no member to connect to';

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect } from 'node:tls';
 import { withLimit } from '../time/limit.js';
-import { directRoute, type Route } from './route.js';
+import { directConnector, type Connector } from './connector.js';
 
 /**
  * Whether a port speaks TLS instead of plain text. False as soon as `answer` settles. After `waitMs` without an answer, a
@@ -10,13 +10,13 @@ import { directRoute, type Route } from './route.js';
  */
 export function speaksTlsInstead(
   answer: Promise<unknown>,
-  route: Route,
+  connector: Connector,
   address: string,
   port: number,
   waitMs: number,
 ): Promise<boolean> {
   return new Promise((resolve) => {
-    const timer = setTimeout(() => resolve(speaksTls(route, address, port, waitMs)), waitMs);
+    const timer = setTimeout(() => resolve(speaksTls(connector, address, port, waitMs)), waitMs);
     const settle = (): void => {
       clearTimeout(timer);
       resolve(false);
@@ -26,9 +26,9 @@ export function speaksTlsInstead(
 }
 
 /** Only does the handshake. A server that requires a client certificate speaks TLS too: it answers with an alert. */
-function speaksTls(route: Route, address: string, port: number, limitMs: number): Promise<boolean> {
+function speaksTls(connector: Connector, address: string, port: number, limitMs: number): Promise<boolean> {
   return withLimit({ limitMs }, async ({ signal }) => {
-    const link = await route.connect(address, port, { timeoutMs: limitMs, signal });
+    const link = await connector.connect(address, port, { timeoutMs: limitMs, signal });
     if (link.kind !== 'open') return false;
     const socket = connect({ socket: link.stream, host: address, rejectUnauthorized: false });
     socket.on('error', () => undefined);
@@ -67,11 +67,11 @@ export async function observeTls(
     readonly authority: string;
     readonly timeoutMs: number;
     readonly signal: AbortSignal;
-    readonly route?: Route;
+    readonly connector?: Connector;
   },
 ): Promise<TlsReading> {
-  const { authority, timeoutMs, signal: stop, route = directRoute } = options;
-  const link = await route.connect(address, port, options);
+  const { authority, timeoutMs, signal: stop, connector = directConnector } = options;
+  const link = await connector.connect(address, port, options);
   if (link.kind !== 'open') return { kind: 'unknown', reason: link.reason };
   return withLimit({ limitMs: timeoutMs, stop }, async ({ signal, timedOut }) => {
     // An invalid certificate must not end the handshake: it is reported. Nothing is sent over this connection.

@@ -125,7 +125,7 @@ async function connect(
   // If the host has answered, the standard error has its banner, which can say anything.
   const printed = /Permission denied|authentication failures/.test(own) ? own : `${others}\n${own}`;
   const whole = isClosedAtOnce(own) ? await proxyMessages(settings, host, signal) : null;
-  return explainSshFailure(host, settings.port, whole ?? printed);
+  return explainSshFailure(host, settings.port, whole === null ? printed : `${whole}\n${own}`);
 }
 
 /** `ssh` discards the messages of a jump host if its connection is to stay open. So it is tried once more, for one command. */

@@ -24,6 +24,8 @@ describe.skipIf(whyNoHosts() !== null)('DC/OS behind a jump host', () => {
     expect(status.out).toContain('Registered agents: 1 of 1.');
 
     const report = await lab.change('--replace', `${old}=${newMember}`);
+    // Some checks accept that they can't read a value. Through a tunnel they can.
+    expect(JSON.stringify(report)).not.toMatch(/can't be read|no connection within/);
     expect(report.tasks.filter(({ kind }) => kind === 'agents').map(({ result }) => result)).toContain(
       'done',
     );

@@ -11,7 +11,7 @@ import { withConnection } from '../../src/clients/zookeeper/connection.js';
 import { kerberosLogin } from '../../src/platforms/zookeeper/security/kerberos-login.js';
 import { type KerberosRealm, startRealm } from '../support/network/kerberos-realm.js';
 import { distributions, prepareServers, type Servers } from '../support/zookeeper/zookeeper-servers.js';
-import { directRoute } from '../../src/clients/route.js';
+import { directConnector } from '../../src/clients/connector.js';
 
 const address = '127.201.8.1';
 let folder: string;
@@ -53,7 +53,7 @@ afterAll(async () => {
 function write(keys: Partial<Parameters<typeof kerberosLogin>[0]>): Promise<unknown> {
   const sasl = kerberosLogin({ principal: 'operator', service: 'zookeeper', ...keys });
   const access = (): Promise<ClientAccess> =>
-    Promise.resolve({ route: directRoute, tls: null, digest: null, sasl });
+    Promise.resolve({ connector: directConnector, tls: null, digest: null, sasl });
   return withConnection({ address, port: 2181, access }, (connection) =>
     createNode(connection, '/node', Buffer.alloc(0), 'ephemeral'),
   );

@@ -9,7 +9,7 @@ import { createNode } from '../../src/clients/zookeeper/client.js';
 import { withConnection } from '../../src/clients/zookeeper/connection.js';
 import { digestLogin, type SaslUser } from '../../src/clients/zookeeper/digest-md5.js';
 import { distributions, prepareServers, type Servers } from '../support/zookeeper/zookeeper-servers.js';
-import { directRoute } from '../../src/clients/route.js';
+import { directConnector } from '../../src/clients/connector.js';
 
 const address = '127.201.7.1';
 let folder: string;
@@ -42,7 +42,7 @@ afterAll(async () => {
 function write(user: SaslUser | null): Promise<unknown> {
   const sasl = user === null ? null : digestLogin(user);
   const access = (): Promise<ClientAccess> =>
-    Promise.resolve({ route: directRoute, tls: null, digest: null, sasl });
+    Promise.resolve({ connector: directConnector, tls: null, digest: null, sasl });
   return withConnection({ address, port: 2181, access }, (connection) =>
     createNode(connection, '/node', Buffer.alloc(0), 'ephemeral'),
   );

@@ -4,7 +4,7 @@ import { type ClientReach, loadAccess, serverReach } from '../zookeeper/access.j
 import { createNode, makeNode, statNode } from '../zookeeper/client.js';
 import { type Connection, newSession, openConnection } from '../zookeeper/connection.js';
 import { hasCode, ZooKeeperError } from '../zookeeper/error.js';
-import { directRoute, type Route } from '../route.js';
+import { directConnector, type Connector } from '../connector.js';
 
 /** The settings of one client. */
 export interface WriteProbeClientOptions extends ClientReach {
@@ -45,7 +45,7 @@ export class WriteProbeClient {
   #nextNumber = 0;
   #previous: Acknowledged | undefined;
   #endPause: (() => void) | undefined;
-  #route: Route = directRoute;
+  #connector: Connector = directConnector;
   /** When the present attempt to write began, by `performance.now()`. */
   #attemptAtMs = performance.now();
   /** Since when all earlier attempts have met a broken tunnel; null: the last one has not. */
@@ -84,7 +84,7 @@ export class WriteProbeClient {
   #breakInAttempt(): number | null {
     if (this.#via === '') return null;
     const { address, port } = serverReach(this.#options, this.#via);
-    const last = this.#route.lastBreak(address, port);
+    const last = this.#connector.lastBreak(address, port);
     return last !== null && last.toMs >= this.#attemptAtMs ? Math.max(last.fromMs, this.#attemptAtMs) : null;
   }
 
@@ -105,7 +105,7 @@ export class WriteProbeClient {
   async #run(): Promise<void> {
     while (!this.#stopping) {
       try {
-        this.#route = (await loadAccess(this.#options.access)).route;
+        this.#connector = (await loadAccess(this.#options.access)).connector;
         this.#attemptAtMs = performance.now();
         await this.#writeOnce(await this.#connect());
         await this.#pause(this.#options.pauseMs('write'));

@@ -1,6 +1,6 @@
 // How clients connect to the members of an ensemble, and log in.
 
-import { directRoute, type Route } from '../route.js';
+import { directConnector, type Connector } from '../connector.js';
 import type { SecureClient } from '../socket.js';
 import { ZooKeeperError } from './error.js';
 import type { StartLogin } from './login.js';
@@ -30,7 +30,7 @@ export type LoadAccess = () => Promise<ClientAccess>;
 
 /** Secret. */
 export interface ClientAccess {
-  readonly route: Route;
+  readonly connector: Connector;
   /** Null: the client port speaks no TLS. */
   readonly tls: SecureClient | null;
   /** `NAME:PASSWORD` for the scheme `digest` of access lists; null: none. */
@@ -40,14 +40,14 @@ export interface ClientAccess {
 }
 
 /** Connections without TLS and without a login. */
-export function plainAccess(route: Route): LoadAccess {
-  return async () => ({ route, tls: null, digest: null, sasl: null });
+export function plainAccess(connector: Connector): LoadAccess {
+  return async () => ({ connector, tls: null, digest: null, sasl: null });
 }
 
 /** Rejects with `AUTHFAILED`. */
 export async function loadAccess(access: LoadAccess | undefined): Promise<ClientAccess> {
   try {
-    return (await access?.()) ?? (await plainAccess(directRoute)());
+    return (await access?.()) ?? (await plainAccess(directConnector)());
   } catch (error) {
     throw new ZooKeeperError('AUTHFAILED', error instanceof Error ? error.message : String(error));
   }

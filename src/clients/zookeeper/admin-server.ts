@@ -6,7 +6,7 @@ import type { SecureClient } from '../socket.js';
 import { type ConfigurationAnswer, type MonitorAnswer, type Parsed } from './four-letter-answers.js';
 import { type NameServer, votersIn } from './server-lines.js';
 import { bracketed } from './server-value.js';
-import type { Route } from '../route.js';
+import type { Connector } from '../connector.js';
 
 /** Where a member has its admin server. */
 export interface AdminPlace {
@@ -108,7 +108,7 @@ export async function askAdminServer(
     readonly signal: AbortSignal;
     readonly nameServer?: NameServer | undefined;
     /** Default: a direct connection. */
-    readonly route?: Route;
+    readonly connector?: Connector;
     /** For HTTPS; null: any certificate. */
     readonly tls: SecureClient | null;
     /** Sends the requests another way than directly. */

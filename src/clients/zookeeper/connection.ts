@@ -79,7 +79,7 @@ export async function openConnection(options: ConnectionOptions): Promise<Connec
   const { address, port, handshakeMs, signal } = options;
   const lost = (reason: string): ZooKeeperError =>
     new ZooKeeperError('CONNECTIONLOSS', lossMessage(address, reason));
-  const link = await access.route.connect(address, port, { timeoutMs: handshakeMs, signal });
+  const link = await access.connector.connect(address, port, { timeoutMs: handshakeMs, signal });
   if (link.kind !== 'open') throw lost(link.reason);
   const connection = await new Promise<Connection>((resolve, reject) => {
     const opened: Connection = new Connection(options, link.stream, access.tls, (error) => {

@@ -1,5 +1,5 @@
 import { type LoadAccess, loadAccess } from './access.js';
-import type { Link, NoLink } from '../route.js';
+import type { Link, NoLink } from '../connector.js';
 import { explainTls, type SecureClient, withTls } from '../socket.js';
 
 /** The read-only commands. */
@@ -36,8 +36,8 @@ export async function askFourLetterWord(
   options: FourLetterOptions,
 ): Promise<FourLetterAnswer> {
   try {
-    const { route, tls } = await loadAccess(options.access);
-    const link = await route.connect(address, port, options);
+    const { connector, tls } = await loadAccess(options.access);
+    const link = await connector.connect(address, port, options);
     if (link.kind !== 'open') return link;
     const answer = await exchange(link, { host: address, port, tls }, word, options);
     // Each answer of ZooKeeper ends with a newline, except `imok`. Any other end can be the work of a tunnel.

@@ -66,7 +66,8 @@ export async function observeService(
   const isSilent = first !== null && first.kind !== 'answered';
   const [srvr, isTls, mntr, conf] = await Promise.all([
     asked,
-    access?.tls === null && speaksTlsInstead(asked, access.route, address, clientPort, limits.timeoutMs / 2),
+    access?.tls === null &&
+      speaksTlsInstead(asked, access.connector, address, clientPort, limits.timeoutMs / 2),
     isSilent ? first : askAgain('mntr', { keeps: isMonitorLine }),
     isSilent ? first : askAgain('conf'),
   ]);
@@ -133,7 +134,7 @@ async function withOtherSources(
   if (isComplete || version.startsWith('3.4.')) return words;
   const settings = (await findSettings?.()) ?? new Map<string, string>();
   const place = adminPlaceIn(settings);
-  const { route, tls } = await loadAccess(access);
+  const { connector, tls } = await loadAccess(access);
   const admin =
     place === null
       ? null
@@ -143,7 +144,7 @@ async function withOtherSources(
             timeoutMs: place.isSecure ? 3000 : 1000,
             signal,
             nameServer,
-            route,
+            connector,
             tls,
           }),
         );

@@ -22,7 +22,7 @@ import { restartMaster } from './restart/restart-master.js';
 import { serviceFindings } from './services/service-findings.js';
 import { serviceStatus } from './services/service-status.js';
 import { clusterVersion } from './versions.js';
-import { routeOver } from '../route/cluster-route.js';
+import { connectorOver } from '../tunnels/cluster-connector.js';
 import type { Transport } from '../../remote/transport.js';
 
 /** `tickTime` in DC/OS (`packages/exhibitor/extra/start_exhibitor.py` in dcos/dcos). */
@@ -45,7 +45,11 @@ export const parseDcosFile: ParseFile = (text, fileName) => {
 
 /** How clients reach the ZooKeeper of the masters. */
 function reachOver(transport: Transport): ClientReach {
-  return { clientPort: () => 2181, dial: (address) => address, access: plainAccess(routeOver(transport)) };
+  return {
+    clientPort: () => 2181,
+    dial: (address) => address,
+    access: plainAccess(connectorOver(transport)),
+  };
 }
 
 function liveDcos(cluster: DcosCluster, completeFile: string): LiveCluster {

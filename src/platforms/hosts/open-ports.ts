@@ -1,15 +1,17 @@
-import type { Route } from '../../clients/route.js';
+import type { Connector } from '../../clients/connector.js';
 
 /** Far above a round trip. A slower host does not serve either. */
 const timeoutMs = 1000;
 
-/** Returns the ports that accept a connection over this route. */
+/** Returns the ports that accept a connection over this connector. */
 export async function openPorts(
-  route: Route,
+  connector: Connector,
   address: string,
   ports: readonly number[],
   signal: AbortSignal,
 ): Promise<readonly number[]> {
-  const open = await Promise.all(ports.map((port) => route.accepts(address, port, { timeoutMs, signal })));
+  const open = await Promise.all(
+    ports.map((port) => connector.accepts(address, port, { timeoutMs, signal })),
+  );
   return ports.filter((_, index) => open[index]);
 }

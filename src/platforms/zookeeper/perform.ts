@@ -24,7 +24,7 @@ import { settingsIn } from './server-list/properties.js';
 import { type MemberFiles, type ServerFiles, withList } from './server-list/server-files.js';
 import { linesToWrite } from './upgrade/server-settings.js';
 import { failed } from '../outcome.js';
-import { routeOver } from '../route/cluster-route.js';
+import { connectorOver } from '../tunnels/cluster-connector.js';
 
 /** The slowest action is the stop of a server that hangs: systemd waits 90 s before it kills it. */
 const timeoutMs = 150_000;
@@ -280,7 +280,7 @@ async function checkPorts(
   evidence: readonly string[],
 ): Promise<Outcome> {
   const ports = [clientPort, quorumPort, electionPort];
-  const open = await openPorts(routeOver(transport), dial, ports, signal);
+  const open = await openPorts(connectorOver(transport), dial, ports, signal);
   if (signal.aborted) {
     const reason = `stopped before the ports of ${dial} were checked`;
     return { kind: 'unknown', reason, evidence, remedy: 'repeat the step' };

@@ -9,7 +9,7 @@ import { waitUntilReady } from '../wait-until-ready.js';
 import { certificateFaults, certificatesIn, minValidMs, readCertificates } from './component-certificates.js';
 import { hasAuthority, hasSharedSecret, identityFaults, readIdentity } from './identity.js';
 import { compact } from '../../compact.js';
-import { routeOver } from '../../route/cluster-route.js';
+import { connectorOver } from '../../tunnels/cluster-connector.js';
 
 /** Certificates are created after ZooKeeper's start. Admin Router, which shows one, starts last. */
 const limitMs = 900_000;
@@ -63,7 +63,7 @@ async function allFaults(
   const faults = identityFaults(cluster, identities);
   if (!hasAuthority(cluster) || faults.length > 0) return faults;
   const authority = identities.find((one) => one.kind === 'known')?.authority ?? '';
-  const options = { timeoutMs, signal, route: routeOver(hosts.transport) };
+  const options = { timeoutMs, signal, connector: connectorOver(hosts.transport) };
   // The text is compared with a trusted value, so the server needs no verification.
   const unverified = { ...options, authority: null, maxBytes: 1024 * 1024 };
   const found = await Promise.all([

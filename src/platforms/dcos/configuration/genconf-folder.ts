@@ -13,7 +13,7 @@ import { quote } from '../../../remote/quote.js';
 import { askHost, type HostReach, textAt } from '../../hosts/ask-host.js';
 import { outputFunctions } from '../../hosts/shell-report.js';
 import { versionIn } from './generator.js';
-import { routeOver } from '../../route/cluster-route.js';
+import { connectorOver } from '../../tunnels/cluster-connector.js';
 
 const isAddress = (text: string): boolean => parseAddress(text, 'ipv4', '').ok;
 const setting = z.string().min(1).nullable().catch(null);
@@ -150,7 +150,7 @@ export async function runningVersion(hosts: HostReach, masters: readonly Address
   const answers = await Promise.all(
     masters.map((master) =>
       askJson(`http://${master}/dcos-metadata/dcos-version.json`, versionSchema, {
-        route: routeOver(hosts.transport),
+        connector: connectorOver(hosts.transport),
         timeoutMs: 3_000,
         signal: hosts.signal,
       }),

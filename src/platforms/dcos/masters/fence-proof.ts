@@ -7,7 +7,8 @@ import { askHost, type HostReach } from '../../hosts/ask-host.js';
 import { portsScript } from '../../hosts/blocked-ports.js';
 import { masterFunctions } from './host-script.js';
 import { failed } from '../../outcome.js';
-import { directRoute } from '../../../clients/route.js';
+import { directConnector } from '../../../clients/connector.js';
+import { connectorOver } from '../../tunnels/cluster-connector.js';
 
 /** ZooKeeper: clients, followers, elections. Mesos. */
 const masterPorts: readonly number[] = [2181, 2888, 3888, 5050];
@@ -36,7 +37,8 @@ export async function proveFence(proof: FenceProof, evidence: readonly string[])
       `find the program that listens on ${address}, and stop it`,
       evidence,
     );
-  const open = await openPorts(directRoute, address, masterPorts, signal);
+  // Directly: a tunnel would only show what the master reaches of itself, and the witness below shows more.
+  const open = await openPorts(directConnector, address, masterPorts, signal);
   if (open.length > 0) return reachable('this machine', open);
   const witness = await askAnother(proof);
   if (signal.aborted) return stopped;
@@ -48,7 +50,7 @@ export async function proveFence(proof: FenceProof, evidence: readonly string[])
   const { from } = witness;
   if (witness.open.length > 0) return reachable(from, witness.open);
   // If this machine does not reach a running master either, a firewall can be the cause, and its own attempt proves nothing.
-  const compared = await openPorts(directRoute, from, masterPorts, signal);
+  const compared = await openPorts(directConnector, from, masterPorts, signal);
   if (signal.aborted) return stopped;
   const proved = [
     ...evidence,
@@ -104,11 +106,16 @@ ${portsScript(address, masterPorts)}`;
 async function awaitForgotten({
   address,
   others,
+  transport,
   signal,
 }: FenceProof): Promise<{ readonly isGone: boolean; readonly seen: string }> {
   const until = performance.now() + forgottenMs;
   for (;;) {
-    const replicas = await mesosReplicas(others, 2181, { timeoutMs: 10_000, signal });
+    const replicas = await mesosReplicas(others, 2181, {
+      timeoutMs: 10_000,
+      signal,
+      connector: connectorOver(transport),
+    });
     const isLate = performance.now() > until;
     if (replicas.kind === 'read' && !replicas.addresses.includes(address))
       return { isGone: true, seen: `/mesos/log_replicas has ${replicas.count} replicas, none of ${address}` };

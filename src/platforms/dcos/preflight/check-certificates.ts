@@ -12,7 +12,7 @@ import {
 } from '../certificates/custom-authority.js';
 import { authorityKeyPath, mayHaveAuthority } from '../enterprise-places.js';
 import { compact } from '../../compact.js';
-import { routeOver } from '../../route/cluster-route.js';
+import { connectorOver } from '../../tunnels/cluster-connector.js';
 
 /** Each try takes a second. A busy machine can miss one. */
 const tries = 3;
@@ -25,9 +25,9 @@ const pollMs = 2000;
 export async function checkTlsPort(preflight: Preflight, port = 443): Promise<Findings> {
   const { cluster, masters, fresh, blockers, signal, context } = preflight;
   if (!hasAuthority(cluster) || fresh.length === 0 || masters.length === 0) return nothingFound;
-  const route = routeOver(preflight.transport);
+  const connector = connectorOver(preflight.transport);
   for (let round = 1; round <= tries; round += 1) {
-    const open = await Promise.all(masters.map((address) => openPorts(route, address, [port], signal)));
+    const open = await Promise.all(masters.map((address) => openPorts(connector, address, [port], signal)));
     if (signal.aborted || open.some((ports) => ports.length > 0)) return nothingFound;
     if (round < tries) await context.sleep(pollMs, signal);
   }

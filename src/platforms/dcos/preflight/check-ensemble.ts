@@ -9,8 +9,9 @@ import { clusterVersion } from '../versions.js';
 import { type Findings, oneFault, type Preflight } from './findings.js';
 import { disagrees, ensembleFaults, type MasterAnswers } from './judge-ensemble.js';
 import { judgeMesos } from './judge-mesos.js';
-import { routeOver } from '../../route/cluster-route.js';
+import { connectorOver } from '../../tunnels/cluster-connector.js';
 import { plainAccess } from '../../../clients/zookeeper/access.js';
+import type { Connector } from '../../../clients/connector.js';
 
 const clientPort = 2181;
 /** Exhibitor asks its peers one after the other, and waits 13 s for a silent one. */
@@ -46,7 +47,7 @@ export async function checkEnsemble(preflight: Preflight): Promise<Findings> {
       const [status, configuration, service, mesos] = await Promise.all([
         askClusterStatus(address, exhibitor),
         askConfiguration(address, { ...exhibitor, login }),
-        observeService(address, clientPort, { signal, access: plainAccess(routeOver(transport)) }),
+        observeService(address, clientPort, { signal, access: plainAccess(connectorOver(transport)) }),
         trouble === null
           ? askMesosMaster(address, version, { timeoutMs, signal, ask })
           : ({ kind: 'silent', reason: trouble.reason } as const),
@@ -64,7 +65,9 @@ export async function checkEnsemble(preflight: Preflight): Promise<Findings> {
     answers = await read();
   }
   // From Mesos 1.4 on the masters count the replicas themselves.
-  const replicas = version.ensembleSize ? null : await livingReplicas(masters, context);
+  const replicas = version.ensembleSize
+    ? null
+    : await livingReplicas(connectorOver(transport), masters, context);
   const strict = cluster.dcos.security === 'strict';
   const mesos = judgeMesos({ members: plan.from.length, strict, blockers }, answers, replicas);
   const leader = answers.find(({ service }) => service.mode === 'leader' || service.mode === 'standalone');
@@ -85,12 +88,13 @@ export async function checkEnsemble(preflight: Preflight): Promise<Findings> {
 
 /** Counts again while a dead master can still be among the replicas. */
 async function livingReplicas(
+  connector: Connector,
   masters: readonly Address[],
   { signal, elapsedMs, sleep, progress }: TaskContext,
 ): Promise<MesosReplicas> {
   const until = elapsedMs() + sessionMs + countMs;
   for (;;) {
-    const replicas = await mesosReplicas(masters, clientPort, { timeoutMs, signal });
+    const replicas = await mesosReplicas(masters, clientPort, { timeoutMs, signal, connector });
     if (replicas.kind !== 'read' || replicas.count <= masters.length || elapsedMs() > until || signal.aborted)
       return replicas;
     progress({

@@ -10,7 +10,7 @@ import { observeMaster } from '../masters/observe-host.js';
 import type { MesosAccess } from '../services/mesos-access.js';
 import { clusterVersion } from '../versions.js';
 import { restartMaster } from './restart-master.js';
-import { routeOver } from '../../route/cluster-route.js';
+import { connectorOver } from '../../tunnels/cluster-connector.js';
 import { plainAccess } from '../../../clients/zookeeper/access.js';
 
 /**
@@ -24,7 +24,7 @@ export function repairTask(hosts: DcosHosts, access: MesosAccess, stage: ListedS
   const works = async (address: Address, signal: AbortSignal): Promise<boolean> => {
     const options = { timeoutMs: 9000, signal, ask: access.way(masters) };
     const [{ mode }, mesos] = await Promise.all([
-      observeService(address, 2181, { signal, access: plainAccess(routeOver(transport)) }),
+      observeService(address, 2181, { signal, access: plainAccess(connectorOver(transport)) }),
       askMesosMaster(address, clusterVersion(cluster), options),
     ]);
     if (mode === null || mesos.kind !== 'answered') return false;

@@ -13,8 +13,7 @@ import { clusterVersion } from '../versions.js';
 import type { MasterReadings } from './conditions.js';
 import { askExhibitor, exhibitorLogin } from './exhibitor-access.js';
 import type { MesosAccess } from './mesos-access.js';
-import { routeOver } from '../../route/cluster-route.js';
-import { plainAccess } from '../../../clients/zookeeper/access.js';
+import { connectorOver } from '../../tunnels/cluster-connector.js';
 
 /** Exhibitor's status is slow: it asks its peers one after the other. */
 const timeoutMs = 9000;
@@ -40,7 +39,7 @@ export async function askMasters(
     byAddress(running, (address) => askMesosMaster(address, version, { ...options, ask })),
     version.ensembleSize
       ? null
-      : mesosReplicas(serving, 2181, { ...options, access: plainAccess(routeOver(hosts.transport)) }),
+      : mesosReplicas(serving, 2181, { ...options, connector: connectorOver(hosts.transport) }),
   ]);
   return { exhibitors, masters, replicas };
 }

@@ -5,7 +5,7 @@ import { readPasswordFile } from '../../secret-file.js';
 import type { DcosCluster, DcosHosts } from '../cluster-file.js';
 import { exhibitorArtifacts, mayHaveExhibitorTls } from '../enterprise-places.js';
 import { curlOnHost } from './curl-on-host.js';
-import { routeOver } from '../../route/cluster-route.js';
+import { connectorOver } from '../../tunnels/cluster-connector.js';
 
 /** Undefined: the cluster file has no password. A text is the reason why the password can't be read. */
 export async function exhibitorLogin({ exhibitor }: DcosCluster): Promise<AskOptions['login'] | string> {
@@ -24,7 +24,7 @@ export async function exhibitorLogin({ exhibitor }: DcosCluster): Promise<AskOpt
  * curl runs on the master.
  */
 export function askExhibitor({ cluster, transport }: DcosHosts, address: Address): AskJson {
-  if (!mayHaveExhibitorTls(cluster)) return askOver(routeOver(transport));
+  if (!mayHaveExhibitorTls(cluster)) return askOver(connectorOver(transport));
   return async (url, schema, { timeoutMs, signal, login }) => {
     const { pathname, port } = new URL(url);
     // curl reads the password from its standard input: other users of the host can read arguments.

@@ -11,7 +11,7 @@ import { quote } from '../../../remote/quote.js';
 import type { HostReach } from '../../hosts/ask-host.js';
 import { readPasswordFile } from '../../secret-file.js';
 import type { DcosHosts } from '../cluster-file.js';
-import { routeOver } from '../../route/cluster-route.js';
+import { connectorOver } from '../../tunnels/cluster-connector.js';
 
 /** The token is secret. */
 interface Token {
@@ -46,7 +46,7 @@ const loginSchema = z.object({ token: z.string().min(1) });
 export function mesosAccess(hosts: DcosHosts, loginPort = 443): MesosAccess {
   // Agents are reached from a master: there can be too many of them for an SSH connection to each.
   const askThrough = (masters: readonly Address[]): AskJson =>
-    askOver(routeOver(hosts.transport).through(masters));
+    askOver(connectorOver(hosts.transport).through(masters));
   if (hosts.cluster.dcos.security !== 'strict')
     return { way: askThrough, trouble: () => Promise.resolve(null) };
   let current: Promise<Token | NoToken> | null = null;
@@ -111,7 +111,7 @@ async function login(
       continue;
     }
     const authority = bundle.stdout;
-    const question = { route: routeOver(transport), authority, body, timeoutMs: loginMs, signal };
+    const question = { connector: connectorOver(transport), authority, body, timeoutMs: loginMs, signal };
     const asked = await askJson(`https://${master}:${port}/acs/api/v1/auth/login`, loginSchema, question);
     if (asked.kind === 'answered') return { kind: 'given', authority, token: asked.value.token };
     if (asked.kind === 'forbidden') return refused(`${master} refuses the login of ${uid}: ${asked.reason}`);

@@ -2,7 +2,7 @@
 
 import { isIPv4 } from 'node:net';
 import * as z from 'zod';
-import { isOwnPort } from '../../../clients/route.js';
+import { isOwnPort } from '../../../clients/connector.js';
 import { type ClientsReading, clientsByAddress } from '../../../engine/ports/connected-clients.js';
 import type { Address } from '../../../model/ensemble.js';
 import { printed, readServer } from '../../hosts/ask-host.js';

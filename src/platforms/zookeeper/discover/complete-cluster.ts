@@ -36,7 +36,7 @@ import { readServers } from './read-servers.js';
 import { rewriteFault } from './settings-writer.js';
 import { commandsFor } from './service-commands.js';
 import { managerOf } from './service-manager.js';
-import { routeOver } from '../../route/cluster-route.js';
+import { connectorOver } from '../../tunnels/cluster-connector.js';
 
 /** The members, and all servers that they list. */
 export interface FoundEnsemble {
@@ -141,7 +141,7 @@ async function withVersion(
   const { asked, server, id } = member;
   if (server.version !== '' || server.pid === 0 || given.zookeeper.version !== undefined) return reading;
   const access = async () => ({
-    route: routeOver(transport),
+    connector: connectorOver(transport),
     tls: await secureClient(given.security ?? {}),
     digest: null,
     sasl: null,

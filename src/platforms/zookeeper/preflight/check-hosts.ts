@@ -24,7 +24,7 @@ import {
   readResources,
   rebootHints,
 } from './read-resources.js';
-import { routeOver } from '../../route/cluster-route.js';
+import { connectorOver } from '../../tunnels/cluster-connector.js';
 
 /** The hosts of a plan. `observers`: those that get a new server list. */
 interface PlanHosts {
@@ -194,7 +194,7 @@ async function readinessFaults(
     const isRunning = seen.some((host) => host.address === address && host.running);
     const ports = isRunning ? [] : [clientPort, quorumPort, electionPort];
     const used = await openPorts(
-      routeOver(hosts.transport),
+      connectorOver(hosts.transport),
       dialAddress(cluster, address),
       ports,
       hosts.signal,

@@ -11,7 +11,7 @@ import { localTransport } from '../../../remote/local.js';
 import type { Transport } from '../../../remote/transport.js';
 import { openPorts } from '../../hosts/open-ports.js';
 import { newMembersReached } from './new-members-reached.js';
-import { directRoute } from '../../../clients/route.js';
+import { directConnector } from '../../../clients/connector.js';
 
 const members = ['127.93.0.1', '127.93.0.2'] as const;
 const addresses = Object.values(networkInterfaces()).flatMap((one) => one ?? []);
@@ -45,7 +45,7 @@ async function check(
     { expectation, services: new Map() },
     new Map(),
   );
-  expect(await openPorts(directRoute, added, [quorumPort], signal), 'the listener has ended').toEqual([]);
+  expect(await openPorts(directConnector, added, [quorumPort], signal), 'the listener has ended').toEqual([]);
   return { quorumPort, electionPort, ...(condition === undefined ? {} : { condition }) };
 }
 

@@ -11,7 +11,7 @@ import type { Cluster } from '../cluster-file.js';
 import { credentialsFor } from '../credentials.js';
 import { kerberosLogin } from './kerberos-login.js';
 import type { Security } from './security-keys.js';
-import { routeOver } from '../../route/cluster-route.js';
+import { connectorOver } from '../../tunnels/cluster-connector.js';
 import { transportFor } from '../../transport-for.js';
 
 /** Reads the files once, at the first connection. After a failure the next connection reads them again. */
@@ -30,7 +30,7 @@ async function load(cluster: Cluster): Promise<ClientAccess> {
   const credentials = await credentialsFor(cluster);
   if (credentials.kind === 'unreadable') throw new Error(credentials.reason);
   return {
-    route: routeOver(transportFor(cluster)),
+    connector: connectorOver(transportFor(cluster)),
     tls: await secureClient(cluster.security ?? {}),
     digest: credentials.kind === 'given' ? credentials.text : null,
     sasl: await saslLogin(cluster.security ?? {}),

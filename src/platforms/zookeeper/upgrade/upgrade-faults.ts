@@ -14,7 +14,7 @@ import { hostFunctions, type HostView, hostView } from '../host/host-view.js';
 import type { SeenHost } from '../host/observe-host.js';
 import { findSnapshot } from '../host/restart-script.js';
 import { settingsOfServer } from './server-settings.js';
-import { routeOver } from '../../route/cluster-route.js';
+import { connectorOver } from '../../tunnels/cluster-connector.js';
 
 const answerSchema = z.object({
   /** The line `JAVA_VERSION` of the runtime of the server, or else the path of its program. Empty: unknown. */
@@ -72,7 +72,7 @@ async function serverFaults(
     const admin = adminPlaceIn(new Map([...settings, ...Object.entries(formerDefaults(step, settings))]));
     if (
       admin !== null &&
-      (await openPorts(routeOver(hosts.transport), host.dial, [admin.port], hosts.signal)).length > 0
+      (await openPorts(connectorOver(hosts.transport), host.dial, [admin.port], hosts.signal)).length > 0
     )
       add(
         `another program listens on port ${admin.port}, which the admin server of ZooKeeper ${step.to} needs`,

@@ -16,8 +16,8 @@ import { observeService } from '../../clients/zookeeper/observe-service.js';
 import { isCutOff } from '../../model/server-report.js';
 import { onFirstTunnel } from '../../remote/notices.js';
 import { sshTransport } from '../../remote/ssh.js';
-import { routeOver } from './cluster-route.js';
-import { directRoute } from '../../clients/route.js';
+import { connectorOver } from './cluster-connector.js';
+import { directConnector } from '../../clients/connector.js';
 
 const member = 'member.invalid';
 const limits = { timeoutMs: 10_000, signal: new AbortController().signal };
@@ -79,14 +79,14 @@ async function setUp(...sshdSettings: readonly string[]) {
   });
   const notices: unknown[] = [];
   onFirstTunnel((notice) => notices.push(notice));
-  const route = routeOver(transport);
-  const access = plainAccess(route);
+  const connector = connectorOver(transport);
+  const access = plainAccess(connector);
   const ruok = (host: string, port: number, timeoutMs = limits.timeoutMs) =>
     askFourLetterWord(host, port, 'ruok', { timeoutMs, access });
-  return { sshd, network, transport, route, access, ruok, notices };
+  return { sshd, network, transport, connector, access, ruok, notices };
 }
 
-describe.skipIf(sshdMissing !== null)('the route to a cluster', () => {
+describe.skipIf(sshdMissing !== null)('the connector to a cluster', () => {
   test('needs no login for a port that answers directly, also after its server has stopped', async () => {
     const { sshd, ruok, notices } = await setUp();
     const server = createServer(answerImok);
@@ -98,12 +98,12 @@ describe.skipIf(sshdMissing !== null)('the route to a cluster', () => {
   });
 
   test('reaches closed ports in the connection of the commands, and says so once', async () => {
-    const { sshd, transport, route, ruok, notices } = await setUp();
+    const { sshd, transport, connector, ruok, notices } = await setUp();
     const port = await serve(createServer(answerImok));
     const httpPort = await serve(createHttpServer((request, response) => response.end(request.headers.host)));
     expect(await Promise.all([1, 2, 3, 4].map(() => ruok(member, port)))).toEqual([imok, imok, imok, imok]);
     const place = `${member}:${httpPort}`;
-    expect(await askText(`http://${place}/`, { ...limits, route })).toEqual({
+    expect(await askText(`http://${place}/`, { ...limits, connector })).toEqual({
       kind: 'answered',
       value: place,
     });
@@ -123,16 +123,16 @@ describe.skipIf(sshdMissing !== null)('the route to a cluster', () => {
   });
 
   test('tells a stopped server from one that runs, before and after its first answer', async () => {
-    const { route, ruok } = await setUp();
+    const { connector, ruok } = await setUp();
     const port = await freePort('127.0.0.1');
     expect(await ruok(member, port)).toMatchObject({ kind: 'refused' });
     const server = createServer(answerImok).listen(port, '127.0.0.1');
     await vi.waitFor(async () => expect(await ruok(member, port)).toEqual(imok), 20_000);
-    expect(await route.accepts(member, port, limits)).toBe(true);
+    expect(await connector.accepts(member, port, limits)).toBe(true);
     server.close();
     expect(await ruok(member, port)).toMatchObject({ kind: 'refused' });
-    expect(await route.accepts(member, port, limits)).toBe(false);
-    expect(await askText(`http://${member}:${port}/`, { ...limits, route })).toMatchObject({
+    expect(await connector.accepts(member, port, limits)).toBe(false);
+    expect(await askText(`http://${member}:${port}/`, { ...limits, connector })).toMatchObject({
       kind: 'refused',
     });
   });
@@ -149,38 +149,41 @@ describe.skipIf(sshdMissing !== null)('the route to a cluster', () => {
   ])(
     'checks the name of the member, not the end of the tunnel: a certificate for %s',
     async (name, answer) => {
-      const { sshd, route } = await setUp();
+      const { sshd, connector } = await setUp();
       const file = join(sshd.folder, 'server.pem');
       const key = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-keyout', file];
       const names = ['-subj', '/CN=test', '-addext', `subjectAltName=DNS:${name}`];
       const cert = execFileSync('openssl', ['req', '-x509', ...key, ...names], { stdio: 'pipe' });
       const port = await serve(createTlsServer({ cert, key: readFileSync(file) }, answerImok));
       const tls = { context: createSecureContext({ ca: cert }), checksNames: true, sessions: new Map() };
-      const access = async () => ({ route, tls, digest: null, sasl: null });
+      const access = async () => ({ connector, tls, digest: null, sasl: null });
       expect(await askFourLetterWord(member, port, 'ruok', { ...limits, access })).toEqual(answer);
     },
   );
 
   test('does not take a stopped server for a failed TLS handshake', async () => {
-    const { route, ruok } = await setUp();
+    const { connector, ruok } = await setUp();
     const server = createServer(answerImok);
     const port = await serve(server);
     expect(await ruok(member, port)).toEqual(imok);
     const tls = { context: createSecureContext(), checksNames: true, sessions: new Map() };
-    const options = { ...limits, access: async () => ({ route, tls, digest: null, sasl: null }) };
+    const options = { ...limits, access: async () => ({ connector, tls, digest: null, sasl: null }) };
     server.close();
     expect(await askFourLetterWord(member, port, 'ruok', options)).toMatchObject({ kind: 'refused' });
   });
 
   test('reaches other hosts from a gateway, and does not log in to them', async () => {
-    const { sshd, route } = await setUp();
+    const { sshd, connector } = await setUp();
     const port = await serve(createHttpServer((_, response) => response.end('x'.repeat(3_000_000))));
     // A stand-in for a firewall: sshd and this process are on one machine.
     const direct = vi
-      .spyOn(directRoute, 'connect')
+      .spyOn(directConnector, 'connect')
       .mockResolvedValue({ kind: 'refused', reason: 'firewall' });
     onTestFinished(() => direct.mockRestore());
-    const answer = await askText(`http://127.0.0.1:${port}/`, { ...limits, route: route.through([member]) });
+    const answer = await askText(`http://127.0.0.1:${port}/`, {
+      ...limits,
+      connector: connector.through([member]),
+    });
     expect(answer.kind === 'answered' && answer.value.length).toBe(3_000_000);
     expect(sshd.logins()).toBe(1);
   });
@@ -204,18 +207,18 @@ describe.skipIf(sshdMissing !== null)('the route to a cluster', () => {
   });
 
   test.each(['hold', 'cut'] as const)('a broken tunnel is unknown, and returns: %s', async (fault) => {
-    const { network, route, access, ruok } = await setUp();
+    const { network, connector, access, ruok } = await setUp();
     const port = await serve(createServer(answerImok));
     expect(await ruok(member, port)).toEqual(imok);
     const beforeMs = performance.now();
     network[fault]();
-    await vi.waitFor(() => expect(route.lastBreak(member, port)?.toMs).toBe(Infinity), 20_000);
+    await vi.waitFor(() => expect(connector.lastBreak(member, port)?.toMs).toBe(Infinity), 20_000);
     const service = await observeService(member, port, { timeoutMs: 500, access });
     expect(isCutOff(service), service.evidence).toBe(true);
     network.heal();
     await vi.waitFor(async () => expect(await ruok(member, port)).toEqual(imok), 20_000);
-    await vi.waitFor(() => expect(route.lastBreak(member, port)?.toMs).toBeLessThan(Infinity), 20_000);
-    expect(route.lastBreak(member, port)?.toMs).toBeGreaterThan(beforeMs);
+    await vi.waitFor(() => expect(connector.lastBreak(member, port)?.toMs).toBeLessThan(Infinity), 20_000);
+    expect(connector.lastBreak(member, port)?.toMs).toBeGreaterThan(beforeMs);
   });
 
   test('a refused login is not repeated for each question', async () => {

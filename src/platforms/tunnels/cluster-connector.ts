@@ -6,33 +6,33 @@
 
 import {
   type ConnectLimits,
-  directRoute,
+  directConnector,
   isAccepted,
   type Link,
   type NoLink,
-  type Route,
-} from '../../clients/route.js';
+  type Connector,
+} from '../../clients/connector.js';
 import { announceTunnel } from '../../remote/notices.js';
 import type { Transport } from '../../remote/transport.js';
 import type { Destination, TunnelFailure, Tunnels, TunnelStream } from '../../remote/tunnels.js';
 import { withLimit } from '../../time/limit.js';
-import { inTime, keyOf, ownPortMs, type OwnTunnel, TunnelAttempts } from './tunnel-attempts.js';
+import { inTime, portKey, ownPortMs, type OwnTunnel, TunnelAttempts } from './tunnel-attempts.js';
 
-/** A route to the hosts of a cluster. */
-export interface ClusterRoute extends Route {
-  /** A route that logs in only to `gateways`, and reaches other hosts from there. For hosts of which there can be thousands. */
-  through(gateways: readonly string[]): Route;
+/** A connector to the hosts of a cluster. */
+export interface ClusterConnector extends Connector {
+  /** A connector that logs in only to `gateways`, and reaches other hosts from there. For hosts of which there can be thousands. */
+  through(gateways: readonly string[]): Connector;
 }
 
-const routes = new WeakMap<Tunnels, ClusterRoute>();
-const onlyDirect: ClusterRoute = { ...directRoute, through: () => directRoute };
+const connectors = new WeakMap<Tunnels, ClusterConnector>();
+const onlyDirect: ClusterConnector = { ...directConnector, through: () => directConnector };
 
-/** The route beside a transport. All users of the transport's connections share the paths that it has found. */
-export function routeOver({ tunnels }: Pick<Transport, 'tunnels'>): ClusterRoute {
+/** The connector beside a transport. All users of the transport's connections share the paths that it has found. */
+export function connectorOver({ tunnels }: Pick<Transport, 'tunnels'>): ClusterConnector {
   if (tunnels === undefined) return onlyDirect;
-  const route = routes.get(tunnels) ?? new RouteWithTunnels(tunnels);
-  routes.set(tunnels, route);
-  return route;
+  const connector = connectors.get(tunnels) ?? new ConnectorWithTunnels(tunnels);
+  connectors.set(tunnels, connector);
+  return connector;
 }
 
 /** A direct connection has this long before a tunnel is tried beside it. */
@@ -55,8 +55,8 @@ interface Request {
   readonly purpose: 'talk' | 'accept';
 }
 
-class RouteWithTunnels implements ClusterRoute {
-  readonly lastBreak: Route['lastBreak'];
+class ConnectorWithTunnels implements ClusterConnector {
+  readonly lastBreak: Connector['lastBreak'];
   readonly #attempts: TunnelAttempts;
   readonly #paths = new Map<string, Path>();
   /** The kinds of the paths that have reached a port. */
@@ -65,7 +65,7 @@ class RouteWithTunnels implements ClusterRoute {
   constructor(tunnels: Tunnels) {
     this.#attempts = new TunnelAttempts(tunnels);
     this.lastBreak = (host, port) =>
-      this.#inUse.has('own-tunnel') && this.#paths.get(keyOf({ host, port }))?.kind !== 'direct'
+      this.#inUse.has('own-tunnel') && this.#paths.get(portKey({ host, port }))?.kind !== 'direct'
         ? tunnels.lastBreak(host)
         : null;
   }
@@ -78,7 +78,7 @@ class RouteWithTunnels implements ClusterRoute {
     return this.through([host]).accepts(host, port, limits);
   }
 
-  through(gateways: readonly string[]): Route {
+  through(gateways: readonly string[]): Connector {
     const connect = (to: Destination, limits: ConnectLimits, purpose: Request['purpose']) =>
       this.#connect({ to, limits, purpose, gateways: gateways.includes(to.host) ? [] : gateways });
     return {
@@ -90,7 +90,7 @@ class RouteWithTunnels implements ClusterRoute {
 
   async #connect(request: Request): Promise<Link | NoLink> {
     const { to, limits, gateways } = request;
-    const path = this.#paths.get(keyOf(to)) ?? (await this.#choose(request));
+    const path = this.#paths.get(portKey(to)) ?? (await this.#choose(request));
     const link = 'reason' in path || path.kind === 'open' ? path : await this.#follow(path, request);
     if (link.kind !== 'no-path' || gateways.length > 0) return link;
     // Another host can still reach the port. So a server is found that runs on a host which is said to be gone. A failure
@@ -103,7 +103,7 @@ class RouteWithTunnels implements ClusterRoute {
   async #follow(path: Path, { to, limits, gateways, purpose }: Request): Promise<Link | NoLink> {
     switch (path.kind) {
       case 'direct':
-        return directRoute.connect(to.host, to.port, limits);
+        return directConnector.connect(to.host, to.port, limits);
       case 'gateway':
         return linkOf(await this.#attempts.open(gateways.length > 0 ? gateways : [to.host], to, limits));
       case 'own-tunnel': {
@@ -184,13 +184,13 @@ class RouteWithTunnels implements ClusterRoute {
   }
 
   async #connectDirectly(to: Destination, limits: ConnectLimits): Promise<Link | NoLink> {
-    const link = await directRoute.connect(to.host, to.port, limits);
+    const link = await directConnector.connect(to.host, to.port, limits);
     if (link.kind === 'open') this.#keep(to, { kind: 'direct' });
     return link;
   }
 
   #keep(to: Destination, path: Path): void {
-    this.#paths.set(keyOf(to), path);
+    this.#paths.set(portKey(to), path);
     this.#inUse.add(path.kind);
     if (path.kind !== 'direct') announceTunnel(to);
   }

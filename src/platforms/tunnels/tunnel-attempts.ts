@@ -1,7 +1,7 @@
 // Attempts to reach a port through SSH, each with a time limit. Servers are polled several times a second, so failures are
 // remembered for a moment: sshd writes each of them to its log, and keeps an unanswered attempt for up to two minutes.
 
-import type { ConnectLimits } from '../../clients/route.js';
+import type { ConnectLimits } from '../../clients/connector.js';
 import { isLoopback } from '../../model/address.js';
 import type { Destination, TunnelFailure, Tunnels, TunnelStream } from '../../remote/tunnels.js';
 import { withLimit } from '../../time/limit.js';
@@ -47,7 +47,7 @@ export class TunnelAttempts {
 
   /** Asks a host whether it reaches its own port. Callers at the same time share one search. */
   async search(to: Destination, limits: ConnectLimits): Promise<OwnTunnel | TunnelFailure> {
-    const key = keyOf(to);
+    const key = portKey(to);
     let search = this.#searches.get(key);
     if (search === undefined) {
       search = this.#searchNow(to);
@@ -117,7 +117,7 @@ export class TunnelAttempts {
   }
 
   async #openVia(via: string, to: Destination, limits: ConnectLimits): Promise<TunnelStream | TunnelFailure> {
-    const key = `${via} ${keyOf(to)}`;
+    const key = `${via} ${portKey(to)}`;
     if (performance.now() < (this.#silentUntilMs.get(key) ?? 0))
       return { kind: 'unreached', reason: 'no answer in time' };
     const login = (await inTime(this.#tunnels.logIn(via), limits)) ?? late(via);
@@ -134,7 +134,7 @@ export class TunnelAttempts {
 }
 
 /** The key of a port in a map. */
-export function keyOf({ host, port }: Destination): string {
+export function portKey({ host, port }: Destination): string {
   return `${host} ${port}`;
 }
 

@@ -1,4 +1,4 @@
-// How this machine connects to a TCP port of a host. The direct route is here; `platforms/ssh-route.ts` adds tunnels.
+// How this machine connects to a TCP port of a host. Direct connections are here; `platforms/tunnels/` adds tunnels.
 
 import { connect } from 'node:net';
 import { Duplex } from 'node:stream';
@@ -24,14 +24,14 @@ export interface Link {
   readonly failure: () => Promise<NoLink | null>;
 }
 
-/** `timeoutMs` does not include the first SSH login of a route that has no direct connections. */
+/** `timeoutMs` does not include the first SSH login of a connector that has no direct connections. */
 export interface ConnectLimits {
   readonly timeoutMs: number;
   readonly signal?: AbortSignal | undefined;
 }
 
 /** No method rejects. */
-export interface Route {
+export interface Connector {
   connect(host: string, port: number, limits: ConnectLimits): Promise<Link | NoLink>;
   /** Whether the port accepts a connection. */
   accepts(host: string, port: number, limits: ConnectLimits): Promise<boolean>;
@@ -43,7 +43,7 @@ export interface Route {
 }
 
 /** Connections from this machine itself. */
-export const directRoute: Route = {
+export const directConnector: Connector = {
   connect: connectDirectly,
   accepts: async (host, port, limits) => isAccepted(await connectDirectly(host, port, limits)),
   lastBreak: () => null,
