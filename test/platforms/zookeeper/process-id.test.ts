@@ -24,23 +24,12 @@ function aliveWith(answer: string): string {
 // Above the largest process id of Linux, as in a pid file that a crashed server has left.
 const ended = 2 ** 22 + 1;
 
-test.each([
-  '0\\n',
-  '0\\r\\n',
-  ' 0 \\n',
-  '00',
-  '-1\\n',
-  '',
-  ' \\t\\n',
-  '\\r\\n',
-  '<no value>\\n',
-  'self',
-  '*',
-  `${ended}\\n`,
-  'stopped with status 1\\n',
-])("'%s' is no running server", (answer) => {
-  expect(aliveWith(answer)).toBe('none');
-});
+test.each(['0\\n', '0\\r\\n', ' 0 \\n', '00', '-1\\n', '', ' \\t\\n', '\\r\\n', `${ended}\\n`])(
+  "'%s' is no running server",
+  (answer) => {
+    expect(aliveWith(answer)).toBe('none');
+  },
+);
 
 test.each([
   'PID\\n',
@@ -51,6 +40,16 @@ test.each([
   'WARN cgroups version 1 is deprecated\\nPID\\n',
 ])("'%s' is the process", (answer) => {
   expect(aliveWith(answer.replace('PID', String(process.pid)))).toBe(`process ${process.pid}`);
+});
+
+test.each(['active\\n', '<no value>\\n', 'self', '*', 'running as 1\\n'])("'%s' tells nothing", (answer) => {
+  expect(aliveWith(answer)).toContain('commands.running must print the process id');
+});
+
+test('a warning beside an empty answer is no running server', async () => {
+  const fake = fakePlatform({ commands: { running: 'cat {directory}/no-such-file || true' } });
+  runningMember(fake, member);
+  expect(await observed(fake.platform, member)).toMatchObject({ running: false });
 });
 
 test('a member is stopped and started again although its command prints 0 for a stopped server', async () => {

@@ -227,10 +227,18 @@ find_process() {
   done
   return 1
 }
+# Words instead of a number, such as "active", don't show that the server is stopped. Warnings on the standard error don't count.
+refuse_words() {
+  case $1 in *[!0-9[:space:]-]*) ;; *) return 0 ;; esac
+  words=$(sh -c "$running" 2>/dev/null </dev/null)
+  case $words in *[!0-9[:space:]-]*) fail running "commands.running must print the process id, but printed: $words" ;; esac
+}
 alive() {
   pid=$(sh -c "$running" 2>&1 </dev/null)
   case $? in
-    0) if ! find_process "$pid" || doomed; then pid=; return 1; fi ;;
+    0) running_said=$pid
+      find_process "$running_said" || { refuse_words "$running_said"; pid=; return 1; }
+      if doomed; then pid=; return 1; fi ;;
     1) pid=; return 1 ;;
     *) fail running "$pid" ;;
   esac
