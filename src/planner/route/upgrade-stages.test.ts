@@ -55,7 +55,8 @@ test('these proofs cover mixed versions only while all servers have one list', (
 
 test('a plan file can’t leave out a version', () => {
   const plan = planFrom(upgradeRequest('3.4.14', '3.9.5'));
-  expect(checkPlan({ ...plan, stages: plan.stages.slice(1) })).toHaveLength(1);
+  const rest = plan.stages.slice(1).map((one, index) => ({ ...one, number: index + 1 }));
+  expect(checkPlan({ ...plan, stages: rest })).toHaveLength(1);
   const jump = plan.stages.slice(0, 1).map((one) => ({ ...one, upgrade: { from: '3.4.14', to: '3.9.5' } }));
   expect(checkPlan({ ...plan, stages: jump })).toHaveLength(1);
 });
