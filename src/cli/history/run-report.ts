@@ -83,8 +83,20 @@ async function measure({ ledger }: RunFolder, state: RunState): Promise<Measured
   };
 }
 
-function reported({ acknowledged, longestGapMs, unavailableMs, cutOffMs }: LedgerFigures): WriteFigures {
-  return { acknowledged, longestGapMs, unavailableMs, ...(cutOffMs > noticeableGapMs && { cutOffMs }) };
+function reported({
+  acknowledged,
+  longestGapMs,
+  unavailableMs,
+  cutOffMs,
+  absentMs,
+}: LedgerFigures): WriteFigures {
+  return {
+    acknowledged,
+    longestGapMs,
+    unavailableMs,
+    ...(cutOffMs > noticeableGapMs && { cutOffMs }),
+    ...(absentMs > noticeableGapMs && { absentMs }),
+  };
 }
 
 /** The injected faults of a simulation; empty for a real run. */

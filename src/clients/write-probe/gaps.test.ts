@@ -53,8 +53,13 @@ describe('GapMeter', () => {
           Math.max(0, Math.min(gap.toMs, toMs) - Math.max(gap.fromMs, fromMs));
         const all = gapsByDefinition(lives).filter((gap) => inside(gap) > 0);
         const noticeable = all.filter((gap) => gap.toMs - gap.fromMs > 500);
+        const between = gapsByDefinition(lives).map((gap, index, each) => ({
+          fromMs: each[index - 1]?.toMs ?? gap.fromMs,
+          toMs: gap.fromMs,
+        }));
         expect(meter.read()).toEqual({
           cutOffMs: 0,
+          absentMs: between.reduce((sum, pause) => sum + inside(pause), 0),
           longestGapMs: Math.max(0, ...all.map(inside)),
           unavailableMs: noticeable.reduce((sum, gap) => sum + inside(gap), 0),
           gaps: noticeable,
@@ -68,7 +73,7 @@ describe('GapMeter', () => {
     meter.begin(10_000);
     meter.acknowledge(10_400);
     meter.acknowledge(5000);
-    expect(meter.read()).toEqual({ cutOffMs: 0, longestGapMs: 400, unavailableMs: 0, gaps: [] });
+    expect(meter.read()).toEqual({ cutOffMs: 0, absentMs: 0, longestGapMs: 400, unavailableMs: 0, gaps: [] });
   });
 
   test('pauses are no gaps while the write probe rests', () => {
@@ -111,6 +116,7 @@ describe('GapMeter', () => {
     meter.acknowledge(11_000 + byMs);
     expect(meter.read()).toEqual({
       cutOffMs: 0,
+      absentMs: 0,
       longestGapMs: 800,
       unavailableMs: 800,
       gaps: [{ fromMs: 10_100 + byMs, toMs: 10_900 + byMs }],
@@ -129,6 +135,7 @@ describe('GapMeter', () => {
       longestGapMs: 900,
       unavailableMs: 900,
       cutOffMs: 8000,
+      absentMs: 0,
       gaps: [{ fromMs: 100, toMs: 1000 }],
     });
   });

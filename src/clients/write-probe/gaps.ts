@@ -11,6 +11,8 @@ export interface GapFigures {
   readonly unavailableMs: number;
   /** The time in which a write was due, and the write probe had no path to any server, in ms. */
   readonly cutOffMs: number;
+  /** The time between the end of one write probe and the start of the next, in ms. */
+  readonly absentMs: number;
   /** Those gaps, in order of time, at most {@link maxGapsListed} of them. */
   readonly gaps: readonly Gap[];
 }
@@ -31,6 +33,8 @@ export class GapMeter {
   #longestMs = 0;
   #unavailableMs = 0;
   #cutOffMs = 0;
+  #absentMs = 0;
+  #hasBegun = false;
   /** When the next write is due: in the future while the probe rests. */
   #gapFromMs: number | undefined;
   #reachedMs = 0;
@@ -45,6 +49,8 @@ export class GapMeter {
   /** A write probe starts. Ends the one before, whose end is perhaps not recorded. */
   begin(atMs: number): void {
     this.end();
+    if (this.#hasBegun) this.#absentMs += this.#inside({ fromMs: this.#reachedMs, toMs: atMs });
+    this.#hasBegun = true;
     this.#gapFromMs = atMs;
     this.#reachedMs = atMs;
     this.#everyMs = 0;
@@ -142,6 +148,7 @@ export class GapMeter {
       longestGapMs: Math.max(this.#longestMs, counted),
       unavailableMs: this.#unavailableMs + (noticeable ? counted : 0),
       cutOffMs: this.#cutOffMs,
+      absentMs: this.#absentMs,
       gaps: noticeable ? [...this.#gaps, open].slice(0, maxGapsListed) : [...this.#gaps],
     };
   }

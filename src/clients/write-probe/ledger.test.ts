@@ -128,6 +128,7 @@ describe('measureLedger', () => {
     await append(start(1000), ...before, start(9000), ...after);
     expect(await measureLedger(file, { fromMs: 0, toMs: Infinity })).toEqual({
       cutOffMs: 0,
+      absentMs: 6700,
       acknowledged: 5,
       unknown: 1,
       readsMissing: 1,
@@ -140,6 +141,7 @@ describe('measureLedger', () => {
     });
     expect(await measureLedger(file, { fromMs: 1150, toMs: 1700 })).toEqual({
       cutOffMs: 0,
+      absentMs: 0,
       acknowledged: 1,
       unknown: 0,
       readsMissing: 0,

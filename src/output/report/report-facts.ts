@@ -7,7 +7,7 @@ import { formerWords } from '../../engine/ports/connected-clients.js';
 import { responsibleWords } from '../status/failure-text.js';
 import type { Fact } from '../text/document.js';
 import type { RunReport } from './report.js';
-import { cutOffWords } from '../status/health-wording.js';
+import { unmeasuredWords } from '../status/health-wording.js';
 
 /** Four answers. One that needs attention has a tone. */
 export function reportFacts(report: RunReport): readonly Fact[] {
@@ -56,10 +56,13 @@ function serviceAnswer(report: RunReport): Answer {
     };
   if (acknowledged === 0)
     return { text: 'Not measured', more: 'The write probe has no record.', tone: 'warn' };
-  const whole = total.cutOffMs === undefined ? 'all the time' : 'whenever it was measured';
+  const unmeasured = unmeasuredWords(total)
+    .map((words) => ` ${capital(words)}.`)
+    .join('');
+  const whole = unmeasured === '' ? 'all the time' : 'whenever it was measured';
   return {
     text: unavailableMs === 0 ? `Clients could write ${whole}` : `${duration(unavailableMs)} without writes`,
-    more: `${capital(measured)}. The plan expected about ${secondsWords(expected.unavailableMs)} in all.${total.cutOffMs === undefined ? '' : ` ${capital(cutOffWords(total.cutOffMs))}.`}`,
+    more: `${capital(measured)}. The plan expected about ${secondsWords(expected.unavailableMs)} in all.${unmeasured}`,
     ...(unavailableMs > expected.unavailableMs ? { tone: 'warn' } : {}),
   };
 }

@@ -23,6 +23,8 @@ const writeFigures = {
   unavailableMs: ms,
   /** The time that was not measured, because the SSH tunnels to the members were broken. Absent: there was none. */
   cutOffMs: ms.optional(),
+  /** The time that was not measured, because no process worked on the run. Absent: there was none. */
+  absentMs: ms.optional(),
 };
 
 const step = takenStepSchema.extend({

@@ -23,14 +23,25 @@ export function servingWords({ votes, list, quorum, serving }: EnsembleHealth): 
 
 /** `3120 writes acknowledged, 1.2 s without writes in all, longest gap 0.9 s`. */
 export function writesWords(writes: WriteFigures): string {
-  const { acknowledged, unavailableMs, longestGapMs, cutOffMs } = writes;
-  const unmeasured = cutOffMs === undefined ? '' : `; ${cutOffWords(cutOffMs)}`;
+  const { acknowledged, unavailableMs, longestGapMs } = writes;
+  const unmeasured = unmeasuredWords(writes)
+    .map((words) => `; ${words}`)
+    .join('');
   return `${countWords(acknowledged, 'write')} acknowledged, ${duration(unavailableMs)} without writes in all, longest gap ${duration(longestGapMs)}${unmeasured}`;
 }
 
-/** For the time in which the write probe had no path to any member. */
-export function cutOffWords(cutOffMs: number): string {
-  return `not measured for ${duration(cutOffMs)}, while the SSH connections to the members were interrupted`;
+/** One phrase for each reason why the write probe has not measured a part of the run. */
+export function unmeasuredWords({ absentMs, cutOffMs }: WriteFigures): readonly string[] {
+  return [
+    ...(absentMs === undefined
+      ? []
+      : [`not measured for ${duration(absentMs)}, while no process worked on the run`]),
+    ...(cutOffMs === undefined
+      ? []
+      : [
+          `not measured for ${duration(cutOffMs)}, while the SSH connections to the members were interrupted`,
+        ]),
+  ];
 }
 
 /** `1 failure`, `no failure`. */
