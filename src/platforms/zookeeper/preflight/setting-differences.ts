@@ -77,7 +77,7 @@ export function foreignAddresses(
     const isPlace = isIP(value) > 0 && !isWildcard(value) && !isLoopback(value);
     if (!isPlace || owner === undefined || owners.length > 1 || others.length === 1) return [];
     const seen = `gets ${key}=${value}, which is the address of ${owner.member.address}`;
-    const remedy = `set ${key} in zookeeper.settings of the cluster file: "{address}" stands for the name of each new member, such as ${host.address}`;
+    const remedy = `set ${key} in zookeeper.settings of the cluster file: "{address}" stands for the name of each new member, such as ${host.address}. Then apply again: a stopped run keeps its own copy of the cluster file`;
     return [{ host: host.address, seen, remedy }];
   });
 }
