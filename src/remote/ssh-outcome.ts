@@ -47,6 +47,12 @@ const knownFailures: readonly Known[] = [
     text: (host) => `${host} refuses the connection: check that sshd runs there, on that port`,
   },
   {
+    // `ssh` knows no address for a host behind a jump host.
+    pattern: /UNKNOWN port 65535 timed out/,
+    cause: 'unreachable',
+    text: (host) => `${host} or its jump host did not answer in time: check both, and your own network`,
+  },
+  {
     pattern: /timed out|timeout/i,
     cause: 'unreachable',
     text: (host) => `${host} did not answer in time: check that it runs, and that no firewall blocks it`,
@@ -108,11 +114,18 @@ export function nameFailure(host: string): SshFailure | null {
     : { kind: 'unknown', cause: 'unreachable', reason: `${JSON.stringify(host)} is not the name of a host` };
 }
 
+/** For a host with `Defaults requiretty` in its sudoers. */
+export function requirettyWords(host: string): string {
+  return (
+    `sudo on ${host} requires a terminal, and commands run without one: log in as root, or add ` +
+    '`Defaults:ACCOUNT !requiretty` with visudo there, with the name of your account for ACCOUNT'
+  );
+}
+
 /** Explains the output of a `sudo` that ran nothing. `otherwise`: the reason if the output names no known cause. */
 export function sudoRefusal(host: string, output: string, otherwise: string): SshFailure {
   const reason = /must have a tty/i.test(output)
-    ? `sudo on ${host} requires a terminal, and commands run without one: add \`Defaults:ACCOUNT !requiretty\` ` +
-      `for your account with visudo there, or log in as root (sudo printed: ${lastLines(output)})`
+    ? `${requirettyWords(host)} (sudo printed: ${lastLines(output)})`
     : otherwise;
   return { kind: 'unknown', cause: 'sudo', reason };
 }

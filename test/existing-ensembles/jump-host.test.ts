@@ -119,6 +119,7 @@ describe.skipIf(lacking !== null)(
       expect(report.total.acknowledged).toBeGreaterThan(0);
       // The network was gone for longer than any election takes.
       expect(report.total.cutOffMs).toBeGreaterThan(report.total.longestGapMs);
+      expect(report.total.absentMs).toBeGreaterThan(0);
       expect(end.out).toMatch(/Not\s+measured\s+for/);
       expect((await healthy()).of(fresh)?.mode).not.toBeNull();
     });
@@ -153,22 +154,35 @@ describe.skipIf(lacking !== null)(
       },
     );
 
-    test.runIf(allCases)('a member with client TLS is replaced', async () => {
-      await takeOver('client TLS');
-      await healthy();
-      const end = await lab.cli(
-        'apply',
-        '--cluster',
-        file,
-        '--replace',
-        `${old}=${fresh}`,
-        '--yes',
-        '-o',
-        'json',
-      );
-      expect(end.status, end.err).toBe(0);
-      expect(JSON.parse(end.out)).toMatchObject({ status: 'finished', verifiedWrites: { lost: 0 } });
-    });
+    test.runIf(allCases)(
+      'a member with client TLS is replaced, although all SSH connections end',
+      async () => {
+        await takeOver('client TLS');
+        await healthy();
+        const apply = lab.begin(
+          'apply',
+          '--cluster',
+          file,
+          '--replace',
+          `${old}=${fresh}`,
+          '--yes',
+          '--verbose',
+        );
+        await apply.says(`install ${fresh}`);
+        await apply.says(`serving 2 of 3`);
+        await operatorFirewall(
+          lab,
+          'tcp flags & rst == rst accept',
+          'meta l4proto tcp reject with tcp reset',
+        );
+        await apply.says('the write probe is cut off');
+        await operatorFirewall(lab, ...onlyTo(jump));
+        const end = await apply.end;
+        expect(end.status, end.err).toBe(0);
+        const report = reportSchema.parse(JSON.parse((await lab.cli('show', '-o', 'json')).out));
+        expect(report).toMatchObject({ status: 'finished', verifiedWrites: { lost: 0 } });
+      },
+    );
 
     test.runIf(allCases)('a member whose host is dead is replaced', async () => {
       await takeOver('plain');

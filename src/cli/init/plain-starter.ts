@@ -21,6 +21,7 @@ import { deadline, withTransport } from '../cluster/cluster.js';
 import { CommandError, exitStatus } from '../exit-status.js';
 import { addresses, valueOf } from '../options/change-options.js';
 import { type AccessOptions, givenSudo, type SudoAccess } from './access-options.js';
+import { requirettyWords } from '../../remote/ssh-outcome.js';
 
 /** The options of `init` for a plain ensemble. */
 export interface PlainOptions extends AccessOptions {
@@ -53,16 +54,16 @@ export async function plainStarter(hosts: readonly string[], options: PlainOptio
       : hasSeveralServers(local.found)
         ? []
         : addressesOf(local.found).filter((address) => !isLoopback(address));
+  const { access, notes } =
+    remote.length === 0 ? { access: {}, notes: [] } : await sshAccess(remote, options, signal);
   const { given, found } =
-    local !== null && remote.length === 0
-      ? local
-      : await find(remote, await sshAccess(remote, options, signal), options, signal);
-  checkFound(found);
+    local !== null && remote.length === 0 ? local : await find(remote, access, options, signal);
+  checkFound(found, notes);
   const command = ['succession init', ...hosts].join(' ');
   const text = starterText(given, found, command);
   return {
     text,
-    summary: summaryOf(given.name, found),
+    summary: [...summaryOf(given.name, found), ...notes],
     open: (fileName) =>
       liveZookeeper(valueOf(completedWith(valueOf(parseGivenFile(text, fileName)), fileName, found))),
   };
@@ -96,11 +97,11 @@ async function find(
   return { given, found };
 }
 
-function checkFound(found: FoundEnsemble): void {
+function checkFound(found: FoundEnsemble, notes: readonly string[]): void {
   if (found.members.size === 0)
     throw new CommandError(exitStatus.notAsExpected, [
       'No running ensemble was found.',
-      ...openQuestions(found).map((line) => `  ${line}`),
+      ...[...openQuestions(found), ...notes].map((line) => `  ${line}`),
     ]);
   const all = addressesOf(found);
   const twice = all.find((address, index) => all.indexOf(address) < index);
@@ -123,16 +124,23 @@ async function sshAccess(
   [first = '']: readonly Address[],
   options: PlainOptions,
   signal: AbortSignal,
-): Promise<Access> {
+): Promise<{ readonly access: Access; readonly notes: readonly string[] }> {
   const { sshConfig, sshUser: user } = options;
   const configFile = sshConfig === undefined ? undefined : resolve(sshConfig);
   const accessWith = (sudo: SudoAccess): Access => ({ transport: 'ssh', ssh: { configFile, user, ...sudo } });
   const given = givenSudo(options);
-  if (given !== null) return accessWith(given);
+  if (given !== null) return { access: accessWith(given), notes: [] };
   const answer = await over(accessWith({ sudo: 'none' }), (transport) =>
     readServers({ transport, signal }, first),
   );
-  return accessWith({ sudo: answer.kind === 'read' && answer.canSudo ? 'passwordless' : 'none' });
+  const sudo = answer.kind === 'read' ? answer.sudo : 'no';
+  return {
+    access: accessWith({ sudo: sudo === 'yes' ? 'passwordless' : 'none' }),
+    notes:
+      sudo === 'needs-terminal'
+        ? [`Commands run without sudo, because ${requirettyWords(first)}. Then run init again.`]
+        : [],
+  };
 }
 
 function summaryOf(name: string, found: FoundEnsemble): readonly string[] {

@@ -200,6 +200,13 @@ describe.skipIf(sshdMissing !== null)('the connector to a cluster', () => {
     },
   );
 
+  test('names a forbidden name if the server does not listen on localhost', async () => {
+    const port = await freePort('127.0.0.1');
+    const { access } = await setUp(`PermitOpen localhost:${port}`);
+    const { evidence } = await observeService(member, port, { ...limits, access });
+    expect(evidence).toContain(`forbids forwarding to ${member}:${port}`);
+  });
+
   test('a stopped server stays a stopped server where forwarding is forbidden', async () => {
     const { access } = await setUp('AllowTcpForwarding no');
     const service = await observeService('127.0.0.1', await freePort('127.0.0.1'), { ...limits, access });

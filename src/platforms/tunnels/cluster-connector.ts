@@ -16,7 +16,14 @@ import { announceTunnel } from '../../remote/notices.js';
 import type { Transport } from '../../remote/transport.js';
 import type { Destination, TunnelFailure, Tunnels, TunnelStream } from '../../remote/tunnels.js';
 import { withLimit } from '../../time/limit.js';
-import { inTime, portKey, ownPortMs, type OwnTunnel, TunnelAttempts } from './tunnel-attempts.js';
+import {
+  inTime,
+  portKey,
+  ownPortMs,
+  type OwnTunnel,
+  type SearchFailure,
+  TunnelAttempts,
+} from './tunnel-attempts.js';
 
 /** A connector to the hosts of a cluster. */
 export interface ClusterConnector extends Connector {
@@ -147,7 +154,7 @@ class ConnectorWithTunnels implements ClusterConnector {
   async #search(
     { to, limits, gateways }: Request,
     direct: NoLink | null,
-  ): Promise<TunnelPath | TunnelFailure> {
+  ): Promise<TunnelPath | SearchFailure> {
     // The first login through a jump host can take seconds. Where ports answer directly, a host that is down must not cost them.
     if (!this.#inUse.has('direct'))
       await inTime(this.#attempts.firstLogin(gateways[0] ?? to.host), { ...limits, timeoutMs: firstLoginMs });
@@ -160,10 +167,10 @@ class ConnectorWithTunnels implements ClusterConnector {
     return { kind: 'gateway' };
   }
 
-  #whyNeither(direct: NoLink, tunnel: TunnelFailure): NoLink {
+  #whyNeither(direct: NoLink, tunnel: SearchFailure): NoLink {
     switch (tunnel.kind) {
       case 'refused':
-        return direct.kind === 'refused' ? direct : noLinkOf(tunnel);
+        return { ...tunnel, kind: 'refused', reason: (direct.kind === 'refused' ? direct : tunnel).reason };
       case 'unreached':
         return direct.kind === 'refused' || this.#inUse.has('direct') ? direct : noLinkOf(tunnel);
       case 'forbidden':

@@ -12,6 +12,9 @@ export interface OwnTunnel {
   readonly name: string;
 }
 
+/** `noTunnel`: a name that could not be tried. The server can listen there, although the port has refused a connection. */
+export type SearchFailure = TunnelFailure & { readonly noTunnel?: string };
+
 /** For a connection from a host to itself. */
 export const ownPortMs = 2000;
 /** How long the result of a search stands. */
@@ -29,7 +32,7 @@ const silentAgainMs = 5000;
 export class TunnelAttempts {
   readonly #tunnels: Tunnels;
   readonly #firstLogins = new Map<string, Promise<unknown>>();
-  readonly #searches = new Map<string, Promise<OwnTunnel | TunnelFailure>>();
+  readonly #searches = new Map<string, Promise<OwnTunnel | SearchFailure>>();
   readonly #silentUntilMs = new Map<string, number>();
   /** The hosts that have forwarded a connection. */
   readonly #forwarders = new Set<string>();
@@ -46,7 +49,7 @@ export class TunnelAttempts {
   }
 
   /** Asks a host whether it reaches its own port. Callers at the same time share one search. */
-  async search(to: Destination, limits: ConnectLimits): Promise<OwnTunnel | TunnelFailure> {
+  async search(to: Destination, limits: ConnectLimits): Promise<OwnTunnel | SearchFailure> {
     const key = portKey(to);
     let search = this.#searches.get(key);
     if (search === undefined) {
@@ -96,7 +99,7 @@ export class TunnelAttempts {
   }
 
   /** Tries the name of the host, then `localhost`: the name can be an alias of `ssh_config`, or the server listens on loopback only. */
-  async #searchNow({ host, port }: Destination): Promise<OwnTunnel | TunnelFailure> {
+  async #searchNow({ host, port }: Destination): Promise<OwnTunnel | SearchFailure> {
     const login = await this.#tunnels.logIn(host);
     if (login.kind !== 'open') return login;
     const failures: TunnelFailure[] = [];
@@ -110,7 +113,14 @@ export class TunnelAttempts {
       }
       failures.push(end);
     }
-    // `forbidden` counts last, because sshd of OpenSSH 7.4 gives the same answer for a name that it can't resolve.
+    const [byName, byLoopback] = failures;
+    // The server can listen on its name only.
+    if (byName?.kind === 'forbidden' && byLoopback?.kind === 'refused')
+      return {
+        ...byLoopback,
+        noTunnel: `${byName.reason} to ${host}:${port}, so only localhost:${port} was tried`,
+      };
+    // Otherwise `forbidden` counts last, because sshd of OpenSSH 7.4 gives the same answer for a name that it can't resolve.
     const first = (kind: TunnelFailure['kind']): TunnelFailure | undefined =>
       failures.find((failure) => failure.kind === kind);
     return first('refused') ?? first('unreached') ?? first('forbidden') ?? late(host);

@@ -13,7 +13,7 @@ function member(id: number, ...hosts: readonly string[]): FoundMember {
     kind: 'read',
     address: `127.0.0.${id}`,
     account: 'root',
-    canSudo: false,
+    sudo: 'no',
     servers: [serverProcess({ text, myid: `${id}` })],
   });
   if (reading.kind !== 'member') throw new Error(reading.reason);

@@ -25,7 +25,7 @@ function clusterWith(...servers: readonly Partial<ServerProcess>[]): {
       kind: 'read',
       address: `zk${index + 1}`,
       account: 'root',
-      canSudo: false,
+      sudo: 'no',
       servers: [serverProcess({ myid: `${index + 1}`, ...changes })],
     });
     if (found.kind !== 'member') throw new Error(found.reason);

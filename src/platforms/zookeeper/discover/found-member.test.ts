@@ -4,7 +4,7 @@ import { type FoundMember, memberOn, preferRunning, serversOf } from './found-me
 import type { ServerProcess } from './read-servers.js';
 
 function reading(address: string, ...servers: readonly ServerProcess[]) {
-  return memberOn({ kind: 'read', address, account: 'root', canSudo: false, servers });
+  return memberOn({ kind: 'read', address, account: 'root', sudo: 'no', servers });
 }
 
 function member(address: string, changes: Partial<ServerProcess>): FoundMember {
@@ -120,7 +120,7 @@ test('names the program that contains the server', () => {
     kind: 'read',
     address: 'zk1',
     account: 'root',
-    canSudo: false,
+    sudo: 'no',
     servers: [],
     otherProgram,
   } as const;

@@ -96,7 +96,7 @@ export type HostServers =
       /** The account that ran the script. */
       readonly account: string;
       /** Whether that account can run commands as root by `sudo` without a password. */
-      readonly canSudo: boolean;
+      readonly sudo: 'yes' | 'no' | 'needs-terminal';
       readonly servers: readonly ServerProcess[];
       /** The main class of a program that contains a ZooKeeper server, such as that of HBase or Pulsar. */
       readonly otherProgram?: string | undefined;
@@ -130,8 +130,8 @@ export async function readServers(
     servers.push(server);
   }
   const account = values.get('account') ?? '';
-  const canSudo = values.get('sudo') === 'yes';
-  return { kind: 'read', address, account, canSudo, servers, otherProgram: values.get('otherProgram') };
+  const sudo = (['yes', 'needs-terminal'] as const).find((one) => one === values.get('sudo')) ?? 'no';
+  return { kind: 'read', address, account, sudo, servers, otherProgram: values.get('otherProgram') };
 }
 
 /** Reads the files that `zoo.cfg` names. A relative path begins in the working folder of the server. */
@@ -169,7 +169,10 @@ function scriptFor(address: Address, configuration: string): string {
   return `${serverFunctions}${findFunctions}${findContainer}${starterOf}${findWriter}${findBoot}${findStopped}only=${quote(configuration)}
 asked=${quote(address)}
 ${readBytes}say account "$(id -un)"
-if [ "$(id -u)" != 0 ] && sudo -n true 2>/dev/null </dev/null; then say sudo yes; else say sudo no; fi
+refusal=
+if [ "$(id -u)" != 0 ] && refusal=$(LC_ALL=C sudo -n true 2>&1 </dev/null); then say sudo yes
+else case $refusal in *'must have a tty'*) say sudo needs-terminal ;; *) say sudo no ;; esac
+fi
 [ -r /proc/1/cmdline ] || fail 'this account does not see the processes of others (hidepid)'
 all=$(servers | head -n ${maxServers})
 # A machine for tests can have many servers. The files of the right one contain its address.

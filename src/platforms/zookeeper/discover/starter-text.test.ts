@@ -14,7 +14,7 @@ function fileFor(lines: string): string {
     const address = `zk${id}`;
     const list = 'server.1=zk1:2888:3888\nserver.2=zk2:2888:3888\nserver.3=zk3:2888:3888:observer\n';
     const server = serverProcess({ myid: `${id}`, text: `dataDir=/data\ntickTime=2000\n${list}${lines}` });
-    const found = memberOn({ kind: 'read', address, account: 'root', canSudo: false, servers: [server] });
+    const found = memberOn({ kind: 'read', address, account: 'root', sudo: 'no', servers: [server] });
     return found.kind === 'member' ? [found.member] : [];
   });
   if (!given.ok) throw new Error('no cluster file');

@@ -17,7 +17,7 @@ const cluster = { ...three, ensemble: three.ensemble.slice(0, 1) };
 
 function reading(address: string, changes: Partial<ServerProcess>) {
   const servers = [serverProcess(changes)];
-  return memberOn({ kind: 'read', address, account: 'root', canSudo: false, servers });
+  return memberOn({ kind: 'read', address, account: 'root', sudo: 'no', servers });
 }
 
 describe('discovery', () => {
