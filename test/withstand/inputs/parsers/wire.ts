@@ -11,11 +11,10 @@ let answers: Buffer[] = [];
 class MemorySocket extends EventEmitter {
   readonly #answers = answers;
   readonly writableCorked = 1;
-  readonly bytesRead = 0;
 
-  setNoDelay(): this {
+  constructor() {
+    super();
     queueMicrotask(() => this.emit('connect'));
-    return this;
   }
 
   write(): void {
