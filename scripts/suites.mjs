@@ -53,17 +53,14 @@ export const leftToAll = [
     // By default: systemd with 3.4, zkServer.sh with 3.8 and TLS, and Docker Compose with 3.9.
     tests: ['docker, ZooKeeper 3.', 'supervisord, ZooKeeper 3.'],
   },
-  {
-    file: 'test/existing-ensembles/one-host.test.ts',
-    tests: [
-      'three servers on localhost, as in the guide',
-      'an ensemble in containers of one machine is described',
-    ],
-  },
+  { file: 'test/existing-ensembles/failed-inputs.test.ts' },
+  { file: 'test/existing-ensembles/one-host.test.ts' },
   { file: 'test/zookeeper-runs/ansible.test.ts' },
   { file: 'test/zookeeper-runs/change-observers.test.ts' },
+  { file: 'test/zookeeper-runs/counterexample.test.ts' },
   { file: 'test/zookeeper-runs/files-by-hand.test.ts' },
   { file: 'test/zookeeper-runs/grow.test.ts' },
+  { file: 'test/zookeeper-runs/kerberos-servers.test.ts' },
   { file: 'test/zookeeper-runs/kill-observers.test.ts' },
   { file: 'test/zookeeper-runs/no-commands.test.ts' },
   { file: 'test/zookeeper-runs/rehearsal.test.ts' },
@@ -77,7 +74,8 @@ export const leftToAll = [
   { file: 'test/conformance/servers/few-scenarios.test.ts' },
   { file: 'test/conformance/mutants.test.ts' },
 
-  // They test the DC/OS lab, which the runs on DC/OS use anyway.
+  // They test the labs, which the runs use anyway.
+  { file: 'test/zookeeper-servers/lab.test.ts' },
   { file: 'tools/dcos-lab/commands.test.ts' },
   { file: 'tools/dcos-lab/stand-ins/exhibitor.test.ts' },
   { file: 'tools/dcos-lab/stand-ins/mesos.test.ts' },
@@ -86,22 +84,21 @@ export const leftToAll = [
 /** Within their group of vitest.config.ts these files start first, so that no core waits for a long file at the end. */
 export const longestFirst = [
   // With real servers.
-  'test/dcos-runs/rollback.test.ts',
   'test/dcos-runs/replace.test.ts',
-  'test/zookeeper-runs/upgrade.test.ts',
+  'test/dcos-runs/rollback.test.ts',
   'test/zookeeper-runs/reconfigure.test.ts',
-  'test/existing-ensembles/new-host-faults.test.ts',
-  'test/existing-ensembles/jump-host.test.ts',
+  'test/zookeeper-runs/upgrade.test.ts',
   'test/zookeeper-runs/faults.test.ts',
-  'test/existing-ensembles/one-host.test.ts',
-  'test/existing-ensembles/failed-inputs.test.ts',
   'test/browser/dashboard.test.ts',
   'test/zookeeper-runs/restart.test.ts',
+  'test/existing-ensembles/jump-host.test.ts',
+  'test/existing-ensembles/new-host-faults.test.ts',
+  'test/zookeeper-runs/secured.test.ts',
   'test/zookeeper-runs/earlier-releases.test.ts',
-  'test/zookeeper-runs/kerberos-servers.test.ts',
-  'test/zookeeper-runs/ssh.test.ts',
   'test/zookeeper-runs/seed.test.ts',
-  'test/zookeeper-runs/member-returns.test.ts',
+  'test/zookeeper-runs/ssh.test.ts',
+  'test/zookeeper-runs/macos.test.ts',
+  'test/zookeeper-servers/restore-backup.test.ts',
   // Without.
   'test/package.test.ts',
   'test/agents/fleet.test.ts',
