@@ -36,7 +36,7 @@ async function textOf({ screen }: TerminalCommand): Promise<string> {
     .join('\n')
     .replaceAll(home, 'HOME')
     .replaceAll(
-      /started\s+by\s+\S+\s+at\s+DATE\s+UTC,\s+ZooKeeper\s+\S+\s+succession\s+\S+/g,
+      /started\s+by\s+\S+\s+at\s+DATE\s+UTC,\s+ZooKeeper\s+\S+\s+succession\s+\S+\s+\(commit[^)]+\)\./g,
       'started by USER …',
     )
     .replaceAll(/\b127(?:\.\d+){3}\b/g, 'LOOPBACK')
