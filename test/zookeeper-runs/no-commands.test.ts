@@ -64,7 +64,9 @@ test.each([
       expect(seen.status, seen.err).toBe(0);
       expect(seen.out.includes('Fewer checks'), seen.out).toBe(!isComplete);
     }
-    const end = await run(lab.home, 'apply', ...cluster, ...replace, '--yes', '-o', 'json');
+    // On 3.4, the plan has an outage if the outgoing member happens to lead.
+    const consent = ['--yes', '--confirm', 'test'];
+    const end = await run(lab.home, 'apply', ...cluster, ...replace, ...consent, '-o', 'json');
     expect(end.status, end.err).toBe(0);
     expect(JSON.parse(end.out)).toMatchObject({ status: 'finished', verifiedWrites: { lost: 0 } });
     expect(end.err.includes('Fewer checks'), end.err).toBe(!isComplete);
