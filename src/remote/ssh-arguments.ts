@@ -117,8 +117,8 @@ function settingsArguments({ configFile, user, port, connectTimeoutMs }: SshSett
     '-a',
     '-x',
     ...options({
-      // OpenSSH before 7.6 does not know `RemoteCommand`. This value replaces the operator's own, such as `UseKeychain`,
-      // so it must match every name.
+      // OpenSSH before 7.6 refuses the option `RemoteCommand` below. `ssh` uses only the first `IgnoreUnknown`, so
+      // naming just that option would cancel a line such as `IgnoreUnknown UseKeychain` in the operator's ssh_config.
       IgnoreUnknown: '*',
       BatchMode: 'yes',
       StrictHostKeyChecking: 'yes',

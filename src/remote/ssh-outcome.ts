@@ -10,6 +10,13 @@ interface Known {
   readonly text: (host: string, port: number | undefined) => string;
 }
 
+/** Many failures end with these words, so they count only if no other entry matches. */
+const closedConnection: Known = {
+  pattern: /Connection (?:closed|reset)|Broken pipe|_exchange_identification/i,
+  cause: 'unreachable',
+  text: (host) => `${host} closed the connection before the command started: read the log of sshd there`,
+};
+
 const knownFailures: readonly Known[] = [
   {
     pattern: /Bad configuration option|Bad owner or permissions on|Can't open user config file/i,
@@ -74,11 +81,7 @@ const knownFailures: readonly Known[] = [
     cause: 'unreachable',
     text: (host) => `sshd on ${host} allows no further session: raise MaxSessions`,
   },
-  {
-    pattern: /Connection (?:closed|reset)|Broken pipe|_exchange_identification/i,
-    cause: 'unreachable',
-    text: (host) => `${host} closed the connection before the command started: read the log of sshd there`,
-  },
+  closedConnection,
 ];
 
 /** Explains the standard error of an `ssh` that ran nothing. */
@@ -90,9 +93,10 @@ export function explainSshFailure(host: string, port: number | undefined, stderr
   const known = knownFailures.find(({ pattern }) => pattern.test(stderr));
   if (known === undefined)
     return { kind: 'unknown', reason: `ssh to ${host} failed: ${detail || 'it printed nothing'}` };
-  // `open failed` is the jump host's report about the host. Any other message before such an end is about the jump host.
+  // With zk1 behind a jump host, `open failed: … Connection refused` is the jump host's report about zk1. But
+  // `Permission denied`, followed by a closed connection, comes from the login to the jump host itself.
   const isOfJumpHost =
-    isClosedAtOnce(stderr) && !stderr.includes('open failed') && known !== knownFailures.at(-1);
+    isClosedAtOnce(stderr) && !stderr.includes('open failed') && known !== closedConnection;
   const text = isOfJumpHost
     ? `the login to the jump host of ${host} failed: make \`ssh ${host}\` work without a question`
     : known.text(host, port);

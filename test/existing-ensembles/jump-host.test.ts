@@ -58,6 +58,9 @@ describe.skipIf(lacking !== null)(
       return init;
     }
 
+    const beginReplacement = () =>
+      lab.begin('apply', '--cluster', file, '--replace', `${old}=${fresh}`, '--yes', '--verbose');
+
     async function status() {
       const end = await lab.cli('status', '--cluster', file, '-o', 'json');
       const { members, ...rest } = JSON.parse(end.out) as {
@@ -93,15 +96,7 @@ describe.skipIf(lacking !== null)(
     });
 
     test('a replacement survives kill -9, and a network that is gone for a while is no time without writes', async () => {
-      const apply = lab.begin(
-        'apply',
-        '--cluster',
-        file,
-        '--replace',
-        `${old}=${fresh}`,
-        '--yes',
-        '--verbose',
-      );
+      const apply = beginReplacement();
       await apply.says(`stop ${old}`);
       const killed = await dieHard(apply);
       // The write probe and the lock are connected through sshd on that host.
@@ -159,15 +154,7 @@ describe.skipIf(lacking !== null)(
       async () => {
         await takeOver('client TLS');
         await healthy();
-        const apply = lab.begin(
-          'apply',
-          '--cluster',
-          file,
-          '--replace',
-          `${old}=${fresh}`,
-          '--yes',
-          '--verbose',
-        );
+        const apply = beginReplacement();
         await apply.says(`install ${fresh}`);
         await apply.says(`serving 2 of 3`);
         await operatorFirewall(

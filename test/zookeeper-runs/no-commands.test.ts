@@ -65,7 +65,7 @@ test.each([
       expect(seen.out.includes('Fewer checks'), seen.out).toBe(!isComplete);
     }
     // On 3.4, the plan has an outage if the outgoing member happens to lead.
-    const consent = ['--yes', '--confirm', 'test'];
+    const consent = ['--yes', ...(one.version === '3.4.14' ? ['--confirm', 'test'] : [])];
     const end = await run(lab.home, 'apply', ...cluster, ...replace, ...consent, '-o', 'json');
     expect(end.status, end.err).toBe(0);
     expect(JSON.parse(end.out)).toMatchObject({ status: 'finished', verifiedWrites: { lost: 0 } });

@@ -40,8 +40,9 @@ describe('askFourLetterWord', () => {
   test('reports a refused connection', async () => {
     const port = await listen(() => undefined);
     cleanUps.splice(0).forEach((cleanUp) => cleanUp());
-    expect(await askFourLetterWord('127.0.0.1', port, 'srvr', { timeoutMs: 5000 })).toMatchObject({
+    expect(await askFourLetterWord('127.0.0.1', port, 'srvr', { timeoutMs: 5000 })).toEqual({
       kind: 'refused',
+      reason: `connect ECONNREFUSED 127.0.0.1:${port}`,
     });
   });
 

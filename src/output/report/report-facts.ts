@@ -48,17 +48,17 @@ function serviceAnswer(report: RunReport): Answer {
       tone: 'bad',
     };
   const measured = gapWords(report);
+  const unmeasured = unmeasuredWords(total)
+    .map((words) => ` ${capital(words)}.`)
+    .join('');
   if (status !== 'finished' && health?.failureTolerance === 0)
     return {
       text: 'The next failure can stop all writes',
-      more: `${duration(unavailableMs)} without writes so far, ${measured}.`,
+      more: `${duration(unavailableMs)} without writes so far, ${measured}.${unmeasured}`,
       tone: 'warn',
     };
   if (acknowledged === 0)
     return { text: 'Not measured', more: 'The write probe has no record.', tone: 'warn' };
-  const unmeasured = unmeasuredWords(total)
-    .map((words) => ` ${capital(words)}.`)
-    .join('');
   const whole = unmeasured === '' ? 'all the time' : 'whenever it was measured';
   return {
     text: unavailableMs === 0 ? `Clients could write ${whole}` : `${duration(unavailableMs)} without writes`,

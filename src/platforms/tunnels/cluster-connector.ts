@@ -136,9 +136,11 @@ class ConnectorWithTunnels implements ClusterConnector {
       const slowDirect = attempt.then(async (end) => (end.kind === 'open' ? end : search));
       const found = await Promise.race([search, slowDirect]);
       const isFailure = 'reason' in found;
-      // Wait for the direct attempt only where it can still succeed: in a cluster with direct connections, or with none yet.
-      const needsNoDirect = !this.#inUse.has('direct') && (found.kind === 'refused' || this.#inUse.size > 0);
-      if (!isFailure || needsNoDirect) abort();
+      // Behind a firewall, the direct attempt lasts until its time limit. If no port has answered directly, it is given up
+      // as soon as the host reports a stopped server, or other ports are known to need tunnels.
+      const isDirectHopeless =
+        !this.#inUse.has('direct') && (found.kind === 'refused' || this.#inUse.size > 0);
+      if (!isFailure || isDirectHopeless) abort();
       const direct = await attempt;
       if (direct.kind === 'open') return direct;
       if (isFailure) return this.#whyNeither(direct, found);
@@ -155,7 +157,8 @@ class ConnectorWithTunnels implements ClusterConnector {
     { to, limits, gateways }: Request,
     direct: NoLink | null,
   ): Promise<TunnelPath | SearchFailure> {
-    // The first login through a jump host can take seconds. Where ports answer directly, a host that is down must not cost them.
+    // The first login through a jump host can take seconds, so it does not count against the time limit. That applies only
+    // while no port has answered directly: otherwise every command would wait for the login to a host that is down.
     if (!this.#inUse.has('direct'))
       await inTime(this.#attempts.firstLogin(gateways[0] ?? to.host), { ...limits, timeoutMs: firstLoginMs });
     const directMs = direct?.kind === 'refused' ? secondOpinionMs : limits.timeoutMs - headStartMs;
