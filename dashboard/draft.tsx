@@ -2,7 +2,7 @@
 
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { RunState } from '../src/engine/run-state.js';
+import type { RunState } from '../src/engine/journal/run-state.js';
 import { capital, countWords, secondsWords } from '../src/model/wording.js';
 import { counterexamplesOf, type PlanDraft } from '../src/output/dashboard/plan-draft.js';
 import { Sections } from '../src/output/html/blocks.js';

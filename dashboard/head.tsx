@@ -3,7 +3,7 @@
 import type { JSX } from 'preact';
 import { stageTitle } from '../src/engine/journal/event-registry.js';
 import type { LiveReading } from '../src/engine/journal/live-state.js';
-import { type RunState, stepUnderWay } from '../src/engine/run-state.js';
+import { type RunState, stepUnderWay } from '../src/engine/journal/run-state.js';
 import { capital, clockTime } from '../src/model/wording.js';
 import { type EnsemblePicture, stageAt } from '../src/output/dashboard/ensemble-picture.js';
 import { type BadgeProps, statusBadges } from '../src/output/html/parts.js';

@@ -2,7 +2,7 @@
 
 import { capital } from '../src/model/wording.js';
 import type { JSX } from 'preact';
-import type { RunState } from '../src/engine/run-state.js';
+import type { RunState } from '../src/engine/journal/run-state.js';
 import { duration } from '../src/model/duration.js';
 import { type TaskRow, taskRows } from '../src/output/dashboard/task-rows.js';
 import { Sections } from '../src/output/html/blocks.js';

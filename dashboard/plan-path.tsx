@@ -3,7 +3,7 @@
 import { capital } from '../src/model/wording.js';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { type RunState, stepTookMs } from '../src/engine/run-state.js';
+import { type RunState, stepTookMs } from '../src/engine/journal/run-state.js';
 import { duration } from '../src/model/duration.js';
 import { picturePlanned } from '../src/output/dashboard/ensemble-picture.js';
 import { type PathStage, type PathStep, planPath } from '../src/output/dashboard/plan-path.js';

@@ -3,7 +3,7 @@
 import type { JournalRecord } from '../src/engine/journal/events.js';
 import type { LiveReading } from '../src/engine/journal/live-state.js';
 import { foldJournal } from '../src/engine/journal/fold-journal.js';
-import type { RunState } from '../src/engine/run-state.js';
+import type { RunState } from '../src/engine/journal/run-state.js';
 import type { MembersSeen, PageAvailability } from '../src/output/dashboard/page-source.js';
 import type { ReportBody } from '../src/output/report/report.js';
 import type { PlanDraft } from '../src/output/dashboard/plan-draft.js';

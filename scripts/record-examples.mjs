@@ -13,8 +13,8 @@ import { commandContext, processTerminal } from '../src/cli/terminal/terminal.js
 import { orderServer, stopLab } from '../src/lab/processes/lab.js';
 import { addressesIn, idOf } from '../src/model/ensemble.js';
 import { newRunName, runFolder } from '../src/engine/journal/run-folder.js';
-import { startRun } from '../src/engine/session.js';
-import { settingsFor } from '../src/engine/settings.js';
+import { startRun } from '../src/engine/lifecycle/lifecycle.js';
+import { settingsFor } from '../src/engine/contract/settings.js';
 
 /** @typedef {import('../src/planner/plan.js').Plan} Plan */
 /** @typedef {import('../src/engine/journal/events.js').JournalRecord} JournalRecord */

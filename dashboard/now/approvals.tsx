@@ -5,7 +5,7 @@ import type { JSX } from 'preact';
 import { Blocks } from '../../src/output/html/blocks.js';
 import { list } from '../../src/output/text/document.js';
 import { useState } from 'preact/hooks';
-import type { ApprovalState } from '../../src/engine/run-state.js';
+import type { ApprovalState } from '../../src/engine/journal/run-state.js';
 import { untilWords } from '../../src/output/live/task-progress-text.js';
 import { lasting } from '../clock.js';
 import { CopyCommand } from '../copy.js';

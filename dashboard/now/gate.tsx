@@ -5,7 +5,7 @@ import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
 import { patienceMs } from '../../src/engine/gate/gate-watch.js';
 import type { LiveGate } from '../../src/engine/journal/live-state.js';
-import type { RunState } from '../../src/engine/run-state.js';
+import type { RunState } from '../../src/engine/journal/run-state.js';
 import { duration } from '../../src/model/duration.js';
 import { taskProgressText } from '../../src/output/live/task-progress-text.js';
 import { LogLines } from '../log.js';

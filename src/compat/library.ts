@@ -7,7 +7,7 @@ import { eventMessage } from '../engine/journal/event-registry.js';
 import type { JournalRecord } from '../engine/journal/events.js';
 import { foldJournal as fold } from '../engine/journal/fold-journal.js';
 import { type JournalReading, readJournal as read } from '../engine/journal/read-journal.js';
-import type { RunState as EngineState, TaskState } from '../engine/run-state.js';
+import type { RunState as EngineState, TaskState } from '../engine/journal/run-state.js';
 import { planMarkdown as markdown } from '../output/plan/change-request.js';
 import { planText as text } from '../output/plan/plan-document.js';
 import type { SummaryContext } from '../output/plan/summary.js';

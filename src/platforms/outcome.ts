@@ -1,4 +1,4 @@
-import type { Outcome } from '../engine/ports/platform.js';
+import type { Outcome } from '../engine/contract/platform.js';
 
 /** The operator must correct something before the next attempt. */
 export function failed(reason: string, remedy: string, evidence: readonly string[] = []): Outcome {

@@ -8,7 +8,7 @@ import { parseSync, Visitor } from 'oxc-parser';
 import { expect, test } from 'vitest';
 import { buildProgram } from '../../src/cli/program.js';
 import { processTerminal } from '../../src/cli/terminal/terminal.js';
-import { failureCodes } from '../../src/engine/failures/failure.js';
+import { failureCodes } from '../../src/engine/contract/failure.js';
 
 const root = join(import.meta.dirname, '../..');
 const program = await buildProgram(processTerminal(), () => undefined, null);

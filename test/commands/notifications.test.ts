@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { notificationServer } from '../support/network/local-servers.js';
-import { notificationSchema } from '../../src/engine/ports/notification.js';
+import { notificationSchema } from '../../src/engine/journal/notification.js';
 import { run } from '../support/commands/command.js';
 
 const simulate = [

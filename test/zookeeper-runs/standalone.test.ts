@@ -7,7 +7,7 @@ import { createNode, listChildren, syncServer } from '../../src/clients/zookeepe
 import { withConnection } from '../../src/clients/zookeeper/connection.js';
 import { listRuns, runFolder } from '../../src/engine/journal/run-folder.js';
 import { orderServer, waitServing } from '../../src/lab/processes/lab.js';
-import type { TaskContext } from '../../src/engine/ports/task.js';
+import type { TaskContext } from '../../src/engine/contract/task.js';
 import { planSchema } from '../../src/planner/plan.js';
 import { transportFor } from '../../src/platforms/transport-for.js';
 import { trialTasks } from '../../src/platforms/zookeeper/standalone/trial-task.js';

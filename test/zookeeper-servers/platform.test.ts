@@ -7,7 +7,7 @@ import { clientReach } from '../../src/platforms/zookeeper/host/host-view.js';
 import { zookeeperLock } from '../../src/platforms/zookeeper/cluster-lock.js';
 import { zookeeperPlatform } from '../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../src/remote/local.js';
-import type { Action, Platform } from '../../src/engine/ports/platform.js';
+import type { Action, Platform } from '../../src/engine/contract/platform.js';
 import { never, temporaryLab } from '../support/zookeeper/temporary-lab.js';
 import { actionContext } from '../support/zookeeper/action-context.js';
 import { holderOf } from '../support/zookeeper/lock-holder.js';

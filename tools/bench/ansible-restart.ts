@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import * as z from 'zod';
-import { failureSchema } from '../../src/engine/failures/failure.js';
+import { failureSchema } from '../../src/engine/contract/failure.js';
 import { observeServices, servingOf } from '../../src/engine/observe/cluster-snapshot.js';
 import { type Lab, orderServer, waitServing } from '../../src/lab/processes/lab.js';
 import { hostDirectory } from '../../src/lab/processes/lab-files.js';

@@ -4,7 +4,7 @@
 import { waitServing } from '../../src/lab/processes/lab.js';
 import { type Address, addressesIn, idOf } from '../../src/model/ensemble.js';
 import type { Plan, Stage } from '../../src/planner/plan.js';
-import type { Action, Platform } from '../../src/engine/ports/platform.js';
+import type { Action, Platform } from '../../src/engine/contract/platform.js';
 import { leadersOf, observeServices } from '../../src/engine/observe/cluster-snapshot.js';
 import { zookeeperPlatform } from '../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../src/remote/local.js';

@@ -1,7 +1,7 @@
 // The clients of outgoing members, for the operator who decides about a change.
 
 import { capital } from '../../model/wording.js';
-import { outgoingMembers, readingWords } from '../../engine/ports/connected-clients.js';
+import { outgoingMembers, readingWords } from '../../engine/contract/connected-clients.js';
 import type { Plan } from '../../planner/plan.js';
 import type { LiveCluster } from '../../platforms/live-cluster.js';
 import { deadline, withTransport } from './cluster.js';

@@ -2,7 +2,7 @@
 
 import type { Address } from '../../model/ensemble.js';
 import type { Plan } from '../../planner/plan.js';
-import type { KnownObserver } from '../../engine/ports/observer.js';
+import type { KnownObserver } from '../../engine/contract/observer.js';
 import { observerConflicts } from '../../engine/observe/observers.js';
 import { CommandError, exitStatus } from '../exit-status.js';
 

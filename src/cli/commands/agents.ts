@@ -1,13 +1,13 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Command, Option } from 'commander';
-import type { HostFault } from '../../engine/failures/host-fault.js';
+import type { HostFault } from '../../engine/contract/host-fault.js';
 import {
   type JournalledRound,
   journalledRound,
   type RoundStart,
 } from '../../engine/journal/agents-journal.js';
-import type { AgentResult, AgentsLeft } from '../../engine/ports/task-data.js';
+import type { AgentResult, AgentsLeft } from '../../engine/contract/task-data.js';
 import { addressesIn } from '../../model/ensemble.js';
 import { invariant } from '../../model/invariant.js';
 import { countWords } from '../../model/wording.js';

@@ -1,6 +1,6 @@
 import { Argument, type Command } from 'commander';
 import { currentFailureCode } from '../../compat/stored/journal.js';
-import { failureCodes } from '../../engine/failures/failure.js';
+import { failureCodes } from '../../engine/contract/failure.js';
 import { explanationDocument, explanationOf } from '../../output/status/failure-pages.js';
 import { badInput } from '../exit-status.js';
 import { EnvironmentCommand } from '../options/environment-command.js';

@@ -1,7 +1,7 @@
 // `succession resume` and `succession rollback`: continue an unfinished run, or undo its current stage.
 
 import type { Command } from 'commander';
-import { resumeRun, rollbackRun } from '../../engine/session.js';
+import { resumeRun, rollbackRun } from '../../engine/lifecycle/lifecycle.js';
 import { detailsOption, EnvironmentCommand } from '../options/environment-command.js';
 import { ignoreOption, withNotifyOptions } from '../options/run-options.js';
 import { continueRun, type ContinueOptions } from '../run/continue-run.js';

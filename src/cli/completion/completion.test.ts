@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { failureCodes } from '../../engine/failures/failure.js';
+import { failureCodes } from '../../engine/contract/failure.js';
 import { buildProgram } from '../program.js';
 import { processTerminal } from '../terminal/terminal.js';
 import { offersFor } from './offers.js';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { linkedTests } from '../../../test/support/linked-tests.js';
-import { taskKinds } from '../../engine/ports/task-kinds.js';
+import { taskKinds } from '../../engine/contract/task-kinds.js';
 import { stepKinds } from '../../model/stage.js';
 
 const reference = fileURLToPath(new URL('../../../docs/reference', import.meta.url));

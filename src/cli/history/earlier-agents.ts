@@ -11,7 +11,7 @@ import type { RunEvent } from '../../engine/journal/events.js';
 import { Journal, JournalUnwritableError } from '../../engine/journal/journal.js';
 import { listRuns, readableRun, runFolder } from '../../engine/journal/run-folder.js';
 import { takeProcessLock } from '../../engine/lock/process-lock.js';
-import { lastSafeEnsemble } from '../../engine/run-state.js';
+import { lastSafeEnsemble } from '../../engine/journal/run-state.js';
 import { unfinishedAfter, type UnfinishedAgents } from '../../engine/tasks/run-tasks.js';
 import { type Address, addressesIn } from '../../model/ensemble.js';
 import type { EarlierRuns } from '../../platforms/live-cluster.js';

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { familyOf } from '../../model/family.js';
 import type { MeasuredElections } from '../../planner/durations.js';
 import { readableRun, listRuns, type RunFolder, runFolder } from '../../engine/journal/run-folder.js';
-import type { RunState } from '../../engine/run-state.js';
+import type { RunState } from '../../engine/journal/run-state.js';
 import { type RunReport, reportSchema } from '../../output/report/report.js';
 import type { MeasuredTimes } from '../../output/plan/timetable.js';
 import { timesOf } from '../../output/report/run-times.js';

@@ -14,7 +14,7 @@ import { readJournal } from '../../engine/journal/read-journal.js';
 import { isWorkedOn } from '../../engine/lock/process-lock.js';
 import type { RunFolder } from '../../engine/journal/run-folder.js';
 import { foldJournal } from '../../engine/journal/fold-journal.js';
-import type { RunState } from '../../engine/run-state.js';
+import type { RunState } from '../../engine/journal/run-state.js';
 import { reportMarkdown, reportText, buildReport } from '../../output/report/report-document.js';
 import type { Measured } from '../../output/report/report-body.js';
 import { reportHtml } from '../../output/html/report-page.js';

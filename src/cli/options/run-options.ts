@@ -1,7 +1,7 @@
 // Options of the commands that run a plan.
 
 import { type Command, Option } from 'commander';
-import { type TaskKind, taskKinds, taskTraits } from '../../engine/ports/task-kinds.js';
+import { type TaskKind, taskKinds, taskTraits } from '../../engine/contract/task-kinds.js';
 import type { NotifySettings } from '../../platforms/cluster-keys.js';
 import type { Recipient } from '../../remote/deliver.js';
 import { badInput } from '../exit-status.js';

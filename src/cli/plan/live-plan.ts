@@ -1,8 +1,8 @@
 // Plans the change that the options name, for a running cluster or for members that the options list.
 
-import { notReady } from '../../engine/failures/host-fault.js';
+import { notReady } from '../../engine/contract/host-fault.js';
 import type { ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
-import type { KnownObserver } from '../../engine/ports/observer.js';
+import type { KnownObserver } from '../../engine/contract/observer.js';
 import { plannedTasksOf } from '../../engine/tasks/planned-tasks.js';
 import { type Address, addressesIn, idOf, noObservers } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';

@@ -12,7 +12,7 @@ import type { PlanRequest, PlanResult, StageFindings } from '../../planner/reque
 import type { Plan } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import type { ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
-import type { KnownObserver } from '../../engine/ports/observer.js';
+import type { KnownObserver } from '../../engine/contract/observer.js';
 import type { Silence } from '../../output/status/silence.js';
 import { findingLines } from '../../output/status/failure-text.js';
 import { planHtml } from '../../output/html/plan-page.js';

@@ -1,7 +1,7 @@
 // A plan file lists the tasks around its stages, but a run takes them from the cluster file and from its options.
 
 import { isDeepStrictEqual } from 'node:util';
-import type { KnownObserver } from '../../engine/ports/observer.js';
+import type { KnownObserver } from '../../engine/contract/observer.js';
 import { plannedTasksOf } from '../../engine/tasks/planned-tasks.js';
 import { formatList } from '../../model/wording.js';
 import type { Plan } from '../../planner/plan.js';

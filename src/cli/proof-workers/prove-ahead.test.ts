@@ -8,7 +8,7 @@ import {
   trialsFolder,
 } from '../../../test/support/run-model/model-run.js';
 import { edits, planFrom, zookeeperRequest } from '../../../test/support/run-model/plan-request.js';
-import { proveRest } from '../../engine/steps/prove-rest.js';
+import { proveRest } from '../../engine/run/prove-rest.js';
 import { type Prover, withProver } from './prove-ahead.js';
 import { provingThread } from './proving-thread.js';
 

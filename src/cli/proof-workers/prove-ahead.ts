@@ -1,8 +1,8 @@
 // Proves the next steps of a run in a thread, while gates hold and servers start.
 
 import type { Worker } from 'node:worker_threads';
-import type { EngineHost } from '../../engine/ports/engine-ports.js';
-import type { ProvedRest, RestToProve } from '../../engine/steps/prove-rest.js';
+import type { EngineHost } from '../../engine/run/run.js';
+import type { ProvedRest, RestToProve } from '../../engine/run/prove-rest.js';
 import { proveWhileClientsWrite, provingThread } from './proving-thread.js';
 
 /** The ports of the engine for proofs. */

@@ -2,7 +2,7 @@ import { Worker } from 'node:worker_threads';
 import { expect, test } from 'vitest';
 import { ensemble, host } from '../../../test/support/run-model/model-plans.js';
 import { dcosRequest, edits, planFrom } from '../../../test/support/run-model/plan-request.js';
-import { proveRest, type RestToProve } from '../../engine/steps/prove-rest.js';
+import { proveRest, type RestToProve } from '../../engine/run/prove-rest.js';
 import { inThread, proveWhileClientsWrite } from './proving-thread.js';
 import { stateAtStart } from '../../planner/stage-state.js';
 

@@ -3,7 +3,7 @@
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { addressesIn } from '../../model/ensemble.js';
-import { type ProvedRest, proveRest, type RestToProve } from '../../engine/steps/prove-rest.js';
+import { type ProvedRest, proveRest, type RestToProve } from '../../engine/run/prove-rest.js';
 
 /** Up to this size a proof takes about 0.1 s, which clients do not notice. */
 const maxServersHere = 6;

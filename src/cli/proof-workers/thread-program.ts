@@ -1,7 +1,7 @@
 // The program of a proving thread.
 
 import { parentPort } from 'node:worker_threads';
-import { proveRest, type RestToProve } from '../../engine/steps/prove-rest.js';
+import { proveRest, type RestToProve } from '../../engine/run/prove-rest.js';
 
 parentPort?.on('message', (rest: RestToProve) => {
   // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a thread's port has no origin

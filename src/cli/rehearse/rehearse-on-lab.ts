@@ -2,8 +2,8 @@
 
 import { copyFile, mkdir } from 'node:fs/promises';
 import { newRunName, type RunFolder, runFolder } from '../../engine/journal/run-folder.js';
-import { startRun } from '../../engine/session.js';
-import { settingsFor } from '../../engine/settings.js';
+import { startRun } from '../../engine/lifecycle/lifecycle.js';
+import { settingsFor } from '../../engine/contract/settings.js';
 import { type LabOptions, stopLab } from '../../lab/processes/lab.js';
 import { labInstallCommand, offerVersions } from '../../lab/processes/lab-versions.js';
 import { addressesIn, idOf, noObservers } from '../../model/ensemble.js';

@@ -5,7 +5,7 @@ import { quote } from '../../remote/quote.js';
 import type { SimulationFacts } from '../../engine/journal/events.js';
 import type { Plan } from '../../planner/plan.js';
 import { type RunFolder, simulationName } from '../../engine/journal/run-folder.js';
-import type { RunSettings } from '../../engine/settings.js';
+import type { RunSettings } from '../../engine/contract/settings.js';
 import { inKeyOrder } from '../../output/plan/fingerprint.js';
 import { version } from '../version.js';
 

@@ -13,8 +13,8 @@ import type { Recipient } from '../../remote/deliver.js';
 import type { SimulationFacts } from '../../engine/journal/events.js';
 import { takeProcessLock } from '../../engine/lock/process-lock.js';
 import { type RunFolder, runFolder } from '../../engine/journal/run-folder.js';
-import { resumeRun, type SessionEnd, type SessionHost, startRun } from '../../engine/session.js';
-import { type RunSettings, settingsFor } from '../../engine/settings.js';
+import { resumeRun, type SessionEnd, type SessionHost, startRun } from '../../engine/lifecycle/lifecycle.js';
+import { type RunSettings, settingsFor } from '../../engine/contract/settings.js';
 import { conclude } from '../run/finish-run.js';
 import { badInput, type ExitStatus } from '../exit-status.js';
 import { addresses } from '../options/change-options.js';
@@ -23,7 +23,7 @@ import { withRunViews } from '../run/run-views.js';
 import { withDashboard } from './rehearsal-dashboard.js';
 import { nameOfSimulation, repeatLines } from './repeat-simulation.js';
 import type { CommandContext } from '../terminal/terminal.js';
-import { proveRest } from '../../engine/steps/prove-rest.js';
+import { proveRest } from '../../engine/run/prove-rest.js';
 
 /** In ms of virtual time, longer than any fault. The simulated operator then resumes the run. */
 const HEALED_MS = 60_000;

@@ -9,7 +9,7 @@ import { zookeeperPlatform } from '../../platforms/zookeeper/platform.js';
 import { type Connection, withConnection } from '../../clients/zookeeper/connection.js';
 import { createNode, statNode, syncServer } from '../../clients/zookeeper/client.js';
 import { localTransport } from '../../remote/local.js';
-import type { Action, HostObservation, HostUnknown, Platform } from '../../engine/ports/platform.js';
+import type { Action, HostObservation, HostUnknown, Platform } from '../../engine/contract/platform.js';
 import {
   leadersOf,
   servingOf,

@@ -1,9 +1,9 @@
 // Abandons a run that will not continue, and releases its lock on the cluster.
 
 import { readableRun, listRuns, runFolder } from '../../engine/journal/run-folder.js';
-import type { RunState } from '../../engine/run-state.js';
-import { type AbandonHost, abandonRun } from '../../engine/steps/abandon.js';
-import { removeSecondServers } from '../../engine/steps/remove-seeds.js';
+import type { RunState } from '../../engine/journal/run-state.js';
+import { type AbandonHost, abandonRun } from '../../engine/lifecycle/abandon.js';
+import { removeSecondServers } from '../../engine/lifecycle/remove-seeds.js';
 import { zookeeperLock } from '../../platforms/zookeeper/cluster-lock.js';
 import { clearWrites } from '../../platforms/zookeeper/platform.js';
 import { pause } from '../../remote/pause.js';

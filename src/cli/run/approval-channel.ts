@@ -4,7 +4,7 @@ import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { createInterface, type Interface } from 'node:readline';
-import { type ApprovalChannel, type Decision, decisionSchema } from '../../engine/ports/approvals.js';
+import { type ApprovalChannel, type Decision, decisionSchema } from '../../engine/contract/approvals.js';
 import type { RunFolder } from '../../engine/journal/run-folder.js';
 import type { CommandContext } from '../terminal/terminal.js';
 

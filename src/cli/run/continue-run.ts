@@ -4,7 +4,7 @@ import { ownLab } from '../../lab/processes/daemon-client.js';
 import { stopLab } from '../../lab/processes/lab.js';
 import { isWorkedOn } from '../../engine/lock/process-lock.js';
 import type { RunFolder } from '../../engine/journal/run-folder.js';
-import type { SessionEnd, SessionHost } from '../../engine/session.js';
+import type { SessionEnd, SessionHost } from '../../engine/lifecycle/lifecycle.js';
 import { executeRun } from './execute-run.js';
 import { continuedChoices, type FurtherChoices, saveRecipients } from './run-choices.js';
 import { chooseOpenRun } from '../history/choose-run.js';

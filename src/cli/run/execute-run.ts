@@ -1,9 +1,9 @@
 // One session of a run on a cluster: for apply, resume, rollback and rehearse.
 
 import type { RunFolder } from '../../engine/journal/run-folder.js';
-import type { KnownObserver } from '../../engine/ports/observer.js';
-import type { SessionEnd, SessionHost } from '../../engine/session.js';
-import type { RunSettings } from '../../engine/settings.js';
+import type { KnownObserver } from '../../engine/contract/observer.js';
+import type { SessionEnd, SessionHost } from '../../engine/lifecycle/lifecycle.js';
+import type { RunSettings } from '../../engine/contract/settings.js';
 import type { Plan } from '../../planner/plan.js';
 import type { LiveCluster } from '../../platforms/live-cluster.js';
 import { zookeeperLock } from '../../platforms/zookeeper/cluster-lock.js';

@@ -4,8 +4,8 @@ import { rename, rm, writeFile } from 'node:fs/promises';
 import type { GateProgress } from '../../engine/gate/wait-for-gate.js';
 import type { LiveCondition, LiveReading } from '../../engine/journal/live-state.js';
 import { type ServerReport, serverReports } from '../../model/server-report.js';
-import type { TaskProgress } from '../../engine/ports/task-data.js';
-import type { SessionHost } from '../../engine/session.js';
+import type { TaskProgress } from '../../engine/contract/task-data.js';
+import type { SessionHost } from '../../engine/lifecycle/lifecycle.js';
 import { visible } from '../../model/visible.js';
 import type { RunViews } from './run-views.js';
 

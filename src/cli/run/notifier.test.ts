@@ -6,9 +6,9 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { notificationServer } from '../../../test/support/network/local-servers.js';
 import type { JournalRecord } from '../../engine/journal/events.js';
 import { applyRecord } from '../../engine/journal/fold-journal.js';
-import type { RunState } from '../../engine/run-state.js';
-import { settingsFor } from '../../engine/settings.js';
-import { notificationSchema } from '../../engine/ports/notification.js';
+import type { RunState } from '../../engine/journal/run-state.js';
+import { settingsFor } from '../../engine/contract/settings.js';
+import { notificationSchema } from '../../engine/journal/notification.js';
 import { notifier } from './notifier.js';
 import { parsePlanFile } from '../plan/plan-document.js';
 

@@ -8,10 +8,10 @@ import {
   usualRetries,
 } from '../../remote/deliver.js';
 import type { JournalRecord } from '../../engine/journal/events.js';
-import { type Notification, notificationOf } from '../../engine/ports/notification.js';
-import { failureSummarySchema } from '../../engine/failures/failure.js';
-import type { RunState } from '../../engine/run-state.js';
-import type { SessionEnd } from '../../engine/session.js';
+import { type Notification, notificationOf } from '../../engine/journal/notification.js';
+import { failureSummarySchema } from '../../engine/contract/failure.js';
+import type { RunState } from '../../engine/journal/run-state.js';
+import type { SessionEnd } from '../../engine/lifecycle/lifecycle.js';
 import { settingsOf } from '../../output/plan/wording.js';
 import { valueMarker } from '../../output/text/exact-text.js';
 import { lineMarkdown } from '../../output/text/markdown-line.js';

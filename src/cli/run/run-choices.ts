@@ -5,7 +5,7 @@ import * as z from 'zod';
 import type { RunOptions } from '../../engine/journal/events.js';
 import { writing } from '../../engine/journal/journal.js';
 import type { RunFolder } from '../../engine/journal/run-folder.js';
-import type { RunState } from '../../engine/run-state.js';
+import type { RunState } from '../../engine/journal/run-state.js';
 import { quote } from '../../remote/quote.js';
 import { ignoredKinds, type NotifyOptions } from '../options/run-options.js';
 import { usualRehearsal } from '../rehearse/repeat-simulation.js';

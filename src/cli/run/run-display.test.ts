@@ -1,12 +1,12 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { records, stateAfter } from '../../../test/support/run-model/sample-run.js';
 import { type Screen, screen } from '../../../test/support/commands/screen.js';
-import type { WriteProbe } from '../../engine/ports/write-probe.js';
+import type { WriteProbe } from '../../engine/contract/write-probe.js';
 import type { WriteProbeReading } from '../../model/write-probe.js';
 import type { JournalRecord } from '../../engine/journal/events.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { applyRecord } from '../../engine/journal/fold-journal.js';
-import type { RunState } from '../../engine/run-state.js';
+import type { RunState } from '../../engine/journal/run-state.js';
 import { plainPalette } from '../../output/text/palette.js';
 import { liveArea } from '../terminal/live-area.js';
 import { type RunDisplay, runDisplay } from './run-display.js';

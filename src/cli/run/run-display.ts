@@ -1,11 +1,11 @@
 // The progress of a run: a repainted frame on a terminal, otherwise lines.
 
-import type { TaskProgress } from '../../engine/ports/task-data.js';
+import type { TaskProgress } from '../../engine/contract/task-data.js';
 import { taskProgressText } from '../../output/live/task-progress-text.js';
-import type { WriteProbe } from '../../engine/ports/write-probe.js';
+import type { WriteProbe } from '../../engine/contract/write-probe.js';
 import type { JournalRecord } from '../../engine/journal/events.js';
-import type { SessionHost } from '../../engine/session.js';
-import type { RunState } from '../../engine/run-state.js';
+import type { SessionHost } from '../../engine/lifecycle/lifecycle.js';
+import type { RunState } from '../../engine/journal/run-state.js';
 import type { Services } from '../../engine/observe/cluster-snapshot.js';
 import type { GateProgress } from '../../engine/gate/wait-for-gate.js';
 import { gateLine, liveFrame } from '../../output/live/terminal-display.js';

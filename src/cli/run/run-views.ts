@@ -1,7 +1,7 @@
 // What follows a run while it works: the terminal, notifications, and Ctrl-C.
 
-import type { WriteProbe } from '../../engine/ports/write-probe.js';
-import type { SessionEnd, SessionHost } from '../../engine/session.js';
+import type { WriteProbe } from '../../engine/contract/write-probe.js';
+import type { SessionEnd, SessionHost } from '../../engine/lifecycle/lifecycle.js';
 import type { Recipient } from '../../remote/deliver.js';
 import type { CommandContext } from '../terminal/terminal.js';
 import { commit, version } from '../version.js';

@@ -5,7 +5,7 @@ import * as z from 'zod';
 import { auditSchema } from '../../engine/journal/address-audit.js';
 import { journalRecordSchema } from '../../engine/journal/events.js';
 import { liveReadingSchema } from '../../engine/journal/live-state.js';
-import { notificationSchema } from '../../engine/ports/notification.js';
+import { notificationSchema } from '../../engine/journal/notification.js';
 import { replaySchema } from '../../output/plan/replay-document.js';
 import { reportSchema } from '../../output/report/report.js';
 import { agentsReportSchema } from '../../output/status/agents.js';

@@ -3,7 +3,7 @@
 import { addressesIn } from '../../model/ensemble.js';
 import { type ServerReport, serverReports } from '../../model/server-report.js';
 import type { RunFolder } from '../../engine/journal/run-folder.js';
-import type { RunState } from '../../engine/run-state.js';
+import type { RunState } from '../../engine/journal/run-state.js';
 import { observeServices } from '../../engine/observe/cluster-snapshot.js';
 import { stageAt } from '../../output/dashboard/ensemble-picture.js';
 import type { MembersSeen } from '../../output/dashboard/page-source.js';

@@ -1,7 +1,7 @@
 // A plan file as the source of a dashboard.
 
 import { basename } from 'node:path';
-import { settingsFor } from '../../engine/settings.js';
+import { settingsFor } from '../../engine/contract/settings.js';
 import type { PageMoment } from '../../output/dashboard/page-source.js';
 import { timetable } from '../../output/plan/timetable.js';
 import { measuredTimes } from '../history/measured-times.js';

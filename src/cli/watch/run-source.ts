@@ -7,7 +7,7 @@ import { isWorkedOn } from '../../engine/lock/process-lock.js';
 import { type LiveReading, liveReadingSchema } from '../../engine/journal/live-state.js';
 import type { RunFolder } from '../../engine/journal/run-folder.js';
 import { foldJournal } from '../../engine/journal/fold-journal.js';
-import type { RunState } from '../../engine/run-state.js';
+import type { RunState } from '../../engine/journal/run-state.js';
 import type { PageMoment, PageSource } from '../../output/dashboard/page-source.js';
 import { ledgerTail } from './ledger-tail.js';
 import { askByClusterFile, type AskMembers, watchMembers } from './members-seen.js';

@@ -1,7 +1,7 @@
 // Failures of the engine: the cluster, the journal or the lock is not as the run needs it.
 
 import { emptyQuorumWarning, emptyServersGuide } from '../../model/empty-servers.js';
-import type { FailureEntry, RunFailureCode } from './failure.js';
+import type { FailureEntry, RunFailureCode } from '../contract/failure.js';
 
 export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
   'not-as-planned': {

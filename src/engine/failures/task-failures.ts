@@ -1,7 +1,7 @@
 // Failures of the tasks around the stages. The code is the kind of the task.
 
-import type { TaskKind } from '../ports/task-kinds.js';
-import type { FailureEntry } from './failure.js';
+import type { TaskKind } from '../contract/task-kinds.js';
+import type { FailureEntry } from '../contract/failure.js';
 
 export const taskFailures: Readonly<Record<TaskKind, FailureEntry>> = {
   preflight: {

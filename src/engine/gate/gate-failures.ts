@@ -2,9 +2,9 @@
 
 import type { Address } from '../../model/ensemble.js';
 import { isCutOff, serverReports } from '../../model/server-report.js';
-import type { Failure, FailureCode } from '../failures/failure.js';
+import type { Failure, FailureCode } from '../contract/failure.js';
 import type { Services } from '../observe/cluster-snapshot.js';
-import type { Condition } from './expectation.js';
+import type { Condition } from '../contract/expectation.js';
 
 const CORRECT = 'read the logs of the servers that do not serve, and correct the cause';
 

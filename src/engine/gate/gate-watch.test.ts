@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { beginWatch, watch, type WatchSample, type WatchVerdict } from './gate-watch.js';
-import type { Condition } from './expectation.js';
-import { settingsFor } from '../settings.js';
+import type { Condition } from '../contract/expectation.js';
+import { settingsFor } from '../contract/settings.js';
 
 const settings = settingsFor(1000, 0);
 

@@ -1,8 +1,8 @@
 // Decides from one sample after another whether a gate has held long enough, or an alarm has lasted too long.
 
 import type { Address } from '../../model/ensemble.js';
-import type { Condition } from './expectation.js';
-import type { RunSettings } from '../settings.js';
+import type { Condition } from '../contract/expectation.js';
+import type { RunSettings } from '../contract/settings.js';
 
 /** State between two samples. Times in ms on a clock that is never set. */
 export interface WatchState {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { type Ensemble, sortedEnsemble } from '../../model/ensemble.js';
 import type { WriteProbeReading } from '../../model/write-probe.js';
 import { type DigestTrack, type DigestTracks, trackDigests } from '../observe/digest-tracks.js';
-import type { Expectation } from './expectation.js';
+import type { Expectation } from '../contract/expectation.js';
 import { judge } from './gate.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import type { Services } from '../observe/cluster-snapshot.js';

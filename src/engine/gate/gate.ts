@@ -3,9 +3,9 @@
 import { type Address, describeEnsemble, idOf, sameEnsemble } from '../../model/ensemble.js';
 import { duration } from '../../model/duration.js';
 import type { WriteProbeReading } from '../../model/write-probe.js';
-import type { Condition, Expectation } from './expectation.js';
+import type { Condition, Expectation } from '../contract/expectation.js';
 import type { DigestTrack, DigestTracks } from '../observe/digest-tracks.js';
-import type { FailureCode } from '../failures/failure.js';
+import type { FailureCode } from '../contract/failure.js';
 import { isCutOff, type ServiceObservation } from '../../model/server-report.js';
 import { leadersOf, type Services, servingOf } from '../observe/cluster-snapshot.js';
 

@@ -1,7 +1,7 @@
 import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import type { Services } from '../observe/cluster-snapshot.js';
-import type { Platform } from '../ports/platform.js';
+import type { Platform } from '../contract/platform.js';
 import { type SeedTracks, trackSeed } from './seed-progress.js';
 
 /** Between two looks at a host that copies data, in ms. */

@@ -5,9 +5,9 @@ import { duration } from '../../model/duration.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import type { Services } from '../observe/cluster-snapshot.js';
 import { isOlder } from '../../model/family.js';
-import type { SeedObservation } from '../ports/platform.js';
-import type { Failure } from '../failures/failure.js';
-import type { Condition, Expectation } from './expectation.js';
+import type { SeedObservation } from '../contract/platform.js';
+import type { Failure } from '../contract/failure.js';
+import type { Condition, Expectation } from '../contract/expectation.js';
 
 /** A copy at the last look. `at` and `movedAt` in ms on a clock that is never set. */
 export interface SeedTrack {

@@ -1,16 +1,16 @@
 // Waits before a step: samples until all conditions have held, an alarm has lasted, or the limit is reached.
 
 import type { Address } from '../../model/ensemble.js';
-import type { WriteProbe } from '../ports/write-probe.js';
-import type { Condition, Expectation } from './expectation.js';
+import type { WriteProbe } from '../contract/write-probe.js';
+import type { Condition, Expectation } from '../contract/expectation.js';
 import { type DigestTracks, trackDigests } from '../observe/digest-tracks.js';
-import type { Failure } from '../failures/failure.js';
+import type { Failure } from '../contract/failure.js';
 import { alarmed, isOnlyOpen, notMet, stalled, writeRefused } from './gate-failures.js';
 import { beginWatch, watch, type GateDuration } from './gate-watch.js';
 import { commonEpoch, fewInFlight, judge, soleLeader, votersPass } from './gate.js';
 import type { GateEvidence } from '../journal/events.js';
 import type { LiveGate } from '../journal/live-state.js';
-import type { Platform } from '../ports/platform.js';
+import type { Platform } from '../contract/platform.js';
 import { lookAtSeeds } from './look-at-seeds.js';
 import {
   hasCopied,
@@ -22,7 +22,7 @@ import {
   withLogs,
 } from './seed-progress.js';
 import { serverReports } from '../../model/server-report.js';
-import type { RunSettings } from '../settings.js';
+import type { RunSettings } from '../contract/settings.js';
 import { type Services, observeServices } from '../observe/cluster-snapshot.js';
 
 /** State of a gate, for the views. Times in ms. */

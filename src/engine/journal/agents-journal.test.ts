@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { AgentResult } from '../ports/task-data.js';
+import type { AgentResult } from '../contract/task-data.js';
 import { foldAgentsJournal, journalledRound, type RoundStart } from './agents-journal.js';
 import type { JournalRecord } from './events.js';
 

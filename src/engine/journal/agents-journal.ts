@@ -3,9 +3,9 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import type { Address } from '../../model/ensemble.js';
-import type { Outcome } from '../ports/platform.js';
-import type { AgentLog } from '../ports/task.js';
-import type { AgentResult, AgentsLeft } from '../ports/task-data.js';
+import type { Outcome } from '../contract/platform.js';
+import type { AgentLog } from '../contract/task.js';
+import type { AgentResult, AgentsLeft } from '../contract/task-data.js';
 import type { JournalRecord, RunEvent } from './events.js';
 
 /** An older round is not continued. Too many tasks have ended by themselves, and would count as lost. */

@@ -1,6 +1,6 @@
 // Words for parts of events, the same in every view. Without zod: the dashboard loads this file.
 
-import type { Failure } from '../failures/failure.js';
+import type { Failure } from '../contract/failure.js';
 import type { ServerReport } from '../../model/server-report.js';
 import type { StepAction } from './events.js';
 

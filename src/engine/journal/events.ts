@@ -2,9 +2,9 @@
 
 import * as z from 'zod';
 import { lostWritesSchema } from '../../model/write-probe.js';
-import { failureSchema } from '../failures/failure.js';
-import { knownObserverSchema } from '../ports/observer.js';
-import { approvalRequestSchema, approvalScopes, approvalSources } from '../ports/approvals.js';
+import { failureSchema } from '../contract/failure.js';
+import { knownObserverSchema } from '../contract/observer.js';
+import { approvalRequestSchema, approvalScopes, approvalSources } from '../contract/approvals.js';
 import { serverReportSchema } from '../../model/server-report.js';
 import {
   agentResultSchema,
@@ -13,9 +13,9 @@ import {
   taskOutputsSchema,
   taskPartSchema,
   taskPlaceSchema,
-} from '../ports/task-data.js';
-import { taskKinds } from '../ports/task-kinds.js';
-import { runSettingsSchema } from '../settings.js';
+} from '../contract/task-data.js';
+import { taskKinds } from '../contract/task-kinds.js';
+import { runSettingsSchema } from '../contract/settings.js';
 import { stepKinds } from '../../model/stage.js';
 import { planSchema, stageSchema } from '../../planner/plan.js';
 

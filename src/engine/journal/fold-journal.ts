@@ -9,7 +9,7 @@ import {
   type StageProgress,
   type StepState,
   type TaskState,
-} from '../run-state.js';
+} from './run-state.js';
 import type { JournalRecord, LoadedList } from './events.js';
 
 type Writable<Value> = { -readonly [Key in keyof Value]: Value[Key] };

@@ -1,10 +1,10 @@
 // What the process of a run shows between two records of the journal. The run works without this file.
 
 import * as z from 'zod';
-import { failureCodes } from '../failures/failure.js';
+import { failureCodes } from '../contract/failure.js';
 import { writeProbeReadingSchema } from '../../model/write-probe.js';
 import { serverReportSchema } from '../../model/server-report.js';
-import { taskProgressSchema } from '../ports/task-data.js';
+import { taskProgressSchema } from '../contract/task-data.js';
 
 const ms = z.number();
 

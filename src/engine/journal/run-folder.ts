@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { readdir, stat, open, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { hostname } from 'node:os';
-import type { RunState } from '../run-state.js';
+import type { RunState } from './run-state.js';
 import { foldJournal } from './fold-journal.js';
 import { writing } from './journal.js';
 import { readJournal } from './read-journal.js';

@@ -3,10 +3,10 @@
 import { startOnlyWithData } from '../../model/empty-servers.js';
 import { withLimit } from '../../time/limit.js';
 import { type PauseWatch, watchForPause } from '../../time/pause-watch.js';
-import type { ClusterLock, LockHolder, Unanswered } from '../ports/cluster-lock.js';
-import type { Failure } from '../failures/failure.js';
+import type { ClusterLock, LockHolder, Unanswered } from '../contract/cluster-lock.js';
+import type { Failure } from '../contract/failure.js';
 import { type LockHost, takeLock } from './living-holder.js';
-import type { RunState } from '../run-state.js';
+import type { RunState } from '../journal/run-state.js';
 
 export interface HeldLock {
   /** Why this process must change nothing more; null: it holds the lock. Call it before each change. */

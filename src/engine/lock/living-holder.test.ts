@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { holderOf } from '../../../test/support/zookeeper/lock-holder.js';
-import type { LockView } from '../ports/cluster-lock.js';
+import type { LockView } from '../contract/cluster-lock.js';
 import { readHolder, pidSpace } from './living-holder.js';
 
 /** Reads a lock whose holder's session ends after so many looks. */

@@ -1,7 +1,7 @@
 // Which process holds the cluster's lock, and is it alive?
 
 import { readFileSync, readlinkSync } from 'node:fs';
-import type { ClusterLock, LockHolder, LockResult, LockView } from '../ports/cluster-lock.js';
+import type { ClusterLock, LockHolder, LockResult, LockView } from '../contract/cluster-lock.js';
 
 export interface LockHost {
   readonly lock: ClusterLock;

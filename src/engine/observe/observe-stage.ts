@@ -7,17 +7,17 @@ import { invariant } from '../../model/invariant.js';
 import type { Stage } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { schedule } from '../../planner/schedule/schedule.js';
-import type { EngineHost } from '../ports/engine-ports.js';
-import { stampOf } from '../ports/platform.js';
-import type { Failure } from '../failures/failure.js';
-import { noWayBack } from '../steps/check-versions.js';
-import { reseedsOf } from '../steps/reseed.js';
-import { type RunState, hostsOfOpenSteps, stoppedHosts } from '../run-state.js';
+import type { EngineHost } from '../run/run.js';
+import { stampOf } from '../contract/platform.js';
+import type { Failure } from '../contract/failure.js';
+import { noWayBack } from './check-versions.js';
+import { reseedsOf } from '../loop/reseed.js';
+import { type RunState, hostsOfOpenSteps, stoppedHosts } from '../journal/run-state.js';
 import { readState } from './reconfigure-state.js';
 import { type ClusterSnapshot, servingOf, takeSnapshot, observeServices } from './cluster-snapshot.js';
 import type { StateReading } from './stage-state.js';
 import { seedContext } from './seed-state.js';
-import { acceptsOutage, noSchedule } from '../steps/take-step.js';
+import { acceptsOutage, noSchedule } from '../loop/take-step.js';
 import { goneIn, rulesOf, startedBy } from '../../planner/stage-state.js';
 
 /**

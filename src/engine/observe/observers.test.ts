@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { observerService } from '../../../test/support/run-model/model-observers.js';
 import { sortedEnsemble } from '../../model/ensemble.js';
-import type { ListedObserver } from '../ports/observer.js';
+import type { ListedObserver } from '../contract/observer.js';
 import { observerConflicts, observersIn } from './observers.js';
-import type { HostObservation } from '../ports/platform.js';
+import type { HostObservation } from '../contract/platform.js';
 import type { ClusterSnapshot } from './cluster-snapshot.js';
 
 const members = sortedEnsemble(['zk1', 'zk2', 'zk3']);

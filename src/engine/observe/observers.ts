@@ -3,8 +3,8 @@
 import { type Address, type Ensemble, idOf, sameEnsemble, noObservers } from '../../model/ensemble.js';
 import type { Plan } from '../../planner/plan.js';
 import { observerListWords } from '../../planner/wording.js';
-import type { KnownObserver } from '../ports/observer.js';
-import type { HostObservation } from '../ports/platform.js';
+import type { KnownObserver } from '../contract/observer.js';
+import type { HostObservation } from '../contract/platform.js';
 import type { ClusterSnapshot } from './cluster-snapshot.js';
 
 /** Observers in the server lists of the members, and observers that serve without being there. Sorted by id. */

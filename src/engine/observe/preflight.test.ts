@@ -10,7 +10,7 @@ import {
   type Trial,
   trialsFolder,
 } from '../../../test/support/run-model/model-run.js';
-import type { FailureCode } from '../failures/failure.js';
+import type { FailureCode } from '../contract/failure.js';
 
 const trials = trialsFolder();
 

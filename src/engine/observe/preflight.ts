@@ -9,17 +9,17 @@ import {
   sameEnsemble,
 } from '../../model/ensemble.js';
 import { familyOf, hasRollingChangeBug } from '../../model/family.js';
-import type { HostObservation } from '../ports/platform.js';
+import type { HostObservation } from '../contract/platform.js';
 import type { Plan } from '../../planner/plan.js';
 import { changesRunningList } from '../../planner/verify/check-plan.js';
 import { rulesOf, startedBy } from '../../planner/stage-state.js';
-import type { Failure } from '../failures/failure.js';
-import { notReady } from '../failures/host-fault.js';
-import type { Platform } from '../ports/platform.js';
+import type { Failure } from '../contract/failure.js';
+import { notReady } from '../contract/host-fault.js';
+import type { Platform } from '../contract/platform.js';
 import { serverReports } from '../../model/server-report.js';
 import { readState } from './reconfigure-state.js';
 import { reconfigurableHost, takeSnapshot, type ClusterSnapshot } from './cluster-snapshot.js';
-import { unplannedVersion } from '../steps/check-versions.js';
+import { unplannedVersion } from './check-versions.js';
 import { inOtherEnsemble, remarksOf } from './state-failures.js';
 
 /** `stopped`: only new members are not ready, so the run can begin after their correction. `refused`: the cluster is not as planned. */

@@ -10,8 +10,8 @@ import {
 } from '../../model/ensemble.js';
 import { changesList } from '../../planner/predict/reconfigure.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
-import type { Failure } from '../failures/failure.js';
-import type { HostObservation } from '../ports/platform.js';
+import type { Failure } from '../contract/failure.js';
+import type { HostObservation } from '../contract/platform.js';
 import { leadersOf, type ClusterSnapshot } from './cluster-snapshot.js';
 import {
   awaitsStart,

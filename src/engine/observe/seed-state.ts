@@ -4,8 +4,8 @@ import { type Address, idOf } from '../../model/ensemble.js';
 import type { ServerState } from '../../model/stage.js';
 import type { Stage } from '../../planner/plan.js';
 import type { StageState } from '../../planner/stage-state.js';
-import { type HostObservation, stampOf } from '../ports/platform.js';
-import type { RunState } from '../run-state.js';
+import { type HostObservation, stampOf } from '../contract/platform.js';
+import type { RunState } from '../journal/run-state.js';
 import type { ClusterSnapshot } from './cluster-snapshot.js';
 
 /** What the journal says about the seeds of a stage. */

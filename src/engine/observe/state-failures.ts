@@ -4,8 +4,8 @@ import { emptyQuorumDanger } from '../../model/empty-servers.js';
 import { type Address, describeEnsemble, type Ensemble } from '../../model/ensemble.js';
 import { serverReports } from '../../model/server-report.js';
 import type { Stage } from '../../planner/plan.js';
-import type { Failure } from '../failures/failure.js';
-import type { HostObservation } from '../ports/platform.js';
+import type { Failure } from '../contract/failure.js';
+import type { HostObservation } from '../contract/platform.js';
 import type { ClusterSnapshot } from './cluster-snapshot.js';
 import { otherUse } from './other-ensemble.js';
 

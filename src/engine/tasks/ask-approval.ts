@@ -3,12 +3,12 @@
 import { addressesIn } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
-import type { ApprovalRequest } from '../ports/approvals.js';
+import type { ApprovalRequest } from '../contract/approvals.js';
 import { decisionPlaceWords } from '../journal/event-wording.js';
 import { lostWhileWaiting } from './verify-writes.js';
-import type { EngineHost, RunEnd } from '../ports/engine-ports.js';
+import type { EngineHost, RunEnd } from '../run/run.js';
 import { observeServices } from '../observe/cluster-snapshot.js';
-import { nextStepId } from '../steps/take-step.js';
+import { nextStepId } from '../loop/take-step.js';
 
 /** A rollback needs no approval: an incomplete state would be worse. */
 export function stageApproval(host: EngineHost, stage: Stage): Promise<ApprovalEnd> {

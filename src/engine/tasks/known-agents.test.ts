@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { AgentResult } from '../ports/task-data.js';
-import type { StageProgress, TaskState } from '../run-state.js';
+import type { AgentResult } from '../contract/task-data.js';
+import type { StageProgress, TaskState } from '../journal/run-state.js';
 import { knownAgents, unfinishedAfter } from './run-tasks.js';
 
 const stages = [{ number: 1 } as StageProgress];

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { sortedEnsemble } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
 import { plannedTasksOf } from './planned-tasks.js';
-import type { Task } from '../ports/task.js';
-import type { TaskKind } from '../ports/task-kinds.js';
+import type { Task } from '../contract/task.js';
+import type { TaskKind } from '../contract/task-kinds.js';
 
 function task(kind: TaskKind, sentence: string, more: Partial<Task> = {}): Task {
   return {

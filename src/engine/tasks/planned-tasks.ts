@@ -1,7 +1,7 @@
 // The tasks of a run, as its plan lists them.
 
 import type { Stage } from '../../planner/plan.js';
-import type { Task, RunTasks } from '../ports/task.js';
+import type { Task, RunTasks } from '../contract/task.js';
 import type { PlannedTasks, PlannedTask } from '../../planner/planned-tasks.js';
 
 /** Observes nothing. */

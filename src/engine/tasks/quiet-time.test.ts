@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { Crash } from '../../../test/support/run-model/model-platform.js';
 import { exampleTrial } from '../../../test/support/run-model/model-plans.js';
 import { type Trial, trialsFolder } from '../../../test/support/run-model/model-run.js';
-import type { Decision } from '../ports/approvals.js';
+import type { Decision } from '../contract/approvals.js';
 
 const settleMs = 900_000;
 

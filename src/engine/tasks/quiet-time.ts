@@ -2,13 +2,13 @@
 
 import type { Stage } from '../../planner/plan.js';
 import { withLimit } from '../../time/limit.js';
-import type { ApprovalRequest } from '../ports/approvals.js';
+import type { ApprovalRequest } from '../contract/approvals.js';
 import { decisionPlaceWords } from '../journal/event-wording.js';
-import type { EngineHost } from '../ports/engine-ports.js';
-import type { GateMoment } from '../ports/platform.js';
-import { watchEnsemble } from '../wait-for-stage.js';
+import type { EngineHost } from '../run/run.js';
+import type { GateMoment } from '../contract/platform.js';
+import { watchEnsemble } from '../gate/wait-for-stage.js';
 import { type ApprovalEnd, paused } from './ask-approval.js';
-import type { WatchEnd } from '../ports/task.js';
+import type { WatchEnd } from '../contract/task.js';
 
 /**
  * Waits `settleMs` after the gate of the last step of `stage`; after a resume, the rest of that time. There is no quiet time

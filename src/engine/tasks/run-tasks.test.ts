@@ -3,9 +3,9 @@ import { existsSync } from 'node:fs';
 import { Crash } from '../../../test/support/run-model/model-platform.js';
 import { exampleTrial, planFor } from '../../../test/support/run-model/model-plans.js';
 import { type Trial, trialsFolder } from '../../../test/support/run-model/model-run.js';
-import type { Task, TaskReading, RunTasks, WatchEnd } from '../ports/task.js';
-import type { TaskKind } from '../ports/task-kinds.js';
-import type { Outcome } from '../ports/platform.js';
+import type { Task, TaskReading, RunTasks, WatchEnd } from '../contract/task.js';
+import type { TaskKind } from '../contract/task-kinds.js';
+import type { Outcome } from '../contract/platform.js';
 
 const trials = trialsFolder();
 

@@ -1,14 +1,14 @@
 // Runs the tasks around the stages: observe, perform, observe again, with journal records.
 
 import type { Address } from '../../model/ensemble.js';
-import type { Task, TaskContext, TaskReading } from '../ports/task.js';
-import type { AgentsProgress, TaskOutputs, TaskPlace } from '../ports/task-data.js';
-import type { EngineHost } from '../ports/engine-ports.js';
-import type { Failure } from '../failures/failure.js';
+import type { Task, TaskContext, TaskReading } from '../contract/task.js';
+import type { AgentsProgress, TaskOutputs, TaskPlace } from '../contract/task-data.js';
+import type { EngineHost } from '../run/run.js';
+import type { Failure } from '../contract/failure.js';
 import { seenLines } from '../journal/event-wording.js';
-import type { Outcome } from '../ports/platform.js';
-import { taskTraits } from '../ports/task-kinds.js';
-import type { RunState } from '../run-state.js';
+import type { Outcome } from '../contract/platform.js';
+import { taskTraits } from '../contract/task-kinds.js';
+import type { RunState } from '../journal/run-state.js';
 
 export type TasksEnd =
   | { readonly kind: 'done' }

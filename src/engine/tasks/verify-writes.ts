@@ -2,8 +2,8 @@
 
 import { startOnlyWithData } from '../../model/empty-servers.js';
 import type { WriteProbeReading } from '../../model/write-probe.js';
-import type { EngineHost, RunEnd } from '../ports/engine-ports.js';
-import type { Failure } from '../failures/failure.js';
+import type { EngineHost, RunEnd } from '../run/run.js';
+import type { Failure } from '../contract/failure.js';
 import { notRebuiltYet } from '../../planner/stage-state.js';
 
 /** Journals the result. The run finishes only if no write is lost. */

@@ -1,6 +1,6 @@
 // Stand-in for the lock of a cluster. Like the real node, it responds only while a quorum serves.
 
-import type { ClusterLock, LockHolder, Unanswered } from '../../engine/ports/cluster-lock.js';
+import type { ClusterLock, LockHolder, Unanswered } from '../../engine/contract/cluster-lock.js';
 import type { SimulatedServers } from './servers.js';
 
 /** The lock node, shared by all processes of a simulation. */

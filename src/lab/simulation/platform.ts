@@ -2,7 +2,7 @@
 
 import type { Address, Ensemble } from '../../model/ensemble.js';
 import { familyOf } from '../../model/family.js';
-import type { Action, HostObservation, Outcome, Platform } from '../../engine/ports/platform.js';
+import type { Action, HostObservation, Outcome, Platform } from '../../engine/contract/platform.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { versionText } from './committed-list.js';
 import { describeList, isSeed } from './server.js';

@@ -7,7 +7,7 @@ import { planFor, versions } from '../../../test/support/run-model/model-plans.j
 import { standingOf, standingUnder } from '../../../test/support/run-model/model-run.js';
 import { randomPlan } from '../../../test/support/run-model/random-plans.js';
 import { type SimulateRun, simulatedRuns } from '../../../test/support/run-model/simulated-run.js';
-import { failureCodes } from '../../engine/failures/failure.js';
+import { failureCodes } from '../../engine/contract/failure.js';
 
 let simulateRun: SimulateRun;
 let end: () => Promise<void>;

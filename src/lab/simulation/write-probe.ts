@@ -4,7 +4,7 @@ import type { Address } from '../../model/ensemble.js';
 import { GapMeter, noticeableGapMs } from '../../clients/write-probe/gaps.js';
 import type { LedgerEntry } from '../../clients/write-probe/ledger.js';
 import type { SimulationFacts } from '../../engine/journal/events.js';
-import type { WriteProbe } from '../../engine/ports/write-probe.js';
+import type { WriteProbe } from '../../engine/contract/write-probe.js';
 import type { WriteProbeReading, LostWrites } from '../../model/write-probe.js';
 import type { SimulatedServers } from './servers.js';
 

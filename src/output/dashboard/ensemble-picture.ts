@@ -5,7 +5,7 @@ import { familyOf } from '../../model/family.js';
 import type { Plan, Stage, Step } from '../../planner/plan.js';
 import { type EnsembleHealth, ensembleHealth } from '../../engine/observe/ensemble-health.js';
 import { isCutOff, type ServerReport } from '../../model/server-report.js';
-import type { RunState, StageProgress } from '../../engine/run-state.js';
+import type { RunState, StageProgress } from '../../engine/journal/run-state.js';
 
 /** `silent`: it does not serve. `unknown`: not observed yet. */
 export type PictureRole = 'leader' | 'follower' | 'observer' | 'silent' | 'unknown';

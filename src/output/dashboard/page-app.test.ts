@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { measured as measuredRun } from '../../../test/support/run-model/sample-run.js';
 import { live, records } from '../../../test/support/run-model/watched-run.js';
-import type { Decision } from '../../engine/ports/approvals.js';
+import type { Decision } from '../../engine/contract/approvals.js';
 import { pageApp } from './page-app.js';
 import type { PageMoment } from './page-source.js';
 

@@ -3,7 +3,7 @@
 import { Hono } from 'hono';
 import { type SSEStreamingApi, streamSSE } from 'hono/streaming';
 import * as z from 'zod';
-import type { Decision } from '../../engine/ports/approvals.js';
+import type { Decision } from '../../engine/contract/approvals.js';
 import { foldJournal } from '../../engine/journal/fold-journal.js';
 import { registeredPlatforms } from '../../planner/platform-traits.js';
 import { checkPlace, checkToken, type PageGuard } from './page-guard.js';

@@ -1,6 +1,6 @@
 // What the server of the dashboard reads: a run, or a plan that was not started.
 
-import type { Decision } from '../../engine/ports/approvals.js';
+import type { Decision } from '../../engine/contract/approvals.js';
 import type { JournalRecord } from '../../engine/journal/events.js';
 import type { LiveReading } from '../../engine/journal/live-state.js';
 import type { ServerReport } from '../../model/server-report.js';

@@ -1,7 +1,7 @@
 // A plan that was not started, for the dashboard.
 
 import type { Verification } from '../../planner/verify/verification.js';
-import type { RunState } from '../../engine/run-state.js';
+import type { RunState } from '../../engine/journal/run-state.js';
 
 /** A plan file, proved again. */
 export interface PlanDraft {

@@ -2,7 +2,7 @@
 
 import type { Stage } from '../../planner/plan.js';
 import type { TakenStep } from '../../engine/journal/events.js';
-import type { RunState, StageProgress, StepState } from '../../engine/run-state.js';
+import type { RunState, StageProgress, StepState } from '../../engine/journal/run-state.js';
 
 /** A step that was taken, or that the plan still has. */
 export interface PathStep {

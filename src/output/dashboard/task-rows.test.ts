@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { stateAfter } from '../../../test/support/run-model/sample-run.js';
-import type { TaskState, RunState } from '../../engine/run-state.js';
+import type { TaskState, RunState } from '../../engine/journal/run-state.js';
 import { taskRows } from './task-rows.js';
 
 const state = stateAfter(5);

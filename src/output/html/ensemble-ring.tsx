@@ -2,7 +2,7 @@
 
 import type { JSX } from 'preact';
 import type { Address } from '../../model/ensemble.js';
-import { type RunState, stepUnderWay } from '../../engine/run-state.js';
+import { type RunState, stepUnderWay } from '../../engine/journal/run-state.js';
 import { servingWords, failureToleranceWords } from '../status/health-wording.js';
 import type { EnsemblePicture, PictureServer } from '../dashboard/ensemble-picture.js';
 

@@ -2,7 +2,7 @@
 
 import { capital } from '../../model/wording.js';
 import type { JSX } from 'preact';
-import type { Failure } from '../../engine/failures/failure.js';
+import type { Failure } from '../../engine/contract/failure.js';
 import { seenLines } from '../../engine/journal/event-wording.js';
 import { corrections, nextCommands, responsibleWords } from '../status/failure-text.js';
 import { list, paragraph, span } from '../text/document.js';

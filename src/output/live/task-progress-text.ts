@@ -1,6 +1,6 @@
 // The text of a task's progress.
 
-import type { TaskProgress } from '../../engine/ports/task-data.js';
+import type { TaskProgress } from '../../engine/contract/task-data.js';
 import { duration } from '../../model/duration.js';
 
 /** More addresses than these do not fit on a line. */

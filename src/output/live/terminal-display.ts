@@ -3,7 +3,12 @@
 import type { Stage } from '../../planner/plan.js';
 import type { WriteProbeReading } from '../../model/write-probe.js';
 import { stageTitle } from '../../engine/journal/event-registry.js';
-import { type RunState, type StageProgress, type StepState, stepTookMs } from '../../engine/run-state.js';
+import {
+  type RunState,
+  type StageProgress,
+  type StepState,
+  stepTookMs,
+} from '../../engine/journal/run-state.js';
 import type { Services } from '../../engine/observe/cluster-snapshot.js';
 import type { GateProgress } from '../../engine/gate/wait-for-gate.js';
 import { blocksText } from '../text/document-text.js';
@@ -20,7 +25,7 @@ import { stepsOf } from '../dashboard/plan-path.js';
 import { serverTable } from './server-table.js';
 import { remainingMs } from './time-left.js';
 import { aboutTime } from '../plan/timetable.js';
-import type { TaskProgress } from '../../engine/ports/task-data.js';
+import type { TaskProgress } from '../../engine/contract/task-data.js';
 import { taskProgressText, untilWords } from './task-progress-text.js';
 import { clipped, wrapped } from '../text/wrapped.js';
 

@@ -1,7 +1,7 @@
 // The time that a run still needs: the rest of the timetable, with durations from the run itself where there are any.
 
 import type { Stage } from '../../planner/plan.js';
-import type { RunState } from '../../engine/run-state.js';
+import type { RunState } from '../../engine/journal/run-state.js';
 import { stepsOf } from '../dashboard/plan-path.js';
 import { timesOf } from '../report/run-times.js';
 import { stepTime, usualPlannedTasks, taskTime } from '../plan/timetable.js';

@@ -3,8 +3,8 @@
 import { formatList, secondsWords } from '../../model/wording.js';
 import type { Plan, Step } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
-import type { FailureCode } from '../../engine/failures/failure.js';
-import { settingsFor, supervisedSettings } from '../../engine/settings.js';
+import type { FailureCode } from '../../engine/contract/failure.js';
+import { settingsFor, supervisedSettings } from '../../engine/contract/settings.js';
 
 /** Something that can go wrong. */
 export interface Risk {

@@ -1,6 +1,6 @@
 // The tasks around the stages of a plan, as rows with their place.
 
-import type { TaskPlace } from '../../engine/ports/task-data.js';
+import type { TaskPlace } from '../../engine/contract/task-data.js';
 import type { PlannedTasks, PlannedTask } from '../../planner/planned-tasks.js';
 
 /** One planned task and when it runs. */

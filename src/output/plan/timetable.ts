@@ -3,7 +3,7 @@
 import { sameEnsemble } from '../../model/ensemble.js';
 import type { Plan, Stage } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
-import { type TaskKind, taskTraits } from '../../engine/ports/task-kinds.js';
+import { type TaskKind, taskTraits } from '../../engine/contract/task-kinds.js';
 import type { StepKind } from '../../model/stage.js';
 import type { PlannedTasks, PlannedTask } from '../../planner/planned-tasks.js';
 

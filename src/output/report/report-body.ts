@@ -10,7 +10,7 @@ import {
   type RunState,
   type StageProgress,
   stepTookMs,
-} from '../../engine/run-state.js';
+} from '../../engine/journal/run-state.js';
 import { stageChange } from '../../planner/wording.js';
 import { type EnsemblePicture, pictureNow } from '../dashboard/ensemble-picture.js';
 import { changeWords, settingsOf } from '../plan/wording.js';

@@ -3,7 +3,7 @@
 import { capital, countWords, formatList, secondsWords } from '../../model/wording.js';
 import { duration } from '../../model/duration.js';
 import { clientWords } from '../plan/wording.js';
-import { formerWords } from '../../engine/ports/connected-clients.js';
+import { formerWords } from '../../engine/contract/connected-clients.js';
 import { responsibleWords } from '../status/failure-text.js';
 import type { Fact } from '../text/document.js';
 import type { RunReport } from './report.js';

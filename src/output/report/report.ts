@@ -1,12 +1,12 @@
 // The report of a run as data: the document `succession.report/1`, which the change board reads.
 
 import * as z from 'zod';
-import { failureSchema } from '../../engine/failures/failure.js';
+import { failureSchema } from '../../engine/contract/failure.js';
 import { gateEvidenceSchema, stepProofSchema, takenStepSchema } from '../../engine/journal/events.js';
 import { stageKindSchema, versionStepSchema } from '../../planner/plan.js';
-import { taskOutputsSchema } from '../../engine/ports/task-data.js';
+import { taskOutputsSchema } from '../../engine/contract/task-data.js';
 import { lostWritesSchema } from '../../model/write-probe.js';
-import { taskKinds } from '../../engine/ports/task-kinds.js';
+import { taskKinds } from '../../engine/contract/task-kinds.js';
 
 const count = z.int().min(0);
 const time = z.iso.datetime();

@@ -1,7 +1,7 @@
 // Durations of steps and tasks in earlier runs.
 
-import type { TaskKind } from '../../engine/ports/task-kinds.js';
-import type { RunState } from '../../engine/run-state.js';
+import type { TaskKind } from '../../engine/contract/task-kinds.js';
+import type { RunState } from '../../engine/journal/run-state.js';
 import type { MeasuredTime, MeasuredTimes } from '../plan/timetable.js';
 import type { StepKind } from '../../model/stage.js';
 

@@ -2,7 +2,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { measured, records, stateAfter } from '../../../test/support/run-model/sample-run.js';
 import { applyRecord } from '../../engine/journal/fold-journal.js';
-import type { RunState } from '../../engine/run-state.js';
+import type { RunState } from '../../engine/journal/run-state.js';
 import { liveFrame } from '../live/terminal-display.js';
 import { colourPalette, plainPalette } from '../text/palette.js';
 import { recordLine } from '../../cli/run/run-display.js';

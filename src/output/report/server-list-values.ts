@@ -1,6 +1,6 @@
 // The new server list in the forms of configuration management tools.
 
-import type { TaskOutputs } from '../../engine/ports/task-data.js';
+import type { TaskOutputs } from '../../engine/contract/task-data.js';
 import { section, type Section, span, table, verbatim } from '../text/document.js';
 import type { RunReport } from './report.js';
 

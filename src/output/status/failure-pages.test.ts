@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { format } from 'prettier';
 import { describe, expect, test } from 'vitest';
-import { failureCodes } from '../../engine/failures/failure.js';
+import { failureCodes } from '../../engine/contract/failure.js';
 import { documentText } from '../text/document-text.js';
 import { explanationDocument, failuresPage } from './failure-pages.js';
 import { plainPalette } from '../text/palette.js';

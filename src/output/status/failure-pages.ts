@@ -6,7 +6,7 @@ import {
   failureCodes,
   failureEntrySchema,
   type FailureEntry,
-} from '../../engine/failures/failure.js';
+} from '../../engine/contract/failure.js';
 import { documentMarkdown } from '../text/document-markdown.js';
 import { type Section, list, numbered, paragraph, span } from '../text/document.js';
 import { responsibleWords } from './failure-text.js';

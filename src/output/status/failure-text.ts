@@ -1,8 +1,8 @@
 // Failures and findings as lines for a terminal. The lines are not wrapped: people copy commands from them.
 
 import type { Finding } from '../../planner/plan.js';
-import type { Failure, FailureSummary } from '../../engine/failures/failure.js';
-import { taskKinds, taskTraits } from '../../engine/ports/task-kinds.js';
+import type { Failure, FailureSummary } from '../../engine/contract/failure.js';
+import { taskKinds, taskTraits } from '../../engine/contract/task-kinds.js';
 import { seenLines } from '../../engine/journal/event-wording.js';
 import type { Palette } from '../text/palette.js';
 

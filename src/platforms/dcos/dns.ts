@@ -1,8 +1,8 @@
 import type { Address } from '../../model/ensemble.js';
 import { resolveName, type NameReading } from '../../clients/dns.js';
 import { runProgram } from '../../remote/run-program.js';
-import type { Task } from '../../engine/ports/task.js';
-import type { Outcome } from '../../engine/ports/platform.js';
+import type { Task } from '../../engine/contract/task.js';
+import type { Outcome } from '../../engine/contract/platform.js';
 import type { DcosCluster } from './cluster-file.js';
 import { durationText, waitUntilReady } from './wait-until-ready.js';
 import { failed } from '../outcome.js';

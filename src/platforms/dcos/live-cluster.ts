@@ -1,13 +1,13 @@
 import { type ClientReach, plainAccess } from '../../clients/zookeeper/access.js';
 import { observeService } from '../../clients/zookeeper/observe-service.js';
 import { roundTrip } from '../../clients/write-probe/round-trip.js';
-import type { Platform } from '../../engine/ports/platform.js';
+import type { Platform } from '../../engine/contract/platform.js';
 import { askMasters } from './services/ask-masters.js';
 import { judgeMasters, openGates } from './services/conditions.js';
 import { observeMaster } from './masters/observe-host.js';
 import { performOnMaster } from './masters/perform.js';
 import { mesosAccess } from './services/mesos-access.js';
-import { supervisedSettings } from '../../engine/settings.js';
+import { supervisedSettings } from '../../engine/contract/settings.js';
 import { sameEnsemble, sortedEnsemble } from '../../model/ensemble.js';
 import { editDocument } from '../cluster-document.js';
 import type { LiveCluster, ParseFile } from '../live-cluster.js';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { testCluster, testTask } from '../../../test/support/dcos/task-context.js';
 import { type Ensemble, sortedEnsemble } from '../../model/ensemble.js';
 import type { Transport } from '../../remote/transport.js';
-import type { RunTasks } from '../../engine/ports/task.js';
+import type { RunTasks } from '../../engine/contract/task.js';
 import type { DcosCluster } from './cluster-file.js';
 import { dcosTasks } from './platform-tasks.js';
 

@@ -1,6 +1,6 @@
 import { type Address, addressesIn, type Ensemble, idOf } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
-import type { Task, RunTasks } from '../../engine/ports/task.js';
+import type { Task, RunTasks } from '../../engine/contract/task.js';
 import {
   blockedBy,
   downAfter,

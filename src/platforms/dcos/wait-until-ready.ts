@@ -1,5 +1,5 @@
-import type { Outcome } from '../../engine/ports/platform.js';
-import type { TaskContext } from '../../engine/ports/task.js';
+import type { Outcome } from '../../engine/contract/platform.js';
+import type { TaskContext } from '../../engine/contract/task.js';
 import { failed } from '../outcome.js';
 
 const pollMs = 10_000;

@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import type { Address } from '../../model/ensemble.js';
 import { withoutNul } from '../../model/visible.js';
-import type { HostUnknown } from '../../engine/ports/platform.js';
+import type { HostUnknown } from '../../engine/contract/platform.js';
 import { quote } from '../../remote/quote.js';
 import type { CommandOptions, Transport } from '../../remote/transport.js';
 import { hostLines, outputFunctions } from './shell-report.js';

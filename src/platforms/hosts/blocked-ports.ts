@@ -1,4 +1,4 @@
-import type { HostFault } from '../../engine/failures/host-fault.js';
+import type { HostFault } from '../../engine/contract/host-fault.js';
 import type { Address } from '../../model/ensemble.js';
 import { quote } from '../../remote/quote.js';
 import { askHost, type HostReach } from './ask-host.js';

@@ -27,7 +27,7 @@ import {
   type LockResult,
   type LockView,
   type Unanswered,
-} from '../../engine/ports/cluster-lock.js';
+} from '../../engine/contract/cluster-lock.js';
 import { withLimit } from '../../time/limit.js';
 import { accessRemedy } from './credentials.js';
 import { jsonIn } from '../json-text.js';

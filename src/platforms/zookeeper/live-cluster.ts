@@ -1,4 +1,4 @@
-import { type RunSettings, settingsFor, withSyncTime } from '../../engine/settings.js';
+import { type RunSettings, settingsFor, withSyncTime } from '../../engine/contract/settings.js';
 import type { Plan } from '../../planner/plan.js';
 import { editDocument } from '../cluster-document.js';
 import type { LiveCluster, ParseFile } from '../live-cluster.js';

@@ -1,6 +1,6 @@
 import { type Address, describeEnsemble, type Ensemble, idOf } from '../../model/ensemble.js';
-import type { ListedObserver } from '../../engine/ports/observer.js';
-import type { Action, ListAction, Outcome, SeedAction } from '../../engine/ports/platform.js';
+import type { ListedObserver } from '../../engine/contract/observer.js';
+import type { Action, ListAction, Outcome, SeedAction } from '../../engine/contract/platform.js';
 import { openPorts } from '../hosts/open-ports.js';
 import { actionReport } from '../hosts/shell-report.js';
 import type { ClusterHosts } from './cluster-file.js';

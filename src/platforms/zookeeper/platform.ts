@@ -6,9 +6,9 @@ import { type ClientReach, ownNode, serverReach } from '../../clients/zookeeper/
 import { removeTree } from '../../clients/zookeeper/node-tree.js';
 import { roundTrip } from '../../clients/write-probe/round-trip.js';
 import type { Transport } from '../../remote/transport.js';
-import type { WriteProbe } from '../../engine/ports/write-probe.js';
-import type { KnownObserver } from '../../engine/ports/observer.js';
-import type { Platform } from '../../engine/ports/platform.js';
+import type { WriteProbe } from '../../engine/contract/write-probe.js';
+import type { KnownObserver } from '../../engine/contract/observer.js';
+import type { Platform } from '../../engine/contract/platform.js';
 import type { Cluster } from './cluster-file.js';
 import { clientReach } from './host/host-view.js';
 import { observeHost } from './host/observe-host.js';

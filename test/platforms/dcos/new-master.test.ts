@@ -6,7 +6,7 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { describeEnsemble, sortedEnsemble } from '../../../src/model/ensemble.js';
-import type { HostFault } from '../../../src/engine/failures/host-fault.js';
+import type { HostFault } from '../../../src/engine/contract/host-fault.js';
 import type { Transport } from '../../../src/remote/transport.js';
 import { checkHosts, newMembersOf } from '../../../src/platforms/dcos/preflight/check-hosts.js';
 import { preflightOf } from '../../../src/platforms/dcos/preflight/findings.js';

@@ -10,7 +10,7 @@ import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js'
 import { localTransport } from '../../../src/remote/local.js';
 import type { Transport } from '../../../src/remote/transport.js';
 import { bootFiles } from '../../../src/platforms/zookeeper/discover/after-reboot.js';
-import type { HostFault } from '../../../src/engine/failures/host-fault.js';
+import type { HostFault } from '../../../src/engine/contract/host-fault.js';
 import { edits, planFrom, zookeeperRequest } from '../../support/run-model/plan-request.js';
 import { fakeCluster, type FakeCluster, put } from '../../support/zookeeper/fake-host.js';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Ensemble } from '../../../src/model/ensemble.js';
-import type { Action, Platform } from '../../../src/engine/ports/platform.js';
+import type { Action, Platform } from '../../../src/engine/contract/platform.js';
 import { fakePlatform, observed, put, runningMember } from '../../support/zookeeper/fake-host.js';
 import { actionContext } from '../../support/zookeeper/action-context.js';
 

@@ -8,7 +8,7 @@ import { credentialsFor, credentialsVariable } from '../../../src/platforms/zook
 import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js';
 import { withStaticList } from '../../../src/platforms/zookeeper/server-list/new-member-files.js';
 import { localTransport } from '../../../src/remote/local.js';
-import type { HostObservation, JoinAction, Platform } from '../../../src/engine/ports/platform.js';
+import type { HostObservation, JoinAction, Platform } from '../../../src/engine/contract/platform.js';
 import { type FakeCluster, fakeCluster, put } from '../../support/zookeeper/fake-host.js';
 import { actionContext } from '../../support/zookeeper/action-context.js';
 

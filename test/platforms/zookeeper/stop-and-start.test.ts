@@ -3,7 +3,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { listening } from '../../support/network/local-servers.js';
-import type { Action } from '../../../src/engine/ports/platform.js';
+import type { Action } from '../../../src/engine/contract/platform.js';
 import { fakePlatform, observed, put, runningMember } from '../../support/zookeeper/fake-host.js';
 import { actionContext } from '../../support/zookeeper/action-context.js';
 

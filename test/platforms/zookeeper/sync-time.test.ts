@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../../src/remote/local.js';
-import { settingsFor, withSyncTime } from '../../../src/engine/settings.js';
+import { settingsFor, withSyncTime } from '../../../src/engine/contract/settings.js';
 import { inputFiles } from '../../support/failed-inputs.js';
 import { fakeCluster, put } from '../../support/zookeeper/fake-host.js';
 

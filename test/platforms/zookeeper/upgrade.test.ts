@@ -3,7 +3,7 @@ import { createServer } from 'node:net';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import type { Action } from '../../../src/engine/ports/platform.js';
+import type { Action } from '../../../src/engine/contract/platform.js';
 import { javaFaults } from '../../../src/platforms/zookeeper/upgrade/upgrade-faults.js';
 import { actionContext } from '../../support/zookeeper/action-context.js';
 import { fakePlatform, put, runningMember } from '../../support/zookeeper/fake-host.js';

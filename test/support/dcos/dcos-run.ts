@@ -9,7 +9,7 @@ import { localTransport } from '../../../src/remote/local.js';
 import { Journal } from '../../../src/engine/journal/journal.js';
 import type { LiveReading } from '../../../src/engine/journal/live-state.js';
 import { type RunFolder, runFolder } from '../../../src/engine/journal/run-folder.js';
-import { settingsFor } from '../../../src/engine/settings.js';
+import { settingsFor } from '../../../src/engine/contract/settings.js';
 import { testCluster } from './task-context.js';
 
 const agents = [11, 12, 13, 14, 15].map((last) => `172.31.20.${last}`);

@@ -1,8 +1,8 @@
 // Stand-ins for observers: each has a server list in its file and one in its process.
 
 import { type Address, type Ensemble, sameEnsemble } from '../../../src/model/ensemble.js';
-import type { KnownObserver } from '../../../src/engine/ports/observer.js';
-import type { Platform } from '../../../src/engine/ports/platform.js';
+import type { KnownObserver } from '../../../src/engine/contract/observer.js';
+import type { Platform } from '../../../src/engine/contract/platform.js';
 import type { ServiceObservation } from '../../../src/model/server-report.js';
 
 /** The points at which a restart with a new list can be interrupted. */

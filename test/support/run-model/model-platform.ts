@@ -6,10 +6,10 @@ import { hostScript } from '../../../src/lab/simulation/platform.js';
 import { freeLockNode, simulatedLock, type SimulatedLockNode } from '../../../src/lab/simulation/lock.js';
 import { simulatedPlatform } from '../../../src/lab/simulation/platform.js';
 import type { SimulatedServers } from '../../../src/lab/simulation/servers.js';
-import type { WriteProbe } from '../../../src/engine/ports/write-probe.js';
+import type { WriteProbe } from '../../../src/engine/contract/write-probe.js';
 import type { WriteProbeReading } from '../../../src/model/write-probe.js';
-import type { ClusterLock } from '../../../src/engine/ports/cluster-lock.js';
-import type { Action, Outcome, Platform } from '../../../src/engine/ports/platform.js';
+import type { ClusterLock } from '../../../src/engine/contract/cluster-lock.js';
+import type { Action, Outcome, Platform } from '../../../src/engine/contract/platform.js';
 import type { ServiceObservation } from '../../../src/model/server-report.js';
 
 /** The process under test dies. Nothing of it continues. */

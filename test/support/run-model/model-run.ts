@@ -7,15 +7,15 @@ import { join } from 'node:path';
 import { afterAll, expect } from 'vitest';
 import { type Address, describeEnsemble, idOf } from '../../../src/model/ensemble.js';
 import type { Plan } from '../../../src/planner/plan.js';
-import type { ApprovalChannel, ApprovalScope } from '../../../src/engine/ports/approvals.js';
-import type { RunTasks } from '../../../src/engine/ports/task.js';
-import type { TaskKind } from '../../../src/engine/ports/task-kinds.js';
+import type { ApprovalChannel, ApprovalScope } from '../../../src/engine/contract/approvals.js';
+import type { RunTasks } from '../../../src/engine/contract/task.js';
+import type { TaskKind } from '../../../src/engine/contract/task-kinds.js';
 import type { JournalRecord } from '../../../src/engine/journal/events.js';
 import { readJournal } from '../../../src/engine/journal/read-journal.js';
-import type { Platform } from '../../../src/engine/ports/platform.js';
+import type { Platform } from '../../../src/engine/contract/platform.js';
 import { type RunFolder, runFolder } from '../../../src/engine/journal/run-folder.js';
 import { foldJournal } from '../../../src/engine/journal/fold-journal.js';
-import type { RunState } from '../../../src/engine/run-state.js';
+import type { RunState } from '../../../src/engine/journal/run-state.js';
 import {
   type NewRun,
   resumeRun,
@@ -23,14 +23,14 @@ import {
   type SessionEnd,
   type SessionHost,
   startRun,
-} from '../../../src/engine/session.js';
-import { type RunSettings, settingsFor } from '../../../src/engine/settings.js';
+} from '../../../src/engine/lifecycle/lifecycle.js';
+import { type RunSettings, settingsFor } from '../../../src/engine/contract/settings.js';
 import type { Services } from '../../../src/engine/observe/cluster-snapshot.js';
 import { Crash, type ModelCluster, modelCluster } from './model-platform.js';
 import type { SimulatedServers } from '../../../src/lab/simulation/servers.js';
 import { evenServers } from './even-servers.js';
 import { broken, forbidden } from './naive-rules.js';
-import { proveRest } from '../../../src/engine/steps/prove-rest.js';
+import { proveRest } from '../../../src/engine/run/prove-rest.js';
 
 /** The end of a session, or the crash that a test requested. */
 export type Ending = SessionEnd | { readonly kind: 'crashed' };

@@ -2,7 +2,7 @@
 
 import { type Address, type Ensemble, idOf, quorumOf, sameEnsemble } from '../../../src/model/ensemble.js';
 import type { Stage } from '../../../src/planner/plan.js';
-import type { Action } from '../../../src/engine/ports/platform.js';
+import type { Action } from '../../../src/engine/contract/platform.js';
 import { isSeed, type SimulatedServer } from '../../../src/lab/simulation/server.js';
 import type { SimulatedServers } from '../../../src/lab/simulation/servers.js';
 

@@ -10,13 +10,18 @@ import type { SimulatedServers } from '../../../src/lab/simulation/servers.js';
 import { simulate } from '../../../src/lab/simulation/simulation.js';
 import type { Plan } from '../../../src/planner/plan.js';
 import { runFolder } from '../../../src/engine/journal/run-folder.js';
-import type { RunState } from '../../../src/engine/run-state.js';
+import type { RunState } from '../../../src/engine/journal/run-state.js';
 import type { GateProgress } from '../../../src/engine/gate/wait-for-gate.js';
-import { resumeRun, type SessionEnd, type SessionHost, startRun } from '../../../src/engine/session.js';
-import { settingsFor } from '../../../src/engine/settings.js';
+import {
+  resumeRun,
+  type SessionEnd,
+  type SessionHost,
+  startRun,
+} from '../../../src/engine/lifecycle/lifecycle.js';
+import { settingsFor } from '../../../src/engine/contract/settings.js';
 import type { Services } from '../../../src/engine/observe/cluster-snapshot.js';
 import { watched } from './model-run.js';
-import { proveRest } from '../../../src/engine/steps/prove-rest.js';
+import { proveRest } from '../../../src/engine/run/prove-rest.js';
 
 /** Result of a simulated run. */
 export interface CompiledSchedule {

@@ -2,7 +2,7 @@
 
 import type { JournalRecord, RunEvent } from '../../../src/engine/journal/events.js';
 import type { LiveReading } from '../../../src/engine/journal/live-state.js';
-import { settingsFor } from '../../../src/engine/settings.js';
+import { settingsFor } from '../../../src/engine/contract/settings.js';
 import { plan } from './sample-run.js';
 
 const first = plan.stages[0]?.steps[0];

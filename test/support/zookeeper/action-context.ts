@@ -1,4 +1,4 @@
-import type { ActionContext } from '../../../src/engine/ports/platform.js';
+import type { ActionContext } from '../../../src/engine/contract/platform.js';
 
 /** The context of an action outside a run. */
 export function actionContext(signal: AbortSignal): ActionContext {

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import type { HostObservation, Platform } from '../../../src/engine/ports/platform.js';
+import type { HostObservation, Platform } from '../../../src/engine/contract/platform.js';
 import type { Cluster } from '../../../src/platforms/zookeeper/cluster-file.js';
 import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../../src/remote/local.js';

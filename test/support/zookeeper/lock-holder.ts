@@ -1,4 +1,4 @@
-import type { LockHolder } from '../../../src/engine/ports/cluster-lock.js';
+import type { LockHolder } from '../../../src/engine/contract/cluster-lock.js';
 
 /** The holder of the lock for `run`, as another machine would write it. */
 export function holderOf(run: string, changes: Partial<LockHolder> = {}): LockHolder {

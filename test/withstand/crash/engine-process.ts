@@ -2,7 +2,12 @@
 
 import { readSync, writeSync } from 'node:fs';
 import '../../../src/platforms/registry.js';
-import { type NewRun, resumeRun, type SessionHost, startRun } from '../../../src/engine/session.js';
+import {
+  type NewRun,
+  resumeRun,
+  type SessionHost,
+  startRun,
+} from '../../../src/engine/lifecycle/lifecycle.js';
 
 /** The first answer of the parent. `host`: its data, and `remote` in the place of each function. */
 export interface Order {

@@ -13,7 +13,7 @@ import {
   exampleTrial,
   versions,
 } from '../../support/run-model/model-plans.js';
-import { stepInFlight } from '../../../src/engine/run-state.js';
+import { stepInFlight } from '../../../src/engine/journal/run-state.js';
 import { standing, standingAt, type Trial, trialsFolder } from '../../support/run-model/model-run.js';
 import { judge, seeds, slow, type Tried } from '../campaign.js';
 import { triedBy } from '../rig/simulated.js';

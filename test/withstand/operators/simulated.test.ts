@@ -5,7 +5,7 @@ import { holderOf } from '../../support/zookeeper/lock-holder.js';
 import { exampleTrial } from '../../support/run-model/model-plans.js';
 import { Crash } from '../../support/run-model/model-platform.js';
 import { done, type Ending, expectEnd, type Trial, trialsFolder } from '../../support/run-model/model-run.js';
-import { type AbandonEnd, abandonRun } from '../../../src/engine/steps/abandon.js';
+import { type AbandonEnd, abandonRun } from '../../../src/engine/lifecycle/abandon.js';
 
 const trials = trialsFolder();
 

@@ -1,6 +1,6 @@
 // The round over the agents as a task of a run.
 
-import type { Task } from '../../../engine/ports/task.js';
+import type { Task } from '../../../engine/contract/task.js';
 import { invariant } from '../../../model/invariant.js';
 import type { RoundEnd } from '../../live-cluster.js';
 import type { DcosHosts } from '../cluster-file.js';

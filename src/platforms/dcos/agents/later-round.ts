@@ -2,7 +2,7 @@
 
 import { isIPv4 } from 'node:net';
 import { findMesosLeader } from '../../../clients/mesos-inventory.js';
-import type { HostFault } from '../../../engine/failures/host-fault.js';
+import type { HostFault } from '../../../engine/contract/host-fault.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { HostReach } from '../../hosts/ask-host.js';
 import type { ClusterAgents, EarlierRuns } from '../../live-cluster.js';

@@ -1,7 +1,7 @@
 // A round over the agents: list them, update those that are left, list them again, and judge the results.
 
-import type { Outcome } from '../../../engine/ports/platform.js';
-import type { AgentResult } from '../../../engine/ports/task-data.js';
+import type { Outcome } from '../../../engine/contract/platform.js';
+import type { AgentResult } from '../../../engine/contract/task-data.js';
 import type { Address } from '../../../model/ensemble.js';
 import { compact } from '../../compact.js';
 import { agentsCommandLine, type RoundEnd } from '../../live-cluster.js';

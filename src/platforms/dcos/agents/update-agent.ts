@@ -2,7 +2,7 @@
 
 import { ownProperty } from '../../own-property.js';
 import { type AgentReading, observeAgent } from '../../../clients/mesos-agent.js';
-import type { AgentResult } from '../../../engine/ports/task-data.js';
+import type { AgentResult } from '../../../engine/contract/task-data.js';
 import type { Address } from '../../../model/ensemble.js';
 import { quote } from '../../../remote/quote.js';
 import type { CommandResult } from '../../../remote/transport.js';

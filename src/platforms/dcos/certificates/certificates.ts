@@ -1,7 +1,7 @@
 import { askText, type HttpAnswer } from '../../../clients/http.js';
 import { observeTls, type TlsReading } from '../../../clients/tls.js';
-import type { HostFault } from '../../../engine/failures/host-fault.js';
-import type { Task } from '../../../engine/ports/task.js';
+import type { HostFault } from '../../../engine/contract/host-fault.js';
+import type { Task } from '../../../engine/contract/task.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { HostReach } from '../../hosts/ask-host.js';
 import type { DcosHosts } from '../cluster-file.js';

@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import * as z from 'zod';
-import type { HostFault } from '../../../engine/failures/host-fault.js';
+import type { HostFault } from '../../../engine/contract/host-fault.js';
 import type { Address } from '../../../model/ensemble.js';
 import { outputFunctions } from '../../hosts/shell-report.js';
 import { type HostReach, type KnownHost, printed, readHost, type SilentHost } from '../../hosts/ask-host.js';

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import type { HostFault } from '../../../engine/failures/host-fault.js';
+import type { HostFault } from '../../../engine/contract/host-fault.js';
 import type { Address } from '../../../model/ensemble.js';
 import { outputFunctions } from '../../hosts/shell-report.js';
 import type { DcosCluster } from '../cluster-file.js';

@@ -3,9 +3,9 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod';
 import { currentConfigurationState } from '../../../compat/stored/bootstrap-node.js';
-import type { Outcome } from '../../../engine/ports/platform.js';
-import type { TaskContext, TaskReading } from '../../../engine/ports/task.js';
-import { type TaskOutputs, taskOutputsSchema } from '../../../engine/ports/task-data.js';
+import type { Outcome } from '../../../engine/contract/platform.js';
+import type { TaskContext, TaskReading } from '../../../engine/contract/task.js';
+import { type TaskOutputs, taskOutputsSchema } from '../../../engine/contract/task-data.js';
 import { type Address, addressesIn, byCodeUnit, type Ensemble } from '../../../model/ensemble.js';
 import type { Stage } from '../../../planner/plan.js';
 import { jsonIn } from '../../json-text.js';

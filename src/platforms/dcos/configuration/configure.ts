@@ -1,5 +1,5 @@
-import type { Outcome } from '../../../engine/ports/platform.js';
-import type { Task, TaskReading } from '../../../engine/ports/task.js';
+import type { Outcome } from '../../../engine/contract/platform.js';
+import type { Task, TaskReading } from '../../../engine/contract/task.js';
 import { addressesIn, sameEnsemble } from '../../../model/ensemble.js';
 import type { Fault } from '../../../model/fault.js';
 import type { DcosHosts } from '../cluster-file.js';

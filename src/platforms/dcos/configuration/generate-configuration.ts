@@ -1,4 +1,4 @@
-import type { Outcome } from '../../../engine/ports/platform.js';
+import type { Outcome } from '../../../engine/contract/platform.js';
 import { addressesIn } from '../../../model/ensemble.js';
 import { type DetachedResult, forgetDetached, runDetached } from '../../../remote/detached.js';
 import { hostLines } from '../../hosts/shell-report.js';

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import type { TaskReading } from '../../../engine/ports/task.js';
+import type { TaskReading } from '../../../engine/contract/task.js';
 import { type Address, addressesIn, describeEnsemble, type Ensemble } from '../../../model/ensemble.js';
 import { masterListIn } from '../agents/agent-host.js';
 import { yamlIn } from '../../yaml-text.js';

@@ -1,4 +1,4 @@
-import type { Task, TaskContext, TaskReading } from '../../../engine/ports/task.js';
+import type { Task, TaskContext, TaskReading } from '../../../engine/contract/task.js';
 import type { Address } from '../../../model/ensemble.js';
 import { quote } from '../../../remote/quote.js';
 import { askHost, type HostAnswer } from '../../hosts/ask-host.js';

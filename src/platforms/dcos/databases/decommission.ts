@@ -1,5 +1,5 @@
-import type { Outcome } from '../../../engine/ports/platform.js';
-import type { Task, TaskContext } from '../../../engine/ports/task.js';
+import type { Outcome } from '../../../engine/contract/platform.js';
+import type { Task, TaskContext } from '../../../engine/contract/task.js';
 import type { Address } from '../../../model/ensemble.js';
 import { detachedUnit, forgetDetached, runDetached } from '../../../remote/detached.js';
 import { quote } from '../../../remote/quote.js';

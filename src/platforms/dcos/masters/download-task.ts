@@ -1,8 +1,8 @@
 // Masters that stay download the packages of their next configuration, before the first server stops.
 
 import * as z from 'zod';
-import type { Outcome } from '../../../engine/ports/platform.js';
-import type { Task, TaskContext } from '../../../engine/ports/task.js';
+import type { Outcome } from '../../../engine/contract/platform.js';
+import type { Task, TaskContext } from '../../../engine/contract/task.js';
 import type { Address } from '../../../model/ensemble.js';
 import { quote } from '../../../remote/quote.js';
 import type { Transport } from '../../../remote/transport.js';

@@ -1,7 +1,7 @@
 import type { Address } from '../../../model/ensemble.js';
 import { mesosReplicas } from '../../../clients/mesos.js';
 import { pause } from '../../../remote/pause.js';
-import type { Outcome } from '../../../engine/ports/platform.js';
+import type { Outcome } from '../../../engine/contract/platform.js';
 import { openPorts } from '../../hosts/open-ports.js';
 import { askHost, type HostReach } from '../../hosts/ask-host.js';
 import { portsScript } from '../../hosts/blocked-ports.js';

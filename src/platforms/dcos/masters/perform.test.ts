@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { sortedEnsemble } from '../../../model/ensemble.js';
 import type { CommandResult, Transport } from '../../../remote/transport.js';
-import type { Action, ActionContext } from '../../../engine/ports/platform.js';
+import type { Action, ActionContext } from '../../../engine/contract/platform.js';
 import type { DcosCluster } from '../cluster-file.js';
 import { performOnMaster } from './perform.js';
 

@@ -6,8 +6,8 @@ import {
   sortedEnsemble,
 } from '../../../model/ensemble.js';
 import type { Transport } from '../../../remote/transport.js';
-import type { TaskOutputs } from '../../../engine/ports/task-data.js';
-import type { Action, ActionContext, Outcome } from '../../../engine/ports/platform.js';
+import type { TaskOutputs } from '../../../engine/contract/task-data.js';
+import type { Action, ActionContext, Outcome } from '../../../engine/contract/platform.js';
 import {
   fenceScript,
   installScript,

@@ -2,7 +2,7 @@ import { type Address, describeEnsemble } from '../../../model/ensemble.js';
 import { askClusterStatus, askConfiguration } from '../../../clients/exhibitor.js';
 import { askMesosMaster, mesosReplicas, type MesosReplicas } from '../../../clients/mesos.js';
 import { observeService } from '../../../clients/zookeeper/observe-service.js';
-import type { TaskContext } from '../../../engine/ports/task.js';
+import type { TaskContext } from '../../../engine/contract/task.js';
 import { mapConcurrent } from '../map-concurrent.js';
 import { askExhibitor, exhibitorLogin } from '../services/exhibitor-access.js';
 import { clusterVersion } from '../versions.js';

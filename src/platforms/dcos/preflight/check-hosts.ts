@@ -1,5 +1,5 @@
 import { type Address, addressesIn, describeEnsemble } from '../../../model/ensemble.js';
-import type { HostFault } from '../../../engine/failures/host-fault.js';
+import type { HostFault } from '../../../engine/contract/host-fault.js';
 import { type ListedPlan, livesUntilRound } from '../agents/agent-rounds.js';
 import { type Agent, agentReach, deadAmong, downIn, readInventory } from '../agents/inventory.js';
 import { countOf, rolloutOf } from '../agents/roll-out.js';

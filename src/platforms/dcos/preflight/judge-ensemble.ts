@@ -10,7 +10,7 @@ import type { ExhibitorConfiguration, ExhibitorServer } from '../../../clients/e
 import type { HttpAnswer } from '../../../clients/http.js';
 import type { MesosMasterReading } from '../../../clients/mesos.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
-import type { HostFault } from '../../../engine/failures/host-fault.js';
+import type { HostFault } from '../../../engine/contract/host-fault.js';
 import { faultsOn } from './findings.js';
 
 /** Answers of one master. */

@@ -1,5 +1,5 @@
 import type { Address } from '../../../model/ensemble.js';
-import type { HostFault } from '../../../engine/failures/host-fault.js';
+import type { HostFault } from '../../../engine/contract/host-fault.js';
 import type { SilentHost } from '../../hosts/ask-host.js';
 import { faultsOn } from './findings.js';
 import type { BootstrapReading, ClockReading, NodeReading } from './read-hosts.js';

@@ -1,4 +1,4 @@
-import type { HostFault } from '../../../engine/failures/host-fault.js';
+import type { HostFault } from '../../../engine/contract/host-fault.js';
 import type { SilentHost } from '../../hosts/ask-host.js';
 import { detectedLater } from '../masters/ip-detect.js';
 import { faultsOn } from './findings.js';

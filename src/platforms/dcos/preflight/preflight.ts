@@ -1,5 +1,5 @@
-import type { Task } from '../../../engine/ports/task.js';
-import { notReady } from '../../../engine/failures/host-fault.js';
+import type { Task } from '../../../engine/contract/task.js';
+import { notReady } from '../../../engine/contract/host-fault.js';
 import type { ListedPlan } from '../agents/agent-rounds.js';
 import { lookForBootstrapAuthority } from '../certificates/bootstrap-authority.js';
 import type { DcosHosts } from '../cluster-file.js';

@@ -4,7 +4,7 @@ import { readFile, rm, writeFile } from 'node:fs/promises';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type BootstrapStandIn, bootstrapStandIn } from '../../../../test/support/dcos/bootstrap-stand-in.js';
 import { testCluster, testTask } from '../../../../test/support/dcos/task-context.js';
-import type { Task } from '../../../engine/ports/task.js';
+import type { Task } from '../../../engine/contract/task.js';
 import { sortedEnsemble } from '../../../model/ensemble.js';
 import { invariant } from '../../../model/invariant.js';
 import { makePlan } from '../../../planner/plan-change.js';

@@ -1,7 +1,7 @@
 // Reads what the operator has changed in `genconf/` since the masters got their configuration.
 
 import { isDeepStrictEqual } from 'node:util';
-import type { HostFault } from '../../../engine/failures/host-fault.js';
+import type { HostFault } from '../../../engine/contract/host-fault.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { NewConfiguration, Plan } from '../../../planner/plan.js';
 import { askHost, type HostReach, textAt } from '../../hosts/ask-host.js';

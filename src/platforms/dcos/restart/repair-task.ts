@@ -1,7 +1,7 @@
 import { askMesosMaster } from '../../../clients/mesos.js';
 import { observeService } from '../../../clients/zookeeper/observe-service.js';
-import { stampOf } from '../../../engine/ports/platform.js';
-import type { Task, TaskContext } from '../../../engine/ports/task.js';
+import { stampOf } from '../../../engine/contract/platform.js';
+import type { Task, TaskContext } from '../../../engine/contract/task.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { ListedStage } from '../agents/agent-rounds.js';
 import type { DcosHosts } from '../cluster-file.js';

@@ -1,4 +1,4 @@
-import type { Action, ActionContext, Outcome } from '../../../engine/ports/platform.js';
+import type { Action, ActionContext, Outcome } from '../../../engine/contract/platform.js';
 import { type Address, describeEnsemble } from '../../../model/ensemble.js';
 import { pause } from '../../../remote/pause.js';
 import { failed } from '../../outcome.js';

@@ -1,8 +1,8 @@
 // The tasks before a stage that restarts masters with another configuration, and before its rollback.
 
-import { notReady } from '../../../engine/failures/host-fault.js';
-import type { Outcome } from '../../../engine/ports/platform.js';
-import type { Task, TaskReading } from '../../../engine/ports/task.js';
+import { notReady } from '../../../engine/contract/host-fault.js';
+import type { Outcome } from '../../../engine/contract/platform.js';
+import type { Task, TaskReading } from '../../../engine/contract/task.js';
 import type { NewConfiguration } from '../../../planner/plan.js';
 import { failed } from '../../outcome.js';
 import type { ListedStage } from '../agents/agent-rounds.js';

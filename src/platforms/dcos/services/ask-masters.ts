@@ -6,7 +6,7 @@ import {
 } from '../../../clients/exhibitor.js';
 import type { HttpAnswer, ServiceOptions } from '../../../clients/http.js';
 import { askMesosMaster, mesosReplicas } from '../../../clients/mesos.js';
-import type { GateMoment } from '../../../engine/ports/platform.js';
+import type { GateMoment } from '../../../engine/contract/platform.js';
 import type { HostReach } from '../../hosts/ask-host.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { clusterVersion } from '../versions.js';

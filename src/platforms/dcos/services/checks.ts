@@ -1,5 +1,5 @@
 import type { Address } from '../../../model/ensemble.js';
-import type { Task } from '../../../engine/ports/task.js';
+import type { Task } from '../../../engine/contract/task.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { mapConcurrent } from '../map-concurrent.js';
 import { clusterVersion } from '../versions.js';

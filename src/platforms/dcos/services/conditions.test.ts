@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { type Ensemble, sortedEnsemble } from '../../../model/ensemble.js';
 import type { MesosMasterReading } from '../../../clients/mesos.js';
-import type { GateMoment } from '../../../engine/ports/platform.js';
+import type { GateMoment } from '../../../engine/contract/platform.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { judgeMasters, type MasterReadings, openGates } from './conditions.js';
 import { dcosVersion, type DcosVersion } from '../versions.js';

@@ -9,8 +9,8 @@ import {
 import type { ExhibitorConfiguration } from '../../../clients/exhibitor.js';
 import type { HttpAnswer } from '../../../clients/http.js';
 import type { MesosMasterReading, MesosReplicas } from '../../../clients/mesos.js';
-import type { Condition } from '../../../engine/gate/expectation.js';
-import type { GateMoment } from '../../../engine/ports/platform.js';
+import type { Condition } from '../../../engine/contract/expectation.js';
+import type { GateMoment } from '../../../engine/contract/platform.js';
 import type { DcosVersion } from '../versions.js';
 import { compact } from '../../compact.js';
 

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { testCluster } from '../../../../test/support/dcos/task-context.js';
 import { sortedEnsemble } from '../../../model/ensemble.js';
 import type { Transport } from '../../../remote/transport.js';
-import type { GateMoment } from '../../../engine/ports/platform.js';
+import type { GateMoment } from '../../../engine/contract/platform.js';
 import { askMasters } from './ask-masters.js';
 import { exhibitorLogin } from './exhibitor-access.js';
 import { mesosAccess } from './mesos-access.js';

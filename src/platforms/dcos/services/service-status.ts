@@ -3,7 +3,7 @@ import { askClusterStatus, askOwnState } from '../../../clients/exhibitor.js';
 import type { AskJson, ServiceOptions } from '../../../clients/http.js';
 import { askMesosAgent } from '../../../clients/mesos-agent.js';
 import { askMesosMaster, type MesosMasterReading } from '../../../clients/mesos.js';
-import type { ServiceStatus } from '../../../engine/observe/service-status.js';
+import type { ServiceStatus } from '../../../engine/contract/service-status.js';
 import type { HostReach } from '../../hosts/ask-host.js';
 import { agentsOfLeader, hasAgents, select } from '../agents/inventory.js';
 import type { DcosHosts } from '../cluster-file.js';

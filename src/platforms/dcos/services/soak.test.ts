@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { testTask } from '../../../../test/support/dcos/task-context.js';
-import type { TaskContext } from '../../../engine/ports/task.js';
+import type { TaskContext } from '../../../engine/contract/task.js';
 import { soakTasks } from './soak.js';
 
 describe('the soak', () => {

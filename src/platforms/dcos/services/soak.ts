@@ -1,4 +1,4 @@
-import type { Task } from '../../../engine/ports/task.js';
+import type { Task } from '../../../engine/contract/task.js';
 import { durationText } from '../wait-until-ready.js';
 
 /** A resumed run repeats one piece at most. */

@@ -1,6 +1,6 @@
 import * as z from 'zod';
-import type { RunTasks, Task, TaskContext } from '../../../engine/ports/task.js';
-import type { Backup } from '../../../engine/ports/task-data.js';
+import type { RunTasks, Task, TaskContext } from '../../../engine/contract/task.js';
+import type { Backup } from '../../../engine/contract/task-data.js';
 import type { Address } from '../../../model/ensemble.js';
 import { invariant } from '../../../model/invariant.js';
 import { countWords } from '../../../model/wording.js';

@@ -3,8 +3,8 @@ import {
   formerWords,
   outgoingMembers,
   readingWords,
-} from '../../../engine/ports/connected-clients.js';
-import type { RunTasks, Task } from '../../../engine/ports/task.js';
+} from '../../../engine/contract/connected-clients.js';
+import type { RunTasks, Task } from '../../../engine/contract/task.js';
 import { type Ensemble, idOf } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import type { Plan } from '../../../planner/plan.js';

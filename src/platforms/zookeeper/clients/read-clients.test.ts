@@ -13,7 +13,7 @@ import {
   type ClientsReading,
   formerWords,
   readingWords,
-} from '../../../engine/ports/connected-clients.js';
+} from '../../../engine/contract/connected-clients.js';
 import { localTransport } from '../../../remote/local.js';
 import type { ClusterHosts } from '../cluster-file.js';
 import { clientsTasks } from './clients-tasks.js';

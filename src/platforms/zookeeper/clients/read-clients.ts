@@ -3,7 +3,7 @@
 import { isIPv4 } from 'node:net';
 import * as z from 'zod';
 import { isOwnPort } from '../../../clients/connector.js';
-import { type ClientsReading, clientsByAddress } from '../../../engine/ports/connected-clients.js';
+import { type ClientsReading, clientsByAddress } from '../../../engine/contract/connected-clients.js';
 import type { Address } from '../../../model/ensemble.js';
 import { printed, readServer } from '../../hosts/ask-host.js';
 import type { ClusterHosts } from '../cluster-file.js';

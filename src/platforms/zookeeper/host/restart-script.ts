@@ -1,6 +1,6 @@
 // The part of an action's script that restarts a member with the work of the operator.
 
-import type { Action } from '../../../engine/ports/platform.js';
+import type { Action } from '../../../engine/contract/platform.js';
 import { trustsEmptyKey } from '../../../model/change/release-notes.js';
 import { versionPlaceholder } from '../../../model/change/upgrade.js';
 import { quote } from '../../../remote/quote.js';

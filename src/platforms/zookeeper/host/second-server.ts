@@ -1,7 +1,7 @@
 // The seed of a member that runs until it is rebuilt: a second server on its host, with other ports and folders.
 
 import { bracketed, syntaxOf } from '../../../clients/zookeeper/server-value.js';
-import type { SeedAction } from '../../../engine/ports/platform.js';
+import type { SeedAction } from '../../../engine/contract/platform.js';
 import { quote } from '../../../remote/quote.js';
 import { type Cluster, syncTimeMs } from '../cluster-file.js';
 import { asAccount, secondServerOption } from '../discover/find-server.js';

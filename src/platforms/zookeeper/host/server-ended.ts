@@ -1,7 +1,7 @@
 // Notices a server that ends after its start, so that a gate does not wait for it until its limit.
 
-import type { Condition } from '../../../engine/gate/expectation.js';
-import type { GateMoment } from '../../../engine/ports/platform.js';
+import type { Condition } from '../../../engine/contract/expectation.js';
+import type { GateMoment } from '../../../engine/contract/platform.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { ClusterHosts } from '../cluster-file.js';
 import { observeHost } from './observe-host.js';

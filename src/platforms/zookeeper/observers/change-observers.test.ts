@@ -6,7 +6,7 @@ import { type Ending, type Trial, trialsFolder } from '../../../../test/support/
 import { edits, planFrom, zookeeperRequest } from '../../../../test/support/run-model/plan-request.js';
 import type { Edits } from '../../../model/change/edits.js';
 import { type Address, describeEnsemble, type Member } from '../../../model/ensemble.js';
-import type { Platform } from '../../../engine/ports/platform.js';
+import type { Platform } from '../../../engine/contract/platform.js';
 import { changesObservers, tasksAfterStage, tasksBeforeStage } from './change-observers.js';
 
 const trials = trialsFolder();

@@ -1,6 +1,6 @@
 import { type Ensemble, idOf } from '../../../model/ensemble.js';
-import type { ListedObserver } from '../../../engine/ports/observer.js';
-import type { Outcome } from '../../../engine/ports/platform.js';
+import type { ListedObserver } from '../../../engine/contract/observer.js';
+import type { Outcome } from '../../../engine/contract/platform.js';
 import { pause } from '../../../remote/pause.js';
 import { withLimit } from '../../../time/limit.js';
 import { failed } from '../../outcome.js';

@@ -1,6 +1,6 @@
 import type { Address, Ensemble } from '../../../model/ensemble.js';
 import { idOf } from '../../../model/ensemble.js';
-import type { ListedObserver } from '../../../engine/ports/observer.js';
+import type { ListedObserver } from '../../../engine/contract/observer.js';
 import type { Cluster } from '../cluster-file.js';
 import { withRole } from '../server-list/seed-files.js';
 import { type NewMemberFiles, type ServerFiles, withList } from '../server-list/server-files.js';

@@ -2,9 +2,9 @@
 
 import { missingFrom } from '../../../model/change.js';
 import { type Address, idOf, sameEnsemble } from '../../../model/ensemble.js';
-import type { KnownObserver, ListedObserver } from '../../../engine/ports/observer.js';
-import type { Platform } from '../../../engine/ports/platform.js';
-import type { Task, TaskContext, TaskReading } from '../../../engine/ports/task.js';
+import type { KnownObserver, ListedObserver } from '../../../engine/contract/observer.js';
+import type { Platform } from '../../../engine/contract/platform.js';
+import type { Task, TaskContext, TaskReading } from '../../../engine/contract/task.js';
 import type { ObserverChange, Plan, Stage } from '../../../planner/plan.js';
 import { observerListWords, observerWords } from '../../../planner/wording.js';
 import { readObserver } from './read-observer.js';

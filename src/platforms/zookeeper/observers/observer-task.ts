@@ -1,7 +1,7 @@
 import { type Address, idOf, sameEnsemble } from '../../../model/ensemble.js';
 import type { Transport } from '../../../remote/transport.js';
-import type { RunTasks, Task } from '../../../engine/ports/task.js';
-import type { KnownObserver } from '../../../engine/ports/observer.js';
+import type { RunTasks, Task } from '../../../engine/contract/task.js';
+import type { KnownObserver } from '../../../engine/contract/observer.js';
 import type { Plan, Stage } from '../../../planner/plan.js';
 import type { Cluster } from '../cluster-file.js';
 import { hostView } from '../host/host-view.js';
@@ -9,8 +9,8 @@ import { zookeeperPlatform } from '../platform.js';
 import { changesObservers, tasksAfterStage, tasksBeforeStage } from './change-observers.js';
 import { restartObserverTask } from './restart-observer.js';
 import { updateObserverTask } from './update-observer.js';
-import type { HostFault } from '../../../engine/failures/host-fault.js';
-import type { Platform } from '../../../engine/ports/platform.js';
+import type { HostFault } from '../../../engine/contract/host-fault.js';
+import type { Platform } from '../../../engine/contract/platform.js';
 
 /**
  * The tasks of an ensemble with observers. After each stage that changes the server list, the observers get it one after the

@@ -1,7 +1,7 @@
-import { type HostFault, otherVersionFault } from '../../../engine/failures/host-fault.js';
-import type { KnownObserver } from '../../../engine/ports/observer.js';
-import { type Platform, stampOf } from '../../../engine/ports/platform.js';
-import type { Task } from '../../../engine/ports/task.js';
+import { type HostFault, otherVersionFault } from '../../../engine/contract/host-fault.js';
+import type { KnownObserver } from '../../../engine/contract/observer.js';
+import { type Platform, stampOf } from '../../../engine/contract/platform.js';
+import type { Task } from '../../../engine/contract/task.js';
 import type { Stage } from '../../../planner/plan.js';
 import { failed } from '../../outcome.js';
 import { readObserver, waitUntilServes } from './read-observer.js';

@@ -1,7 +1,7 @@
 import type { Stage } from '../../../planner/plan.js';
-import type { Task, TaskContext, TaskReading } from '../../../engine/ports/task.js';
-import type { KnownObserver } from '../../../engine/ports/observer.js';
-import type { Outcome, Platform } from '../../../engine/ports/platform.js';
+import type { Task, TaskContext, TaskReading } from '../../../engine/contract/task.js';
+import type { KnownObserver } from '../../../engine/contract/observer.js';
+import type { Outcome, Platform } from '../../../engine/contract/platform.js';
 import { type ObserverReading, readObserver, waitUntilServes } from './read-observer.js';
 
 /** The part of a stage that observers need. */

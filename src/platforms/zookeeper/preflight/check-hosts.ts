@@ -1,9 +1,9 @@
 import { type Address, idOf } from '../../../model/ensemble.js';
-import type { HostFault } from '../../../engine/failures/host-fault.js';
+import type { HostFault } from '../../../engine/contract/host-fault.js';
 import { otherUse } from '../../../engine/observe/other-ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
-import type { KnownObserver } from '../../../engine/ports/observer.js';
-import type { PlannedSteps } from '../../../engine/ports/platform.js';
+import type { KnownObserver } from '../../../engine/contract/observer.js';
+import type { PlannedSteps } from '../../../engine/contract/platform.js';
 import { openPorts } from '../../hosts/open-ports.js';
 import type { Cluster, ClusterHosts } from '../cluster-file.js';
 import { credentialsFor } from '../credentials.js';

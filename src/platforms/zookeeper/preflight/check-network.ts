@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
-import type { HostFault } from '../../../engine/failures/host-fault.js';
-import type { PlannedSteps } from '../../../engine/ports/platform.js';
+import type { HostFault } from '../../../engine/contract/host-fault.js';
+import type { PlannedSteps } from '../../../engine/contract/platform.js';
 import { pause } from '../../../remote/pause.js';
 import { networkFault, obstacleOn, type Way } from '../../hosts/blocked-ports.js';
 import type { Cluster, ClusterHosts } from '../cluster-file.js';

@@ -3,9 +3,9 @@
 import { join } from 'node:path';
 import { tlsRemedy } from '../../../clients/zookeeper/observe-service.js';
 import { type Address, describeEnsemble, type Ensemble } from '../../../model/ensemble.js';
-import type { HostFault } from '../../../engine/failures/host-fault.js';
+import type { HostFault } from '../../../engine/contract/host-fault.js';
 import { acceptsListedHostsOnly } from '../host/observe-host.js';
-import type { PlannedSteps } from '../../../engine/ports/platform.js';
+import type { PlannedSteps } from '../../../engine/contract/platform.js';
 import type { Cluster } from '../cluster-file.js';
 import { type HostView, hostListed, hostView } from '../host/host-view.js';
 import { plainPort } from '../discover/found-member.js';

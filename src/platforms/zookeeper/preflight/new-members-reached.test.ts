@@ -6,7 +6,7 @@ import { networkInterfaces } from 'node:os';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { clusterOf } from '../../../../test/support/zookeeper/plain-cluster.js';
 import { freePort } from '../../../../test/support/zookeeper/ssh-server.js';
-import type { Condition } from '../../../engine/gate/expectation.js';
+import type { Condition } from '../../../engine/contract/expectation.js';
 import { localTransport } from '../../../remote/local.js';
 import type { Transport } from '../../../remote/transport.js';
 import { openPorts } from '../../hosts/open-ports.js';

@@ -3,8 +3,8 @@
 import { isLoopback } from '../../../model/address.js';
 import type { Address } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
-import type { Condition } from '../../../engine/gate/expectation.js';
-import type { GateMoment } from '../../../engine/ports/platform.js';
+import type { Condition } from '../../../engine/contract/expectation.js';
+import type { GateMoment } from '../../../engine/contract/platform.js';
 import { pause } from '../../../remote/pause.js';
 import { quote } from '../../../remote/quote.js';
 import { askHost } from '../../hosts/ask-host.js';

@@ -1,11 +1,11 @@
 import * as z from 'zod';
 import { quote } from '../../../remote/quote.js';
-import type { HostUnknown } from '../../../engine/ports/platform.js';
+import type { HostUnknown } from '../../../engine/contract/platform.js';
 import { type HostReach, type KnownHost, printed, readServer } from '../../hosts/ask-host.js';
 import { bootFiles, findBoot, startLines } from '../discover/after-reboot.js';
 import { hostFunctions, type HostView, systemdUnit } from '../host/host-view.js';
 import { formatList } from '../../../model/wording.js';
-import type { HostFault } from '../../../engine/failures/host-fault.js';
+import type { HostFault } from '../../../engine/contract/host-fault.js';
 
 const names = printed.text.transform((text) => text.split('|').filter((name) => name !== ''));
 

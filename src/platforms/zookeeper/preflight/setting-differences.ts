@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { isLoopback } from '../../../model/address.js';
 import { formatList } from '../../../model/wording.js';
-import type { HostFault } from '../../../engine/failures/host-fault.js';
+import type { HostFault } from '../../../engine/contract/host-fault.js';
 import type { Cluster } from '../cluster-file.js';
 import { acceptsHosts } from '../contradictions.js';
 import type { HostView } from '../host/host-view.js';

@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import { quote } from '../../../remote/quote.js';
-import type { HostFault } from '../../../engine/failures/host-fault.js';
+import type { HostFault } from '../../../engine/contract/host-fault.js';
 import { printed, readServer } from '../../hosts/ask-host.js';
 import type { ClusterHosts } from '../cluster-file.js';
 import { hostFunctions, type HostView } from '../host/host-view.js';

@@ -16,7 +16,7 @@ import { parseServerValue, type ServerValue } from '../../../clients/zookeeper/s
 import { type Connection, withConnection } from '../../../clients/zookeeper/connection.js';
 import { pause } from '../../../remote/pause.js';
 import { ZooKeeperError } from '../../../clients/zookeeper/error.js';
-import type { Action, ListAction, Outcome } from '../../../engine/ports/platform.js';
+import type { Action, ListAction, Outcome } from '../../../engine/contract/platform.js';
 import { withLimit } from '../../../time/limit.js';
 import type { Cluster } from '../cluster-file.js';
 import { credentialsFor, credentialsVariable } from '../credentials.js';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { actionContext } from '../../../../test/support/zookeeper/action-context.js';
 import { fakeCluster, observed, put, runningMember } from '../../../../test/support/zookeeper/fake-host.js';
-import type { Action, Outcome, Platform } from '../../../engine/ports/platform.js';
+import type { Action, Outcome, Platform } from '../../../engine/contract/platform.js';
 import { localTransport } from '../../../remote/local.js';
 import { zookeeperPlatform } from '../platform.js';
 

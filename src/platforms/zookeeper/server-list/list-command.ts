@@ -1,5 +1,5 @@
 import { type Address, describeEnsemble, sameEnsemble } from '../../../model/ensemble.js';
-import type { Outcome } from '../../../engine/ports/platform.js';
+import type { Outcome } from '../../../engine/contract/platform.js';
 import { bracketed } from '../../../clients/zookeeper/server-value.js';
 import { runProgram } from '../../../remote/run-program.js';
 import { askHost } from '../../hosts/ask-host.js';

@@ -1,5 +1,5 @@
 import { bracketed } from '../../../clients/zookeeper/server-value.js';
-import type { RunTasks, Task } from '../../../engine/ports/task.js';
+import type { RunTasks, Task } from '../../../engine/contract/task.js';
 import {
   type Address,
   describeEnsemble,

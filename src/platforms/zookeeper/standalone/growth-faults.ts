@@ -2,8 +2,8 @@
 
 import * as z from 'zod';
 import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
-import type { HostFault } from '../../../engine/failures/host-fault.js';
-import type { PlannedSteps } from '../../../engine/ports/platform.js';
+import type { HostFault } from '../../../engine/contract/host-fault.js';
+import type { PlannedSteps } from '../../../engine/contract/platform.js';
 import { isLoopback } from '../../../model/address.js';
 import { quote } from '../../../remote/quote.js';
 import { printed, readServer } from '../../hosts/ask-host.js';

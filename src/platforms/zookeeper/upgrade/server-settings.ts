@@ -1,6 +1,6 @@
 // The settings of a server that is upgraded.
 
-import type { Action } from '../../../engine/ports/platform.js';
+import type { Action } from '../../../engine/contract/platform.js';
 import { formerDefaults } from '../../../model/change/release-notes.js';
 import type { ClusterHosts } from '../cluster-file.js';
 import type { HostView } from '../host/host-view.js';

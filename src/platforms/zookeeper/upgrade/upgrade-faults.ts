@@ -1,8 +1,8 @@
 // Finds what would keep a server from starting with a new version, while every member still serves.
 
 import * as z from 'zod';
-import type { HostFault } from '../../../engine/failures/host-fault.js';
-import type { PlannedSteps } from '../../../engine/ports/platform.js';
+import type { HostFault } from '../../../engine/contract/host-fault.js';
+import type { PlannedSteps } from '../../../engine/contract/platform.js';
 import { adminPlaceIn } from '../../../clients/zookeeper/admin-server.js';
 import { formerDefaults, trustsEmptyKey } from '../../../model/change/release-notes.js';
 import { compareVersions, crosses, needsSnapshotSince } from '../../../model/change/upgrade.js';

@@ -31,7 +31,7 @@ import {
   WireFormatError,
 } from '../../../../src/clients/zookeeper/jute.js';
 import { parseConfiguration } from '../../../../src/clients/zookeeper/reconfigure.js';
-import { lockHolderSchema } from '../../../../src/engine/ports/cluster-lock.js';
+import { lockHolderSchema } from '../../../../src/engine/contract/cluster-lock.js';
 import { jsonIn } from '../../../../src/platforms/json-text.js';
 import { answering, linesOf, type Parser, refusing } from '../parser.js';
 import { serverSends } from './wire.js';
