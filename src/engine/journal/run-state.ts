@@ -177,3 +177,32 @@ function lastSteps(state: RunState): readonly StepState[] {
     .flatMap((stage) => stage.steps);
   return [...new Map(steps.map((step) => [step.step.host, step])).values()];
 }
+
+/** Whether `succession rollback` has turned the run around. It then only undoes the stage `undoes`. */
+export function isRollback({ undoes }: Pick<RunState, 'undoes'>): boolean {
+  return undoes !== null;
+}
+
+/** Whether the gate before the first step of `stage` has passed. */
+export function hasBegun(state: RunState, stage: Stage): boolean {
+  return state.stages.some((begun) => begun.number === stage.number);
+}
+
+/** The id of the next step of `stage`. Steps are numbered as they are taken: `2.3` is the third of stage 2. */
+export function nextStepId(state: RunState, stage: Stage): string {
+  const taken = state.stages.find((begun) => begun.number === stage.number)?.steps.length ?? 0;
+  return `${stage.number}.${taken + 1}`;
+}
+
+/** The hosts that start again from an empty disk in `stage`, because their data differed from the others'. */
+export function reseedsOf(state: RunState, stage: Stage): readonly Address[] {
+  return state.reseeds.filter((reseed) => reseed.stage === stage.number).map((reseed) => reseed.host);
+}
+
+/**
+ * Whether a step of `stage` may leave the ensemble without a quorum. The operator has agreed to an outage only
+ * in the stages for which the plan shows one. A rollback always may: a half-changed ensemble would be worse.
+ */
+export function acceptsOutage(state: RunState, { fullStop, steps }: Stage): boolean {
+  return fullStop || steps.some((planned) => planned.failureTolerance < 0) || isRollback(state);
+}

@@ -8,7 +8,7 @@ import { decisionPlaceWords } from '../journal/event-wording.js';
 import { lostWhileWaiting } from './verify-writes.js';
 import type { EngineHost, RunEnd } from '../run/run.js';
 import { observeServices } from '../observe/cluster-snapshot.js';
-import { nextStepId } from '../loop/take-step.js';
+import { nextStepId } from '../journal/run-state.js';
 
 /** A rollback needs no approval: an incomplete state would be worse. */
 export function stageApproval(host: EngineHost, stage: Stage): Promise<ApprovalEnd> {
