@@ -19,6 +19,33 @@ export interface UsualTasks {
   readonly afterRun: readonly PlannedTask[];
 }
 
+/** What a platform can do. Each capability decides one thing, so a platform can have any combination. */
+export interface Capabilities {
+  /** A new member can copy the data as an unlisted observer, before another server stops. */
+  readonly seeds: boolean;
+  /** The ensemble can have observers. */
+  readonly observers: boolean;
+  /** `--upgrade-to` can install another version of ZooKeeper. */
+  readonly upgrade: boolean;
+  /** A restart can change `zoo.cfg` (`--set`) and run the operator's command (`--while-stopped`). */
+  readonly restartOptions: boolean;
+  /** A restart can roll out a configuration that the platform generates, as DC/OS does from `config.yaml`. */
+  readonly configurationRollOut: boolean;
+  /**
+   * A member that has the new server list can get the old one back within the stage. DC/OS can't do that:
+   * it installs only its newest configuration.
+   */
+  readonly revertServerList: boolean;
+  /** The operator can edit server lists by hand, so messages can advise it. On DC/OS, Exhibitor writes them. */
+  readonly editableServerList: boolean;
+  /** Its clusters can run a plan that was made for another platform, as a test of that plan. */
+  readonly foreignPlans: boolean;
+  /** A rehearsal on plain servers shows how long the steps take on this platform. */
+  readonly rehearsalTimes: boolean;
+  /** The time limits of a run. They are `extended` if software of the platform starts ZooKeeper with a delay. */
+  readonly limits: 'standard' | 'extended';
+}
+
 /** Plain data without functions: the dashboard receives it as JSON. */
 export interface PlatformTraits {
   /** As in plans, cluster files and `--platform`. */
@@ -40,6 +67,7 @@ export interface PlatformTraits {
    * exist, and rehearsals on plain servers do not show how long a step takes.
    */
   readonly supervised: boolean;
+  readonly capabilities: Capabilities;
   /** How long a step takes with its gate, in ms, if no earlier run measured it. */
   readonly stepMs: Readonly<Record<StepKind, number>>;
   /** How much longer a gate takes after an election, in ms. Absent: it is small beside `stepMs`. */

@@ -15,6 +15,18 @@ export const dcosTraits: PlatformTraits = {
   // DC/OS 1.9.
   zookeeper: '3.4.8',
   supervised: true,
+  capabilities: {
+    seeds: false,
+    observers: false,
+    upgrade: false,
+    restartOptions: false,
+    configurationRollOut: true,
+    revertServerList: false,
+    editableServerList: false,
+    foreignPlans: false,
+    rehearsalTimes: false,
+    limits: 'extended',
+  },
   // Scripts restart all services of a host, Exhibitor checks every 30 s, and an install unpacks all packages.
   stepMs: {
     // DC/OS has no seeds.

@@ -11,6 +11,18 @@ export const zookeeperTraits: PlatformTraits = {
   replicated: ['zookeeper'],
   zookeeper: '3.8',
   supervised: false,
+  capabilities: {
+    seeds: true,
+    observers: true,
+    upgrade: true,
+    restartOptions: true,
+    configurationRollOut: false,
+    revertServerList: true,
+    editableServerList: true,
+    foreignPlans: true,
+    rehearsalTimes: true,
+    limits: 'standard',
+  },
   // The script, the start of Java and the way back into the ensemble, as in our own runs with few data.
   stepMs: {
     seed: 6000,
