@@ -1,5 +1,6 @@
 import { type Address, idOf } from '../../../model/ensemble.js';
 import type { HostFault } from '../../../engine/contract/host-fault.js';
+import { asProblem } from '../../../engine/contract/host-problem.js';
 import { otherUse } from '../../../engine/observe/other-ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import type { KnownObserver } from '../../../engine/contract/observer.js';
@@ -72,7 +73,7 @@ export async function checkPlannedHosts(
     ...(await credentialsFaults(cluster, plan)),
     ...commandFaults(cluster, planned),
     ...readiness,
-    ...upgrade,
+    ...upgrade.map((one): HostFault => (asProblem(one).kind === 'hint' ? { ...one, isHint: true } : one)),
     ...growth,
   ];
   // A member that runs until it is rebuilt is a part of the ensemble.

@@ -1,0 +1,101 @@
+// What is wrong on a host, and what follows from that for a run.
+
+import type { Failure } from './failure.js';
+import type { HostFault } from './host-fault.js';
+
+/** One thing that the operator must correct before the run, or should know. */
+export interface HostProblem {
+  /**
+   * - `fault`: the cluster is not as the plan assumes, so the run is refused.
+   * - `new-member-fault`: only a new member, or a connection to one, is not ready. The plan stays valid,
+   *   and the run can begin after the correction.
+   * - `hint`: the run can begin without a correction.
+   */
+  readonly kind: 'fault' | 'new-member-fault' | 'hint';
+  /** An address, or what else has the problem: `the cluster file`, `etcd`. */
+  readonly host: string;
+  /** What was found. It becomes a line of {@link Failure.seen}. */
+  readonly seen: string;
+  /** What the operator can do, as an instruction. */
+  readonly remedy: string;
+}
+
+/** A problem that keeps the run from beginning. */
+export function hostFault(host: string, seen: string, remedy: string): HostProblem {
+  return { kind: 'fault', host, seen, remedy };
+}
+
+/** A problem that the operator only needs to know. */
+export function hostHint(host: string, seen: string, remedy: string): HostProblem {
+  return { kind: 'hint', host, seen, remedy };
+}
+
+/** The same problem, for a host that is no part of the ensemble yet. A hint stays a hint. */
+export function ofNewMember(problem: HostProblem): HostProblem {
+  return problem.kind === 'fault' ? { ...problem, kind: 'new-member-fault' } : problem;
+}
+
+/** The server on `host` came back from its upgrade with `version` instead of `expected`. */
+export function otherVersionFault(host: string, version: string, expected: string): HostProblem {
+  return hostFault(
+    host,
+    `${host} runs ZooKeeper ${version} after its restart, not ${expected}`,
+    `find out why the service on ${host} starts another version, then resume: the run repeats the command`,
+  );
+}
+
+/** A value that was read from hosts, or the problem that prevented it. */
+export type OrProblem<Value> =
+  | { readonly kind: 'ok'; readonly value: Value }
+  | { readonly kind: 'problem'; readonly problem: HostProblem };
+
+/** The successful {@link OrProblem}. */
+export function ok<Value>(value: Value): OrProblem<Value> {
+  return { kind: 'ok', value };
+}
+
+/** The failed {@link OrProblem}, with a {@link hostFault}. */
+export function notOk(host: string, seen: string, remedy: string): OrProblem<never> {
+  return { kind: 'problem', problem: hostFault(host, seen, remedy) };
+}
+
+/** What a list of problems means for a run. */
+export interface Readiness {
+  /** `new-members-not-ready`: there are faults, and each of them is a `new-member-fault`. */
+  readonly kind: 'ready' | 'new-members-not-ready' | 'not-ready';
+  /** All problems but the hints, in their order. */
+  readonly faults: readonly HostProblem[];
+  readonly hints: readonly HostProblem[];
+}
+
+/** Whether a run can begin with these problems. */
+export function readinessOf(found: readonly (HostProblem | HostFault)[]): Readiness {
+  const problems = found.map(asProblem);
+  const faults = problems.filter(({ kind }) => kind !== 'hint');
+  const hints = problems.filter(({ kind }) => kind === 'hint');
+  if (faults.length === 0) return { kind: 'ready', faults, hints };
+  const isEnsembleReady = faults.every(({ kind }) => kind === 'new-member-fault');
+  return { kind: isEnsembleReady ? 'new-members-not-ready' : 'not-ready', faults, hints };
+}
+
+/** Accepts a problem in either shape. */
+export function asProblem(found: HostProblem | HostFault): HostProblem {
+  if ('kind' in found) return found;
+  const { host, seen, remedy, isHint, isOfNewMember } = found;
+  return { kind: isHint ? 'hint' : isOfNewMember ? 'new-member-fault' : 'fault', host, seen, remedy };
+}
+
+/** The failure that names every fault. `expected`: what a ready cluster shows. */
+export function notReady(faults: readonly (HostProblem | HostFault)[], expected: string): Failure {
+  const linesOf = (key: 'seen' | 'remedy'): readonly string[] => [
+    ...new Set(faults.map((fault) => `${fault.host}: ${fault[key]}`)),
+  ];
+  return {
+    code: 'preflight',
+    responsible: 'operator',
+    message: `the cluster is not ready: ${faults.length === 1 ? 'one thing is' : `${faults.length} things are`} wrong`,
+    seen: linesOf('seen'),
+    expected,
+    next: linesOf('remedy'),
+  };
+}

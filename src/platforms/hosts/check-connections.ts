@@ -1,0 +1,73 @@
+// Finds a firewall or a missing name between new members and the running ones, before any member stops.
+
+import { hostFault, hostHint, type HostProblem } from '../../engine/contract/host-problem.js';
+import type { Address } from '../../model/ensemble.js';
+import type { HostReach } from './ask-host.js';
+import { type Obstacle, obstacleOn, obstacleText, type Way } from './blocked-ports.js';
+
+/** One direction between two hosts, with the addresses that plans use. */
+export interface Direction {
+  readonly from: Address;
+  readonly to: Address;
+}
+
+/** What a platform needs in one direction. */
+export interface NeededConnection {
+  readonly path: Way;
+  readonly ports: readonly number[];
+  /** The remedy if a firewall blocks one of `ports`. */
+  readonly firewallRemedy: string;
+}
+
+/** A new member, and the running members that will be in one ensemble with it. */
+export interface NewMemberPeers {
+  readonly added: Address;
+  readonly peers: readonly Address[];
+}
+
+/**
+ * Tries both directions between each new member and each of its peers, all at the same time. `needs` gets
+ * a direction and whether it leads to the new member, where no server listens yet.
+ */
+export async function checkConnections(
+  hosts: HostReach,
+  newMembers: readonly NewMemberPeers[],
+  needs: (direction: Direction, isToNewMember: boolean) => NeededConnection,
+  sleep: (ms: number, signal: AbortSignal) => Promise<void>,
+): Promise<readonly HostProblem[]> {
+  const tryDirection = async (
+    direction: Direction,
+    isToNewMember: boolean,
+  ): Promise<readonly HostProblem[]> => {
+    const { path, ports, firewallRemedy } = needs(direction, isToNewMember);
+    return connectionProblems(direction, await obstacleOn(hosts, path, ports, sleep), firewallRemedy);
+  };
+  const attempts = newMembers.flatMap(({ added, peers }) =>
+    peers
+      .filter((peer) => peer !== added)
+      .flatMap((peer) => [
+        tryDirection({ from: added, to: peer }, false),
+        tryDirection({ from: peer, to: added }, true),
+      ]),
+  );
+  return (await Promise.all(attempts)).flat();
+}
+
+/** What `obstacle` means for the host `from`: nothing, one fault, or one hint if the host can't measure. */
+export function connectionProblems(
+  { from, to }: Direction,
+  obstacle: Obstacle,
+  firewallRemedy: string,
+): readonly HostProblem[] {
+  const seen = obstacleText(obstacle, to);
+  switch (obstacle.kind) {
+    case 'none':
+      return [];
+    case 'blocked':
+      return [hostFault(from, seen, firewallRemedy)];
+    case 'unresolved':
+      return [hostFault(from, seen, `add ${to} to DNS, or to /etc/hosts on ${from}`)];
+    case 'unknown':
+      return [hostHint(from, seen, 'check by hand that no firewall blocks it')];
+  }
+}
