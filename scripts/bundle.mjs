@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { build } from 'esbuild';
 import { root } from './checkout.mjs';
+import { inlineShell } from './inline-shell.mjs';
 
 /** esbuild needs the name of a folder, although it writes nothing here. */
 const outdir = join(root, 'dist');
@@ -90,7 +91,7 @@ function bundlePrograms(commit) {
     bundle: true,
     // A command loads only its own part. Names stay, so that stack traces can be read.
     splitting: true,
-    plugins: [sharing],
+    plugins: [sharing, inlineShell],
     chunkNames: '[name]-[hash]',
     format: 'esm',
     platform: 'node',

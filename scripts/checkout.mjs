@@ -17,6 +17,7 @@ const sourceFiles = [
   'tsconfig.base.json',
   'scripts/build.mjs',
   'scripts/bundle.mjs',
+  'scripts/inline-shell.mjs',
 ];
 
 /**

@@ -1,6 +1,9 @@
 // The shell scripts that start, find, await and remove a detached action on its host.
 
 import { base64, quote } from './quote.js';
+import { shellFile, shellScript } from './shell-file.js';
+
+const activeUnits = shellFile(new URL('./shell/active-units.sh', import.meta.url));
 
 /** Holds one folder for each unit, readable by root only. */
 export const stateRoot = '/var/lib/succession';
@@ -109,7 +112,4 @@ echo state=gone
 }
 
 /** Prints the names of all detached actions that run, one a line. */
-export const activeUnitsScript = `text=$(systemctl list-units --all --no-legend --no-pager --plain 'succession-*.service' 2>&1) ||
-  { echo "$text" >&2; exit 20; }
-printf '%s\\n' "$text" | grep -E ' (running|start|stop[a-z-]*) ' | grep -o 'succession-[^ ]*[.]service' || true
-`;
+export const activeUnitsScript = shellScript(activeUnits({}));

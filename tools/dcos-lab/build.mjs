@@ -3,6 +3,7 @@
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { build } from 'esbuild';
+import { inlineShell } from '../../scripts/inline-shell.mjs';
 
 const folder = import.meta.dirname;
 const standIns = (await readdir(join(folder, 'stand-ins')))
@@ -18,6 +19,7 @@ const bundle = (entryPoints, packages) =>
     outdir: 'dist',
     outExtension: { '.js': '.mjs' },
     bundle: true,
+    plugins: [inlineShell],
     write: false,
     platform: 'node',
     format: 'esm',

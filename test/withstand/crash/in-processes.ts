@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Duplex } from 'node:stream';
 import { build } from 'esbuild';
+import { inlineShell } from '../../../scripts/inline-shell.mjs';
 import { Crash } from '../../support/run-model/model-platform.js';
 import type { Ending, Trial } from '../../support/run-model/model-run.js';
 import type { Order } from './engine-process.js';
@@ -14,7 +15,7 @@ import type { Order } from './engine-process.js';
 export async function bundleEngine(folder: string): Promise<string> {
   const entryPoints = [join(import.meta.dirname, 'engine-process.ts')];
   const output = { outdir: folder, outExtension: { '.js': '.mjs' }, format: 'esm', splitting: true } as const;
-  await build({ entryPoints, ...output, bundle: true, platform: 'node' });
+  await build({ entryPoints, ...output, bundle: true, platform: 'node', plugins: [inlineShell] });
   return join(folder, 'engine-process.mjs');
 }
 

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { build } from 'esbuild';
+import { inlineShell } from '../../../scripts/inline-shell.mjs';
 import type { Order, Tally } from './worker.js';
 
 /** For one input. Most take less than a millisecond. */
@@ -43,6 +44,7 @@ export async function limitedThread(entry: string): Promise<LimitedThread> {
     entryPoints: [join(import.meta.dirname, entry)],
     outfile,
     banner: { js },
+    plugins: [inlineShell],
     define,
   });
   const progress = new Int32Array(new SharedArrayBuffer(4));

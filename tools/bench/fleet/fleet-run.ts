@@ -7,6 +7,7 @@ import { dirname, join } from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
+import { inlineShell } from '../../../scripts/inline-shell.mjs';
 import { foldJournal } from '../../../src/engine/journal/fold-journal.js';
 import { Journal } from '../../../src/engine/journal/journal.js';
 import { readJournal } from '../../../src/engine/journal/read-journal.js';
@@ -79,6 +80,7 @@ export async function prepareRound(fleet: Fleet, keys: object, work?: string) {
     outdir: dirname(program),
     outExtension: { '.js': '.mjs' },
     bundle: true,
+    plugins: [inlineShell],
     // As in the product: the code of other platforms is not loaded.
     splitting: true,
     platform: 'node',
