@@ -7,12 +7,15 @@ import { Duplex } from 'node:stream';
  * Why there is no connection.
  *
  * - `refused`: no program listens on the port.
+ * - `unconfirmed-refusal`: the port refused a connection, but SSH could not confirm that from the host itself.
+ *   A firewall can have sent the refusal. `whyUnconfirmed` says what SSH could not try.
  * - `silent`: the host or its port does not answer.
  * - `no-path`: the tunnel to the host is broken or forbidden. This says nothing about the host or its server.
  */
 export type NoLink =
   | { readonly kind: 'silent'; readonly reason: string }
   | { readonly kind: 'no-path'; readonly reason: string }
+  | { readonly kind: 'unconfirmed-refusal'; readonly reason: string; readonly whyUnconfirmed: string }
   /** `noTunnel`: why the host itself could not be asked. Then the refusal can also come from a firewall. */
   | { readonly kind: 'refused'; readonly reason: string; readonly noTunnel?: string };
 

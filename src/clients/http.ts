@@ -122,6 +122,8 @@ export async function askText(url: string, options: AskOptions): Promise<HttpAns
 }
 
 function unanswered(failure: NoLink): HttpAnswer<never> {
+  if (failure.kind === 'unconfirmed-refusal')
+    return { kind: 'refused', reason: `${failure.reason}, and ${failure.whyUnconfirmed}` };
   if (failure.kind !== 'refused') return { kind: 'silent', reason: failure.reason };
   const { reason, noTunnel } = failure;
   return { kind: 'refused', reason: noTunnel === undefined ? reason : `${reason}, and ${noTunnel}` };

@@ -78,8 +78,8 @@ export async function observeService(
   };
   if (words.monitor?.kind === 'not-allowed') refusals.set('mntr', mntr);
   if (words.configuration?.kind === 'not-allowed') refusals.set('conf', conf);
-  // It restarts.
-  if (srvr.kind === 'refused') refusals.clear();
+  // The server restarts, and then reads `4lw.commands.whitelist` again.
+  if (portStates[srvr.kind] === 'refused') refusals.clear();
   const answers = await withOtherSources(words, { address, port: clientPort }, limits);
   const { server } = answers;
   const monitor = parsedValue(answers.monitor);
@@ -119,6 +119,7 @@ const portStates = {
   answered: 'open',
   insecure: 'open',
   refused: 'refused',
+  'unconfirmed-refusal': 'refused',
   silent: 'silent',
   'no-path': 'silent',
 } as const satisfies Record<FourLetterAnswer['kind'], ServiceObservation['port']>;
@@ -192,6 +193,7 @@ function describeAnswers(
 ): string {
   if (srvr.kind === 'refused')
     return `port ${port} refuses connections${srvr.noTunnel === undefined ? '' : `, and ${srvr.noTunnel}`}`;
+  if (srvr.kind === 'unconfirmed-refusal') return `port ${port} refuses connections, and ${srvr.whyUnconfirmed}`;
   if (srvr.kind === 'no-path') return `port ${port} can't be asked: ${srvr.reason}`;
   if (srvr.kind === 'silent') return `port ${port} is silent: ${srvr.reason}`;
   if (srvr.kind === 'insecure') return srvr.reason;
