@@ -193,7 +193,8 @@ function describeAnswers(
 ): string {
   if (srvr.kind === 'refused')
     return `port ${port} refuses connections${srvr.noTunnel === undefined ? '' : `, and ${srvr.noTunnel}`}`;
-  if (srvr.kind === 'unconfirmed-refusal') return `port ${port} refuses connections, and ${srvr.whyUnconfirmed}`;
+  if (srvr.kind === 'unconfirmed-refusal')
+    return `port ${port} refuses connections, and ${srvr.whyUnconfirmed}`;
   if (srvr.kind === 'no-path') return `port ${port} can't be asked: ${srvr.reason}`;
   if (srvr.kind === 'silent') return `port ${port} is silent: ${srvr.reason}`;
   if (srvr.kind === 'insecure') return srvr.reason;

@@ -7,7 +7,7 @@ import type { Stage } from '../../planner/plan.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import type { StageState } from '../../planner/stage-state.js';
 import type { Failure } from '../contract/failure.js';
-import { otherVersionFault } from '../contract/host-fault.js';
+import { otherVersionFault } from '../contract/host-problem.js';
 import { leadersOf, type Services, servingOf } from './cluster-snapshot.js';
 import type { RunState } from '../journal/run-state.js';
 

@@ -14,7 +14,7 @@ import type { Plan } from '../../planner/plan.js';
 import { changesRunningList } from '../../planner/verify/check-plan.js';
 import { rulesOf, startedBy } from '../../planner/stage-state.js';
 import type { Failure } from '../contract/failure.js';
-import { notReady } from '../contract/host-fault.js';
+import { notReady, readinessOf } from '../contract/host-problem.js';
 import type { Platform } from '../contract/platform.js';
 import { serverReports } from '../../model/server-report.js';
 import { readState } from './reconfigure-state.js';
@@ -36,10 +36,10 @@ export async function preflight(
   areReady = false,
 ): Promise<PreflightEnd | null> {
   const found = areReady ? [] : ((await platform.checkHosts?.(plan, signal)) ?? []);
-  const faults = found.filter((fault) => fault.isHint !== true);
-  if (faults.length > 0) {
-    const kind = faults.every((fault) => fault.isOfNewMember) ? 'stopped' : 'refused';
-    return { kind, failure: notReady(faults, 'hosts that are ready for every step of the plan') };
+  const readiness = readinessOf(found);
+  if (readiness.kind !== 'ready') {
+    const kind = readiness.kind === 'new-members-not-ready' ? 'stopped' : 'refused';
+    return { kind, failure: notReady(readiness.faults, 'hosts that are ready for every step of the plan') };
   }
   const addresses = [
     ...addressesIn(plan.from, ...plan.stages.map((stage) => stage.ensemble)),
