@@ -40,8 +40,27 @@ export function isByRestart(kind: StepKind): kind is RestartStepKind {
   return kind !== 'seed' && kind !== 'join' && kind !== 'add' && kind !== 'remove';
 }
 
-/** The server list of a server's process, or of its next process while it is down. */
+/**
+ * Whether a server is before (`from`) or after (`to`) the change that the stage makes on it. For a server
+ * that is down, its next process counts. The work of the stage decides what `to` means:
+ * - a change of members by restarts: the server has the new server list;
+ * - a reconfiguration: it is a new member, and the active server list has it;
+ * - `admit`: its server list has the admitted hosts;
+ * - a restart: it has restarted, or it need not restart. In an upgrade it also has the new version.
+ *
+ * `nothing`: the server has no server list in which it votes, like a new member before its install.
+ */
 export type ListInUse = 'from' | 'to' | 'nothing';
+
+/**
+ * A seed copies the data to a host before a member stops. It is an observer that no server list contains.
+ * - `none`: the host has no seed, and no disk of one.
+ * - `started`: the host's own server is the seed. It is no member, so `running` is false.
+ * - `interrupted`: the host has the disk of a seed, but the run must start that seed again.
+ * - `second-server`: the seed is a second process beside a member that the stage rebuilds. `running`
+ *   describes that member.
+ */
+export type SeedState = 'none' | 'started' | 'interrupted' | 'second-server';
 
 /** One server of a stage. */
 export interface ServerState {
@@ -52,11 +71,24 @@ export interface ServerState {
   readonly fenced: boolean;
   /** False for a host that must still start from an empty disk in this stage. */
   readonly installed: boolean;
-  /**
-   * Its server runs as an observer that no server list contains, and copies the data. It is no running member, unless that observer is
-   * a second server beside it. False: it has the disk of such a server, which must be started again. Absent: it has neither.
-   */
   readonly seeded?: boolean;
-  /** Set if its seed is a second server. */
   readonly hasSecondServer?: true;
+}
+
+export function seedOf({ seeded, hasSecondServer }: ServerState): SeedState {
+  if (hasSecondServer === true) return 'second-server';
+  if (seeded === undefined) return 'none';
+  return seeded ? 'started' : 'interrupted';
+}
+
+/** Whether a seed copies the data for this host, or has copied them. */
+export function isSeeded(server: ServerState): boolean {
+  const seed = seedOf(server);
+  return seed === 'started' || seed === 'second-server';
+}
+
+export function withSeed(server: ServerState, seed: SeedState): ServerState {
+  const { seeded: _seeded, hasSecondServer: _second, ...plain } = server;
+  if (seed === 'second-server') return { ...plain, seeded: true, hasSecondServer: true };
+  return seed === 'none' ? plain : { ...plain, seeded: seed === 'started' };
 }

@@ -210,6 +210,12 @@ export function hostsAdmittedBy(stage: StoredWork): readonly Member[] {
   return work.kind === 'admit' ? work.hosts : [];
 }
 
+/** The lines that the stage writes into each `zoo.cfg`. Empty if it writes none. */
+export function newSettingsOf(stage: StoredWork): Readonly<Record<string, string>> {
+  const work = restartWorkOf(stage);
+  return work === null ? {} : settingsOf(work.config);
+}
+
 /** The lines that each `zoo.cfg` gets. Empty unless the change is `set`. */
 export function settingsOf(config: ConfigChange): Readonly<Record<string, string>> {
   return config.kind === 'set' ? config.settings : {};
