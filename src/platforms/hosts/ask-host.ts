@@ -3,8 +3,9 @@ import type { Address } from '../../model/ensemble.js';
 import { withoutNul } from '../../model/visible.js';
 import type { HostUnknown } from '../../engine/contract/platform.js';
 import { quote } from '../../remote/quote.js';
+import { shellScript } from '../../remote/shell-file.js';
 import type { CommandOptions, Transport } from '../../remote/transport.js';
-import { hostLines, outputFunctions } from './shell-report.js';
+import { hostLines, outputLibrary } from './shell-report.js';
 
 /** How scripts reach hosts, until `signal` stops them. */
 export interface HostReach {
@@ -118,9 +119,11 @@ type HostText =
 
 /** Reads a file as root. Never throws. */
 export async function textAt(hosts: HostReach, address: Address, path: string): Promise<HostText> {
-  const script = `${outputFunctions}[ -r ${quote(path)} ] || fail ${quote(`there is no ${path}`)}
-say64 text <${quote(path)}
-`;
+  const script = shellScript(
+    outputLibrary,
+    `[ -r ${quote(path)} ] || fail ${quote(`there is no ${path}`)}`,
+    `say64 text <${quote(path)}`,
+  );
   const answer = await askHost(hosts, address, script, { timeoutMs: 30_000 });
   if (answer.kind === 'unknown') return { kind: 'unknown', reason: `${address}: ${answer.reason}` };
   return { kind: 'text', text: answer.values.get('text') ?? '' };

@@ -1,9 +1,19 @@
 import type { HostFault } from '../../engine/contract/host-fault.js';
 import type { Address } from '../../model/ensemble.js';
 import { quote } from '../../remote/quote.js';
+import { shellFile, type ShellPart, shellScript } from '../../remote/shell-file.js';
 import { askHost, type HostReach } from './ask-host.js';
-import { portFunction } from './port-state.js';
-import { outputFunctions } from './shell-report.js';
+import { outputLibrary } from './shell-report.js';
+
+const portsFile = shellFile(new URL('./shell/ports.sh', import.meta.url));
+const portsFromContainer = shellFile(new URL('./shell/ports-from-container.sh', import.meta.url), [
+  'in_container',
+  'target',
+  'target_ports',
+]);
+
+/** The shell functions `port_state` and `say_ports`. They need {@link outputLibrary} before them. */
+export const portLibrary: ShellPart = portsFile({});
 
 /**
  * A connection that must be possible, between the addresses to connect to. `listening`: ports that are open at `to`. `inContainer`:
@@ -28,24 +38,9 @@ const timeoutMs = 30_000;
 const tries = 3;
 const pollMs = 2000;
 
-/** Prints the `port_state` of each port, such as `2181=refused`. The script must start with {@link portFunction}. */
+/** A command that prints the state of each port, such as `2181=refused`. It needs {@link portLibrary}. */
 export function portsScript(address: Address, ports: readonly number[]): string {
-  return portsOf(quote(address), ports);
-}
-
-/** `word`: the address as a word of a shell. */
-function portsOf(word: string, ports: readonly number[]): string {
-  return `{ for port in ${ports.join(' ')}; do say "$port" "$(port_state ${word} "$port")" & done; wait; } | sort
-`;
-}
-
-/** Connects to the address that the container finds for the name. `getent` ends with status 2 if there is none. */
-function containerScript({ to }: Way, inContainer: string, ports: readonly number[]): string {
-  return `found=$(${inContainer} getent ahosts ${quote(to)} 2>/dev/null </dev/null)
-status=$?
-say names "$status"
-if [ "$status" = 0 ]; then to=\${found%%[[:space:]]*}; else to=${quote(to)}; fi
-[ "$status" = 2 ] || ${portsOf('"$to"', ports)}`;
+  return `${quote('say_ports', address, ...ports.map(String))}\n`;
 }
 
 /**
@@ -59,9 +54,15 @@ export async function obstacleOn(
   sleep: (ms: number, signal: AbortSignal) => Promise<void>,
 ): Promise<Obstacle> {
   const { from, to, inContainer } = way;
-  const ask = inContainer === undefined ? portsScript(to, ports) : containerScript(way, inContainer, ports);
+  const script = shellScript(
+    outputLibrary,
+    portLibrary,
+    inContainer === undefined
+      ? portsScript(to, ports)
+      : portsFromContainer({ in_container: inContainer, target: to, target_ports: ports.map(String) }),
+  );
   for (let round = 1; ; round += 1) {
-    const answer = await askHost(hosts, from, `${outputFunctions}${portFunction}${ask}`, { timeoutMs });
+    const answer = await askHost(hosts, from, script, { timeoutMs });
     if (answer.kind === 'unknown') return { kind: 'unknown', reason: answer.reason };
     const obstacle = obstacleIn(answer.values, way, ports);
     const canEnd = obstacle.kind === 'blocked' || obstacle.kind === 'unresolved';

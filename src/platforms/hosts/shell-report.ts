@@ -1,51 +1,23 @@
 // What the scripts for hosts of all platforms print, and how it is parsed.
 
+import { shellFile, type ShellPart, shellScript } from '../../remote/shell-file.js';
+
 type Lines = readonly (readonly [key: string, value: string])[];
 
-/**
- * Each script starts with these shell functions. `say KEY TEXT` prints a value in one line, `say64 KEY` prints its standard
- * input with every byte. `fail REASON` and `fail CODE DETAIL` end the script with status 20.
- */
-export const outputFunctions = `set -u
-say() {
-  case $2 in
-    *'
-'*) set -- "$1" "$(printf %s "$2" | tr '\\n' ' ')" ;;
-  esac
-  printf '%s=%s\\n' "$1" "$2"
-}
-say64() { printf '%s:%s\\n' "$1" "$(base64 | tr -d '\\n')"; }
-fail() { say failed "$1"; say detail "\${2-}"; exit 20; }
-`;
+const outputFile = shellFile(new URL('./shell/output.sh', import.meta.url));
+const serverFile = shellFile(new URL('./shell/server.sh', import.meta.url));
 
-/**
- * {@link outputFunctions}, and functions for scripts that handle a ZooKeeper server:
- * - `has_data`: whether its snapshots or logs are on the disk. Set `data` and `log` before.
- * - `process_name PID`: prints a name that no later process gets: boot, process id, and start in ticks since the boot (field 22
- *   of `/proc/PID/stat`). Prints nothing when the process is gone.
- * - `show KEY FILE`: prints the first line of a file. Without the file the value is empty.
- *
- * `status` and each gate run them on every host, so they start few processes.
- */
-export const serverFunctions = `${outputFunctions}has_data() {
-  for entry in "$data/version-2"/* "$log/version-2"/*; do [ ! -f "$entry" ] || return 0; done
-  return 1
-}
-process_name() {
-  line= boot=
-  { while read -r text; do line=$text; done <"/proc/$1/stat"; read -r boot </proc/sys/kernel/random/boot_id; } 2>/dev/null
-  [ -n "$line" ] || return 0
-  name=$boot/$1
-  set -- \${line##*) }
-  printf %s "$name/\${20}"
-}
-show() {
-  [ -e "$2" ] || { say "$1" ''; return; }
-  text=$(cat "$2" 2>&1) || fail "$1" "$text"
-  say "$1" "\${text%%'
-'*}"
-}
-`;
+/** The start of every script: `say`, `say64` and `fail`. */
+export const outputLibrary: ShellPart = outputFile({});
+
+/** {@link outputLibrary}, and `has_data`, `process_name` and `show` for scripts that handle a server. */
+export const serverLibrary: ShellPart = [outputLibrary, serverFile({})];
+
+/** {@link outputLibrary} as text. */
+export const outputFunctions: string = shellScript(outputLibrary);
+
+/** {@link serverLibrary} as text. */
+export const serverFunctions: string = shellScript(serverLibrary);
 
 /** Parses `key=text` and `key:base64` lines. Ignores other lines. */
 export function hostLines(stdout: string): Lines {

@@ -4,14 +4,16 @@ import { connect, createServer, type Socket } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
 import { localTransport } from '../../remote/local.js';
 import { listening } from '../../../test/support/network/local-servers.js';
-import { portFunction } from './port-state.js';
+import { shellScript } from '../../remote/shell-file.js';
+import { portLibrary } from './blocked-ports.js';
+import { outputLibrary } from './shell-report.js';
 
 const address = '127.89.0.1';
 const endings: (() => unknown)[] = [];
 afterEach(() => endings.splice(0).forEach((end) => end()));
 
 async function stateOf(port: number, before = '', host = address): Promise<string> {
-  const script = `${portFunction}${before}port_state ${host} ${port}`;
+  const script = shellScript(outputLibrary, portLibrary, `${before}port_state ${host} ${port}`);
   const options = { timeoutMs: 20_000, signal: new AbortController().signal };
   const end = await localTransport().run('', script, options);
   return end.kind === 'exited' ? end.stdout.trim() : end.reason;

@@ -1,0 +1,37 @@
+# Functions for scripts that handle a ZooKeeper server. `status` and each gate run them on every host, so
+# they prefer the shell's own commands to new processes.
+
+. ./output.sh
+
+# has_data
+# Succeeds if the disk has a snapshot, a transaction log or an epoch file. The caller sets the variables
+# `data` and `log` to the server's dataDir and dataLogDir.
+has_data() {
+  # shellcheck disable=SC2154 # The caller sets them.
+  for entry in "$data/version-2"/* "$log/version-2"/*; do [ ! -f "$entry" ] || return 0; done
+  return 1
+}
+
+# process_name PID
+# Prints BOOT_ID/PID/START, or nothing if the process is gone. Linux uses a process id again, but no later
+# process gets this name. START is field 22 of /proc/PID/stat, in ticks since the boot.
+process_name() {
+  line='' boot=''
+  { while read -r text; do line=$text; done <"/proc/$1/stat"; read -r boot </proc/sys/kernel/random/boot_id; } 2>/dev/null
+  [ -n "$line" ] || return 0
+  name=$boot/$1
+  # Field 2 is the program's name in parentheses, and can contain spaces. After it, field 22 is word 20.
+  # shellcheck disable=SC2086 # Splits the fields.
+  set -- ${line##*) }
+  printf %s "$name/${20}"
+}
+
+# show KEY FILE
+# Prints the first line of FILE as the value of KEY. The value is empty if FILE does not exist. If FILE can't
+# be read, the script fails.
+show() {
+  [ -e "$2" ] || { say "$1" ''; return; }
+  text=$(cat "$2" 2>&1) || fail "$1" "$text"
+  say "$1" "${text%%'
+'*}"
+}
