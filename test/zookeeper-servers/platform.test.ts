@@ -7,7 +7,8 @@ import { clientReach } from '../../src/platforms/zookeeper/host/host-view.js';
 import { zookeeperLock } from '../../src/platforms/zookeeper/cluster-lock.js';
 import { zookeeperPlatform } from '../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../src/remote/local.js';
-import type { Action, Platform } from '../../src/engine/contract/platform.js';
+import type { FormerAction } from '../../src/engine/contract/former-action.js';
+import type { Platform } from '../../src/engine/contract/platform.js';
 import { never, temporaryLab } from '../support/zookeeper/temporary-lab.js';
 import { actionContext } from '../support/zookeeper/action-context.js';
 import { holderOf } from '../support/zookeeper/lock-holder.js';
@@ -28,7 +29,7 @@ describe.each(['3.4.8', '3.8'])('a real ensemble of %s', (version) => {
   });
   afterAll(() => stopLab(lab.directory, 'remove'));
 
-  async function done(action: Action): Promise<void> {
+  async function done(action: FormerAction): Promise<void> {
     expect(await platform.perform(action, actionContext(never))).toMatchObject({ kind: 'done' });
   }
 
@@ -92,7 +93,7 @@ describe.each(['3.4.8', '3.8'])('a real ensemble of %s', (version) => {
   });
 
   test('an install refuses a host with data of an earlier member', async () => {
-    const again: Action = {
+    const again: FormerAction = {
       kind: 'install',
       address: '10.0.0.3',
       ensemble: from,

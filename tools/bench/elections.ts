@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { hostDirectory } from '../../src/lab/processes/lab-files.js';
 import { type Lab, waitServing } from '../../src/lab/processes/lab.js';
-import type { InUse } from '../../src/engine/contract/platform.js';
+import type { InUse } from '../../src/engine/contract/former-action.js';
 import { type Address, addressesIn, type Ensemble, ensembleOf } from '../../src/model/ensemble.js';
 import { familyOf, hasRollingChangeBug } from '../../src/model/family.js';
 import { invariant } from '../../src/model/invariant.js';

@@ -4,7 +4,8 @@
 import { waitServing } from '../../src/lab/processes/lab.js';
 import { type Address, addressesIn, idOf } from '../../src/model/ensemble.js';
 import type { Plan, Stage } from '../../src/planner/plan.js';
-import type { Action, Platform } from '../../src/engine/contract/platform.js';
+import type { FormerAction } from '../../src/engine/contract/former-action.js';
+import type { Platform } from '../../src/engine/contract/platform.js';
 import { leadersOf, observeServices } from '../../src/engine/observe/cluster-snapshot.js';
 import { zookeeperPlatform } from '../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../src/remote/local.js';
@@ -92,7 +93,7 @@ async function followStage(platform: Platform, stage: Stage): Promise<number> {
   return timeouts;
 }
 
-async function perform(platform: Platform, action: Action): Promise<void> {
+async function perform(platform: Platform, action: FormerAction): Promise<void> {
   const outcome = await platform.perform(action, { id: 'bench', outputs: {}, signal });
   if (outcome.kind !== 'done') throw new Error(`${action.kind} ${action.address}: ${outcome.reason}`);
 }

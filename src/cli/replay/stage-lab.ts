@@ -9,7 +9,9 @@ import { zookeeperPlatform } from '../../platforms/zookeeper/platform.js';
 import { type Connection, withConnection } from '../../clients/zookeeper/connection.js';
 import { createNode, statNode, syncServer } from '../../clients/zookeeper/client.js';
 import { localTransport } from '../../remote/local.js';
-import type { Action, HostObservation, HostUnknown, Platform } from '../../engine/contract/platform.js';
+import type { FormerAction } from '../../engine/contract/former-action.js';
+import type { HostObservation, HostUnknown } from '../../engine/contract/observation.js';
+import type { Platform } from '../../engine/contract/platform.js';
 import {
   leadersOf,
   servingOf,
@@ -114,7 +116,7 @@ export class StageLab {
     if (result.kind === 'refused') throw cannot(result.reason);
   }
 
-  async #perform(action: Action): Promise<void> {
+  async #perform(action: FormerAction): Promise<void> {
     this.halted.delete(action.address);
     const outcome = await this.#platform.perform(action, { id: 'replay', outputs: {}, signal: this.#signal });
     this.checkStopped();
@@ -149,7 +151,7 @@ export async function roles(lab: StageLab): Promise<string> {
   return rolesLine(await lab.services());
 }
 
-function actionOf(kind: StepKind, address: Address, { from, ensemble, number }: Stage): Action {
+function actionOf(kind: StepKind, address: Address, { from, ensemble, number }: Stage): FormerAction {
   switch (kind) {
     case 'stop':
     case 'fence':

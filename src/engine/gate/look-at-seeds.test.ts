@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { SeedObservation } from '../contract/platform.js';
+import type { SeedObservation } from '../contract/observation.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { lookAtSeeds } from './look-at-seeds.js';
 import { seeded } from './seed-progress.js';

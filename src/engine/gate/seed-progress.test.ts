@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { SeedObservation } from '../contract/platform.js';
+import type { SeedObservation } from '../contract/observation.js';
 import { hasReceived, seeded, seedFailure, trackSeed } from './seed-progress.js';
 
 const copying: SeedObservation = {

@@ -5,7 +5,7 @@ import { duration } from '../../model/duration.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import type { Services } from '../observe/cluster-snapshot.js';
 import { isOlder } from '../../model/family.js';
-import type { SeedObservation } from '../contract/platform.js';
+import type { SeedObservation } from '../contract/observation.js';
 import type { Failure } from '../contract/failure.js';
 import type { Condition, Expectation } from '../contract/expectation.js';
 

@@ -26,7 +26,7 @@ async function remove(
   for (const address of copies) {
     check();
     const context = { id: `${log.state().run}-copy`, outputs: {}, signal };
-    const outcome = await platform.perform({ kind: 'fence', address, isSeed: true }, context);
+    const outcome = await platform.perform({ kind: 'discard-seed', address }, context);
     if (outcome.kind !== 'done')
       return {
         code: 'action-failed',

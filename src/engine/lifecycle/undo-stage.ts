@@ -15,7 +15,7 @@ import {
   type RunState,
 } from '../journal/run-state.js';
 import { type Services, servingOf, observeServices } from '../observe/cluster-snapshot.js';
-import { stampOf } from '../contract/platform.js';
+import { stampOf } from '../contract/action.js';
 import { goneIn } from '../../planner/stage-state.js';
 
 /**

@@ -4,7 +4,14 @@ import { addressesIn, idOf, type Address, ensembleOf, type Member } from '../../
 import type { Plan, Stage } from '../../planner/plan.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import type { StageState } from '../../planner/stage-state.js';
-import type { Action, InUse, Returning, JoinAction, ListAction } from '../contract/platform.js';
+import {
+  type Action,
+  type Leftovers,
+  type OtherReplicas,
+  type JoinAction,
+  type ReconfigureAction,
+  stampedRestart,
+} from '../contract/action.js';
 import { leaderCopyStamp } from '../observe/seed-state.js';
 import { observersBefore, type RunState } from '../journal/run-state.js';
 import { invariant } from '../../model/invariant.js';
@@ -20,64 +27,44 @@ export function actionFor(
 ): Action {
   const address = step.host;
   const leftovers = mayBeWiped(state, stage, address) ? 'wipe' : 'refuse';
-  const runs = stageState.servers.some((one) => one.address === address && one.running);
-  const inUse: InUse = runs ? { isInUse: true } : {};
+  const server = stageState.servers.find((candidate) => candidate.address === address);
+  const isInUse = server?.running === true;
+  const isOutgoing = idOf(stage.ensemble, address) === undefined;
+  const kept = keepsData(state, stage, address) ? 'keep' : leftovers;
+  const replicas = replicasOf(stage, address);
   switch (step.kind) {
     case 'join':
-      return joinAction(
-        address,
-        stage,
-        stamp,
-        stageState,
-        keepsData(state, stage, address) ? 'keep' : leftovers,
-      );
+      return joinAction(address, stage, stamp, stageState, kept);
     case 'add':
     case 'remove':
       return listAction(step.kind, address, stageState);
     case 'seed':
       return seedAction(address, stage, state, stamp, stageState, leftovers);
     case 'stop':
-      return {
-        kind: 'stop',
-        address,
-        ...inUse,
-        ...(idOf(stage.ensemble, address) === undefined ? { isLeaving: true } : {}),
-      };
-    case 'fence': {
-      const isSeed =
-        idOf(stage.ensemble, address) === undefined &&
-        stageState.servers.some((one) => one.address === address && one.seeded === true);
-      return { kind: 'fence', address, ...(isSeed ? { isSeed } : {}) };
-    }
+      return { kind: isOutgoing ? 'retire' : 'stop', address, isInUse };
+    case 'fence':
+      return { kind: isOutgoing && server?.seeded === true ? 'discard-seed' : 'fence', address };
     case 'start':
-      return { kind: 'start', address, ...returning(stage, address) };
-    case 'update':
+      return { kind: 'start', address, replicas };
+    case 'update': {
+      const observers = stage.admits === undefined ? 'unchanged' : listedObservers(state, stage);
+      return { kind: 'switch-list', address, ensemble: stage.ensemble, isInUse, replicas, observers };
+    }
+    case 'restart': {
+      const restart = { address, ensemble: stage.from, isInUse };
+      if (stage.restarts === undefined)
+        return { kind: 'switch-list', ...restart, replicas: 'keep', observers: 'unchanged' };
+      return stampedRestart(stage, { ...restart, stamp }, isInUse);
+    }
+    case 'install':
       return {
-        kind: 'update',
+        kind: 'install',
         address,
         ensemble: stage.ensemble,
-        ...inUse,
-        ...returning(stage, address),
-        ...(stage.admits === undefined ? {} : { observers: listedObservers(state, stage) }),
+        stamp,
+        leftovers: kept,
+        observers: 'unchanged',
       };
-    case 'restart':
-      // Without `restarts`, the old list lets another server lead, or lets this one join.
-      return {
-        kind: 'update',
-        address,
-        ensemble: stage.from,
-        ...inUse,
-        ...(stage.restarts === undefined ? {} : { stamp }),
-        whileStopped: stage.whileStopped,
-        settings: stage.settings,
-        restores: stage.restores,
-        upgrade: stage.upgrade,
-        isRepeated: stage.upgrade && runs,
-      };
-    case 'install': {
-      const kept = keepsData(state, stage, address) ? 'keep' : leftovers;
-      return { kind: 'install', address, ensemble: stage.ensemble, stamp, leftovers: kept };
-    }
   }
 }
 
@@ -114,22 +101,20 @@ function seedAction(
     const id = idOf(server.holds === 'to' ? to : from, server.address);
     return server.running && id !== undefined ? [{ id, address: server.address }] : [];
   });
-  const beside = idOf(members, address) === undefined ? {} : ({ isBeside: true } as const);
   return {
-    kind: 'seed',
+    kind: idOf(members, address) === undefined ? 'seed' : 'seed-beside',
     address,
     id: seedIdOf(address, stage, plan, observers),
     ensemble: ensembleOf(members),
     target: to,
     stamp: address === leader ? leaderCopyStamp(stamp) : stamp,
     leftovers,
-    ...beside,
   };
 }
 
 /** In a rollback, removed members return with their own disks. */
-function returning({ from, fresh }: Stage, address: string): Returning {
-  return idOf(from, address) === undefined && !fresh.includes(address) ? { emptyReplicas: true } : {};
+function replicasOf({ from, fresh }: Stage, address: string): OtherReplicas {
+  return idOf(from, address) === undefined && !fresh.includes(address) ? 'empty' : 'keep';
 }
 
 /**
@@ -163,7 +148,7 @@ function joinAction(
   stage: Stage,
   stamp: string,
   stageState: StageState,
-  leftovers: JoinAction['leftovers'],
+  leftovers: Leftovers,
 ): JoinAction {
   invariant(isReconfigure(stageState), `${address} joins in a stage by reconfiguration`);
   const id = idOf(stage.ensemble, address);
@@ -176,11 +161,12 @@ function joinAction(
     ensemble: ensembleOf([...others, { id, address }]),
     stamp,
     leftovers: isFresh ? leftovers : 'keep',
+    observers: 'unchanged',
   };
 }
 
 /** Changes the observed list through serving members. The outgoing member is tried last. */
-function listAction(kind: 'add' | 'remove', address: Address, stageState: StageState): ListAction {
+function listAction(kind: 'add' | 'remove', address: Address, stageState: StageState): ReconfigureAction {
   invariant(isReconfigure(stageState), `the list changes in a stage by reconfiguration: ${kind} ${address}`);
   const { configuration, servers } = stageState;
   const members = servers
@@ -189,12 +175,11 @@ function listAction(kind: 'add' | 'remove', address: Address, stageState: StageS
   // A leader that has handed over answers no request.
   const handsOver = kind === 'remove' && stageState.leader === address;
   const outgoingMember = members.filter((member) => member === address && !handsOver);
-  return {
-    kind,
+  const change = {
     address,
-    ...(handsOver ? { handsOver } : {}),
     from: configuration,
     ensemble: changedList(stageState, kind, address),
     through: [...members.filter((member) => member !== address), ...outgoingMember],
   };
+  return kind === 'add' ? { kind: 'add-voter', ...change } : { kind: 'remove-voter', ...change, handsOver };
 }

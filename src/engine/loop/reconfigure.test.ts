@@ -150,7 +150,7 @@ describe.each(names)('%s', (name) => {
 
 test('a change without an answer is observed, not repeated', async () => {
   const trial = await trialOf('the leader replaced');
-  trial.cluster.trouble.mishap = (action) => (action.kind === 'remove' ? { ends: 'unknown' } : null);
+  trial.cluster.trouble.mishap = (action) => (action.kind === 'remove-voter' ? { ends: 'unknown' } : null);
   expect(await trial.start()).toEqual({ kind: 'finished' });
   expectEnd(trial);
   expect(done(trial).filter((label) => label.startsWith('remove'))).toHaveLength(1);

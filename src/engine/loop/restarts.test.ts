@@ -72,8 +72,8 @@ test.each([
   expectEnd(trial);
   const restores = `${trial.folder.run}/1`;
   expect(trial.cluster.actions.slice(2)).toMatchObject([
-    { kind: 'update', address: host(3), restores },
-    { kind: 'update', address: host(1), restores },
+    { kind: 'restart', address: host(3), change: { kind: 'restore', savedBy: restores } },
+    { kind: 'restart', address: host(1), change: { kind: 'restore', savedBy: restores } },
   ]);
 });
 

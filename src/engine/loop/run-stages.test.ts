@@ -38,7 +38,7 @@ test('after a change of leadership the new leader still goes last, and the new o
     if (kind === 'fence') servers.service.moveLeader(followers[count % followers.length] ?? '');
   };
   trouble.mishap = ({ kind, address }) => {
-    if (kind === 'update') leads.push(servers.leader === address ? 'leader' : 'follower');
+    if (kind === 'switch-list') leads.push(servers.leader === address ? 'leader' : 'follower');
     return null;
   };
   expect(await trial.start()).toEqual({ kind: 'finished' });

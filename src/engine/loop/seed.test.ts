@@ -130,7 +130,9 @@ test('if the old member dies meanwhile, the run continues with the copied data',
 /** Whether the install takes over the copy of each seed. */
 function areKept({ cluster: { actions } }: Trial): readonly boolean[] {
   const stamp = actions.find((action) => action.kind === 'install')?.stamp;
-  return actions.filter((action) => action.kind === 'seed').map((seed) => seed.stamp === stamp);
+  return actions
+    .filter((action) => action.kind === 'seed' || action.kind === 'seed-beside')
+    .map((seed) => seed.stamp === stamp);
 }
 
 describe('a member that runs until it is rebuilt', () => {
@@ -146,7 +148,7 @@ describe('a member that runs until it is rebuilt', () => {
     const trial = await rebuild(follower, version);
     expect(await trial.start()).toEqual({ kind: 'finished' });
     expect(done(trial)).toEqual(steps('seed', 'stop', 'install'));
-    expect(trial.cluster.actions[0]).toMatchObject({ isBeside: true });
+    expect(trial.cluster.actions[0]).toMatchObject({ kind: 'seed-beside' });
     expectEnd(trial);
   });
 

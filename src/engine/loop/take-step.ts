@@ -10,7 +10,7 @@ import type { PauseWatch } from '../../time/pause-watch.js';
 import { actionFor } from './action-for.js';
 import { evidenceOf, outputsOf } from '../tasks/run-tasks.js';
 import type { EngineHost } from '../run/run.js';
-import { stampOf } from '../contract/platform.js';
+import { stampOf } from '../contract/action.js';
 import type { Failure } from '../contract/failure.js';
 import { reseedsOf } from './reseed.js';
 import type { GateResult } from '../gate/wait-for-gate.js';

@@ -1,7 +1,8 @@
 // What all hosts report at one moment.
 
 import type { Address } from '../../model/ensemble.js';
-import type { HostObservation, HostQuestions, HostUnknown, Platform } from '../contract/platform.js';
+import type { HostObservation, HostQuestions, HostUnknown } from '../contract/observation.js';
+import type { Platform } from '../contract/platform.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 
 /** Answers of the servers over the network. */

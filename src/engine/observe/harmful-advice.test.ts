@@ -11,7 +11,7 @@ import { emptyQuorumDanger } from '../../model/empty-servers.js';
 import type { Ensemble } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { runFailures } from '../failures/run-failures.js';
-import type { HostObservation } from '../contract/platform.js';
+import type { HostObservation } from '../contract/observation.js';
 import { checkSnapshot } from './preflight.js';
 
 const listOf = (...hosts: number[]): Ensemble =>

@@ -8,7 +8,7 @@ import type { Stage } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { schedule } from '../../planner/schedule/schedule.js';
 import type { EngineHost } from '../run/run.js';
-import { stampOf } from '../contract/platform.js';
+import { stampOf } from '../contract/action.js';
 import type { Failure } from '../contract/failure.js';
 import { noWayBack } from './check-versions.js';
 import { reseedsOf } from '../loop/reseed.js';

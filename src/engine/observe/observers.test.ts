@@ -3,7 +3,7 @@ import { observerService } from '../../../test/support/run-model/model-observers
 import { sortedEnsemble } from '../../model/ensemble.js';
 import type { ListedObserver } from '../contract/observer.js';
 import { observerConflicts, observersIn } from './observers.js';
-import type { HostObservation } from '../contract/platform.js';
+import type { HostObservation } from '../contract/observation.js';
 import type { ClusterSnapshot } from './cluster-snapshot.js';
 
 const members = sortedEnsemble(['zk1', 'zk2', 'zk3']);

@@ -4,7 +4,7 @@ import { type Address, type Ensemble, idOf, sameEnsemble, noObservers } from '..
 import type { Plan } from '../../planner/plan.js';
 import { observerListWords } from '../../planner/wording.js';
 import type { KnownObserver } from '../contract/observer.js';
-import type { HostObservation } from '../contract/platform.js';
+import type { HostObservation } from '../contract/observation.js';
 import type { ClusterSnapshot } from './cluster-snapshot.js';
 
 /** Observers in the server lists of the members, and observers that serve without being there. Sorted by id. */

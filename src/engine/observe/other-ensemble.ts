@@ -2,7 +2,7 @@
 
 import { addressesIn, type Ensemble, idOf } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
-import type { HostObservation } from '../contract/platform.js';
+import type { HostObservation } from '../contract/observation.js';
 
 /** `seen` follows the address in a sentence: `zk6 serves in another ensemble (zk5, zk6, zk7)`. */
 export interface OtherUse {

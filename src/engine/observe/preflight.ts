@@ -9,7 +9,7 @@ import {
   sameEnsemble,
 } from '../../model/ensemble.js';
 import { familyOf, hasRollingChangeBug } from '../../model/family.js';
-import type { HostObservation } from '../contract/platform.js';
+import type { HostObservation } from '../contract/observation.js';
 import type { Plan } from '../../planner/plan.js';
 import { changesRunningList } from '../../planner/verify/check-plan.js';
 import { rulesOf, startedBy } from '../../planner/stage-state.js';

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Ensemble } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
-import type { HostObservation } from '../contract/platform.js';
+import type { HostObservation } from '../contract/observation.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { readReconfigureState } from './reconfigure-state.js';
 import type { StageContext } from './stage-state.js';

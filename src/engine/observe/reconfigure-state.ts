@@ -11,7 +11,7 @@ import {
 import { changesList } from '../../planner/predict/reconfigure.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import type { Failure } from '../contract/failure.js';
-import type { HostObservation } from '../contract/platform.js';
+import type { HostObservation } from '../contract/observation.js';
 import { leadersOf, type ClusterSnapshot } from './cluster-snapshot.js';
 import {
   awaitsStart,

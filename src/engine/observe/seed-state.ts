@@ -4,7 +4,8 @@ import { type Address, idOf } from '../../model/ensemble.js';
 import type { ServerState } from '../../model/stage.js';
 import type { Stage } from '../../planner/plan.js';
 import type { StageState } from '../../planner/stage-state.js';
-import { type HostObservation, stampOf } from '../contract/platform.js';
+import { type HostObservation } from '../contract/observation.js';
+import { stampOf } from '../contract/action.js';
 import type { RunState } from '../journal/run-state.js';
 import type { ClusterSnapshot } from './cluster-snapshot.js';
 

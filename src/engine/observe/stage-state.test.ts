@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { type Ensemble, sortedEnsemble } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
-import type { HostObservation } from '../contract/platform.js';
+import type { HostObservation } from '../contract/observation.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { readStageState, type StageContext } from './stage-state.js';
 

@@ -14,7 +14,7 @@ import type { Stage } from '../../planner/plan.js';
 import type { StageRules, StageState } from '../../planner/stage-state.js';
 import type { Failure } from '../contract/failure.js';
 import type { LoadedList } from '../journal/events.js';
-import type { HostObservation } from '../contract/platform.js';
+import type { HostObservation } from '../contract/observation.js';
 import { leadersOf, reconfigurableHost, type ClusterSnapshot } from './cluster-snapshot.js';
 import type { ListInUse, ServerState } from '../../model/stage.js';
 import { hasSecondServer, type SeedContext, seedState } from './seed-state.js';

@@ -5,7 +5,7 @@ import { type Address, describeEnsemble, type Ensemble } from '../../model/ensem
 import { serverReports } from '../../model/server-report.js';
 import type { Stage } from '../../planner/plan.js';
 import type { Failure } from '../contract/failure.js';
-import type { HostObservation } from '../contract/platform.js';
+import type { HostObservation } from '../contract/observation.js';
 import type { ClusterSnapshot } from './cluster-snapshot.js';
 import { otherUse } from './other-ensemble.js';
 

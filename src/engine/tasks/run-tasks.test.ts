@@ -111,7 +111,7 @@ describe('tasks', () => {
     expect(await trial.start()).toMatchObject({ kind: 'stopped', failure: { code: 'agents' } });
     expect(await trial.rollback()).toEqual({ kind: 'finished' });
     expect(
-      trial.cluster.actions.filter((one) => one.kind === 'update' && one.restores !== undefined),
+      trial.cluster.actions.filter((one) => 'change' in one && one.change.kind === 'restore'),
     ).toHaveLength(3);
     expect(work.changes).toContain('2.agents');
   });

@@ -2,11 +2,14 @@
 
 import type { Address, Ensemble } from '../../model/ensemble.js';
 import { familyOf } from '../../model/family.js';
-import type { Action, HostObservation, Outcome, Platform } from '../../engine/contract/platform.js';
+import type { Action } from '../../engine/contract/action.js';
+import type { HostObservation } from '../../engine/contract/observation.js';
+import type { Outcome, Platform } from '../../engine/contract/platform.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { versionText } from './committed-list.js';
 import { describeList, isSeed } from './server.js';
 import type { SimulatedServers } from './servers.js';
+import type { StepKind } from '../../model/stage.js';
 
 /** Time limit for a silent service, in ms, as in `Platform.observeService`. */
 const SILENCE_MS = 2000;
@@ -31,7 +34,7 @@ export function simulatedPlatform(servers: SimulatedServers): Platform {
       const unknown = { receivedBytes: null, totalBytes: null, logs: [], refusal: null };
       return { running: true, connection: isolated ? '' : 'second', epoch, ...unknown };
     },
-    perform: async (action) => perform(servers, action),
+    perform: async (action: Action) => perform(servers, action),
     roundTrip: async (addresses) => {
       const bad = addresses.find((one) => !servers.isSeenServing(one) && !servers.isSeenObserving(one));
       return bad === undefined
@@ -41,8 +44,29 @@ export function simulatedPlatform(servers: SimulatedServers): Platform {
   };
 }
 
+/** The word for each action in the events of a simulation and in its evidence. */
+export const actionWords: Readonly<Record<Action['kind'], StepKind>> = {
+  stop: 'stop',
+  retire: 'stop',
+  fence: 'fence',
+  start: 'start',
+  seed: 'seed',
+  'seed-beside': 'seed',
+  'discard-seed': 'fence',
+  install: 'install',
+  join: 'join',
+  'write-list': 'update',
+  'switch-list': 'update',
+  restart: 'update',
+  upgrade: 'update',
+  'add-voter': 'add',
+  'remove-voter': 'remove',
+  'change-observers': 'update',
+};
+
 function perform(servers: SimulatedServers, action: Action): Outcome {
-  const { kind, address } = action;
+  const { address } = action;
+  const kind = actionWords[action.kind];
   servers.tell('act', address, kind);
   for (const command of hostScript(servers, action)) {
     servers.advance(servers.delays.actionMs());
@@ -145,9 +169,11 @@ export function hostScript(servers: SimulatedServers, action: Action): readonly 
   });
   switch (action.kind) {
     case 'stop':
+    case 'retire':
       return [stop];
+    case 'seed-beside':
+      return [always(() => servers.startSecond(address, action.stamp))];
     case 'seed':
-      if (action.isBeside === true) return [always(() => servers.startSecond(address, action.stamp))];
       return [
         ...emptyDisk(servers, action),
         always(() => servers.configureSeed(address, action.id, action.ensemble)),
@@ -156,15 +182,17 @@ export function hostScript(servers: SimulatedServers, action: Action): readonly 
         start,
       ];
     case 'fence':
+    case 'discard-seed':
       return [
-        ...(action.isSeed === true ? [stop, always(() => servers.wipe(address))] : []),
+        ...(action.kind === 'discard-seed' ? [stop, always(() => servers.wipe(address))] : []),
         always(() => servers.setAtBoot(address, 'off')),
         () => (server.process === null ? null : 'it still runs'),
       ];
     case 'start':
       return [enable, start];
-    case 'add':
-    case 'remove':
+    case 'add-voter':
+    case 'remove-voter':
+    case 'change-observers':
       return [() => servers.service.changeList(action.from, action.ensemble)];
     case 'join': {
       const write = always(() => {
@@ -172,19 +200,23 @@ export function hostScript(servers: SimulatedServers, action: Action): readonly 
       });
       return [...(action.leftovers === 'keep' ? [] : emptyDisk(servers, action)), write, enable, start];
     }
-    case 'update':
+    case 'write-list':
+    case 'switch-list':
+    case 'restart':
+    case 'upgrade':
       return [
         configure(action.ensemble),
         always(() => {
+          if (!('observers' in action) || action.observers === 'unchanged') return;
           const others = servers.service.committed === null ? [] : servers.serving;
           for (const one of [server, ...others.map((member) => servers.server(member))])
-            one.observers = action.observers ?? one.observers;
+            one.observers = action.observers;
         }),
         enable,
         stop,
         always(() => {
-          server.version = action.upgrade?.to ?? server.version;
-          server.stamp = action.stamp ?? server.stamp;
+          if (action.kind === 'upgrade') server.version = action.versions.to;
+          if ('stamp' in action) server.stamp = action.stamp;
         }),
         start,
       ];

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { type Ensemble, ensembleOf } from '../../model/ensemble.js';
 import type { Hosts } from '../../engine/observe/cluster-snapshot.js';
-import type { HostObservation } from '../../engine/contract/platform.js';
+import type { HostObservation } from '../../engine/contract/observation.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { plainPalette } from '../text/palette.js';
 import { documentMarkdown } from '../text/document-markdown.js';

@@ -24,6 +24,7 @@ import { serviceStatus } from './services/service-status.js';
 import { clusterVersion } from './versions.js';
 import { connectorOver } from '../tunnels/cluster-connector.js';
 import type { Transport } from '../../remote/transport.js';
+import { formerAction } from '../../engine/contract/former-action.js';
 
 /** `tickTime` in DC/OS (`packages/exhibitor/extra/start_exhibitor.py` in dcos/dcos). */
 const tickMs = 2000;
@@ -102,10 +103,12 @@ function dcosPlatform(hosts: DcosHosts): Platform {
     observeService: (address, signal) =>
       observeService(address, reach.clientPort(address), { signal, access: reach.access }),
     observeHost: (address, signal) => observeMaster({ transport, signal }, address),
-    perform: (action, context) =>
-      action.kind === 'update' && action.stamp !== undefined
+    perform: (intent, context) => {
+      const action = formerAction(intent);
+      return action.kind === 'update' && action.stamp !== undefined
         ? restartMaster(hosts, { ...action, stamp: action.stamp }, context)
-        : performOnMaster(hosts, action, context),
+        : performOnMaster(hosts, action, context);
+    },
     furtherConditions: async (moment, signal) =>
       judgeMasters(version, moment, await askMasters({ ...hosts, signal }, access, moment)),
     isComplete: (moment) => openGates(version, moment).length === moment.expectation.running.length,

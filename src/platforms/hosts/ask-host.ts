@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import type { Address } from '../../model/ensemble.js';
 import { withoutNul } from '../../model/visible.js';
-import type { HostUnknown } from '../../engine/contract/platform.js';
+import type { HostUnknown } from '../../engine/contract/observation.js';
 import { quote } from '../../remote/quote.js';
 import { shellScript } from '../../remote/shell-file.js';
 import type { CommandOptions, Transport } from '../../remote/transport.js';

@@ -1,6 +1,7 @@
 import { type Address, describeEnsemble, type Ensemble, idOf } from '../../model/ensemble.js';
 import type { ListedObserver } from '../../engine/contract/observer.js';
-import type { Action, ListAction, Outcome, SeedAction } from '../../engine/contract/platform.js';
+import type { FormerAction, FormerList, FormerSeed } from '../../engine/contract/former-action.js';
+import type { Outcome } from '../../engine/contract/platform.js';
 import { openPorts } from '../hosts/open-ports.js';
 import { actionReport } from '../hosts/shell-report.js';
 import type { ClusterHosts } from './cluster-file.js';
@@ -31,7 +32,7 @@ const timeoutMs = 150_000;
 /** An operator's own command can install packages. */
 const ownCommandMs = 3_600_000;
 
-type ScriptedAction = Exclude<Action, ListAction>;
+type ScriptedAction = Exclude<FormerAction, FormerList>;
 /** It writes a server list. */
 type ListedAction = Extract<ScriptedAction, { readonly ensemble: Ensemble }>;
 
@@ -41,7 +42,7 @@ type ListedAction = Extract<ScriptedAction, { readonly ensemble: Ensemble }>;
  */
 export async function perform(
   hosts: ClusterHosts,
-  action: Action,
+  action: FormerAction,
   observers: readonly ListedObserver[] = [],
 ): Promise<Outcome> {
   const { cluster, transport, signal } = hosts;
@@ -83,14 +84,14 @@ export async function perform(
   return action.kind === 'fence' ? checkPorts(hosts, host, evidence) : { kind: 'done', evidence };
 }
 
-async function reconfigure(hosts: ClusterHosts, action: ListAction): Promise<Outcome> {
+async function reconfigure(hosts: ClusterHosts, action: FormerList): Promise<Outcome> {
   const outcome = await changeList(hosts.cluster, action, hosts.signal);
   if (outcome.kind !== 'done' || action.handsOver !== true) return outcome;
   return { ...outcome, evidence: [...outcome.evidence, ...(await releaseClients(hosts, action.address))] };
 }
 
 /** Starts a second server beside the member. No file of the member changes, so the operator's own tool has nothing to write. */
-async function seedBeside(hosts: ClusterHosts, host: HostView, action: SeedAction): Promise<Outcome> {
+async function seedBeside(hosts: ClusterHosts, host: HostView, action: FormerSeed): Promise<Outcome> {
   const [member] = await memberFiles(hosts, [host.address]);
   if (member === undefined) return unknownOn(host, `${host.configurationPath} can't be read`);
   const { text } = member.files.zooCfg;
@@ -160,7 +161,7 @@ async function preparedFiles(
  */
 async function removeEarlierSeed(
   hosts: ClusterHosts,
-  { address, stamp }: SeedAction,
+  { address, stamp }: FormerSeed,
 ): Promise<Outcome | 'runs' | null> {
   const seen = await observeHost(hosts, address);
   if (seen.kind === 'unknown') return failed(seen.reason, `check that commands reach ${address}`);

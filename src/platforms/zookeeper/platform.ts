@@ -18,6 +18,7 @@ import { namesFor } from './server-list/named-list.js';
 import { perform, removeSecondServer } from './perform.js';
 import { checkPlannedHosts } from './preflight/check-hosts.js';
 import { newMembersReached } from './preflight/new-members-reached.js';
+import { formerAction } from '../../engine/contract/former-action.js';
 
 /** The engine's port for a plain ensemble. `observers`: the server lists of new members contain them. */
 export function zookeeperPlatform(
@@ -60,7 +61,7 @@ export function zookeeperPlatform(
       if (files !== null) settings.set(address, found);
       return observation;
     },
-    perform: (action, { signal }) => perform({ cluster, transport, signal }, action, observers),
+    perform: (action, { signal }) => perform({ cluster, transport, signal }, formerAction(action), observers),
     checkHosts: (plan, signal) =>
       checkPlannedHosts({ cluster, transport, signal }, plan, observers, (address) =>
         platform.observeService(address, signal),

@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Ensemble } from '../../../src/model/ensemble.js';
-import type { Action, Platform } from '../../../src/engine/contract/platform.js';
+import type { FormerAction } from '../../../src/engine/contract/former-action.js';
+import type { Platform } from '../../../src/engine/contract/platform.js';
 import { fakePlatform, observed, put, runningMember } from '../../support/zookeeper/fake-host.js';
 import { actionContext } from '../../support/zookeeper/action-context.js';
 
@@ -13,14 +14,14 @@ const target: Ensemble = [
   { id: 1, address: '10.0.0.1' },
   { id: 2, address: newMember },
 ];
-const install: Action = {
+const install: FormerAction = {
   kind: 'install',
   address: newMember,
   ensemble: target,
   stamp: 'run-1/2',
   leftovers: 'refuse',
 };
-const update: Action = { kind: 'update', address: '10.0.0.1', ensemble: target };
+const update: FormerAction = { kind: 'update', address: '10.0.0.1', ensemble: target };
 
 test('a start that fails without a message shows the end of the server’s log', async () => {
   const start = 'mkdir -p {directory}/logs; echo "Unable to access datadir" >{directory}/logs/zk.log; exit 1';
@@ -32,7 +33,7 @@ test('a start that fails without a message shows the end of the server’s log',
 
 describe('an outgoing member', () => {
   const address = '10.0.0.2';
-  const stop: Action = { kind: 'stop', address, isLeaving: true };
+  const stop: FormerAction = { kind: 'stop', address, isLeaving: true };
   const idOnDisk = (fake: ReturnType<typeof fakePlatform>): string =>
     readFileSync(join(fake.home(address), 'data/myid'), 'utf8');
 
@@ -43,7 +44,7 @@ describe('an outgoing member', () => {
     expect(await fake.platform.perform(stop, actionContext(never))).toMatchObject({ kind: 'done' });
     expect(idOnDisk(fake)).toBe('2 (removed from the ensemble by succession)\n');
     expect(await observed(fake.platform, address)).toMatchObject({ running: false, serverId: 2 });
-    const start: Action = { kind: 'start', address };
+    const start: FormerAction = { kind: 'start', address };
     expect(await fake.platform.perform(start, actionContext(never))).toMatchObject({ kind: 'done' });
     expect(idOnDisk(fake)).toBe('2\n');
   });
@@ -245,7 +246,11 @@ describe('update', () => {
 });
 
 /** Kills the action after each of these delays, then lets it finish. */
-async function killAndRepeat(platform: Platform, action: Action, killsMs: readonly number[]): Promise<void> {
+async function killAndRepeat(
+  platform: Platform,
+  action: FormerAction,
+  killsMs: readonly number[],
+): Promise<void> {
   for (const ms of killsMs) await platform.perform(action, actionContext(AbortSignal.timeout(ms)));
   expect(await platform.perform(action, actionContext(never))).toMatchObject({ kind: 'done' });
 }

@@ -8,13 +8,15 @@ import { credentialsFor, credentialsVariable } from '../../../src/platforms/zook
 import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js';
 import { withStaticList } from '../../../src/platforms/zookeeper/server-list/new-member-files.js';
 import { localTransport } from '../../../src/remote/local.js';
-import type { HostObservation, JoinAction, Platform } from '../../../src/engine/contract/platform.js';
+import type { HostObservation } from '../../../src/engine/contract/observation.js';
+import type { FormerJoin } from '../../../src/engine/contract/former-action.js';
+import type { Platform } from '../../../src/engine/contract/platform.js';
 import { type FakeCluster, fakeCluster, put } from '../../support/zookeeper/fake-host.js';
 import { actionContext } from '../../support/zookeeper/action-context.js';
 
 const never = new AbortController().signal;
 const host = '10.0.0.3';
-const action: JoinAction = {
+const action: FormerJoin = {
   kind: 'join',
   address: host,
   ensemble: [

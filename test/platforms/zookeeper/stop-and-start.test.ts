@@ -3,7 +3,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { listening } from '../../support/network/local-servers.js';
-import type { Action } from '../../../src/engine/contract/platform.js';
+import type { FormerAction } from '../../../src/engine/contract/former-action.js';
 import { fakePlatform, observed, put, runningMember } from '../../support/zookeeper/fake-host.js';
 import { actionContext } from '../../support/zookeeper/action-context.js';
 
@@ -20,7 +20,10 @@ describe('stop, start and fence', () => {
       ['start', { running: true, enabled: true }],
     ] as const;
     for (const [kind, state] of expected) {
-      expect(await fake.platform.perform({ kind, address: '10.0.0.1' }, actionContext(never))).toMatchObject({
+      const common = { address: '10.0.0.1', isInUse: false, replicas: 'keep' } as const;
+      const action =
+        kind === 'stop' ? { kind, ...common } : kind === 'start' ? { kind, ...common } : { kind, ...common };
+      expect(await fake.platform.perform(action, actionContext(never))).toMatchObject({
         kind: 'done',
       });
       expect(await observed(fake.platform, '10.0.0.1')).toMatchObject(state);
@@ -50,7 +53,7 @@ describe('stop, start and fence', () => {
   test('fence fails while the server runs, and succeeds once it is stopped', async () => {
     const fake = fakePlatform();
     runningMember(fake, '10.0.0.1');
-    const fence: Action = { kind: 'fence', address: '10.0.0.1' };
+    const fence: FormerAction = { kind: 'fence', address: '10.0.0.1' };
     expect(await fake.platform.perform(fence, actionContext(never))).toMatchObject({ kind: 'failed' });
     await fake.platform.perform({ kind: 'stop', address: '10.0.0.1' }, actionContext(never));
     expect(await fake.platform.perform(fence, actionContext(never))).toMatchObject({ kind: 'done' });
@@ -59,7 +62,7 @@ describe('stop, start and fence', () => {
   test('fence ends the restart of a crashed server', async () => {
     const { platform, home } = fakePlatform({ commands: { stop: 'rm -f {directory}/restart' } });
     put(join(home('10.0.0.1'), 'restart'), '');
-    const fence: Action = { kind: 'fence', address: '10.0.0.1' };
+    const fence: FormerAction = { kind: 'fence', address: '10.0.0.1' };
     expect(await platform.perform(fence, actionContext(never))).toMatchObject({ kind: 'done' });
     expect(existsSync(join(home('10.0.0.1'), 'restart'))).toBe(false);
   });

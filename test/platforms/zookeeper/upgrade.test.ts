@@ -3,7 +3,7 @@ import { createServer } from 'node:net';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import type { Action } from '../../../src/engine/contract/platform.js';
+import type { FormerAction } from '../../../src/engine/contract/former-action.js';
 import { javaFaults } from '../../../src/platforms/zookeeper/upgrade/upgrade-faults.js';
 import { actionContext } from '../../support/zookeeper/action-context.js';
 import { fakePlatform, put, runningMember } from '../../support/zookeeper/fake-host.js';
@@ -17,7 +17,7 @@ const ensemble = [
 ];
 const whileStopped = 'version=own; echo "zookeeper-{version} ${version}" >>{directory}/calls';
 const upgrade = { from: '3.4.14', to: '3.5.10' };
-const action: Action = { kind: 'update', address, ensemble, stamp: 'run-1/1', whileStopped, upgrade };
+const action: FormerAction = { kind: 'update', address, ensemble, stamp: 'run-1/1', whileStopped, upgrade };
 
 test('an upgrade keeps the former defaults, can be repeated, and goes back with the same command', async () => {
   const fake = fakePlatform();

@@ -2,14 +2,15 @@
 
 import type { Address } from '../../../src/model/ensemble.js';
 import { simulatedWriteProbe } from '../../../src/lab/simulation/write-probe.js';
-import { hostScript } from '../../../src/lab/simulation/platform.js';
+import { actionWords, hostScript } from '../../../src/lab/simulation/platform.js';
 import { freeLockNode, simulatedLock, type SimulatedLockNode } from '../../../src/lab/simulation/lock.js';
 import { simulatedPlatform } from '../../../src/lab/simulation/platform.js';
 import type { SimulatedServers } from '../../../src/lab/simulation/servers.js';
 import type { WriteProbe } from '../../../src/engine/contract/write-probe.js';
 import type { WriteProbeReading } from '../../../src/model/write-probe.js';
 import type { ClusterLock } from '../../../src/engine/contract/cluster-lock.js';
-import type { Action, Outcome, Platform } from '../../../src/engine/contract/platform.js';
+import type { Action } from '../../../src/engine/contract/action.js';
+import type { Outcome, Platform } from '../../../src/engine/contract/platform.js';
 import type { ServiceObservation } from '../../../src/model/server-report.js';
 
 /** The process under test dies. Nothing of it continues. */
@@ -96,7 +97,7 @@ export function modelCluster(servers: SimulatedServers): ModelCluster {
               ? { ages: { processSeconds: 200, listSeconds: 100 } }
               : { ages: { processSeconds: 50, listSeconds: 300 } }),
           },
-    perform: async (action) => {
+    perform: async (action: Action) => {
       actions.push(action);
       return perform(servers, trouble, changes, action, actions.length - 1);
     },
@@ -149,7 +150,7 @@ function perform(
   }
   if (mishap) return { kind: mishap.ends, reason: 'the connection broke', evidence: [], remedy };
   trouble.afterAction(action, count);
-  return { kind: 'done', evidence: [`did ${action.kind} ${action.address}`] };
+  return { kind: 'done', evidence: [`did ${actionWords[action.kind]} ${action.address}`] };
 }
 
 function troubledWriteProbe(servers: SimulatedServers, trouble: Trouble): WriteProbe {

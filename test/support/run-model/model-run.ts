@@ -31,6 +31,8 @@ import type { SimulatedServers } from '../../../src/lab/simulation/servers.js';
 import { evenServers } from './even-servers.js';
 import { broken, forbidden } from './naive-rules.js';
 import { proveRest } from '../../../src/engine/run/prove-rest.js';
+import type { Action } from '../../../src/engine/contract/action.js';
+import { actionWords } from '../../../src/lab/simulation/platform.js';
 
 /** The end of a session, or the crash that a test requested. */
 export type Ending = SessionEnd | { readonly kind: 'crashed' };
@@ -211,8 +213,8 @@ export function watched(
   };
   return {
     ...platform,
-    perform: async (action, signal) => {
-      const label = `${action.kind} ${action.address}`;
+    perform: async (action: Action, signal) => {
+      const label = labelOf(action);
       const state = known();
       const number = state?.stages.at(-1)?.number;
       const stage = state?.plan.stages.find((one) => one.number === number);
@@ -275,9 +277,13 @@ export function standingUnder(
   );
 }
 
+function labelOf({ kind, address }: Action): string {
+  return `${actionWords[kind]} ${address}`;
+}
+
 /** `stop 10.0.0.2` and so on, in the order of the requests. */
 export function done(trial: Trial): readonly string[] {
-  return trial.cluster.actions.map(({ kind, address }) => `${kind} ${address}`);
+  return trial.cluster.actions.map(labelOf);
 }
 
 /** Checks that no rule was broken, the servers have the expected state, and the lock is free. */
@@ -290,8 +296,8 @@ export function expectEnd(trial: Trial, ensemble: Plan['from'] = trial.plan.to):
 /** Calls `serverAction` once, `delayMs` after the end of the given action. */
 export function afterAction(trial: Trial, label: string, serverAction: () => void, delayMs = 0): void {
   let pending = true;
-  trial.cluster.trouble.afterAction = ({ kind, address }) => {
-    if (!pending || `${kind} ${address}` !== label) return;
+  trial.cluster.trouble.afterAction = (action) => {
+    if (!pending || labelOf(action) !== label) return;
     pending = false;
     if (delayMs === 0) serverAction();
     else trial.cluster.servers.later(delayMs, serverAction);

@@ -2,7 +2,7 @@
 
 import { type Address, type Ensemble, idOf, quorumOf, sameEnsemble } from '../../../src/model/ensemble.js';
 import type { Stage } from '../../../src/planner/plan.js';
-import type { Action } from '../../../src/engine/contract/platform.js';
+import type { Action } from '../../../src/engine/contract/action.js';
 import { isSeed, type SimulatedServer } from '../../../src/lab/simulation/server.js';
 import type { SimulatedServers } from '../../../src/lab/simulation/servers.js';
 
@@ -14,7 +14,8 @@ export function forbidden(servers: SimulatedServers, action: Action, stage: Stag
   const host = servers.server(action.address);
   const all = [...servers.servers.values()];
   const serving = all.map((one) => one.address).filter((address) => servers.isSeenServing(address));
-  if (action.kind === 'fence' && host.process !== null && !isSeed(host)) return 'a running server is fenced';
+  const fences = action.kind === 'fence' || action.kind === 'discard-seed';
+  if (fences && host.process !== null && !isSeed(host)) return 'a running server is fenced';
   if (action.kind === 'install' && host.stamp !== action.stamp) {
     const id = idOf(action.ensemble, action.address);
     const holder = all.find((one) => one !== host && one.serverId === id && couldRun(one));
@@ -29,7 +30,7 @@ export function forbidden(servers: SimulatedServers, action: Action, stage: Stag
     host.process !== null &&
     action.kind !== 'start' &&
     !isSeed(host.process) &&
-    !(action.kind === 'seed' && action.isBeside === true);
+    action.kind !== 'seed-beside';
   const isIdle = serving.length > 0 && !serving.includes(action.address);
   if (!takesDown || isIdle || stage.fullStop) return null;
   const missing = membersToServe(servers, stage).find(
@@ -52,11 +53,13 @@ function forbiddenToRunning(
   const isMember = idOf(list, action.address) !== undefined;
   switch (action.kind) {
     case 'fence':
+    case 'discard-seed':
       return host.process !== null ? 'a running server is fenced' : isMember ? 'a member is fenced' : null;
     case 'stop':
+    case 'retire':
       // The vote of a server with different data is dangerous.
       return isMember && !host.diverged ? 'a server is stopped while it has a vote' : null;
-    case 'add':
+    case 'add-voter':
       // With Kerberos, a member that returns must be on the list first. The leader requires a quorum of that list.
       return servers.isSeenServing(action.address) || isMember || !fresh.includes(action.address)
         ? null
@@ -68,12 +71,17 @@ function forbiddenToRunning(
       );
       return holder === undefined ? null : `${holder.address} could still run with the id ${id}`;
     }
-    case 'remove':
+    case 'remove-voter':
+    case 'change-observers':
     case 'start':
       return null;
     case 'seed':
     case 'install':
-    case 'update':
+    case 'seed-beside':
+    case 'write-list':
+    case 'switch-list':
+    case 'restart':
+    case 'upgrade':
       return `${action.kind} restarts a member`;
   }
 }

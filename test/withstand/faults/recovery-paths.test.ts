@@ -63,7 +63,7 @@ interface Trouble {
   readonly mend: (trial: Trial, fresh: readonly Address[]) => void;
 }
 
-const bringsUp = ['install', 'join', 'start', 'update'];
+const bringsUp = ['install', 'join', 'start', 'switch-list'];
 
 const troubles: Readonly<Record<string, Trouble>> = {
   'a new member that never joins': {

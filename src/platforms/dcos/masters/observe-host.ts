@@ -8,7 +8,7 @@ import {
 } from '../../../model/ensemble.js';
 import { parseServersSpec } from '../../../clients/exhibitor.js';
 import { serverIdIn } from '../../../clients/zookeeper/server-lines.js';
-import type { HostObservation, HostUnknown } from '../../../engine/contract/platform.js';
+import type { HostObservation, HostUnknown } from '../../../engine/contract/observation.js';
 import { type HostReach, printed, readServer } from '../../hosts/ask-host.js';
 import { namedList } from '../../zookeeper/server-list/named-list.js';
 import { readServerList } from '../../zookeeper/server-list/server-list.js';

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { sortedEnsemble } from '../../../model/ensemble.js';
 import type { CommandResult, Transport } from '../../../remote/transport.js';
-import type { Action, ActionContext } from '../../../engine/contract/platform.js';
+import type { FormerAction } from '../../../engine/contract/former-action.js';
+import type { ActionContext } from '../../../engine/contract/platform.js';
 import type { DcosCluster } from '../cluster-file.js';
 import { performOnMaster } from './perform.js';
 
@@ -73,7 +74,7 @@ const context = (more: Partial<ActionContext> = {}): ActionContext => ({
   signal: new AbortController().signal,
   ...more,
 });
-const upgrade = (ensemble: typeof to, more: object = {}): Action => ({
+const upgrade = (ensemble: typeof to, more: object = {}): FormerAction => ({
   kind: 'update',
   address: '127.0.0.11',
   ensemble,
@@ -152,7 +153,7 @@ const members =
 const electing = 'exhibitor=runs\nzookeeper=runs\nelections=open\n';
 
 describe('an install', () => {
-  const install: Action = {
+  const install: FormerAction = {
     kind: 'install',
     address: newMember,
     ensemble: to,
@@ -201,7 +202,7 @@ describe('an install', () => {
 });
 
 describe('a fence', () => {
-  const fence: Action = { kind: 'fence', address: '127.0.0.13' };
+  const fence: FormerAction = { kind: 'fence', address: '127.0.0.13' };
 
   test('fails while another master reaches the host', async () => {
     const { transport } = standIn(({ host, command }) =>
@@ -225,6 +226,6 @@ describe('a fence', () => {
 
 test('DC/OS refuses changes of a list within a running ensemble', async () => {
   const { transport } = standIn();
-  const add: Action = { kind: 'add', address: newMember, from, ensemble: to, through: masters };
+  const add: FormerAction = { kind: 'add', address: newMember, from, ensemble: to, through: masters };
   expect(await performOnMaster({ cluster, transport }, add, context())).toMatchObject({ kind: 'failed' });
 });

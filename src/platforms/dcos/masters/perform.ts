@@ -7,7 +7,8 @@ import {
 } from '../../../model/ensemble.js';
 import type { Transport } from '../../../remote/transport.js';
 import type { TaskOutputs } from '../../../engine/contract/task-data.js';
-import type { Action, ActionContext, Outcome } from '../../../engine/contract/platform.js';
+import type { FormerAction } from '../../../engine/contract/former-action.js';
+import type { ActionContext, Outcome } from '../../../engine/contract/platform.js';
 import {
   fenceScript,
   installScript,
@@ -40,7 +41,7 @@ const installMs = 45 * 60_000;
 /** Runs a script on the host, and for `fence` and `install` also checks from other masters. Never throws. */
 export async function performOnMaster(
   hosts: DcosHosts,
-  action: Action,
+  action: FormerAction,
   context: ActionContext,
 ): Promise<Outcome> {
   const { cluster, transport } = hosts;
@@ -82,7 +83,7 @@ export async function performOnMaster(
 
 async function install(
   hosts: DcosHosts,
-  { address, ensemble, stamp, leftovers }: Action & { readonly kind: 'install' },
+  { address, ensemble, stamp, leftovers }: FormerAction & { readonly kind: 'install' },
   context: ActionContext,
 ): Promise<Outcome> {
   const { cluster, transport } = hosts;

@@ -1,6 +1,6 @@
 import { askMesosMaster } from '../../../clients/mesos.js';
 import { observeService } from '../../../clients/zookeeper/observe-service.js';
-import { stampOf } from '../../../engine/contract/platform.js';
+import { stampOf } from '../../../engine/contract/action.js';
 import type { Task, TaskContext } from '../../../engine/contract/task.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { ListedStage } from '../agents/agent-rounds.js';

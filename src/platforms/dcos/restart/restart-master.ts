@@ -1,4 +1,5 @@
-import type { Action, ActionContext, Outcome } from '../../../engine/contract/platform.js';
+import type { FormerAction } from '../../../engine/contract/former-action.js';
+import type { ActionContext, Outcome } from '../../../engine/contract/platform.js';
 import { type Address, describeEnsemble } from '../../../model/ensemble.js';
 import { pause } from '../../../remote/pause.js';
 import { failed } from '../../outcome.js';
@@ -11,7 +12,7 @@ import { clusterVersion } from '../versions.js';
 import { waitUntilReady } from '../wait-until-ready.js';
 
 /** The action of a step in a stage of restarts. */
-export type Restart = Extract<Action, { readonly kind: 'update' }> & { readonly stamp: string };
+export type Restart = Extract<FormerAction, { readonly kind: 'update' }> & { readonly stamp: string };
 
 /**
  * Restarts all services of a master, with the configuration of the run if it has one. The stamp comes last, after the health checks:

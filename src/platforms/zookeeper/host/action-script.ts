@@ -1,7 +1,7 @@
 // The script of each action. It can be killed at any point and run again.
 
 import { quote } from '../../../remote/quote.js';
-import type { Action, ListAction } from '../../../engine/contract/platform.js';
+import type { FormerAction, FormerList } from '../../../engine/contract/former-action.js';
 import { hostFunctions, type HostView, outdatedName, stampName } from './host-view.js';
 import { stampedRestart } from './restart-script.js';
 import { receivedBytes, serverLog } from './server-log.js';
@@ -16,7 +16,7 @@ import { secondChanges } from './second-server.js';
  */
 export function actionScript(
   host: HostView,
-  action: Exclude<Action, ListAction>,
+  action: Exclude<FormerAction, FormerList>,
   ownership: Ownership,
   dynamicFile: string | null,
 ): string {

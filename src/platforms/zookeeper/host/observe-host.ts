@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import { serverIdIn } from '../../../clients/zookeeper/server-lines.js';
 import type { Address } from '../../../model/ensemble.js';
-import type { HostObservation, HostQuestions, HostUnknown } from '../../../engine/contract/platform.js';
+import type { HostObservation, HostQuestions, HostUnknown } from '../../../engine/contract/observation.js';
 import { quote } from '../../../remote/quote.js';
 import { printed, readServer } from '../../hosts/ask-host.js';
 import { type Cluster, type ClusterHosts, syncTimeMs } from '../cluster-file.js';

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
-import type { SeedObservation } from '../../../engine/contract/platform.js';
+import type { SeedObservation } from '../../../engine/contract/observation.js';
 import { quote } from '../../../remote/quote.js';
 import { compact } from '../../compact.js';
 import { printed, readServer } from '../../hosts/ask-host.js';

@@ -1,6 +1,6 @@
 // The part of an action's script that restarts a member with the work of the operator.
 
-import type { Action } from '../../../engine/contract/platform.js';
+import type { FormerAction } from '../../../engine/contract/former-action.js';
 import { trustsEmptyKey } from '../../../model/change/release-notes.js';
 import { versionPlaceholder } from '../../../model/change/upgrade.js';
 import { quote } from '../../../remote/quote.js';
@@ -12,7 +12,14 @@ import { filled, type HostView, stampName } from './host-view.js';
  */
 export function stampedRestart(
   host: HostView,
-  { stamp = '', whileStopped, settings, restores, upgrade, isRepeated }: Action & { readonly kind: 'update' },
+  {
+    stamp = '',
+    whileStopped,
+    settings,
+    restores,
+    upgrade,
+    isRepeated,
+  }: FormerAction & { readonly kind: 'update' },
 ): string {
   const command = whileStopped && filled(host, whileStopped);
   const isChanged = restores === undefined && (settings ?? upgrade) !== undefined;

@@ -1,7 +1,7 @@
 // The seed of a member that runs until it is rebuilt: a second server on its host, with other ports and folders.
 
 import { bracketed, syntaxOf } from '../../../clients/zookeeper/server-value.js';
-import type { SeedAction } from '../../../engine/contract/platform.js';
+import type { FormerSeed } from '../../../engine/contract/former-action.js';
 import { quote } from '../../../remote/quote.js';
 import { type Cluster, syncTimeMs } from '../cluster-file.js';
 import { asAccount, secondServerOption } from '../discover/find-server.js';
@@ -71,7 +71,7 @@ const ownKeys =
   /^(?:data(?:Log)?Dir|dynamicConfigFile|peerType|(?:secureC|c)lientPort(?:Address)?|observerMasterPort|quorumListenOnAllIPs|(?:admin|metricsProvider|audit)\..*)$/;
 
 /** The `zoo.cfg` of the second server, without its ports: the script finds free ones. `zooCfg`: that of the member. */
-export function secondSettings(cluster: Cluster, host: HostView, zooCfg: string, seed: SeedAction): string {
+export function secondSettings(cluster: Cluster, host: HostView, zooCfg: string, seed: FormerSeed): string {
   const kept = propertyLines(zooCfg).filter(
     (line) => !isListLine(line) && !ownKeys.test(javaTrim(line.property?.key ?? '')),
   );

@@ -16,7 +16,11 @@ test.each([
   const next = `echo >>{directory}/starts; echo 1 ${process.ppid} ${process.pid} | cut -d ' ' -f "$(wc -l <{directory}/starts)"`;
   const fake = fakePlatform({ commands: { start: `${next} >{directory}/run` } });
   runningMember(fake, address);
-  const act = (kind: 'start' | 'stop') => fake.platform.perform({ kind, address }, actionContext(signal));
+  const act = (kind: 'start' | 'stop') =>
+    fake.platform.perform(
+      kind === 'stop' ? { kind, address, isInUse: false } : { kind, address, replicas: 'keep' },
+      actionContext(signal),
+    );
   const lists = new Map([[address, [{ id: 1, address }]]]);
   const expectation = {
     serving: [address],

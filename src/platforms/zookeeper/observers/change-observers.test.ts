@@ -8,6 +8,7 @@ import type { Edits } from '../../../model/change/edits.js';
 import { type Address, describeEnsemble, type Member } from '../../../model/ensemble.js';
 import type { Platform } from '../../../engine/contract/platform.js';
 import { changesObservers, tasksAfterStage, tasksBeforeStage } from './change-observers.js';
+import { formerAction } from '../../../engine/contract/former-action.js';
 
 const trials = trialsFolder();
 const [first, second] = ['10.0.9.1', '10.0.9.2'];
@@ -33,7 +34,8 @@ function modelHosts(servers: Map<Address, Server>, actions: string[]): Platform 
       return { kind: 'observed', address, running, enabled, process, ...common };
     },
     observeService: async (address) => observerService(address, at(address).running),
-    perform: async (action) => {
+    perform: async (intent) => {
+      const action = formerAction(intent);
       const { kind, address } = action;
       actions.push(`${kind} ${address}`);
       const server = at(address);

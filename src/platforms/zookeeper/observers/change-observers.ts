@@ -3,7 +3,8 @@
 import { missingFrom } from '../../../model/change.js';
 import { type Address, idOf, sameEnsemble } from '../../../model/ensemble.js';
 import { isFenced } from '../../../engine/observe/stage-state.js';
-import { type Outcome, stampOf } from '../../../engine/contract/platform.js';
+import { type Outcome } from '../../../engine/contract/platform.js';
+import { stampOf } from '../../../engine/contract/action.js';
 import type { Task, TaskContext, TaskReading } from '../../../engine/contract/task.js';
 import type { Stage } from '../../../planner/plan.js';
 import {

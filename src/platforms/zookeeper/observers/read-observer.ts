@@ -2,7 +2,8 @@
 
 import { type Address, describeEnsemble, type Ensemble, sameEnsemble } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
-import type { HostObservation, Outcome, Platform } from '../../../engine/contract/platform.js';
+import type { HostObservation } from '../../../engine/contract/observation.js';
+import type { Outcome, Platform } from '../../../engine/contract/platform.js';
 import type { TaskContext } from '../../../engine/contract/task.js';
 import { failed } from '../../outcome.js';
 

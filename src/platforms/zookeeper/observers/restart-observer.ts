@@ -1,6 +1,7 @@
 import { type HostFault, otherVersionFault } from '../../../engine/contract/host-fault.js';
 import type { KnownObserver } from '../../../engine/contract/observer.js';
-import { type Platform, stampOf } from '../../../engine/contract/platform.js';
+import { type Platform } from '../../../engine/contract/platform.js';
+import { stampOf } from '../../../engine/contract/action.js';
 import type { Task } from '../../../engine/contract/task.js';
 import type { Stage } from '../../../planner/plan.js';
 import { failed } from '../../outcome.js';

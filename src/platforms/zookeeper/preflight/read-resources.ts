@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { quote } from '../../../remote/quote.js';
-import type { HostUnknown } from '../../../engine/contract/platform.js';
+import type { HostUnknown } from '../../../engine/contract/observation.js';
 import { type HostReach, type KnownHost, printed, readServer } from '../../hosts/ask-host.js';
 import { bootFiles, findBoot, startLines } from '../discover/after-reboot.js';
 import { hostFunctions, type HostView, systemdUnit } from '../host/host-view.js';

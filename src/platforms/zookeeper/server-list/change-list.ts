@@ -16,7 +16,8 @@ import { parseServerValue, type ServerValue } from '../../../clients/zookeeper/s
 import { type Connection, withConnection } from '../../../clients/zookeeper/connection.js';
 import { pause } from '../../../remote/pause.js';
 import { ZooKeeperError } from '../../../clients/zookeeper/error.js';
-import type { Action, ListAction, Outcome } from '../../../engine/contract/platform.js';
+import type { FormerAction, FormerList } from '../../../engine/contract/former-action.js';
+import type { Outcome } from '../../../engine/contract/platform.js';
 import { withLimit } from '../../../time/limit.js';
 import type { Cluster } from '../cluster-file.js';
 import { credentialsFor, credentialsVariable } from '../credentials.js';
@@ -32,7 +33,7 @@ const pollMs = 200;
 const quick = { attempts: 20, pollMs: 25 };
 
 /** Whether the ensemble performs this action, not a host. */
-export function isListAction(action: Action): action is ListAction {
+export function isListAction(action: FormerAction): action is FormerList {
   return action.kind === 'add' || action.kind === 'remove';
 }
 
@@ -43,7 +44,7 @@ export function isListAction(action: Action): action is ListAction {
  */
 export async function changeList(
   cluster: Cluster,
-  action: ListAction,
+  action: FormerList,
   signal: AbortSignal,
 ): Promise<Outcome> {
   const credentials = await credentialsFor(cluster);
@@ -75,7 +76,7 @@ export async function changeList(
 /** One attempt. Null: read the list again. */
 async function attempt(
   cluster: Cluster,
-  action: ListAction,
+  action: FormerList,
   connection: Connection,
 ): Promise<Outcome | null> {
   const serversIn = ({ ensemble, observers }: CommittedConfiguration): Ensemble =>
@@ -96,7 +97,7 @@ async function attempt(
 
 function changedLines(
   cluster: Cluster,
-  { from, ensemble, role }: ListAction,
+  { from, ensemble, role }: FormerList,
   { lines: present, observers }: CommittedConfiguration,
 ): CommittedConfiguration['lines'] {
   const lines = new Map(present);

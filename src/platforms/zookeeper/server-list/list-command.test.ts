@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { actionContext } from '../../../../test/support/zookeeper/action-context.js';
 import { fakeCluster, observed, put, runningMember } from '../../../../test/support/zookeeper/fake-host.js';
-import type { Action, Outcome, Platform } from '../../../engine/contract/platform.js';
+import type { FormerAction } from '../../../engine/contract/former-action.js';
+import type { Outcome, Platform } from '../../../engine/contract/platform.js';
 import { localTransport } from '../../../remote/local.js';
 import { zookeeperPlatform } from '../platform.js';
 
@@ -131,8 +132,8 @@ function newHost(
     localTransport(),
   );
   const context = actionContext(new AbortController().signal);
-  const seed: Action = { kind: 'seed', id: 200, ensemble: fake.cluster.ensemble, target, ...disk };
-  const install: Action = { kind: 'install', ensemble: target, ...disk };
+  const seed: FormerAction = { kind: 'seed', id: 200, ensemble: fake.cluster.ensemble, target, ...disk };
+  const install: FormerAction = { kind: 'install', ensemble: target, ...disk };
   return {
     platform,
     seed: () => platform.perform(seed, context),

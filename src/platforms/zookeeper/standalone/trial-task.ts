@@ -5,7 +5,8 @@
 // that were prepared by hand can't make a quorum of empty servers either. `install` takes the files over, and a rollback removes them.
 
 import { hostUnknown } from '../../../engine/observe/state-failures.js';
-import { type Outcome, type Platform, stampOf } from '../../../engine/contract/platform.js';
+import { type Outcome, type Platform } from '../../../engine/contract/platform.js';
+import { stampOf } from '../../../engine/contract/action.js';
 import type { RunTasks, Task, TaskContext, TaskReading } from '../../../engine/contract/task.js';
 import { seedIdOf } from '../../../engine/loop/action-for.js';
 import { type Address, addressesIn, idOf, noObservers, sameEnsemble } from '../../../model/ensemble.js';

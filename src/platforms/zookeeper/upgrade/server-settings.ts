@@ -1,6 +1,6 @@
 // The settings of a server that is upgraded.
 
-import type { Action } from '../../../engine/contract/platform.js';
+import type { FormerAction } from '../../../engine/contract/former-action.js';
 import { formerDefaults } from '../../../model/change/release-notes.js';
 import type { ClusterHosts } from '../cluster-file.js';
 import type { HostView } from '../host/host-view.js';
@@ -33,7 +33,7 @@ export async function settingsOfServer(
 export async function linesToWrite(
   hosts: ClusterHosts,
   host: HostView,
-  { upgrade, settings = {} }: Action & { readonly kind: 'update' },
+  { upgrade, settings = {} }: FormerAction & { readonly kind: 'update' },
   seen: { readonly running: boolean; readonly settings: ReadonlyMap<string, string> },
 ): Promise<Lines | null> {
   if (upgrade === undefined || !seen.running) return settings;

@@ -1,0 +1,226 @@
+// What the engine and the tasks can ask a platform to do on one host.
+//
+// Each variant is one intent. Every action can be killed at any point and repeated. Actions are not stored: plans and
+// journals contain steps, and `loop/action-for.ts` turns a step into the action that the present state needs.
+
+import type { VersionStep } from '../../model/change/upgrade.js';
+import type { Address, Ensemble } from '../../model/ensemble.js';
+import type { Stage } from '../../planner/plan.js';
+import type { ListedObserver } from './observer.js';
+
+/** One change of one host. */
+export type Action =
+  | StopAction
+  | RetireAction
+  | FenceAction
+  | StartAction
+  | SeedAction
+  | SeedBesideAction
+  | DiscardSeedAction
+  | InstallAction
+  | JoinAction
+  | WriteListAction
+  | SwitchListAction
+  | RestartAction
+  | UpgradeAction
+  | AddVoterAction
+  | RemoveVoterAction
+  | ChangeObserversAction;
+
+/** Stops a server that will start again later. */
+export interface StopAction extends StopsServer {
+  readonly kind: 'stop';
+}
+
+/** Stops an outgoing server, and makes sure that neither its service manager nor cron can start it again. */
+export interface RetireAction extends StopsServer {
+  readonly kind: 'retire';
+}
+
+/** Disables a stopped server across reboots, and checks that its ports refuse connections. */
+export interface FenceAction {
+  readonly kind: 'fence';
+  readonly address: Address;
+}
+
+/** Enables and starts a server with the server list that is on its disk. */
+export interface StartAction {
+  readonly kind: 'start';
+  readonly address: Address;
+  readonly replicas: OtherReplicas;
+}
+
+/**
+ * Starts a new member as a seed: an observer that copies all data while no other server changes. The later `install` finds
+ * its own stamp on the disk, and therefore keeps the data.
+ */
+export interface SeedAction extends Seeding {
+  readonly kind: 'seed';
+}
+
+/**
+ * Starts a seed on a host whose member keeps running until it is rebuilt. This second server has its own ports and folders,
+ * and changes no file of the member. `install` takes its data over. If no `install` comes, it removes itself after an hour.
+ */
+export interface SeedBesideAction extends Seeding {
+  readonly kind: 'seed-beside';
+}
+
+/** Stops a seed, deletes the data that it copied, and fences the host. A seed never voted, so no write depends on its data. */
+export interface DiscardSeedAction {
+  readonly kind: 'discard-seed';
+  readonly address: Address;
+}
+
+/** Starts a new or rebuilt member with the server list `ensemble`, which the other members get by restarts. */
+export interface InstallAction extends FirstStart {
+  readonly kind: 'install';
+}
+
+/** Starts a stopped server whose `ensemble` is the present server list plus itself. It gets its vote from `add-voter`. */
+export interface JoinAction extends FirstStart {
+  readonly kind: 'join';
+}
+
+/**
+ * Writes a server list without a restart. A running server keeps the list that it has loaded, so both lists must have the
+ * same voters.
+ */
+export interface WriteListAction extends WritesList {
+  readonly kind: 'write-list';
+}
+
+/** Writes a server list, enables the server across reboots, and restarts or starts it. */
+export interface SwitchListAction extends WritesList, StopsServer {
+  readonly kind: 'switch-list';
+  readonly replicas: OtherReplicas;
+}
+
+/** Restarts a server with the server list that it has. */
+export interface RestartAction extends StampedRestart {
+  readonly kind: 'restart';
+}
+
+/**
+ * Restarts a server with another version of ZooKeeper, which `whileStopped` installs. `zoo.cfg` also gets the lines that keep
+ * the defaults of the former version.
+ */
+export interface UpgradeAction extends StampedRestart {
+  readonly kind: 'upgrade';
+  readonly versions: VersionStep;
+  /** Repeat the work although the stamp is on the disk, because the server came back with a wrong version. */
+  readonly isRepeated: boolean;
+}
+
+/** Gives the server on `address` a vote. */
+export interface AddVoterAction extends Reconfiguration {
+  readonly kind: 'add-voter';
+}
+
+/** Takes the server on `address` out of the server list. */
+export interface RemoveVoterAction extends Reconfiguration {
+  readonly kind: 'remove-voter';
+  /** The server leads, so its removal hands the leadership to a follower. */
+  readonly handsOver: boolean;
+}
+
+/** Adds or removes the observer on `address`. Here `from` and `ensemble` are the observers of the server list. */
+export interface ChangeObserversAction extends Reconfiguration {
+  readonly kind: 'change-observers';
+}
+
+/** The actions that change the server list of a running ensemble by ZooKeeper's `reconfig`. */
+export type ReconfigureAction = AddVoterAction | RemoveVoterAction | ChangeObserversAction;
+
+interface StopsServer {
+  readonly address: Address;
+  /** The server ran at the last observation. Its clients and followers wait until they notice that it has stopped. */
+  readonly isInUse: boolean;
+}
+
+interface WritesList {
+  readonly address: Address;
+  /** The voters of the server list. */
+  readonly ensemble: Ensemble;
+  /** The observers of the server list. The server on `address` can be one of them. */
+  readonly observers: readonly ListedObserver[] | 'unchanged';
+}
+
+/** The stamp marks the disk. A repeated action finds the stamp, and keeps the data that its first attempt copied. */
+interface FirstStart extends WritesList {
+  readonly stamp: string;
+  readonly leftovers: Leftovers;
+}
+
+interface Seeding {
+  readonly address: Address;
+  /** The server id of the seed. No server list contains it. */
+  readonly id: number;
+  /** The members that the seed copies the data from. */
+  readonly ensemble: Ensemble;
+  /** The ensemble with the new member. A configuration that the operator has prepared must have exactly this server list. */
+  readonly target: Ensemble;
+  readonly stamp: string;
+  readonly leftovers: Exclude<Leftovers, 'keep'>;
+}
+
+/** The stamp is written last, after `whileStopped` has succeeded. A repeated action that finds it only starts the server. */
+interface StampedRestart extends StopsServer {
+  readonly ensemble: Ensemble;
+  readonly stamp: string;
+  readonly change: SettingsChange;
+  /** The operator's shell command, if there is one. If the command fails, the server stays stopped. */
+  readonly whileStopped: string | null;
+}
+
+/** Refused unless the committed server list is `from`, or is `ensemble` already. */
+interface Reconfiguration {
+  readonly address: Address;
+  readonly from: Ensemble;
+  readonly ensemble: Ensemble;
+  /** Serving members that can take the request, to try one after the other. */
+  readonly through: readonly Address[];
+}
+
+/**
+ * What to do with data on the disk that do not have this run's stamp. `keep` is for an older state of the same history: an
+ * observer that becomes a voter, or a member that returns in a rollback.
+ */
+export type Leftovers = 'refuse' | 'wipe' | 'keep';
+
+/**
+ * What a starting member does with its replicas other than ZooKeeper. A member that returns in a rollback must `empty` them:
+ * the others have changed data without it, and an old replica of a Mesos log could vote for old data. ZooKeeper syncs itself.
+ */
+export type OtherReplicas = 'keep' | 'empty';
+
+/** What a restart does to the settings of a server. */
+export type SettingsChange =
+  | { readonly kind: 'none' }
+  /** `zoo.cfg` gets these lines. The former file is saved under the name of the action's stamp. */
+  | { readonly kind: 'set'; readonly settings: Readonly<Record<string, string>> }
+  /** The settings become what they were before the action with the stamp `savedBy`. */
+  | { readonly kind: 'restore'; readonly savedBy: string };
+
+/** The action that restarts one server in a stage of restarts. `isRepeated`: see {@link UpgradeAction.isRepeated}. */
+export function stampedRestart(
+  { settings, restores, upgrade, whileStopped }: Stage,
+  server: Omit<StampedRestart, 'change' | 'whileStopped'>,
+  isRepeated: boolean,
+): RestartAction | UpgradeAction {
+  const change: SettingsChange =
+    restores !== undefined
+      ? { kind: 'restore', savedBy: restores }
+      : settings !== undefined
+        ? { kind: 'set', settings }
+        : { kind: 'none' };
+  const restart = { ...server, change, whileStopped: whileStopped ?? null };
+  return upgrade === undefined
+    ? { kind: 'restart', ...restart }
+    : { kind: 'upgrade', ...restart, versions: upgrade, isRepeated };
+}
+
+/** The stamp that an install or a restart in this stage of the run leaves on a disk. */
+export function stampOf(run: string, stage: number): string {
+  return `${run}/${stage}`;
+}
