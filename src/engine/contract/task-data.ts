@@ -1,13 +1,16 @@
-// What tasks leave in the journal and show while they run, as typed data. Views make text of it.
+// What tasks store in the journal, and what they show while they run. It is typed data: views make the text.
 
 import * as z from 'zod';
 import { formerClientsSchema } from './connected-clients.js';
+import { agentsProgressSchema, dcosOutputsSchema } from './task-data-dcos.js';
+
+export { type AgentResult, type AgentsLeft, type AgentsProgress } from './task-data-dcos.js';
 
 const address = z.string().min(1);
 const count = z.int().min(0);
 const ms = z.number().min(0);
 
-/** When a task runs. `stage` is the number of its stage; null before and after all stages. */
+/** When a task runs. `stage` is the number of its stage, or null for `before-run` and `after-run`. */
 export const taskPlaceSchema = z.object({
   when: z.enum(['before-run', 'before-stage', 'after-stage', 'after-run']),
   stage: z.int().min(1).nullable(),
@@ -15,69 +18,31 @@ export const taskPlaceSchema = z.object({
 
 export type TaskPlace = z.infer<typeof taskPlaceSchema>;
 
-/** Several tasks that are one piece of work for the operator: this is `number` of `count`, from 1. */
+/** Several tasks can be one piece of work for the operator. This one is part `number` of `count`, from 1. */
 export const taskPartSchema = z.object({ number: z.int().min(1), count: z.int().min(1) });
 
 export type TaskPart = z.infer<typeof taskPartSchema>;
 
-/** How far a round over the agents is. The journal keeps the last one of each round. */
-export const agentsProgressSchema = z.object({
-  kind: z.literal('agents'),
-  total: count,
-  done: count,
-  /** Addresses of the agents that are being changed. */
-  atWork: z.array(address).readonly(),
-  /** Agents that could not be changed, with what was observed. */
-  faults: z.array(z.object({ agent: address, seen: z.string() })).readonly(),
-  /** Estimated time to the end, in ms; null: not known yet. */
-  leftMs: ms.nullable(),
-  /** The latest line of an agent's script, or why the round pauses. */
-  note: z.string().optional(),
-});
-
-export type AgentsProgress = z.infer<typeof agentsProgressSchema>;
-
-/** How the update of one agent ended. */
-export const agentResultSchema = z.object({
-  agent: address,
-  result: z.enum(['done', 'failed', 'unknown']),
-  /** What was observed, and what helps. Empty for an agent that is done and has lost no task. */
-  seen: z.string(),
-  remedy: z.string(),
-  /** False: the script did not start, so nothing was changed. */
-  isReached: z.boolean(),
-  /** Tasks before the update, and how many of them it lost. */
-  tasks: count,
-  lostTasks: count,
-});
-
-export type AgentResult = Readonly<z.infer<typeof agentResultSchema>>;
-
-/** Agents that don't have the configuration, or that Mesos does not list as active. */
-export const agentsLeftSchema = z.array(z.object({ agent: address, seen: z.string() })).readonly();
-
-export type AgentsLeft = z.infer<typeof agentsLeftSchema>;
-
 /** How far a task is. */
 export const taskProgressSchema = z.discriminatedUnion('kind', [
   agentsProgressSchema,
-  /** The ensemble is watched and nothing is changed until `until`, in ms since the epoch. */
+  /** The task watches the ensemble and changes nothing until `until`, in ms since 1970. */
   z.object({ kind: z.literal('soak'), until: ms }),
-  /** Conditions that are not met yet, and how long the task still waits for them; null: no limit. */
+  /** The task waits for the conditions in `for`. It gives up after `leftMs`, or never if that is null. */
   z.object({
     kind: z.literal('waiting'),
     for: z.array(z.string()).readonly(),
     leftMs: ms.nullable(),
   }),
-  /** `done` of `total` items, such as `hosts searched`. */
+  /** The task has handled `done` of `total` items. `what` names them: `hosts searched`. */
   z.object({ kind: z.literal('count'), what: z.string(), done: count, total: count }),
-  /** One line for people: the output of a command, or what the task does now. */
+  /** One line for people: the output of a command, or what the task is doing. */
   z.object({ kind: z.literal('note'), text: z.string() }),
 ]);
 
 export type TaskProgress = z.infer<typeof taskProgressSchema>;
 
-/** The data of a member from before the run. `logFolder`: with the logs, if they have a folder of their own. */
+/** A copy of a member's data from before the run. A member with its own `dataLogDir` has a `logFolder`. */
 export const backupSchema = z.object({
   host: address,
   folder: z.string(),
@@ -87,36 +52,17 @@ export const backupSchema = z.object({
 
 export type Backup = Readonly<z.infer<typeof backupSchema>>;
 
-/** What tasks found out that later actions need. No secrets: it is in the journal. */
+// The order of the fields below is their order in schemas/ and in the JSON of a report.
+const { authorityKey, ...firstDcosOutputs } = dcosOutputsSchema.shape;
+
+/** What tasks found out for later tasks, steps and the report. The journal stores it, so it has no secrets. */
 export const taskOutputsSchema = z.object({
-  /** The DC/OS configuration that the last `configure` task generated. */
-  configuration: z
-    .object({
-      /** Masters in its `master_list`, sorted. */
-      masters: z.array(address).readonly(),
-      /** `dcos-config--setup_<40 hex digits>` */
-      package: z.string(),
-      /** URL of `dcos_node_upgrade.sh`; empty when no node needs it. */
-      upgradeUrl: z.string(),
-      /** URL of `dcos_install.sh`. */
-      installUrl: z.string(),
-      /** The configuration before it; `package` and `upgradeUrl` are empty when not known. */
-      previous: z.object({
-        masters: z.array(address).readonly(),
-        package: z.string(),
-        upgradeUrl: z.string(),
-      }),
-    })
-    .optional(),
-  /** All agents that the preflight has selected, for later rounds: Mesos forgets an agent that is down. */
-  knownAgents: z.array(address).readonly().optional(),
-  /** The end of the run lists them. */
-  agentsLeft: agentsLeftSchema.optional(),
-  /** Clients of outgoing members. */
+  ...firstDcosOutputs,
+  /** The clients that were connected to the outgoing members before the run. */
   formerClients: z.array(formerClientsSchema).readonly().optional(),
-  /** Copies of ZooKeeper's data from before the run. */
+  /** The copies of ZooKeeper's data from before the run. */
   backups: z.array(backupSchema).readonly().optional(),
-  /** The new server list as the files of the members have it. `value`: `zk1:2888:3888`. */
+  /** The new server list as the members' files have it. A `value` reads like `zk1:2888:3888`. */
   serverList: z
     .array(
       z.object({
@@ -128,10 +74,9 @@ export const taskOutputsSchema = z.object({
     )
     .readonly()
     .optional(),
-  /** New members that do not start after a reboot, although others do. */
+  /** New members that will not start after a reboot, although other members do. */
   withoutBoot: z.array(address).readonly().optional(),
-  /** Digest of the public key of the operator's certificate authority; null: DC/OS uses its own. */
-  authorityKey: z.string().nullable().optional(),
+  authorityKey,
 });
 
 export type TaskOutputs = z.infer<typeof taskOutputsSchema>;

@@ -1,92 +1,125 @@
-// The port for work around the stages: preflight, configuration, certificates, agents, DNS, soak.
+// A task is work around the stages: a preflight, a backup, the update of observers, a DNS change, a soak.
+//
+// The platform says which tasks a run has. The engine checks each task, performs it if it is not done, and
+// checks it again (tasks/run-tasks.ts). A process can die at any moment, so a task must be safe to repeat.
 
-import type { Address } from '../../model/ensemble.js';
-import type { Ensemble } from '../../model/ensemble.js';
+import type { Address, Ensemble } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
 import type { Failure } from './failure.js';
-import type { GateHost } from '../gate/wait-for-gate.js';
 import type { Outcome } from './platform.js';
+import type { TaskOutputs, TaskPart, TaskProgress } from './task-data.js';
+import type { AgentResult, AgentsLeft, AgentEvent, AgentRecords } from './task-data-dcos.js';
 import type { TaskKind } from './task-kinds.js';
-import type { AgentResult, AgentsLeft, TaskOutputs, TaskPart, TaskProgress } from './task-data.js';
 
-/** State of a task, from fresh observations. */
+/** What the check of a task found. */
 export type TaskReading =
-  /** Nothing is left to do. */
   | { readonly kind: 'done'; readonly evidence: readonly string[]; readonly outputs?: TaskOutputs }
   | { readonly kind: 'to-do'; readonly evidence: readonly string[] }
-  /** The run must stop. The operator can ignore it with `--ignore KIND` when its kind is `ignorable`. */
+  /** The run must stop, unless the kind of the task is `ignorable` and the operator gave `--ignore KIND`. */
   | { readonly kind: 'refused'; readonly failure: Failure };
 
-/** How a watch of the ensemble ended. Times in ms. */
+/** How a watch of the ensemble ended. */
 export type WatchEnd =
-  /** `elections`: counted by epochs; null when no server reports its epoch. `longestBreakMs`: of any condition. */
-  | { readonly kind: 'held'; readonly longestBreakMs: number; readonly elections: number | null }
+  | {
+      readonly kind: 'held';
+      /** The longest time for which any condition was not met. */
+      readonly longestBreakMs: number;
+      /** The growth of the epoch during the watch, or null if no server reports its epoch. */
+      readonly elections: number | null;
+    }
   | { readonly kind: 'failed'; readonly failure: Failure }
   | { readonly kind: 'interrupted' };
 
-/** The records of a round over the agents. Each is on disk when its promise resolves. */
 export interface AgentLog {
-  /** The results of this task in their order, also those of earlier processes. The last one of an agent counts. */
   results(): readonly AgentResult[];
-  /** The agents that the preflight or any round of this run has selected. Mesos can have forgotten them. */
   known(): readonly Address[];
-  /** Before the first of these agents is changed. From then on they are `known`. */
   listed(agents: readonly Address[], down: AgentsLeft): Promise<void>;
   ended(result: AgentResult): Promise<void>;
-  /** Whether the run has stopped for this task since its last result. Only then does the operator know its failures. */
   hasStopped(): boolean;
-  /** Whether the operator has requested a pause: no further agent begins. */
   isPausing(): boolean;
 }
 
-/** What a task can use. */
-export interface TaskContext extends Pick<GateHost, 'now' | 'elapsedMs' | 'sleep'> {
-  /** Id of the run. */
-  readonly run: string;
-  /** Path of the cluster file, for commands in messages. */
-  readonly clusterFile: string;
-  /** `<run>-<task>`: names what is started on hosts, so that it is found again and never started twice. */
-  readonly id: string;
-  /** Outputs of the tasks that are done; later ones replace earlier ones. */
-  readonly outputs: TaskOutputs;
-  readonly signal: AbortSignal;
-  /** Shows how far the task is. The journal keeps the last `agents` progress. */
-  readonly progress: (progress: TaskProgress) => void;
-  readonly agentLog: AgentLog;
-  /**
-   * Waits until every condition of the ensemble holds as between two steps, then watches for `holdMs`. A break that
-   * lasts is a failure.
-   */
-  readonly watchEnsemble: (holdMs: number) => Promise<WatchEnd>;
-}
-
-/** A piece of such work. Looked at before and after it is performed; safe to repeat. */
-export interface Task {
-  /** Unique within the run, and the same after a resume: `2.configure`. Never parsed. */
+/** What the journal says about a task that has begun. */
+export interface RecordedTask extends AgentRecords {
   readonly id: string;
   readonly kind: TaskKind;
-  /** What is done and why, as a sentence without its full stop. The same for all parts. */
+  /** Null until a check has found the task done. */
+  readonly done: { readonly outputs: TaskOutputs } | null;
+}
+
+/** The journal, for a long task that records its own progress so that `resume` continues in the middle. */
+export interface TaskJournal {
+  /** All tasks of the run that have begun, also in earlier processes. */
+  readonly tasks: () => readonly RecordedTask[];
+  /** Resolves when the record is on disk and `tasks` shows it. */
+  readonly append: (event: AgentEvent) => Promise<void>;
+}
+
+/** The outputs of all tasks that are done. If two tasks write the same field, the later task wins. */
+export function outputsOf({ tasks }: { readonly tasks: readonly RecordedTask[] }): TaskOutputs {
+  return tasks.reduce<TaskOutputs>((outputs, task) => ({ ...outputs, ...task.done?.outputs }), {});
+}
+
+/** What the engine gives to a task. */
+export interface TaskContext {
+  /** The name of the run. */
+  readonly run: string;
+  /** The path of the cluster file, for commands in messages. */
+  readonly clusterFile: string;
+  /**
+   * `<run>-<task>`. A task gives this name to the work that it starts on a host. After a `resume` it finds
+   * that work again, and does not start it twice.
+   */
+  readonly id: string;
+  /** See {@link outputsOf}. */
+  readonly outputs: TaskOutputs;
+  readonly agentLog: AgentLog;
+  /** Aborts when the task must end at once. */
+  readonly signal: AbortSignal;
+  /** The time in ms since 1970. The clock can be set at any moment, so compute no duration from it. */
+  readonly now: () => number;
+  /** A time in ms from a clock that is never set, for durations. */
+  readonly elapsedMs: () => number;
+  readonly sleep: (ms: number, signal: AbortSignal) => Promise<void>;
+  /** Shows the operator how far the task is. */
+  readonly progress: (progress: TaskProgress) => void;
+  /**
+   * Waits until the ensemble meets every condition of a gate, and then watches it for `stableForMs`. The watch
+   * tolerates a short break of a condition, and fails on a break that lasts.
+   */
+  readonly watchEnsemble: (stableForMs: number) => Promise<WatchEnd>;
+}
+
+/** One piece of work around the stages. */
+export interface Task {
+  /** Unique within the run, and the same after a `resume`: `2.configure`. No code parses it. */
+  readonly id: string;
+  readonly kind: TaskKind;
+  /** What the task does and why, as a sentence without its full stop. All parts have the same sentence. */
   readonly sentence: string;
-  /** Set when several tasks are one piece of work. */
+  /** Set when several tasks are one piece of work for the operator. */
   readonly part?: TaskPart;
-  /** Duration of a task that only waits, in ms; absent: as long as it takes. */
+  /** Set for a task that only waits for a fixed time, so that the plan can show this time. */
   readonly lastsMs?: number;
-  /** Read-only. */
+  /** Finds out whether the task is done. Changes nothing. */
   look(context: TaskContext): Promise<TaskReading>;
-  /** Does what is to do. Reports progress during long waits. */
+  /** Does the work that is left, and reports progress during long waits. */
   perform(context: TaskContext): Promise<Outcome>;
 }
 
-/** The tasks of a run, and when they come. Pure: the same answers after a resume. */
+/** The tasks of a run, and when they come. The functions must give the same tasks after a `resume`. */
 export interface RunTasks {
-  /** Once, before anything is changed: read-only checks, audits, backups. */
+  /** Once, before the first change: read-only checks, audits and backups. */
   beforeRun(): readonly Task[];
-  /** Before the steps of a stage (or of the one that undoes it). */
+  /** Before the steps of a stage, also of the stage that a rollback adds. */
   beforeStage(stage: Stage): readonly Task[];
-  /** When the stage's ensemble is reached, before the next stage begins. `next`: the ensemble after the following stage, or null. */
+  /**
+   * When the ensemble of `stage` is reached, before the next stage begins. `next` is the ensemble that the next
+   * stage will reach, or null after the last stage.
+   */
   afterStage(stage: Stage, next: Ensemble | null): readonly Task[];
   /** After the last stage. */
   afterRun(): readonly Task[];
-  /** The quiet time after each changed member, in ms; absent: none. */
+  /** Set if the run must wait and only watch after each changed member (tasks/quiet-time.ts). */
   readonly settleMs?: number | undefined;
 }

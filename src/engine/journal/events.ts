@@ -6,14 +6,8 @@ import { failureSchema } from '../contract/failure.js';
 import { knownObserverSchema } from '../contract/observer.js';
 import { approvalRequestSchema, approvalScopes, approvalSources } from '../contract/approvals.js';
 import { serverReportSchema } from '../../model/server-report.js';
-import {
-  agentResultSchema,
-  agentsLeftSchema,
-  agentsProgressSchema,
-  taskOutputsSchema,
-  taskPartSchema,
-  taskPlaceSchema,
-} from '../contract/task-data.js';
+import { taskOutputsSchema, taskPartSchema, taskPlaceSchema } from '../contract/task-data.js';
+import { agentEndedSchema, agentsListedSchema, agentsProgressSchema } from '../contract/task-data-dcos.js';
 import { taskKinds } from '../contract/task-kinds.js';
 import { runSettingsSchema } from '../contract/settings.js';
 import { stepKinds } from '../../model/stage.js';
@@ -168,17 +162,8 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
     part: taskPartSchema.optional(),
     sentence: z.string(),
   }),
-  /** The inventory of the task `id`, before it changes an agent. `added`: the agents that no earlier record names. */
-  event('agents-listed', {
-    id: z.string(),
-    total: count,
-    down: agentsLeftSchema,
-    added: z.array(z.string()).readonly().optional(),
-    /** Outside of a run only: the configuration that the agents get, and the version of this program. */
-    package: z.string().optional(),
-    version: z.string().optional(),
-  }),
-  event('agent-ended', { id: z.string(), ...agentResultSchema.shape }),
+  event('agents-listed', agentsListedSchema.shape),
+  event('agent-ended', agentEndedSchema.shape),
   event('task-acted', {
     id: z.string(),
     result,

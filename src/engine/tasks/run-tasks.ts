@@ -1,8 +1,8 @@
 // Runs the tasks around the stages: observe, perform, observe again, with journal records.
 
 import type { Address } from '../../model/ensemble.js';
-import type { Task, TaskContext, TaskReading } from '../contract/task.js';
-import type { AgentsProgress, TaskOutputs, TaskPlace } from '../contract/task-data.js';
+import { outputsOf, type Task, type TaskContext, type TaskReading } from '../contract/task.js';
+import type { AgentsProgress, TaskPlace } from '../contract/task-data.js';
 import type { EngineHost } from '../run/run.js';
 import type { Failure } from '../contract/failure.js';
 import { seenLines } from '../journal/event-wording.js';
@@ -40,10 +40,7 @@ export async function doTasks(
   return { kind: 'done' };
 }
 
-/** Outputs of the tasks that are done; later ones replace earlier ones. */
-export function outputsOf({ tasks }: Pick<RunState, 'tasks'>): TaskOutputs {
-  return tasks.reduce<TaskOutputs>((outputs, task) => ({ ...outputs, ...task.done?.outputs }), {});
-}
+export { outputsOf };
 
 /** The agents of the preflight and of all rounds, also of those that failed. */
 export function knownAgents(state: Pick<RunState, 'tasks'>): readonly Address[] {

@@ -1,7 +1,7 @@
 // The result of `succession agents`, as data and as a document.
 
 import * as z from 'zod';
-import { agentsLeftSchema } from '../../engine/contract/task-data.js';
+import { agentsLeftSchema } from '../../engine/contract/task-data-dcos.js';
 import { countWords } from '../../model/wording.js';
 import { type Document, list, paragraph, section } from '../text/document.js';
 import { hostText } from '../text/exact-text.js';

@@ -11,7 +11,7 @@ import { localTransport } from '../../../src/remote/local.js';
 import type { TaskContext, TaskReading } from '../../../src/engine/contract/task.js';
 import type { KnownObserver } from '../../../src/engine/contract/observer.js';
 import { planFrom, zookeeperRequest } from '../../support/run-model/plan-request.js';
-import { memoryLog } from '../../support/dcos/task-context.js';
+import { testTask } from '../../support/dcos/task-context.js';
 import { actionContext } from '../../support/zookeeper/action-context.js';
 import { type FakeCluster, fakeCluster, put } from '../../support/zookeeper/fake-host.js';
 
@@ -96,15 +96,12 @@ async function firstLook(known: KnownObserver, more: Partial<Stage> = {}): Promi
     1000,
   ).beforeRun();
   const context: TaskContext = {
+    ...testTask().context,
     ...actionContext(never),
-    run: 'test',
     clusterFile: 'succession.yaml',
     now: Date.now,
     elapsedMs: () => performance.now(),
     sleep: () => Promise.resolve(),
-    progress: () => undefined,
-    agentLog: memoryLog(),
-    watchEnsemble: () => Promise.resolve({ kind: 'interrupted' }),
   };
   return check?.look(context);
 }

@@ -2,7 +2,8 @@
 
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type AskJson, type HttpAnswer, parseBody } from '../../../src/clients/http.js';
-import type { AgentResult, AgentsLeft, TaskProgress } from '../../../src/engine/contract/task-data.js';
+import type { TaskProgress } from '../../../src/engine/contract/task-data.js';
+import type { AgentResult, AgentsLeft } from '../../../src/engine/contract/task-data-dcos.js';
 import type { TaskContext } from '../../../src/engine/contract/task.js';
 import { priorityQueue } from '../../../src/planner/search/priority-queue.js';
 import { agentsTask } from '../../../src/platforms/dcos/agents/agents.js';

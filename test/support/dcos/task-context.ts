@@ -1,6 +1,7 @@
 import type { DcosCluster } from '../../../src/platforms/dcos/cluster-file.js';
 import type { AgentLog, TaskContext } from '../../../src/engine/contract/task.js';
-import type { AgentResult, TaskOutputs, TaskProgress } from '../../../src/engine/contract/task-data.js';
+import type { TaskOutputs, TaskProgress } from '../../../src/engine/contract/task-data.js';
+import type { AgentResult } from '../../../src/engine/contract/task-data-dcos.js';
 
 /** A DC/OS cluster with three masters of 1.9.10 and no agents. */
 export const testCluster: DcosCluster = {

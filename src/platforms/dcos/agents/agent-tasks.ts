@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import type { AgentReading } from '../../../clients/mesos-agent.js';
-import type { AgentResult } from '../../../engine/contract/task-data.js';
+import type { AgentResult } from '../../../engine/contract/task-data-dcos.js';
 import type { AgentHost } from './agent-host.js';
 
 /** Agent id and tasks before the update. `by`: the task and the try that have read them. `id` null: not known. */

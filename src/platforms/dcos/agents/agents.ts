@@ -2,7 +2,7 @@
 
 import type { Task } from '../../../engine/contract/task.js';
 import { invariant } from '../../../model/invariant.js';
-import type { RoundEnd } from '../../live-cluster.js';
+import type { RoundEnd } from './cluster-agents.js';
 import type { DcosHosts } from '../cluster-file.js';
 import type { MesosAccess } from '../services/mesos-access.js';
 import { runRound } from './round.js';

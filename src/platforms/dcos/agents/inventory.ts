@@ -2,7 +2,7 @@
 
 import { isIPv4 } from 'node:net';
 import { askAgentList, findMesosLeader, type ListedAgent } from '../../../clients/mesos-inventory.js';
-import type { AgentsLeft } from '../../../engine/contract/task-data.js';
+import type { AgentsLeft } from '../../../engine/contract/task-data-dcos.js';
 import type { Address } from '../../../model/ensemble.js';
 import { quote } from '../../../remote/quote.js';
 import { singleConnections } from '../../../remote/transport.js';

@@ -5,7 +5,7 @@ import { findMesosLeader } from '../../../clients/mesos-inventory.js';
 import type { HostFault } from '../../../engine/contract/host-fault.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { HostReach } from '../../hosts/ask-host.js';
-import type { ClusterAgents, EarlierRuns } from '../../live-cluster.js';
+import type { ClusterAgents, EarlierRuns } from './cluster-agents.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { askBootstrap } from '../configuration/configuration-job.js';
 import { readBootstrapConfig } from '../configuration/genconf-files.js';

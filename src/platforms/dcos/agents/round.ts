@@ -1,10 +1,10 @@
 // A round over the agents: list them, update those that are left, list them again, and judge the results.
 
 import type { Outcome } from '../../../engine/contract/platform.js';
-import type { AgentResult } from '../../../engine/contract/task-data.js';
+import type { AgentResult } from '../../../engine/contract/task-data-dcos.js';
 import type { Address } from '../../../model/ensemble.js';
 import { compact } from '../../compact.js';
-import { agentsCommandLine, type RoundEnd } from '../../live-cluster.js';
+import { agentsCommandLine, type RoundEnd } from './cluster-agents.js';
 import { mapConcurrent } from '../map-concurrent.js';
 import { agentScript } from './agent-script.js';
 import { addressesOf, type Agent, deadAmong, downIn, type Inventory, readInventory } from './inventory.js';

@@ -1,6 +1,6 @@
 // The results of a round so far, and what its failure budget allows.
 
-import type { AgentResult, AgentsProgress } from '../../../engine/contract/task-data.js';
+import type { AgentResult, AgentsProgress } from '../../../engine/contract/task-data-dcos.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { Losses } from './agent-tasks.js';
 import type { Agent } from './inventory.js';

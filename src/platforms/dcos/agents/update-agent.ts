@@ -2,13 +2,13 @@
 
 import { ownProperty } from '../../own-property.js';
 import { type AgentReading, observeAgent } from '../../../clients/mesos-agent.js';
-import type { AgentResult } from '../../../engine/contract/task-data.js';
+import type { AgentResult } from '../../../engine/contract/task-data-dcos.js';
 import type { Address } from '../../../model/ensemble.js';
 import { quote } from '../../../remote/quote.js';
 import type { CommandResult } from '../../../remote/transport.js';
 import { hostLines } from '../../hosts/shell-report.js';
 import { jsonIn } from '../../json-text.js';
-import type { AgentsContext } from '../../live-cluster.js';
+import type { AgentsContext } from './cluster-agents.js';
 import { clusterVersion } from '../versions.js';
 import { agentFaults, type AgentHost, agentHostIn, type AgentTarget } from './agent-host.js';
 import { agentLookScript, agentScriptMs, agentSilenceMs, settleMs } from './agent-script.js';

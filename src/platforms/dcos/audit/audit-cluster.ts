@@ -1,5 +1,5 @@
 import { resolveName } from '../../../clients/dns.js';
-import type { AddressAudit, AuditFinding } from '../../../engine/journal/address-audit.js';
+import type { AddressAudit, AuditFinding } from './address-audit.js';
 import type { Task, TaskContext } from '../../../engine/contract/task.js';
 import type { Address } from '../../../model/ensemble.js';
 import { askHost, type HostReach } from '../../hosts/ask-host.js';

@@ -1,6 +1,6 @@
 // Turns the answers of hosts, Marathon and DNS into findings of an audit. Pure.
 
-import type { AuditFinding } from '../../../engine/journal/address-audit.js';
+import type { AuditFinding } from './address-audit.js';
 import { type Address, byCodeUnit } from '../../../model/ensemble.js';
 import { readConfig } from '../configuration/config-yaml.js';
 import { masterListLines } from '../configuration/master-list.js';

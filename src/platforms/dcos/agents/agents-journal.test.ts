@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { AgentResult } from '../contract/task-data.js';
+import type { AgentResult } from '../../../engine/contract/task-data-dcos.js';
 import { foldAgentsJournal, journalledRound, type RoundStart } from './agents-journal.js';
-import type { JournalRecord } from './events.js';
+import type { JournalRecord } from '../../../engine/journal/events.js';
 
 type Results = Readonly<Record<string, AgentResult['result']>>;
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { AgentResult } from '../contract/task-data.js';
-import type { StageProgress, TaskState } from '../journal/run-state.js';
-import { knownAgents, unfinishedAfter } from './run-tasks.js';
+import type { AgentResult } from '../../../engine/contract/task-data-dcos.js';
+import type { StageProgress, TaskState } from '../../../engine/journal/run-state.js';
+import { knownAgents, unfinishedAfter } from './agent-log.js';
 
 const stages = [{ number: 1 } as StageProgress];
 
