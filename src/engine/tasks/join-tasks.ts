@@ -6,6 +6,6 @@ export function joinTasks(parts: readonly RunTasks[]): RunTasks {
     beforeRun: () => parts.flatMap((part) => part.beforeRun()),
     beforeStage: (stage) => parts.flatMap((part) => part.beforeStage(stage)),
     afterStage: (stage, next) => parts.flatMap((part) => part.afterStage(stage, next)),
-    afterRun: () => parts.flatMap((part) => part.afterRun()),
+    afterRun: (stages) => parts.flatMap((part) => part.afterRun(stages)),
   };
 }

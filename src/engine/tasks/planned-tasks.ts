@@ -14,7 +14,7 @@ export function plannedTasksOf(runTasks: RunTasks, stages: readonly Stage[]): Pl
       ...plannedTasksIn(runTasks.afterStage(stage, stages[index + 1]?.ensemble ?? null)),
     ],
   }));
-  return { beforeRun, stages: plannedTasks, afterRun: plannedTasksIn(runTasks.afterRun()) };
+  return { beforeRun, stages: plannedTasks, afterRun: plannedTasksIn(runTasks.afterRun(stages)) };
 }
 
 /** There is at least one quiet time in each stage. */
