@@ -9,40 +9,61 @@ export interface HostObservation {
   readonly kind: 'observed';
   readonly address: Address;
   readonly running: boolean;
-  /** Identifies the process: boot, process id, and start in ticks since the boot (clocks are set back). Null: none runs. */
+  /**
+   * Identifies the running process by the boot of the host, the process id, and its start in ticks since the
+   * boot. A time of day would not do, because clocks are set back. Null if no server runs.
+   */
   readonly process: string | null;
   /** Set if the platform knows that the process runs with an older configuration than the one on disk. */
   readonly isBehind?: true;
-  /** How long the process runs, and the age of the file with the server list, in s. Absent: no process, or unknown. */
+  /**
+   * How long ago the process started, and how long ago the file with the server list was changed. Absent if
+   * no server runs, or if the platform does not know.
+   */
   readonly ages?: { readonly processSeconds: number; readonly listSeconds: number };
-  /** Whether the server starts after a reboot. Null: it runs, and only {@link HostQuestions} ask that. */
+  /**
+   * Whether the server starts after a reboot. For a running server this is null, unless the caller has asked
+   * with {@link HostQuestions}.
+   */
   readonly enabled: boolean | null;
   /**
-   * True: it is stopped, and a command would start it as a member, although it is not enabled. False: it runs, but could not start again,
-   * because a stop for good is incomplete. Absent: neither, or the platform can't prevent a start.
+   * Whether ZooKeeper would start as a member if somebody ran its start command now.
+   *
+   * Disabling the service does not fence a server: cron or monit can still start it. So the run also appends
+   * a mark to `myid`, and ZooKeeper then exits with "serverid 2 (removed …) is not a number".
+   *
+   * - `allowed`: the files don't prevent a start. A stopped server in this state is not fenced yet.
+   * - `blocked`: `myid` has the mark, or a stopped server has no server id. A running server in this state
+   *   shows that the run was interrupted between the mark and the stop.
+   * - `unsupported`: the platform can't prevent a start. On DC/OS, Exhibitor writes `myid` before each start.
    */
+  readonly start?: 'allowed' | 'blocked' | 'unsupported';
+  /** Replaced by `start`. */
   readonly isStartable?: boolean;
   /** `myid` on disk. */
   readonly serverId: number | null;
-  /** The server lines of `zoo.cfg`, or of the dynamic file that it names. */
+  /** The voters in the server lines of `zoo.cfg`, or of the dynamic file that `zoo.cfg` names. */
   readonly ensemble: Ensemble | null;
-  /** Observers in the same lines; absent: none. */
+  /** The observers in the same lines, if there are any. */
   readonly observers?: readonly ListedObserver[];
-  /** Absent: every majority of the voters is a quorum. */
+  /** The `group.N` and `weight.N` lines. Without them, every majority of the voters is a quorum. */
   readonly groups?: QuorumGroups;
-  /** `PATH:LINE` for each server id in the same lines, if the platform knows it. */
+  /** `PATH:LINE` of the server line for each server id, if the platform knows it. */
   readonly listPlaces?: ReadonlyMap<number, string>;
-  /** The version of the list in a dynamic file, a zxid `0x…`; null: the list is in `zoo.cfg`. */
+  /** The version of the list in a dynamic file, as a zxid `0x…`. Null if the list is in `zoo.cfg`. */
   readonly listVersion?: string | null;
-  /** How long the server lets a follower copy the data, in ms (`initLimit` × `tickTime`); null: unknown. */
+  /** How long the server lets a follower copy the data: `initLimit` × `tickTime`. Null if unknown. */
   readonly syncTimeMs?: number | null;
-  /** Whether it requires Kerberos from other servers; absent: no. */
+  /** Set if the server requires Kerberos from other servers. */
   readonly quorumKerberos?: true;
-  /** The stamp that an install of a run left on the disk: `<run>/<stage>`. */
+  /** The stamp `<run>/<stage>`: a run leaves it on the disk to show that it has done its work on this host. */
   readonly stamp: string | null;
   /** Whether the data directory has data of ZooKeeper. */
   readonly hasData: boolean;
-  /** The seed beside a member, or its copy of the data (the action `seed-beside`); absent: none. */
+  /**
+   * Set if the host has a second server, or the data that one has copied. The action `seed-beside` starts
+   * that server beside a member that the stage will rebuild.
+   */
   readonly secondServer?: { readonly stamp: string; readonly running: boolean; readonly isComplete: boolean };
   /** Further facts for people, one line each. */
   readonly remarks?: readonly string[];
@@ -54,30 +75,46 @@ export interface HostQuestions {
   readonly boot: boolean;
 }
 
+/** A host that has not reported the state of its server. */
 export interface HostUnknown {
   readonly kind: 'unknown';
   readonly address: Address;
+  /**
+   * - `no-answer`: no usable answer came. The host can be down.
+   * - `script-failed`: commands reach the host, but can't read what they need. They will fail again.
+   * - `busy`: an action of the run still works on the host, so its state will change by itself.
+   */
+  readonly obstacle?: 'no-answer' | 'script-failed' | 'busy';
   readonly reason: string;
   /** A code that is equal for all hosts that fail in the same way, such as `unreachable`. */
   readonly cause?: string;
-  /** Set if commands reach the host, but can't read what they need. */
+  /** Replaced by `obstacle`. */
   readonly isReached?: true;
-  /** Set if an action of the run still works on the host: its state will change by itself. */
+  /** Replaced by `obstacle`. */
   readonly busy?: true;
 }
 
-/** How far an unlisted observer has copied the data. Null: not known. */
+/** The connection from a seed to the quorum port of the leader. */
+export type LeaderConnection =
+  /** `id` tells this connection from a later one of the same seed. */
+  | { readonly kind: 'connected'; readonly id: string }
+  /** The seed has no connection, and looks for a leader. */
+  | { readonly kind: 'searching' }
+  /** The host can't list the connections, or the seed has not begun to look for a leader. */
+  | { readonly kind: 'unknown' };
+
+/** How far a seed has copied the data. A seed is a new member that runs as an observer in no server list. */
 export interface SeedObservation {
   readonly running: boolean;
-  /** Names its connection to the quorum port of a leader. Empty: it searches for one; null: not known, or it does not search yet. */
-  readonly connection: string | null;
+  readonly connection: LeaderConnection | string | null;
+  /** Null if the host does not count the bytes of a connection. */
   readonly receivedBytes: number | null;
-  /** The size of the newest snapshot of a member. The transfer has about this size. */
+  /** The size of the newest snapshot of a member, or null if unknown. The transfer has about this size. */
   readonly totalBytes: number | null;
-  /** Of the data on the disk of a second server, which has no client port to report it. Absent: it is no second server. */
+  /** Only a second server sets this: it has no client port, so the epoch comes from the data on its disk. */
   readonly epoch?: number;
-  /** The last errors that the server logged, and what a member logged about it. Each text begins with its host. */
+  /** The last errors that the seed logged, and what a member logged about it. Each begins with its host. */
   readonly logs: readonly string[];
-  /** Why the members do not accept it, and what to do; null: not known. */
+  /** Why the members do not accept the seed, and what to do. Null if the logs show no such reason. */
   readonly refusal: { readonly cause: string; readonly remedy: string } | null;
 }

@@ -12,7 +12,7 @@ import type { Condition, Expectation } from '../contract/expectation.js';
 /** A copy at the last look. `at` and `movedAt` in ms on a clock that is never set. */
 export interface SeedTrack {
   readonly at: number;
-  readonly seen: SeedObservation | null;
+  readonly seen: (SeedObservation & { readonly connection: string | null }) | null;
   /** When the seed last had received more than ever before. */
   readonly movedAt: number;
   readonly mostBytes: number;
@@ -46,7 +46,7 @@ export function trackSeed(
   isUp = true,
 ): SeedTrack {
   const totalBytes = Math.max(observed?.totalBytes ?? 0, dataBytes ?? 0) || null;
-  const seen = observed && { ...observed, totalBytes };
+  const seen = observed && { ...observed, totalBytes, connection: connectionName(observed.connection) };
   const received = Math.min(seen?.receivedBytes ?? 0, seen?.totalBytes ?? 0);
   const { mostBytes = 0, movedAt = at, connectedAt = at } = before ?? {};
   const connection = seen?.connection ?? '';
@@ -62,6 +62,11 @@ export function trackSeed(
     connectedAt: isUp && seen?.connection === '' ? connectedAt : at,
     firstConnection,
   };
+}
+
+function connectionName(connection: SeedObservation['connection']): string | null {
+  if (connection === null || typeof connection === 'string') return connection;
+  return connection.kind === 'connected' ? connection.id : connection.kind === 'searching' ? '' : null;
 }
 
 /** Whether a copy has begun. Where the host does not count bytes, a connection to the leader counts as its begin. */

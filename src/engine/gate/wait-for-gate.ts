@@ -53,7 +53,9 @@ export type GateResult =
     }
   | { readonly kind: 'interrupted' };
 
-export interface GateHost {
+export type GateHost = GatePorts;
+
+export interface GatePorts {
   readonly platform: Platform;
   readonly writeProbe: WriteProbe;
   readonly settings: RunSettings;

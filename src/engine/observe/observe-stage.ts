@@ -78,7 +78,7 @@ function patienceMs(
   if (reading.kind === 'refused') {
     if (reading.failure.code === 'host-unknown') {
       const unknown = [...hosts.values()].filter((one) => one.kind === 'unknown');
-      if (unknown.some((one) => one.busy === true)) return settings.gateLimitMs;
+      if (unknown.some((one) => one.obstacle === 'busy' || one.busy === true)) return settings.gateLimitMs;
       // The host can reboot during its step.
       return unknown.every(({ address }) => openHosts.includes(address)) ? settings.downMs : 0;
     }

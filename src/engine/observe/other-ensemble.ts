@@ -35,7 +35,11 @@ export function otherUse(
       remedy: checkName,
     };
   // A member that a run has removed can't start again.
-  const canReturn = host?.running === true || host?.enabled === true || host?.isStartable === true;
+  const canReturn =
+    host?.running === true ||
+    host?.enabled === true ||
+    host?.start === 'allowed' ||
+    host?.isStartable === true;
   if (host === undefined || !host.hasData || !canReturn || list.length < 2) return null;
   return { seen: `is a ${host.running ? '' : 'stopped '}member of ${named}`, remedy: checkName };
 }

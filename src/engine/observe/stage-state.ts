@@ -146,7 +146,8 @@ function isUnwritten(context: StageContext, { hosts, services }: ClusterSnapshot
   const { stage } = context;
   const host = hosts.get(address);
   if (host === undefined || host.kind === 'unknown' || !host.running) return false;
-  if (host.isStartable === false && idOf(stage.ensemble, address) !== undefined) return true;
+  if ((host.start === 'blocked' || host.isStartable === false) && idOf(stage.ensemble, address) !== undefined)
+    return true;
   const loaded = services.get(address)?.ensemble ?? listAtStart(context, host)?.ensemble;
   if (loaded === undefined) return false;
   return sameEnsemble(loaded, stage.ensemble) && !sameEnsemble(host.ensemble ?? [], stage.ensemble);
@@ -199,8 +200,8 @@ function toServerState(
 }
 
 /** Whether neither a reboot nor a supervisor can bring the server back. */
-export function isFenced({ running, enabled, isStartable }: HostObservation): boolean {
-  return !running && !enabled && isStartable !== true;
+export function isFenced({ running, enabled, start, isStartable }: HostObservation): boolean {
+  return !running && !enabled && start !== 'allowed' && isStartable !== true;
 }
 
 /** Stopped by the run itself: by a step, in a full stop, or before it returns with its own disk (a rollback). */
