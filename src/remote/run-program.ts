@@ -33,7 +33,7 @@ export function runProgram(run: ProgramRun): Promise<ProgramEnd> {
     const stdout: Buffer[] = [];
     const stderr: Buffer[] = [];
     let bytes = 0;
-    let held = heldBack !== undefined;
+    let isInputHeldBack = heldBack !== undefined;
 
     const printed = (): { stdout: string; stderr: string } => ({
       stdout: Buffer.concat(stdout).toString('utf8'),
@@ -69,7 +69,7 @@ export function runProgram(run: ProgramRun): Promise<ProgramEnd> {
       ms === undefined ? undefined : setTimeout(() => giveUp(`no output for ${ms} ms`, 'timeout'), ms);
     let silence = allowSilence(heldBack?.limitMs);
     const start = (): void => {
-      held = false;
+      isInputHeldBack = false;
       clearTimeout(silence);
       silence = allowSilence(silenceMs);
       run.onStart?.();
@@ -77,7 +77,7 @@ export function runProgram(run: ProgramRun): Promise<ProgramEnd> {
     };
 
     const collect = (chunks: Buffer[]) => (chunk: Buffer) => {
-      if (!held) silence?.refresh();
+      if (!isInputHeldBack) silence?.refresh();
       bytes += chunk.length;
       if (bytes > outputLimitBytes) giveUp(`printed more than ${outputLimitBytes} bytes`);
       else chunks.push(chunk);
@@ -87,7 +87,7 @@ export function runProgram(run: ProgramRun): Promise<ProgramEnd> {
     if (onLine !== undefined)
       child.stdout.on(
         'data',
-        inLines((line) => held || onLine(line)),
+        inLines((line) => isInputHeldBack || onLine(line)),
       );
     // A program can end without reading its input. The broken pipe says nothing about its outcome.
     child.stdin.on('error', () => undefined);
@@ -95,7 +95,7 @@ export function runProgram(run: ProgramRun): Promise<ProgramEnd> {
     else {
       child.stdin.write(heldBack.first);
       child.stdout.on('data', () => {
-        if (held && printed().stdout.includes(heldBack.until)) start();
+        if (isInputHeldBack && printed().stdout.includes(heldBack.until)) start();
       });
     }
     child.on('error', (error) => settle(unknown(`${program} did not start: ${error.message}`)));

@@ -1,12 +1,12 @@
 import { randomBytes } from 'node:crypto';
-import { withLimit } from '../time/limit.js';
+import { inTime } from '../time/limit.js';
 import { runProgram } from './run-program.js';
 import { commandArguments, loginLimitMs, sshEnvironment, type SshSettings } from './ssh-arguments.js';
 import { wrapCommand, unwrapOutputs } from './ssh-command.js';
 import { sshMasters } from './ssh-masters.js';
 import { explainSshFailure, lastLines, nameFailure, sudoRefusal, type SshFailure } from './ssh-outcome.js';
 import { sshTunnels } from './ssh-tunnels.js';
-import { sudoLines, type SudoLine } from './sudo-password.js';
+import { sudoLines } from './sudo-password.js';
 import type { CommandOptions, CommandResult, Transport } from './transport.js';
 
 /** `no-connection`: the open connection had died, and nothing was run. */
@@ -39,7 +39,7 @@ export function sshTransport(settings: SshSettings): Transport {
     const left = (): CommandOptions => ({ ...options, timeoutMs: Math.max(1, until - performance.now()) });
     const attempt = async (socket: string | null, onStart = options.onStart): Promise<Attempt> => {
       const sending = (): SendOptions => ({ ...left(), environment, ...(onStart && { onStart }) });
-      const line = await inTime<SudoLine>(sudoLineFor(host, socket), left());
+      const line = await whileConnecting(sudoLineFor(host, socket), left());
       return line.kind === 'line' ? send(settings, host, socket, line.text, command, sending()) : line;
     };
     if (options.isSingle === true) {
@@ -51,12 +51,12 @@ export function sshTransport(settings: SshSettings): Transport {
       endTurn();
       return only.kind === 'no-connection' ? explainSshFailure(host, settings.port, only.stderr) : only;
     }
-    const master = await inTime(masters.open(host), options);
+    const master = await whileConnecting(masters.open(host), options);
     if (master.kind !== 'open') return master;
     const first = await attempt(master.socket);
     if (first.kind !== 'no-connection') return first;
     // The connection died unnoticed. Nothing was run, so it is safe to try once more.
-    const again = await inTime(masters.reopen(host), left());
+    const again = await whileConnecting(masters.reopen(host), left());
     if (again === null) return explainSshFailure(host, settings.port, first.stderr);
     if (again.kind !== 'open') return again;
     const second = await attempt(again.socket);
@@ -139,14 +139,10 @@ function refused(settings: SshSettings, host: string, status: number, output: st
   return { kind: 'unknown', cause: 'authentication', reason };
 }
 
-/** The value, or an unknown outcome on a timeout or a stop. The work itself continues: other commands can wait for it. */
-function inTime<Value>(work: Promise<Value>, options: CommandOptions): Promise<Value | SshFailure> {
+/** The value of a step that precedes the command, or an unknown outcome on a timeout or a stop. */
+function whileConnecting<Value>(work: Promise<Value>, options: CommandOptions): Promise<Value | SshFailure> {
   const { timeoutMs: limitMs, signal: stop } = options;
-  return withLimit({ limitMs, stop }, ({ ended, timedOut }) => {
-    const late = ended.then((): SshFailure => {
-      if (!timedOut()) return stopped;
-      return { kind: 'unknown', reason: `no connection within ${limitMs} ms`, cause: 'timeout' };
-    });
-    return Promise.race([late, work]);
-  });
+  return inTime(work, { limitMs, stop }, (cause): SshFailure =>
+    cause === 'stopped' ? stopped : { kind: 'unknown', reason: `no connection within ${limitMs} ms`, cause },
+  );
 }

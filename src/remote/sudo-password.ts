@@ -17,21 +17,21 @@ export type SudoLine =
  * next try, and could lock the account. It never rejects.
  */
 export function sudoLines(settings: SshSettings): (host: string, socket: string | null) => Promise<SudoLine> {
-  const asked = new Map<string, Promise<SudoLine>>();
+  const checks = new Map<string, Promise<SudoLine>>();
   return async (host, socket) => {
     if (settings.sudo !== 'password') return { kind: 'line', text: '' };
-    const before = asked.get(host);
+    const before = checks.get(host);
     if (before !== undefined) return before;
-    const fresh = ask(settings, host, socket);
-    asked.set(host, fresh);
+    const fresh = checkPassword(settings, host, socket);
+    checks.set(host, fresh);
     const line = await fresh;
     const isVerdict = line.kind === 'line' || (line.kind === 'unknown' && line.cause === 'sudo');
-    if (!isVerdict) asked.delete(host);
+    if (!isVerdict) checks.delete(host);
     return line;
   };
 }
 
-async function ask(settings: SshSettings, host: string, socket: string | null): Promise<SudoLine> {
+async function checkPassword(settings: SshSettings, host: string, socket: string | null): Promise<SudoLine> {
   const text = await passwordOf(settings);
   if (typeof text !== 'string') return text;
   const end = await runProgram({

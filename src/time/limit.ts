@@ -58,3 +58,17 @@ export async function withLimit<T>(
     stop?.removeEventListener('abort', onStop);
   }
 }
+
+/**
+ * The value of `work`, or that of `late` when the limit ends the wait first. The work itself continues, because
+ * other callers can wait for it too.
+ */
+export function inTime<Value, Late>(
+  work: Promise<Value>,
+  options: LimitOptions,
+  late: (cause: 'timeout' | 'stopped') => Late,
+): Promise<Value | Late> {
+  return withLimit(options, ({ ended, timedOut }) =>
+    Promise.race([work, ended.then(() => late(timedOut() ? 'timeout' : 'stopped'))]),
+  );
+}

@@ -15,15 +15,8 @@ import {
 import { announceTunnel } from '../../remote/notices.js';
 import type { Transport } from '../../remote/transport.js';
 import type { Destination, TunnelFailure, Tunnels, TunnelStream } from '../../remote/tunnels.js';
-import { withLimit } from '../../time/limit.js';
-import {
-  inTime,
-  portKey,
-  ownPortMs,
-  type OwnTunnel,
-  type SearchFailure,
-  TunnelAttempts,
-} from './tunnel-attempts.js';
+import { inTime, withLimit } from '../../time/limit.js';
+import { portKey, ownPortMs, type OwnTunnel, type SearchFailure, TunnelAttempts } from './tunnel-attempts.js';
 
 /** A connector to the hosts of a cluster. */
 export interface ClusterConnector extends Connector {
@@ -130,7 +123,7 @@ class ConnectorWithTunnels implements ClusterConnector {
     return withLimit({ stop: request.limits.signal }, async ({ signal, abort }) => {
       const limits = { ...request.limits, signal };
       const attempt = this.#connectDirectly(to, limits);
-      const early = await inTime(attempt, { timeoutMs: headStartMs, signal });
+      const early = await inTime(attempt, { limitMs: headStartMs, stop: signal }, () => null);
       if (early?.kind === 'open' || signal.aborted) return attempt;
       const search = this.#search({ ...request, limits }, early);
       const slowDirect = attempt.then(async (end) => (end.kind === 'open' ? end : search));
@@ -160,7 +153,11 @@ class ConnectorWithTunnels implements ClusterConnector {
     // The first login through a jump host can take seconds, so it does not count against the time limit. That applies only
     // while no port has answered directly: otherwise every command would wait for the login to a host that is down.
     if (!this.#inUse.has('direct'))
-      await inTime(this.#attempts.firstLogin(gateways[0] ?? to.host), { ...limits, timeoutMs: firstLoginMs });
+      await inTime(
+        this.#attempts.firstLogin(gateways[0] ?? to.host),
+        { limitMs: firstLoginMs, stop: limits.signal },
+        () => null,
+      );
     const directMs = direct?.kind === 'refused' ? secondOpinionMs : limits.timeoutMs - headStartMs;
     const timeoutMs = this.#inUse.has('direct') ? directMs : 2 * ownPortMs + headStartMs;
     if (gateways.length === 0) return this.#attempts.search(to, { ...limits, timeoutMs });

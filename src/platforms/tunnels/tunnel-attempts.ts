@@ -4,7 +4,7 @@
 import type { ConnectLimits } from '../../clients/connector.js';
 import { isLoopback } from '../../model/address.js';
 import type { Destination, TunnelFailure, Tunnels, TunnelStream } from '../../remote/tunnels.js';
-import { withLimit } from '../../time/limit.js';
+import { inTime, type LimitOptions, withLimit } from '../../time/limit.js';
 
 /** A host reaches its own port under this name. */
 export interface OwnTunnel {
@@ -59,12 +59,13 @@ export class TunnelAttempts {
         setTimeout(() => this.#searches.delete(key), searchAgainMs[kind]).unref(),
       );
     }
-    return (await inTime(search, limits)) ?? late(to.host);
+    return inTime(search, limitOf(limits), () => late(to.host));
   }
 
   /** The hosts that forward connections now. At the start of a command, waits for the searches that are under way. */
   async forwarders(limits: ConnectLimits): Promise<readonly string[]> {
-    if (this.#forwarders.size === 0) await inTime(Promise.all(this.#searches.values()), limits);
+    if (this.#forwarders.size === 0)
+      await inTime(Promise.all(this.#searches.values()), limitOf(limits), () => null);
     return [...this.#forwarders].filter((host) => this.#isForwarding(host));
   }
 
@@ -89,7 +90,7 @@ export class TunnelAttempts {
     limits: ConnectLimits,
   ): Promise<TunnelStream | TunnelFailure> {
     const opening = this.#tunnels.openQuickly(via, to);
-    const end = await inTime(opening, limits);
+    const end = await inTime(opening, limitOf(limits), () => null);
     if (end === null) void opening.then((tooLate) => tooLate.kind === 'open' && tooLate.stream.destroy());
     return end ?? late(via);
   }
@@ -130,9 +131,9 @@ export class TunnelAttempts {
     const key = `${via} ${portKey(to)}`;
     if (performance.now() < (this.#silentUntilMs.get(key) ?? 0))
       return { kind: 'unreached', reason: 'no answer in time' };
-    const login = (await inTime(this.#tunnels.logIn(via), limits)) ?? late(via);
+    const login = await inTime(this.#tunnels.logIn(via), limitOf(limits), () => late(via));
     if (login.kind !== 'open') return login;
-    return withLimit({ limitMs: limits.timeoutMs, stop: limits.signal }, async ({ signal, timedOut }) => {
+    return withLimit(limitOf(limits), async ({ signal, timedOut }) => {
       const end = await this.#tunnels.open(via, to, signal);
       if (end.kind === 'open') this.#forwarders.add(via);
       if (end.kind === 'open' || !timedOut()) return end;
@@ -148,11 +149,8 @@ export function portKey({ host, port }: Destination): string {
   return `${host} ${port}`;
 }
 
-/** The value of `work`, or null after the time limit or a stop. The work itself continues. */
-export function inTime<Value>(work: Promise<Value>, limits: ConnectLimits): Promise<Value | null> {
-  return withLimit({ limitMs: limits.timeoutMs, stop: limits.signal }, ({ ended }) =>
-    Promise.race([work, ended.then(() => null)]),
-  );
+function limitOf({ timeoutMs, signal }: ConnectLimits): LimitOptions {
+  return { limitMs: timeoutMs, stop: signal };
 }
 
 function late(host: string): TunnelFailure {

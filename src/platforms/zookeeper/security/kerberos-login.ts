@@ -42,7 +42,7 @@ export function kerberosLogin(keys: KerberosKeys): StartLogin {
     const host = await hostNameOf(address);
     const login = { id: (logins += 1), service: `${keys.service}@${host}`, principal };
     const next = async (message: Uint8Array): Promise<Uint8Array> => {
-      const answer = await kerberos.ask({ ...login, message: Buffer.from(message).toString('base64') });
+      const answer = await kerberos.request({ ...login, message: Buffer.from(message).toString('base64') });
       if ('message' in answer) return Buffer.from(answer.message, 'base64');
       throw new Error(`${answer.reason}. ${answer.remedy ?? `Try it: ${loginCommand(keys, host)}`}`);
     };
@@ -72,9 +72,9 @@ const processes = new Map<string, KerberosProcess>();
 /** One process for all logins with this environment. It keeps their tickets. */
 function processWith(environment: NodeJS.ProcessEnv): KerberosProcess {
   const key = JSON.stringify(environment);
-  const one = processes.get(key) ?? new KerberosProcess(environment);
-  processes.set(key, one);
-  return one;
+  const kerberos = processes.get(key) ?? new KerberosProcess(environment);
+  processes.set(key, kerberos);
+  return kerberos;
 }
 
 /** Starts with the first question, and again if it has ended. */
@@ -87,7 +87,7 @@ class KerberosProcess {
     this.#environment = environment;
   }
 
-  ask(question: KerberosQuestion): Promise<KerberosAnswer> {
+  request(question: KerberosQuestion): Promise<KerberosAnswer> {
     const { id } = question;
     return new Promise((resolve) => {
       const limit = setTimeout(() => {

@@ -65,7 +65,7 @@ async function answer(question: KerberosQuestion): Promise<KerberosAnswer> {
 }
 
 process.on('message', (question: KerberosQuestion) => {
-  void answer(question).then((one) => process.send?.(one));
+  void answer(question).then((reply) => process.send?.(reply));
 });
 // A normal exit waits for the threads of the library.
 process.on('disconnect', () => process.kill(process.pid, 'SIGKILL'));
