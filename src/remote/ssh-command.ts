@@ -1,7 +1,10 @@
 // Wraps a command for its way to a host, so that its exit status differs from that of `ssh`.
 
 import { base64, quote } from './quote.js';
+import { shellFile, shellScript } from './shell-file.js';
 import type { SshSettings } from './ssh-arguments.js';
+
+const receiveCommand = shellFile(new URL('./shell/receive-command.sh', import.meta.url), ['succession_mark']);
 
 /** `command`: the text for the login shell. It holds no secret, and its length does not depend on the command. */
 export interface WrappedCommand {
@@ -12,11 +15,8 @@ export interface WrappedCommand {
 }
 
 /**
- * Wraps a command. The script on the host prints `mark` on both outputs when it starts. It reads the whole payload: half a
- * payload, from a broken connection, runs nothing. At the end it prints `mark end STATUS` on the standard error. So the
- * command's own status 255 differs from that of `ssh`, and the output of the login shell is cut off.
- * `/etc/environment` can name a proxy, but the hosts must reach each other without it.
- * The text has no newline, backslash or exclamation mark, so csh and fish read it as sh does.
+ * Wraps a command for shell/receive-command.sh. That script prints `mark` on both outputs when it starts, and
+ * `mark end STATUS` on the standard error at the end.
  */
 export function wrapCommand(
   sudo: SshSettings['sudo'],
@@ -25,15 +25,9 @@ export function wrapCommand(
   stdin: string,
 ): WrappedCommand {
   const [encoded, input] = [base64(command), base64(stdin)];
-  // Another line before the mark is a password that sudo did not read. The lengths show whether the payload is complete.
-  // To cut one text in two with `${p#*:}` would take dash minutes for a megabyte.
-  const wait = `while read -r succession_k succession_a succession_b || exit 71; do [ "$succession_k" = ${mark} ] && break; done`;
-  const take = 'IFS= read -r succession_c; succession_i=$(cat)';
-  const check = '[ ${#succession_c} = "$succession_a" ] && [ ${#succession_i} = "$succession_b" ] || exit 72';
-  const decode = 'succession_c=$(echo "$succession_c" | base64 -d) || exit 73';
-  const run =
-    'echo "$succession_i" | base64 -d | ( unset succession_i; no_proxy="*"; export no_proxy; eval "$succession_c" )';
-  const script = `echo ${mark}; echo ${mark} >&2; ${wait}; ${take}; ${check}; ${decode}; ${run}; echo "${mark} end $?" >&2`;
+  const statements = shellScript(receiveCommand({ succession_mark: mark })).split('\n');
+  // In one line, because csh refuses a newline between quotes.
+  const script = statements.filter((line) => line !== '').join('; ');
   return {
     command: `exec ${becomeRoot(sudo)}/bin/sh -c ${quote(script)}`,
     payload: `${mark} ${encoded.length} ${input.length}\n${encoded}\n${input}`,
