@@ -17,7 +17,12 @@ import { missingNpmPackages, npmJobs } from './npm-packages.mjs';
 /** @typedef {import('./jobs.mjs').Job} Job */
 
 /** Programs and their Debian packages. Debian starts sshd where systemd runs; the tests start their own. */
-const testPrograms = { ssh: 'openssh-client', sshd: 'openssh-server', openssl: 'openssl' };
+const testPrograms = {
+  ssh: 'openssh-client',
+  sshd: 'openssh-server',
+  openssl: 'openssl',
+  shellcheck: 'shellcheck',
+};
 /** Maven fetches the ZooKeeper of DC/OS 1.9. `javac` runs ZooKeeper's parser. */
 const systemPrograms = {
   mvn: 'maven',

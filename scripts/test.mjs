@@ -20,6 +20,7 @@ const types = ['types', ['tsc', '-b']];
 const checks = [
   ['format', ['prettier', '--check', '--log-level', 'warn', '.']],
   ['lint', ['oxlint', '--deny-warnings']],
+  ['shell', ['shellcheck', ...filesIn('src', '.sh')]],
   ['unused code', ['knip', '--no-progress']],
   ['exported names', ['node', 'scripts/check-exports.mjs']],
 ];
@@ -81,7 +82,8 @@ async function runChecks(list) {
 
 /** @param {readonly string[]} command @returns {Promise<{ isFailed: boolean, output: string }>} */
 function runCheck([program = '', ...args]) {
-  const path = program === 'node' ? process.execPath : join(root, 'node_modules', '.bin', program);
+  const ofNpm = join(root, 'node_modules', '.bin', program);
+  const path = program === 'node' ? process.execPath : existsSync(ofNpm) ? ofNpm : program;
   return new Promise((resolve) => {
     execFile(path, args, { cwd: root, maxBuffer: Infinity }, (error, stdout, stderr) =>
       resolve({ isFailed: error !== null, output: stdout + stderr }),
@@ -127,8 +129,13 @@ async function testWithstand() {
 
 /** @param {string} folder */
 function testFilesIn(folder) {
+  return filesIn(folder, '.test.ts');
+}
+
+/** @param {string} folder @param {string} ending */
+function filesIn(folder, ending) {
   return readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.test.ts'))
+    .filter((file) => file.endsWith(ending))
     .map((file) => `${folder}/${file}`);
 }
 

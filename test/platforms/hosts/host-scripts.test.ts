@@ -66,6 +66,14 @@ test('a command is found in any text of the product', () => {
   expect(second?.bashisms).toEqual(['/dev/tcp/$1/2181']);
 });
 
+test('a command is found in a shell file, but not in its comments', () => {
+  const source = '# Not `lsof -i` or /dev/tcp/a/1.\n: "${port?}"\nss -Hltn "${port/a/b}"\n';
+  expect(scriptsIn('a.sh', source)).toMatchObject([
+    { commands: [{ program: 'ss', args: ['-Hltn', '${port/a/b}'] }], bashisms: ['${port/a/b}'] },
+  ]);
+  expect(commands.map(({ file }) => file)).toContain('src/remote/shell/detached-start.sh');
+});
+
 test.each([
   ['bash -c "</dev/tcp/127.0.0.1/1" 2>&1 | grep -q "No such file"', 0],
   ['ss -Hltn', 2],

@@ -1,5 +1,5 @@
-// Finds the shell commands in the source of the product. Every script for hosts is a text in these folders, so a new script
-// is found too.
+// Finds the shell commands in the source of the product. Every script for hosts is a `.sh` file or a short
+// TypeScript string in these folders, so a new script is found too.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -47,16 +47,24 @@ export interface HostScript {
 
 /** The scripts of the product. */
 export function hostScripts(): readonly HostScript[] {
-  return folders
-    .flatMap((folder) =>
-      readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)),
-    )
-    .filter((file) => file.endsWith('.ts') && !file.endsWith('.test.ts'))
-    .flatMap((file) => scriptsIn(file, readFileSync(file, 'utf8')));
+  return folders.flatMap(sourceFilesIn).flatMap((file) => scriptsIn(file, readFileSync(file, 'utf8')));
 }
 
-/** The scripts in a TypeScript file. */
+/** The shell files and TypeScript files below a folder, without tests. */
+export function sourceFilesIn(folder: string): readonly string[] {
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((name) => /(?<!\.test)\.(?:sh|tsx?)$/.test(name))
+    .map((name) => join(folder, name));
+}
+
+/** The scripts in a shell file or a TypeScript file. */
 export function scriptsIn(file: string, source: string): readonly HostScript[] {
+  const texts = file.endsWith('.sh') ? [source] : shellStringsIn(file, source);
+  return texts.map((text) => scriptOf(file, text));
+}
+
+/** The strings of a TypeScript file that are shell. */
+export function shellStringsIn(file: string, source: string): readonly string[] {
   const texts: string[] = [];
   new Visitor({
     Literal: (node) => void (typeof node.value === 'string' && texts.push(node.value)),
@@ -64,7 +72,7 @@ export function scriptsIn(file: string, source: string): readonly HostScript[] {
       void texts.push(quasis.map((part) => part.value.cooked ?? '').reduce(withValue)),
   }).visit(parseSync(file, source).program);
   // A sentence puts commands between backticks, which the scripts never use.
-  return texts.filter((text) => shell.test(text) && !text.includes('`')).map((text) => scriptOf(file, text));
+  return texts.filter((text) => shell.test(text) && !text.includes('`'));
 }
 
 /** At the start of a line, the product inserts other parts of the script. */
@@ -72,13 +80,19 @@ function withValue(text: string, part: string): string {
   return text === '' || text.endsWith('\n') ? text + part : text + value + part;
 }
 
-function scriptOf(file: string, text: string): HostScript {
+/** All nodes of the syntax tree of a script. */
+export function syntaxNodesOf(text: string): readonly SyntaxNode[] {
   const nodes: SyntaxNode[] = [];
   const visit = (node: SyntaxNode): void => {
     nodes.push(node);
     forEachChild(node, visit);
   };
   visit(parse(text));
+  return nodes;
+}
+
+function scriptOf(file: string, text: string): HostScript {
+  const nodes = syntaxNodesOf(text);
   const all = nodes.flatMap((node) =>
     node.type === 'Command' && node.name !== undefined
       ? [[node.name.value, ...node.args.map((arg) => (arg.type === 'Word' ? arg.value : arg.text))]]
@@ -94,7 +108,7 @@ function scriptOf(file: string, text: string): HostScript {
     }),
     bashisms: [
       ...nodes.flatMap((node) => (isBashism(node) ? [text.slice(node.pos, node.end)] : [])),
-      ...(text.match(/\/dev\/(?:tcp|udp)\/\S*/g) ?? []),
+      ...(text.replaceAll(/^\s*# .*/gm, '').match(/\/dev\/(?:tcp|udp)\/\S*/g) ?? []),
     ],
   };
 }
