@@ -1,129 +1,178 @@
-// Waits for the approval of a stage or a step.
+// Waits until a person approves a stage or a step, if the run was started with `--approve`.
 
 import { addressesIn } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
-import type { ApprovalRequest } from '../contract/approvals.js';
+import type { ApprovalRequest, ApprovalScope, Decision } from '../contract/approvals.js';
 import { decisionPlaceWords } from '../journal/event-wording.js';
-import { lostWhileWaiting } from './verify-writes.js';
-import type { EngineHost, RunEnd } from '../run/run.js';
+import { isRollback, nextStepId, type RunState } from '../journal/run-state.js';
 import { observeServices } from '../observe/cluster-snapshot.js';
-import { nextStepId } from '../journal/run-state.js';
+import type { EngineHost, RunEnd } from '../run/run.js';
+import { missingWritesFailure } from './verify-writes.js';
 
-/** A rollback needs no approval: an incomplete state would be worse. */
-export function stageApproval(host: EngineHost, stage: Stage): Promise<ApprovalEnd> {
-  const { approvalScope, undoes } = host.log.state();
-  if (approvalScope !== 'stages' || undoes !== null) return Promise.resolve({ kind: 'given' });
-  return approval(host, stage, {
+/**
+ * How the wait for an approval or a quiet time ended. After `continue` the cluster can have changed, so the
+ * run must observe it again.
+ */
+export type WaitEnd = { readonly kind: 'continue' } | { readonly kind: 'ended'; readonly end: RunEnd };
+
+/** Ends a wait by pausing the run. */
+export function paused(reason: string): WaitEnd {
+  return { kind: 'ended', end: { kind: 'paused', reason } };
+}
+
+/** Whether a person must still approve the start of `stage`. */
+export function needsStageApproval(state: RunState, stage: Stage): boolean {
+  return needsApproval(state, 'stages', stageRequest(stage));
+}
+
+/** Whether a person must still approve `step` as the next step of `stage`. */
+export function needsStepApproval(state: RunState, stage: Stage, step: PlannedStep): boolean {
+  return needsApproval(state, 'steps', stepRequest(state, stage, step));
+}
+
+/** Requests the approval of `stage`, and waits for the decision. */
+export function awaitStageApproval(run: EngineHost, stage: Stage): Promise<WaitEnd> {
+  return awaitDecision(run, stage, stageRequest(stage));
+}
+
+/** Requests the approval of `step`, and waits for the decision. */
+export function awaitStepApproval(run: EngineHost, stage: Stage, step: PlannedStep): Promise<WaitEnd> {
+  return awaitDecision(run, stage, stepRequest(run.log.state(), stage, step));
+}
+
+export type ApprovalEnd =
+  { readonly kind: 'given' | 'given-now' } | { readonly kind: 'ended'; readonly end: RunEnd };
+
+export async function asApprovalEnd(wait: Promise<WaitEnd> | false): Promise<ApprovalEnd> {
+  if (wait === false) return { kind: 'given' };
+  const end = await wait;
+  return end.kind === 'continue' ? { kind: 'given-now' } : end;
+}
+
+export function stageApproval(run: EngineHost, stage: Stage): Promise<ApprovalEnd> {
+  return asApprovalEnd(needsStageApproval(run.log.state(), stage) && awaitStageApproval(run, stage));
+}
+
+export function stepApproval(run: EngineHost, stage: Stage, step: PlannedStep): Promise<ApprovalEnd> {
+  return asApprovalEnd(
+    needsStepApproval(run.log.state(), stage, step) && awaitStepApproval(run, stage, step),
+  );
+}
+
+/** A rollback never waits for an approval: it would leave the ensemble half changed meanwhile. */
+function needsApproval(state: RunState, scope: ApprovalScope, { id }: ApprovalRequest): boolean {
+  if (state.approvalScope !== scope || isRollback(state)) return false;
+  return !state.approvals.some((approval) => approval.id === id && approval.given !== null);
+}
+
+function stageRequest(stage: Stage): ApprovalRequest {
+  return {
     id: `stage-${stage.number}`,
     subject: { kind: 'stage', stage: stage.number },
     question: `begin stage ${stage.number}?`,
     about: [stage.reason, ...stage.steps.map((step) => `${step.id} ${step.kind} ${step.host}`)],
-  });
+  };
 }
 
-export function stepApproval(
-  host: EngineHost,
-  stage: Stage,
-  { kind, host: at, reason, failureTolerance }: PlannedStep,
-): Promise<ApprovalEnd> {
-  const { approvalScope, undoes } = host.log.state();
-  if (approvalScope !== 'steps' || undoes !== null) return Promise.resolve({ kind: 'given' });
-  const step = nextStepId(host.log.state(), stage);
-  return approval(host, stage, {
-    id: `${step}-${kind}-${at}`,
+/**
+ * The id names the action and its host. If the leader changes while the run waits, and the next step becomes
+ * `update zk3` instead of `update zk2`, the approval of `update zk2` does not count for it.
+ */
+function stepRequest(state: RunState, stage: Stage, planned: PlannedStep): ApprovalRequest {
+  const { kind, host, reason, failureTolerance } = planned;
+  const step = nextStepId(state, stage);
+  return {
+    id: `${step}-${kind}-${host}`,
     subject: { kind: 'step', stage: stage.number, step },
-    question: `${kind} ${at}?`,
+    question: `${kind} ${host}?`,
     about: [
       reason,
       failureTolerance < 0
         ? 'the ensemble does not serve during this step'
         : `failure tolerance ${failureTolerance}`,
     ],
-  });
+  };
 }
 
-/** Between two looks for a decision, in ms. */
+/** The time between two checks for a decision. */
 const pollMs = 500;
-/** Between two observations of the servers meanwhile, in ms. */
+/** The time between two observations of the servers while the run waits. */
 const observeMs = 2000;
 
-/** Also of a quiet time. `given`: approved before, or not necessary. `given-now`: the run waited, so it must observe the cluster again. */
-export type ApprovalEnd =
-  { readonly kind: 'given' | 'given-now' } | { readonly kind: 'ended'; readonly end: RunEnd };
-
-/** Waits for a decision. A refusal pauses the run, and the request is repeated after a resume. */
-async function approval(host: EngineHost, stage: Stage, request: ApprovalRequest): Promise<ApprovalEnd> {
-  const { log, approvalChannel } = host;
-  const { id } = request;
-  const known = log.state().approvals.find((one) => one.id === id);
-  if (known?.given != null) return { kind: 'given' };
+/** A refusal pauses the run. After a `resume`, the run asks again. */
+async function awaitDecision(run: EngineHost, stage: Stage, request: ApprovalRequest): Promise<WaitEnd> {
+  const { approvalChannel } = run;
   if (approvalChannel === undefined) return paused(`no person can approve here: ${request.question}`);
-  await approvalChannel.forget(id);
-  // Journalled again after a resume, so that notifications are sent again.
-  await log.append({ kind: 'approval-requested', ...request });
+  await approvalChannel.forget(request.id);
+  // After a `resume` this repeats an earlier record, so that the notifications are sent again.
+  await run.log.append({ kind: 'approval-requested', ...request });
   approvalChannel.open(request);
-  host.writeProbe.rest();
-  const observe = serviceObserver(host, stage);
+  run.writeProbe.rest();
+  const refreshServices = servicesRefresher(run, stage);
   try {
     for (;;) {
-      observe();
-      const decision = await approvalChannel.look(id);
-      if (decision !== null) {
-        const { approved, by, via, from } = decision;
-        if (!approved)
-          return paused(`${by} did not approve, ${decisionPlaceWords(decision)}: ${request.question}`);
-        await log.append({ kind: 'approval-given', id, by, via, from });
-        await host.writeProbe.wake();
-        return { kind: 'given-now' };
-      }
-      // No gate checks the writes meanwhile.
-      const failure = lostWhileWaiting(host.writeProbe.read());
-      if (failure !== null) return { kind: 'ended', end: { kind: 'stopped', failure } };
-      if (host.signal.aborted) return paused('stopped at once by the operator');
-      if (host.pauseRequested()) return paused('paused by the operator before an approval');
-      await host.sleep(pollMs, host.signal);
+      refreshServices();
+      const decision = await approvalChannel.look(request.id);
+      if (decision !== null) return await followDecision(run, request, decision);
+      // No gate runs during this wait, so only this check notices that a member has lost a write.
+      const { readsMissing } = run.writeProbe.read();
+      if (readsMissing > 0)
+        return { kind: 'ended', end: { kind: 'stopped', failure: missingWritesFailure(readsMissing) } };
+      if (run.signal.aborted) return paused('stopped at once by the operator');
+      if (run.pauseRequested()) return paused('paused by the operator before an approval');
+      await run.sleep(pollMs, run.signal);
     }
   } finally {
-    approvalChannel.close(id);
+    approvalChannel.close(request.id);
   }
 }
 
+async function followDecision(
+  run: EngineHost,
+  { id, question }: ApprovalRequest,
+  decision: Decision,
+): Promise<WaitEnd> {
+  const { approved, by, via, from } = decision;
+  if (!approved) return paused(`${by} did not approve, ${decisionPlaceWords(decision)}: ${question}`);
+  await run.log.append({ kind: 'approval-given', id, by, via, from });
+  await run.writeProbe.wake();
+  return { kind: 'continue' };
+}
+
 /**
- * Shows the present state of the servers to the person who decides. The returned function does not wait for the answers, and
- * makes one observation at a time.
+ * Returns a function that observes the servers in the background, and shows the result to the operator. A call
+ * does nothing while an observation is under way, or within `observeMs` after the start of the last one.
  */
-function serviceObserver({ platform, onServices, elapsedMs, signal }: EngineHost, stage: Stage): () => void {
+function servicesRefresher(
+  { platform, onServices, elapsedMs, signal }: EngineHost,
+  stage: Stage,
+): () => void {
   const members = addressesIn(stage.from, stage.ensemble);
-  let lookedAt = Number.NEGATIVE_INFINITY;
-  let looking = false;
+  let observedAtMs = Number.NEGATIVE_INFINITY;
+  let isObserving = false;
   return () => {
-    if (onServices === undefined || looking || elapsedMs() - lookedAt < observeMs) return;
-    lookedAt = elapsedMs();
-    looking = true;
+    if (onServices === undefined || isObserving || elapsedMs() - observedAtMs < observeMs) return;
+    observedAtMs = elapsedMs();
+    isObserving = true;
     void observeServices(platform, members, signal)
       .then(onServices, () => undefined)
       .finally(() => {
-        looking = false;
+        isObserving = false;
       });
   };
 }
 
-/** Shows the present state of the servers during long tasks, when no gate does. */
+/** Keeps the operator's view of the servers current during `work`, such as long tasks, when no gate does. */
 export async function showServicesDuring<T>(
-  host: EngineHost,
+  run: EngineHost,
   stage: Stage,
   work: () => Promise<T>,
 ): Promise<T> {
-  const timer = setInterval(serviceObserver(host, stage), pollMs);
+  const timer = setInterval(servicesRefresher(run, stage), pollMs);
   try {
     return await work();
   } finally {
     clearInterval(timer);
   }
-}
-
-/** The run pauses. */
-export function paused(reason: string): ApprovalEnd {
-  return { kind: 'ended', end: { kind: 'paused', reason } };
 }

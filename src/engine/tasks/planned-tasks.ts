@@ -1,10 +1,10 @@
-// The tasks of a run, as its plan lists them.
+// Lists the tasks of a run for its plan, so that the operator sees them before the run.
 
 import type { Stage } from '../../planner/plan.js';
-import type { Task, RunTasks } from '../contract/task.js';
-import type { PlannedTasks, PlannedTask } from '../../planner/planned-tasks.js';
+import type { PlannedTask, PlannedTasks } from '../../planner/planned-tasks.js';
+import type { RunTasks, Task } from '../contract/task.js';
 
-/** Observes nothing. */
+/** The tasks around `stages`. It neither checks nor performs a task, so it contacts no host. */
 export function plannedTasksOf(runTasks: RunTasks, stages: readonly Stage[]): PlannedTasks {
   const beforeRun = plannedTasksIn(runTasks.beforeRun());
   const plannedTasks = stages.map((stage, index) => ({
@@ -17,20 +17,20 @@ export function plannedTasksOf(runTasks: RunTasks, stages: readonly Stage[]): Pl
   return { beforeRun, stages: plannedTasks, afterRun: plannedTasksIn(runTasks.afterRun(stages)) };
 }
 
-/** There is at least one quiet time in each stage. */
+/** A stage has one quiet time for each changed member. The plan counts the one that every stage has. */
 function quietTimeTask({ settleMs = 0 }: RunTasks): readonly PlannedTask[] {
   if (settleMs === 0) return [];
   const sentence = `wait ${Math.ceil(settleMs / 60_000)} min after each changed master; \`succession approve\` ends the wait`;
   return [{ kind: 'settle', sentence, ms: settleMs }];
 }
 
-/** The parts of one task are listed once, with their total duration. */
+/** A task in several parts, such as a soak, is listed once, with the duration of all its parts. */
 function plannedTasksIn(tasks: readonly Task[]): readonly PlannedTask[] {
   return tasks.flatMap((task) => {
     const { kind, sentence, part, lastsMs } = task;
     if (part !== undefined && part.number > 1) return [];
-    const parts = part === undefined ? [task] : tasks.filter((one) => one.kind === kind);
-    const ms = parts.reduce((sum, one) => sum + (one.lastsMs ?? 0), 0);
+    const parts = part === undefined ? [task] : tasks.filter((other) => other.kind === kind);
+    const ms = parts.reduce((sum, other) => sum + (other.lastsMs ?? 0), 0);
     return [{ kind, sentence, ...(lastsMs === undefined ? {} : { ms }) }];
   });
 }

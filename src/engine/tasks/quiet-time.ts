@@ -1,81 +1,112 @@
-// The quiet time after a changed master: the run only watches. A person can end it.
+// The quiet time: after each changed member, the run waits `settleMs` and only watches the ensemble.
+//
+// The journal stores a quiet time as a request for approval with an end time. So a person can end it early
+// with `succession approve`, and a resumed run waits only for the rest of it.
 
+import { invariant } from '../../model/invariant.js';
 import type { Stage } from '../../planner/plan.js';
 import { withLimit } from '../../time/limit.js';
 import type { ApprovalRequest } from '../contract/approvals.js';
-import { decisionPlaceWords } from '../journal/event-wording.js';
-import type { EngineHost } from '../run/run.js';
 import type { GateMoment } from '../contract/platform.js';
-import { watchEnsemble } from '../gate/wait-for-stage.js';
-import { type ApprovalEnd, paused } from './ask-approval.js';
 import type { WatchEnd } from '../contract/task.js';
+import { watchEnsemble } from '../gate/wait-for-stage.js';
+import { decisionPlaceWords } from '../journal/event-wording.js';
+import type { TakenStep } from '../journal/events.js';
+import { type ApprovalState, isRollback, type RunState } from '../journal/run-state.js';
+import type { EngineHost } from '../run/run.js';
+import { type ApprovalEnd, asApprovalEnd, paused, type WaitEnd } from './ask-approval.js';
 
 /**
- * Waits `settleMs` after the gate of the last step of `stage`; after a resume, the rest of that time. There is no quiet time
- * while a member lacks services: the run must leave that state soon.
+ * Whether the quiet time after the last step of `stage` is still to come, or was interrupted. A rollback has
+ * none. None begins while a member lacks one of its services either: the run must leave that state soon.
  */
-export async function quietTime(host: EngineHost, stage: Stage, moment: GateMoment): Promise<ApprovalEnd> {
-  const { settleMs } = host.settings;
-  const state = host.log.state();
-  const last = state.stages.find((begun) => begun.number === stage.number)?.steps.at(-1);
-  if (settleMs === undefined || settleMs === 0 || last === undefined || state.undoes !== null)
-    return { kind: 'given' };
-  const id = `settle-${last.step.id}`;
-  const known = state.approvals.find((one) => one.id === id);
-  if (known?.given != null) return { kind: 'given' };
-  if (known === undefined && host.platform.isComplete?.(moment) === false) return { kind: 'given' };
-  const until = known?.until ?? host.now() + settleMs;
-  const { kind, host: at } = last.step;
+export function isQuietTimeDue(run: EngineHost, stage: Stage, moment: GateMoment): boolean {
+  const state = run.log.state();
+  const step = lastStepOf(state, stage);
+  if ((run.settings.settleMs ?? 0) === 0 || step === undefined || isRollback(state)) return false;
+  const begun = quietTimeAfter(state, step);
+  return begun === undefined ? run.platform.isComplete?.(moment) !== false : begun.given === null;
+}
+
+/** Waits for the end of the quiet time. Call it only if {@link isQuietTimeDue}. */
+export async function waitQuietTime(run: EngineHost, stage: Stage): Promise<WaitEnd> {
+  const state = run.log.state();
+  const step = lastStepOf(state, stage);
+  invariant(step !== undefined, `a quiet time follows a step, but stage ${stage.number} has none`);
+  const id = quietTimeId(step);
+  const begun = quietTimeAfter(state, step);
+  const until = begun?.until ?? run.now() + (run.settings.settleMs ?? 0);
   const request: ApprovalRequest = {
     id,
-    subject: { kind: 'quiet-time', stage: stage.number, step: last.step.id },
-    question: `continue now, before the quiet time after ${kind} ${at} ends?`,
+    subject: { kind: 'quiet-time', stage: stage.number, step: step.id },
+    question: `continue now, before the quiet time after ${step.kind} ${step.host} ends?`,
     about: ['the run watches every condition meanwhile', 'yes continues now, no pauses the run'],
     until,
   };
-  await host.approvalChannel?.forget(id);
-  if (known === undefined) await host.log.append({ kind: 'approval-requested', ...request });
-  host.approvalChannel?.open(request);
-  host.writeProbe.rest();
+  await run.approvalChannel?.forget(id);
+  if (begun === undefined) await run.log.append({ kind: 'approval-requested', ...request });
+  run.approvalChannel?.open(request);
+  run.writeProbe.rest();
   try {
-    const end = await watchUntil(host, stage, id, until);
-    if (end.kind === 'given-now') await host.writeProbe.wake();
+    const end = await endAfterWatch(run, id, await watchUntil(run, stage, id, until));
+    if (end.kind === 'continue') await run.writeProbe.wake();
     return end;
   } finally {
-    host.approvalChannel?.close(id);
+    run.approvalChannel?.close(id);
   }
 }
 
-async function watchUntil(host: EngineHost, stage: Stage, id: string, until: number): Promise<ApprovalEnd> {
-  const look = async (): Promise<boolean> =>
-    host.pauseRequested() || (await host.approvalChannel?.look(id)) != null;
-  // A clock that was set back must not make the quiet time longer.
-  const leftMs = Math.min(until - host.now(), host.settings.settleMs ?? 0);
-  const watch = (): Promise<WatchEnd> =>
-    withLimit({ stop: host.signal }, ({ signal, abort }) => {
-      const sleep: EngineHost['sleep'] = async (ms, stop) => {
-        await host.sleep(ms, stop);
-        if (await look()) abort();
-      };
-      return watchEnsemble({ ...host, signal, sleep }, stage, leftMs);
-    });
-  const end = leftMs > 0 ? await watch() : null;
-  if (host.signal.aborted) return paused('stopped at once by the operator');
-  const decision = (await host.approvalChannel?.look(id)) ?? null;
+export function quietTime(run: EngineHost, stage: Stage, moment: GateMoment): Promise<ApprovalEnd> {
+  return asApprovalEnd(isQuietTimeDue(run, stage, moment) && waitQuietTime(run, stage));
+}
+
+function lastStepOf(state: RunState, stage: Stage): TakenStep | undefined {
+  return state.stages.find((begun) => begun.number === stage.number)?.steps.at(-1)?.step;
+}
+
+function quietTimeId(step: TakenStep): string {
+  return `settle-${step.id}`;
+}
+
+function quietTimeAfter(state: RunState, step: TakenStep): ApprovalState | undefined {
+  return state.approvals.find(({ id }) => id === quietTimeId(step));
+}
+
+/** `already-over`: the quiet time ended while no process worked on the run. */
+type QuietWatchEnd = WatchEnd | { readonly kind: 'already-over' };
+
+/** Watches the ensemble until the time `until`, a decision of a person, or a request to pause. */
+async function watchUntil(run: EngineHost, stage: Stage, id: string, until: number): Promise<QuietWatchEnd> {
+  // If the clock was set back, `until` lies too far ahead. The quiet time still takes at most `settleMs`.
+  const leftMs = Math.min(until - run.now(), run.settings.settleMs ?? 0);
+  if (leftMs <= 0) return { kind: 'already-over' };
+  return withLimit({ stop: run.signal }, ({ signal, abort }) => {
+    // The watch sleeps between its observations. Each sleep is the moment to check for a person's wish.
+    const sleep: EngineHost['sleep'] = async (ms, stop) => {
+      await run.sleep(ms, stop);
+      if (run.pauseRequested() || (await run.approvalChannel?.look(id)) != null) abort();
+    };
+    return watchEnsemble({ ...run, signal, sleep }, stage, leftMs);
+  });
+}
+
+async function endAfterWatch(run: EngineHost, id: string, watch: QuietWatchEnd): Promise<WaitEnd> {
+  if (run.signal.aborted) return paused('stopped at once by the operator');
+  const decision = (await run.approvalChannel?.look(id)) ?? null;
   if (decision !== null) {
     const { approved, by, via, from } = decision;
     if (!approved) return paused(`${by} paused the run in a quiet time, ${decisionPlaceWords(decision)}`);
-    await host.log.append({ kind: 'approval-given', id, by, via, from });
-    return { kind: 'given-now' };
+    await run.log.append({ kind: 'approval-given', id, by, via, from });
+    return { kind: 'continue' };
   }
-  if (host.pauseRequested()) return paused('paused by the operator in a quiet time');
-  if (end?.kind === 'failed') {
-    const { failure } = end;
-    // The next gate decides whether a server with different data starts again.
-    return failure.code === 'diverged'
-      ? { kind: 'given-now' }
-      : { kind: 'ended', end: { kind: 'stopped', failure } };
+  if (run.pauseRequested()) return paused('paused by the operator in a quiet time');
+  if (watch.kind === 'failed') {
+    const { failure } = watch;
+    // A server whose data differ need not stop the run. The next gate finds it again, and the loop then
+    // decides whether that server can start again from an empty disk.
+    if (failure.code === 'diverged') return { kind: 'continue' };
+    return { kind: 'ended', end: { kind: 'stopped', failure } };
   }
-  await host.log.append({ kind: 'approval-given', id, by: 'the timer', via: 'timer', from: '' });
-  return { kind: 'given-now' };
+  await run.log.append({ kind: 'approval-given', id, by: 'the timer', via: 'timer', from: '' });
+  return { kind: 'continue' };
 }

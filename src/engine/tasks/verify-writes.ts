@@ -1,57 +1,58 @@
-// Looks up every acknowledged write on every member at the end of a run.
+// The last check of a run: every member must have every write that was acknowledged to the write probe.
 
 import { startOnlyWithData } from '../../model/empty-servers.js';
-import type { WriteProbeReading } from '../../model/write-probe.js';
-import type { EngineHost, RunEnd } from '../run/run.js';
-import type { Failure } from '../contract/failure.js';
+import type { LostWrites } from '../../model/write-probe.js';
 import { notRebuiltYet } from '../../planner/stage-state.js';
+import type { Failure } from '../contract/failure.js';
+import type { EngineHost, RunEnd } from '../run/run.js';
 
-/** Journals the result. The run finishes only if no write is lost. */
-export async function verifyWrites(host: EngineHost): Promise<RunEnd> {
-  const { plan } = host.log.state();
+/** Looks up the writes on each member, and journals the result. The run finishes only if none is lost. */
+export async function verifyWrites(run: EngineHost): Promise<RunEnd> {
+  const { plan } = run.log.state();
+  // A member whose host is gone can't answer, unless a stage has rebuilt it.
   const gone = notRebuiltYet(plan.gone, plan.stages);
   const addresses = plan.to.map((member) => member.address).filter((address) => !gone.includes(address));
-  const result = await host.writeProbe.verify(addresses, host.signal);
-  if (result.kind === 'unknown' && host.signal.aborted)
+  const result = await run.writeProbe.verify(addresses, run.signal);
+  if (result.kind === 'unknown' && run.signal.aborted)
     return { kind: 'paused', reason: 'stopped at once by the operator' };
-  if (result.kind === 'unknown') return { kind: 'stopped', failure: unasked(result.reason) };
+  if (result.kind === 'unknown') return { kind: 'stopped', failure: unverifiedFailure(result.reason) };
   const { acknowledged, members } = result;
-  await host.log.append({ kind: 'writes-verified', acknowledged, members });
+  await run.log.append({ kind: 'writes-verified', acknowledged, members });
   const incomplete = members.filter((member) => member.lost > 0);
   if (incomplete.length === 0) return { kind: 'finished' };
-  return {
-    kind: 'stopped',
-    failure: {
-      code: 'lost-writes',
-      responsible: 'tool',
-      message: `acknowledged writes are missing on ${incomplete.map((member) => member.address).join(', ')}`,
-      seen: incomplete.map(
-        (member) =>
-          `${member.address}: ${member.lost} of ${member.checked}, e.g. ${member.examples.join(', ')}`,
-      ),
-      expected: 'every acknowledged write on every member',
-      next: [KEEP_DISKS],
-    },
-  };
+  return { kind: 'stopped', failure: incompleteMembersFailure(incomplete) };
 }
 
-/** The failure if the write probe missed a write; null: it did not. */
-export function lostWhileWaiting({ readsMissing }: WriteProbeReading): Failure | null {
-  if (readsMissing === 0) return null;
+/** The write probe has read from a member during the run, and missed `count` acknowledged writes. */
+export function missingWritesFailure(count: number): Failure {
+  return lostWritesFailure(
+    `${count} acknowledged ${count === 1 ? 'write is' : 'writes are'} missing on a member`,
+    [`${count} acknowledged writes are missing`],
+  );
+}
+
+function incompleteMembersFailure(members: readonly LostWrites[]): Failure {
+  return lostWritesFailure(
+    `acknowledged writes are missing on ${members.map(({ address }) => address).join(', ')}`,
+    members.map(
+      ({ address, lost, checked, examples }) =>
+        `${address}: ${lost} of ${checked}, e.g. ${examples.join(', ')}`,
+    ),
+  );
+}
+
+function lostWritesFailure(message: string, seen: readonly string[]): Failure {
   return {
     code: 'lost-writes',
     responsible: 'tool',
-    message: `${readsMissing} acknowledged ${readsMissing === 1 ? 'write is' : 'writes are'} missing on a member`,
-    seen: [`${readsMissing} acknowledged writes are missing`],
+    message,
+    seen,
     expected: 'every acknowledged write on every member',
-    next: [KEEP_DISKS],
+    next: ['keep all disks, also those of removed members, and compare the members before you wipe anything'],
   };
 }
 
-const KEEP_DISKS =
-  'keep all disks, also those of removed members, and compare the members before you wipe anything';
-
-function unasked(reason: string): Failure {
+function unverifiedFailure(reason: string): Failure {
   return {
     code: 'gate-limit',
     responsible: 'cluster',
