@@ -15,7 +15,7 @@ const maxPageBytes = 200_000;
 const programs = {
   main: 'src/cli/main.ts',
   index: 'src/index.ts',
-  'proving-thread': 'src/cli/proof-workers/thread-program.ts',
+  'proving-thread': 'src/operations/proof/thread-program.ts',
   'kerberos-program': 'src/platforms/zookeeper/security/kerberos-program.ts',
   'lab-daemon': 'src/lab/processes/daemon.ts',
 };
@@ -36,7 +36,7 @@ const shared = [
 /**
  * The files of a build: their paths in its folder, and their texts.
  *
- * @param {string} commit see src/cli/version.ts
+ * @param {string} commit see src/operations/version.ts
  * @returns {Promise<ReadonlyMap<string, string>>}
  */
 export async function bundle(commit) {

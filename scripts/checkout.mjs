@@ -23,7 +23,7 @@ const sourceFiles = [
 /**
  * @typedef {object} Sources
  * @property {string} digest of the names and contents of the source files
- * @property {string} commit see src/cli/version.ts
+ * @property {string} commit see src/operations/version.ts
  * @property {readonly string[]} paths the files whose change can change the digest or the commit
  * @property {readonly number[]} changeTimes of these paths, before they were read
  */

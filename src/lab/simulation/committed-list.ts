@@ -19,8 +19,8 @@ export function serviceUnder(
   servers: Servers,
 ): { readonly serving: readonly Address[]; readonly voters: readonly Address[] } {
   const serving = [...servers.values()]
-    .filter((one) => one.process?.phase === 'in')
-    .map((one) => one.address);
+    .filter((server) => server.process?.phase === 'in')
+    .map((server) => server.address);
   const voters = votersAmong(list, serving);
   return voters.length < quorumOf(list.length) ? { serving: [], voters: [] } : { serving, voters };
 }
@@ -57,7 +57,7 @@ export function refuses(
   const isListed = idOf(committed, address) !== undefined;
   return (
     (isLate && !isListed) ||
-    serving.some((one) => serverAt(servers, one).process?.accepted.includes(address) === false)
+    serving.some((member) => serverAt(servers, member).process?.accepted.includes(address) === false)
   );
 }
 

@@ -70,7 +70,7 @@ export const familyTimes: Readonly<Record<ZooKeeperFamily, FamilyTimes>> = {
 export function quantileMs({ shares, ms }: Quantiles, share: number): number {
   const next = Math.max(
     1,
-    shares.findIndex((one) => one >= share),
+    shares.findIndex((point) => point >= share),
   );
   const [fromShare, toShare] = [at(shares, next - 1), at(shares, next)];
   const [fromMs, toMs] = [at(ms, next - 1), at(ms, next)];

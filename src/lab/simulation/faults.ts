@@ -43,7 +43,9 @@ export function inject(servers: SimulatedServers, faults: readonly PlannedFault[
 }
 
 function strike(servers: SimulatedServers, { kind, share, lastsMs }: PlannedFault, tickMs: number): void {
-  const running = [...servers.servers.values()].filter((one) => one.process !== null && !one.process.hangs);
+  const running = [...servers.servers.values()].filter(
+    (server) => server.process !== null && !server.process.hangs,
+  );
   const victim = running[Math.floor(share * running.length)];
   if (victim === undefined) return;
   const { address, process } = victim;

@@ -18,13 +18,13 @@ export function simulatedPlatform(servers: SimulatedServers): Platform {
   let silentSince = -Infinity;
   return {
     observeService: async (address) => {
-      const seen = serviceOf(servers, address);
+      const report = serviceOf(servers, address);
       // Services are queried concurrently: the first wait is the wait for all silent ones.
-      if (seen.port === 'silent' && silentSince !== servers.now) {
+      if (report.port === 'silent' && silentSince !== servers.now) {
         servers.advance(SILENCE_MS);
         silentSince = servers.now;
       }
-      return { ...seen, at: servers.now };
+      return { ...report, at: servers.now };
     },
     observeHost: async (address) => hostOf(servers, address),
     observeSeed: async (address) => {
@@ -32,11 +32,18 @@ export function simulatedPlatform(servers: SimulatedServers): Platform {
       if (second === null) return null;
       const epoch = servers.now >= second.completeAt ? servers.service.epoch : 0;
       const unknown = { receivedBytes: null, totalBytes: null, logs: [], refusal: null };
-      return { running: true, connection: isolated ? '' : 'second', epoch, ...unknown };
+      return {
+        running: true,
+        connection: isolated ? { kind: 'searching' } : { kind: 'connected', id: 'second' },
+        epoch,
+        ...unknown,
+      };
     },
     perform: async (action: Action) => perform(servers, action),
     roundTrip: async (addresses) => {
-      const bad = addresses.find((one) => !servers.isSeenServing(one) && !servers.isSeenObserving(one));
+      const bad = addresses.find(
+        (address) => !servers.isSeenServing(address) && !servers.isSeenObserving(address),
+      );
       return bad === undefined
         ? { kind: 'passed' }
         : { kind: 'failed', address: bad, reason: 'the write did not come back' };
@@ -98,7 +105,7 @@ export function serviceOf(servers: SimulatedServers, address: Address): ServiceO
           : 'leader';
   const version = process?.version ?? servers.version;
   const modern = familyOf(version) === '3.5.4';
-  const followers = servers.serving.filter((one) => servers.isSeenServing(one)).length - 1;
+  const followers = servers.serving.filter((member) => servers.isSeenServing(member)).length - 1;
   // One write every 20 ms since the election.
   const applied = Math.max(1, Math.floor((servers.now - electedAt) / 20));
   const port = process === null || process.phase === 'java' ? 'refused' : process.hangs ? 'silent' : 'open';
@@ -133,6 +140,7 @@ function hostOf(servers: SimulatedServers, address: Address): HostObservation {
       ? { isBehind: true }
       : {}),
     enabled,
+    start: 'unsupported',
     serverId,
     ensemble: list,
     observers,
@@ -209,8 +217,8 @@ export function hostScript(servers: SimulatedServers, action: Action): readonly 
         always(() => {
           if (!('observers' in action) || action.observers === 'unchanged') return;
           const others = servers.service.committed === null ? [] : servers.serving;
-          for (const one of [server, ...others.map((member) => servers.server(member))])
-            one.observers = action.observers;
+          for (const listing of [server, ...others.map((member) => servers.server(member))])
+            listing.observers = action.observers;
         }),
         enable,
         stop,

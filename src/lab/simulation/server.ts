@@ -96,7 +96,7 @@ export function oldMember(address: Address, id: number, list: Ensemble): Simulat
 export function processOf(server: SimulatedServer, startedAt: number): SimulatedProcess {
   const { list, observers, serverId, version } = server;
   const begins = { phase: 'java', observes: false, seenFrom: Infinity, hangs: false, mismatches: 0 } as const;
-  const accepted = [...(list ?? []), ...observers].map((one) => one.address);
+  const accepted = [...(list ?? []), ...observers].map(({ address }) => address);
   return { startedAt, version, list: list ?? [], observers, accepted, serverId, ...begins };
 }
 

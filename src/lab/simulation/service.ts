@@ -64,8 +64,8 @@ export class SimulatedService {
     this.#options = options;
     this.#lists = { from: ensemble, to: ensemble };
     this.committed = options.keepsList ? ensemble : null;
-    const running = [...options.servers.values()].filter((one) => one.process !== null);
-    this.serving = running.map((one) => one.address);
+    const running = [...options.servers.values()].filter((server) => server.process !== null);
+    this.serving = running.map((server) => server.address);
     this.leader = this.serving.find((address) => address === leader) ?? this.serving.at(-1) ?? null;
     this.electedAt = options.now() - 60_000;
     if (this.serving.length >= quorumOf(ensemble.length)) return;

@@ -13,9 +13,9 @@ import { askText } from '../../clients/http.js';
 import { plainAccess } from '../../clients/zookeeper/access.js';
 import { askFourLetterWord } from '../../clients/zookeeper/four-letter.js';
 import { observeService } from '../../clients/zookeeper/observe-service.js';
-import { isCutOff } from '../../model/server-report.js';
-import { onFirstTunnel } from '../../remote/notices.js';
+import { conditionOf, hasNoPath } from '../../model/member-condition.js';
 import { sshTransport } from '../../remote/ssh.js';
+import { withConnections } from '../connections.js';
 import { connectorOver } from './cluster-connector.js';
 import { directConnector } from '../../clients/connector.js';
 
@@ -77,39 +77,55 @@ async function setUp(...sshdSettings: readonly string[]) {
     await transport.close();
     await sshd.end();
   });
-  const notices: unknown[] = [];
-  onFirstTunnel((notice) => notices.push(notice));
   const connector = connectorOver(transport);
   const access = plainAccess(connector);
   const ruok = (host: string, port: number, timeoutMs = limits.timeoutMs) =>
     askFourLetterWord(host, port, 'ruok', { timeoutMs, access });
-  return { sshd, network, transport, connector, access, ruok, notices };
+  return { sshd, network, transport, connector, access, ruok };
+}
+
+/** A test that is one operation, and gets the notices about its tunnels. */
+function withNotices(work: (notices: readonly unknown[]) => Promise<void>): () => Promise<void> {
+  const notices: unknown[] = [];
+  return () =>
+    withConnections(
+      () => work(notices),
+      (notice) => void notices.push(notice),
+    );
 }
 
 describe.skipIf(sshdMissing !== null)('the connector to a cluster', () => {
-  test('needs no login for a port that answers directly, also after its server has stopped', async () => {
-    const { sshd, ruok, notices } = await setUp();
-    const server = createServer(answerImok);
-    const port = await serve(server);
-    expect(await ruok('127.0.0.1', port)).toEqual(imok);
-    server.close();
-    expect(await ruok('127.0.0.1', port)).toMatchObject({ kind: 'refused' });
-    expect({ logins: sshd.logins(), notices }).toEqual({ logins: 0, notices: [] });
-  });
+  test(
+    'needs no login for a port that answers directly, also after its server has stopped',
+    withNotices(async (notices) => {
+      const { sshd, ruok } = await setUp();
+      const server = createServer(answerImok);
+      const port = await serve(server);
+      expect(await ruok('127.0.0.1', port)).toEqual(imok);
+      server.close();
+      expect(await ruok('127.0.0.1', port)).toMatchObject({ kind: 'refused' });
+      expect({ logins: sshd.logins(), notices }).toEqual({ logins: 0, notices: [] });
+    }),
+  );
 
-  test('reaches closed ports in the connection of the commands, and says so once', async () => {
-    const { sshd, transport, connector, ruok, notices } = await setUp();
-    const port = await serve(createServer(answerImok));
-    const httpPort = await serve(createHttpServer((request, response) => response.end(request.headers.host)));
-    expect(await Promise.all([1, 2, 3, 4].map(() => ruok(member, port)))).toEqual([imok, imok, imok, imok]);
-    const place = `${member}:${httpPort}`;
-    expect(await askText(`http://${place}/`, { ...limits, connector })).toEqual({
-      kind: 'answered',
-      value: place,
-    });
-    expect(await transport.run(member, 'true', limits)).toMatchObject({ status: 0 });
-    expect({ logins: sshd.logins(), notices }).toEqual({ logins: 1, notices: [{ host: member, port }] });
-  });
+  test(
+    'reaches closed ports in the connection of the commands, and says so once',
+    withNotices(async (notices) => {
+      const { sshd, transport, connector, ruok } = await setUp();
+      const port = await serve(createServer(answerImok));
+      const httpPort = await serve(
+        createHttpServer((request, response) => response.end(request.headers.host)),
+      );
+      expect(await Promise.all([1, 2, 3, 4].map(() => ruok(member, port)))).toEqual([imok, imok, imok, imok]);
+      const place = `${member}:${httpPort}`;
+      expect(await askText(`http://${place}/`, { ...limits, connector })).toEqual({
+        kind: 'answered',
+        value: place,
+      });
+      expect(await transport.run(member, 'true', limits)).toMatchObject({ status: 0 });
+      expect({ logins: sshd.logins(), notices }).toEqual({ logins: 1, notices: [{ host: member, port }] });
+    }),
+  );
 
   test('gives other users no way into a tunnel', async () => {
     const { ruok } = await setUp();
@@ -194,7 +210,7 @@ describe.skipIf(sshdMissing !== null)('the connector to a cluster', () => {
       const { access, notices } = await setUp(line);
       const port = await serve(createServer(answerImok));
       const service = await observeService(member, port, { ...limits, access });
-      expect(isCutOff(service)).toBe(true);
+      expect(hasNoPath(conditionOf({ report: service }))).toBe(true);
       expect(service.evidence).toContain(`sshd on ${member} forbids forwarding`);
       expect(notices).toEqual([]);
     },
@@ -221,7 +237,7 @@ describe.skipIf(sshdMissing !== null)('the connector to a cluster', () => {
     network[fault]();
     await vi.waitFor(() => expect(connector.lastBreak(member, port)?.toMs).toBe(Infinity), 20_000);
     const service = await observeService(member, port, { timeoutMs: 500, access });
-    expect(isCutOff(service), service.evidence).toBe(true);
+    expect(hasNoPath(conditionOf({ report: service })), service.evidence).toBe(true);
     network.heal();
     await vi.waitFor(async () => expect(await ruok(member, port)).toEqual(imok), 20_000);
     await vi.waitFor(() => expect(connector.lastBreak(member, port)?.toMs).toBeLessThan(Infinity), 20_000);

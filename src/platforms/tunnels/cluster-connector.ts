@@ -12,10 +12,10 @@ import {
   type NoLink,
   type Connector,
 } from '../../clients/connector.js';
-import { announceTunnel } from '../../remote/notices.js';
 import type { Transport } from '../../remote/transport.js';
 import type { Destination, TunnelFailure, Tunnels, TunnelStream } from '../../remote/tunnels.js';
 import { inTime, withLimit } from '../../time/limit.js';
+import { announceTunnel } from '../connections.js';
 import { portKey, ownPortMs, type OwnTunnel, type SearchFailure, TunnelAttempts } from './tunnel-attempts.js';
 
 /** A connector to the hosts of a cluster. */
@@ -169,14 +169,19 @@ class ConnectorWithTunnels implements ClusterConnector {
 
   #whyNeither(direct: NoLink, tunnel: SearchFailure): NoLink {
     switch (tunnel.kind) {
-      case 'refused':
-        return { ...tunnel, kind: 'refused', reason: (direct.kind === 'refused' ? direct : tunnel).reason };
+      case 'refused': {
+        const { reason } = direct.kind === 'refused' ? direct : tunnel;
+        const { whyUnconfirmed } = tunnel;
+        return whyUnconfirmed === undefined
+          ? { kind: 'refused', reason }
+          : { kind: 'unconfirmed-refusal', reason, whyUnconfirmed };
+      }
       case 'unreached':
         return direct.kind === 'refused' || this.#inUse.has('direct') ? direct : noLinkOf(tunnel);
       case 'forbidden':
         // A refusal stays one: many hosts forbid forwarding, and their stopped servers refuse connections.
         return direct.kind === 'refused'
-          ? { kind: 'refused', reason: direct.reason, noTunnel: noLinkOf(tunnel).reason }
+          ? { kind: 'unconfirmed-refusal', reason: direct.reason, whyUnconfirmed: noLinkOf(tunnel).reason }
           : {
               kind: 'no-path',
               reason: `this machine gets no direct connection, and ${noLinkOf(tunnel).reason}`,

@@ -12,8 +12,11 @@ export interface OwnTunnel {
   readonly name: string;
 }
 
-/** `noTunnel`: a name that could not be tried. The server can listen there, although the port has refused a connection. */
-export type SearchFailure = TunnelFailure & { readonly noTunnel?: string };
+/**
+ * `whyUnconfirmed`: a name of the host could not be tried. The server can listen on that name, although the port
+ * has refused a connection at `localhost`.
+ */
+export type SearchFailure = TunnelFailure & { readonly whyUnconfirmed?: string };
 
 /** For a connection from a host to itself. */
 export const ownPortMs = 2000;
@@ -119,7 +122,7 @@ export class TunnelAttempts {
     if (byName?.kind === 'forbidden' && byLoopback?.kind === 'refused')
       return {
         ...byLoopback,
-        noTunnel: `${byName.reason} to ${host}:${port}, so only localhost:${port} was tried`,
+        whyUnconfirmed: `${byName.reason} to ${host}:${port}, so only localhost:${port} was tried`,
       };
     // Otherwise `forbidden` counts last, because sshd of OpenSSH 7.4 gives the same answer for a name that it can't resolve.
     const first = (kind: TunnelFailure['kind']): TunnelFailure | undefined =>

@@ -11,7 +11,7 @@ import { inlineShell } from '../../../scripts/inline-shell.mjs';
 import { foldJournal } from '../../../src/engine/journal/fold-journal.js';
 import { Journal } from '../../../src/engine/journal/journal.js';
 import { readJournal } from '../../../src/engine/journal/read-journal.js';
-import type { AgentResult } from '../../../src/engine/contract/task-data.js';
+import type { AgentResult } from '../../../src/engine/contract/task-data-dcos.js';
 import { settingsFor } from '../../../src/engine/contract/settings.js';
 import { sortedEnsemble } from '../../../src/model/ensemble.js';
 import { mastersRequest, planFor } from '../plan-for.js';

@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import { quote } from '../../../remote/quote.js';
-import type { HostFault } from '../../../engine/contract/host-fault.js';
+import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { printed, readServer } from '../../hosts/ask-host.js';
 import type { ClusterHosts } from '../cluster-file.js';
 import { hostFunctions, type HostView } from '../host/host-view.js';
@@ -63,7 +63,7 @@ export async function missingFiles(
   host: HostView,
   zooCfg: string,
   { members, account }: { readonly members: readonly HostView[]; readonly account: string },
-): Promise<readonly HostFault[]> {
+): Promise<readonly HostProblem[]> {
   const files = [...storesIn(zooCfg), ...(await filesInOptions(hosts, host, members))];
   if (files.length === 0) return [];
   const script = `${hostFunctions(host)}account=${quote(account)}
@@ -83,25 +83,13 @@ done
   const answer = await readServer(hosts, host, script, statesSchema);
   if (answer.kind === 'unknown') return [];
   const from = members[0]?.address ?? 'a member';
-  return files.flatMap(({ name, path }, index): readonly HostFault[] => {
+  return files.flatMap(({ name, path }, index): readonly HostProblem[] => {
     const state = answer.file[index];
     if (state === 'missing')
-      return [
-        {
-          host: host.address,
-          seen: `there is no ${path} (${name})`,
-          remedy: remedyFor(name, host, from),
-        },
-      ];
-    return state === 'closed'
-      ? [
-          {
-            host: host.address,
-            seen: `${account}, which runs the other members, can't read ${path} (${name})`,
-            remedy: `change its owner or mode, as on ${from}`,
-          },
-        ]
-      : [];
+      return [hostFault(host.address, `there is no ${path} (${name})`, remedyFor(name, host, from))];
+    if (state !== 'closed') return [];
+    const found = `${account}, which runs the other members, can't read ${path} (${name})`;
+    return [hostFault(host.address, found, `change its owner or mode, as on ${from}`)];
   });
 }
 
