@@ -204,16 +204,15 @@ describe.skipIf(sshdMissing !== null)('the connector to a cluster', () => {
     expect(sshd.logins()).toBe(1);
   });
 
-  test.each(['AllowTcpForwarding no', 'PermitOpen 127.0.0.1:1'])(
-    'names forbidden forwarding: %s',
-    async (line) => {
-      const { access, notices } = await setUp(line);
+  test.each(['AllowTcpForwarding no', 'PermitOpen 127.0.0.1:1'])('names forbidden forwarding: %s', (line) =>
+    withNotices(async (notices) => {
+      const { access } = await setUp(line);
       const port = await serve(createServer(answerImok));
       const service = await observeService(member, port, { ...limits, access });
       expect(hasNoPath(conditionOf({ report: service }))).toBe(true);
       expect(service.evidence).toContain(`sshd on ${member} forbids forwarding`);
       expect(notices).toEqual([]);
-    },
+    })(),
   );
 
   test('names a forbidden name if the server does not listen on localhost', async () => {
