@@ -3,7 +3,7 @@
 import type { JSX } from 'preact';
 import { stageTitle } from '../src/engine/journal/event-registry.js';
 import type { LiveReading } from '../src/engine/journal/live-state.js';
-import { type RunState, stepUnderWay } from '../src/engine/journal/run-state.js';
+import { isRollback, type RunState, stepUnderWay } from '../src/engine/journal/run-state.js';
 import { capital, clockTime } from '../src/model/wording.js';
 import { type EnsemblePicture, stageAt } from '../src/output/dashboard/ensemble-picture.js';
 import { type BadgeProps, statusBadges } from '../src/output/html/parts.js';
@@ -50,7 +50,7 @@ export function headWords(
   const words = {
     running: ['No process works on this run', ['Resume', 'to continue the run', 'warn', 'now-title']],
     finished: [
-      state.undoes === null ? 'The ensemble matches the target' : 'Rolled back to the last safe ensemble',
+      isRollback(state) ? 'Rolled back to the last safe ensemble' : 'The ensemble matches the target',
       ['Nothing to do', 'the run is complete'],
     ],
     stopped: [
@@ -126,7 +126,7 @@ export function RunHead(
     live,
     words: { badge, title, detail, act, isAlive },
   } = view;
-  const purpose = state.undoes === null ? state.purpose : 'rollback';
+  const purpose = isRollback(state) ? 'rollback' : state.purpose;
   const service = serviceTile(live, picture);
   return (
     <header class="run">

@@ -1,7 +1,7 @@
 // The panel of the agents: a square for each.
 
 import type { JSX } from 'preact';
-import type { AgentsProgress } from '../../src/engine/contract/task-data.js';
+import type { AgentsProgress } from '../../src/engine/contract/task-data-dcos.js';
 import { Blocks } from '../../src/output/html/blocks.js';
 import { taskProgressText } from '../../src/output/live/task-progress-text.js';
 import { list, paragraph } from '../../src/output/text/document.js';

@@ -9,6 +9,7 @@ import { ownCommandFinding } from './findings/request-findings.js';
 import { stepFindings } from './findings/step-findings.js';
 import { prepareStages } from './verify/verify-plan.js';
 import { playSteps } from './predict/predict.js';
+import { restartWorkOf } from './work/stage-work.js';
 
 /** A plan with derived values, and the values in the file that differ. */
 export interface DerivedPlan {
@@ -58,7 +59,9 @@ export function derivePlan(plan: Plan, measured?: MeasuredElections): DerivedPla
   differences.push(...differencesAt('expected', comparable, plan.expected));
   const others = plan.findings.filter((finding) => !derivedRules.includes(finding.rule));
   // A file must not hide a command.
-  const commands = [...new Set(stages.flatMap((stage) => stage.whileStopped ?? []))].map(ownCommandFinding);
+  const commands = [...new Set(stages.flatMap((stage) => restartWorkOf(stage)?.whileStopped ?? []))].map(
+    ownCommandFinding,
+  );
   return {
     plan: { ...plan, stages, expected, findings: [...commands, ...stepFindings(stages), ...others] },
     differences,

@@ -3,6 +3,7 @@
 import { familyOf, type ZooKeeperFamily } from '../model/family.js';
 import type { Stage, Step } from './plan.js';
 import type { PlatformTraits } from './platform-traits.js';
+import { isByReconfiguration, upgradeWorkOf } from './work/stage-work.js';
 
 /**
  * Time without an acknowledged write during an election, in ms, by version family. Our own measurements on 3.4.8 and
@@ -45,9 +46,10 @@ export function unavailableMs(
   measured: MeasuredElections | undefined,
 ): number {
   if (stage.fullStop) return fullStopMs;
-  if (stage.method === 'reconfigure')
+  if (isByReconfiguration(stage))
     return stage.steps.reduce((sum, step) => sum + step.elections * handOverMs, 0);
-  const oneMs = measured?.electionMs ?? electionMs[familyOf(stage.upgrade?.from ?? '') ?? family];
+  const oneMs =
+    measured?.electionMs ?? electionMs[familyOf(upgradeWorkOf(stage)?.versions.from ?? '') ?? family];
   // Without a leader the gap lasts until a later step completes a quorum, not only until a server is back.
   return stage.steps.reduce((sum, step, index) => {
     const leaderless = step.leader === null || stage.steps[index - 1]?.leader === null;

@@ -1,13 +1,11 @@
 import { missingFrom } from '../model/change.js';
 import { noObservers } from '../model/ensemble.js';
-import type { ObserverChange, Plan, Stage } from './plan.js';
+import type { ObserverChange, Plan } from './plan.js';
+import { observerChangeOf, type StoredWork } from './work/stage-work.js';
 
 /** The observers after these stages. `before`: at the start of the plan. */
-export function observersAtEnd(
-  before: ObserverChange,
-  stages: readonly Pick<Stage, 'observers'>[],
-): ObserverChange['to'] {
-  return stages.findLast((stage) => stage.observers !== undefined)?.observers?.to ?? before.from;
+export function observersAtEnd(before: ObserverChange, stages: readonly StoredWork[]): ObserverChange['to'] {
+  return stages.flatMap((stage) => observerChangeOf(stage) ?? []).at(-1)?.to ?? before.from;
 }
 
 /** The addresses that clients can reach only after the change, or only before it. Observers serve clients too. */

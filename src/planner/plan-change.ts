@@ -30,12 +30,12 @@ import {
   rollingChangeFinding,
 } from './findings/request-findings.js';
 import { traitsOf } from './platform-traits.js';
-import { restartStages } from './route/restart-stages.js';
+import { restartStages, upgradeRounds } from './route/restart-stages.js';
 import { searchRoute } from './route/search.js';
 import { seedFindings, seedObstacle } from './findings/seed-findings.js';
 import { stepFindings } from './findings/step-findings.js';
 import { upgradeFindings, upgradeObstacles } from './findings/upgrade-findings.js';
-import { upgradeRounds } from './route/upgrade-stages.js';
+import { membershipChange } from './route/transition.js';
 import { unreachableFindings } from './route/unreachable.js';
 
 /** Default number of faults that each stage must tolerate: one server can always fail. */
@@ -153,7 +153,8 @@ function voterStages(request: PlanRequest, goal: Goal, setting: StageOptions): B
       avoid,
     );
     if (!route) break;
-    const built = buildStages(withAdmission(request, route.stages), setting);
+    const transitions = route.stages.map((stage) => membershipChange(stage, 'restart'));
+    const built = buildStages(withAdmission(request, transitions), setting);
     if (built.kind === 'built') {
       const end = built.stages.at(-1)?.ensemble ?? current;
       invariant(sameEnsemble(end, goal.target), `a route ends at the target: ${describeEnsemble(end)}`);
@@ -170,8 +171,8 @@ function settingOf(request: PlanRequest): StageOptions {
   const { down = [], gone = [], observers = [] } = request;
   const leader = request.leader !== null && down.includes(request.leader) ? null : request.leader;
   const { idPolicy: policy, consents, faults = usualFaults } = request;
-  const { replicated, supervised } = traitsOf(request.platform);
-  const acceptsSeeds = !supervised && seedObstacle(request) === null;
+  const { replicated, capabilities } = traitsOf(request.platform);
+  const acceptsSeeds = capabilities.seeds && seedObstacle(request) === null;
   const changesOneByOne = !hasRollingChangeBug(request.zookeeper);
   return {
     quorumKerberos: request.quorumKerberos === true,

@@ -106,30 +106,31 @@ export const stageSchema = z.object({
   /** Why this stage comes now, and which stages must wait for it. */
   reason: z.string(),
   steps: z.array(stepSchema).readonly(),
-  /** Only for `admit`: the new hosts, which every server list gets as observers. A later stage starts their servers. */
+  // The fields below store the work of the stage. Read them with `workOf`, and write them with `stageOf`.
+  /** The new hosts of an `admit` stage. Every server list gets them as observers. */
   admits: z
     .array(z.object({ id: z.int().min(0), address }))
     .readonly()
     .optional(),
-  /** Only for `restart`: the members that restart, and the observers that restart after them. */
+  /** The members of a `restart` stage, and the observers that restart after them. */
   restarts: addresses.optional(),
-  /** Only for `restart`: a shell command that runs on the host of each member while its server is stopped. */
+  /** A shell command that runs on each host of `restarts` while its server is stopped. */
   whileStopped: z.string().min(1).optional(),
-  /** Only for `restart`: lines that the `zoo.cfg` of each member gets. */
+  /** Lines for the `zoo.cfg` of each server in `restarts`. */
   settings: z.record(z.string(), z.string()).optional(),
   /**
-   * Only for `restart`: the version of ZooKeeper that the servers in `restarts` run before and after their step. `to` is the value of
-   * `{version}` in `whileStopped`.
+   * The version of ZooKeeper that the servers in `restarts` run before and after their step. `to` is the
+   * value of `{version}` in `whileStopped`.
    */
   upgrade: versionStepSchema.optional(),
-  /** Only for `restart` on DC/OS. Absent: the members keep their configuration. */
+  /** The configuration that the servers in `restarts` get on DC/OS. */
   newConfiguration: newConfigurationSchema.optional(),
-  /** Only in a rollback: the stamp of the stage whose `settings` or `newConfiguration` it undoes. */
+  /** In a rollback, the stamp of the stage whose `settings` or `newConfiguration` it undoes. */
   restores: z.string().optional(),
-  /** Absent if the stage changes no observer. Tasks around the steps make this change. */
+  /** How the stage changes the observers. Tasks around the steps make this change. */
   observers: observersSchema.optional(),
 });
-/** One membership change between two ensembles. */
+/** One change between two ensembles, as plans and journals store it. */
 export type Stage = Readonly<z.infer<typeof stageSchema>>;
 
 export const findingSchema = z.object({
@@ -205,7 +206,7 @@ export const planSchema = z.object({
   platform: z.string().refine(isPlatform, {
     error: () =>
       `must be one of ${registeredPlatforms()
-        .map((one) => one.name)
+        .map((traits) => traits.name)
         .join(', ')}`,
   }),
   idPolicy: z.enum(['sorted', 'explicit']),

@@ -1,10 +1,11 @@
 // The state of a stage at one moment. The scheduler searches it, and the engine observes it.
 
-import { type Address, idOf } from '../model/ensemble.js';
+import { type Address, idOf, type Member, noObservers } from '../model/ensemble.js';
 import { familyOf } from '../model/family.js';
 import type { ObservedState } from '../proof/zookeeper/script.js';
 import { isGone, type StageEnsembles, topologyOf } from '../proof/zookeeper/topology.js';
 import type { Plan, Stage } from './plan.js';
+import { type StageWork, workOf } from './work/stage-work.js';
 
 /** A stage and its present state. Servers are all addresses of `from` and `to`. */
 export interface StageState extends StageEnsembles, Omit<ObservedState, 'serving'> {
@@ -43,33 +44,49 @@ export function stateAtStart(stage: Omit<StageState, 'servers'>, down: readonly 
   return { ...stage, servers };
 }
 
-/** A plan or its draft. */
-interface KerberosPlan extends Pick<Plan, 'observers'> {
-  readonly quorumKerberos?: boolean | undefined;
-  readonly stages: readonly Pick<Stage, 'admits'>[];
-}
-
 /** What changes the rules of a stage. */
 export type StageRules = Pick<StageEnsembles, 'admitted' | 'addsObservers' | 'restarts' | 'nextFamily'> &
   Partial<Pick<StageEnsembles, 'family'>>;
 
-/**
- * The rules of a stage, besides its ensembles. With Kerberos between the servers, members accept only present observers, and hosts
- * that a stage of the kind `admit` adds to their lists.
- */
+/** The rules of a stage of this plan, besides its ensembles. */
 export function rulesOf(
-  { quorumKerberos, observers, stages }: KerberosPlan,
-  { kind, fresh, restarts, upgrade }: Pick<Stage, 'kind' | 'fresh' | 'restarts' | 'upgrade'>,
+  { quorumKerberos, observers = noObservers, stages }: Pick<Plan, 'quorumKerberos' | 'observers' | 'stages'>,
+  stage: Stage,
 ): StageRules {
-  const [family, nextFamily] = [familyOf(upgrade?.from ?? ''), familyOf(upgrade?.to ?? '')];
-  // A restart brings no new host.
-  if (restarts !== undefined) return { restarts, ...(family && nextFamily && { family, nextFamily }) };
-  if (quorumKerberos !== true) return {};
-  const listed = [...(observers?.from ?? []), ...stages.flatMap(({ admits = [] }) => admits)];
-  return {
-    admitted: fresh.filter((address) => idOf(listed, address) !== undefined),
-    ...(kind === 'admit' ? { addsObservers: true } : {}),
-  };
+  const accepted = quorumKerberos === true ? acceptedHosts(observers.from, stages.map(workOf)) : 'all';
+  return rulesOfWork(workOf(stage), stage.fresh, accepted);
+}
+
+/**
+ * With Kerberos between the servers, a member accepts only hosts on its server list. Besides the members,
+ * these are the present observers, and the hosts that an `admit` stage adds.
+ */
+export function acceptedHosts(observers: readonly Member[], works: readonly StageWork[]): readonly Member[] {
+  return [...observers, ...works.flatMap((work) => (work.kind === 'admit' ? work.hosts : []))];
+}
+
+/** The rules for this work. `accepted`: the hosts that the members let join. */
+export function rulesOfWork(
+  work: StageWork,
+  fresh: readonly Address[],
+  accepted: readonly Member[] | 'all',
+): StageRules {
+  const admission =
+    accepted === 'all' ? {} : { admitted: fresh.filter((address) => idOf(accepted, address) !== undefined) };
+  switch (work.kind) {
+    case 'membership':
+    case 'observers':
+      return admission;
+    case 'admit':
+      return accepted === 'all' ? {} : { ...admission, addsObservers: true };
+    // A restart brings no new host, so Kerberos does not matter.
+    case 'restart':
+      return { restarts: work.servers };
+    case 'upgrade': {
+      const [family, nextFamily] = [familyOf(work.versions.from), familyOf(work.versions.to)];
+      return { restarts: work.servers, ...(family && nextFamily && { family, nextFamily }) };
+    }
+  }
 }
 
 /** Members of `down` that no earlier stage has started with an empty disk. */

@@ -4,8 +4,10 @@ import { type Address, addressesIn, idOf, sameEnsemble } from '../../model/ensem
 import { familyOf } from '../../model/family.js';
 import type { Plan, Stage, Step } from '../../planner/plan.js';
 import { type EnsembleHealth, ensembleHealth } from '../../engine/observe/ensemble-health.js';
-import { isCutOff, type ServerReport } from '../../model/server-report.js';
+import { conditionOf, hasNoPath } from '../../model/member-condition.js';
+import type { ServerReport } from '../../model/server-report.js';
 import type { RunState, StageProgress } from '../../engine/journal/run-state.js';
+import { isByReconfiguration } from '../../planner/work/stage-work.js';
 
 /** `silent`: it does not serve. `unknown`: not observed yet. */
 export type PictureRole = 'leader' | 'follower' | 'observer' | 'silent' | 'unknown';
@@ -192,9 +194,18 @@ function listSeen(stage: Stage, service: ServerReport | undefined): 'old' | 'new
 }
 
 function roleOf(service: ServerReport | undefined): PictureRole {
-  if (service === undefined || isCutOff(service)) return 'unknown';
-  if (service.mode === null) return 'silent';
-  return service.mode === 'standalone' ? 'leader' : service.mode;
+  if (service === undefined) return 'unknown';
+  const condition = conditionOf({ report: service });
+  switch (condition.kind) {
+    case 'serves':
+      return condition.mode === 'standalone' ? 'leader' : condition.mode;
+    case 'unreachable':
+      return hasNoPath(condition) ? 'unknown' : 'silent';
+    case 'runs-without-serving':
+    case 'stopped':
+    case 'gone':
+      return 'silent';
+  }
 }
 
 /** Adds the health. When a server does not report its server list, the finished steps tell it. */
@@ -217,7 +228,7 @@ function pictureOf(
           family: familyOf(zookeeper) ?? '3.5.4',
           expected: stage.from,
           next: stage.ensemble,
-          reconfigures: stage.method === 'reconfigure',
+          reconfigures: isByReconfiguration(stage),
         });
   const [leader = null, ...others] = health?.leaders ?? [];
   return { servers, leader: others.length > 0 ? null : leader, health };

@@ -1,6 +1,7 @@
 // The tasks around the stages in order: done, running, planned.
 
-import type { TaskPlace, AgentsProgress, TaskProgress } from '../../engine/contract/task-data.js';
+import type { AgentsProgress } from '../../engine/contract/task-data-dcos.js';
+import type { TaskPlace, TaskProgress } from '../../engine/contract/task-data.js';
 import type { RunState, TaskState } from '../../engine/journal/run-state.js';
 import { type PlannedTaskRow, placeText, plannedTaskRows } from '../plan/task-wording.js';
 

@@ -4,6 +4,7 @@ import type { Stage } from '../../planner/plan.js';
 import type { WriteProbeReading } from '../../model/write-probe.js';
 import { stageTitle } from '../../engine/journal/event-registry.js';
 import {
+  isRollback,
   type RunState,
   type StageProgress,
   type StepState,
@@ -82,7 +83,7 @@ function interruptLine({ pausing }: LiveView): string {
 }
 
 function runHeadline({ state, now }: LiveView): string {
-  const what = state.undoes === null ? state.purpose : 'rollback';
+  const what = isRollback(state) ? 'rollback' : state.purpose;
   const left = state.status === 'finished' ? '' : `, ${aboutTime(remainingMs(state, now))} left`;
   return `${what} ${state.run} · ${duration(state.tookMs + Math.max(0, now - state.lastAt))} so far${left}`;
 }

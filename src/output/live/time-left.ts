@@ -1,7 +1,7 @@
 // The time that a run still needs: the rest of the timetable, with durations from the run itself where there are any.
 
 import type { Stage } from '../../planner/plan.js';
-import type { RunState } from '../../engine/journal/run-state.js';
+import { isRollback, type RunState } from '../../engine/journal/run-state.js';
 import { stepsOf } from '../dashboard/plan-path.js';
 import { timesOf } from '../report/run-times.js';
 import { stepTime, usualPlannedTasks, taskTime } from '../plan/timetable.js';
@@ -53,7 +53,7 @@ function plannedTasksInRun(state: RunState): PlannedTasks {
   if (isBare(state)) return { beforeRun: [], stages: [], afterRun: [] };
   const { plan, undoes } = state;
   const plannedTasks = plan.plannedTasks ?? usualPlannedTasks(plan);
-  return undoes === null ? plannedTasks : { ...plannedTasks, beforeRun: [], stages: [] };
+  return isRollback({ undoes }) ? { ...plannedTasks, beforeRun: [], stages: [] } : plannedTasks;
 }
 
 function stepsPart(state: RunState, stage: Stage, now: number): PlanPart {

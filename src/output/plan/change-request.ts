@@ -29,15 +29,8 @@ import {
 } from './plan-sections.js';
 import { namedSteps, risksOf } from './risks.js';
 import { aboutTime, type MeasuredTimes, sourceWords, timetable } from './timetable.js';
-import {
-  faultWords,
-  onlyRestarts,
-  planTitle,
-  serverRows,
-  settingsOf,
-  settingWords,
-  unavailableBasis,
-} from './wording.js';
+import { faultWords, planTitle, serverRows, settingsOf, settingWords, unavailableBasis } from './wording.js';
+import { type ConfigChange, restartWorkOf, type StageWork, workOf } from '../../planner/work/stage-work.js';
 
 /** The whole change request. */
 export function changeRequest(plan: Plan, measured: MeasuredTimes | null): Document {
@@ -73,7 +66,7 @@ export function changeRequest(plan: Plan, measured: MeasuredTimes | null): Docum
       ),
     ],
   };
-  const commands = stages.flatMap(({ whileStopped }) => whileStopped ?? []);
+  const commands = stages.flatMap((stage) => restartWorkOf(stage)?.whileStopped ?? []);
   return withValuesAsCode(document, [...commands, ...settingsOf(stages)]);
 }
 
@@ -99,36 +92,43 @@ function risksSection(plan: Plan): readonly Section[] {
 
 /** Facts: docs/how-to/resume-and-rollback.md. */
 function wayBackSection({ stages }: Plan): readonly Section[] {
-  const rebuilds = stages.filter((stage) => stage.kind === 'rebuild').map(({ number }) => `stage ${number}`);
-  if (stages.length === 0) return [];
-  const upgrade = upgradeWayBack(stages);
-  if (upgrade !== null)
-    return section(
-      'Way back',
-      paragraph(
-        `${upgrade} \`succession rollback\` installs the former version with your command, and restores \`zoo.cfg\`.`,
-      ),
-    );
-  if (onlyRestarts(stages))
-    return section(
-      'Way back',
-      paragraph(
-        stages.some(({ settings }) => settings !== undefined)
-          ? 'Until the run ends, `succession rollback` restores the former `zoo.cfg` of each member that has the new one, and restarts it.'
-          : stages.some(({ newConfiguration }) => newConfiguration !== undefined)
-            ? 'Until the last agent has the new configuration, `succession rollback` gives the former one to each host that has the new one.'
-            : '`succession rollback` starts a stopped member again, and restarts no further one.',
-      ),
-    );
-  return section(
-    'Way back',
-    paragraph(
-      'Until a stage ends, `succession rollback` restores the members before it: the outgoing member returns with its own disk. To undo a finished stage, plan a new change.',
-    ),
-    ...(rebuilds.length === 0
-      ? []
-      : [paragraph(`A rebuild cannot be rolled back: ${formatList(rebuilds)}.`)]),
-  );
+  const [first] = stages;
+  if (first === undefined) return [];
+  // A restart or an upgrade shares its plan with no other work, so the first stage decides.
+  const sentences = wayBackSentences(workOf(first), stages);
+  return section('Way back', ...sentences.map((text) => paragraph(text)));
+}
+
+function wayBackSentences(work: StageWork, stages: Plan['stages']): readonly string[] {
+  switch (work.kind) {
+    case 'membership':
+    case 'observers':
+    case 'admit': {
+      const rebuilds = stages.filter(({ kind }) => kind === 'rebuild').map(({ number }) => `stage ${number}`);
+      return [
+        'Until a stage ends, `succession rollback` restores the members before it: the outgoing member returns with its own disk. To undo a finished stage, plan a new change.',
+        ...(rebuilds.length === 0 ? [] : [`A rebuild cannot be rolled back: ${formatList(rebuilds)}.`]),
+      ];
+    }
+    case 'restart':
+      return [restartWayBack(work.config)];
+    case 'upgrade':
+      return [
+        `${upgradeWayBack(stages)} \`succession rollback\` installs the former version with your command, and restores \`zoo.cfg\`.`,
+      ];
+  }
+}
+
+function restartWayBack(config: ConfigChange): string {
+  switch (config.kind) {
+    case 'set':
+      return 'Until the run ends, `succession rollback` restores the former `zoo.cfg` of each member that has the new one, and restarts it.';
+    case 'roll-out':
+      return 'Until the last agent has the new configuration, `succession rollback` gives the former one to each host that has the new one.';
+    case 'none':
+    case 'restore':
+      return '`succession rollback` starts a stopped member again, and restarts no further one.';
+  }
 }
 
 function pictured(

@@ -18,8 +18,8 @@ export interface Risk {
 /** What can go wrong with this plan, the most likely first. */
 export function risksOf(plan: Plan): readonly Risk[] {
   const { expected } = plan;
-  const { supervised, memberNoun: member, usualTasks } = traitsOf(plan.platform);
-  const limitsFor = supervised ? supervisedSettings : settingsFor;
+  const { capabilities, memberNoun: member, usualTasks } = traitsOf(plan.platform);
+  const limitsFor = capabilities.limits === 'extended' ? supervisedSettings : settingsFor;
   const budgetMs = limitsFor(2000, expected.unavailableMs).unavailableBudgetMs;
   return [
     {

@@ -11,6 +11,7 @@ import { confirmedRiskText } from './confirmed-risk-text.js';
 import { refusalBlocks, waysOut } from './refusal.js';
 import { aboutTime, type MeasuredTimes, timetable } from './timetable.js';
 import { changeWords, faultWords, type IdRow, serverRows, versionsOf } from './wording.js';
+import { newConfigurationOf, restartWorkOf } from '../../planner/work/stage-work.js';
 
 /** A command that continues, and what it does. */
 export interface NextCommand {
@@ -143,7 +144,7 @@ function changeTable(plan: Plan): Block {
   const rebuilt = plan.from
     .map((member) => member.address)
     .filter((address) => plan.stages.some((stage) => stage.fresh.includes(address)));
-  const restarted = plan.stages.flatMap((stage) => stage.restarts ?? []);
+  const restarted = plan.stages.flatMap((stage) => restartWorkOf(stage)?.servers ?? []);
   const version = versionsOf(plan.stages).at(-1);
   const isChanged = ({ before, after }: IdRow): boolean =>
     before !== after || [...rebuilt, ...restarted].includes(after ?? '');
@@ -161,7 +162,7 @@ function changeTable(plan: Plan): Block {
 
 /** The settings of a new configuration. All members restart then, so the table of ids would say nothing. */
 function settingsTable({ stages }: Plan): Block | null {
-  const changes = stages.flatMap((stage) => stage.newConfiguration?.changes ?? []);
+  const changes = stages.flatMap((stage) => newConfigurationOf(stage)?.changes ?? []);
   const rows = changes.slice(0, maxIds).map(({ key, before, after }) => [key, before, span('strong', after)]);
   const more = changes.length > maxIds ? [['…', `${changes.length - maxIds} more: add --details`, '']] : [];
   return changes.length === 0 ? null : table(['setting', 'now', 'after'], [...rows, ...more]);

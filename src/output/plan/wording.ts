@@ -7,6 +7,14 @@ import { type Address, addressOf, type Ensemble, idOf, noObservers } from '../..
 import type { Expected, Plan, Stage, Step } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { newSettingWords, observerWords } from '../../planner/wording.js';
+import {
+  isByReconfiguration,
+  newConfigurationOf,
+  newSettingsOf,
+  observerChangeOf,
+  restartWorkOf,
+  upgradeWorkOf,
+} from '../../planner/work/stage-work.js';
 
 /** The whole change: `replace 5 of 5 masters`, `add 2 masters`, `rebuild 1 of 3 servers`, `add the observer zk5`. */
 export function changeWords({
@@ -28,20 +36,8 @@ export function changeWords({
   const added = missingFrom(from, to).length - promoted.length;
   const replaced = Math.min(removed, added);
   const rebuilt = stages.filter((stage) => stage.kind === 'rebuild').length;
-  const restarts = stages.find((stage) => stage.kind === 'restart');
-  const restarted = restarts?.restarts?.filter((address) => isAmong(from, address)).length ?? 0;
-  const restartedObservers = (restarts?.restarts?.length ?? 0) - restarted;
-  const changed = restarts?.newConfiguration?.changes.length ?? 0;
   const parts = [
-    ...(restarted > 0
-      ? [`restart ${restarted} of ${countWords(from.length, noun)}${newSettingWords(restarts?.settings)}`]
-      : []),
-    ...(changed > 0 ? [`change ${countWords(changed, 'setting')} of all hosts`] : []),
-    ...(restartedObservers > 0
-      ? [
-          `restart ${countWords(restartedObservers, 'observer')}${restarted > 0 ? '' : newSettingWords(restarts?.settings)}`,
-        ]
-      : []),
+    ...stages.flatMap((stage) => restartWords(stage, from, noun)),
     ...(replaced > 0 ? [`replace ${replaced} of ${countWords(from.length, noun)}`] : []),
     ...(added > replaced ? [`add ${countWords(added - replaced, noun)}`] : []),
     ...(removed > replaced ? [`remove ${countWords(removed - replaced, noun)}`] : []),
@@ -51,34 +47,50 @@ export function changeWords({
     ...observerWords({
       from: observers.from.filter(({ address }) => !isAmong(to, address)),
       to: observers.to.filter(({ address }) => !isAmong(from, address)),
-      rebuilt: stages.flatMap((stage) => stage.observers?.rebuilt ?? []),
+      rebuilt: stages.flatMap((stage) => observerChangeOf(stage)?.rebuilt ?? []),
     }),
   ];
   return parts.length === 0 ? `change nothing of ${countWords(from.length, noun)}` : formatList(parts);
 }
 
+/** `restart 2 of 3 servers`, `restart 1 observer`. Empty for a stage with other work. */
+function restartWords(stage: Stage, members: Ensemble, noun: string): readonly string[] {
+  const work = restartWorkOf(stage);
+  if (work === null) return [];
+  const voters = work.servers.filter((address) => isAmong(members, address)).length;
+  const observers = work.servers.length - voters;
+  const changed = newConfigurationOf(stage)?.changes.length ?? 0;
+  const settings = newSettingWords(newSettingsOf(stage));
+  return [
+    ...(voters > 0 ? [`restart ${voters} of ${countWords(members.length, noun)}${settings}`] : []),
+    ...(changed > 0 ? [`change ${countWords(changed, 'setting')} of all hosts`] : []),
+    ...(observers > 0 ? [`restart ${countWords(observers, 'observer')}${voters > 0 ? '' : settings}`] : []),
+  ];
+}
+
 /** ` with syncLimit=7`. Leaves out the setting that an upgrade from 3.4 turns on and off again: its stages name it. */
 function upgradeSettingWords(stages: Plan['stages']): string {
-  const all = stages.flatMap(({ settings = {} }) => Object.entries(settings));
+  const all = stages.flatMap((stage) => Object.entries(newSettingsOf(stage)));
   return newSettingWords(Object.fromEntries(all.filter(([key]) => key !== trustsEmptyKey)));
 }
 
 /** All lines that the stages write into `zoo.cfg`, as `KEY=VALUE`. */
 export function settingsOf(stages: Plan['stages']): readonly string[] {
-  const lines = stages.flatMap(({ settings = {} }) =>
-    Object.entries(settings).map(([key, value]) => `${key}=${value}`),
+  const lines = stages.flatMap((stage) =>
+    Object.entries(newSettingsOf(stage)).map(([key, value]) => `${key}=${value}`),
   );
   return [...new Set(lines)];
 }
 
 /** The versions of an upgrade, the present one first. Empty for other plans. */
 export function versionsOf(stages: Plan['stages']): readonly string[] {
-  return [...new Set(stages.flatMap(({ upgrade }) => (upgrade ? [upgrade.from, upgrade.to] : [])))];
+  const steps = stages.flatMap((stage) => upgradeWorkOf(stage)?.versions ?? []);
+  return [...new Set(steps.flatMap(({ from, to }) => [from, to]))];
 }
 
 /** Whether the plan changes no server list. */
 export function onlyRestarts(stages: Plan['stages']): boolean {
-  return stages.every((stage) => stage.kind === 'restart');
+  return stages.every((stage) => restartWorkOf(stage) !== null);
 }
 
 function isAmong(servers: Ensemble, address: Address): boolean {
@@ -174,7 +186,7 @@ export function idRows(from: Stage['from'], to: Stage['from']): readonly IdRow[]
 /** `5 of 5` or `4 of 5, not 10.10.0.230`, of the larger ensemble of the stage. For a reconfiguration only `4`. */
 export function servingAfter(step: Step, stage: Stage): string {
   // A reconfiguration uses server lists between the two, of other sizes.
-  if (stage.method === 'reconfigure') return `${step.serving.length}`;
+  if (isByReconfiguration(stage)) return `${step.serving.length}`;
   const silent = stage.ensemble
     .map((member) => member.address)
     .filter((address) => !step.serving.includes(address));

@@ -4,6 +4,7 @@ import { addressesIn, idOf, noObservers } from '../../model/ensemble.js';
 import { eventMessage, eventRegistry } from '../../engine/journal/event-registry.js';
 import type { JournalRecord } from '../../engine/journal/events.js';
 import {
+  isRollback,
   type ApprovalState,
   type TaskState,
   lastSafeEnsemble,
@@ -23,6 +24,7 @@ import type {
   TaskReport,
   WriteFigures,
 } from './report.js';
+import { isByReconfiguration, upgradeWorkOf } from '../../planner/work/stage-work.js';
 
 /** Acknowledged writes over time. Times in ms since the epoch. */
 export interface WriteSamples {
@@ -68,7 +70,7 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
     purpose: state.purpose,
     cluster: state.cluster,
     platform: state.plan.platform,
-    change: `${state.undoes === null ? '' : `roll back stage ${state.undoes} of the plan to `}${changeWords(planned)}`,
+    change: `${isRollback(state) ? `roll back stage ${state.undoes} of the plan to ` : ''}${changeWords(planned)}`,
     ...(settings.length === 0 ? {} : { settings }),
     program: begun?.version ?? '',
     ...(begun?.commit === undefined ? {} : { commit: begun.commit }),
@@ -156,14 +158,15 @@ function taskReport({ id, kind, sentence, startedAt, result, done }: TaskState):
 }
 
 function stageReport(state: RunState, stage: StageProgress, figures: WriteFigures): StageReport {
-  const planned = state.plan.stages.find((one) => one.number === stage.number);
+  const planned = state.plan.stages.find(({ number }) => number === stage.number);
+  const upgrade = planned && upgradeWorkOf(planned)?.versions;
   return {
     stage: stage.number,
     kind: planned?.kind ?? 'replace',
-    method: planned?.method ?? 'restart',
+    method: planned !== undefined && isByReconfiguration(planned) ? 'reconfigure' : 'restart',
     title: planned ? stageChange(planned) : `stage ${stage.number}`,
     reason: planned?.reason ?? '',
-    ...(planned?.upgrade && { upgrade: planned.upgrade }),
+    ...(upgrade && { upgrade }),
     from: planned?.from ?? [],
     ensemble: planned?.ensemble ?? [],
     startedAt: timeOf(stage.startedAt),

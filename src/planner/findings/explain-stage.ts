@@ -11,10 +11,10 @@ import {
   type Ensemble,
   type IdPolicy,
 } from '../../model/ensemble.js';
-import type { RouteStage } from '../route/search.js';
+import type { Transition } from '../route/transition.js';
 
 interface ExplainedStage {
-  readonly transitions: readonly RouteStage[];
+  readonly transitions: readonly Transition[];
   /** Index of the stage to explain. */
   readonly index: number;
   readonly policy: IdPolicy;
@@ -41,21 +41,33 @@ export function explainStage(context: ExplainedStage): string {
   return sentences.join(' ');
 }
 
-function whyNow(
-  { kind, from, to, fresh, admits = [], upgrade }: RouteStage,
+function whyNow(transition: Transition, context: ExplainedStage): string {
+  const { work } = transition;
+  switch (work.kind) {
+    case 'membership':
+      return whyMembersChange(transition, context);
+    case 'observers':
+      return 'Observers have no vote, so no voting member restarts.';
+    case 'admit':
+      return `With Kerberos between the servers, a member accepts only hosts on the server list that it started with. So each member first restarts with ${formatList(work.hosts.map(({ address }) => address))} on its list as an observer.`;
+    case 'restart':
+      return 'One member restarts at a time, when all others serve and are in sync. The server list does not change.';
+    case 'upgrade': {
+      const { from, to } = work.versions;
+      return from === to
+        ? 'Each server has a snapshot now. It restarts, so that it refuses data without one again.'
+        : `The release notes allow ${from} and ${to} in one ensemble. One member restarts at a time, and must then report ${to}.`;
+    }
+  }
+}
+
+function whyMembersChange(
+  { kind, from, to, fresh }: Transition,
   { policy, fullStop }: ExplainedStage,
 ): string {
   const sorted = policy === 'sorted';
   const joining = formatList(fresh);
   const leaving = missingFrom(to, from);
-  if (kind === 'admit')
-    return `With Kerberos between the servers, a member accepts only hosts on the server list that it started with. So each member first restarts with ${formatList(admits.map(({ address }) => address))} on its list as an observer.`;
-  if (upgrade !== undefined)
-    return upgrade.from === upgrade.to
-      ? 'Each server has a snapshot now. It restarts, so that it refuses data without one again.'
-      : `The release notes allow ${upgrade.from} and ${upgrade.to} in one ensemble. One member restarts at a time, and must then report ${upgrade.to}.`;
-  if (kind === 'restart')
-    return 'One member restarts at a time, when all others serve and are in sync. The server list does not change.';
   if (kind === 'renumber') return whyRenumber(from, to, fullStop);
   if (kind === 'rebuild') {
     return `${joining} keeps its address and ${idsOf(to, fresh)}: the list does not change, and only its data are replaced.`;
@@ -97,7 +109,7 @@ function idsOf(ensemble: Ensemble, addresses: readonly Address[]): string {
 }
 
 /** Later stages that cannot come first, because they would change the id of a member. */
-function laterStages(transition: RouteStage, { transitions, index }: ExplainedStage): readonly string[] {
+function laterStages(transition: Transition, { transitions, index }: ExplainedStage): readonly string[] {
   return transitions.slice(index + 1).flatMap((later, offset) => {
     const conflict = idConflict(transition.from, later);
     if (conflict === null || idConflict(transition.to, later) !== null) return [];
@@ -106,7 +118,7 @@ function laterStages(transition: RouteStage, { transitions, index }: ExplainedSt
 }
 
 /** Which id a transition would take from a member, if it started from this ensemble. */
-function idConflict(ensemble: Ensemble, { kind, from, to }: RouteStage): string | null {
+function idConflict(ensemble: Ensemble, { kind, from, to }: Transition): string | null {
   const [leaving, joining] = [missingFrom(to, from), missingFrom(from, to)];
   const isMember = (address: Address): boolean => idOf(ensemble, address) !== undefined;
   if ((kind !== 'replace' && kind !== 'grow') || !leaving.every(isMember) || joining.some(isMember))
@@ -123,7 +135,7 @@ function idConflict(ensemble: Ensemble, { kind, from, to }: RouteStage): string 
 }
 
 /** Hosts that were or will be members again, and temporary members. */
-function temporaryChanges(transition: RouteStage, { transitions, index }: ExplainedStage): readonly string[] {
+function temporaryChanges(transition: Transition, { transitions, index }: ExplainedStage): readonly string[] {
   const { from, to, fresh } = transition;
   const leaving = missingFrom(to, from).flatMap((address) => {
     const back = transitions.findIndex((later, at) => at > index && later.fresh.includes(address));
@@ -145,7 +157,7 @@ function temporaryChanges(transition: RouteStage, { transitions, index }: Explai
 }
 
 /** A member that is down comes first. */
-function whyFirst({ kind, from, to, fresh }: RouteStage, { down }: ExplainedStage): readonly string[] {
+function whyFirst({ kind, from, to, fresh }: Transition, { down }: ExplainedStage): readonly string[] {
   const touched = [...missingFrom(to, from), ...(kind === 'rebuild' ? fresh : [])];
   const lost = touched.filter((address) => down.includes(address));
   return lost.length === 0

@@ -40,8 +40,8 @@ export function* requestFaults(request: PlanRequest, { target, observers }: Goal
     if (!isMember(address)) yield unknownMember(current, address, itemPlace('down', index));
   yield* spareFaults(request, target);
   yield* observerFaults(request, target, observers);
-  const { supervised, title } = traitsOf(platform);
-  if (supervised && change.kind === 'restart' && Object.keys(change.work).length > 0)
+  const { capabilities, title } = traitsOf(platform);
+  if (!capabilities.restartOptions && change.kind === 'restart' && Object.keys(change.work).length > 0)
     yield {
       rule: 'only-restart',
       place: 'restart',
@@ -66,7 +66,7 @@ function* observerFaults(
   const [first] = observers;
   if (first === undefined) return;
   const place = 'observers';
-  if (traitsOf(platform).supervised)
+  if (!traitsOf(platform).capabilities.observers)
     yield {
       rule: 'no-observers',
       place,
@@ -81,7 +81,7 @@ function* observerFaults(
       remedy: 'Remove the observers in the same change, or keep two voting members.',
     };
   for (const { id, address } of observers) {
-    const member = target.find((one) => one.id === id);
+    const member = target.find((voter) => voter.id === id);
     if (member !== undefined)
       yield {
         rule: 'duplicate-id',

@@ -5,6 +5,7 @@ import { formatList } from '../../model/wording.js';
 import type { Finding, Stage } from '../plan.js';
 import { traitsOf } from '../platform-traits.js';
 import type { PlanRequest } from '../request.js';
+import { isByReconfiguration } from '../work/stage-work.js';
 
 /** With `extendedTypesEnabled`, ZooKeeper accepts no higher id (`EphemeralType`). Ensembles that have one run without it. */
 const highestId = 254;
@@ -29,15 +30,15 @@ const noAction = 'No action needed. The data are copied when the server joins.';
 
 /** One line for each reason. Empty for platforms without seeds. */
 export function seedFindings(request: PlanRequest, stages: readonly Stage[]): readonly Finding[] {
-  if (traitsOf(request.platform).supervised) return [];
+  if (!traitsOf(request.platform).capabilities.seeds) return [];
   const empty = stages.flatMap((stage) =>
-    (stage.method === 'restart' ? stage.fresh : []).flatMap((host) => {
+    (isByReconfiguration(stage) ? [] : stage.fresh).flatMap((host) => {
       const why = noCopy(request, stage, host);
       return why === null ? [] : [{ host, ...why }];
     }),
   );
   return [...new Set(empty.map(({ reason }) => reason))].map((reason) => {
-    const same = empty.filter((one) => one.reason === reason);
+    const same = empty.filter((other) => other.reason === reason);
     const hosts = [...new Set(same.map(({ host }) => host))];
     return {
       rule: 'no-seed',

@@ -7,7 +7,8 @@ import { formatList } from '../../model/wording.js';
 import type { Finding, Stage } from '../plan.js';
 import { traitsOf } from '../platform-traits.js';
 import type { PlanRequest } from '../request.js';
-import { upgradeRounds } from '../route/upgrade-stages.js';
+import { upgradeRounds } from '../route/restart-stages.js';
+import { settingsOf, type UpgradeWork, upgradeWorkOf } from '../work/stage-work.js';
 
 /** Why this ensemble can't be upgraded now. */
 export function* upgradeObstacles(request: PlanRequest): Iterable<Fault> {
@@ -15,9 +16,9 @@ export function* upgradeObstacles(request: PlanRequest): Iterable<Fault> {
   const rounds = upgradeRounds(request);
   if (rounds === null) return;
   if (!rounds.ok) yield* rounds.faults;
-  const { supervised, title } = traitsOf(platform);
+  const { capabilities, title } = traitsOf(platform);
   const about = { rule: 'no-upgrade', place: '--upgrade-to' };
-  if (supervised)
+  if (!capabilities.upgrade)
     yield {
       ...about,
       message: `${title} installs its own ZooKeeper.`,
@@ -43,7 +44,8 @@ export function* upgradeFindings(stages: readonly Stage[]): Iterable<Finding> {
     remedy:
       'To test your clients after each version, add --approve stages. Keep the packages of the former versions.',
   };
-  const added = stages.flatMap((stage, index) => linesAddedBy(stage, stages[index + 1]));
+  const rounds = upgradeRoundsIn(stages);
+  const added = rounds.flatMap((round, index) => linesAddedBy(round, rounds[index + 1]));
   if (added.length > 0)
     yield {
       rule: 'upgrade-settings',
@@ -60,12 +62,23 @@ export function* upgradeFindings(stages: readonly Stage[]): Iterable<Finding> {
       message: `${reason} The stage adds ${key}=${value}.`,
       remedy: '',
     };
-  for (const { number, upgrade } of stages)
-    for (const { message, remedy } of upgrade === undefined ? [] : changesToAdapt(upgrade))
+  for (const { number, versions } of rounds)
+    for (const { message, remedy } of changesToAdapt(versions))
       yield { rule: 'upgrade-notes', severity: 'warning', subject: `stage ${number}`, message, remedy };
 }
 
-function linesAddedBy({ number, upgrade, settings = {} }: Stage, next: Stage | undefined) {
+/** A stage of an upgrade. */
+type Round = Pick<Stage, 'number' | 'steps'> & UpgradeWork;
+
+function upgradeRoundsIn(stages: readonly Stage[]): readonly Round[] {
+  return stages.flatMap((stage) => {
+    const work = upgradeWorkOf(stage);
+    return work === null ? [] : [{ number: stage.number, steps: stage.steps, ...work }];
+  });
+}
+
+function linesAddedBy({ number, versions, config }: Round, next: Round | undefined) {
+  const settings = settingsOf(config);
   const snapshot = {
     key: trustsEmptyKey,
     value: 'true',
@@ -73,20 +86,24 @@ function linesAddedBy({ number, upgrade, settings = {} }: Stage, next: Stage | u
       '3.4 can have logs without a snapshot, and 3.5 refuses them. Each server writes a snapshot when it joins, and the next stage sets false.',
   };
   // A value of the operator is the same in all stages.
-  const isOurs = settings[trustsEmptyKey] === 'true' && next?.settings?.[trustsEmptyKey] === 'false';
+  const isOurs =
+    settings[trustsEmptyKey] === 'true' &&
+    next !== undefined &&
+    settingsOf(next.config)[trustsEmptyKey] === 'false';
   return [
     ...(isOurs ? [snapshot] : []),
-    ...(upgrade === undefined ? [] : defaultsChangedBy(upgrade)).filter(({ key }) => !(key in settings)),
+    ...defaultsChangedBy(versions).filter(({ key }) => !(key in settings)),
   ].map(({ key, value, reason }) => ({ key, value, reason, number }));
 }
 
 /** How far a rollback goes, and from which step on it is refused. Null: no stage changes the version. */
 export function upgradeWayBack(stages: readonly Stage[]): string | null {
-  if (stages.every(({ upgrade }) => upgrade === undefined)) return null;
-  const limits = stages.flatMap(({ upgrade, steps }) => {
-    if (upgrade === undefined || !endsWayBack(upgrade)) return [];
+  const rounds = upgradeRoundsIn(stages);
+  if (rounds.length === 0) return null;
+  const limits = rounds.flatMap(({ versions, steps }) => {
+    if (!endsWayBack(versions)) return [];
     // The leader restarts last.
-    return `No way back to ${upgrade.from} from step ${steps.at(-1)?.id ?? '1'} on, or as soon as ${upgrade.to} leads.`;
+    return `No way back to ${versions.from} from step ${steps.at(-1)?.id ?? '1'} on, or as soon as ${versions.to} leads.`;
   });
   return [...limits, 'A rollback undoes only the last stage that has begun, one member at a time.'].join(' ');
 }

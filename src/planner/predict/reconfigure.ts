@@ -10,7 +10,7 @@ import {
 } from '../../model/ensemble.js';
 import { invariant } from '../../model/invariant.js';
 import type { StageState } from '../stage-state.js';
-import type { StepKind, ServerState } from '../../model/stage.js';
+import { type StepKind, type ServerState, withSeed } from '../../model/stage.js';
 
 /** Serving members, leader and failure tolerance. */
 export interface Prediction {
@@ -30,7 +30,7 @@ export interface StepPrediction extends Prediction {
 /** The state of a stage by reconfiguration. */
 export type ReconfigureState = StageState & { readonly configuration: Ensemble };
 
-/** Whether the stage uses reconfiguration. */
+/** Whether this is the state of a stage for which `isByReconfiguration` is true. */
 export function isReconfigure(stageState: StageState): stageState is ReconfigureState {
   return stageState.configuration !== undefined;
 }
@@ -99,7 +99,12 @@ function afterStep(stageState: ReconfigureState, kind: StepKind, host: Address):
   });
   switch (kind) {
     case 'seed':
-      return edited({ seeded: true });
+      return {
+        ...stageState,
+        servers: stageState.servers.map((server) =>
+          server.address === host ? withSeed(server, 'started') : server,
+        ),
+      };
     case 'fence':
       return edited({ fenced: true });
     case 'stop':

@@ -7,13 +7,14 @@ import { hasRollingChangeBug } from '../../model/family.js';
 import { countWords, formatList } from '../../model/wording.js';
 import type { Finding, Stage } from '../plan.js';
 import type { PlanRequest } from '../request.js';
-import type { RouteStage } from './search.js';
+import { hostsAdmittedBy } from '../work/stage-work.js';
+import type { Transition } from './transition.js';
 
 /** Every member restarts with these hosts on its list. Without them there is no such stage. */
-export function admitting(ensemble: Ensemble, hosts: readonly Member[]): readonly RouteStage[] {
+export function admitting(ensemble: Ensemble, hosts: readonly Member[]): readonly Transition[] {
   // A single server accepts no others, and reads the list with the new member before that one joins.
   if (hosts.length === 0 || ensemble.length === 1) return [];
-  return [{ kind: 'admit', from: ensemble, to: ensemble, fresh: [], admits: hosts }];
+  return [{ kind: 'admit', from: ensemble, to: ensemble, fresh: [], work: { kind: 'admit', hosts } }];
 }
 
 /**
@@ -22,8 +23,8 @@ export function admitting(ensemble: Ensemble, hosts: readonly Member[]): readonl
  */
 export function withAdmission(
   { current, observers = [], quorumKerberos, down = [], zookeeper }: PlanRequest,
-  route: readonly RouteStage[],
-): readonly RouteStage[] {
+  route: readonly Transition[],
+): readonly Transition[] {
   const isLeaving = (address: Address): boolean =>
     route.some(({ to, fresh }) => idOf(to, address) === undefined || fresh.includes(address));
   if (quorumKerberos !== true || hasRollingChangeBug(zookeeper) || down.some(isLeaving)) return route;
@@ -41,9 +42,11 @@ export function withUnusedIds(hosts: readonly Address[], members: readonly Membe
 
 /** Why the members restart once more than without Kerberos, and what this costs. */
 export function admissionFindings(stages: readonly Stage[]): readonly Finding[] {
-  return stages.flatMap(({ admits, steps }) => {
-    if (admits === undefined) return [];
-    const hosts = formatList(admits.map(({ address }): Address => address));
+  return stages.flatMap((stage) => {
+    const admitted = hostsAdmittedBy(stage);
+    if (admitted.length === 0) return [];
+    const { steps } = stage;
+    const hosts = formatList(admitted.map(({ address }) => address));
     const elections = steps.reduce((sum, step) => sum + step.elections, 0);
     return [
       {

@@ -11,8 +11,17 @@ import { schedule } from '../schedule/schedule.js';
 import { traitsOf } from '../platform-traits.js';
 import type { OnStage } from '../request.js';
 import type { RouteStage } from './search.js';
+import { changesServerList, membershipChange, type Transition } from './transition.js';
+import { stageOf, workOf } from '../work/stage-work.js';
 import type { StageElections, StageStart } from './stage-elections.js';
-import { rulesOf, stateAtStart, notRebuiltYet, type StageRules, type StageState } from '../stage-state.js';
+import {
+  rulesOfWork,
+  acceptedHosts,
+  stateAtStart,
+  notRebuiltYet,
+  type StageRules,
+  type StageState,
+} from '../stage-state.js';
 
 /** Settings that apply to all stages of a route. */
 export interface StageOptions {
@@ -41,7 +50,7 @@ export interface StageOptions {
 /** The first transition without a safe schedule. */
 export interface Unscheduled {
   readonly kind: 'unscheduled';
-  readonly transition: RouteStage;
+  readonly transition: Transition;
   readonly number: number;
   /** Why the cheapest schedule is not safe. Null when the rules allow no schedule. */
   readonly refuted: Proof | null;
@@ -52,27 +61,35 @@ export type BuiltStages =
   { readonly kind: 'built'; readonly stages: readonly Stage[]; readonly proof: Proof } | Unscheduled;
 
 /** A stage without its ensembles and steps, and its schedule. */
-interface StageDraft extends Pick<Stage, 'method' | 'fullStop' | 'reason'> {
+interface StageDraft extends Pick<Stage, 'fullStop' | 'reason'> {
   readonly found: ProvedSchedule;
 }
 
-type DraftStage = (transition: RouteStage, start: StageStart, index: number) => StageDraft;
+type DraftStage = (transition: Transition, start: StageStart, index: number) => StageDraft;
 
 /** Each server restarts with the new list. */
-export function draftByRestart(transitions: readonly RouteStage[], setting: StageOptions): DraftStage {
+export function draftByRestart(transitions: readonly Transition[], setting: StageOptions): DraftStage {
   return (transition, start, index) => {
-    const { quorumKerberos, observers } = setting;
-    const plan = { quorumKerberos, observers: { from: observers, to: [] }, stages: transitions };
-    const rules = rulesOf(plan, transition);
+    const rules = rulesIn(transitions, transition, setting);
     const { fullStop, found } = bestSchedule(transition, setting, start, rules);
     const reason = explainStage({ transitions, index, fullStop, ...setting });
-    return { method: 'restart', fullStop, reason, found };
+    return { fullStop, reason, found };
   };
+}
+
+/** The rules of one of these transitions, as `rulesOf` finds them in the finished plan. */
+export function rulesIn(
+  transitions: readonly Transition[],
+  { work, fresh }: Transition,
+  { quorumKerberos, observers }: StageOptions,
+): StageRules {
+  const works = transitions.map((transition) => transition.work);
+  return rulesOfWork(work, fresh, quorumKerberos ? acceptedHosts(observers, works) : 'all');
 }
 
 /** Schedules each transition. A stage starts with the predicted leader of the previous one. `earlier`: number of stages before. */
 export function buildStages(
-  transitions: readonly RouteStage[],
+  transitions: readonly Transition[],
   setting: StageOptions,
   draft: DraftStage = draftByRestart(transitions, setting),
   earlier = 0,
@@ -84,26 +101,14 @@ export function buildStages(
     const number = earlier + index + 1;
     setting.onStage(number, earlier + transitions.length);
     const [down, gone] = [notRebuiltYet(setting.down, stages), notRebuiltYet(setting.gone, stages)];
-    const { found, method, fullStop, reason } = draft(transition, { leader, down, gone }, index);
+    const { found, fullStop, reason } = draft(transition, { leader, down, gone }, index);
     if (found.kind === 'none') return { kind: 'unscheduled', transition, number, refuted: null };
     proof = withStage(proof, number, found.proof);
     if (found.kind === 'refuted') return { kind: 'unscheduled', transition, number, refuted: proof };
-    const { kind, from, to, fresh, admits, restarts } = transition;
+    const { kind, from, to, fresh, work } = transition;
     const steps = found.steps.map((step, at): Step => ({ id: `${number}.${at + 1}`, ...step }));
-    stages.push({
-      number,
-      kind,
-      method,
-      from,
-      ensemble: to,
-      renumbered: renumbered(from, to),
-      fresh,
-      fullStop,
-      reason,
-      steps,
-      ...(admits === undefined ? {} : { admits }),
-      ...(restarts === undefined ? {} : { restarts }),
-    });
+    const lists = { from, ensemble: to, renumbered: renumbered(from, to), fresh };
+    stages.push(stageOf({ number, kind, ...lists, fullStop, reason, steps }, work));
     leader = steps.at(-1)?.leader ?? null;
   }
   return { kind: 'built', stages, proof };
@@ -111,7 +116,7 @@ export function buildStages(
 
 /** For a change of ids, restarts one after the other are better than a full stop. Each needs its own consent. */
 function bestSchedule(
-  transition: RouteStage,
+  transition: Transition,
   setting: StageOptions,
   start: StageStart,
   rules: StageRules,
@@ -126,13 +131,13 @@ function bestSchedule(
 }
 
 /** Whether the cheapest allowed schedule stops all servers. */
-function stopsAll({ kind }: RouteStage, { changesOneByOne, consents }: StageOptions): boolean {
-  if (!changesOneByOne && kind !== 'rebuild' && kind !== 'restart') return true;
-  return kind === 'renumber' && !consents.allowRenumber;
+function stopsAll(transition: Transition, { changesOneByOne, consents }: StageOptions): boolean {
+  if (!changesOneByOne && changesServerList(transition)) return true;
+  return transition.kind === 'renumber' && !consents.allowRenumber;
 }
 
 function startOf(
-  { from, to, fresh }: RouteStage,
+  { from, to, fresh }: Transition,
   { family, observers, acceptsSeeds, quorumKerberos }: StageOptions,
   { leader, down, gone }: StageStart,
   rules: StageRules & Pick<StageState, 'fullStop'>,
@@ -144,11 +149,8 @@ function startOf(
 }
 
 /** The elections of the cheapest schedule, before its proof and without the rules for Kerberos. */
-export function electionsIn(
-  transition: RouteStage,
-  setting: StageOptions,
-  start: StageStart,
-): StageElections {
+export function electionsIn(stage: RouteStage, setting: StageOptions, start: StageStart): StageElections {
+  const transition = membershipChange(stage, 'restart');
   const steps = schedule(startOf(transition, setting, start, { fullStop: stopsAll(transition, setting) }));
   // Without a schedule, the next search avoids this stage.
   if (steps === null) return { elections: 1, leader: null };
@@ -183,7 +185,9 @@ export function expectedOf(
     unavailableMs: stages.reduce((sum, stage) => sum + unavailableMs(stage, family, traits, measured), 0),
     measuredStages: measured?.stages ?? 0,
     rebuiltHosts: new Set(rebuiltHosts(stages)).size,
-    configurationRounds: stages.filter(({ kind }) => kind !== 'rebuild' && kind !== 'restart').length,
+    configurationRounds: stages.filter((stage) =>
+      changesServerList({ kind: stage.kind, work: workOf(stage) }),
+    ).length,
   };
 }
 

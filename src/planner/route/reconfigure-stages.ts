@@ -13,13 +13,13 @@ import {
 import { type Change, type Goal, missingFrom, resolveChange } from '../../model/change.js';
 import { familyOf } from '../../model/family.js';
 import { admitting, withUnusedIds } from './admit-stage.js';
-import { buildStages, type BuiltStages, draftByRestart, type StageOptions } from './build-stages.js';
+import { buildStages, type BuiltStages, draftByRestart, rulesIn, type StageOptions } from './build-stages.js';
 import { explainStage } from '../findings/explain-stage.js';
 import type { Finding, StageKind } from '../plan.js';
 import { provedSchedule } from '../schedule/proved-schedule.js';
 import type { PlanRequest } from '../request.js';
-import type { RouteStage } from './search.js';
-import { rulesOf, stateAtStart } from '../stage-state.js';
+import { membershipChange, type Transition } from './transition.js';
+import { stateAtStart } from '../stage-state.js';
 
 /**
  * Gives each new member an unused id if ids are free, so that the old member can stay until the new one votes. Keeps
@@ -100,15 +100,13 @@ export function reconfigureStages(current: Ensemble, goal: Goal, setting: StageO
   const draftAdmission = draftByRestart(transitions, setting);
   return buildStages(transitions, setting, (transition, now, index) => {
     const { kind, from, to, fresh } = transition;
-    if (kind === 'admit') return draftAdmission(transition, now, index);
+    if (transition.work.kind === 'admit') return draftAdmission(transition, now, index);
     const { leader, down, gone } = now;
-    const { family, faults, replicated, quorumKerberos, observers, acceptsSeeds } = setting;
-    const plan = { quorumKerberos, observers: { from: observers, to: [] }, stages: transitions };
-    const rules = rulesOf(plan, transition);
+    const { family, faults, replicated, acceptsSeeds } = setting;
+    const rules = rulesIn(transitions, transition, setting);
     const start = stateAtStart({ from, to, fresh, gone, fullStop: false, family, leader, ...rules }, down);
     const isRebuild = kind === 'rebuild';
     return {
-      method: isRebuild ? 'restart' : 'reconfigure',
       fullStop: false,
       reason: isRebuild
         ? explainStage({ transitions: [transition], index: 0, fullStop: false, ...setting })
@@ -131,16 +129,17 @@ function transitionsOf(
   current: Ensemble,
   { target, rebuilds }: Goal,
   setting: StageOptions,
-): readonly RouteStage[] {
-  const transitions: RouteStage[] = [];
+): readonly Transition[] {
+  const transitions: Transition[] = [];
   let now = current;
   const change = (kind: StageKind, leaving: readonly Address[], joining: readonly Address[]): void => {
     const joined = target.filter((member) => joining.includes(member.address));
     const to = ensembleOf([...now.filter((member) => !leaving.includes(member.address)), ...joined]);
-    transitions.push({ kind, from: now, to, fresh: joining });
+    transitions.push(membershipChange({ kind, from: now, to, fresh: joining }, 'reconfigure'));
     now = to;
   };
-  for (const host of rebuilds) transitions.push({ kind: 'rebuild', from: now, to: now, fresh: [host] });
+  for (const host of rebuilds)
+    transitions.push(membershipChange({ kind: 'rebuild', from: now, to: now, fresh: [host] }, 'restart'));
   const newMembers = missingFrom(current, target);
   const leaving = leaderLast(missingFrom(target, current), setting);
   const unknown = setting.quorumKerberos ? missingFrom([...current, ...setting.observers], target) : [];

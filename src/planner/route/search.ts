@@ -1,8 +1,7 @@
 // The cheapest sequence of stages from one ensemble to another.
 
-import type { VersionStep } from '../../model/change/upgrade.js';
 import { count, type ServerSet } from '../../model/bit-set.js';
-import type { Address, Ensemble, Member } from '../../model/ensemble.js';
+import type { Address, Ensemble } from '../../model/ensemble.js';
 import type { StageKind } from '../plan.js';
 import { limitedPath } from '../search/cheapest-path.js';
 import { edgesFrom, type Edge, type Position } from './edges.js';
@@ -19,19 +18,13 @@ import {
 import { costOf, minCosts, minElections, weightOf } from './stage-cost.js';
 import { type StageElections, rememberElections, startAt, type StageStart } from './stage-elections.js';
 
-/** A stage without its schedule. */
+/** The ensembles of a stage, as the search chooses them. */
 export interface RouteStage {
   readonly kind: StageKind;
   readonly from: Ensemble;
   readonly to: Ensemble;
   /** Hosts that start from an empty disk in this stage, in id order. */
   readonly fresh: readonly Address[];
-  /** `Stage.admits`. */
-  readonly admits?: readonly Member[];
-  /** `Stage.restarts`. */
-  readonly restarts?: readonly Address[];
-  /** `Stage.upgrade`. */
-  readonly upgrade?: VersionStep | undefined;
 }
 
 /** The stages of a route, and the sum of their costs (`weightOf`). */

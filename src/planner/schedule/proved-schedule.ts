@@ -10,6 +10,7 @@ import { predict } from '../predict/predict.js';
 import type { PlannedStep } from './planned-step.js';
 import { keyedSchedule } from './schedule.js';
 import type { StageState } from '../stage-state.js';
+import { seedOf, withSeed } from '../../model/stage.js';
 
 /** A proved schedule, or the cheapest schedule under the rules with the reason why it is not safe. */
 export type ProvedSchedule =
@@ -38,7 +39,7 @@ export function provedSchedule(
     const found = keyedSchedule(stageState, excluded);
     if (found === null) return first;
     const { steps, keys } = found;
-    const replan = (seen: ObservedState): boolean => canComplete({ ...stageState, ...seen });
+    const replan = (observed: ObservedState): boolean => canComplete({ ...stageState, ...observed });
     const proof = proveScript(scriptOf(stageState, steps), { faults }, replan, replicated);
     if (proof.verdict !== 'unsafe') return { kind: 'proved', steps, proof };
     if (first.kind === 'none') first = { kind: 'refuted', steps, proof };
@@ -62,11 +63,11 @@ export function scriptOf(
   const seeds = steps
     .filter(({ kind, host }, index) => kind === 'seed' && !isInstalledBefore(host, index))
     .map((step) => step.host);
-  // A member can acknowledge a write that the second server beside it lacks. So its copy counts as an empty disk.
-  const servers = stageState.servers.map((server) => {
-    if (server.hasSecondServer === true) return { ...server, seeded: false };
-    return seeds.includes(server.address) && !server.running ? { ...server, seeded: true } : server;
-  });
+  const servers = stageState.servers.map((server) =>
+    seeds.includes(server.address) && !server.running && seedOf(server) !== 'second-server'
+      ? withSeed(server, 'started')
+      : server,
+  );
   const serving = stageState.serving ?? predict(stageState).serving;
   return { ...stageState, servers, serving, steps: provedSteps(steps) };
 }

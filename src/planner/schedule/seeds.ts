@@ -1,7 +1,7 @@
 // Which new members copy the data as unlisted observers, before another server stops.
 
 import { type Address, type Ensemble, idOf } from '../../model/ensemble.js';
-import type { ServerState } from '../../model/stage.js';
+import { isSeeded, type ServerState } from '../../model/stage.js';
 import type { StageState } from '../stage-state.js';
 import type { PlannedAction } from './planned-step.js';
 
@@ -19,7 +19,7 @@ export function pendingSeeds(
   const voters = servers.filter((server) => server.running).length;
   if (leader === undefined || voters < minVotersForSeed) return [];
   return servers
-    .filter((one) => seeds.includes(one.address) && !one.installed && one.seeded !== true)
+    .filter((server) => seeds.includes(server.address) && !server.installed && !isSeeded(server))
     .map((server) => ({ kind: 'seed', host: server.address, reason: seedReason(server, from, leader) }));
 }
 

@@ -7,6 +7,7 @@ import type { StageState } from '../stage-state.js';
 import { checkPlan } from './check-plan.js';
 import type { Finding, Plan, Stage } from '../plan.js';
 import { isByRestart, type ServerState, type StepKind } from '../../model/stage.js';
+import { isByReconfiguration } from '../work/stage-work.js';
 
 /** The errors that prevent every run of this plan. */
 export function structureFindings(plan: Plan): readonly Finding[] {
@@ -36,10 +37,9 @@ const maxSteps = 150;
 /** Kinds of steps that a stage by reconfiguration cannot contain. */
 const onlyByRestart: readonly StepKind[] = ['seed', 'install', 'update', 'restart'];
 
-function* obstaclesOf(
-  { from, ensemble, fresh, steps, method }: Stage,
-  leader: Address | null,
-): Iterable<string> {
+function* obstaclesOf(stage: Stage, leader: Address | null): Iterable<string> {
+  const { from, ensemble, fresh, steps } = stage;
+  const method = isByReconfiguration(stage) ? 'reconfigure' : 'restart';
   const isKnown = (address: Address): boolean =>
     idOf(from, address) !== undefined || idOf(ensemble, address) !== undefined;
   if (leader !== null && !isKnown(leader)) yield `the leader ${leader} is in neither server list`;

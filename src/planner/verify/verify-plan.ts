@@ -12,6 +12,7 @@ import { provedSteps, scriptOf } from '../schedule/proved-schedule.js';
 import { stageObstacles } from './verify-findings.js';
 import type { Verdict } from './verification.js';
 import { type StageState, rulesOf, stateAtStart, notRebuiltYet } from '../stage-state.js';
+import { isByReconfiguration } from '../work/stage-work.js';
 
 /** One stage to prove. Plain data, so that a worker thread can receive it. */
 export interface StageTask {
@@ -52,7 +53,7 @@ export function prepareStages(plan: Plan): readonly PreparedStage[] {
       },
       notRebuiltYet(plan.down, earlier),
     );
-    const stageState = stage.method === 'reconfigure' ? { ...start, configuration: from } : start;
+    const stageState = isByReconfiguration(stage) ? { ...start, configuration: from } : start;
     return { kind: 'task', task: { stage, stageState, replicated } };
   });
 }
@@ -106,7 +107,7 @@ function prove(
   replicated: readonly Replicated[],
 ): ScriptProof {
   const canComplete = completionCheck();
-  return proveScript(script, bounds, (seen) => canComplete({ ...stageState, ...seen }), replicated);
+  return proveScript(script, bounds, (observed) => canComplete({ ...stageState, ...observed }), replicated);
 }
 
 /** The step whose prediction never holds, so that nothing after it was explored. Null for a sound plan. */

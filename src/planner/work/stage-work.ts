@@ -1,9 +1,9 @@
 // What a stage does, as a union.
 //
 // `Stage` is the shape that plans and journals store. It describes its work by `method` and by optional
-// fields, because each release must open what earlier releases wrote. This file alone reads and writes
-// those fields. The views, the proof and the engine all use `StageWork`, so they can't disagree on what a
-// stage does.
+// fields, because each release must open what earlier releases wrote. This file alone decodes and writes
+// those fields, and `checkPlan` refuses a file in which they contradict each other. The views, the proof and
+// the engine all use `StageWork`, so they can't disagree on what a stage does.
 
 import type { VersionStep } from '../../model/change/upgrade.js';
 import type { Address, Member } from '../../model/ensemble.js';

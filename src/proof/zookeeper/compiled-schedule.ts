@@ -5,7 +5,7 @@ import type { Address } from '../../model/ensemble.js';
 import { at, invariant } from '../../model/invariant.js';
 import { type Script } from './script.js';
 import { topologyOf, type Topology } from './topology.js';
-import { isByRestart, type RestartStepKind, type ServerState } from '../../model/stage.js';
+import { isByRestart, type RestartStepKind, seedOf, type ServerState } from '../../model/stage.js';
 
 /** The limit of an exploration: a state has 14 bits for each set. */
 export const maxServers = 14;
@@ -108,7 +108,9 @@ export function compileSchedule(script: Script): CompiledSchedule {
 
   const leader = script.leader === null ? -1 : addresses.indexOf(script.leader);
   const group = leader < 0 ? 0 : start.serving | (1 << leader);
-  const seeded = having((one) => one.seeded === true);
+  // A member can acknowledge a write that the second server beside it lacks. So the copy of a second server
+  // counts as an empty disk.
+  const seeded = having((server) => seedOf(server) === 'started');
   const empty = having((one) => !one.installed) & topology.newMembers & ~seeded;
   const unsynced = having((one) => one.installed) & topology.fresh & ~group;
   return {

@@ -1,0 +1,28 @@
+// A stage before it has steps.
+
+import type { ListMethod, StageWork } from '../work/stage-work.js';
+import type { RouteStage } from './search.js';
+
+/** The ensembles and the work of a stage. `buildStages` adds the steps. */
+export interface Transition extends RouteStage {
+  readonly work: StageWork;
+}
+
+/** The stage of a route as a change of the voting members. */
+export function membershipChange(stage: RouteStage, method: ListMethod): Transition {
+  return { ...stage, work: { kind: 'membership', method, observers: null } };
+}
+
+/** Whether the servers get another server list. A rebuilt member keeps its address and its id. */
+export function changesServerList({ kind, work }: Pick<Transition, 'kind' | 'work'>): boolean {
+  switch (work.kind) {
+    case 'membership':
+      return kind !== 'rebuild';
+    case 'observers':
+    case 'admit':
+      return true;
+    case 'restart':
+    case 'upgrade':
+      return false;
+  }
+}
