@@ -4,7 +4,7 @@ import { chmod, mkdir, readdir, readFile, rename, rm, stat, writeFile } from 'no
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type BootstrapStandIn, bootstrapStandIn } from '../../../../test/support/dcos/bootstrap-stand-in.js';
-import { memoryLog, testCluster } from '../../../../test/support/dcos/task-context.js';
+import { testCluster, testTask } from '../../../../test/support/dcos/task-context.js';
 import { addressesIn, sortedEnsemble } from '../../../model/ensemble.js';
 import type { Task, TaskContext, TaskReading } from '../../../engine/contract/task.js';
 import type { TaskOutputs } from '../../../engine/contract/task-data.js';
@@ -40,6 +40,7 @@ function taskFor(stage: typeof forward, outputs: TaskOutputs = {}) {
 
 function inRun(task: Task, outputs: TaskOutputs = {}) {
   const context: TaskContext = {
+    ...testTask().context,
     run: 'r1',
     clusterFile: 'succession.yaml',
     id: `r1-${task.id}`,
@@ -49,7 +50,6 @@ function inRun(task: Task, outputs: TaskOutputs = {}) {
     elapsedMs: () => performance.now(),
     sleep: () => Promise.resolve(),
     progress: () => undefined,
-    agentLog: memoryLog(),
     watchEnsemble: () => Promise.resolve({ kind: 'interrupted' }),
   };
   return { look: () => task.look(context), perform: () => task.perform(context) };

@@ -17,7 +17,7 @@ import { newMasterFaults } from './judge-new-master.js';
 import { readBootstrap, readClock, readClusterNode } from './read-hosts.js';
 import { readNewMaster } from './read-new-master.js';
 import { compact } from '../../compact.js';
-import { agentsCommandLine } from '../../live-cluster.js';
+import { agentsCommandLine } from '../agents/cluster-agents.js';
 
 /** Checks the host of every master, agent and new master, and the bootstrap node. */
 export async function checkHosts(preflight: Preflight): Promise<Findings> {

@@ -1,7 +1,7 @@
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { HostFault } from '../../../engine/contract/host-fault.js';
 import type { TaskContext } from '../../../engine/contract/task.js';
-import type { AgentsLeft } from '../../../engine/contract/task-data.js';
+import type { AgentsLeft } from '../../../engine/contract/task-data-dcos.js';
 import type { HostReach } from '../../hosts/ask-host.js';
 import { blockedBy, type ListedPlan } from '../agents/agent-rounds.js';
 import type { DcosHosts } from '../cluster-file.js';

@@ -1,0 +1,12 @@
+# Starts a master with the configuration that it has. Safe to repeat.
+
+. ../lib/start-units.sh
+: "${mesos_logs_suffix?}" # The suffix with which Mesos' old logs are renamed first; empty if they stay.
+
+move_mesos_logs_aside "$mesos_logs_suffix"
+finish_activation
+list=$(list_on_disk)
+[ -n "$list" ] || fail no-list 'its configuration has no static list of masters'
+enable_all
+exhibitor_runs || start_all
+await_zookeeper "$list"

@@ -1,0 +1,10 @@
+# For the preflight: prints `tag` and `unpacked` of the generator's Docker image, and `text` of config.yaml.
+# Read-only.
+
+. ../lib/bootstrap.sh
+: "${directory?}" # The folder of the generator.
+: "${generator?}" # The file name of the generator.
+
+enter_generator_folder "$directory"
+report_generator_image "$generator"
+say64 text <"$config"
