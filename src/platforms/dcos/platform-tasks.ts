@@ -21,7 +21,7 @@ import type { DcosHosts } from './cluster-file.js';
 import { configureTask } from './configuration/configure.js';
 import { decommissionTask } from './databases/decommission.js';
 import { mayHaveAuthority } from './enterprise-places.js';
-import { downloadTask } from './masters/download-task.js';
+import { downloadTask } from './configuration/download-task.js';
 import { dnsTask } from './dns.js';
 import { preflightTask } from './preflight/preflight.js';
 import { tasksBeforeRestarts } from './restart/restart-tasks.js';

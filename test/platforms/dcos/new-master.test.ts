@@ -9,7 +9,7 @@ import { describeEnsemble, sortedEnsemble } from '../../../src/model/ensemble.js
 import type { HostFault } from '../../../src/engine/contract/host-fault.js';
 import type { Transport } from '../../../src/remote/transport.js';
 import { checkHosts, newMembersOf } from '../../../src/platforms/dcos/preflight/check-hosts.js';
-import { preflightOf } from '../../../src/platforms/dcos/preflight/findings.js';
+import { preflightOf } from '../../../src/platforms/dcos/preflight/check-subject.js';
 import { dcosInstallScript } from '../../../tools/dcos-lab/stand-ins/installer/install-script.js';
 import { dcosRetry, settingsOf } from '../../../tools/dcos-lab/stand-ins/installer/settings.js';
 import { type FakeHost, fakeHost, underFolder } from '../../support/dcos/fake-host.js';

@@ -21,7 +21,7 @@ import { authorityTask, removeAuthorityTask } from './authority-task.js';
 import type { DcosCluster } from '../cluster-file.js';
 import { pathInFolder } from '../configuration/genconf-files.js';
 import { checkAuthorityKey } from '../preflight/check-certificates.js';
-import { preflightOf } from '../preflight/findings.js';
+import { preflightOf } from '../preflight/check-subject.js';
 
 const [bootstrap, holder, newMember] = ['10.0.0.100', '10.0.0.1', '10.0.0.4'];
 const order = { stage: 1, newMembers: [newMember], holders: [holder, '10.0.0.2'] };

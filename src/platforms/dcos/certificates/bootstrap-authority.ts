@@ -13,7 +13,7 @@ import { readBootstrapConfig } from '../configuration/genconf-files.js';
 import { exhibitorArtifacts, mayHaveExhibitorTls } from '../enterprise-places.js';
 import { clusterVersion } from '../versions.js';
 import { mapConcurrent } from '../map-concurrent.js';
-import { type Findings, nothingFound, oneFault, type Preflight } from '../preflight/findings.js';
+import { type Findings, nothingFound, oneFault, type Preflight } from '../preflight/check-subject.js';
 
 const tlsSchema = z.object({
   hasCertificates: printed.flag,

@@ -10,7 +10,7 @@ import { localTransport } from '../../../remote/local.js';
 import type { Transport } from '../../../remote/transport.js';
 import { decommissionTask } from './decommission.js';
 import { checkStores } from '../preflight/check-stores.js';
-import { type Findings, preflightOf } from '../preflight/findings.js';
+import { type Findings, preflightOf } from '../preflight/check-subject.js';
 import type { ListedPlan } from '../agents/agent-rounds.js';
 import type { DcosCluster } from '../cluster-file.js';
 

@@ -1,6 +1,6 @@
 import { openPorts } from '../../hosts/open-ports.js';
 import { hasAuthority, identityFaults, readIdentity } from '../certificates/identity.js';
-import { type Findings, lineAbout, nothingFound, oneFault, type Preflight } from './findings.js';
+import { type Findings, lineAbout, nothingFound, oneFault, type Preflight } from './check-subject.js';
 import { certificateFaults, readCertificates } from '../certificates/component-certificates.js';
 import { mapConcurrent } from '../map-concurrent.js';
 import {

@@ -6,7 +6,7 @@ import type { TaskContext } from '../../../engine/contract/task.js';
 import { mapConcurrent } from '../map-concurrent.js';
 import { askExhibitor, exhibitorLogin } from '../services/exhibitor-access.js';
 import { clusterVersion } from '../versions.js';
-import { type Findings, oneFault, type Preflight } from './findings.js';
+import { type Findings, oneFault, type Preflight } from './check-subject.js';
 import { disagrees, ensembleFaults, type MasterAnswers } from './judge-ensemble.js';
 import { judgeMesos } from './judge-mesos.js';
 import { connectorOver } from '../../tunnels/cluster-connector.js';

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { type BootstrapStandIn, bootstrapStandIn } from '../../../../test/support/dcos/bootstrap-stand-in.js';
 import { sortedEnsemble } from '../../../model/ensemble.js';
 import { testCluster, testTask } from '../../../../test/support/dcos/task-context.js';
-import { preflightOf } from './findings.js';
+import { preflightOf } from './check-subject.js';
 import { checkGenconf } from './check-genconf.js';
 import { readBootstrap } from './read-hosts.js';
 

@@ -15,7 +15,7 @@ import {
   userConfigOf,
 } from '../configuration/master-configuration.js';
 import { unplannedChange } from '../restart/read-change.js';
-import { type Findings, faultsOn, nothingFound, oneFault, type Preflight } from './findings.js';
+import { type Findings, faultsOn, nothingFound, oneFault, type Preflight } from './check-subject.js';
 
 /** An unpacked generator answers within seconds. */
 const versionMs = 120_000;

@@ -4,7 +4,7 @@ import { describeEnsemble, sortedEnsemble } from '../../../model/ensemble.js';
 import type { Transport } from '../../../remote/transport.js';
 import { rolloutSchema } from '../cluster-file.js';
 import { checkHosts } from './check-hosts.js';
-import { preflightOf } from './findings.js';
+import { preflightOf } from './check-subject.js';
 
 const from = sortedEnsemble(testCluster.masters);
 const [good, silent] = ['10.1.0.1', '10.1.0.2'];

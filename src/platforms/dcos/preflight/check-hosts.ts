@@ -5,7 +5,7 @@ import { type Agent, agentReach, deadAmong, downIn, readInventory } from '../age
 import { countOf, rolloutOf } from '../agents/roll-out.js';
 import type { DcosCluster } from '../cluster-file.js';
 import { mapConcurrent } from '../map-concurrent.js';
-import { type Findings, lineAbout, type Preflight } from './findings.js';
+import { type Findings, lineAbout, type Preflight } from './check-subject.js';
 import {
   bootstrapFaults,
   clockFaults,

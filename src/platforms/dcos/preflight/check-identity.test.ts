@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { testCluster, testTask } from '../../../../test/support/dcos/task-context.js';
 import type { Transport } from '../../../remote/transport.js';
 import { sortedEnsemble } from '../../../model/ensemble.js';
-import { preflightOf } from './findings.js';
+import { preflightOf } from './check-subject.js';
 import { checkIdentity } from './check-certificates.js';
 
 const cluster = {

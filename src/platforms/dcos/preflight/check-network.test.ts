@@ -7,7 +7,7 @@ import { sortedEnsemble } from '../../../model/ensemble.js';
 import { localTransport } from '../../../remote/local.js';
 import type { Transport } from '../../../remote/transport.js';
 import { checkNetwork } from './check-network.js';
-import { type Findings, preflightOf } from './findings.js';
+import { type Findings, preflightOf } from './check-subject.js';
 
 const [master, added, outgoing] = ['127.92.0.1', '127.92.0.2', '127.92.0.3'] as const;
 const servers: Server[] = [];

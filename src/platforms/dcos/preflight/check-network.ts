@@ -1,8 +1,8 @@
 import { addressesIn } from '../../../model/ensemble.js';
 import { networkFault, obstacleOn, type Way } from '../../hosts/blocked-ports.js';
 import { mapConcurrent } from '../map-concurrent.js';
-import { openMasterPorts } from '../masters/explain-failure.js';
-import { type Findings, lineAbout, type Preflight } from './findings.js';
+import { openMasterPorts } from '../actions/explain-failure.js';
+import { type Findings, lineAbout, type Preflight } from './check-subject.js';
 
 /** Ports between masters. */
 const ports: readonly number[] = [2181, 2888, 3888, 5050];

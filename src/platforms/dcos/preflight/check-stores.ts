@@ -3,7 +3,7 @@ import { manualLeave, removeById } from '../databases/etcd-discovery.js';
 import { type CockroachNode, leftoversOf, type StoresReading } from '../databases/leftovers.js';
 import type { Departure } from '../databases/etcd-reading.js';
 import { readStores, storesOf } from '../databases/stores.js';
-import { type Findings, nothingFound, type Preflight } from './findings.js';
+import { type Findings, nothingFound, type Preflight } from './check-subject.js';
 
 const cockroachRemedy =
   'wait 5 minutes until CockroachDB has repaired itself, then check `cockroach node status --all` on a master: replacing a master too early can lose users and permissions';

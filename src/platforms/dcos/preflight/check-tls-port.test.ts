@@ -5,7 +5,7 @@ import { sortedEnsemble } from '../../../model/ensemble.js';
 import { localTransport } from '../../../remote/local.js';
 import { testCluster, testTask } from '../../../../test/support/dcos/task-context.js';
 import { checkTlsPort } from './check-certificates.js';
-import { preflightOf } from './findings.js';
+import { preflightOf } from './check-subject.js';
 
 const masters = ['127.87.0.1', '127.87.0.2'];
 const secure = {

@@ -11,7 +11,7 @@ import type { HttpAnswer } from '../../../clients/http.js';
 import type { MesosMasterReading } from '../../../clients/mesos.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import type { HostFault } from '../../../engine/contract/host-fault.js';
-import { faultsOn } from './findings.js';
+import { faultsOn } from './check-subject.js';
 
 /** Answers of one master. */
 export interface MasterAnswers {

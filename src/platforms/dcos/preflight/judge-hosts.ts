@@ -1,7 +1,7 @@
 import type { Address } from '../../../model/ensemble.js';
 import type { HostFault } from '../../../engine/contract/host-fault.js';
 import type { SilentHost } from '../../hosts/ask-host.js';
-import { faultsOn } from './findings.js';
+import { faultsOn } from './check-subject.js';
 import type { BootstrapReading, ClockReading, NodeReading } from './read-hosts.js';
 import type { NewMasterReading } from './read-new-master.js';
 

@@ -1,6 +1,6 @@
 import { type Address, quorumOf } from '../../../model/ensemble.js';
 import type { MesosReplicas } from '../../../clients/mesos.js';
-import type { Findings } from './findings.js';
+import type { Findings } from './check-subject.js';
 import type { MasterAnswers } from './judge-ensemble.js';
 
 type MesosAnswer = Pick<MasterAnswers, 'address' | 'mesos'>;

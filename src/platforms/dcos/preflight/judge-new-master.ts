@@ -1,7 +1,7 @@
 import type { HostFault } from '../../../engine/contract/host-fault.js';
 import type { SilentHost } from '../../hosts/ask-host.js';
 import { detectedLater } from '../masters/ip-detect.js';
-import { faultsOn } from './findings.js';
+import { faultsOn } from './check-subject.js';
 import { commonFaults, installBytes, silentFault, upgradeBytes } from './judge-hosts.js';
 import type { NewMasterReading } from './read-new-master.js';
 

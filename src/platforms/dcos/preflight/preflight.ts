@@ -10,7 +10,7 @@ import { checkHosts } from './check-hosts.js';
 import { checkNetwork } from './check-network.js';
 import { checkStores } from './check-stores.js';
 import { checkAuthorityKey, checkIdentity, checkTlsPort } from './check-certificates.js';
-import { type Findings, type Preflight, preflightOf } from './findings.js';
+import { type Findings, type Preflight, preflightOf } from './check-subject.js';
 
 const checks: readonly ((preflight: Preflight) => Promise<Findings>)[] = [
   // First: the log shows the first notes, and these name the agents that are down.

@@ -6,10 +6,10 @@ import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { ListedStage } from '../agents/agent-rounds.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { mapConcurrent } from '../map-concurrent.js';
-import { observeMaster } from '../masters/observe-host.js';
+import { observeMaster } from '../observe-master.js';
 import type { MesosAccess } from '../services/mesos-access.js';
 import { clusterVersion } from '../versions.js';
-import { restartMaster } from './restart-master.js';
+import { restartMaster } from '../actions/restart.js';
 import { connectorOver } from '../../tunnels/cluster-connector.js';
 import { plainAccess } from '../../../clients/zookeeper/access.js';
 

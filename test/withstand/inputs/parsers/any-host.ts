@@ -1,7 +1,7 @@
 // What SSH prints, and the lines that all scripts print.
 
 import * as z from 'zod';
-import { explainFailure } from '../../../../src/platforms/dcos/masters/explain-failure.js';
+import { explainFailure } from '../../../../src/platforms/dcos/actions/explain-failure.js';
 import { printed, readHost } from '../../../../src/platforms/hosts/ask-host.js';
 import { actionReport } from '../../../../src/platforms/hosts/shell-report.js';
 import { detachedAnswer } from '../../../../src/remote/detached.js';
@@ -67,9 +67,9 @@ export const hostParsers: readonly Parser[] = [
         'certificates/identity',
         'databases/backup',
         'databases/stores',
-        'masters/download-task',
-        'masters/electing-members',
-        'masters/fence-proof',
+        'configuration/download-task',
+        'actions/electing-members',
+        'actions/fence',
         'restart/read-change',
         'audit/audit-cluster',
       ].map((name) => `platforms/dcos/${name}`),

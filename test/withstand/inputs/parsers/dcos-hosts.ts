@@ -14,7 +14,7 @@ import {
 } from '../../../../src/platforms/dcos/configuration/generator.js';
 import { etcdView } from '../../../../src/platforms/dcos/databases/etcd-reading.js';
 import { cockroachReading } from '../../../../src/platforms/dcos/databases/leftovers.js';
-import { observeMaster } from '../../../../src/platforms/dcos/masters/observe-host.js';
+import { observeMaster } from '../../../../src/platforms/dcos/observe-master.js';
 import { newMasterFaults } from '../../../../src/platforms/dcos/preflight/judge-new-master.js';
 import { readClusterNode } from '../../../../src/platforms/dcos/preflight/read-hosts.js';
 import { readNewMaster } from '../../../../src/platforms/dcos/preflight/read-new-master.js';
@@ -74,7 +74,7 @@ const inDcos = (...names: readonly string[]): readonly string[] =>
 export const dcosParsers: readonly Parser[] = [
   {
     name: 'state of a DC/OS master',
-    files: inDcos('masters/observe-host'),
+    files: inDcos('observe-master'),
     seeds: [
       linesOf(
         'exhibitor=active',

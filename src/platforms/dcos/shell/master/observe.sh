@@ -1,5 +1,5 @@
 # Prints the state of Exhibitor, ZooKeeper and the configuration of a master. Read-only.
-# masters/observe-host.ts explains each value.
+# observe-master.ts explains each value.
 
 . ../lib/master.sh
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { localTransport } from '../../../remote/local.js';
-import { type MasterAnswer, observeMaster, masterObservation } from './observe-host.js';
+import { localTransport } from '../../remote/local.js';
+import { type MasterAnswer, observeMaster, masterObservation } from './observe-master.js';
 
 const own = '172.31.29.145';
 const old = '1:172.31.16.60,2:172.31.29.145,3:172.31.31.63';

@@ -3,7 +3,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { masterShell } from '../../../../test/support/dcos/master-shell.js';
 import type { CommandResult, Transport } from '../../../remote/transport.js';
 import { withLimit } from '../../../time/limit.js';
-import { proveFence, witnessScript } from './fence-proof.js';
+import { proveFence, witnessScript } from './fence.js';
 
 // Loopback addresses at which nothing listens, unless a test has something listen there.
 const [fenced, one, two, newMember] = ['127.86.0.3', '127.86.0.1', '127.86.0.2', '127.86.0.0'] as const;

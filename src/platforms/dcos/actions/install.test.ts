@@ -15,9 +15,9 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { underFolder } from '../../../../test/support/dcos/fake-host.js';
 import { type MasterShell, masterShell, type ShellEnd } from '../../../../test/support/dcos/master-shell.js';
-import { preflightFunction, stopFunctions } from './action-shell.js';
-import { masterFunctions } from './host-script.js';
-import { wipeFunctions } from './wipe.js';
+import { preflightFunction, stopFunctions } from '../masters/action-shell.js';
+import { masterFunctions } from '../masters/host-script.js';
+import { wipeFunctions } from '../masters/wipe.js';
 
 let folder: string;
 let shell: MasterShell;

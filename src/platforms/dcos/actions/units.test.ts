@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { type MasterShell, masterShell, type TestUnit } from '../../../../test/support/dcos/master-shell.js';
-import { fenceScript, stopScript } from './action-script.js';
-import { startFunctions } from './action-shell.js';
-import { masterFunctions } from './host-script.js';
+import { fenceScript, stopScript } from '../masters/action-script.js';
+import { startFunctions } from '../masters/action-shell.js';
+import { masterFunctions } from '../masters/host-script.js';
 
 const exhibitor = 'dcos-exhibitor.service';
 const marathon = 'dcos-marathon.service';

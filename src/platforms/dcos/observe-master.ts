@@ -5,15 +5,15 @@ import {
   type Ensemble,
   idOf,
   sameEnsemble,
-} from '../../../model/ensemble.js';
-import { parseServersSpec } from '../../../clients/exhibitor.js';
-import { serverIdIn } from '../../../clients/zookeeper/server-lines.js';
-import type { HostObservation, HostUnknown } from '../../../engine/contract/observation.js';
-import { type HostReach, printed, readServer } from '../../hosts/ask-host.js';
-import { namedList } from '../../zookeeper/server-list/named-list.js';
-import { readServerList } from '../../zookeeper/server-list/server-list.js';
-import { masterFunctions } from './host-script.js';
-import { compact } from '../../compact.js';
+} from '../../model/ensemble.js';
+import { parseServersSpec } from '../../clients/exhibitor.js';
+import { serverIdIn } from '../../clients/zookeeper/server-lines.js';
+import type { HostObservation, HostUnknown } from '../../engine/contract/observation.js';
+import { type HostReach, printed, readServer } from '../hosts/ask-host.js';
+import { namedList } from '../zookeeper/server-list/named-list.js';
+import { readServerList } from '../zookeeper/server-list/server-list.js';
+import { masterFunctions } from './masters/host-script.js';
+import { compact } from '../compact.js';
 
 /** The script's answer. An empty value: there is no such file or process. */
 const answerSchema = z.object({

@@ -5,7 +5,7 @@ import type { Outcome } from '../../../engine/contract/platform.js';
 import { openPorts } from '../../hosts/open-ports.js';
 import { askHost, type HostReach } from '../../hosts/ask-host.js';
 import { portsScript } from '../../hosts/blocked-ports.js';
-import { masterFunctions } from './host-script.js';
+import { masterFunctions } from '../masters/host-script.js';
 import { failed } from '../../outcome.js';
 import { directConnector } from '../../../clients/connector.js';
 import { connectorOver } from '../../tunnels/cluster-connector.js';

@@ -16,13 +16,13 @@ import {
   startMasterScript,
   stopScript,
   upgradeScript,
-} from './action-script.js';
+} from '../masters/action-script.js';
 import type { HostReach } from '../../hosts/ask-host.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { readGenconfFiles } from '../configuration/genconf-files.js';
 import { authorityKeyPath } from '../enterprise-places.js';
 import { electingMembers } from './electing-members.js';
-import { proveFence } from './fence-proof.js';
+import { proveFence } from './fence.js';
 import { clusterVersion } from '../versions.js';
 import { activeUnits, forgetDetached, runDetached } from '../../../remote/detached.js';
 import { pause } from '../../../remote/pause.js';

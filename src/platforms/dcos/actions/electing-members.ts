@@ -3,7 +3,7 @@ import { quote } from '../../../remote/quote.js';
 import { pause } from '../../../remote/pause.js';
 import { askHost, type HostReach } from '../../hosts/ask-host.js';
 import { openMasterPorts } from './explain-failure.js';
-import { masterFunctions } from './host-script.js';
+import { masterFunctions } from '../masters/host-script.js';
 import { portsScript } from '../../hosts/blocked-ports.js';
 
 /** Exhibitor restarts a ZooKeeper that does not serve every minute. Its port is closed for some seconds then. */

@@ -3,7 +3,7 @@ import { mkdtemp, readdir, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { detectedLater, detectFunction } from './ip-detect.js';
+import { detectedLater, detectFunction } from './masters/ip-detect.js';
 
 let folder: string;
 

@@ -5,7 +5,7 @@ import { pause } from '../../../remote/pause.js';
 import { failed } from '../../outcome.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { restartAllScript, stampScript } from '../masters/action-script.js';
-import { runHostAction, upgradeMs } from '../masters/perform.js';
+import { runHostAction, upgradeMs } from './perform.js';
 import { checksLimitMs } from '../services/checks.js';
 import { checkCommands, readNodeChecks } from '../services/node-checks.js';
 import { clusterVersion } from '../versions.js';
