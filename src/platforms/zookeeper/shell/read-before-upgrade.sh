@@ -1,0 +1,30 @@
+# Prints what decides whether the server can start with a later version of ZooKeeper. Read-only.
+
+. ./host.sh
+
+# has_file FOLDER KIND: whether FOLDER has a snapshot or a transaction log. KIND is `snapshot` or `log`.
+has_file() {
+  for entry in "$1/version-2/$2".*; do
+    [ ! -f "$entry" ] || return 0
+  done
+  return 1
+}
+
+# The version comes from the file `release` of the Java runtime. Root must not run `java -version`: the
+# account of the server could have replaced that program.
+java=
+if alive; then
+  java=$(readlink "/proc/$pid/exe" 2>/dev/null)
+fi
+release=$(cat "${java%/*}/../release" "${java%/*}/../../release" 2>/dev/null |
+  grep '^JAVA_VERSION=' | head -n 1)
+say java "${release:-$java}"
+
+if has_file "$data" snapshot; then say hasSnapshot yes; else say hasSnapshot no; fi
+
+if [ "$(readlink -f "$data")" != "$(readlink -f "$log")" ] &&
+  { has_file "$data" log || has_file "$log" snapshot; }; then
+  say isSwapped yes
+else
+  say isSwapped no
+fi

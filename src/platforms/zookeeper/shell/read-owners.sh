@@ -1,0 +1,13 @@
+# Prints the owners and modes of this member's files and folders. A new member gets the same. Read-only.
+
+. ./host.sh
+
+# say_owner KEY PATH: prints `user:group mode`. If the path does not exist, the value is empty.
+say_owner() {
+  say "$1" "$(stat -L -c '%U:%G %a' "$2" 2>/dev/null)"
+}
+
+say_owner configurationFolder "$(dirname "$configuration")"
+say_owner configuration "$configuration"
+say_owner data "$data"
+say_owner log "$log"

@@ -1,0 +1,7 @@
+# Prints what this member logged when it refused a connection from a seed. Read-only.
+
+. ./server-log.sh
+
+: "${seed_address?}"
+
+say refusals "$(refusals "$seed_address")"

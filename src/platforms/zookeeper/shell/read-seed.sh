@@ -1,0 +1,28 @@
+# Prints how far the seed on this host has copied the data. Read-only.
+#
+# A learner writes the snapshot to its disk only after the transfer (Learner.syncWithLeader). So the disk
+# shows no progress, and the script counts the bytes that the process has received.
+
+. ./host.sh
+. ./server-log.sh
+. ./connections.sh
+. ./second-server.sh
+
+: "${quorum_port?}"   # Of the member that the seed copies from.
+: "${election_port?}" # Of the seed.
+
+if [ -n "$(second_stamp)" ]; then
+  if second_alive; then say running yes; else say running no; fi
+  pid=$second_pid
+  # The member on this host has a connection to the leader too, which must not count.
+  say connection "$(leader_connection "$pid" process "$quorum_port" "$election_port")"
+  say epoch "$(second_epoch)"
+  # shellcheck disable=SC2094 # `log_end` only prints the name of the file.
+  say log "$(log_end "$second/server.log" <"$second/server.log")"
+else
+  if alive; then say running yes; else say running no; fi
+  say connection "$(leader_connection "$pid" network "$quorum_port" "$election_port")"
+  say epoch ''
+  say log "$(server_log)"
+fi
+say received "$(received_bytes "$pid")"

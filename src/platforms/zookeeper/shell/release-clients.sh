@@ -1,0 +1,7 @@
+# Closes the connections of the clients of a leader that a reconfiguration has removed.
+
+. ./connections.sh
+
+: "${client_port?}"
+
+! find_connections "$client_port" || close_connections

@@ -1,0 +1,44 @@
+# Runs a second server for a limited time. seed-beside.sh stores this text as run.sh in the server's folder,
+# and starts it with the account of the member.
+#
+# A killed run can stay unfinished for ever. So after `lifetime_seconds`, this script ends the server and
+# deletes its files. It also ends the server when the folder is deleted.
+
+: "${home?}" # dataDir of the second server.
+: "${logs?}" # Its dataLogDir.
+: "${lifetime_seconds?}"
+
+trap '' HUP
+# If memory runs out, the kernel must end the second server, and not the member.
+echo 1000 >/proc/self/oom_score_adj
+# The name has the process id, so that a new folder of a later attempt does not keep this script running.
+: >"$home/supervisor.$$"
+
+# shellcheck disable=SC2163 # Each line is NAME=VALUE.
+while IFS= read -r line; do export "$line"; done <"$home/environment"
+{
+  read -r folder
+  read -r mask
+  read -r java
+  while IFS= read -r word; do set -- "$@" "$word"; done
+} <"$home/command"
+# The options of Java can contain passwords.
+rm "$home/environment" "$home/command"
+
+# shellcheck disable=SC2164 # The root folder always exists.
+cd "$folder" || cd /
+[ -z "$mask" ] || umask "$mask"
+"$java" "-Dlog4j.configuration=file:$home/log4j.properties" "-Dlogback.configurationFile=$home/logback.xml" \
+  "$@" "$home/zoo.cfg" &
+server=$!
+
+seconds=0
+while [ "$seconds" -lt "$lifetime_seconds" ] && [ -e "$home/supervisor.$$" ]; do
+  sleep 1
+  seconds=$((seconds + 1))
+  # When the server has ended, another process can get its id.
+  kill -0 "$server" 2>/dev/null || server=
+done
+[ -z "$server" ] || kill -9 "$server"
+# The stamp goes first, so that no script trusts half of the copy.
+[ "$seconds" -lt "$lifetime_seconds" ] || rm -rf "$home/succession.stamp" "$home" "$logs"

@@ -1,0 +1,88 @@
+# Functions that start, stop, enable and disable the server with the commands of the cluster file.
+
+. ./host.sh
+. ./server-log.sh
+. ./connections.sh
+. ./files.sh
+
+: "${start_command?}"
+: "${stop_command?}"
+: "${enable_command?}"
+: "${disable_command?}"
+: "${is_in_use?}" # yes: followers and clients can be connected, and must notice a stop at once.
+: "${quorum_port?}"
+: "${client_port?}"
+
+# run_command NAME COMMAND: if COMMAND fails, the script ends with the code NAME and the end of its output.
+run_command() {
+  # A daemon that the command starts can keep its output open. With a pipe, this script would wait for it.
+  output=$(mktemp) || fail write 'no temporary file'
+  # The command can contain secrets, and all accounts can read the arguments of a process. So it travels in
+  # the environment.
+  command=$2 sh -c 'text=$command; unset command; eval "$text"' >"$output" 2>&1 </dev/null 9<&-
+  status=$?
+  text=$(tail -c 1000 "$output")
+  rm -f "$output"
+  [ "$status" -ne 0 ] || return 0
+  if [ "$1" = start ] && [ -z "$text" ]; then
+    text=$(server_log)
+  fi
+  fail "$1" "status $status: $text"
+}
+
+# write_id TEXT: writes the line of myid.
+write_id() {
+  write_file "$data/myid" "$(printf '%s\n' "$1" | encode)"
+}
+
+# Appends the mark to myid, so that ZooKeeper refuses to start, whatever starts it. A process that runs
+# already is recorded as outdated. Otherwise `alive` would take it for one that ends at once.
+block_server() {
+  if alive; then
+    outdated_process=$(process_name "$pid")
+  fi
+  read_id
+  case $id in
+    '' | *"$mark") ;;
+    *) write_id "$id$mark" ;;
+  esac
+  outdated_process=
+}
+
+# Removes the mark from myid.
+allow_server() {
+  read_id
+  case $id in
+    *"$mark") write_id "${id%"$mark"}" ;;
+  esac
+}
+
+enable_server() {
+  allow_server
+  run_command enable "$enable_command"
+  say did 'enabled across reboots'
+}
+
+stop_server() {
+  [ "$is_in_use" = no ] || close_at_end "$quorum_port" "$client_port"
+  run_command stop "$stop_command"
+  ! alive || fail still-running "$pid"
+  say did 'stopped'
+}
+
+start_server() {
+  run_command start "$start_command"
+  alive || fail not-running "$(server_log)"
+  say did "started, process $pid"
+}
+
+# Makes sure that a stopped server stays down, also after a reboot. Fails if the server runs.
+fence_server() {
+  block_server
+  run_command disable "$disable_command"
+  say did 'disabled across reboots'
+  ! alive || fail still-running "$pid"
+  # No process runs, but a service manager can be waiting to start a crashed server again.
+  stop_server
+  say did 'no process runs'
+}

@@ -1,0 +1,15 @@
+# The action `switch-list`: writes a server list, and restarts or starts the server with it.
+# Standard input: see `read_new_files`.
+
+. ./service.sh
+
+read_new_files
+
+# A standalone server needs no myid, and ignores one. It gets the file first: with a server list but without
+# myid, it would not start after a reboot.
+[ -e "$data/myid" ] || write_file "$data/myid" "$myid"
+
+write_configuration
+enable_server
+stop_server
+start_server
