@@ -99,20 +99,20 @@ export function useMeasured(isAlive: boolean, records: number): PageAvailability
   const settled = isAlive ? 0 : records;
   useEffect(() => {
     let ended = false;
-    const look = async (): Promise<void> => {
+    const fetchMeasured = async (): Promise<void> => {
       if (document.hidden) return;
       const answer = await request('api/availability').catch(() => null);
       const value: unknown = answer?.ok === true ? await answer.json() : null;
       if (!ended && isMeasured(value)) setMeasured(value);
     };
-    const seen = (): void => void look();
-    seen();
-    const timer = isAlive ? window.setInterval(seen, POLL_MS) : undefined;
-    document.addEventListener('visibilitychange', seen);
+    const refresh = (): void => void fetchMeasured();
+    refresh();
+    const timer = isAlive ? window.setInterval(refresh, POLL_MS) : undefined;
+    document.addEventListener('visibilitychange', refresh);
     return () => {
       ended = true;
       window.clearInterval(timer);
-      document.removeEventListener('visibilitychange', seen);
+      document.removeEventListener('visibilitychange', refresh);
     };
   }, [isAlive, settled]);
   return measured;

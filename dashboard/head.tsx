@@ -77,7 +77,7 @@ function aliveWords(state: RunState, live: LiveReading | null, now: number): Omi
   };
   const alarm = alarmIn(live?.gate ?? null, state, now);
   if (alarm !== null) return alarmWords(alarm);
-  const pending = state.approvals.find((one) => one.given === null);
+  const pending = state.approvals.find((approval) => approval.given === null);
   if (pending?.until !== undefined)
     return {
       badge,
@@ -165,14 +165,14 @@ function timeTile(state: RunState, isAlive: boolean, now: number): Tile {
   if (status === 'finished' || status === 'abandoned') return [lasting(tookMs), 'from start to end'];
   const left = lasting(remainingMs(state, isAlive ? now : lastAt));
   if (!isAlive) return [left, 'left after you resume'];
-  const isWaiting = approvals.some((one) => one.given === null && one.until === undefined);
+  const isWaiting = approvals.some((approval) => approval.given === null && approval.until === undefined);
   return [left, isWaiting ? 'left after the approval' : 'left, about'];
 }
 
 function stepsTile({ stages, plan, undoes }: RunState): Tile {
-  const steps = stages.flatMap((one) => one.steps).filter((step) => step.done !== null).length;
+  const steps = stages.flatMap((begun) => begun.steps).filter((step) => step.done !== null).length;
   const planned = plan.stages
-    .filter((one) => one.number !== undoes)
-    .reduce((sum, one) => sum + one.steps.length, 0);
+    .filter((planned) => planned.number !== undoes)
+    .reduce((sum, planned) => sum + planned.steps.length, 0);
   return [`${steps} of ${Math.max(planned, steps)}`, 'steps done'];
 }

@@ -34,7 +34,7 @@ export function usePlanWalk(state: RunState, first: number): PlanWalk {
   const [chosen, setChosen] = useState<string | null>(null);
   const stages = planPath(state);
   const all = stages.flatMap((stage) => stage.steps.map((step) => ({ stage, step })));
-  const found = all.findIndex((one) => keyOf(one) === chosen);
+  const found = all.findIndex((entry) => keyOf(entry) === chosen);
   return {
     plan: state.plan,
     stages,

@@ -20,8 +20,8 @@ export function Approvals({
 }: RunView & { readonly pending: readonly ApprovalState[] }): JSX.Element {
   return (
     <section class="panel now approvals" id="approvals" aria-label="Approvals">
-      {pending.map((one) => (
-        <Approval key={one.id} pending={one} {...view} />
+      {pending.map((approval) => (
+        <Approval key={approval.id} pending={approval} {...view} />
       ))}
     </section>
   );

@@ -1,7 +1,10 @@
 // Parses addresses, and suggests known ones for typing errors.
 
+import { editDistance } from './edit-distance.js';
 import type { Address } from './ensemble.js';
 import { refuse, type Checked, type Fault } from './fault.js';
+
+export { editDistance };
 
 /** Accepted kinds of addresses. DC/OS' static master list allows only IPv4, plain ZooKeeper also IPv6 and host names. */
 export type AddressKind = 'ipv4' | 'ip-or-host-name';
@@ -78,29 +81,11 @@ function malformed(place: string, message: string): Fault {
  */
 export function nearMiss(text: string, known: readonly Address[]): Address | undefined {
   const near = known
-    .map((address) => ({ address, slips: editDistance(text, address) }))
-    .filter(({ slips }) => slips === 1 || slips === 2)
-    .sort((a, b) => a.slips - b.slips);
+    .map((address) => ({ address, typos: editDistance(text, address) }))
+    .filter(({ typos }) => typos === 1 || typos === 2)
+    .sort((a, b) => a.typos - b.typos);
   const [nearest, next] = near;
-  return nearest?.slips === next?.slips ? undefined : nearest?.address;
-}
-
-/** Number of inserted, omitted, changed or swapped characters between two texts. */
-export function editDistance(a: string, b: string): number {
-  let before: number[] = [];
-  let row = Array.from({ length: b.length + 1 }, (_, j) => j);
-  for (let i = 1; i <= a.length; i++) {
-    const next = [i];
-    for (let j = 1; j <= b.length; j++) {
-      const changed = (row[j - 1] ?? 0) + (a[i - 1] === b[j - 1] ? 0 : 1);
-      const swapped =
-        i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1] ? (before[j - 2] ?? 0) + 1 : changed;
-      next.push(Math.min(changed, swapped, (row[j] ?? 0) + 1, (next[j - 1] ?? 0) + 1));
-    }
-    before = row;
-    row = next;
-  }
-  return row[b.length] ?? 0;
+  return nearest?.typos === next?.typos ? undefined : nearest?.address;
 }
 
 /** Whether an address leads to the machine that uses it. `address`: in its usual form. */

@@ -39,7 +39,9 @@ export function proveScript(
   const families = coveringFamilies(script);
   if (families === null || topologyOf(script).addresses.length > maxServers) return tooLarge;
   let proof: ScriptProof = { ...tooLarge, verdict: 'safe' };
-  for (const [store, family] of replicated.flatMap((one) => families.map((rules) => [one, rules] as const))) {
+  for (const [store, family] of replicated.flatMap((name) =>
+    families.map((rules) => [name, rules] as const),
+  )) {
     const next =
       store === 'zookeeper' ? proveEnsemble({ ...script, family }, bounds, replan) : proveLog(script, bounds);
     proof = {

@@ -14,7 +14,6 @@ const topology = 'src/proof/zookeeper/topology.ts';
 const elections = 'src/proof/zookeeper/election/possible-elections.ts';
 const hearing = 'src/proof/zookeeper/election/hearing.ts';
 const model = 'src/proof/zookeeper/model.ts';
-const transitions = 'src/proof/zookeeper/transitions.ts';
 const compiled = 'src/proof/zookeeper/compiled-schedule.ts';
 const tables = 'src/proof/zookeeper/point-tables.ts';
 
@@ -156,7 +155,7 @@ export const mutants: readonly Mutant[] = [
     '',
   ),
   mutant(
-    transitions,
+    model,
     'a stopped server loses its writes',
     '  after.group &= after.up;\n',
     '  after.group &= after.up;\n  after.holders &= after.up;\n',
@@ -187,9 +186,9 @@ export const mutants: readonly Mutant[] = [
     'if (state.leader >= 0) after.holders = state.group;',
     '',
   ),
-  mutant(transitions, 'an install leaves the disk as it was', '      after.blank |= target & ~seeded;\n', ''),
+  mutant(model, 'an install leaves the disk as it was', '      after.blank |= target & ~seeded;\n', ''),
   mutant(
-    transitions,
+    model,
     'a server loses the data of its seed',
     'after.blank |= target & ~seeded;',
     'after.blank |= target;',
@@ -207,7 +206,7 @@ export const mutants: readonly Mutant[] = [
     'let rest = 0;',
   ),
   mutant(
-    transitions,
+    model,
     'a leader keeps its office by the quorum of the other list',
     'const view = has(to, after.leader) ? topology.views.to : topology.views.from;',
     'const view = has(to, after.leader) ? topology.views.from : topology.views.to;',

@@ -69,15 +69,15 @@ export function pictureNow(
   const isRepeated = ({ kind, host }: Pick<Step, 'kind' | 'host'>): boolean =>
     done.some((step) => step.kind === kind && step.host === host);
   for (const step of open) if (!isRepeated(step)) lists.delete(step.host);
-  const seen = live !== null && live.services.length > 0 ? live.services : null;
-  const past = seen === null ? lastSeen(state, stage, begun) : null;
-  const services = new Map((seen ?? past?.services ?? []).map((service) => [service.address, service]));
+  const present = live !== null && live.services.length > 0 ? live.services : null;
+  const past = present === null ? lastObservation(state, stage, begun) : null;
+  const services = new Map((present ?? past?.services ?? []).map((service) => [service.address, service]));
   const servers = serversOf(stage, over, (address) => {
     const service = services.get(address);
     return {
       role: roleOf(service),
       epoch: service?.epoch ?? null,
-      list: listSeen(stage, service) ?? lists.get(address) ?? null,
+      list: reportedList(stage, service) ?? lists.get(address) ?? null,
       busy: state.status === 'running' && underWay.some(({ host }) => host === address),
     };
   });
@@ -86,7 +86,7 @@ export function pictureNow(
 }
 
 /** The newest observation in the journal: what the last gate of the stage saw, and what was seen when the run stopped. */
-function lastSeen(
+function lastObservation(
   { failure, lastAt }: RunState,
   stage: Stage,
   begun: StageProgress | undefined,
@@ -97,7 +97,7 @@ function lastSeen(
     idOf(stage.from, address) !== undefined || idOf(stage.ensemble, address) !== undefined;
   const before = (last?.gate.servers ?? []).filter(isInStage);
   const after = (failure?.servers ?? []).filter(isInStage);
-  const unchanged = before.filter(({ address }) => after.every((one) => one.address !== address));
+  const unchanged = before.filter(({ address }) => after.every((report) => report.address !== address));
   const services = [...after, ...unchanged];
   if (after.length > 0) return { basis: 'failure', seenAt: lastAt, services };
   return { basis: 'last-gate', seenAt: last?.at ?? null, services };
@@ -132,7 +132,7 @@ export function picturePlanned(plan: Plan, stage: Stage, done: number): Ensemble
   return { ...pictureOf(plan, stage, servers, services), basis: 'predicted', seenAt: null };
 }
 
-type Looks = Pick<PictureServer, 'role' | 'epoch' | 'list' | 'busy'>;
+type Appearance = Pick<PictureServer, 'role' | 'epoch' | 'list' | 'busy'>;
 
 /** `taken`: the finished steps. The run itself stopped some servers. */
 function markMissing(
@@ -148,7 +148,11 @@ function markMissing(
 }
 
 /** In the order of ids, outgoing members before new ones. After the stage, outgoing members are left out. */
-function serversOf(stage: Stage, over: boolean, look: (address: Address) => Looks): readonly PictureServer[] {
+function serversOf(
+  stage: Stage,
+  over: boolean,
+  appearanceOf: (address: Address) => Appearance,
+): readonly PictureServer[] {
   const after = stage.ensemble.map(({ id, address }): PictureServer => {
     const before = idOf(stage.from, address);
     const renewed = before !== undefined && stage.fresh.includes(address);
@@ -158,7 +162,7 @@ function serversOf(stage: Stage, over: boolean, look: (address: Address) => Look
       idBefore: before === undefined || before === id ? null : before,
       missing: false,
       change: over ? 'stays' : before === undefined ? 'new member' : renewed ? 'rebuilt' : 'stays',
-      ...look(address),
+      ...appearanceOf(address),
     };
   });
   const gone = over
@@ -166,7 +170,14 @@ function serversOf(stage: Stage, over: boolean, look: (address: Address) => Look
     : stage.from
         .filter(({ address }) => idOf(stage.ensemble, address) === undefined)
         .map(({ id, address }): PictureServer => {
-          return { address, id, idBefore: null, missing: false, change: 'outgoing', ...look(address) };
+          return {
+            address,
+            id,
+            idBefore: null,
+            missing: false,
+            change: 'outgoing',
+            ...appearanceOf(address),
+          };
         });
   return [...gone, ...after].sort((a, b) => a.id - b.id);
 }
@@ -186,7 +197,7 @@ function listsAfter(
   return lists;
 }
 
-function listSeen(stage: Stage, service: ServerReport | undefined): 'old' | 'new' | null {
+function reportedList(stage: Stage, service: ServerReport | undefined): 'old' | 'new' | null {
   const list = service?.ensemble ?? null;
   if (list === null) return null;
   if (sameEnsemble(list, stage.ensemble)) return 'new';

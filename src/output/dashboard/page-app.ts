@@ -60,7 +60,7 @@ export function pageApp(options: PageOptions): Hono {
       return context.json({ error: 'The request must have the fields id, by and approved.' }, 400);
     const { id, by, approved } = parsed.data;
     const state = foldJournal(source.look().records);
-    const pending = state?.approvals.find((one) => one.id === id);
+    const pending = state?.approvals.find((approval) => approval.id === id);
     if (pending === undefined) return context.json({ error: `No approval ${id} is pending.` }, 404);
     if (state?.status !== 'running')
       return context.json(

@@ -41,7 +41,7 @@ export type DecisionLeft = { readonly kind: 'left' } | { readonly kind: 'failed'
 export interface PageSource {
   readonly run: string;
   readonly look: () => PageMoment;
-  /** Resolves when the result of `look` changes. */
+  /** Resolves when the run has changed. */
   readonly changed: () => Promise<void>;
   readonly availability: () => PageAvailability;
   /** The process of the run reads the decision within a second. */

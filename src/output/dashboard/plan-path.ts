@@ -25,7 +25,7 @@ export interface PathStage {
 /** All stages. Their started steps come first, then the planned ones. */
 export function planPath(state: RunState): readonly PathStage[] {
   return state.plan.stages.map((stage) => {
-    const begun = state.stages.find((one) => one.number === stage.number);
+    const begun = state.stages.find((progress) => progress.number === stage.number);
     const isAtWork = state.status === 'running';
     // When a run stops, its last step has no end.
     const steps = stepsOf(stage, begun).map((step) =>

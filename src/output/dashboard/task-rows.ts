@@ -66,7 +66,7 @@ function rowOf(when: string, sentence: string, parts: readonly TaskState[]): Tas
     progress: first === undefined ? 'planned' : isOver ? 'done' : 'running',
     startedAt: first?.startedAt ?? null,
     tookMs: isOver ? done.reduce((sum, one) => sum + one.tookMs, 0) : null,
-    ignoredBy: done.find((one) => one.ignoredBy !== null)?.ignoredBy ?? null,
+    ignoredBy: done.find((end) => end.ignoredBy !== null)?.ignoredBy ?? null,
   };
 }
 

@@ -201,16 +201,18 @@ function GapNumbers({ gaps, size: { width }, x }: PartProps): JSX.Element {
 }
 
 function WorkLane({ work, fromMs, toMs, size: { base, width }, x }: PartProps): JSX.Element {
-  const all = work.filter((one) => one.toMs > fromMs && one.fromMs < toMs);
+  const all = work.filter((period) => period.toMs > fromMs && period.fromMs < toMs);
   // Of the bars that begin at one pixel, the last covers the others.
   const shown =
-    all.length <= width ? all : [...new Map(all.map((one) => [Math.floor(x(one.fromMs)), one])).values()];
+    all.length <= width
+      ? all
+      : [...new Map(all.map((period) => [Math.floor(x(period.fromMs)), period])).values()];
   return (
     <>
-      {shown.map((one, index) => {
-        const [from, to] = [x(one.fromMs), x(one.toMs)];
+      {shown.map((period, index) => {
+        const [from, to] = [x(period.fromMs), x(period.toMs)];
         return (
-          <g key={`${one.id} ${one.fromMs}`}>
+          <g key={`${period.id} ${period.fromMs}`}>
             <rect
               class={`work ${index % 2 === 0 ? 'even' : 'odd'}`}
               x={from}
@@ -219,10 +221,10 @@ function WorkLane({ work, fromMs, toMs, size: { base, width }, x }: PartProps): 
               height={LANE}
               rx="2"
             >
-              <title>{`${one.id} ${one.label}`}</title>
+              <title>{`${period.id} ${period.label}`}</title>
             </rect>
             <text class="work-id" x={round((from + to) / 2)} y={base + LANE}>
-              {to - from > 8 * one.id.length + 8 ? one.id : ''}
+              {to - from > 8 * period.id.length + 8 ? period.id : ''}
             </text>
           </g>
         );

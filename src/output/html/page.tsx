@@ -54,18 +54,18 @@ function PageElement({ document, title, badge, about, pictures, signed, foot }: 
         </header>
         <main>
           {sections
-            .filter((one) => one.isReference !== true)
-            .map((one, index) => (
-              <SectionElement key={index} section={one} picture={one.picture && pictures[one.picture]} />
+            .filter((part) => part.isReference !== true)
+            .map((part, index) => (
+              <SectionElement key={index} section={part} picture={part.picture && pictures[part.picture]} />
             ))}
           <section class="paper">
             <h2>{signed}</h2>
             <Blocks blocks={[signatures]} />
           </section>
           {sections
-            .filter((one) => one.isReference === true)
-            .map((one, index) => (
-              <ReferenceElement key={index} section={one} />
+            .filter((part) => part.isReference === true)
+            .map((part, index) => (
+              <ReferenceElement key={index} section={part} />
             ))}
         </main>
         <footer>{foot}</footer>

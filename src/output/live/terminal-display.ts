@@ -118,12 +118,14 @@ function takenLine(taken: StepState, now: number, palette: Palette, note: string
 export function gateLine(gate: GateProgress): string {
   const open = gate.conditions.filter((condition) => condition.state !== 'pass');
   const what =
-    open.length === 0 ? 'all conditions hold' : open.map((one) => `${one.label} ${one.seen}`).join('; ');
+    open.length === 0
+      ? 'all conditions hold'
+      : open.map((condition) => `${condition.label} ${condition.seen}`).join('; ');
   return `${what}, held ${duration(gate.heldMs)} of ${duration(gate.holdMs)}, ${duration(gate.waitedMs)} of ${duration(gate.limitMs)}`;
 }
 
 function approvalLines({ state, now }: LiveView, width: number, palette: Palette): readonly WeighedLine[] {
-  const pending = state.approvals.find((one) => one.given === null);
+  const pending = state.approvals.find((approval) => approval.given === null);
   if (pending === undefined || state.status !== 'running') return [];
   const until = untilWords(pending.until, now);
   const title = `${until === null ? 'Waits for approval' : 'Quiet time'}: ${pending.question}`;

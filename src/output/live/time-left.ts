@@ -57,7 +57,7 @@ function plannedTasksInRun(state: RunState): PlannedTasks {
 }
 
 function stepsPart(state: RunState, stage: Stage, now: number): PlanPart {
-  const begun = state.stages.find((one) => one.number === stage.number);
+  const begun = state.stages.find((progress) => progress.number === stage.number);
   const own = timesOf([state]);
   // Rehearsals of a DC/OS plan use plain servers.
   const platform = isBare(state) ? 'zookeeper' : state.plan.platform;
@@ -85,7 +85,7 @@ function taskPart(state: RunState, task: PlannedTask, stage: number | null, now:
 /** The plan counts one quiet time for each stage; a run can add more. */
 function quietPart({ approvals }: RunState, task: PlannedTask, stage: number | null, now: number): PlanPart {
   const quiet = approvals.filter(({ subject }) => subject.kind === 'quiet-time' && subject.stage === stage);
-  const pending = quiet.find((one) => one.given === null);
+  const pending = quiet.find((approval) => approval.given === null);
   if (pending !== undefined)
     return { begun: true, open: true, leftMs: Math.max(0, (pending.until ?? now) - now) };
   return { begun: quiet.length > 0, open: false, leftMs: quiet.length > 0 ? 0 : (task.ms ?? 0) };

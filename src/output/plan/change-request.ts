@@ -135,7 +135,7 @@ function pictured(
   picture: NonNullable<Section['picture']>,
   sections: readonly Section[],
 ): readonly Section[] {
-  return sections.map((one) => ({ ...one, picture }));
+  return sections.map((part) => ({ ...part, picture }));
 }
 
 /** The whole change request as Markdown, ending in a line break. */

@@ -148,7 +148,9 @@ export function counterexampleSection({ proof }: Plan): readonly Section[] {
 
 /** The events of a counterexample. The last one says what is broken. */
 export function eventList(sentences: readonly string[]): Block {
-  return numbered(sentences.map((one, index) => (index === sentences.length - 1 ? span('bad', one) : one)));
+  return numbered(
+    sentences.map((sentence, index) => (index === sentences.length - 1 ? span('bad', sentence) : sentence)),
+  );
 }
 
 /** What the planner finds when further consents are given. */

@@ -44,13 +44,13 @@ function shortened(events: readonly string[], maxEvents: number): readonly strin
 }
 
 /** What the operator can do instead. */
-export function waysOut({ findings, alternatives }: Plan): readonly Inline[] {
+export function remediesOf({ findings, alternatives }: Plan): readonly Inline[] {
   const remedies = findings
     .filter(({ severity, rule }) => severity === 'error' || rule === 'address-keeps-order')
     .map(({ remedy }) => remedy);
-  const ways = [
+  const lines = [
     ...new Set(remedies),
     ...alternatives.map(({ needs, summary }) => `${consentFlags(needs)}: ${summary}`),
   ];
-  return ways.length === 0 ? [] : ['', 'What helps:', ...ways.map((way) => `- ${way}`)];
+  return lines.length === 0 ? [] : ['', 'What helps:', ...lines.map((line) => `- ${line}`)];
 }

@@ -8,7 +8,7 @@ import { type Block, type Inline, list, paragraph, type Span, span, table } from
 import type { Palette } from '../text/palette.js';
 import { textColumns } from '../text/wrapped.js';
 import { confirmedRiskText } from './confirmed-risk-text.js';
-import { refusalBlocks, waysOut } from './refusal.js';
+import { refusalBlocks, remediesOf } from './refusal.js';
 import { aboutTime, type MeasuredTimes, timetable } from './timetable.js';
 import { changeWords, faultWords, type IdRow, serverRows, versionsOf } from './wording.js';
 import { newConfigurationOf, restartWorkOf } from '../../planner/work/stage-work.js';
@@ -43,7 +43,7 @@ export function summaryLines(plan: Plan, palette: Palette, about: SummaryContext
   const text = (...blocks: readonly Block[]): readonly string[] => blocksText(blocks, '', palette, columns);
   const end = next === null ? [] : ['', `${next.purpose}:`, `  ${next.command}`];
   const isPlanned = plan.stages.length > 0;
-  const items = [...notes.map(warning), ...(isPlanned ? warningsOf(plan) : waysOut(plan))].map((item) =>
+  const items = [...notes.map(warning), ...(isPlanned ? warningsOf(plan) : remediesOf(plan))].map((item) =>
     text(list([item])),
   );
   const top = isPlanned

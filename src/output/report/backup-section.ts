@@ -17,7 +17,7 @@ export function backupSection(report: RunReport): readonly Section[] {
     paragraph('Only if the change damaged the data: all later writes are lost.'),
     paragraph('Step 1: Stop ZooKeeper on every member and on every observer.'),
     paragraph(`Step 2: On ${host}, pack the files:`),
-    verbatim(folders.map((from, index) => `tar -C ${shellWord(from)} -czf ${archiveOf(index)} version-2`)),
+    verbatim(folders.map((from, index) => `tar -C ${quotedPath(from)} -czf ${archiveOf(index)} version-2`)),
     paragraph(
       'Step 3: Copy them to each of these servers, and replace its data. The folder can have another path there. The commands keep the epoch, which must never go back:',
     ),
@@ -39,8 +39,11 @@ function archiveOf(index: number): string {
 
 /** The highest epoch that the run has seen; 0: it has seen none. */
 function highestEpoch({ stages, failure }: RunReport): number {
-  const seen = [...stages.flatMap(({ steps }) => steps.map(({ gate }) => gate)), ...(failure?.servers ?? [])];
-  return seen.reduce((highest, one) => Math.max(highest, one?.epoch ?? 0), 0);
+  const reports = [
+    ...stages.flatMap(({ steps }) => steps.map(({ gate }) => gate)),
+    ...(failure?.servers ?? []),
+  ];
+  return reports.reduce((highest, one) => Math.max(highest, one?.epoch ?? 0), 0);
 }
 
 /**
@@ -55,7 +58,7 @@ function unpackCommand(folder: string, archive: string, leastEpoch: number | nul
   const writeEpoch =
     '{ [ "$epoch" = 0 ] || printf %s "$epoch" | tee version-2/currentEpoch >version-2/acceptedEpoch; }';
   const parts = [
-    `cd ${shellWord(folder)} && tar -tzf ${archive} >/dev/null`,
+    `cd ${quotedPath(folder)} && tar -tzf ${archive} >/dev/null`,
     ...(leastEpoch === null ? [] : [readEpoch]),
     'mkdir -p version-2 && mv version-2 "$(mktemp -u version-2.before-restore.XXXX)"',
     `tar -xzpf ${archive}`,
@@ -67,8 +70,8 @@ function unpackCommand(folder: string, archive: string, leastEpoch: number | nul
   );
 }
 
-/** A path as one word of a shell. */
-function shellWord(path: string): string {
+/** A path for people to paste into a shell. Unlike `quote`, it also puts a plain path in quotes. */
+function quotedPath(path: string): string {
   // oxlint-disable-next-line no-restricted-properties -- quotes any text
   return `'${path.replaceAll("'", `'\\''`)}'`;
 }

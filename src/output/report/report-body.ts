@@ -222,7 +222,7 @@ function hostReports(state: RunState, picture: EnsemblePicture | null): RunRepor
   const reached = lastSafeEnsemble(state);
   const steps = stages.flatMap((stage) => stage.steps);
   const gate = steps.findLast(({ done }) => done !== null)?.done?.gate ?? stages[0]?.gate;
-  const seen = new Map(
+  const modes = new Map(
     [...(gate?.servers ?? []), ...(failure?.servers ?? [])].map(({ address, mode }) => [address, mode]),
   );
   const { from, to } = plan.observers ?? noObservers;
@@ -239,7 +239,8 @@ function hostReports(state: RunState, picture: EnsemblePicture | null): RunRepor
     const id = idAfter ?? idBefore ?? idOf(joined ?? [], address);
     if (id === undefined || (taken.length === 0 && idBefore === null && idAfter === null)) return [];
     const wasObserver = idOf(from, address) !== undefined && idAfter === null;
-    const mode = idOf(observers, address) !== undefined ? 'observer' : wasObserver ? null : seen.get(address);
+    const mode =
+      idOf(observers, address) !== undefined ? 'observer' : wasObserver ? null : modes.get(address);
     return {
       address,
       id,

@@ -114,7 +114,7 @@ function failureSection(report: RunReport): readonly Section[] {
     ...nextCommands(failure, openRun(report)),
     { command: `succession explain ${failure.code}`, purpose: 'explain the failure' },
   ];
-  const [one] = section(
+  const [failed] = section(
     span('bad', 'What to do now'),
     list([
       ...corrections(failure).map(capital),
@@ -123,5 +123,5 @@ function failureSection(report: RunReport): readonly Section[] {
     paragraph([span('strong', 'Expected'), `: ${failure.expected}`]),
     { kind: 'details', title: 'Seen', blocks: [list(seenLines(failure).map(hostText))] },
   );
-  return one === undefined ? [] : [{ ...one, picture: 'failure' }];
+  return failed === undefined ? [] : [{ ...failed, picture: 'failure' }];
 }

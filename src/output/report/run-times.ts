@@ -32,8 +32,8 @@ function medians<K extends string>(
   times: readonly (readonly [kind: K, ms: number])[],
 ): Partial<Record<K, MeasuredTime>> {
   const medianOf: Partial<Record<K, MeasuredTime>> = {};
-  for (const kind of new Set(times.map(([one]) => one))) {
-    const figures = times.filter(([one]) => one === kind).map(([, ms]) => ms);
+  for (const kind of new Set(times.map(([measuredKind]) => measuredKind))) {
+    const figures = times.filter(([measuredKind]) => measuredKind === kind).map(([, ms]) => ms);
     const middle = figures.sort((a, b) => a - b)[Math.floor(figures.length / 2)] ?? 0;
     medianOf[kind] = { ms: Math.round(middle), count: figures.length };
   }

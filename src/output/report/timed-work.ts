@@ -51,7 +51,7 @@ export function causesOf(gaps: readonly TimeSpan[], work: readonly TimedWork[]):
   for (const group of slicesOf(gaps, gapsPerGroup)) {
     const fromMs = Math.min(...group.map((gap) => gap.fromMs));
     const toMs = Math.max(...group.map((gap) => gap.toMs));
-    const near = work.filter((one) => one.toMs > fromMs && one.fromMs < toMs);
+    const near = work.filter((period) => period.toMs > fromMs && period.fromMs < toMs);
     causes.push(...group.map((gap) => causeOf(gap, near)));
   }
   return causes;

@@ -8,7 +8,7 @@ import { cellMarkdown, fenceFor, headingMarkdown, lineMarkdown } from './markdow
 export function documentMarkdown({ title, blocks, sections = [] }: Document): string {
   const parts = [
     ...(title === undefined ? blocks.map(blockMarkdown) : sectionMarkdown('#', { title, blocks })),
-    ...sections.flatMap((one) => sectionMarkdown('##', one)),
+    ...sections.flatMap((part) => sectionMarkdown('##', part)),
   ];
   return `${parts.join('\n\n')}\n`;
 }

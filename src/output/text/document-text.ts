@@ -45,16 +45,16 @@ export function* documentPieces(
     }
   }
   yield* add(blocksLines(blocks, '', palette, columns));
-  for (const one of extent === 'full' ? sections : sections.flatMap(withoutReference)) {
-    piece.push('', ...headingText(one.title, palette, columns));
-    yield* add(blocksLines(one.blocks, '  ', palette, columns));
+  for (const part of extent === 'full' ? sections : sections.flatMap(withoutReference)) {
+    piece.push('', ...headingText(part.title, palette, columns));
+    yield* add(blocksLines(part.blocks, '  ', palette, columns));
   }
   yield `${joinLines(piece)}\n`;
 }
 
-function withoutReference(one: Section): readonly Section[] {
-  const blocks = one.blocks.filter((block) => block.kind !== 'details');
-  return one.isReference === true || blocks.length === 0 ? [] : [{ ...one, blocks }];
+function withoutReference(part: Section): readonly Section[] {
+  const blocks = part.blocks.filter((block) => block.kind !== 'details');
+  return part.isReference === true || blocks.length === 0 ? [] : [{ ...part, blocks }];
 }
 
 function headingText(title: Inline, palette: Palette, columns: number): readonly string[] {

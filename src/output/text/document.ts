@@ -103,7 +103,7 @@ export function section(title: Inline, ...blocks: readonly Block[]): readonly Se
 
 /** The sections as reference, which few readers need. */
 export function reference(...sections: readonly Section[]): readonly Section[] {
-  return sections.map((one) => ({ ...one, isReference: true }));
+  return sections.map((part) => ({ ...part, isReference: true }));
 }
 
 function isFilled(block: Block): boolean {

@@ -43,7 +43,11 @@ export function withValuesAsCode(document: Document, values: readonly string[]):
   return {
     ...(title === undefined ? {} : { title: mark(title) }),
     blocks: blocks.map(markBlock),
-    sections: sections.map((one) => ({ ...one, title: mark(one.title), blocks: one.blocks.map(markBlock) })),
+    sections: sections.map((part) => ({
+      ...part,
+      title: mark(part.title),
+      blocks: part.blocks.map(markBlock),
+    })),
   };
 }
 

@@ -48,9 +48,9 @@ function inlineMarkdown(text: Inline): string {
 
 function piecesOf(part: string | Span): readonly Piece[] {
   const parts = typeof part === 'string' ? withCodeSpans(part) : [part];
-  return parts.map((one) => ({
-    style: styleOf(one),
-    text: oneLine(visible(typeof one === 'string' ? one : one.text)),
+  return parts.map((part) => ({
+    style: styleOf(part),
+    text: oneLine(visible(typeof part === 'string' ? part : part.text)),
   }));
 }
 

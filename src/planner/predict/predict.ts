@@ -4,10 +4,13 @@ import { membersOf, type ServerSet } from '../../model/bit-set.js';
 import type { Address } from '../../model/ensemble.js';
 import { invariant, at } from '../../model/invariant.js';
 import {
+  canJoin,
   elect,
+  findsLeader,
   join,
   keepsLeading,
   noService,
+  seesQuorum,
   type Service,
   type Voters,
 } from '../../proof/zookeeper/election/election.js';
@@ -19,7 +22,6 @@ import {
   type Prediction,
   type StepPrediction,
 } from './reconfigure.js';
-import { inferService } from './service.js';
 import { addressesOfSet, topologyOf, type Topology } from '../../proof/zookeeper/topology.js';
 import type { StageState } from '../stage-state.js';
 import { type StepKind, isByRestart, type RestartStepKind, type ServerState } from '../../model/stage.js';
@@ -133,12 +135,12 @@ export function momentOf(topology: Topology, stageState: StageState): Moment {
     installed: having((state) => state?.installed === true) | (topology.all & ~topology.fresh),
     leader: stageState.leader === null ? -1 : topology.addresses.indexOf(stageState.leader),
   };
-  const seen = stageState.serving;
-  if (seen === undefined) return inferMoment(topology, visible);
+  const { serving } = stageState;
+  if (serving === undefined) return inferMoment(topology, visible);
   return observedMoment(
     topology,
     visible,
-    having((state) => state !== undefined && seen.includes(state.address)),
+    having((state) => state !== undefined && serving.includes(state.address)),
   );
 }
 
@@ -294,4 +296,35 @@ export function stageStateOf(topology: Topology, moment: Moment): Pick<StageStat
     };
   });
   return { servers, leader: describe(topology, moment).leader };
+}
+
+/**
+ * The service under this leader. None when `leader` is -1 or cannot have a quorum. A former member can follow since an
+ * election. A new member must have joined. Each server that could follow counts as following: our steps leave no server
+ * running that cannot, and followers stay when another one stops. `asBefore` contains servers that are down now but are
+ * treated as running.
+ */
+function inferService(topology: Topology, voters: Voters, asBefore: Voters, leader: number): Service {
+  const running = voters.holders.from | voters.holders.to;
+  if (leader < 0 || (running & (1 << leader)) === 0) return noService;
+  let group = asBefore.holders.from | asBefore.holders.to;
+  for (let before = 0; before !== group;) {
+    before = group;
+    for (const server of membersOf(group)) {
+      if (server !== leader && !mayFollow(topology, asBefore, server, leader, group)) group &= ~(1 << server);
+    }
+  }
+  const service = { leader, serving: group & running };
+  return keepsLeading(topology, voters, service) ? service : noService;
+}
+
+function mayFollow(
+  topology: Topology,
+  voters: Voters,
+  server: number,
+  leader: number,
+  group: ServerSet,
+): boolean {
+  if ((topology.newMembers & (1 << server)) !== 0) return canJoin(topology, voters, server, leader, group);
+  return findsLeader(topology, voters, server, leader) && seesQuorum(topology, voters, server, group);
 }

@@ -53,8 +53,8 @@ function differingIn({ reseeded }: Topology, { running, installed }: Moment): Se
 
 /** The first step of a detour. Null: it breaks a rule, or its server would not serve afterwards. */
 export function allowedDetour(topology: Topology, moment: Moment, step: ServerStep): AllowedStep | null {
-  const isReplaced = membersOf(topology.newMembers & moment.installed).some((one) =>
-    has(at(topology.predecessors, one), step.server),
+  const isReplaced = membersOf(topology.newMembers & moment.installed).some((newMember) =>
+    has(at(topology.predecessors, newMember), step.server),
   );
   if (isReplaced || differingIn(topology, moment) !== 0) return null;
   if (!canBegin(topology, moment, step, 'strict')) return null;

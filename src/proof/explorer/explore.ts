@@ -1,6 +1,18 @@
-// Visits every state that a protocol can reach, nearest first.
+// The model checker: it visits every state that a protocol can reach, and finds a shortest sequence of events
+// that breaks a rule. It knows nothing about ZooKeeper. docs/reference/proof-model.md has the models.
+//
+// A script is the list of the remaining steps of a stage, and a point is a position in it. Before each step,
+// a gate waits until exactly the expected servers serve. A segment is the part of the script between two
+// gates.
+//
+// Many states are possible inside a segment, but a gate passes in only a few of them. So the explorer works
+// on two levels:
+// 1. `exploreSegment` searches one segment breadth first, from one state. It collects the states in which the
+//    next gate has passed.
+// 2. `search` takes each of those states as a start of the next segment. Starts that differ only in
+//    interchangeable servers (`symmetry.ts`) share one exploration.
 
-import { decodeFaults, decodePoint } from './progress.js';
+import { decodeFaults, decodePoint, faultBits } from './progress.js';
 import { at } from '../../model/invariant.js';
 import { stateStore, stateWords, type StateStore } from './state-store.js';
 import {
@@ -14,21 +26,31 @@ import {
   type Symmetry,
 } from './symmetry.js';
 
-/** The states and events of a protocol, under one script and a number of faults. */
+/** What the explorer needs from a model: the states and events of one script, with a limit on the faults. */
 export interface TransitionSystem<Rule extends string = string> {
   /**
-   * Forgets the previous exploration. In the next one, successors that differ only in the servers of a class are one. `isSimple`: the
-   * system can emit another state for a successor, or none, if that breaks a rule after as many faults whenever the successor does.
+   * Makes the model forget the previous exploration, and sets the rules for the next one.
+   *
+   * `symmetry` names the interchangeable servers. Of several successors that differ only in such servers, the
+   * model needs to emit only one.
+   *
+   * `takesShortcuts` lets the model replace a successor by another state, or leave it out. The proof is sound
+   * only under this condition: if a rule can break after the real successor, then a rule can also break, with
+   * no more faults, after a state that the model does emit. For example, zk2 crashes and can restart at any
+   * moment. The model can then leave out the crash, because it also emits the state in which zk2 has only
+   * lost its leader.
    */
-  readonly reset: (symmetry: Symmetry, isSimple: boolean) => void;
-  /** The first state, of `stateWords` words. */
+  readonly reset: (symmetry: Symmetry, takesShortcuts: boolean) => void;
+  /** The first state, as `stateWords` integers. */
   readonly initial: Int32Array;
+  /** Where a state keeps the bits of each server, so that the explorer can exchange two servers. */
   readonly layout: readonly ServerBits[];
-  /** By point. */
+  /** The segment of each point of the script. */
   readonly segments: readonly Segment[];
   /**
-   * Calls `emit` for each successor of `state`, with the successor in `next`. It can leave out successors that it emitted
-   * for an earlier state of the same exploration. Returns the rule that the state or one of its events breaks, or null.
+   * For each successor of `state`, writes the successor into `next` and calls `emit`. The model can leave out
+   * a successor that it has emitted before in the same exploration. Returns the rule that `state` or one of
+   * its events breaks, or null.
    */
   readonly expand: (state: Int32Array, next: Int32Array, emit: () => void) => Rule | null;
 }
@@ -36,35 +58,39 @@ export interface TransitionSystem<Rule extends string = string> {
 /** A broken rule, and a shortest path to it. */
 export interface Violation<Rule extends string = string> {
   readonly broken: Rule;
-  /** The states from the first one on. The last one breaks the rule, or allows the event that does. */
+  /** The states from the first one on. The last state breaks the rule, or allows an event that breaks it. */
   readonly path: readonly Int32Array[];
 }
 
 export interface Exploration<Rule extends string = string> {
-  /** `safe`: all states were visited, and none breaks a rule. `cut-short`: there are more states than allowed. */
+  /**
+   * - `safe`: the explorer has visited all states, and none breaks a rule.
+   * - `unsafe`: `violation` shows how a rule breaks.
+   * - `cut-short`: there are more states than the limit allows, so nothing is proved.
+   */
   readonly verdict: 'safe' | 'unsafe' | 'cut-short';
   readonly violation: Violation<Rule> | null;
-  /** Visited states. */
+  /** The number of visited states. */
   readonly states: number;
-  /** Transitions, also those to known states. */
+  /** The number of emitted successors, including those that were known already. */
   readonly transitions: number;
-  /** Memory at the end, in bytes. */
+  /** The memory for the states of the largest segment. */
   readonly bytes: number;
 }
 
-/** The default limit of an exploration: about 1.3 GB. */
+/** The default limit of an exploration. This many states need about 1.3 GB. */
 export const defaultMaxStates = 40_000_000;
 
-/** A state right after a gate, or the first one. */
+/** A state in which a segment starts: the first state of the script, or a state right after a gate. */
 interface Start {
   readonly state: Int32Array;
+  /** The start of the previous segment on the path to this state. Null for the first state. */
   readonly before: Start | null;
 }
 
 /**
- * A gate passes only in few states. So each segment between two gates is explored on its own, for each state in which it can start,
- * and once for all starts that differ only in interchangeable servers. Starts are visited by the length of their path, so the first
- * violation has a shortest path.
+ * Explores all states of a model. The first search takes shortcuts, because it only has to decide whether a
+ * rule can break. If one can, a second search without shortcuts finds a path that consists of real events.
  */
 export function explore<Rule extends string>(
   system: TransitionSystem<Rule>,
@@ -74,15 +100,18 @@ export function explore<Rule extends string>(
   return found.verdict === 'unsafe' ? search(system, false, maxStates) : found;
 }
 
+/** Visits the starts in the order of the number of events before them, so a violation has a shortest path. */
 function search<Rule extends string>(
   system: TransitionSystem<Rule>,
-  isSimple: boolean,
+  takesShortcuts: boolean,
   maxStates: number,
 ): Exploration<Rule> {
   const { layout, segments } = system;
+  /** The result of each exploration of a segment, by the canonical form of its start. */
   const explored = new Map<string, Explored<Rule>>();
-  /** By start, the fewest faults before it. */
+  /** For each start, the fewest faults with which the search has reached it. */
   const fewest = new Map<string, number>();
+  /** `open[n]` has the starts that n events lead to. */
   const open: Start[][] = [[{ state: system.initial, before: null }]];
   const figures = { states: 0, transitions: 0, bytes: 0 };
   let nearest: { readonly start: Start; readonly length: number; readonly broken: Rule } | null = null;
@@ -90,16 +119,19 @@ function search<Rule extends string>(
     for (const start of open[length] ?? []) {
       const { state } = start;
       const faults = decodeFaults(state[0] ?? 0);
-      const key = [(state[0] ?? 0) & ~(7 << 9), ...state.subarray(1)].join();
+      const key = [(state[0] ?? 0) & ~faultBits, ...state.subarray(1)].join();
+      // The same state with more faults behind it has fewer faults left, so it leads to nothing new.
       if ((fewest.get(key) ?? Infinity) <= faults) continue;
       fewest.set(key, faults);
       const { symmetry } = at(segments, decodePoint(state[0] ?? 0));
       const form = state.slice();
       canonicalise(form, layout, symmetry);
+      // The start can tell interchangeable servers apart. If zk1 leads, only zk2 and zk3 stay
+      // interchangeable.
       const same = refined(form, layout, symmetry);
       let found = explored.get(form.join());
       if (found === undefined) {
-        found = exploreSegment(system, form, same, isSimple, maxStates - figures.states);
+        found = exploreSegment(system, form, same, takesShortcuts, maxStates - figures.states);
         explored.set(form.join(), found);
         figures.states += found.store.size();
         figures.transitions += found.transitions;
@@ -109,6 +141,8 @@ function search<Rule extends string>(
       const { broken, depth, ends, depths } = found;
       if (broken !== null && length + depth < (nearest?.length ?? Infinity))
         nearest = { start, length: length + depth, broken };
+      // The next segment can treat these servers differently, for example stop zk2 and not zk3. So each end
+      // is expanded again into all states that it stands for, with the real names of the servers.
       const names = placesIn(state, layout, symmetry);
       const end = new Int32Array(stateWords);
       for (let index = 0; index < ends.size(); index += 1) {
@@ -124,7 +158,11 @@ function search<Rule extends string>(
   return { verdict: 'unsafe', violation: { broken, path: pathTo(system, start) }, ...figures };
 }
 
-/** The real servers of a violation: repeats the segments before it without merged states, each until the next one starts. */
+/**
+ * The path to a violation in the segment that starts at `last`. The search has merged interchangeable
+ * servers, so its own states do not say which server did what. This function explores each segment on the
+ * path again without merging, until it reaches the start of the following segment.
+ */
 function pathTo(system: TransitionSystem, last: Start): readonly Int32Array[] {
   const path: Int32Array[] = [];
   let goal: Int32Array | undefined;
@@ -140,27 +178,28 @@ function pathTo(system: TransitionSystem, last: Start): readonly Int32Array[] {
   return path.reverse();
 }
 
+/** The result of the exploration of one segment from one start. */
 interface Explored<Rule extends string> {
   readonly store: StateStore;
-  /** The state that was expanded last. */
+  /** The index in `store` of the state that was expanded last. If a rule broke, it broke there. */
   readonly last: number;
   readonly transitions: number;
   readonly isCutShort: boolean;
   readonly broken: Rule | null;
-  /** The number of events before the last state. */
+  /** The number of events from the start to the state `last`. */
   readonly depth: number;
-  /** The states in which other segments start. Their parents are in `store`. */
+  /** The states in which another segment starts. Their parents are indexes in `store`. */
   readonly ends: StateStore;
-  /** The number of events before each end. */
+  /** For each state in `ends`, the number of events from the start. */
   readonly depths: readonly number[];
 }
 
-/** Breadth first, until a rule breaks or `goal` is an end. */
+/** Searches one segment breadth first. Stops early if a rule breaks, or if it finds `goal` among the ends. */
 function exploreSegment<Rule extends string>(
   system: TransitionSystem<Rule>,
   start: Int32Array,
   symmetry: Symmetry,
-  isSimple: boolean,
+  takesShortcuts: boolean,
   maxStates: number,
   goal?: Int32Array,
 ): Explored<Rule> {
@@ -183,7 +222,7 @@ function exploreSegment<Rule extends string>(
   const ended = (isCutShort: boolean, broken: Rule | null): Explored<Rule> => {
     return { store, last: current, transitions, isCutShort, broken, depth, ends, depths };
   };
-  system.reset(symmetry, isSimple);
+  system.reset(symmetry, takesShortcuts);
   store.add(start, -1);
   for (; current < store.size(); current += 1) {
     if (store.size() > maxStates) return ended(true, null);

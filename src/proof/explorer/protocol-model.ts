@@ -1,11 +1,11 @@
-// What the protocol models share: encoded states, named events, and the way from a state to its successors.
+// What all protocol models share: how they encode states, name events and emit successors.
 
 import type { ServerSet } from '../../model/bit-set.js';
 import type { TransitionSystem } from './explore.js';
 import { stateWords } from './state-store.js';
 import type { Segment, ServerBits, Symmetry } from './symmetry.js';
 
-/** A model works with states as objects. The explorer stores them as words. */
+/** A model works with states as objects. The explorer stores each state as `stateWords` 32-bit integers. */
 export interface StateEncoding<State> {
   readonly create: () => State;
   readonly encode: (state: State, words: Int32Array) => void;
@@ -15,7 +15,7 @@ export interface StateEncoding<State> {
 
 /** The faults that a model explores. */
 export interface FaultBounds {
-  /** How many faults can happen, 0…7. */
+  /** How many faults can happen, from 0 to 7. */
   readonly faults: number;
 }
 
@@ -32,17 +32,20 @@ export function decoded<State>({ create, decode }: StateEncoding<State>, words: 
   return state;
 }
 
+/**
+ * One event. A model overwrites a single object for all its events, so a caller that keeps one must copy it.
+ */
 export interface ModelEvent<Kind extends string = string> {
   kind: Kind;
-  /** The server that the event happens to, the new leader of an election, or -1. */
+  /** The server that the event happens to, or the winner of an election. -1 if the event has no server. */
   server: number;
-  /** `cut`: the servers that lose their leader. `elect`: the group of the new leader. */
+  /** For `cut`, the servers that lose their leader. For `elect`, the new leader and its followers. */
   servers: ServerSet;
-  /** `elect`: the servers that took part. None of them had better data than the new leader. */
+  /** For `elect`, the servers that voted. None of them had better data than the new leader. */
   voters: ServerSet;
 }
 
-/** An event to fill in. */
+/** The object that `setEvent` overwrites. */
 export function emptyEvent<Kind extends string>(kind: Kind): ModelEvent<Kind> {
   return { kind, server: -1, servers: 0, voters: 0 };
 }
@@ -60,27 +63,37 @@ export function setEvent<Kind extends string>(
   event.voters = voters;
 }
 
-/** A state whose successors are computed. */
+/**
+ * What a model uses to emit the successors of `state`. For each event it calls `begin`, changes `after`, and
+ * calls `emit`.
+ */
 export interface Expansion<State, Kind extends string> {
   readonly state: State;
-  /** The successor that `emit` emits. */
+  /** The successor that the model is building. */
   readonly after: State;
   readonly event: ModelEvent<Kind>;
   /** Sets the event, and makes `after` a copy of `state`. */
   readonly begin: (kind: Kind, server: number, servers?: ServerSet, voters?: ServerSet) => void;
   readonly emit: () => void;
-  /** Servers that the present exploration does not tell apart. */
+  /** The servers that are interchangeable in the present exploration. */
   readonly symmetry: () => Symmetry;
 }
 
 export interface ProtocolModel<Kind extends string, Rule extends string> extends TransitionSystem<Rule> {
-  /** The event that leads to the state that `expand` emits, or that breaks the rule that it returns. */
+  /**
+   * While `expand` calls `emit`, this is the event that leads to the emitted state. After `expand` has
+   * returned a rule that an event breaks, it is that event.
+   */
   readonly event: ModelEvent<Kind>;
 }
 
 /**
- * A model that decodes the state again for each event. `finish` completes a successor. `expander` returns the function
- * that emits the successors of a state. The model of an ensemble has its own functions, because it must be fast.
+ * Builds a model from its rules. The model decodes the state again for each event, which is simple but slow.
+ * The model of an ensemble by restarts must be fast, so it does not use this function.
+ *
+ * - `finish` applies the rules that hold after every event to a successor.
+ * - `simplify` is the shortcut of the model. It must meet the condition in `TransitionSystem.reset`.
+ * - `expander` returns the function that emits all successors of a state, and returns a broken rule.
  */
 export function protocolModel<State, Kind extends string, Rule extends string>(
   encoding: StateEncoding<State>,
@@ -94,7 +107,7 @@ export function protocolModel<State, Kind extends string, Rule extends string>(
   const initial = encoded(encoding, start);
   const [state, after] = [encoding.create(), encoding.create()];
   let [source, words, emitWords] = [initial, initial, (): void => undefined];
-  let [symmetry, isSimple]: [Symmetry, boolean] = [[], false];
+  let [symmetry, takesShortcuts]: [Symmetry, boolean] = [[], false];
   const expandState = expander({
     symmetry: () => symmetry,
     state,
@@ -106,7 +119,7 @@ export function protocolModel<State, Kind extends string, Rule extends string>(
     },
     emit: () => {
       finish(after);
-      if (isSimple) simplify(after);
+      if (takesShortcuts) simplify(after);
       encoding.encode(after, words);
       emitWords();
     },
@@ -114,7 +127,7 @@ export function protocolModel<State, Kind extends string, Rule extends string>(
   return {
     event,
     reset: (...search) => {
-      [symmetry, isSimple] = search;
+      [symmetry, takesShortcuts] = search;
     },
     initial,
     layout: encoding.layout,

@@ -1,35 +1,37 @@
-// The visited states, in the order of their discovery.
+// The set of visited states. It keeps the order of discovery, so it is also the queue of a breadth-first
+// search.
 
 import { faultBits } from './progress.js';
 
 /** How many 32-bit words encode one state, whatever the model. */
 export const stateWords = 4;
 
-/** Each state is stored once, with a number from 0. */
+/** States have indexes from 0, in the order in which they were added. */
 export interface StateStore {
   size(): number;
   /** Copies state `index` into `into`. */
   read(index: number, into: Int32Array): void;
   /**
-   * Adds a state, reached from `parent`, unless it is known with as few faults. A state with more faults has no successors that the
-   * other one does not have.
+   * Adds a state that the search has reached from the state with the index `parent`. Does nothing if the
+   * store has the same state with as many faults or fewer: that state has at least as many faults left, so it
+   * allows every event that the new state allows.
    */
   add(state: Int32Array, parent: number): void;
-  /** The state from which this one was first reached; -1 for the first state. */
+  /** The index of the state from which the search reached this one. -1 for the first state. */
   parentOf(index: number): number;
   /** Memory, in bytes. */
   bytes(): number;
 }
 
-/** Capacity at the start; a power of two. */
+/** The number of states that a new store has room for. It must be a power of two. */
 const smallest = 1 << 7;
 
-/** A slot has the state and its number from 1. 0 marks a free slot. */
+/** A slot of the hash table has the words of a state, and then its index plus 1. A free slot has 0 there. */
 const slotWords = stateWords + 1;
 
 /**
- * A hash table with open addressing in flat arrays, because an object for each state needs too much memory. A slot has the
- * state itself, so a look-up reads one cache line.
+ * A hash table with open addressing in flat arrays, because an object for each state needs too much memory. A
+ * slot contains the state itself and not a reference to it, so a look-up reads one cache line.
  */
 export function stateStore(): StateStore {
   let words = new Int32Array(smallest * stateWords);
@@ -47,7 +49,7 @@ export function stateStore(): StateStore {
       const at = index * stateWords;
       const [a, b, c, d] = [words[at] ?? 0, words[at + 1] ?? 0, words[at + 2] ?? 0, words[at + 3] ?? 0];
       let slot = hash(a & ~faultBits, b, c, d) & mask;
-      // Of a state with different faults, the last one has the fewest.
+      // A state is added again only with fewer faults, so its later copy replaces the earlier one.
       while (table[slot * slotWords + stateWords] !== 0 && !isSame(table, slot * slotWords, a, b, c, d))
         slot = (slot + 1) & mask;
       fill(table, slot * slotWords, a, b, c, d);
@@ -95,7 +97,7 @@ function fill(array: Int32Array, at: number, a: number, b: number, c: number, d:
   array[at + 3] = d;
 }
 
-/** Whether this slot has the state, with any number of faults. */
+/** Whether the slot at `at` contains this state. The number of faults does not count. */
 function isSame(table: Int32Array, at: number, a: number, b: number, c: number, d: number): boolean {
   return (
     (((table[at] ?? 0) ^ a) & ~faultBits) === 0 &&
@@ -111,7 +113,9 @@ function doubled(array: Int32Array<ArrayBuffer>): Int32Array<ArrayBuffer> {
   return wide;
 }
 
-/** The finaliser of MurmurHash3 over a multiplicative sum. */
+/**
+ * Multiplies each word by a large odd constant, and mixes the result as the finaliser of MurmurHash3 does.
+ */
 function hash(a: number, b: number, c: number, d: number): number {
   let mixed =
     Math.imul(a, 0x9e3779b1) ^ Math.imul(b, 0x85ebca77) ^ Math.imul(c, 0xc2b2ae3d) ^ Math.imul(d, 0x27d4eb2f);

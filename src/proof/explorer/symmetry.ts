@@ -1,18 +1,33 @@
-// Interchangeable servers. Within a segment of a script, states that differ only in them are one state for the explorer.
+// Merges states that differ only in interchangeable servers.
+//
+// Example: a segment restarts zk1, and treats zk2 and zk3 alike. Then "zk2 has crashed, zk3 leads" and "zk3
+// has crashed, zk2 leads" have the same future, apart from the names. The explorer visits only one of the two
+// states, their canonical form.
+//
+// The signature of a server is all that a state says about it, as one number. In the canonical form, the
+// signatures of interchangeable servers descend.
 
 import { decodeServer } from './progress.js';
 import { has, type ServerSet } from '../../model/bit-set.js';
 import { at } from '../../model/invariant.js';
 
-/** Classes of two or more interchangeable servers, ascending. */
+/**
+ * The classes of interchangeable servers. Each class has two or more servers, as ascending indexes. For
+ * example, `[[1, 2]]` means that the second and the third server can be exchanged.
+ */
 export type Symmetry = readonly (readonly number[])[];
 
-/** The part of a script from one gate to the next. The explorer compares segments by identity. */
+/**
+ * The part of a script from one gate to the next. All its points share one object, and the explorer relies on
+ * that.
+ */
 export interface Segment {
   readonly symmetry: Symmetry;
 }
 
-/** Where the words of a state have `width` bits for each server: from bit `shift` on. */
+/**
+ * One field of a state that has `width` bits for each server. It starts at bit `shift` of the word `word`.
+ */
 export interface ServerBits {
   readonly word: number;
   readonly shift: number;
@@ -20,8 +35,9 @@ export interface ServerBits {
 }
 
 /**
- * The segment of each point. Two servers are interchangeable in a segment if `alikeAt` says so at all its points. Later steps do not
- * matter: the explorer tells the servers apart again after each gate.
+ * The segment of each point. Two servers are interchangeable in a segment if `alikeAt` accepts them at all
+ * its points. It does not matter that a later step treats them differently, because the explorer tells the
+ * servers apart again after each gate.
  */
 export function segmentsOf<Point extends { readonly phase: string; readonly step: number }>(
   points: readonly Point[],
@@ -36,7 +52,7 @@ export function segmentsOf<Point extends { readonly phase: string; readonly step
   return numbers.map((number) => at(segments, number));
 }
 
-/** The classes of the servers 0…, if `isAlike` compares two of them. */
+/** Groups the servers from 0 to `servers` - 1 into classes. Leaves out servers that are like no other one. */
 export function classesOf(servers: number, isAlike: (a: number, b: number) => boolean): Symmetry {
   const classes: number[][] = [];
   for (let server = 0; server < servers; server += 1) {
@@ -47,18 +63,26 @@ export function classesOf(servers: number, isAlike: (a: number, b: number) => bo
   return classes.filter((members) => members.length > 1);
 }
 
-/** All bits that a state has for one server. */
-function traitOf(words: Int32Array, layout: readonly ServerBits[], server: number): number {
-  let trait = decodeServer(words[0] ?? 0) === server ? 1 : 0;
+/**
+ * All bits that a state has for one server. The highest bit says whether `decodeServer` names that server.
+ */
+function signatureOf(words: Int32Array, layout: readonly ServerBits[], server: number): number {
+  let signature = decodeServer(words[0] ?? 0) === server ? 1 : 0;
   for (let index = 0; index < layout.length; index += 1) {
     const { word, shift, width } = at(layout, index);
-    trait = (trait << width) | (((words[word] ?? 0) >>> (shift + width * server)) & ((1 << width) - 1));
+    signature =
+      (signature << width) | (((words[word] ?? 0) >>> (shift + width * server)) & ((1 << width) - 1));
   }
-  return trait;
+  return signature;
 }
 
-function setTrait(words: Int32Array, layout: readonly ServerBits[], server: number, trait: number): void {
-  let rest = trait;
+function setSignature(
+  words: Int32Array,
+  layout: readonly ServerBits[],
+  server: number,
+  signature: number,
+): void {
+  let rest = signature;
   for (let index = layout.length - 1; index >= 0; index -= 1) {
     const { word, shift, width } = at(layout, index);
     const place = shift + width * server;
@@ -69,28 +93,29 @@ function setTrait(words: Int32Array, layout: readonly ServerBits[], server: numb
   if (rest !== 0) words[0] = ((words[0] ?? 0) & ~(15 << 12)) | (server << 12);
 }
 
-const traits = new Int32Array(32);
+/** Working memory of `canonicalise`, which runs for every successor and so must not allocate. */
+const signatures = new Int32Array(32);
 
-/** Replaces a state by the representative of its interchangeable states: in each class, the traits descend. */
+/** Overwrites a state with its canonical form, by an insertion sort of the signatures in each class. */
 export function canonicalise(words: Int32Array, layout: readonly ServerBits[], symmetry: Symmetry): void {
   for (const members of symmetry) {
     let isSorted = true;
     for (let place = 0; place < members.length; place += 1) {
-      const trait = traitOf(words, layout, members[place] ?? 0);
+      const signature = signatureOf(words, layout, members[place] ?? 0);
       let slot = place;
-      for (; slot > 0 && (traits[slot - 1] ?? 0) < trait; slot -= 1) {
-        traits[slot] = traits[slot - 1] ?? 0;
+      for (; slot > 0 && (signatures[slot - 1] ?? 0) < signature; slot -= 1) {
+        signatures[slot] = signatures[slot - 1] ?? 0;
         isSorted = false;
       }
-      traits[slot] = trait;
+      signatures[slot] = signature;
     }
     if (isSorted) continue;
     for (let place = 0; place < members.length; place += 1)
-      setTrait(words, layout, members[place] ?? 0, traits[place] ?? 0);
+      setSignature(words, layout, members[place] ?? 0, signatures[place] ?? 0);
   }
 }
 
-/** For each server of the representative, the server of `words` that has its place. */
+/** Maps each server of the canonical form of `words` to the real server that it stands for. */
 export function placesIn(
   words: Int32Array,
   layout: readonly ServerBits[],
@@ -98,15 +123,18 @@ export function placesIn(
 ): ReadonlyMap<number, number> {
   return new Map(
     symmetry.flatMap((members) => {
-      const sorted = [...members].sort((a, b) => traitOf(words, layout, b) - traitOf(words, layout, a));
+      const sorted = [...members].sort(
+        (a, b) => signatureOf(words, layout, b) - signatureOf(words, layout, a),
+      );
       return members.map((server, place) => [server, sorted[place] ?? server] as const);
     }),
   );
 }
 
 /**
- * Whether a set has the first ones of each class of `servers`. If a state does not tell these apart, all other sets lead to
- * interchangeable states.
+ * Whether `set` takes the first servers of each class, among those in `servers`. If a state does not tell
+ * these servers apart, a model needs to try only such sets. For example, if zk2, zk3 and zk4 are
+ * interchangeable followers, the loss of zk2 and zk3 stands for the loss of any two.
  */
 export function hasFirstOf(set: ServerSet, servers: ServerSet, symmetry: Symmetry): boolean {
   for (const members of symmetry) {
@@ -120,28 +148,30 @@ export function hasFirstOf(set: ServerSet, servers: ServerSet, symmetry: Symmetr
   return true;
 }
 
-/** The classes of servers that a state does not tell apart. */
+/** Splits each class into the servers that have the same signature in this state. */
 export function refined(words: Int32Array, layout: readonly ServerBits[], symmetry: Symmetry): Symmetry {
   return symmetry.flatMap((members) => {
-    const found = members.map((server) => traitOf(words, layout, server));
+    const found = members.map((server) => signatureOf(words, layout, server));
     return [...new Set(found)]
-      .map((trait) => members.filter((_, place) => found[place] === trait))
+      .map((signature) => members.filter((_, place) => found[place] === signature))
       .filter((same) => same.length > 1);
   });
 }
 
-/** The state with other names for its servers. */
+/**
+ * A copy of the state in which each key of `names` has handed its signature to the server that it maps to.
+ */
 export function renamed(
   words: Int32Array,
   layout: readonly ServerBits[],
   names: ReadonlyMap<number, number>,
 ): Int32Array {
   const after = words.slice();
-  for (const [server, name] of names) setTrait(after, layout, name, traitOf(words, layout, server));
+  for (const [server, name] of names) setSignature(after, layout, name, signatureOf(words, layout, server));
   return after;
 }
 
-/** All states that differ from this one only in interchangeable servers. */
+/** All states that differ from this one only in interchangeable servers, including the state itself. */
 export function imagesOf(
   words: Int32Array,
   layout: readonly ServerBits[],
@@ -149,11 +179,11 @@ export function imagesOf(
 ): readonly Int32Array[] {
   return symmetry.reduce<readonly Int32Array[]>(
     (images, members) => {
-      const orders = arrangements(members.map((server) => traitOf(words, layout, server)));
+      const orders = arrangements(members.map((server) => signatureOf(words, layout, server)));
       return images.flatMap((image) =>
         orders.map((order) => {
           const next = image.slice();
-          members.forEach((server, place) => setTrait(next, layout, server, order[place] ?? 0));
+          members.forEach((server, place) => setSignature(next, layout, server, order[place] ?? 0));
           return next;
         }),
       );

@@ -1,4 +1,5 @@
-// The events of a counterexample.
+// Finds the events of a counterexample. The explorer stores only states, so this file asks the model which
+// event leads from each state to the next.
 
 import { at, invariant } from '../../model/invariant.js';
 import type { Violation } from './explore.js';
@@ -13,7 +14,9 @@ export interface TraceStep<State, Kind extends string = string> {
 
 export interface Trace<State, Kind extends string> {
   readonly steps: readonly TraceStep<State, Kind>[];
-  /** The last state. Its event breaks the rule, unless the state itself does. */
+  /**
+   * The last state. If an event breaks the rule, `end.event` is that event. Otherwise the state breaks it.
+   */
   readonly end: TraceStep<State, Kind>;
 }
 

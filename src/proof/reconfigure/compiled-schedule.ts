@@ -96,7 +96,7 @@ export function compileReconfiguration(script: Script): CompiledReconfiguration 
     const version = lists.length - 1;
     const { members } = at(lists, version);
     const outside = setOfHosts(
-      addresses.filter((one) => idOf(members, one) === undefined && idOf(to, one) === undefined),
+      addresses.filter((address) => idOf(members, address) === undefined && idOf(to, address) === undefined),
     );
     const target = host === undefined ? 0 : setOfHosts([host]);
     const sets = { due, revivable, fenced, installed, serving: serving & ~outside };
@@ -142,8 +142,8 @@ export function compileReconfiguration(script: Script): CompiledReconfiguration 
     lists,
     points,
     sharedIds: script.allowSharedIds === true ? [] : sharedIdPairs(script, addresses, start.up),
-    fresh: setOfHosts(emptied(script).filter((one) => addresses.includes(one))),
-    refused: setOfHosts(addresses.filter((one) => isRefused(script, one))),
+    fresh: setOfHosts(emptied(script).filter((address) => addresses.includes(address))),
+    refused: setOfHosts(addresses.filter((address) => isRefused(script, address))),
     start,
   };
 }
@@ -171,7 +171,7 @@ function removedBefore({ from, configuration = from, servers }: Script): readonl
   return servers
     .filter(({ running, fenced }) => !running && !fenced)
     .map(({ address }) => address)
-    .filter((one) => idOf(from, one) !== undefined && idOf(configuration, one) === undefined);
+    .filter((address) => idOf(from, address) !== undefined && idOf(configuration, address) === undefined);
 }
 
 function startOf(
@@ -194,7 +194,8 @@ function startOf(
       idOf(from, address) === undefined,
   );
   const fresh = emptied(script);
-  const unsynced = having((one) => one.installed && fresh.includes(one.address)) & ~(state.group | serving);
+  const unsynced =
+    having((server) => server.installed && fresh.includes(server.address)) & ~(state.group | serving);
   state.blank = empty | unsynced;
   for (const { address, running } of servers) {
     const server = addresses.indexOf(address);
@@ -208,10 +209,10 @@ function startOf(
 }
 
 function sharedIdPairs(script: Script, addresses: readonly Address[], up: ServerSet): readonly ServerSet[] {
-  return addresses.flatMap((one, index) =>
+  return addresses.flatMap((address, index) =>
     addresses.flatMap((other, rank) => {
       const pair = (1 << index) | (1 << rank);
-      const isPair = rank > index && claimedId(script, one) === claimedId(script, other);
+      const isPair = rank > index && claimedId(script, address) === claimedId(script, other);
       return isPair && (up & pair) !== pair ? [pair] : [];
     }),
   );

@@ -98,7 +98,7 @@ function ending(
       ];
     }
     case 'shared-id': {
-      const pair = compiled.sharedIds.find((one) => (state.up & one) === one) ?? 0;
+      const pair = compiled.sharedIds.find((both) => (state.up & both) === both) ?? 0;
       return [`${nameServers(compiled, pair)} both run with one id. ${sharedIdConsequence}`];
     }
     case 'stuck': {

@@ -47,7 +47,9 @@ function canContinue(
   const { up, blank } = state;
   const point = at(points, state.point);
   const hearing = hearingAt(topology, point.to);
-  const hasList = new Set(script.servers.filter((one) => one.holds !== 'nothing').map((one) => one.address));
+  const hasList = new Set(
+    script.servers.filter((server) => server.holds !== 'nothing').map((server) => server.address),
+  );
   const canReplan = (leader: number, group: ServerSet): boolean =>
     replan(
       observableState(topology.addresses, point, { up, leader, group }, (address, server) =>

@@ -69,10 +69,10 @@ export function startSets(
   return {
     setOfHosts,
     having,
-    due: having((one) => one.running),
-    revivable: having((one) => !one.running && !one.fenced && one.holds !== 'nothing'),
-    fenced: having((one) => one.fenced),
-    installed: having((one) => one.installed),
+    due: having((server) => server.running),
+    revivable: having((server) => !server.running && !server.fenced && server.holds !== 'nothing'),
+    fenced: having((server) => server.fenced),
+    installed: having((server) => server.installed),
     serving: setOfHosts(script.serving),
   };
 }
@@ -85,7 +85,7 @@ export function compileSchedule(script: Script): CompiledSchedule {
   const start = startSets(script, addresses);
   const { setOfHosts, having } = start;
   let { due, revivable, fenced, installed, serving } = start;
-  let to = having((one) => one.holds === 'to' || (topology.unchanged && one.holds === 'from'));
+  let to = having((server) => server.holds === 'to' || (topology.unchanged && server.holds === 'from'));
   const points: Point[] = [];
   for (const [step, { kind, host, serving: after }] of script.steps.entries()) {
     invariant(isByRestart(kind), `${kind} ${host} is a step of a stage by restart`);
@@ -111,8 +111,8 @@ export function compileSchedule(script: Script): CompiledSchedule {
   // A member can acknowledge a write that the second server beside it lacks. So the copy of a second server
   // counts as an empty disk.
   const seeded = having((server) => seedOf(server) === 'started');
-  const empty = having((one) => !one.installed) & topology.newMembers & ~seeded;
-  const unsynced = having((one) => one.installed) & topology.fresh & ~group;
+  const empty = having((server) => !server.installed) & topology.newMembers & ~seeded;
+  const unsynced = having((server) => server.installed) & topology.fresh & ~group;
   return {
     topology,
     script,
@@ -131,6 +131,9 @@ export function compileSchedule(script: Script): CompiledSchedule {
 /** The servers that claim the same id as `server`, if the servers in `to` have the new list. */
 export function sharingId(topology: Topology, server: number, to: ServerSet): ServerSet {
   if (topology.allowSharedIds) return 0;
-  const idOf = (one: number): number => at(has(to, one) ? topology.ids.to : topology.ids.from, one);
-  return filterSet(topology.all, (one) => one !== server && idOf(one) !== 0 && idOf(one) === idOf(server));
+  const idOf = (index: number): number => at(has(to, index) ? topology.ids.to : topology.ids.from, index);
+  return filterSet(
+    topology.all,
+    (other) => other !== server && idOf(other) !== 0 && idOf(other) === idOf(server),
+  );
 }

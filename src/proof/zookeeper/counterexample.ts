@@ -88,7 +88,7 @@ function ending(
       return lossOf(compiled, broken, last);
     }
     case 'shared-id': {
-      const server = membersOf(up).find((one) => (sharingId(topology, one, to) & up) !== 0) ?? 0;
+      const server = membersOf(up).find((running) => (sharingId(topology, running, to) & up) !== 0) ?? 0;
       const both = (sharingId(topology, server, to) & up) | (1 << server);
       const id = at(has(to, server) ? topology.ids.to : topology.ids.from, server);
       return [`${nameServers(topology, both)} both run with id ${id}. ${sharedIdConsequence}`];
@@ -109,7 +109,7 @@ function lossOf(compiled: CompiledSchedule, broken: BrokenRule, last: EnsembleTr
   const { holders, view } = lostWriteOf(compiled, last);
   const { from, to } = topology.views;
   const leaderView = has(at(points, before.point).to, event.server) ? to : from;
-  const quorum = (one: View): string => `a quorum of ${listName(compiled, one)} (${one.size} members)`;
+  const quorum = (view: View): string => `a quorum of ${listName(compiled, view)} (${view.size} members)`;
   const leader = at(topology.addresses, event.server);
   const isSplit = broken === 'split-brain';
   return [

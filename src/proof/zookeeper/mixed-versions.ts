@@ -4,11 +4,14 @@ import type { ZooKeeperFamily } from '../../model/family.js';
 import { type StageEnsembles, topologyOf } from './topology.js';
 
 /**
- * The families whose proofs together cover every mixture of versions in a stage. Null: none do.
+ * The version families whose proofs together cover every mixture of old and new servers in an upgrade. Null
+ * if separate proofs do not cover the mixtures.
  *
- * Each rule that differs depends on the version of one server: the one that calls back, that adopts a vote, or that leads. The first
- * decides who hears whom. The others concern only servers that a list lacks. If both families give the same pairs, and each list has all
- * servers, then a server acts in every mixture as it does among servers of its own version.
+ * Three rules differ between the families, and each depends on the version of a single server: whether it
+ * calls back a server that has connected to it, whether it adopts a vote, and whose acknowledgements it
+ * counts as the leader. The first rule decides which servers hear each other. The other two matter only for
+ * servers that a server list lacks. So if the same servers hear each other in both families, and each list
+ * has all servers, then a server acts in every mixture as it does among servers of its own version.
  */
 export function coveringFamilies(stage: StageEnsembles): readonly ZooKeeperFamily[] | null {
   const { family, nextFamily = family } = stage;

@@ -24,7 +24,6 @@ import {
 import type { Script } from './script.js';
 import { copyState, ensembleEncoding, type EnsembleState } from './state.js';
 import { segmentsIn } from './symmetry.js';
-import { enforceQuorum, startStep } from './transitions.js';
 
 /**
  * The rules of an ensemble:
@@ -36,7 +35,10 @@ import { enforceQuorum, startStep } from './transitions.js';
 export type BrokenRule = 'split-brain' | 'lost-write' | 'shared-id' | 'stuck';
 
 export interface ModelOptions extends FaultBounds {
-  /** Explores states after a broken rule too, and emits an election for each set of voters. For conformance tests. */
+  /**
+   * For conformance tests: the model continues after a broken rule, and emits an election for each set of
+   * voters.
+   */
   readonly beyond?: true;
   /** Whether the script, or another order of its remaining steps, can be completed without another fault. */
   readonly canFinish: (state: EnsembleState) => boolean;
@@ -52,7 +54,7 @@ interface EnsembleExpansion extends Expansion<EnsembleState, EnsembleEventKind> 
   readonly compiled: CompiledSchedule;
   readonly options: ModelOptions;
   search: SearchTables;
-  /** By blank servers: the points, faults and running servers whose elections have been explored. */
+  /** For each set of blank servers, the keys of `wereExplored`: point, faults and running servers. */
   readonly explored: Map<ServerSet, Set<number>>;
   /** The rule that the emitted election breaks. */
   broken: BrokenRule | null;
@@ -77,7 +79,7 @@ export function ensembleModel(script: Script, options: ModelOptions): EnsembleMo
       copyState(after, state);
     },
     emit: () => {
-      if (expansion.search.isSimple) simplify(after, at(tables, after.point));
+      if (expansion.search.takesShortcuts) simplify(after, at(tables, after.point));
       ensembleEncoding.encode(after, words);
       emitWords();
     },
@@ -89,9 +91,9 @@ export function ensembleModel(script: Script, options: ModelOptions): EnsembleMo
   return {
     compiled,
     event,
-    reset: (symmetry, isSimple) => {
+    reset: (symmetry, takesShortcuts) => {
       expansion.explored.clear();
-      expansion.search = searchTables(symmetry, isSimple);
+      expansion.search = searchTables(symmetry, takesShortcuts);
     },
     initial,
     layout: ensembleEncoding.layout,
@@ -112,8 +114,14 @@ function firstState({ start, points }: CompiledSchedule): EnsembleState {
 }
 
 /**
- * A server that is due can restart at any moment, and is then like one that is silent. All servers that can join the leader have
- * every write at once: more servers with a write never make its loss less possible.
+ * The shortcuts of this model. Both meet the condition in `TransitionSystem.reset`.
+ *
+ * 1. A server that should run counts as running. After a crash it can restart at any moment, and until then
+ *    it acts like a running server that stays silent, which the model allows anyway.
+ * 2. Every server with data that could join the leader counts as a holder of the writes at once. That hides
+ *    no lost write, because a write is only known to be on some quorum of the holders. With the holders zk1
+ *    and zk2 of three members, both have each write. With zk3 as a third holder, a write can also be on zk1
+ *    and zk3 alone, so more elections can miss it.
  */
 function simplify(state: EnsembleState, { hearing, point }: PointTables): void {
   state.up |= point.due;
@@ -136,12 +144,15 @@ function expandState(expansion: EnsembleExpansion, table: PointTables): BrokenRu
   return options.canFinish(state) ? null : 'stuck';
 }
 
-/** All elections of the servers that look for a leader (M.2). */
+/**
+ * Emits every election among the running servers that have no leader (M.2 in
+ * docs/reference/joining-rules.md).
+ */
 function elections(expansion: EnsembleExpansion, table: PointTables): BrokenRule | null {
   const { options, state, event } = expansion;
   const looking = state.up & ~state.group;
   if (looking === 0) return null;
-  const isExplored = expansion.search.isSimple && wereExplored(expansion);
+  const isExplored = expansion.search.takesShortcuts && wereExplored(expansion);
   const { all, fewest } = outcomesFor(expansion.search, table, looking, state.blank);
   const isSafe =
     options.beyond === undefined && meetsEveryWrite(state, looking & ~state.blank, fewest, table);
@@ -162,7 +173,7 @@ function elections(expansion: EnsembleExpansion, table: PointTables): BrokenRule
   return null;
 }
 
-/** The elected server leads its group. */
+/** Emits the state after the election in `event`. The winner leads, and its group has synced with it. */
 function lead({ state, after, event, emit }: EnsembleExpansion, point: Point): void {
   const { server: leader, servers: group } = event;
   copyState(after, state);
@@ -175,19 +186,24 @@ function lead({ state, after, event, emit }: EnsembleExpansion, point: Point): v
 }
 
 /**
- * Whether another state had the same elections. Their results do not depend on the previous leader or on the holders of
- * writes. While a server leads, few elections are possible, so they are not compared.
+ * Whether the model has emitted the same elections for an earlier state. The result of an election does not
+ * depend on the previous leader or on the holders of writes, so many states share it. While a server leads,
+ * few elections are possible, and a look-up would save nothing.
  */
 function wereExplored({ state, explored }: EnsembleExpansion): boolean {
   if (state.leader >= 0) return false;
-  const seen = explored.get(state.blank) ?? new Set<number>();
-  explored.set(state.blank, seen);
+  const keys = explored.get(state.blank) ?? new Set<number>();
+  explored.set(state.blank, keys);
   const key = (state.point << 17) | (state.faults << 14) | state.up;
-  if (seen.has(key)) return true;
-  seen.add(key);
+  if (keys.has(key)) return true;
+  keys.add(key);
   return false;
 }
 
+/**
+ * Emits what the run does next: it passes the gate, starts the step, or starts the server that the step
+ * stopped.
+ */
 function scriptEvent({ state, after, event, begin, emit, compiled }: EnsembleExpansion, point: Point): void {
   if (point.phase === 'done') return;
   const server = point.target === 0 ? -1 : lowest(point.target);
@@ -211,7 +227,56 @@ function scriptEvent({ state, after, event, begin, emit, compiled }: EnsembleExp
   emit();
 }
 
-/** M.3 */
+/**
+ * Applies the step of a point to its server. `update` and `restart` only stop the server here, and a later
+ * event starts it again. The other steps have no point at which the server is down, so they skip it.
+ */
+function startStep(
+  after: EnsembleState,
+  { kind, target }: Point,
+  { seeded }: CompiledSchedule,
+): EnsembleEventKind {
+  switch (kind) {
+    case 'stop':
+      after.point += 2;
+      after.up &= ~target;
+      return 'stop';
+    case 'fence':
+      after.point += 2;
+      return 'fence';
+    case 'install':
+      after.point += 2;
+      after.up |= target;
+      after.blank |= target & ~seeded;
+      after.group &= ~target;
+      return (target & seeded) === 0 ? 'wipe-and-start' : 'start-seeded';
+    case 'start':
+      after.point += 2;
+      after.up |= target;
+      return 'come-up';
+    case 'update':
+    case 'restart':
+    case null:
+      after.point += 1;
+      after.up &= ~target;
+      return 'go-down';
+  }
+}
+
+/** Servers without a process leave the group. A leader without a quorum of its list stops leading (M.5). */
+function enforceQuorum(after: EnsembleState, { topology, points }: CompiledSchedule): void {
+  after.group &= after.up;
+  if (after.leader < 0) return;
+  const { to } = at(points, after.point);
+  const view = has(to, after.leader) ? topology.views.to : topology.views.from;
+  const members = (view.knows.from & ~to) | (view.knows.to & to) | (1 << after.leader);
+  const counted = topology.family === '3.5.4' ? members : topology.all;
+  if (has(after.group, after.leader) && count(after.group & counted) >= view.quorum) return;
+  after.group = 0;
+  after.leader = -1;
+}
+
+/** Emits a state for each running server that can join the present leader (M.3). */
 function joins({ state, after, begin, emit }: EnsembleExpansion, { hearing }: PointTables): void {
   if (state.leader < 0) return;
   for (let rest = state.up & ~state.group; rest !== 0; rest &= rest - 1) {
@@ -225,6 +290,7 @@ function joins({ state, after, begin, emit }: EnsembleExpansion, { hearing }: Po
   }
 }
 
+/** Emits a state for each crashed server that its service manager starts again. */
 function restarts({ state, after, begin, emit }: EnsembleExpansion, point: Point): void {
   for (let rest = point.due & ~state.up; rest !== 0; rest &= rest - 1) {
     begin('restart', lowest(rest));
@@ -235,8 +301,9 @@ function restarts({ state, after, begin, emit }: EnsembleExpansion, point: Point
 
 function faults(expansion: EnsembleExpansion, table: PointTables): void {
   const { compiled, state, after, begin, emit } = expansion;
-  // A server that is due restarts at once, so its crash is like a cut.
-  const crashing = expansion.search.isSimple ? state.up & ~table.point.due : state.up;
+  // With shortcuts, a server that should run is back at once after a crash. The events `cut` and `dissolve`
+  // below lead to the same states.
+  const crashing = expansion.search.takesShortcuts ? state.up & ~table.point.due : state.up;
   for (let rest = crashing; rest !== 0; rest &= rest - 1) {
     begin('crash', lowest(rest));
     after.faults += 1;
@@ -265,8 +332,9 @@ function faults(expansion: EnsembleExpansion, table: PointTables): void {
 }
 
 /**
- * Whether an acknowledged write can be missing on all voters: a quorum of its holders did not vote. Two servers that had
- * one id from the start count as one.
+ * Whether all voters can lack an acknowledged write. That is so if the holders that did not vote are a
+ * quorum, because only they can have acknowledged it. Two servers that had the same id from the start count
+ * as one.
  */
 function mayMissWrites(state: EnsembleState, voters: ServerSet, table: PointTables): boolean {
   const { counted, quorum } = table.lists[state.holdersList];
@@ -276,7 +344,11 @@ function mayMissWrites(state: EnsembleState, voters: ServerSet, table: PointTabl
   return holders >= quorum;
 }
 
-/** A fast test: whether even the fewest voters, with as few holders as possible, have every write. */
+/**
+ * A fast test that spares `mayMissWrites` for each election. It assumes the worst one: only `fewest` servers
+ * with data vote, and as few of them as possible are holders. If these voters have every write, then so do
+ * the voters of any other election.
+ */
 function meetsEveryWrite(
   state: EnsembleState,
   looking: ServerSet,

@@ -21,18 +21,18 @@ export interface PointTables extends SharedTables {
   readonly point: Point;
 }
 
-/** Results that hold in one exploration. Those that differ only in interchangeable servers are one. */
+/** Caches for one exploration. They keep one result for all that differ only in interchangeable servers. */
 export interface SearchTables {
   readonly symmetry: Symmetry;
-  readonly isSimple: boolean;
+  readonly takesShortcuts: boolean;
   /** By the servers with the new list, and by looking and blank servers. */
   readonly outcomes: Map<Hearing, Map<number, ElectionOutcomes>>;
   /** By the servers with the new list, and by leader and group. */
   readonly cuts: Map<Hearing, Map<number, readonly ServerSet[]>>;
 }
 
-export function searchTables(symmetry: Symmetry, isSimple: boolean): SearchTables {
-  return { symmetry, isSimple, outcomes: new Map(), cuts: new Map() };
+export function searchTables(symmetry: Symmetry, takesShortcuts: boolean): SearchTables {
+  return { symmetry, takesShortcuts, outcomes: new Map(), cuts: new Map() };
 }
 
 interface SharedTables {
@@ -133,7 +133,7 @@ function optionsFor({ options, hearing }: PointTables, looking: ServerSet): read
 
 /** `possibleCuts`, computed once. */
 export function cutsFor(
-  { symmetry, isSimple, cuts }: SearchTables,
+  { symmetry, takesShortcuts, cuts }: SearchTables,
   { hearing }: PointTables,
   leader: number,
   group: ServerSet,
@@ -144,7 +144,7 @@ export function cutsFor(
   const before = alike.get(key);
   if (before !== undefined) return before;
   const all = possibleCuts(hearing, leader, group, symmetry);
-  const found = isSimple ? all.filter((cut) => !isPartOfOther(hearing, leader, group, cut)) : all;
+  const found = takesShortcuts ? all.filter((cut) => !isPartOfOther(hearing, leader, group, cut)) : all;
   alike.set(key, found);
   return found;
 }
@@ -171,7 +171,10 @@ function canLose(hearing: Hearing, leader: number, group: ServerSet, cut: Server
   return isQuorumFor(hearing, leader, group & ~cut & countedBy(hearing, leader));
 }
 
-/** Whether a cut with one server more leads to the same state, because that server can join again. */
+/**
+ * Whether the model can leave out this cut, because a cut of one more server covers it: that server can join
+ * the leader again, which leads to the same state.
+ */
 function isPartOfOther(hearing: Hearing, leader: number, group: ServerSet, cut: ServerSet): boolean {
   return membersOf(group & ~cut & ~(1 << leader)).some((server) => {
     const other = cut | (1 << server);

@@ -1,3 +1,5 @@
+// The state of the model of an ensemble by restarts, and its encoding for the explorer.
+
 import { decodeFaults, decodePoint, decodeServer, encodeProgress } from '../explorer/progress.js';
 import type { ServerSet } from '../../model/bit-set.js';
 import { type StateEncoding } from '../explorer/protocol-model.js';
