@@ -9,7 +9,6 @@ import type { Cluster } from '../../../src/platforms/zookeeper/cluster-file.js';
 import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../../src/remote/local.js';
 import type { Transport } from '../../../src/remote/transport.js';
-import { bootFiles } from '../../../src/platforms/zookeeper/discover/after-reboot.js';
 import type { HostFault } from '../../../src/engine/contract/host-fault.js';
 import { edits, planFrom, zookeeperRequest } from '../../support/run-model/plan-request.js';
 import { fakeCluster, type FakeCluster, put } from '../../support/zookeeper/fake-host.js';
@@ -179,11 +178,12 @@ describe('a fault before the first change', () => {
     onTestFinished(() => rmSync(dirname(crontab), { recursive: true }));
     put(crontab, '@reboot zk /opt/zookeeper/bin/zkServer.sh start\n');
     // All hosts are this machine.
+    const bootFiles = /(?<=start_lines )\/etc\/rc\.local .*/;
     const own = localTransport();
     const transport: Transport = {
       ...own,
       run: (host, script, options) =>
-        own.run(host, script.replaceAll(bootFiles, host === '127.0.0.1' ? crontab : '/none'), options),
+        own.run(host, script.replace(bootFiles, host === '127.0.0.1' ? crontab : '/none'), options),
     };
     expect(await check(cluster, transport)).toEqual([
       {

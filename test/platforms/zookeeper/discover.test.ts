@@ -6,7 +6,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { findFunctions, findServer } from '../../../src/platforms/zookeeper/discover/find-server.js';
+import { commandOf, findServer, processLibrary } from '../../../src/platforms/zookeeper/managers/commands.js';
 import { readServers } from '../../../src/platforms/zookeeper/discover/read-servers.js';
 import { localTransport } from '../../../src/remote/local.js';
 
@@ -56,7 +56,7 @@ test.each([
       {
         pid,
         folder,
-        // `service-manager.test.ts` checks which of them a start command gets.
+        // `managers/registry.test.ts` checks which of them a start command gets.
         environment: ['ZOO_LOG_DIR=logs', 'JAVA_TOOL_OPTIONS=-Xmx1g\n-Dx=1', 'TERM=xterm'],
         configuration,
         text,
@@ -99,7 +99,10 @@ test.each(['org.apache.hadoop.hbase.zookeeper.HQuorumPeer', 'org.apache.pulsar.z
     const child = spawn(process.execPath, ['-e', 'console.log(1); setInterval(() => 0, 1e6)', name, 'start']);
     onTestFinished(() => void child.kill());
     await once(child.stdout, 'data');
-    const found = await transport.run('', `${findFunctions}other_programs`, { timeoutMs: 10_000, signal });
+    const found = await transport.run('', commandOf(processLibrary, 'other_programs'), {
+      timeoutMs: 10_000,
+      signal,
+    });
     expect(found).toMatchObject({ status: 0, stdout: expect.stringContaining(`${name}\n`) as string });
   },
 );

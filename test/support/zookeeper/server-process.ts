@@ -1,6 +1,6 @@
 import type { FoundEnsemble } from '../../../src/platforms/zookeeper/discover/complete-cluster.js';
 import { type FoundMember, serversOf } from '../../../src/platforms/zookeeper/discover/found-member.js';
-import type { ServerProcess } from '../../../src/platforms/zookeeper/discover/read-servers.js';
+import type { ServerProcess } from '../../../src/platforms/zookeeper/managers/server-process.js';
 
 /** A member of zk1, zk2 and zk3 that an operator started with `zkServer.sh`. */
 export function serverProcess(changes: Partial<ServerProcess> = {}): ServerProcess {
@@ -29,6 +29,7 @@ export function serverProcess(changes: Partial<ServerProcess> = {}): ServerProce
     ancestors: [],
     zkServer: '/opt/zookeeper/bin/zkServer.sh',
     initScripts: [],
+    probes: [],
     startsAtBoot: [],
     beganAt: 0,
     renderer: '',

@@ -1,12 +1,15 @@
-// Members can have different names for one server: an address here, a host name there. The hosts tell where each name leads.
+// Members can have different names for one server: zk1 lists it as 10.0.0.3, and zk2 as zk3.example.com. The
+// hosts tell where each name leads.
 
 import { isLoopback } from '../../../model/address.js';
 import type { Address } from '../../../model/ensemble.js';
-import { quote } from '../../../remote/quote.js';
+import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
 import { askHost, type HostReach } from '../../hosts/ask-host.js';
-import { outputFunctions } from '../../hosts/shell-report.js';
+import { outputLibrary } from '../../hosts/shell-report.js';
 import { type FoundMember, type FoundServer } from './found-member.js';
+
+const resolveNames = shellFile(new URL('./shell/resolve-names.sh', import.meta.url), ['names']);
 
 /** By address in plans: the other names of a server. */
 export type Aliases = ReadonlyMap<Address, readonly Address[]>;
@@ -33,14 +36,16 @@ export async function findAliases(
   );
   const others = lines.filter(({ address, names }) => !names.includes(address));
   if (others.length === 0) return new Map();
-  const asked = [...new Set(others.flatMap(({ address, names }) => [address, ...names]))];
+  const toResolve = [...new Set(others.flatMap(({ address, names }) => [address, ...names]))];
   const answers = new Map(
-    await Promise.all(members.map(async (member) => [member, await namesOn(hosts, member, asked)] as const)),
+    await Promise.all(
+      members.map(async (member) => [member, await namesOn(hosts, member, toResolve)] as const),
+    ),
   );
   const aliases = new Map<Address, readonly Address[]>();
   for (const { id, address, member, names } of others) {
     const places = new Set([
-      ...members.filter((one) => one.id === id).flatMap((one) => answers.get(one)?.own ?? []),
+      ...members.filter((owner) => owner.id === id).flatMap((owner) => answers.get(owner)?.own ?? []),
       ...lines
         .filter((line) => line.id === id && line.names.includes(address))
         .flatMap((line) => answers.get(line.member)?.leadTo(address) ?? []),
@@ -55,11 +60,7 @@ export async function findAliases(
 }
 
 async function namesOn(hosts: HostReach, { asked }: FoundMember, names: readonly string[]): Promise<Names> {
-  const lookUp = names.map(
-    (name, index) => `say name${index} "$(getent ahosts ${quote(name)} | sed 's/ .*//' | sort -u)"\n`,
-  );
-  const own = `hostname -I 2>/dev/null || ip -o addr | awk '{ sub("/.*", "", $4); print $4 }'`;
-  const script = `${outputFunctions}say own "$(${own})"\n${lookUp.join('')}`;
+  const script = shellScript(outputLibrary, resolveNames({ names }));
   const answer = await askHost(hosts, asked, script, { timeoutMs: 15_000 });
   const placesIn = (key: string): readonly string[] =>
     (answer.kind === 'answered' ? (answer.values.get(key) ?? '') : '')

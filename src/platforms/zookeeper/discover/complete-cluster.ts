@@ -34,8 +34,7 @@ import {
 } from './found-member.js';
 import { readServers } from './read-servers.js';
 import { rewriteFault } from './settings-writer.js';
-import { commandsFor } from './service-commands.js';
-import { managerOf } from './service-manager.js';
+import { commandsFor, serviceOf } from '../managers/registry.js';
 import { connectorOver } from '../../tunnels/cluster-connector.js';
 
 /** The members, and all servers that they list. */
@@ -55,12 +54,12 @@ export async function completeCluster(
   given: GivenCluster,
   fileName: string,
   signal: AbortSignal,
-  lookout?: Lookout,
+  monitor?: Lookout,
 ): Promise<Checked<Cluster>> {
   const patient = transportFor({ transport: given.transport ?? 'ssh', ssh: given.ssh });
   const portOf = (address: Address): number =>
     given.hosts.find((host) => host.address === address)?.clientPort ?? given.zookeeper.clientPort ?? 2181;
-  const transport = lookout === undefined ? patient : skippingTransport(patient, lookout, portOf);
+  const transport = monitor === undefined ? patient : skippingTransport(patient, monitor, portOf);
   try {
     return completedWith(given, fileName, await findEnsemble({ transport, signal }, given));
   } finally {
@@ -100,7 +99,7 @@ export async function findEnsemble(hosts: HostReach, given: GivenCluster): Promi
   const { ensemble, hosts: listed, paths } = given;
   const named = [...new Set([...ensemble, ...listed].map(({ address }) => address))];
   const configuration = paths.configuration?.includes('{') === true ? undefined : paths.configuration;
-  const ask = (addresses: readonly Address[]): Promise<readonly MemberReading[]> =>
+  const readMembers = (addresses: readonly Address[]): Promise<readonly MemberReading[]> =>
     Promise.all(
       addresses.map(async (address) => {
         const found = memberOn(await readServers(hosts, address, configuration));
@@ -111,17 +110,18 @@ export async function findEnsemble(hosts: HostReach, given: GivenCluster): Promi
         return reading.kind === 'member' ? withVersion(given, reading, hosts) : reading;
       }),
     );
-  const first = await ask(named);
+  const first = await readMembers(named);
   const known = serversOf(membersIn(preferRunning(first)), named);
   const further = known.map(({ address }) => address).filter((address) => !named.includes(address));
-  const readings = preferRunning([...first, ...(await ask(further))]);
+  const readings = preferRunning([...first, ...(await readMembers(further))]);
   const members = membersIn(readings);
   const servers = serversOf(members, named);
   return {
     isRunning: members.some(({ server }) => server.pid !== 0),
     members: new Map(
       servers.flatMap(({ id, address }) => {
-        const member = members.find((one) => one.asked === address) ?? members.find((one) => one.id === id);
+        const member =
+          members.find(({ asked }) => asked === address) ?? members.find((found) => found.id === id);
         return member === undefined ? [] : [[address, member] as const];
       }),
     ),
@@ -213,13 +213,13 @@ function hostOf(
   const written = settings.get('dataLogDir');
   // A relative folder begins in the working folder of the server.
   const log = written === undefined || written.startsWith('/') ? written : join('/', server.folder, written);
-  const manager = managerOf(server);
-  const inContainer = 'container' in manager ? manager.container : undefined;
-  const isGiven = manager.kind === 'unknown' && commands !== undefined && given.configuration !== undefined;
-  const container = manager.kind === 'container' ? manager : isGiven ? undefined : inContainer;
+  const service = serviceOf(server);
+  // An operator who writes both the commands and the path of `zoo.cfg` describes files on the host.
+  const isGiven = service.kind === 'unknown' && commands !== undefined && given.configuration !== undefined;
+  const container = isGiven ? undefined : (service.container ?? undefined);
   // `init --zoo-cfg` can name the file on the host.
   const configuration = (container === undefined ? given.configuration : undefined) ?? server.configuration;
-  const found = commandsFor(manager, configuration, server);
+  const found = commandsFor(service, configuration);
   const unknown = found.unknown ?? (serverListCommand === undefined ? rewriteFault(server) : undefined);
   const isRelative = settings.get('dynamicConfigFile')?.startsWith('/') === false;
   return {
@@ -242,7 +242,7 @@ function hostOf(
 
 /** The ports of the server with this id. `member`: that server, or one that lists it. */
 function portsOf(given: GivenCluster, { asked, settings, servers }: FoundMember, id: number | null): Ports {
-  const own = servers.find((one) => one.id === id) ?? servers[0];
+  const own = servers.find((server) => server.id === id) ?? servers[0];
   const [address] = own?.addresses ?? [];
   const [plain, secure] = [plainPort(asked, settings, own?.client ?? null), settings.get('secureClientPort')];
   const client = given.security?.authorityFile === undefined ? (plain ?? secure) : (secure ?? plain);

@@ -5,13 +5,13 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { fakePlatform } from '../../../../test/support/zookeeper/fake-host.js';
 import { localTransport } from '../../../remote/local.js';
 import type { Cluster } from '../cluster-file.js';
-import { containerCommands } from './container.js';
+import { containerCommands } from '../managers/container.js';
 import { withContainerNames } from './container-name.js';
 
 afterEach(() => void vi.unstubAllEnvs());
 
 function commandsOf(name: string): Cluster['commands'] {
-  return containerCommands({ kind: 'container', program: 'docker', name, restart: 'always' });
+  return containerCommands({ program: 'docker', name, restart: 'always' });
 }
 
 test.each([

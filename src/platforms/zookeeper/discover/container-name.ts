@@ -48,9 +48,9 @@ async function nameOn(
   const answer = await readHost(hosts, address, script, schema, { timeoutMs: 10_000 });
   if (answer.kind === 'unknown') return name;
   const found = answer.container.map((line) => line.split(' '));
-  if (found.some(([one]) => one === name)) return name;
-  const [only, ...others] = found.flatMap(([one = '', image = '']) =>
-    /zookeeper/i.test(image) || withoutNumber(one) === withoutNumber(name) ? [one] : [],
+  if (found.some(([other]) => other === name)) return name;
+  const [only, ...others] = found.flatMap(([other = '', image = '']) =>
+    /zookeeper/i.test(image) || withoutNumber(other) === withoutNumber(name) ? [other] : [],
   );
   return only === undefined || others.length > 0 ? name : only;
 }

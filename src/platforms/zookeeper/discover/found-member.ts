@@ -10,7 +10,8 @@ import { listFileOf, type ServerFiles } from '../server-list/server-files.js';
 import { isWildcard } from '../server-list/named-list.js';
 import { type ListedServer, readServerList } from '../server-list/server-list.js';
 import { standaloneLines } from '../server-list/standalone.js';
-import type { HostServers, ServerProcess } from './read-servers.js';
+import type { ServerProcess } from '../managers/server-process.js';
+import type { HostServers } from './read-servers.js';
 
 /** A server with the list in its files. It can be stopped. */
 export interface FoundMember {
@@ -81,9 +82,12 @@ const localRemedy = 'run succession init localhost on that machine';
 
 /** Running servers know more than the files of stopped ones. So if one runs, the stopped ones tell nothing. */
 export function preferRunning(readings: readonly MemberReading[]): readonly MemberReading[] {
-  const runs = (one: MemberReading): boolean => one.kind === 'member' && one.member.server.pid !== 0;
+  const runs = (reading: MemberReading): boolean =>
+    reading.kind === 'member' && reading.member.server.pid !== 0;
   if (!readings.some(runs)) return readings;
-  return readings.map((one) => (one.kind === 'none' || runs(one) ? one : stopped(one.member)));
+  return readings.map((reading) =>
+    reading.kind === 'none' || runs(reading) ? reading : stopped(reading.member),
+  );
 }
 
 /** Whether the server has files in `version-2`. */
@@ -186,7 +190,7 @@ function membersAt(address: Address, members: readonly FoundMember[]): readonly 
 }
 
 function isNamed({ client, addresses }: ListedServer, address: Address): boolean {
-  return [client, ...addresses].some((one) => one !== null && canonicalHost(one.host) === address);
+  return [client, ...addresses].some((place) => place !== null && canonicalHost(place.host) === address);
 }
 
 /** Whether other machines reach none of its servers. */

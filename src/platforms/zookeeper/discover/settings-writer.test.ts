@@ -4,8 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { serverProcess } from '../../../../test/support/zookeeper/server-process.js';
-import { serverFunctions } from '../../hosts/shell-report.js';
-import { findWriter, rewriteFault } from './settings-writer.js';
+import { shellScript } from '../../../remote/shell-file.js';
+import { serverLibrary } from '../../hosts/shell-report.js';
+import { rewriteFault, startTimeLibrary } from './settings-writer.js';
 
 const [beganAt, dataSince] = [1_700_000_000.5, 1_600_000_000];
 
@@ -34,7 +35,12 @@ test('a script below runit writes the file after the start began', async () => {
   onTestFinished(() => void child.stdin.end());
   const pid = await new Promise<number>((resolve) => child.stdout.once('data', (id) => resolve(Number(id))));
   const began = Number(
-    execFileSync('sh', ['-c', `${serverFunctions}${findWriter}began_at "$1" ''`, 'sh', `${pid}`]),
+    execFileSync('sh', [
+      '-c',
+      shellScript(serverLibrary, startTimeLibrary, `began_at "$1" ''`),
+      'sh',
+      `${pid}`,
+    ]),
   );
   expect(began).toBeGreaterThan(before - 0.1);
   expect(began).toBeLessThan(statSync(file).mtimeMs / 1000);

@@ -1,12 +1,14 @@
-// The cluster file that `init` writes for a plain ensemble: what can't be derived, and comments with what was found. Pure.
+// The cluster file that `init` writes for a plain ensemble: keys for what Succession can't find out, and
+// comments with what it has found. Pure.
 
 import { emptyQuorumWarning, emptyServersGuide } from '../../../model/empty-servers.js';
 import { capital, formatList } from '../../../model/wording.js';
 import type { GivenCluster } from '../cluster-file.js';
+import { serviceOf } from '../managers/registry.js';
+import type { Service } from '../managers/service-manager.js';
 import type { FoundEnsemble } from './complete-cluster.js';
 import { type FoundMember, hasData, plainPort } from './found-member.js';
 import { rewriteFault } from './settings-writer.js';
-import { managerOf, type ServiceManager } from './service-manager.js';
 
 /** The text of the file. `command`: the command line that writes it. */
 export function starterText(
@@ -81,7 +83,7 @@ const notableOption = /^-(?:Xm[sx]|XX:\+Use\w+GC$|Djute\.|Djava\.security\.|Dzoo
 
 function descriptionOf(member: FoundMember): readonly string[] {
   const { server, settings } = member;
-  const { configuration, data, user, version, startsAtBoot } = server;
+  const { configuration, data, user, version } = server;
   const options = server.arguments.filter(
     (text) => notableOption.test(text) && !/password|digest/i.test(text),
   );
@@ -97,7 +99,7 @@ function descriptionOf(member: FoundMember): readonly string[] {
     ...(timing.length === 0 ? [] : [`timing: ${timing.join(', ')}`]),
     ...(security.length === 0 ? [] : [`security: ${security.join(', ')}`]),
     `account: ${user}${options.length === 0 ? '' : `, Java options: ${options.join(' ')}`}`,
-    `started by: ${managerWords(managerOf(server), startsAtBoot)}`,
+    `started by: ${startedBy(serviceOf(server))}`,
   ];
 }
 
@@ -141,28 +143,8 @@ function ownLine({ id, servers }: FoundMember): FoundMember['servers'][number] |
   return servers.find((server) => server.id === id);
 }
 
-function managerWords(manager: ServiceManager, startsAtBoot: readonly string[]): string {
-  switch (manager.kind) {
-    case 'systemd':
-      return `the systemd unit ${manager.unit}`;
-    case 'supervisord':
-      return `supervisord, as ${manager.group}:${manager.program}`;
-    case 'runit':
-      return `runit, from ${manager.folder}`;
-    case 'init-script':
-      return manager.script;
-    case 'zkServer.sh':
-    case 'command': {
-      const reboot =
-        startsAtBoot.length === 0 ? 'nothing starts it' : `${formatList(startsAtBoot)} starts it`;
-      const program = manager.kind === 'command' ? manager.arguments[0] : manager.script;
-      return `${program}, by hand. After a reboot, ${reboot}`;
-    }
-    case 'container':
-      return `${manager.program}, as the container ${manager.name}`;
-    case 'unknown':
-      return `unknown: ${manager.reason}`;
-  }
+function startedBy(service: Service): string {
+  return service.kind === 'known' ? service.description : `unknown: ${service.reason}`;
 }
 
 function allStopped(members: FoundEnsemble['members']): string {
@@ -184,8 +166,8 @@ export function openQuestions({ members, silent, servers, isRunning }: FoundEnse
     ...(isRunning || members.size === 0 ? [] : [allStopped(members)]),
     ...silent.map(({ asked, reason, remedy }) => `${asked}: ${reason}. ${capital(remedy)}.`),
     ...[...members].flatMap(([address, { asked, server }]) => {
-      const manager = managerOf(server);
-      const fault = manager.kind === 'unknown' ? manager : rewriteFault(server);
+      const service = serviceOf(server);
+      const fault = service.kind === 'unknown' ? service : rewriteFault(server);
       return [
         ...(fault === undefined
           ? []

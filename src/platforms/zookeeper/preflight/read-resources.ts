@@ -2,8 +2,10 @@ import * as z from 'zod';
 import { quote } from '../../../remote/quote.js';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
 import { type HostReach, type KnownHost, printed, readServer } from '../../hosts/ask-host.js';
-import { bootFiles, findBoot, startLines } from '../discover/after-reboot.js';
-import { hostFunctions, type HostView, systemdUnit } from '../host/host-view.js';
+import { shellScript } from '../../../remote/shell-file.js';
+import { hostFunctions, type HostView } from '../host/host-view.js';
+import { bootLibrary } from '../managers/by-hand.js';
+import { systemdUnit } from '../managers/systemd.js';
 import { formatList } from '../../../model/wording.js';
 import type { HostFault } from '../../../engine/contract/host-fault.js';
 
@@ -138,8 +140,8 @@ denied=
 ${asRoot.map((command) => `sudo -n -l ${command} >/dev/null 2>&1 </dev/null || denied="$denied|sudo ${command}"`).join('\n')}
 say denied "$denied"
 ${host.container === null ? accountAndJava : inImage}
-${startLines}say restarts "$(start_lines ${bootFiles} | tr '\\n' '|')"
-${host.commands.isByHand === true ? `${findBoot}say boots "$({ boot_services "$configuration"; boot_files; } | tr '\\n' '|')"` : "say boots ''"}
+${shellScript(bootLibrary)}say restarts "$(boot_lines | tr '\\n' '|')"
+${host.commands.isByHand === true ? `say boots "$({ boot_services "$configuration"; boot_files; } | tr '\\n' '|')"` : "say boots ''"}
 say snapshotBytes "$(find "$data/version-2/" -name 'snapshot.*' -exec stat -c %s {} + 2>/dev/null | sort -n | tail -n 1 | grep . || echo 0)"
 `;
 }

@@ -11,8 +11,7 @@ import { parseClusterFile } from '../../../../src/platforms/zookeeper/cluster-fi
 import { withContainerNames } from '../../../../src/platforms/zookeeper/discover/container-name.js';
 import { memberOn, serversOf } from '../../../../src/platforms/zookeeper/discover/found-member.js';
 import { readServers } from '../../../../src/platforms/zookeeper/discover/read-servers.js';
-import { commandsFor } from '../../../../src/platforms/zookeeper/discover/service-commands.js';
-import { managerOf } from '../../../../src/platforms/zookeeper/discover/service-manager.js';
+import { commandsFor, serviceOf } from '../../../../src/platforms/zookeeper/managers/registry.js';
 import { hostView } from '../../../../src/platforms/zookeeper/host/host-view.js';
 import { javaOptions, lackingOptions } from '../../../../src/platforms/zookeeper/host/java-options.js';
 import { observeHost } from '../../../../src/platforms/zookeeper/host/observe-host.js';
@@ -159,9 +158,9 @@ export const zookeeperParsers: readonly Parser[] = [
     name: 'processes of a ZooKeeper host',
     files: inZookeeper(
       'discover/read-servers',
-      'discover/service-manager',
-      'discover/container',
-      'discover/service-commands',
+      'managers/registry',
+      'managers/container',
+      'managers/by-hand',
     ),
     seeds: processes.map((own) =>
       linesOf(...Object.entries({ ...common, ...own }).map((pair) => pair.join('='))),
@@ -172,7 +171,7 @@ export const zookeeperParsers: readonly Parser[] = [
       const { server } = reading.member;
       // The next scripts have these addresses.
       quote(...serversOf([reading.member], []).map(({ address }) => address));
-      return commandsFor(managerOf(server), server.configuration, server);
+      return commandsFor(serviceOf(server), server.configuration);
     },
   },
   {

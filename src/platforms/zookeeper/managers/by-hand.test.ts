@@ -3,7 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { startLines } from './after-reboot.js';
+import { shellScript } from '../../../remote/shell-file.js';
+import { bootLibrary } from './by-hand.js';
 
 test('lines of cron and rc.local that start a server are found, and no other lines', () => {
   const folder = mkdtempSync(join(tmpdir(), 'succession-cron-'));
@@ -20,7 +21,7 @@ test('lines of cron and rc.local that start a server are found, and no other lin
     '* * * * * zk pgrep -f QuorumPeerMain || /opt/kafka/bin/zookeeper-server-stop.sh',
   ];
   writeFileSync(file, lines.join('\n'));
-  const script = `${startLines}start_lines "$0" /none`;
+  const script = shellScript(bootLibrary, 'start_lines "$0" /none');
   const found = execFileSync('sh', ['-c', script, file], { encoding: 'utf8' });
   expect(found).toBe([3, 4, 6, 7].map((line) => `${file}:${line}\n`).join(''));
 });

@@ -7,9 +7,9 @@ import { serverProcess } from '../../../../test/support/zookeeper/server-process
 import { localTransport } from '../../../remote/local.js';
 import { filled } from '../host/host-view.js';
 import { commandsSchema } from '../host-keys.js';
-import { readServers, type ServerProcess } from './read-servers.js';
-import { commandsFor } from './service-commands.js';
-import { managerOf } from './service-manager.js';
+import { readServers } from '../discover/read-servers.js';
+import { commandsFor, serviceOf } from './registry.js';
+import type { ServerProcess } from './server-process.js';
 
 function run(command: string): number | null {
   return spawnSync('sh', ['-c', command]).status;
@@ -36,8 +36,12 @@ test.each([
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'supervisord.conf');
   writeFileSync(file, text);
-  const server = { serviceFile: '', installer: '', folder: '/', umask: '' };
-  const commands = commandsFor({ kind: 'supervisord', program, group, file }, '/zoo.cfg', server);
+  const server = serverProcess({
+    ancestors: [`88 / /usr/bin/supervisord -c ${file} `],
+    environment: [`SUPERVISOR_PROCESS_NAME=${program}`, `SUPERVISOR_GROUP_NAME=${group}`],
+  });
+  const commands = commandsFor(serviceOf(server), '/zoo.cfg');
+  expect(commandsSchema.safeParse(commands).error).toBeUndefined();
   expect(run(commands.enabled)).toBe(0);
   expect(run(commands.disable)).toBe(0);
   expect(readFileSync(file, 'utf8')).toContain('[program:zk]\nautostart=false');
@@ -91,7 +95,7 @@ test.each([
   const [before] = await serversOf(folder);
   if (before === undefined) throw new Error('it does not run');
   expect(before.output).toBe(output === null ? '' : join(folder, output));
-  const commands = commandsFor(managerOf(before), before.configuration, before);
+  const commands = commandsFor(serviceOf(before), before.configuration);
   expect(commandsSchema.safeParse(commands).error).toBeUndefined();
   const runFilled = (text = ''): number | null => run(filled({ directory: '/data', dial: 'zk1' }, text));
   expect(runFilled(commands.ready)).toBe(0);
@@ -110,7 +114,7 @@ test.each([
 
 /** What `ready` prints. */
 function lackingFor(server: ServerProcess): string {
-  const { ready = '' } = commandsFor(managerOf(server), server.configuration, server);
+  const { ready = '' } = commandsFor(serviceOf(server), server.configuration);
   return spawnSync('sh', ['-c', ready], { encoding: 'utf8' }).stdout;
 }
 

@@ -3,7 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { starterOf } from './container-starter.js';
+import { shellScript } from '../../../remote/shell-file.js';
+import { containerLibrary } from './container.js';
 
 /** As `systemctl show` prints a unit. */
 function unit(name: string, command: string, folder = '', state = 'enabled'): string {
@@ -70,7 +71,8 @@ test.each([
     writeFileSync(join(folder, name), `#!/bin/sh\ncat <<'END'\n${text}\nEND\n`, { mode: 0o755 });
   program('docker', `{"AutoRemove":true}${labels}`);
   program('systemctl', [unit('ssh.service', 'sshd -D'), ...units].join('\n'));
-  const found = execFileSync('sh', ['-uc', `${starterOf}starter_of 'docker|test-zk|no|host||/data=/srv'`], {
+  const script = shellScript(containerLibrary, "starter_of 'docker|test-zk|no|host||/data=/srv'");
+  const found = execFileSync('sh', ['-uc', script], {
     encoding: 'utf8',
     env: { ...process.env, PATH: `${folder}:${process.env['PATH'] ?? ''}` },
   });

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { serverProcess } from '../../../../test/support/zookeeper/server-process.js';
-import { managerOf } from './service-manager.js';
+import { commandsSchema } from '../host-keys.js';
+import { manualStartOf } from './by-hand.js';
+import { commandsFor, serviceOf } from './registry.js';
 
 /** A container that a run can change. */
 const official = {
@@ -22,12 +24,21 @@ const kafka = {
   output: '/opt/kafka/logs/zookeeper.out',
 };
 
+const byScript = {
+  description: '/opt/zookeeper/bin/zkServer.sh, by hand. After a reboot, nothing starts it',
+};
+const byDocker = { description: 'docker, as the container zk' };
+
 test.each([
-  ['systemd', { groups: unit, mainPid: '141' }, { kind: 'systemd', unit: 'zookeeper.service' }],
+  [
+    'systemd',
+    { groups: unit, mainPid: '141' },
+    { description: 'the systemd unit zookeeper.service', container: null },
+  ],
   [
     'systemd on CentOS 7, with control groups of version 1',
     { groups: '9:cpu:/ 1:name=systemd:/system.slice/zookeeper-server.service', mainPid: '141' },
-    { kind: 'systemd', unit: 'zookeeper-server.service' },
+    { description: 'the systemd unit zookeeper-server.service', container: null },
   ],
   [
     'systemd with a template, and a shell around the server',
@@ -36,12 +47,12 @@ test.each([
       mainPid: '140',
       ancestors: ['140 / bash /opt/zookeeper/bin/zkServer.sh start-foreground '],
     },
-    { kind: 'systemd', unit: 'zookeeper@2.service' },
+    { description: 'the systemd unit zookeeper@2.service', container: null },
   ],
   [
     'a unit whose script has ended',
     { groups: unit, mainPid: '0' },
-    { kind: 'systemd', unit: 'zookeeper.service' },
+    { description: 'the systemd unit zookeeper.service', container: null },
   ],
   [
     "Confluent's unit, whose script becomes the server",
@@ -52,12 +63,12 @@ test.each([
       configuration: '/etc/kafka/zookeeper.properties',
       zkServer: '',
     },
-    { kind: 'systemd', unit: 'confluent-zookeeper.service' },
+    { description: 'the systemd unit confluent-zookeeper.service', container: null },
   ],
   [
     "Bigtop's unit, which does not find its process id",
     { groups: '0::/system.slice/zookeeper-server.service', mainPid: '0' },
-    { kind: 'systemd', unit: 'zookeeper-server.service' },
+    { description: 'the systemd unit zookeeper-server.service', container: null },
   ],
   [
     "Bigtop's older script, whose su moves the server to a session",
@@ -66,19 +77,22 @@ test.each([
       zkServer: '/usr/lib/zookeeper/bin/zkServer.sh',
       startsAtBoot: ['zookeeper-server.service'],
     },
-    { kind: 'zkServer.sh', script: '/usr/lib/zookeeper/bin/zkServer.sh' },
+    {
+      description:
+        '/usr/lib/zookeeper/bin/zkServer.sh, by hand. After a reboot, zookeeper-server.service starts it',
+    },
   ],
   [
     "the script of Debian's zookeeperd, which systemd runs as a unit",
     { groups: unit, mainPid: '0', serviceFile: '/etc/init.d/zookeeper' },
-    { kind: 'systemd', unit: 'zookeeper.service' },
+    { description: 'the systemd unit zookeeper.service', container: null },
   ],
   [
     'an operator over SSH, where sshd has no sessions',
     { groups: '0::/system.slice/ssh.service', mainPid: '612' },
-    { kind: 'zkServer.sh' },
+    byScript,
   ],
-  ['rc.local', { groups: '0::/system.slice/rc-local.service', mainPid: '0' }, { kind: 'zkServer.sh' }],
+  ['rc.local', { groups: '0::/system.slice/rc-local.service', mainPid: '0' }, byScript],
   [
     'supervisord',
     {
@@ -87,17 +101,17 @@ test.each([
       environment: ['SUPERVISOR_PROCESS_NAME=zk', 'SUPERVISOR_GROUP_NAME=stores'],
       ancestors: ['88 / /usr/bin/python3 /usr/bin/supervisord -n -c /etc/supervisor/supervisord.conf '],
     },
-    { kind: 'supervisord', program: 'zk', group: 'stores', file: '/etc/supervisor/supervisord.conf' },
+    { description: 'supervisord, as stores:zk' },
   ],
   [
     'runit',
     { ancestors: ['70 /etc/sv/zookeeper runsv zookeeper ', '9 /etc/service runsvdir -P /etc/service '] },
-    { kind: 'runit', folder: '/etc/sv/zookeeper' },
+    { description: 'runit, from /etc/sv/zookeeper' },
   ],
   [
     'a script in /etc/init.d',
     { initScripts: ['/etc/init.d/zookeeper'] },
-    { kind: 'init-script', script: '/etc/init.d/zookeeper' },
+    { description: '/etc/init.d/zookeeper' },
   ],
   [
     'a container',
@@ -107,7 +121,7 @@ test.each([
   [
     'Docker, as in the official image',
     official,
-    { kind: 'container', program: 'docker', name: 'zk', restart: 'always' },
+    { ...byDocker, container: { program: 'docker', name: 'zk', restart: 'always' } },
   ],
   [
     'Docker, with published ports',
@@ -115,7 +129,7 @@ test.each([
       isContainer: true,
       container: 'docker|zk|no|bridge|2181/tcp=2181 2888/tcp=2888 3888/tcp=3888 |/data=/srv/zk/data',
     },
-    { kind: 'container' },
+    byDocker,
   ],
   [
     'Docker, with another client port on the host',
@@ -144,14 +158,13 @@ test.each([
       ...official,
       environment: ['ZOO_MY_ID=1', 'ZOO_SERVERS=server.1=zk1:2888:3888;2181', 'ZOO_PEER_TYPE='],
     },
-    { kind: 'container' },
+    byDocker,
   ],
   [
     'a unit that creates the container at each start',
     ofUnit,
     {
-      kind: 'systemd',
-      unit: 'zk.service',
+      description: 'the systemd unit zk.service',
       container: { name: 'zk', mounts: ['/conf=/srv/zk/conf', '/data=/srv/zk/data'] },
     },
   ],
@@ -194,7 +207,11 @@ test.each([
     { kind: 'unknown', reason: expect.stringContaining('Kubernetes') as string },
   ],
   ['zkServer.sh, seen by an account that can read little', { folder: '' }, { kind: 'unknown' }],
-  ["Kafka's zookeeper-server-start.sh -daemon", kafka, { kind: 'command', ...kafka }],
+  [
+    "Kafka's zookeeper-server-start.sh -daemon",
+    kafka,
+    { description: 'java, by hand. After a reboot, nothing starts it' },
+  ],
   [
     's6',
     { ...kafka, ancestors: ['70 /run/service/zookeeper /usr/bin/s6-supervise zookeeper '] },
@@ -206,15 +223,33 @@ test.each([
     { kind: 'unknown', reason: 'supervise starts it again when it stops' },
   ],
   ['a program of its own', { arguments: ['java'] }, { kind: 'unknown' }],
-])('finds what starts a server: %s', (_, changes, manager) => {
-  expect(managerOf(serverProcess(changes))).toMatchObject(manager);
+])('finds what starts a server: %s', (_, changes, expected) => {
+  const service = serviceOf(serverProcess(changes));
+  expect(service).toMatchObject(expected);
+  // Commands are templates: `${name}` in their shell would make the cluster file invalid.
+  expect(commandsSchema.safeParse(commandsFor(service, '/zoo.cfg')).error).toBeUndefined();
+});
+
+test.each([
+  [
+    'the settings of supervisord',
+    {
+      environment: ['SUPERVISOR_PROCESS_NAME=zk'],
+      ancestors: ['88 / /usr/bin/python3 /usr/bin/supervisord -n -c /etc/supervisor/supervisord.conf '],
+    },
+    'supervisorctl -c /etc/supervisor/supervisord.conf start zk:zk',
+  ],
+  ['the arguments of a command line', kafka, `java -Xmx512M -cp '\\''bin/../libs/*'\\'' ${mainClass}`],
+  ['the output file of a command line', kafka, `output=${kafka.output}`],
+])('the start command has %s', (_, changes, words) => {
+  expect(commandsFor(serviceOf(serverProcess(changes)), '/zoo.cfg').start).toContain(words);
 });
 
 test.each(['ssl.keyStore.password', 'DigestAuthenticationProvider.superDigest'])(
   'a command line with a password is never copied: %s',
   (key) => {
     const option = `-Dzookeeper.${key}`;
-    const manager = managerOf(serverProcess({ arguments: ['java', `${option}=x7`, mainClass, 'zoo.cfg'] }));
+    const manager = serviceOf(serverProcess({ arguments: ['java', `${option}=x7`, mainClass, 'zoo.cfg'] }));
     expect(manager).toMatchObject({ kind: 'unknown', reason: `${option} of the server holds a password` });
   },
 );
@@ -225,7 +260,7 @@ test('a server that was started by hand keeps its environment, without repeated 
     'SERVER_JVMFLAGS=-Xmx1000m -Xmx1000m -Dx=1 ',
     'ZOOCFGDIR=/elsewhere',
   ];
-  expect(managerOf(serverProcess({ environment }))).toMatchObject({
+  expect(manualStartOf(serverProcess({ environment }))).toMatchObject({
     environment: ['JAVA_HOME=/opt/java', 'SERVER_JVMFLAGS=-Xmx1000m -Dx=1'],
   });
 });
@@ -246,10 +281,10 @@ test('a server that was started by hand keeps all variables that Java and the sc
     'GITHUB_PAT=x7',
     'BASH_FUNC_which%%=() { :; }',
   ];
-  const manager = managerOf(serverProcess({ environment }));
+  const manager = manualStartOf(serverProcess({ environment }));
   expect(manager).toMatchObject({ environment: [...kept, 'CLASSPATH=/conf:/a.jar:/b.jar'] });
   const javaEnv = 'SERVER_JVMFLAGS="-Dkey=${AWS_SECRET_ACCESS_KEY}"';
-  expect(managerOf(serverProcess({ environment, javaEnv }))).toMatchObject({ kind: 'unknown' });
+  expect(serviceOf(serverProcess({ environment, javaEnv }))).toMatchObject({ kind: 'unknown' });
 });
 
 test.each([
@@ -259,7 +294,7 @@ test.each([
   ['with the same password for clients', 'CLIENT_JVMFLAGS="-Dzookeeper.ssl.keyStore.password=x7"'],
 ])('a password in the environment is never copied: %s', (_, javaEnv) => {
   const environment = ['JVMFLAGS=-Dzookeeper.ssl.keyStore.password=x7'];
-  const manager = managerOf(serverProcess({ environment, javaEnv }));
+  const manager = serviceOf(serverProcess({ environment, javaEnv }));
   expect(manager.kind).toBe('unknown');
   expect(JSON.stringify(manager)).not.toContain('x7');
 });
@@ -270,7 +305,7 @@ test.each([
   'ZOO_API_KEY=x7',
   'JAVA_TOOL_OPTIONS=-Dproxy=http://user:x7@proxy:3128',
 ])('a variable or option with another name for a password is never copied: %s', (variable) => {
-  const manager = managerOf(serverProcess({ environment: [variable] }));
+  const manager = serviceOf(serverProcess({ environment: [variable] }));
   expect(manager.kind).toBe('unknown');
   expect(JSON.stringify(manager)).not.toContain('x7');
 });
@@ -281,7 +316,7 @@ test.each([
   `SERVER_JVMFLAGS="-Dx=1 -Dzookeeper.ssl.keyStore.password=$(cat /etc/zookeeper/password)"`,
 ])('options that java.env sets at each start are left out: %s', (javaEnv) => {
   const environment = ['SERVER_JVMFLAGS=-Xmx1000m -Dx=1 -Dzookeeper.ssl.keyStore.password=x7 -Dy=2'];
-  expect(managerOf(serverProcess({ environment, javaEnv }))).toMatchObject({
+  expect(manualStartOf(serverProcess({ environment, javaEnv }))).toMatchObject({
     environment: ['SERVER_JVMFLAGS=-Xmx1000m -Dy=2'],
   });
 });
@@ -295,5 +330,5 @@ test.each([
   '-Dexample.privateKey=/etc/zookeeper/key.pem',
 ])('an option without a secret value is kept: %s', (option) => {
   const environment = [`SERVER_JVMFLAGS=${option}`];
-  expect(managerOf(serverProcess({ environment }))).toMatchObject({ kind: 'zkServer.sh', environment });
+  expect(manualStartOf(serverProcess({ environment }))).toMatchObject({ kind: 'zkServer.sh', environment });
 });

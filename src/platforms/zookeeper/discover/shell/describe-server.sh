@@ -1,0 +1,191 @@
+# Prints all that discovery needs to know about one server. Read-only.
+# `processSchema` in managers/server-process.ts explains each key.
+#
+# The functions share these variables:
+#   id         the process id of the server, or 0 if it is stopped
+#   file       the path of its zoo.cfg, as the server sees it
+#   root       /proc/PID/root for a server in a container, or else empty
+#   unit       its systemd unit, or empty. For a stopped server, the caller sets it and unit_file
+#   starter    what starts its container again
+#   origin     the file that defines its service
+#   script     its zkServer.sh
+
+# shellcheck disable=SC3013 # dash, bash and BusyBox have -ef.
+
+. ../../managers/shell/server-processes.sh
+. ../../managers/shell/find-container.sh
+. ../../managers/shell/find-boot.sh
+. ./say-file.sh
+. ./start-time.sh
+: "${only?}"           # Describes only the server with this zoo.cfg. Empty: any server.
+: "${manager_probes?}" # A list: the name and the command of each probe of a service manager.
+
+# describe PID ZOO_CFG
+describe() {
+  id=$1
+  file=$2
+  root=
+  folder=
+  if [ "$id" = 0 ]; then [ -z "$unit" ] || folder=$(systemctl show -p WorkingDirectory "$unit" 2>/dev/null | sed 's/^[^=]*=!*//')
+  else
+    folder=$(readlink "/proc/$id/cwd")
+    if in_container "$id"; then root=/proc/$id/root; fi
+  fi
+  [ -z "$only" ] || [ "$root$file" -ef "$only" ] || return 0
+  # This key comes first: it separates the servers in the output.
+  say pid "$id"
+  say folder "$folder"
+  say_process
+  say_container
+  say_settings
+  say_version
+  say_unit
+  say_ancestors
+  say_zk_server
+  say_init_scripts
+  eval "say_probes $manager_probes"
+  for name in $(boot_services "$root$file"; boot_files); do
+    say startsAtBoot "$name"
+  done
+  say_service_file
+  # A new container has new files, so their times tell nothing.
+  if [ "$id" = 0 ] || [ -n "$root" ]; then say beganAt ''; else say beganAt "$(began_at "$id" "$unit")"; fi
+  say_installer
+}
+
+say_process() {
+  say user "$([ "$id" = 0 ] || stat -c %U "/proc/$id" 2>/dev/null)"
+  say umask "$(sed -n 's/^Umask:[[:space:]]*//p' "/proc/$id/status" 2>/dev/null)"
+  say output "$([ ! -f "/proc/$id/fd/1" ] || readlink "/proc/$id/fd/1" | sed 's/ (deleted)$//')"
+  head -c 200000 "/proc/$id/cmdline" | say64 arguments
+  # shellcheck disable=SC2002 # With `<`, a file that can't be read would leave out the key.
+  cat "/proc/$id/environ" 2>/dev/null | say64 environment
+}
+
+say_container() {
+  starter=
+  if [ -n "$root" ]; then
+    container=$(container_of "/proc/$id/cgroup")
+    starter=$(starter_of "$container")
+    say isContainer yes; say container "$container"
+  else say isContainer no; say container ''
+  fi
+  say containerStarter "$starter"
+  # The routing table of the container's network lists its own addresses. The first one but 127.* counts.
+  if [ -z "$root" ] || [ "/proc/$id/ns/net" -ef /proc/self/ns/net ]; then say ownNetwork ''
+  else say ownNetwork "$(awk '/32 host LOCAL/ && last !~ /^127/ { print last; exit } { last = $2 }' "/proc/$id/net/fib_trie")"
+  fi
+}
+
+say_settings() {
+  # Shortens /opt/zookeeper/bin/../conf/zoo.cfg to /opt/zookeeper/conf/zoo.cfg, if both are the same file.
+  short=$(cd "$root$(dirname "$file")" 2>/dev/null && pwd)/$(basename "$file")
+  if [ "$short" -ef "$root$file" ]; then say configuration "${short#"$root"}"; else say configuration "$file"; fi
+  say_file text "$root$file"
+  head -c 200000 "$root$(dirname "$file")/java.env" 2>/dev/null | say64 javaEnv
+}
+
+# likely_jars UNIT_FILE ZOO_CFG
+# For a stopped server: prints the words of its unit, then the jars near its zoo.cfg and in usual places.
+likely_jars() {
+  # shellcheck disable=SC2020 # Each of the four characters becomes a line break.
+  [ -z "$1" ] || tr '=: "' '\n\n\n\n' <"$1"
+  above=$(dirname "$(dirname "$2")")
+  for folder in "$above" "$above"/lib* /usr/lib/zookeeper /usr/share/java /usr/share/java/*; do
+    ls "$folder"/*zookeeper-3.*.jar 2>/dev/null
+  done
+}
+
+# Takes the version from the name of a jar. Only root and the server's account see its open files, so the
+# class path follows them. Debian's zookeeper.jar has its version in the name of a link beside it.
+say_version() {
+  # shellcheck disable=SC2020,SC2154 # Both characters become a line break. The caller sets unit_file.
+  say version "$({
+    if [ "$id" = 0 ]; then likely_jars "$unit_file" "$file"
+    else readlink "/proc/$id/fd/"* 2>/dev/null; tr '\0:' '\n\n' <"/proc/$id/cmdline"
+    fi
+  } | while IFS= read -r name; do
+    case $name in
+      */zookeeper.jar) ls "$root${name%.jar}"-3.*.jar 2>/dev/null ;;
+      */\*) ls -d "$root${name%\*}"*zookeeper-3.*.jar 2>/dev/null ;;
+      *) printf '%s\n' "$name" ;;
+    esac
+  done | sed -nE 's#.*/(org\.apache\.zookeeper[.-])?zookeeper-(3\.[0-9]+\.[0-9]+)[^/]*\.jar$#\2#p' | head -n 1)"
+}
+
+say_unit() {
+  if [ "$id" = 0 ]; then say groups "/$unit"
+  else
+    say groups "$(cat "/proc/$id/cgroup" 2>/dev/null)"
+    unit=$(sed -n 's|.*/\([^/]*\.service\).*|\1|p' "/proc/$id/cgroup" 2>/dev/null | head -n 1)
+    # The processes of a container are not in the control group of the unit that runs it.
+    case $starter in 'unit '*) unit=${starter#* } ;; esac
+  fi
+  main=
+  origin=
+  if [ -n "$unit" ] && command -v systemctl >/dev/null 2>&1; then
+    main=$(systemctl show -p MainPID "$unit" 2>/dev/null)
+    origin=$(systemctl show -p FragmentPath "$unit" 2>/dev/null)
+    origin=${origin#FragmentPath=}
+  fi
+  say mainPid "${main#MainPID=}"
+}
+
+say_ancestors() {
+  above=$id
+  while above=$(sed -n 's/^PPid:[[:space:]]*//p' "/proc/$above/status" 2>/dev/null) && [ "${above:-0}" -gt 1 ]; do
+    say ancestors "$above $(readlink "/proc/$above/cwd") $(head -c 300 "/proc/$above/cmdline" | tr '\0' ' ')"
+  done
+}
+
+# Apache's zkServer.sh puts paths such as /opt/zookeeper/bin/../lib on the class path, which name its own
+# folder. Debian's has a fixed place.
+say_zk_server() {
+  # shellcheck disable=SC2020 # Both characters become a line break.
+  script=$(tr '\0:' '\n\n' 2>/dev/null <"/proc/$id/cmdline" | sed -n 's|^\(/.*/bin\)/\.\./.*|\1/zkServer.sh|p' | head -n 1)
+  for script in "$script" /usr/share/zookeeper/bin/zkServer.sh ''; do [ ! -x "$root$script" ] || [ -d "$root$script" ] || break; done
+  say zkServer "$script"
+}
+
+# For a running server: the scripts that name ZooKeeper and whose `status` succeeds. For a stopped one: those
+# whose own name starts with "zookeeper". Where systemd runs, it runs these scripts as units.
+say_init_scripts() {
+  # shellcheck disable=SC2013 # The names of init scripts have no spaces.
+  [ -d /run/systemd/system ] || for name in $(grep -lsi zookeeper /etc/init.d/*); do
+    if [ "$id" = 0 ]; then case $name in */zookeeper*) ;; *) continue ;; esac
+    else
+      # shellcheck disable=SC2016 # The inner shell expands it.
+      timeout 5 sh -c '"$1" status' sh "$name" >/dev/null 2>&1 </dev/null || continue
+    fi
+    say initScripts "$name"
+    [ -n "$origin" ] || origin=$name
+  done
+}
+
+# say_probes NAME COMMAND NAME COMMAND...
+say_probes() {
+  while [ $# -gt 0 ]; do
+    say probes "$1 $(eval "$2" 2>/dev/null </dev/null)"
+    shift 2
+  done
+}
+
+say_service_file() {
+  [ -n "$origin" ] || origin=$script
+  # systemd has made a unit in /run from an init script, or from a file of Podman.
+  case $origin in /run/*) origin=$(systemctl show -p SourcePath "$unit"); origin=${origin#SourcePath=} ;; esac
+  say serviceFile "$origin"
+}
+
+say_installer() {
+  name=
+  if [ -n "$origin" ] && [ -d /var/lib/dpkg/info ]; then
+    # `dpkg -S` takes ten times as long.
+    name=$(grep -lsxF -- "$origin" /var/lib/dpkg/info/*.list | sed -n '1 { s|.*/||; s/\.list$//; s/:.*//; p; }')
+    say installer "${name:+apt-get install $name}"
+  elif [ -n "$origin" ]; then
+    name=$(rpm -qf --qf '%{NAME}' "$origin" 2>/dev/null) || name=
+    say installer "${name:+yum install $name}"
+  else say installer ''
+  fi
+}

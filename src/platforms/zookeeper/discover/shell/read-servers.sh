@@ -1,0 +1,66 @@
+# Describes the ZooKeeper servers that run on this host. If none runs, describes a stopped one by its files.
+# Read-only.
+
+. ./describe-server.sh
+: "${asked?}" # The address at which Succession has reached this host.
+
+say_account() {
+  say account "$(id -un)"
+  refusal=
+  if [ "$(id -u)" != 0 ] && refusal=$(LC_ALL=C sudo -n true 2>&1 </dev/null); then say sudo yes
+  else case $refusal in *'must have a tty'*) say sudo needs-terminal ;; *) say sudo no ;; esac
+  fi
+}
+
+# A machine for tests can have many servers, and each description takes time. Sets `near` to those of `all`
+# whose settings contain the asked address. If that address is on the own line of one server, `near` also
+# leaves out the servers with another address on their own line.
+choose_servers() {
+  near=
+  own=
+  exact=
+  for id in $all; do
+    file=$(setting_file "$id")
+    set -- "$file" "$(sed -n 's/^dynamicConfigFile=//p' "$file" 2>/dev/null)"
+    if grep -qiF -- "$asked" "$@" 2>/dev/null; then near="$near $id"; else continue; fi
+    myid=; read -r myid 2>/dev/null <"$(sed -n 's/^dataDir=//p' "$file")/myid"
+    line=$(grep -h -- "^server[.]$myid=" "$@" 2>/dev/null)
+    case $line in *"=$asked:"*) exact=yes ;; esac
+    if [ -z "$line" ] || printf %s "$line" | grep -qiF -- "$asked"; then own="$own $id"; fi
+  done
+  [ -z "$exact" ] || [ -n "$only" ] || near=$own
+}
+
+# stopped_files UNIT_FILE
+# Prints the zoo.cfg that the unit names. Without one, prints each zoo.cfg in a usual place.
+stopped_files() {
+  found=
+  if [ -n "$1" ]; then
+    found=$({
+      grep -ohE '/[^ "=:]+\.(cfg|conf|properties)' "$1"
+      sed -n 's|^ExecStart=[^/]*\(/[^ ]*\)/bin/zkServer\.sh.*|\1/conf/zoo.cfg|p' "$1"
+    } | with_list | head -n 1)
+  fi
+  if [ -n "$found" ]; then printf '%s\n' "$found"
+  else
+    # shellcheck disable=SC2012 # ls leaves out the paths that do not exist.
+    ls -d /etc/zookeeper/conf/zoo.cfg /etc/zookeeper/zoo.cfg /opt/*/conf/zoo.cfg /usr/local/*/conf/zoo.cfg \
+      /opt/*/config/zookeeper.properties /etc/kafka/zookeeper.properties 2>/dev/null | with_list
+  fi
+}
+
+say_account
+[ -r /proc/1/cmdline ] || fail 'this account does not see the processes of others (hidepid)'
+# More than 50 servers on one host are a mistake, even on a machine for tests.
+all=$(servers | head -n 50)
+choose_servers
+for id in ${near:-$all}; do describe "$id" "$(setting_file "$id")"; done
+
+other=
+[ -n "$all" ] || other=$(other_programs | head -n 1)
+if [ -n "$other" ]; then say otherProgram "$other"
+elif [ -z "$all" ]; then
+  unit_file=$(service_files | head -n 1)
+  unit=${unit_file##*/}
+  { if [ ! -f "$only" ]; then stopped_files "$unit_file"; else echo "$only"; fi; } | while IFS= read -r file; do describe 0 "$file"; done
+fi

@@ -1,0 +1,234 @@
+// Servers that an operator started by hand: with `zkServer.sh start`, or with a command line of Java.
+//
+// A run starts such a server as it runs: with the same account, working folder, umask and variables. These
+// values become a part of the cluster file. So if a password is among them, the run refuses the server.
+
+import { basename, dirname } from 'node:path';
+import { formatList } from '../../../model/wording.js';
+import { quote } from '../../../remote/quote.js';
+import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
+import { commandOf, copyRemedy, findServer, processCommands, readyCommand, sameShell } from './commands.js';
+import { initScriptLibrary } from './init-script.js';
+import { type ServerProcess, variableIn } from './server-process.js';
+import {
+  knownService,
+  type Service,
+  type ServiceCommands,
+  type UnknownService,
+  unknownService,
+} from './service-manager.js';
+import { systemdLibrary } from './systemd.js';
+
+const findBootFile = shellFile(new URL('./shell/find-boot.sh', import.meta.url));
+const switchBootFile = shellFile(new URL('./shell/switch-boot.sh', import.meta.url), ['zoo_cfg']);
+const javaReadyFile = shellFile(new URL('./shell/java-ready.sh', import.meta.url), [
+  'server_path',
+  'java_program',
+  'jars',
+]);
+
+/** The shell functions that find what starts a server after a reboot, whatever started the running one. */
+export const bootLibrary: ShellPart = [systemdLibrary, findBootFile({})];
+
+/** How an operator started a server. */
+interface ManualStart {
+  /** `command`: with Java itself, or with another script that runs Java, such as that of Kafka. */
+  readonly kind: 'zkServer.sh' | 'command';
+  /** `NAME=value` of the variables that the next start needs. */
+  readonly environment: readonly string[];
+}
+
+/** The service of a server that no service manager recognizes. */
+export function byHand(server: ServerProcess): Service {
+  const start = manualStartOf(server);
+  if (start.kind === 'unknown') return start;
+  const { startsAtBoot } = server;
+  const program = start.kind === 'command' ? server.arguments[0] : server.zkServer;
+  const reboot = startsAtBoot.length === 0 ? 'nothing starts it' : `${formatList(startsAtBoot)} starts it`;
+  return knownService(`${program}, by hand. After a reboot, ${reboot}`, (configuration) =>
+    commands(server, start, configuration),
+  );
+}
+
+/** How the server was started, or why a run can't repeat that start. */
+export function manualStartOf(server: ServerProcess): ManualStart | UnknownService {
+  const { zkServer, user, folder, configuration } = server;
+  if (server.pid === 0)
+    return unknownService('it is stopped, and no systemd unit and no script in /etc/init.d starts it');
+  // s6 and daemontools.
+  const [supervisor] = server.ancestors.flatMap(
+    (text) => / (?:\S*\/)?((?:s6-)?supervise) /.exec(text)?.[1] ?? [],
+  );
+  if (supervisor !== undefined) return unknownService(`${supervisor} starts it again when it stops`);
+  const isScript =
+    zkServer !== '' && server.arguments.some((text) => text.startsWith('-Dzookeeper.log.dir='));
+  if (!isScript && !server.arguments.some(isMainClass))
+    return unknownService('no service manager and no zkServer.sh started it');
+  if (folder === '')
+    return unknownService(
+      `only root and ${user} can read the environment that its start needs`,
+      'set ssh.user or ssh.sudo',
+    );
+  // Only `zkServer.sh` reads `java.env`.
+  const environment = neededEnvironment(server.environment, isScript ? server.javaEnv : '');
+  const copied = [...(isScript ? [] : server.arguments), ...environment];
+  const secret = copied.find((text) => secretValue.test(text));
+  if (secret === undefined) return { kind: isScript ? 'zkServer.sh' : 'command', environment };
+  const name = /^[^=:]*/.exec(secret)?.[0];
+  return isScript
+    ? unknownService(
+        `${name} of zkServer.sh holds a password`,
+        `write it into ${dirname(configuration)}/java.env`,
+      )
+    : unknownService(
+        `${name} of the server holds a password`,
+        `write it into ${configuration}, and start the server without this option`,
+      );
+}
+
+/** Whether this argument is the class with the main function. The path of `zoo.cfg` follows it. */
+function isMainClass(argument: string): boolean {
+  return /^org\.apache\.zookeeper\.server\..*Main$/.test(argument);
+}
+
+/** Also matches `http://user:password@host`. Does not match `passwordPath=/file` or `digest.enabled=true`. */
+const secretValue =
+  /(?:pass(?:word|wd|phrase|code)?|pwd|secret|token|credentials?|superDigest)=\S|key=[^/\s]|:\/\/[^/\s@]*:[^/\s@]+@/i;
+
+/** Variables that a start needs besides those of `isRead`. `zkServer.sh` names its log after `USER`. */
+const neededVariable =
+  /^(?:PATH|HOME|USER|LANG|LC_\w+|TZ|TMPDIR|LD_\w+|KRB5\w*|MALLOC_ARENA_MAX|\w+_JVMFLAGS)=/;
+
+/** The variables of the running server that its next start needs. `javaEnv`: the text of `java.env`. */
+function neededEnvironment(environment: readonly string[], javaEnv: string): readonly string[] {
+  const isSetAgain = optionsIn(javaEnv);
+  return (
+    environment
+      // Exported functions of Bash have names that `sh` refuses. Each host has its own `HOSTNAME`.
+      .filter((text) => /^(?!(?:ZOOCFG|ZOOCFGDIR|ZOOBINDIR|HOSTNAME)=)[a-z_]\w*=/i.test(text))
+      .filter((text) => neededVariable.test(text) || isRead(text, javaEnv))
+      .map((text) => withoutRepeats(text, isSetAgain))
+      // A secret that nothing reads is left out. One that is read makes `manualStartOf` refuse the server.
+      .filter((text) => !secretValue.test(text) || isRead(text, javaEnv))
+  );
+}
+
+/** Whether Java, the scripts of ZooKeeper or Kafka, or `java.env` read this variable. */
+function isRead(variable: string, javaEnv: string): boolean {
+  const name = variable.slice(0, variable.indexOf('='));
+  return (
+    /^(?:_?JAVA|JDK|JVM|SERVER_JVM|ZK|ZOO|JMX|KAFKA|CLASSPATH$)/.test(name) ||
+    new RegExp(`\\$\\{?${name}\\b`).test(javaEnv)
+  );
+}
+
+/** Whether `java.env` sets a Java option of the server. The value can come from a variable or a command. */
+function optionsIn(javaEnv: string): (option: string) => boolean {
+  const words = javaEnv
+    .replace(/^[ \t]*(?:#|(?:export[ \t]+)?CLIENT_JVMFLAGS=).*/gm, '')
+    .replace(/["']/g, '')
+    .split(/\s+/)
+    .map((word) => word.replace(/^\w+=/, ''));
+  const computed = words.flatMap((word) => /^(-[^=]+=).*[$`]/.exec(word)?.[1] ?? []);
+  return (option) => words.includes(option) || computed.some((name) => option.startsWith(name));
+}
+
+/**
+ * Some versions of `zkServer.sh` put the same jars or Java options in front of `CLASSPATH` and `JVMFLAGS` at
+ * each start. Without this function, the variables would grow with every restart.
+ */
+function withoutRepeats(text: string, isSetAgain: (option: string) => boolean): string {
+  if (text.startsWith('CLASSPATH='))
+    return `CLASSPATH=${[...new Set(text.slice('CLASSPATH='.length).split(':'))].join(':')}`;
+  const [, name = '', value = ''] = /^(\w*JVMFLAGS)=([^]*)$/.exec(text) ?? [];
+  if (name === '') return text;
+  const words = value.split(/\s+/).filter((word) => word !== '' && !isSetAgain(word));
+  return `${name}=${[...new Set(words.reverse())].reverse().join(' ')}`;
+}
+
+function commands(
+  server: ServerProcess,
+  { kind, environment }: ManualStart,
+  configuration: string,
+): ServiceCommands {
+  const { zkServer, installer } = server;
+  const running = findServer(configuration);
+  const variables = quoteBraces(...environment, `ZOOCFGDIR=${dirname(configuration)}`);
+  const asServer = (command: string): string =>
+    asAccount(server.user, `${sameShell(server)}\nexport ${variables}\n${command}`);
+  const script = (verb: string): string =>
+    asServer(`exec ${quote(zkServer, verb, basename(configuration))} </dev/null`);
+  const kill = `! pid=$(${running}\n) || kill "$pid"`;
+  const { start, stop, ready } =
+    kind === 'command'
+      ? {
+          start: asServer(inBackground(server, configuration)),
+          stop: kill,
+          ready: javaReady(server, environment),
+        }
+      : {
+          start: script('start'),
+          // `start-foreground` writes no file with the process id, so `zkServer.sh stop` finds no server.
+          stop: `${script('stop')}\n${kill}`,
+          ready: readyCommand(
+            `test -x ${quote(zkServer)}`,
+            zkServer,
+            installer || copyRemedy(dirname(dirname(zkServer))),
+          ),
+        };
+  const boot = [bootLibrary, initScriptLibrary, switchBootFile({ zoo_cfg: configuration })];
+  return {
+    ...processCommands({ start, stop, running, afterCrash: { kind: 'stale-pid' } }),
+    enable: commandOf(boot, 'enable_boot'),
+    disable: commandOf(boot, 'disable_boot'),
+    enabled: commandOf(boot, 'has_boot'),
+    ready,
+    isByHand: true,
+  };
+}
+
+/**
+ * Runs `script` as `account`. The values of variables in it can be secret, so no process gets the script as
+ * an argument: `printf` is a part of the shell.
+ */
+function asAccount(account: string, script: string): string {
+  const name = quote(account);
+  return `printf %s ${quote(script)} | if [ "$(id -un)" = ${name} ]; then sh
+elif command -v runuser >/dev/null; then runuser -u ${name} -- sh
+else su -s /bin/sh ${name}
+fi`;
+}
+
+/** Like `quote`. Commands are templates, which would replace `{address}` in an option of the server. */
+function quoteBraces(...words: readonly string[]): string {
+  return quote(...words).replaceAll('{', "{''");
+}
+
+/** Repeats the server's command line, so that the server continues when the SSH connection ends. */
+function inBackground({ arguments: words, output }: ServerProcess, configuration: string): string {
+  // The original path of `zoo.cfg` can be relative to a folder that a new member lacks.
+  const command = words.map((word, index) => (isMainClass(words[index - 1] ?? '') ? configuration : word));
+  // Java does not start if it can't write its log of garbage collections.
+  const logs = [output, ...words.map((word) => /^-Xlog(?:gc:|:.*file=)([^:]+)/.exec(word)?.[1] ?? '')];
+  const folders = new Set(logs.filter((file) => file.includes('/')).map(dirname));
+  return `${folders.size === 0 ? '' : `mkdir -p ${quote(...folders)} 2>/dev/null\n`}output=${quote(output)}
+(: >>"$output") 2>/dev/null || output=/dev/null
+setsid ${quoteBraces(...command)} </dev/null >>"$output" 2>&1 &`;
+}
+
+/** The command `ready` for a command line: a new member needs the same Java and the same jars. */
+function javaReady({ arguments: words, folder }: ServerProcess, environment: readonly string[]): string {
+  const option = words.findIndex((word) => /^(?:-cp|-classpath|--class-path)$/.test(word));
+  const classPath = (option === -1 ? variableIn(environment, 'CLASSPATH') : words[option + 1]) ?? '';
+  // The new member can lack the working folder too.
+  const absolute = (path: string): string => (path.startsWith('/') ? path : `${folder}/${path}`);
+  const jars = classPath.split(':').filter((path) => /\.jar$|(?:^|\/)\*$/.test(path));
+  const [program = ''] = words;
+  return commandOf(
+    javaReadyFile({
+      server_path: variableIn(environment, 'PATH') ?? '',
+      java_program: program.includes('/') ? absolute(program) : program,
+      jars: jars.map(absolute),
+    }),
+  );
+}

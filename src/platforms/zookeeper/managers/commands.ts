@@ -1,0 +1,89 @@
+// The parts from which the service managers build their commands.
+//
+// These commands become a part of the cluster file, where they are templates. So their shell must not have a
+// single word in braces: it writes `$name`, never `${name}`.
+
+import { quote } from '../../../remote/quote.js';
+import { shellFile, type ShellPart, shellScript } from '../../../remote/shell-file.js';
+import type { ServerProcess } from './server-process.js';
+import type { ServiceCommands } from './service-manager.js';
+
+const processesFile = shellFile(new URL('./shell/server-processes.sh', import.meta.url));
+const findServerFile = shellFile(new URL('./shell/find-server.sh', import.meta.url), ['zoo_cfg']);
+
+/** The shell functions that find the processes of servers, whatever started them. */
+export const processLibrary: ShellPart = processesFile({});
+
+/** The text of a command that is made of `.sh` files. */
+export function commandOf(...parts: readonly ShellPart[]): string {
+  return shellScript(...parts).trim();
+}
+
+/** The command `running` for the server with this `zoo.cfg`, outside of containers. */
+export function findServer(configuration: string): string {
+  return commandOf(processLibrary, findServerFile({ zoo_cfg: configuration }));
+}
+
+/** What a service manager does when the process of a server has ended without a `stop`. */
+export type AfterCrash =
+  /** It starts the server again. So `stop` must reach the manager even while no process runs. */
+  | { readonly kind: 'restarts' }
+  /** Like `restarts`, or it takes the service for started and ignores `start`, until `reset` has run. */
+  | { readonly kind: 'needs-reset'; readonly reset: string }
+  /** It keeps the old process id. Its `stop` could end another process with that id, so it is skipped. */
+  | { readonly kind: 'stale-pid' };
+
+/** How a manager controls the process of one server. `start` and `stop` can return before their effect. */
+interface ProcessControl {
+  readonly start: string;
+  readonly stop: string;
+  readonly running: string;
+  readonly afterCrash: AfterCrash;
+  /** Runs while `start` waits for the process, and exits with status 1 if the manager has given up. */
+  readonly exitIfFailed?: string;
+}
+
+/** Commands that return when the process runs or has ended, as the cluster file requires. */
+export function processCommands({
+  start,
+  stop,
+  running,
+  afterCrash,
+  exitIfFailed,
+}: ProcessControl): Pick<ServiceCommands, 'start' | 'stop' | 'running'> {
+  const isRunning = `(${running}\n) >/dev/null 2>&1`;
+  const reset = afterCrash.kind === 'needs-reset' ? `${isRunning} || ${afterCrash.reset}\n` : '';
+  const skip = afterCrash.kind === 'stale-pid' ? `${isRunning} || exit 0\n` : '';
+  const check = exitIfFailed === undefined ? '' : `${exitIfFailed}\n  `;
+  return {
+    start: `${reset}${start} || exit 1\n${forAMinute(`until ${isRunning}`, check)}`,
+    stop: `${skip}${stop} || ! ${isRunning} || exit 1\n${forAMinute(`while ${isRunning}`, '')}`,
+    running,
+  };
+}
+
+/** A loop that fails after 300 rounds of 0.2 s. */
+function forAMinute(condition: string, body: string): string {
+  return `n=0
+${condition}; do
+  ${body}n=$((n + 1)); [ "$n" -lt 300 ] || exit 1; sleep 0.2
+done`;
+}
+
+/** The command `ready`: unless `test` succeeds, it reports that a new member has no `what`. */
+export function readyCommand(test: string, what: string, remedy: string): string {
+  return `${test} >/dev/null 2>&1 || { printf %s ${quote(`there is no ${what}|${remedy}`)}; exit 1; }`;
+}
+
+/** The remedy for a file or folder that a new member lacks. */
+export function copyRemedy(path: string): string {
+  return `copy ${path} from another member`;
+}
+
+/**
+ * Gives the shell the working folder and the umask of the running server. Relative paths in `zoo.cfg` begin
+ * in that folder, and the umask decides who can read the data.
+ */
+export function sameShell({ folder, umask }: Pick<ServerProcess, 'folder' | 'umask'>): string {
+  return `${umask === '' ? '' : `umask ${quote(umask)}\n`}cd ${quote(folder)} 2>/dev/null || cd /`;
+}

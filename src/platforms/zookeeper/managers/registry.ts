@@ -1,0 +1,46 @@
+// Finds out what starts and stops a server. The evidence is its process, not a list of usual names. Pure.
+
+import { byHand } from './by-hand.js';
+import { findServer } from './commands.js';
+import { containerCommands, containers } from './container.js';
+import { initScript } from './init-script.js';
+import { runit } from './runit.js';
+import type { ServerProcess } from './server-process.js';
+import type { Service, ServiceCommands, ServiceManager } from './service-manager.js';
+import { supervisord } from './supervisord.js';
+import { systemd } from './systemd.js';
+
+/**
+ * The first manager that recognizes a server wins. So a manager comes before those that can run it: a server
+ * of supervisord is also in the systemd unit of supervisord.
+ */
+export const serviceManagers: readonly ServiceManager[] = [
+  // The order matters.
+  containers,
+  supervisord,
+  runit,
+  systemd,
+  initScript,
+];
+
+/** What starts and stops this server. If no manager recognizes it, an operator has started it by hand. */
+export function serviceOf(server: ServerProcess): Service {
+  for (const { name, detect } of serviceManagers) {
+    const line = server.probes.find((text) => text.startsWith(`${name} `)) ?? '';
+    const service = detect(server, line.trim().split(/\s+/).slice(1));
+    if (service !== null) return service;
+  }
+  return byHand(server);
+}
+
+/** The commands for the server with this `zoo.cfg`. Those of an unknown service only observe the server. */
+export function commandsFor(service: Service, configuration: string): ServiceCommands {
+  if (service.kind === 'known') return service.commands(configuration);
+  const { running, enabled } =
+    service.container === null
+      ? { running: findServer(configuration), enabled: 'exit 1' }
+      : containerCommands(service.container);
+  const remedy = service.remedy ?? 'write the key `commands` into the cluster file';
+  const [refuse, unknown] = ['exit 2', { reason: service.reason, remedy }];
+  return { start: refuse, stop: refuse, running, enable: refuse, disable: refuse, enabled, unknown };
+}

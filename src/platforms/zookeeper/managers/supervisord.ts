@@ -1,0 +1,66 @@
+// Servers that supervisord runs.
+
+import { quote } from '../../../remote/quote.js';
+import { shellFile } from '../../../remote/shell-file.js';
+import { commandOf, findServer, processCommands, readyCommand } from './commands.js';
+import { variableIn } from './server-process.js';
+import { knownService, type ServiceCommands, type ServiceManager } from './service-manager.js';
+
+const autostartFile = shellFile(new URL('./shell/supervisord.sh', import.meta.url), [
+  'main_files',
+  'group_name',
+  'process_name',
+]);
+
+/** Where supervisord looks for its settings if its command line names no file. */
+const usualFiles = ['/etc/supervisord.conf', '/etc/supervisor/supervisord.conf'];
+
+/** A process of supervisord. */
+interface Supervised {
+  readonly group: string;
+  readonly program: string;
+  /** The settings of supervisord; null: one of {@link usualFiles}. */
+  readonly file: string | null;
+}
+
+/** Recognizes a server by a supervisord above it, which names the process in its environment. */
+export const supervisord: ServiceManager = {
+  name: 'supervisord',
+  parentCommand: 'supervisord',
+  detect: ({ ancestors, environment }) => {
+    const supervisor = ancestors.find((text) => /\bsupervisord\b/.test(text));
+    const program = variableIn(environment, 'SUPERVISOR_PROCESS_NAME');
+    if (supervisor === undefined || program === undefined) return null;
+    const group = variableIn(environment, 'SUPERVISOR_GROUP_NAME') ?? program;
+    const file = /\s(?:-c|--configuration)[\s=]*(\/\S+)/.exec(supervisor)?.[1] ?? null;
+    return knownService(`supervisord, as ${group}:${program}`, (configuration) =>
+      commands({ group, program, file }, configuration),
+    );
+  },
+};
+
+function commands({ group, program, file }: Supervised, configuration: string): ServiceCommands {
+  const control = `supervisorctl${file === null ? '' : ` -c ${quote(file)}`}`;
+  const name = `${group}:${program}`;
+  const autostart = autostartFile({
+    main_files: file === null ? usualFiles : [file],
+    group_name: group,
+    process_name: program,
+  });
+  return {
+    ...processCommands({
+      start: `${control} start ${quote(name)}`,
+      stop: `${control} stop ${quote(name)}`,
+      running: findServer(configuration),
+      afterCrash: { kind: 'restarts' },
+    }),
+    enable: commandOf(autostart, 'enable_autostart'),
+    disable: commandOf(autostart, 'disable_autostart'),
+    enabled: commandOf(autostart, 'has_autostart'),
+    ready: readyCommand(
+      `${control} avail | grep -qE ${quote(`^(${name}|${program}) `)}`,
+      `program ${name} in supervisord`,
+      'copy its section from another member, with autostart=false, then run supervisorctl update',
+    ),
+  };
+}
