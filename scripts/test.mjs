@@ -18,9 +18,10 @@ import { campaignOf, campaignTable } from './withstand.mjs';
 const types = ['types', ['tsc', '-b']];
 /** @type {readonly Check[]} */
 const checks = [
+  // First, because it is slow: ShellCheck analyses a library again for each file that uses it.
+  ['shell', ['shellcheck', ...filesIn('src', '.sh')]],
   ['format', ['prettier', '--check', '--log-level', 'warn', '.']],
   ['lint', ['oxlint', '--deny-warnings']],
-  ['shell', ['shellcheck', ...filesIn('src', '.sh')]],
   ['unused code', ['knip', '--no-progress']],
   ['exported names', ['node', 'scripts/check-exports.mjs']],
 ];

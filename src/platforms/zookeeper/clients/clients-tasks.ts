@@ -8,6 +8,7 @@ import type { RunTasks, Task } from '../../../engine/contract/task.js';
 import { type Ensemble, idOf } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import type { Plan } from '../../../planner/plan.js';
+import { observerChangeOf } from '../../../planner/work/stage-work.js';
 import type { Transport } from '../../../remote/transport.js';
 import type { Cluster, ClusterHosts } from '../cluster-file.js';
 import { readClients, readConnections } from './read-clients.js';
@@ -31,11 +32,13 @@ export function clientsTasks(
     kind: 'server-list',
     sentence: `list ${what}`,
     look: async ({ signal }) => {
-      const seen = await Promise.all(outgoing.map((member) => readClients(hosts(signal), member)));
+      const readings = await Promise.all(outgoing.map((member) => readClients(hosts(signal), member)));
       return {
         kind: 'done',
-        evidence: seen.map(readingWords),
-        outputs: { formerClients: seen.flatMap((one) => (one.kind === 'known' ? one.connected : [])) },
+        evidence: readings.map(readingWords),
+        outputs: {
+          formerClients: readings.flatMap((reading) => (reading.kind === 'known' ? reading.connected : [])),
+        },
       };
     },
     perform: nothing,
@@ -48,15 +51,17 @@ export function clientsTasks(
       const reached = [...voters, ...observers];
       // After a rollback, the members have returned.
       const gone = formerClients.filter(({ member }) => idOf(reached, member) === undefined);
-      const seen = await Promise.all(reached.map(({ address }) => readConnections(hosts(signal), address)));
-      const unknown = seen.find((one) => one.kind === 'unknown');
+      const readings = await Promise.all(
+        reached.map(({ address }) => readConnections(hosts(signal), address)),
+      );
+      const unknown = readings.find((reading) => reading.kind === 'unknown');
       if (unknown !== undefined)
         return {
           kind: 'done',
           evidence: [readingWords(unknown)],
           outputs: { formerClients: gone },
         };
-      const now = new Set(seen.flatMap((one) => (one.kind === 'known' ? one.clients : [])));
+      const now = new Set(readings.flatMap((reading) => (reading.kind === 'known' ? reading.clients : [])));
       const compared = gone.map((former) => whereNow(former, now));
       return {
         kind: 'done',
@@ -71,7 +76,7 @@ export function clientsTasks(
     beforeStage: () => [],
     afterStage: (stage) => {
       voters = stage.ensemble;
-      observers = stage.observers?.to ?? observers;
+      observers = observerChangeOf(stage)?.to ?? observers;
       return [];
     },
     afterRun: () => (outgoing.length === 0 ? [] : [last]),

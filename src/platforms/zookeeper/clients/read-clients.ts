@@ -5,9 +5,13 @@ import * as z from 'zod';
 import { isOwnPort } from '../../../clients/connector.js';
 import { type ClientsReading, clientsByAddress } from '../../../engine/contract/connected-clients.js';
 import type { Address } from '../../../model/ensemble.js';
+import { shellFile } from '../../../remote/shell-file.js';
 import { printed, readServer } from '../../hosts/ask-host.js';
 import type { ClusterHosts } from '../cluster-file.js';
-import { hostFunctions, type HostView, hostView } from '../host/host-view.js';
+import { hostScript } from '../host/host-script.js';
+import { hostView } from '../host/host-view.js';
+
+const listClients = shellFile(new URL('./shell/list-clients.sh', import.meta.url), ['client_port']);
 
 const answerSchema = z.object({ client: printed.texts, tunnel: printed.texts });
 
@@ -18,10 +22,10 @@ type ConnectionsReading =
 
 /** Lists the clients of a member, as {@link readConnections} finds them. Never throws. */
 export async function readClients(hosts: ClusterHosts, member: Address): Promise<ClientsReading> {
-  const seen = await readConnections(hosts, member);
-  return seen.kind === 'unknown'
-    ? seen
-    : { kind: 'known', connected: clientsByAddress(member, seen.clients) };
+  const reading = await readConnections(hosts, member);
+  return reading.kind === 'unknown'
+    ? reading
+    : { kind: 'known', connected: clientsByAddress(member, reading.clients) };
 }
 
 /**
@@ -32,7 +36,8 @@ export async function readConnections(hosts: ClusterHosts, member: Address): Pro
   const host = hostView(hosts.cluster, member);
   if (host === undefined)
     return { kind: 'unknown', address: member, reason: 'the cluster file has no such host' };
-  const answer = await readServer(hosts, host, clientsScript(host), answerSchema);
+  const script = hostScript(host, listClients({ client_port: host.ports.clientPort }));
+  const answer = await readServer(hosts, host, script, answerSchema);
   if (answer.kind === 'unknown') return answer;
   const tunnelPorts = new Set(answer.tunnel.map((end) => parseSocketAddress(end).port));
   const remote = answer.client
@@ -40,42 +45,6 @@ export async function readConnections(hosts: ClusterHosts, member: Address): Pro
     .filter(({ port }) => !isOwnPort(port) && !tunnelPorts.has(port));
   return { kind: 'known', clients: remote.map(({ address }) => address) };
 }
-
-/**
- * Prints the remote end of each established connection (state 01) at a client port. The cluster file names one port, and `zoo.cfg`
- * can have another one, for clients with or without TLS. `/proc/PID/net` is the network that the process sees, also in a container.
- * Several servers can share a network, so the sockets must belong to the process.
- */
-function clientsScript(host: HostView): string {
-  return `${hostFunctions(host)}alive || exit 0
-# 'ls' also fails when a connection ends meanwhile.
-sockets=$(ls -l "/proc/$pid/fd" 2>/dev/null)
-[ -n "$sockets" ] || fail sockets "can't read /proc/$pid/fd"
-ports=$(sed -n 's/^[[:space:]]*\\(secureC\\)*c*lientPort[[:space:]]*[=:[:space:]][[:space:]]*\\([0-9][0-9]*\\)[[:space:]]*$/\\2/p' "$configuration" 2>/dev/null)
-{
-  printf '%s\\n' "$sockets" | sed -n 's/.*socket:\\[\\([0-9]*\\)\\]$/\\1/p'
-  cat "/proc/$pid/net/tcp" "/proc/$pid/net/tcp6" 2>/dev/null
-} | awk -v ports="$(printf '%04X ' ${host.ports.clientPort} $ports)" 'NF == 1 { own[$1] = 1; next }
-  $4 == "01" && ($10 in own) && index(ports, substr($2, length($2) - 3)) { print "client=" $3 }'
-${tunnelsScript}`;
-}
-
-/**
- * Prints the local end of each tunnel of this process. They belong to the sshd that has started this script. Only root can
- * read which sockets sshd has. For another account, they are its sockets that none of its other processes has.
- */
-const tunnelsScript = `sshd=$$
-while [ "\${sshd:-0}" -gt 1 ] && ! grep -qs '^sshd' "/proc/$sshd/comm"; do
-  sshd=$(sed -n 's/^PPid:[[:space:]]*//p' "/proc/$sshd/status" 2>/dev/null)
-done
-[ "\${sshd:-0}" -gt 1 ] || exit 0
-if [ -r "/proc/$sshd/fd" ]; then account='' folders=/proc/$sshd/fd; else account=$(id -u) folders='/proc/[0-9]*/fd'; fi
-{
-  ls -l $folders 2>/dev/null | sed -n 's/.*socket:\\[\\([0-9]*\\)\\]$/\\1/p'
-  cat /proc/net/tcp /proc/net/tcp6 2>/dev/null
-} | awk -v account="$account" 'NF == 1 { listed[$1] = 1; next }
-  $4 == "01" && (account == "" ? ($10 in listed) : ($8 == account && !($10 in listed))) { print "tunnel=" $2 }'
-`;
 
 /** Parses `0100007F:08A5`. The kernel prints 32-bit words of the address in the byte order of the host, here little-endian. */
 export function parseSocketAddress(text: string): { readonly address: string; readonly port: number } {

@@ -1,11 +1,12 @@
 // Files with keys and credentials that the configuration of a server names, in `zoo.cfg` or in its Java options.
 
 import * as z from 'zod';
-import { quote } from '../../../remote/quote.js';
+import { shellFile } from '../../../remote/shell-file.js';
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { printed, readServer } from '../../hosts/ask-host.js';
 import type { ClusterHosts } from '../cluster-file.js';
-import { hostFunctions, type HostView } from '../host/host-view.js';
+import { hostScript } from '../host/host-script.js';
+import type { HostView } from '../host/host-view.js';
 import { javaOptions } from '../host/java-options.js';
 import { ownValue } from '../server-list/own-value.js';
 import { settingsIn } from '../server-list/properties.js';
@@ -52,6 +53,7 @@ async function filesInOptions(
   });
 }
 
+const checkKeyFiles = shellFile(new URL('./shell/check-key-files.sh', import.meta.url), ['paths', 'account']);
 const statesSchema = z.object({ file: printed.texts });
 
 /**
@@ -66,20 +68,7 @@ export async function missingFiles(
 ): Promise<readonly HostProblem[]> {
   const files = [...storesIn(zooCfg), ...(await filesInOptions(hosts, host, members))];
   if (files.length === 0) return [];
-  const script = `${hostFunctions(host)}account=${quote(account)}
-# Whether the server's account can read a file. Only root can find out.
-opens() {
-  [ -r "$1" ] || return 1
-  [ -n "$account" ] && [ "$(id -u)" = 0 ] && id -u "$account" >/dev/null 2>&1 || return 0
-  command -v runuser >/dev/null 2>&1 || return 0
-  runuser -u "$account" -- test -r "$1"
-}
-for name in ${files.map(({ path }) => quote(path)).join(' ')}; do
-  # The image of a container can have files too.
-  file=$(on_host "$name") || { say file good; continue; }
-  if [ ! -e "$file" ]; then say file missing; elif opens "$file"; then say file good; else say file closed; fi
-done
-`;
+  const script = hostScript(host, checkKeyFiles({ paths: files.map(({ path }) => path), account }));
   const answer = await readServer(hosts, host, script, statesSchema);
   if (answer.kind === 'unknown') return [];
   const from = members[0]?.address ?? 'a member';

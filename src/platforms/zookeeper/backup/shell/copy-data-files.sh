@@ -1,0 +1,49 @@
+# Copies snapshots and transaction logs of a running server into a backup folder beside them. Safe to repeat:
+# a repetition starts with an empty folder.
+#
+# Standard input has one file name on each line, snapshots first. In this order, the copied logs contain all
+# transactions that a copied snapshot contains.
+
+. ../../shell/host.sh
+: "${backups?}" # The name of the folder for all backups, in dataDir and in dataLogDir.
+: "${run?}"     # The name of the run. It begins with its time, so that names sort from old to new.
+
+# shellcheck disable=SC2115 # Neither the name of the folder nor that of the run is ever empty.
+discard() { rm -rf "$data/$backups/$run" "$log/$backups/$run"; }
+
+snapshots=0
+complete=0
+command -v cmp >/dev/null || fail 'the program cmp is not installed'
+text=$(umask 077; discard && mkdir -p "$data/$backups/$run/version-2" "$log/$backups/$run/version-2" 2>&1) ||
+  fail write "$text"
+while read -r name; do
+  place=$data
+  case $name in log.*) place=$log ;; esac
+  file=$place/version-2/$name
+  copy=$place/$backups/$run/version-2/$name
+  text=$(cp -p "$file" "$copy" 2>&1) || { discard; fail copy "$text"; }
+  case $name in
+    log.*)
+      # The server writes to its newest log meanwhile. A copy can have later bytes without earlier ones, and
+      # ZooKeeper does not start on such a log. `cmp` finds the first missing byte, and the copy ends there.
+      # ZooKeeper accepts a log that ends at any byte.
+      missing=$(cmp -l "$copy" "$file" 2>/dev/null | awk '{ print $1; exit }')
+      [ -z "$missing" ] || text=$(truncate -s "$((missing - 1))" "$copy" 2>&1) ||
+        { discard; fail copy "$text"; }
+      continue
+      ;;
+    # The end of a compressed snapshot, such as snapshot.100000001.gz, can't be checked here.
+    snapshot.*.*) complete=$((complete + 1)) ;;
+    # A complete snapshot ends with the string "/" (FileSnap.isValidSnapshot): the bytes 00 00 00 01 2f.
+    snapshot.*) [ "$(tail -c 5 "$copy" | base64)" != AAAAAS8= ] || complete=$((complete + 1)) ;;
+  esac
+  snapshots=$((snapshots + 1))
+done
+[ "$snapshots" = 0 ] || [ "$complete" != 0 ] || { discard; fail 'no snapshot is complete'; }
+
+# Keeps this backup and the one before it. After a faulty run, the earlier backup is the better one.
+for place in "$data" "$log"; do
+  find "$place/$backups" -mindepth 1 -maxdepth 1 | sort | head -n -2 | while read -r old; do rm -rf "$old"; done
+done
+say folder "$data/$backups/$run"
+say logFolder "$log/$backups/$run"
