@@ -6,13 +6,16 @@ import { refuse, type Checked, type Fault } from './fault.js';
 
 export { editDistance };
 
-/** Accepted kinds of addresses. DC/OS' static master list allows only IPv4, plain ZooKeeper also IPv6 and host names. */
+/**
+ * Accepted kinds of addresses. DC/OS' static master list allows only IPv4, plain ZooKeeper also IPv6 and host
+ * names.
+ */
 export type AddressKind = 'ipv4' | 'ip-or-host-name';
 
 /**
- * Parses one address strictly: no white space, no leading zeros (some programs read `010` as 8), no octet above 255.
- * Host names are returned in lower case and IPv6 addresses in their shortest form, so that a host cannot be listed twice.
- * `place`: position of the text, for the fault.
+ * Parses one address strictly: no white space, no leading zeros (some programs read `010` as 8), no octet
+ * above 255. Host names are returned in lower case and IPv6 addresses in their shortest form, so that a host
+ * cannot be listed twice. `place`: position of the text, for the fault.
  */
 export function parseAddress(text: string, kind: AddressKind, place: string): Checked<Address> {
   const ipv6 = kind === 'ipv4' ? undefined : canonicalIpv6(text);
@@ -76,8 +79,8 @@ function malformed(place: string, message: string): Fault {
 }
 
 /**
- * The known address with at most two typing errors in `text`. Undefined when there is none, when several are equally
- * near, and when it is `text` itself.
+ * The known address with at most two typing errors in `text`. Undefined when there is none, when several are
+ * equally near, and when it is `text` itself.
  */
 export function nearMiss(text: string, known: readonly Address[]): Address | undefined {
   const near = known
@@ -97,8 +100,8 @@ export function isLoopback(address: string): boolean {
 const longestIpv6 = 64;
 
 /**
- * The usual form of an IPv6 address (RFC 5952): lower case, no leading zeros, the longest run of zeros as `::`. Accepts brackets and
- * a zone. Undefined when the text is no IPv6 address.
+ * The usual form of an IPv6 address (RFC 5952): lower case, no leading zeros, the longest run of zeros as
+ * `::`. Accepts brackets and a zone. Undefined when the text is no IPv6 address.
  */
 export function canonicalIpv6(text: string): string | undefined {
   if (text.length > longestIpv6) return undefined;

@@ -17,7 +17,9 @@ import {
 } from './ensemble.js';
 import type { Checked, Fault } from './fault.js';
 
-/** A complete list of the voting members, with or without ids, a combination of single changes, or restarts. */
+/**
+ * A complete list of the voting members, with or without ids, a combination of single changes, or restarts.
+ */
 export type Change =
   | { readonly kind: 'target'; readonly addresses: readonly Address[] }
   | { readonly kind: 'target-with-ids'; readonly members: readonly Member[] }
@@ -29,7 +31,10 @@ export interface RestartRequest {
   readonly kind: 'restart';
   /** Members and observers. Empty: all of them. */
   readonly members: readonly Address[];
-  /** Versions of ZooKeeper that `whileStopped` installs, the target last. The plan adds those that must come between. */
+  /**
+   * Versions of ZooKeeper that `whileStopped` installs, the target last. The plan adds those that must come
+   * between.
+   */
   readonly upgradeTo?: readonly string[];
   readonly work: {
     /** A shell command for the host of each member, while its server is stopped. */
@@ -54,10 +59,11 @@ export interface Goal {
 }
 
 /**
- * The target of a change, or all its faults. With `explicit` ids, members that stay keep their ids. A replacement takes
- * the id of the old member. Added members get the next ids above all others, in the given order. In a complete list
- * without ids, new members get the free ids in ascending order, then the next ones. No new member gets the id of an observer.
- * `observers`: the present ones. Those that the target contains become voting members.
+ * The target of a change, or all its faults. With `explicit` ids, members that stay keep their ids. A
+ * replacement takes the id of the old member. Added members get the next ids above all others, in the given
+ * order. In a complete list without ids, new members get the free ids in ascending order, then the next ones.
+ * No new member gets the id of an observer. `observers`: the present ones. Those that the target contains
+ * become voting members.
  */
 export function resolveChange(
   current: Ensemble,
@@ -194,8 +200,9 @@ function numbered(
 const firstIdBesideSorted = 101;
 
 /**
- * The observers after a change, in the order of their ids. A new observer gets an id above those of all voting members. Then it can
- * open the connections for elections itself, and members that do not list it yet need no restart (measured on 3.4.8 and 3.8.0).
+ * The observers after a change, in the order of their ids. A new observer gets an id above those of all
+ * voting members. Then it can open the connections for elections itself, and members that do not list it yet
+ * need no restart (measured on 3.4.8 and 3.8.0).
  */
 function observersAfter(
   {

@@ -1,7 +1,7 @@
 // What every advice to start servers must say about servers without data.
 //
-// Measured on 3.8.0: two empty members of three elect each other if the member with the data is down, stalls, or still runs standalone.
-// When that member joins them, it takes their empty tree.
+// Measured on 3.8.0: two empty members of three elect each other if the member with the data is down, stalls,
+// or still runs standalone. When that member joins them, it takes their empty tree.
 
 /** A clause: why servers without data must not be started by hand. */
 export const emptyQuorumDanger =

@@ -2,7 +2,10 @@
 
 import { invariant } from './invariant.js';
 
-/** An IPv4 address; on platforms that allow it also an IPv6 address or a host name. Validated by `parseAddress`. */
+/**
+ * An IPv4 address; on platforms that allow it also an IPv6 address or a host name. Validated by
+ * `parseAddress`.
+ */
 export type Address = string;
 
 /** A voting ZooKeeper server. `id` is its `myid`. */
@@ -15,13 +18,15 @@ export interface Member {
 export type Ensemble = readonly Member[];
 
 /**
- * How server ids are assigned. `sorted`: DC/OS' static master list, where the id is the position among the addresses
- * sorted by code unit, from 1 (`calculate_exhibitor_static_ensemble` in dcos/dcos gen/calc.py). `explicit`: plain
- * ZooKeeper.
+ * How server ids are assigned. `sorted`: DC/OS' static master list, where the id is the position among the
+ * addresses sorted by code unit, from 1 (`calculate_exhibitor_static_ensemble` in dcos/dcos gen/calc.py).
+ * `explicit`: plain ZooKeeper.
  */
 export type IdPolicy = 'sorted' | 'explicit';
 
-/** Compares two strings by code unit, as Python's `sort` does for ASCII. A locale would give another order. */
+/**
+ * Compares two strings by code unit, as Python's `sort` does for ASCII. A locale would give another order.
+ */
 export function byCodeUnit(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
@@ -31,7 +36,10 @@ export function sortedEnsemble(addresses: readonly Address[]): Ensemble {
   return ensembleOf([...addresses].sort(byCodeUnit).map((address, index) => ({ id: index + 1, address })));
 }
 
-/** Members in order of their ids. Throws `InvariantError` on a duplicate id or address, or a number that is no id. */
+/**
+ * Members in order of their ids. Throws `InvariantError` on a duplicate id or address, or a number that is no
+ * id.
+ */
 export function ensembleOf(members: readonly Member[]): Ensemble {
   const ordered = [...members].sort((a, b) => a.id - b.id);
   const ids = new Set(ordered.map((member) => member.id));
@@ -46,8 +54,9 @@ export function ensembleOf(members: readonly Member[]): Ensemble {
 }
 
 /**
- * Whether ZooKeeper accepts this id. Its documentation names 1 to 255, but 0 and larger numbers are in use and work. With
- * `extendedTypesEnabled`, a server with an id above 254 does not start (`EphemeralType.validateServerId`).
+ * Whether ZooKeeper accepts this id. Its documentation names 1 to 255, but 0 and larger numbers are in use
+ * and work. With `extendedTypesEnabled`, a server with an id above 254 does not start
+ * (`EphemeralType.validateServerId`).
  */
 export function isServerId(id: number): boolean {
   return Number.isSafeInteger(id) && id >= 0;
@@ -94,5 +103,8 @@ export function describeEnsemble(ensemble: Ensemble): string {
   return ensemble.map((member) => `${member.id}:${member.address}`).join(',');
 }
 
-/** The observers before and after a plan that has none. Not beside the schema of a plan, which takes long to build. */
+/**
+ * The observers before and after a plan that has none. Not beside the schema of a plan, which takes long to
+ * build.
+ */
 export const noObservers: { readonly from: Ensemble; readonly to: Ensemble } = { from: [], to: [] };

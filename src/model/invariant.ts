@@ -5,7 +5,10 @@ export class InvariantError extends Error {
   override readonly name = 'InvariantError';
 }
 
-/** Throws {@link InvariantError} unless `condition` is true. `message`: the assumption, with the observed values. */
+/**
+ * Throws {@link InvariantError} unless `condition` is true. `message`: the assumption, with the observed
+ * values.
+ */
 export function invariant(condition: boolean, message: string): asserts condition {
   if (!condition) throw new InvariantError(`broken assumption: ${message}`);
 }

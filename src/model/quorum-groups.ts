@@ -33,7 +33,9 @@ export function isMajority(rules: QuorumGroups, voters: readonly number[]): bool
   return true;
 }
 
-/** More than half of the groups must have more than half of their weight. Groups without weight do not count. */
+/**
+ * More than half of the groups must have more than half of their weight. Groups without weight do not count.
+ */
 export function isQuorumOf({ groups, weights }: QuorumGroups, members: readonly number[]): boolean {
   const weightOf = (ids: readonly number[]): number =>
     ids.reduce((sum, id) => sum + (weights.get(id) ?? 1), 0);
@@ -44,7 +46,10 @@ export function isQuorumOf({ groups, weights }: QuorumGroups, members: readonly 
   return 2 * won > counted.length;
 }
 
-/** How many of these servers can fail, in any combination, before the others are no quorum. 0 if there are too many servers. */
+/**
+ * How many of these servers can fail, in any combination, before the others are no quorum. 0 if there are too
+ * many servers.
+ */
 export function toleranceOf(rules: QuorumGroups, serving: readonly number[]): number {
   if (serving.length > mostServers) return 0;
   let least = serving.length;

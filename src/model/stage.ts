@@ -1,21 +1,25 @@
-// What the proof, the planner and the engine all know of a stage: the kinds of steps, and the state of a server.
+// What the proof, the planner and the engine all know of a stage: the kinds of steps, and the state of a
+// server.
 
 import type { Address } from './ensemble.js';
 
 /**
  * The kinds of steps. A step is one action on one host. By restart:
- * - `seed`: starts the server as an observer that no server list contains. It copies all data before another server stops.
+ * - `seed`: starts the server as an observer that no server list contains. It copies all data before another
+ *   server stops.
  * - `stop`: stops the server.
- * - `fence`: disables the stopped server, so that a reboot does not start it, and confirms that it is unreachable.
- * - `install`: starts the server as a voter with the new server list. It keeps the data of its seed; without one, its disk is
- *   empty.
+ * - `fence`: disables the stopped server, so that a reboot does not start it, and confirms that it is
+ *   unreachable.
+ * - `install`: starts the server as a voter with the new server list. It keeps the data of its seed; without
+ *   one, its disk is empty.
  * - `update`: writes the new server list and restarts the server, or starts it if it is down.
  * - `start`: starts the server with its present server list.
- * - `restart`: restarts the server with the old server list. The stage restarts this member, or another one must lead, or the
- *   member can't join with the new list yet.
+ * - `restart`: restarts the server with the old server list. The stage restarts this member, or another one
+ *   must lead, or the member can't join with the new list yet.
  *
  * Only by reconfiguration:
- * - `join`: starts the server with the present server list and itself. It copies the data and has no vote yet.
+ * - `join`: starts the server with the present server list and itself. It copies the data and has no vote
+ *   yet.
  * - `add`: the running ensemble adds the server to its server list.
  * - `remove`: the running ensemble removes the server from its server list. `stop` and `fence` follow.
  */

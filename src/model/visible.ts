@@ -4,8 +4,8 @@
 const invisible = /(?![\n\t])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/gu;
 
 /**
- * Shows each invisible character as `\u001b` or similar. Line breaks and tabs stay. In a JSON string this form has the
- * same meaning, so JSON stays exact.
+ * Shows each invisible character as `\u001b` or similar. Line breaks and tabs stay. In a JSON string this
+ * form has the same meaning, so JSON stays exact.
  */
 export function visible(text: string): string {
   // Classes of Unicode are slower than a range, and most text is ASCII.
@@ -29,7 +29,9 @@ export function joinLines(lines: readonly string[]): string {
   return lines.map(oneLine).join('\n');
 }
 
-/** The text of a host can become an argument of a command, which can't contain NUL. U+FFFD takes its place. */
+/**
+ * The text of a host can become an argument of a command, which can't contain NUL. U+FFFD takes its place.
+ */
 export function withoutNul(text: string): string {
   return text.includes('\0') ? text.replaceAll('\0', '\ufffd') : text;
 }

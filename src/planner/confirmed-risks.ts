@@ -4,8 +4,9 @@ import type { Address } from '../model/ensemble.js';
 import type { Plan } from './plan.js';
 
 /**
- * `gone`: a member that the plan assumes lost can return. `outage`: the service stops during this number of steps.
- * `full-stop`: the run can stop every server at once. `no-faults`: the proof assumes that no server fails.
+ * `gone`: a member that the plan assumes lost can return. `outage`: the service stops during this number of
+ * steps. `full-stop`: the run can stop every server at once. `no-faults`: the proof assumes that no server
+ * fails.
  */
 export type ConfirmedRisk =
   | { readonly kind: 'gone'; readonly addresses: readonly Address[] }

@@ -22,9 +22,9 @@ export interface DerivedPlan {
 const derivedRules = ['full-stop', 'quorum-gap', 'low-failure-tolerance', 'own-command'];
 
 /**
- * Derives everything that follows from the stages and steps: failure tolerances, leaders, serving members, elections,
- * expected times and warnings. The caller runs the proof, because it can take long. A stage that cannot be explored
- * stays unchanged; `verifyPlan` reports the reason.
+ * Derives everything that follows from the stages and steps: failure tolerances, leaders, serving members,
+ * elections, expected times and warnings. The caller runs the proof, because it can take long. A stage that
+ * cannot be explored stays unchanged; `verifyPlan` reports the reason.
  */
 export function derivePlan(plan: Plan, measured?: MeasuredElections): DerivedPlan {
   const family = familyOf(plan.zookeeper);

@@ -6,8 +6,8 @@ import type { PlatformTraits } from './platform-traits.js';
 import { isByReconfiguration, upgradeWorkOf } from './work/stage-work.js';
 
 /**
- * Time without an acknowledged write during an election, in ms, by version family. Our own measurements on 3.4.8 and
- * 3.8.0 under load, during the replacement of one of five (0.8–2.9 s on 3.4, 0.8–1.5 s on 3.8).
+ * Time without an acknowledged write during an election, in ms, by version family. Our own measurements on
+ * 3.4.8 and 3.8.0 under load, during the replacement of one of five (0.8–2.9 s on 3.4, 0.8–1.5 s on 3.8).
  */
 export const electionMs: Readonly<Record<ZooKeeperFamily, number>> = {
   '3.4.6': 2000,
@@ -24,8 +24,8 @@ export interface MeasuredElections {
 }
 
 /**
- * From the stop of a server to its answer as a follower, in ms, with a warm Java. Our own measurement: median 1.0–1.3
- * s.
+ * From the stop of a server to its answer as a follower, in ms, with a warm Java. Our own measurement: median
+ * 1.0–1.3 s.
  */
 export const restartMs = 1500;
 
@@ -33,8 +33,8 @@ export const restartMs = 1500;
 export const fullStopMs = 5000;
 
 /**
- * Time without an acknowledged write while a removed leader hands over to a follower, in ms. Our own measurements on
- * 3.8.0: 260 and 380 ms. Other changes of the list are not noticeable (130 to 210 ms).
+ * Time without an acknowledged write while a removed leader hands over to a follower, in ms. Our own
+ * measurements on 3.8.0: 260 and 380 ms. Other changes of the list are not noticeable (130 to 210 ms).
  */
 const handOverMs = 400;
 

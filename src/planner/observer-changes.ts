@@ -8,7 +8,9 @@ export function observersAtEnd(before: ObserverChange, stages: readonly StoredWo
   return stages.flatMap((stage) => observerChangeOf(stage) ?? []).at(-1)?.to ?? before.from;
 }
 
-/** The addresses that clients can reach only after the change, or only before it. Observers serve clients too. */
+/**
+ * The addresses that clients can reach only after the change, or only before it. Observers serve clients too.
+ */
 export function clientAddresses({
   from,
   to,

@@ -56,7 +56,8 @@ export function makePlan(request: PlanRequest): PlanResult {
   if (request.reconfigure === true) return planFor(request, withFreeIds(request));
   const usual = planFor(request, request.change);
   if (request.quorumKerberos !== true || usual.kind !== 'planned' || servesAlways(usual.plan)) return usual;
-  // With Kerberos, a new member with a low id joins late. With an unused id above all others it joins at once.
+  // With Kerberos, a new member with a low id joins late. With an unused id above all others it joins at
+  // once.
   const other = planFor(request, withFreeIds(request));
   return other.kind === 'planned' && servesAlways(other.plan) ? other : usual;
 }
@@ -125,7 +126,9 @@ function planFor(request: PlanRequest, change: Change): PlanResult {
 /** Maximum number of routes. Each further route avoids the stages that could not be scheduled. */
 const maxRoutes = 8;
 
-/** The stages with these consents. Otherwise the first transition without a schedule, or null without a route. */
+/**
+ * The stages with these consents. Otherwise the first transition without a schedule, or null without a route.
+ */
 function attempt(request: PlanRequest, goal: Goal, consents: Consents): BuiltStages | null {
   const { observers = [], reconfigure = false } = request;
   const setting = { ...settingOf(request), consents };

@@ -41,7 +41,9 @@ const stepSchema = z.object({
   host: address,
   /** Why this step comes now, in one sentence. */
   reason: z.string(),
-  /** Number of further servers that can fail during the step. -1: the ensemble does not serve during the step. */
+  /**
+   * Number of further servers that can fail during the step. -1: the ensemble does not serve during the step.
+   */
   failureTolerance: z.int().min(-1),
   /** Predicted serving members after the step, in id order. */
   serving: addresses,
@@ -54,8 +56,9 @@ const stepSchema = z.object({
 export type Step = Readonly<z.infer<typeof stepSchema>>;
 
 /**
- * Only `renumber` changes the ids of members that stay. `observers` changes no voting member. In `admit` every member restarts
- * with new hosts on its list: with Kerberos between the servers it accepts no others. `restart` changes no list.
+ * Only `renumber` changes the ids of members that stay. `observers` changes no voting member. In `admit`
+ * every member restarts with new hosts on its list: with Kerberos between the servers it accepts no others.
+ * `restart` changes no list.
  */
 export const stageKindSchema = z.enum([
   'admit',
@@ -89,8 +92,8 @@ export const stageSchema = z.object({
   number: z.int().min(1),
   kind: stageKindSchema,
   /**
-   * How the server list changes: each server restarts with the new list, or the running ensemble changes it (3.5.4 and
-   * later). Plans from before reconfiguration have no method.
+   * How the server list changes: each server restarts with the new list, or the running ensemble changes it
+   * (3.5.4 and later). Plans from before reconfiguration have no method.
    */
   method: z.enum(['restart', 'reconfigure']).default('restart'),
   /** The ensemble before the stage. */
@@ -151,7 +154,10 @@ const consentsSchema = z.object({
   allowRebuild: z.boolean(),
   /** All servers can be stopped at the same time. */
   allowOutage: z.boolean(),
-  /** Hosts that stay can get new ids one after the other, if a proof shows that it is safe. Plans of 0.1.0 lack it. */
+  /**
+   * Hosts that stay can get new ids one after the other, if a proof shows that it is safe. Plans of 0.1.0
+   * lack it.
+   */
   allowRenumber: z.boolean().default(false),
 });
 /** What the operator allows. */
@@ -165,7 +171,10 @@ const expectedSchema = z.object({
   elections: count,
   /** Time without an acknowledged write, in ms, from measured medians (`durations.ts`). */
   unavailableMs: z.number().min(0),
-  /** Number of stages of earlier runs that the time is based on. 0: our own measurements. Plans of 0.1.0 lack it. */
+  /**
+   * Number of stages of earlier runs that the time is based on. 0: our own measurements. Plans of 0.1.0 lack
+   * it.
+   */
   measuredStages: count.default(0),
   /** Number of former members that start from an empty disk. */
   rebuiltHosts: count,
@@ -197,7 +206,10 @@ export const proofSchema = z.object({
 /** The result of the exploration of all stages (docs/explanation/proof.md). */
 export type Proof = Readonly<z.infer<typeof proofSchema>>;
 
-/** Unknown keys are dropped, because a newer minor version can add some. The JSON Schema is `schemas/plan.json`. */
+/**
+ * Unknown keys are dropped, because a newer minor version can add some. The JSON Schema is
+ * `schemas/plan.json`.
+ */
 export const planSchema = z.object({
   schema: z.literal('succession.plan/1'),
   createdBy: z.string(),
@@ -216,13 +228,19 @@ export const planSchema = z.object({
   leader: address.nullable(),
   /** Members that were down when the plan was made. Plans of 0.1.0 lack it. */
   down: addresses.default([]),
-  /** Members of `down` whose machines are permanently lost. They are not observed. If one responds, the run stops. */
+  /**
+   * Members of `down` whose machines are permanently lost. They are not observed. If one responds, the run
+   * stops.
+   */
   gone: addresses.default([]),
   from: ensemble,
   to: ensemble,
   /** Absent: the ensemble has no observers. */
   observers: observersSchema.optional(),
-  /** Whether the servers authenticate each other by Kerberos. They then refuse hosts that are not on their list. Absent: no. */
+  /**
+   * Whether the servers authenticate each other by Kerberos. They then refuse hosts that are not on their
+   * list. Absent: no.
+   */
   quorumKerberos: z.literal(true).optional(),
   stages: z.array(stageSchema).readonly(),
   /** Absent if the platform has no tasks around the stages, or the plan was made without a cluster file. */

@@ -36,13 +36,17 @@ export interface Capabilities {
    * it installs only its newest configuration.
    */
   readonly revertServerList: boolean;
-  /** The operator can edit server lists by hand, so messages can advise it. On DC/OS, Exhibitor writes them. */
+  /**
+   * The operator can edit server lists by hand, so messages can advise it. On DC/OS, Exhibitor writes them.
+   */
   readonly editableServerList: boolean;
   /** Its clusters can run a plan that was made for another platform, as a test of that plan. */
   readonly foreignPlans: boolean;
   /** A rehearsal on plain servers shows how long the steps take on this platform. */
   readonly rehearsalTimes: boolean;
-  /** The time limits of a run. They are `extended` if software of the platform starts ZooKeeper with a delay. */
+  /**
+   * The time limits of a run. They are `extended` if software of the platform starts ZooKeeper with a delay.
+   */
   readonly limits: 'standard' | 'extended';
 }
 
@@ -63,8 +67,8 @@ export interface PlatformTraits {
   /** The ZooKeeper version to assume when none is known. */
   readonly zookeeper: string;
   /**
-   * Whether software of the platform configures ZooKeeper and restarts it. Then limits are longer, no observers and no seeds
-   * exist, and rehearsals on plain servers do not show how long a step takes.
+   * Whether software of the platform configures ZooKeeper and restarts it. Then limits are longer, no
+   * observers and no seeds exist, and rehearsals on plain servers do not show how long a step takes.
    */
   readonly supervised: boolean;
   readonly capabilities: Capabilities;
@@ -97,7 +101,9 @@ export function isPlatform(name: string): boolean {
   return known.has(name);
 }
 
-/** The traits of a registered platform. Throws `InvariantError` for another name: parsers refuse those first. */
+/**
+ * The traits of a registered platform. Throws `InvariantError` for another name: parsers refuse those first.
+ */
 export function traitsOf(name: string): PlatformTraits {
   const traits = known.get(name);
   invariant(traits !== undefined, `platform '${name}' is registered`);

@@ -41,14 +41,17 @@ export interface PlanRequest extends Pick<
   readonly stageFindings?: StageFindings;
   /** Whether the servers run with `reconfigEnabled=true`. The ensemble then changes its own list. */
   readonly reconfigure?: boolean;
-  /** Whether the servers authenticate each other by Kerberos. They then accept only hosts that their own list has. */
+  /**
+   * Whether the servers authenticate each other by Kerberos. They then accept only hosts that their own list
+   * has.
+   */
   readonly quorumKerberos?: boolean;
 }
 
 /**
- * `planned`: the stages reach the target. `nothing-to-do`: the target is the present ensemble. `unreachable`: no
- * stages; the findings give the reasons, the alternatives the effect of a further consent. `invalid`: each finding
- * names the place, the fault and the remedy.
+ * `planned`: the stages reach the target. `nothing-to-do`: the target is the present ensemble. `unreachable`:
+ * no stages; the findings give the reasons, the alternatives the effect of a further consent. `invalid`: each
+ * finding names the place, the fault and the remedy.
  */
 export type PlanResult =
   | { readonly kind: 'planned' | 'nothing-to-do' | 'unreachable'; readonly plan: Plan }

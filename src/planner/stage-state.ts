@@ -11,23 +11,28 @@ import { type StageWork, workOf } from './work/stage-work.js';
 export interface StageState extends StageEnsembles, Omit<ObservedState, 'serving'> {
   readonly fullStop: boolean;
   /**
-   * The serving members, if they were observed. Otherwise they are inferred from the leader. A server that restarted by
-   * itself with the old list can run but be unable to join.
+   * The serving members, if they were observed. Otherwise they are inferred from the leader. A server that
+   * restarted by itself with the old list can run but be unable to join.
    */
   readonly serving?: readonly Address[];
   /** Hosts that copy the data as unlisted observers before they are installed; absent: none. */
   readonly seeds?: readonly Address[];
-  /** With `reconfigEnabled=true`, a seed takes over the leader's list and follows without a vote (`QuorumPeer.updateLearnerType`). */
+  /**
+   * With `reconfigEnabled=true`, a seed takes over the leader's list and follows without a vote
+   * (`QuorumPeer.updateLearnerType`).
+   */
   readonly seedsFollow?: true;
   /** A member with the new list can't get the old one back in this stage. */
   readonly isNewListFinal?: true;
-  /** Outgoing members that have failed during the run. They start again if that saves an outage. Absent: none. */
+  /**
+   * Outgoing members that have failed during the run. They start again if that saves an outage. Absent: none.
+   */
   readonly startable?: readonly Address[];
 }
 
 /**
- * The state at the start of a stage: all members of `from` run with it, except those that are down or lost, and no new
- * member is installed.
+ * The state at the start of a stage: all members of `from` run with it, except those that are down or lost,
+ * and no new member is installed.
  */
 export function stateAtStart(stage: Omit<StageState, 'servers'>, down: readonly Address[] = []): StageState {
   const servers = topologyOf(stage).addresses.map((address) => {
@@ -103,7 +108,9 @@ export function startedBy({ down, gone, to }: Pick<Plan, 'down' | 'gone' | 'to'>
   return down.filter((address) => !gone.includes(address) && idOf(to, address) !== undefined);
 }
 
-/** Members whose machines are lost at the start of this stage. For a rollback, those of the original stage. */
+/**
+ * Members whose machines are lost at the start of this stage. For a rollback, those of the original stage.
+ */
 export function goneIn(
   { gone, stages }: Pick<Plan, 'gone' | 'stages'>,
   { number }: Pick<Stage, 'number'>,

@@ -17,7 +17,7 @@ import { counterexampleOf } from './zookeeper/counterexample.js';
 import { coveringFamilies } from './zookeeper/mixed-versions.js';
 import { ensembleModel } from './zookeeper/model.js';
 import type { ProofBounds, Refutation, Replicated, ScriptProof, AnyRule } from './script-proof.js';
-import type { Script, ObservedState } from './zookeeper/script.js';
+import { isReconfigureState, type ObservedState, type Script } from './zookeeper/script.js';
 import { ensembleEncoding } from './zookeeper/state.js';
 import { topologyOf } from './zookeeper/topology.js';
 import { ensembleTrace } from './zookeeper/trace.js';
@@ -27,7 +27,10 @@ type Replan = (observed: ObservedState) => boolean;
 
 const tooLarge: ScriptProof = { verdict: 'cut-short', refutation: null, states: 0, transitions: 0, bytes: 0 };
 
-/** Explores all states of a script, for each replicated store and each version. Throws `InvariantError` for a step on a host outside the stage. */
+/**
+ * Explores all states of a script, for each replicated store and each version. Throws `InvariantError` for a
+ * step on a host outside the stage.
+ */
 export function proveScript(
   script: Script,
   bounds: ProofBounds,
@@ -35,7 +38,7 @@ export function proveScript(
   replicated: readonly Replicated[] = ['zookeeper'],
 ): ScriptProof {
   // DC/OS has sorted ids, so a stage by reconfiguration has no Mesos log.
-  if (script.configuration !== undefined) return proveReconfiguration(script, bounds, replan);
+  if (isReconfigureState(script)) return proveReconfiguration(script, bounds, replan);
   const families = coveringFamilies(script);
   if (families === null || topologyOf(script).addresses.length > maxServers) return tooLarge;
   let proof: ScriptProof = { ...tooLarge, verdict: 'safe' };
@@ -115,12 +118,12 @@ const maxStatesWithoutFaults = 200_000;
 const noFaults = { faults: 0, canFinish: () => true };
 
 /**
- * The number of steps that some sequence of events completes, with the predicted result. For a sound script these are all
- * steps. Broken rules are ignored, also two running servers with one id.
+ * The number of steps that some sequence of events completes, with the predicted result. For a sound script
+ * these are all steps. Broken rules are ignored, also two running servers with one id.
  */
 export function stepsReached(script: Script): number {
   const lenient = { ...script, allowSharedIds: true };
-  if (script.configuration !== undefined) {
+  if (isReconfigureState(script)) {
     if (!fitsLists(script)) return script.steps.length;
     const compiled = compileReconfiguration(lenient);
     return furthestStep({ ...listModel(compiled, noFaults), compiled }, listEncoding);

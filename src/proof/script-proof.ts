@@ -19,7 +19,9 @@ export interface Refutation {
   readonly broken: AnyRule;
   /** One entry for each event, and how the rule is broken. */
   readonly counterexample: readonly string[];
-  /** The events in a form that a rehearsal can repeat. Only for stages by restart, and empty for Mesos' log. */
+  /**
+   * The events in a form that a rehearsal can repeat. Only for stages by restart, and empty for Mesos' log.
+   */
   readonly trace: readonly EnsembleTraceStep[];
   /** The index of the last step that was started; -1 if none was. */
   readonly step: number;
@@ -28,7 +30,10 @@ export interface Refutation {
 }
 
 export interface ScriptProof {
-  /** `cut-short`: more states than allowed, more servers than the model can have, or a mixture of versions that it lacks. */
+  /**
+   * `cut-short`: more states than allowed, more servers than the model can have, or a mixture of versions
+   * that it lacks.
+   */
   readonly verdict: 'safe' | 'unsafe' | 'cut-short';
   readonly refutation: Refutation | null;
   readonly states: number;

@@ -18,8 +18,8 @@ export interface AddressInterval {
 }
 
 /**
- * Parses `10.0.0.0/24` or a single address. The block excludes its network and broadcast addresses, which exist up to
- * /30. Bits below the prefix must be zero, because `10.0.0.7/24` is usually a typing error.
+ * Parses `10.0.0.0/24` or a single address. The block excludes its network and broadcast addresses, which
+ * exist up to /30. Bits below the prefix must be zero, because `10.0.0.7/24` is usually a typing error.
  */
 export function parseBlock(text: string, place: string): Checked<AddressBlock> {
   const [base = '', length, ...rest] = text.split('/');
@@ -67,8 +67,8 @@ export function liesIn(interval: AddressInterval, address: Address): boolean {
 }
 
 /**
- * The addresses of a block that sort strictly within an interval, in numeric order. Skips whole branches outside it, so
- * even a /8 takes no time.
+ * The addresses of a block that sort strictly within an interval, in numeric order. Skips whole branches
+ * outside it, so even a /8 takes no time.
  */
 export function* addressesWithin(block: AddressBlock, interval: AddressInterval): Generator<Address> {
   yield* branch(block, interval, '', 0, 4);

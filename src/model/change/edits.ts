@@ -1,7 +1,10 @@
 import type { Replacement } from '../address-sets/address-list.js';
 import type { Address } from '../ensemble.js';
 
-/** A combination of single changes. Each host can be in only one. `replace`, `remove` and `rebuild` also name observers. */
+/**
+ * A combination of single changes. Each host can be in only one. `replace`, `remove` and `rebuild` also name
+ * observers.
+ */
 export interface Edits {
   readonly kind: 'edits';
   readonly replace: readonly Replacement[];

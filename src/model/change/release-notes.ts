@@ -49,7 +49,10 @@ export function defaultsChangedBy(step: VersionStep): readonly ChangedDefault[] 
   return changedDefaults.filter(({ since }) => crosses(step, since));
 }
 
-/** The lines that a server needs to behave as before. `settings`: its own, from `zoo.cfg` and its Java options. They have priority. */
+/**
+ * The lines that a server needs to behave as before. `settings`: its own, from `zoo.cfg` and its Java
+ * options. They have priority.
+ */
 export function formerDefaults(
   step: VersionStep,
   settings: ReadonlyMap<string, string>,
@@ -61,7 +64,10 @@ export function formerDefaults(
   );
 }
 
-/** Changes that no line of `zoo.cfg` undoes. Sources: zookeeper.apache.org/releases.html, and `LeaderZooKeeperServer` at release-3.6.0. */
+/**
+ * Changes that no line of `zoo.cfg` undoes. Sources: zookeeper.apache.org/releases.html, and
+ * `LeaderZooKeeperServer` at release-3.6.0.
+ */
 const otherChanges = [
   {
     since: '3.6.0',
@@ -85,5 +91,8 @@ export function changesToAdapt(step: VersionStep): readonly (typeof otherChanges
   return otherChanges.filter(({ since }) => crosses(step, since));
 }
 
-/** With `true` a server starts from logs without a snapshot, as 3.4 does. It must be `false` again after the upgrade (zookeeperAdmin.md). */
+/**
+ * With `true` a server starts from logs without a snapshot, as 3.4 does. It must be `false` again after the
+ * upgrade (zookeeperAdmin.md).
+ */
 export const trustsEmptyKey = 'snapshot.trust.empty';

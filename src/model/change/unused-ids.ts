@@ -4,8 +4,8 @@ import type { Member } from '../ensemble.js';
 const largestId = 254;
 
 /**
- * Unused ids for new members: the next ones above all members, from `least` on. After 254 come the free ids below, unless larger
- * ids are in use.
+ * Unused ids for new members: the next ones above all members, from `least` on. After 254 come the free ids
+ * below, unless larger ids are in use.
  */
 export function unusedIds(
   members: readonly Member[],

@@ -9,8 +9,9 @@ export interface VersionStep {
 }
 
 /**
- * Each series with its newest release, and the oldest version that can reach it one server at a time. Sources: for 3.5, "Upgrading to
- * 3.5.0" in zookeeperReconfig.md; for the others, the announcements of 3.6.0, 3.7.0, 3.8.0 and 3.9.0 on zookeeper.apache.org/releases.html.
+ * Each series with its newest release, and the oldest version that can reach it one server at a time.
+ * Sources: for 3.5, "Upgrading to 3.5.0" in zookeeperReconfig.md; for the others, the announcements of 3.6.0,
+ * 3.7.0, 3.8.0 and 3.9.0 on zookeeper.apache.org/releases.html.
  */
 const knownSeries = [
   { newest: '3.4.14', since: '3.4.5' },
@@ -58,15 +59,18 @@ export function parseRelease(text: string, place: string): Checked<string> {
   });
 }
 
-/** Servers before this version can have logs without a snapshot. Later ones refuse such data (ZOOKEEPER-3056, zookeeperAdmin.md). */
+/**
+ * Servers before this version can have logs without a snapshot. Later ones refuse such data (ZOOKEEPER-3056,
+ * zookeeperAdmin.md).
+ */
 export const needsSnapshotSince = '3.5.3';
 
 /** The first version in which a follower writes the missing snapshot (ZOOKEEPER-3781). */
 export const writesSnapshotSince = '3.5.10';
 
 /**
- * The fewest steps that the release notes allow, in order. `running`: the versions of the servers. `named`: the target, and further
- * versions on the way. Empty: all servers run the target.
+ * The fewest steps that the release notes allow, in order. `running`: the versions of the servers. `named`:
+ * the target, and further versions on the way. Empty: all servers run the target.
  */
 export function upgradeSteps(
   running: readonly string[],
@@ -129,9 +133,10 @@ function noUpgrade(message: string, remedy: string): Checked<never> {
 }
 
 /**
- * Whether servers can go back only until one with the new version has led. A leader of 3.5 logs `create2`, container and TTL nodes, and
- * 3.4 ends at such a record (`SerializeUtils.deserializeTxn` at release-3.4.14). Later versions only append fields that older ones skip
- * (`digest.enabled` and `serializeLastProcessedZxid.enabled` in zookeeperAdmin.md).
+ * Whether servers can go back only until one with the new version has led. A leader of 3.5 logs `create2`,
+ * container and TTL nodes, and 3.4 ends at such a record (`SerializeUtils.deserializeTxn` at release-3.4.14).
+ * Later versions only append fields that older ones skip (`digest.enabled` and
+ * `serializeLastProcessedZxid.enabled` in zookeeperAdmin.md).
  */
 export function endsWayBack(step: VersionStep): boolean {
   return crosses(step, '3.5.0');

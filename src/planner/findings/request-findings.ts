@@ -146,7 +146,10 @@ export function* blockers(
     };
 }
 
-/** Running servers of this version can't get another list. `reconfigures`: the ensemble manages its list, so no full stop changes it. */
+/**
+ * Running servers of this version can't get another list. `reconfigures`: the ensemble manages its list, so
+ * no full stop changes it.
+ */
 export function rollingChangeFinding(zookeeper: string, reconfigures = false): Finding {
   const fullStop = reconfigures
     ? ' Or set reconfigEnabled=false in every zoo.cfg, restart the servers one at a time, the leader last, and plan with --allow-outage.'

@@ -7,7 +7,10 @@ import { traitsOf } from '../platform-traits.js';
 import type { PlanRequest } from '../request.js';
 import { isByReconfiguration } from '../work/stage-work.js';
 
-/** With `extendedTypesEnabled`, ZooKeeper accepts no higher id (`EphemeralType`). Ensembles that have one run without it. */
+/**
+ * With `extendedTypesEnabled`, ZooKeeper accepts no higher id (`EphemeralType`). Ensembles that have one run
+ * without it.
+ */
 const highestId = 254;
 /** A stage adds one or two members, and an ensemble has at most 9. */
 const reservedIds = 9;

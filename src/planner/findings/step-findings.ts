@@ -4,7 +4,10 @@ import { formatList } from '../../model/wording.js';
 import type { Finding, Stage, Step } from '../plan.js';
 import { quorumOf } from '../../model/ensemble.js';
 
-/** One warning for steps without a quorum, and one for steps with five or more members that tolerate no failure. */
+/**
+ * One warning for steps without a quorum, and one for steps with five or more members that tolerate no
+ * failure.
+ */
 export function* stepFindings(stages: readonly Stage[]): Iterable<Finding> {
   const rolling = stages.filter((stage) => !stage.fullStop);
   const gaps = rolling.flatMap((stage) => stage.steps.filter((step) => step.failureTolerance < 0));

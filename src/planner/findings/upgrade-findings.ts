@@ -1,4 +1,5 @@
-// What the operator must know about an upgrade: what prevents it, what it changes, and how far it can go back.
+// What the operator must know about an upgrade: what prevents it, what it changes, and how far it can go
+// back.
 
 import { changesToAdapt, defaultsChangedBy, trustsEmptyKey } from '../../model/change/release-notes.js';
 import { endsWayBack } from '../../model/change/upgrade.js';

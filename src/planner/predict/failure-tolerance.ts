@@ -5,15 +5,16 @@ import { elect, spareFollowers, type Service, type Voters } from '../../proof/zo
 import { type Topology } from '../../proof/zookeeper/topology.js';
 
 /**
- * `exact` tries every set of failed servers. `leader` tries only a failure of the leader and otherwise counts. Both
- * agree on whether the failure tolerance is 0. Above that, `leader` can be too high.
+ * `exact` tries every set of failed servers. `leader` tries only a failure of the leader and otherwise
+ * counts. Both agree on whether the failure tolerance is 0. Above that, `leader` can be too high.
  */
 export type FailureToleranceDepth = 'exact' | 'leader';
 
 /**
- * The failure tolerance of a service: -1 without service, otherwise the number of further failures that it survives.
- * Followers can fail as long as a quorum of the leader's list serves. If the leader fails, the remaining servers must
- * be able to elect another one. With two lists in use, their number alone does not decide that.
+ * The failure tolerance of a service: -1 without service, otherwise the number of further failures that it
+ * survives. Followers can fail as long as a quorum of the leader's list serves. If the leader fails, the
+ * remaining servers must be able to elect another one. With two lists in use, their number alone does not
+ * decide that.
  */
 export function failureToleranceOf(
   topology: Topology,
@@ -22,8 +23,8 @@ export function failureToleranceOf(
   depth: FailureToleranceDepth,
 ): number {
   if (service.leader < 0) return -1;
-  // On 3.4 the acknowledgements of non-members also keep a leader in office. Its writes would not be safe, so they
-  // don't count.
+  // On 3.4 the acknowledgements of non-members also keep a leader in office. Its writes would not be safe, so
+  // they don't count.
   const most = Math.max(0, spareFollowers(topology, voters, service));
   const followers = membersOf(service.serving & ~(1 << service.leader));
   const survives = (others: ServerSet): boolean =>

@@ -16,7 +16,6 @@ import {
 } from '../../proof/zookeeper/election/election.js';
 import { failureToleranceOf, type FailureToleranceDepth } from './failure-tolerance.js';
 import {
-  isReconfigure,
   predictReconfigure,
   predictReconfigureStep,
   type Prediction,
@@ -25,9 +24,11 @@ import {
 import { addressesOfSet, topologyOf, type Topology } from '../../proof/zookeeper/topology.js';
 import type { StageState } from '../stage-state.js';
 import { type StepKind, isByRestart, type RestartStepKind, type ServerState } from '../../model/stage.js';
+import { isReconfigureState } from '../../proof/zookeeper/script.js';
 
 /**
- * A stage at one moment, with values that the observed state lacks: the serving members and the quality of their data.
+ * A stage at one moment, with values that the observed state lacks: the serving members and the quality of
+ * their data.
  */
 export interface Moment extends Service {
   readonly running: ServerSet;
@@ -56,9 +57,12 @@ export interface Effect {
   readonly elections: number;
 }
 
-/** The result of a state without further action. Throws `InvariantError` when the state lacks a server of its lists. */
+/**
+ * The result of a state without further action. Throws `InvariantError` when the state lacks a server of its
+ * lists.
+ */
 export function predict(stageState: StageState): Prediction {
-  if (isReconfigure(stageState)) return predictReconfigure(stageState);
+  if (isReconfigureState(stageState)) return predictReconfigure(stageState);
   const topology = topologyOf(stageState);
   const moment = momentOf(topology, stageState);
   return {
@@ -78,15 +82,15 @@ export function predictStep(
 }
 
 /**
- * The steps with new predictions, and the state after the last one. Throws `InvariantError` for a host outside the
- * stage, and for a kind of step that the stage cannot have.
+ * The steps with new predictions, and the state after the last one. Throws `InvariantError` for a host
+ * outside the stage, and for a kind of step that the stage cannot have.
  */
 export function playSteps<Played extends { readonly kind: StepKind; readonly host: Address }>(
   start: StageState,
   steps: readonly Played[],
 ): { readonly steps: readonly (Played & StepPrediction)[]; readonly end: StageState } {
   const played: (Played & StepPrediction)[] = [];
-  if (isReconfigure(start)) {
+  if (isReconfigureState(start)) {
     let now = start;
     for (const step of steps) {
       const { after, ...prediction } = predictReconfigureStep(now, step.kind, step.host);
@@ -145,8 +149,8 @@ export function momentOf(topology: Topology, stageState: StageState): Moment {
 }
 
 /**
- * Whether an observer without earlier knowledge infers the same service from the state after a step. During an election
- * that the step caused, it must also infer whether there will be a leader.
+ * Whether an observer without earlier knowledge infers the same service from the state after a step. During
+ * an election that the step caused, it must also infer whether there will be a leader.
  */
 export function isObservable(
   topology: Topology,
@@ -258,7 +262,9 @@ function started(down: Moment, kind: 'install' | 'update' | 'start' | 'restart',
   };
 }
 
-/** Applies elections and joins until no more follow. Servers in `arrived` start while the others are settled. */
+/**
+ * Applies elections and joins until no more follow. Servers in `arrived` start while the others are settled.
+ */
 function settle(
   topology: Topology,
   moment: Moment,
@@ -299,10 +305,10 @@ export function stageStateOf(topology: Topology, moment: Moment): Pick<StageStat
 }
 
 /**
- * The service under this leader. None when `leader` is -1 or cannot have a quorum. A former member can follow since an
- * election. A new member must have joined. Each server that could follow counts as following: our steps leave no server
- * running that cannot, and followers stay when another one stops. `asBefore` contains servers that are down now but are
- * treated as running.
+ * The service under this leader. None when `leader` is -1 or cannot have a quorum. A former member can follow
+ * since an election. A new member must have joined. Each server that could follow counts as following: our
+ * steps leave no server running that cannot, and followers stay when another one stops. `asBefore` contains
+ * servers that are down now but are treated as running.
  */
 function inferService(topology: Topology, voters: Voters, asBefore: Voters, leader: number): Service {
   const running = voters.holders.from | voters.holders.to;

@@ -36,9 +36,9 @@ export function isReconfigure(stageState: StageState): stageState is Reconfigure
 }
 
 /**
- * The result of a state without further action. All members have the same list, so any quorum of it can elect. A server
- * that has joined but is in no list follows without a vote. A removed server continues to follow until it loses its
- * leader (our own measurement on 3.8.0), so it can serve, but does not count.
+ * The result of a state without further action. All members have the same list, so any quorum of it can
+ * elect. A server that has joined but is in no list follows without a vote. A removed server continues to
+ * follow until it loses its leader (our own measurement on 3.8.0), so it can serve, but does not count.
  */
 export function predictReconfigure(stageState: ReconfigureState): Prediction {
   const { configuration, to } = stageState;
@@ -54,8 +54,8 @@ export function predictReconfigure(stageState: ReconfigureState): Prediction {
 }
 
 /**
- * The result of a step. For `add` and `remove`, the failure tolerance is the lower one of both lists, because a quorum
- * of each commits the change.
+ * The result of a step. For `add` and `remove`, the failure tolerance is the lower one of both lists, because
+ * a quorum of each commits the change.
  */
 export function predictReconfigureStep(
   stageState: ReconfigureState,
@@ -123,7 +123,10 @@ function afterStep(stageState: ReconfigureState, kind: StepKind, host: Address):
   }
 }
 
-/** The leader stays as long as it has a vote. Otherwise the highest id is elected, because all have the same data. */
+/**
+ * The leader stays as long as it has a vote. Otherwise the highest id is elected, because all have the same
+ * data.
+ */
 function leaderAmong(
   { leader, configuration }: ReconfigureState,
   voters: readonly Address[],

@@ -18,8 +18,9 @@ export function admitting(ensemble: Ensemble, hosts: readonly Member[]): readonl
 }
 
 /**
- * The route, after a stage for all its new members if the servers use Kerberos. Without this stage new members join when the others
- * have restarted with the new list: an outgoing member that is down can't restart, and in a full stop all restart anyway.
+ * The route, after a stage for all its new members if the servers use Kerberos. Without this stage new
+ * members join when the others have restarted with the new list: an outgoing member that is down can't
+ * restart, and in a full stop all restart anyway.
  */
 export function withAdmission(
   { current, observers = [], quorumKerberos, down = [], zookeeper }: PlanRequest,

@@ -42,7 +42,10 @@ export interface StageOptions {
   readonly observers: Ensemble;
   /** Whether the ensemble accepts observers that its server list does not have. */
   readonly acceptsSeeds: boolean;
-  /** Whether servers can get a new list one after the other. Otherwise all of them must stop (`hasRollingChangeBug`). */
+  /**
+   * Whether servers can get a new list one after the other. Otherwise all of them must stop
+   * (`hasRollingChangeBug`).
+   */
   readonly changesOneByOne: boolean;
   readonly onStage: OnStage;
 }
@@ -87,7 +90,10 @@ export function rulesIn(
   return rulesOfWork(work, fresh, quorumKerberos ? acceptedHosts(observers, works) : 'all');
 }
 
-/** Schedules each transition. A stage starts with the predicted leader of the previous one. `earlier`: number of stages before. */
+/**
+ * Schedules each transition. A stage starts with the predicted leader of the previous one. `earlier`: number
+ * of stages before.
+ */
 export function buildStages(
   transitions: readonly Transition[],
   setting: StageOptions,
@@ -114,7 +120,9 @@ export function buildStages(
   return { kind: 'built', stages, proof };
 }
 
-/** For a change of ids, restarts one after the other are better than a full stop. Each needs its own consent. */
+/**
+ * For a change of ids, restarts one after the other are better than a full stop. Each needs its own consent.
+ */
 function bestSchedule(
   transition: Transition,
   setting: StageOptions,

@@ -30,9 +30,9 @@ export function everMembers({ members }: SearchSpace, { used }: Position): Serve
 }
 
 /**
- * All stages from a position. Without renumbering, a stage replaces one member, or adds or removes one or two. Two, because
- * DC/OS has no even sizes. With three or more members, two empty disks are a minority: they cannot elect each other.
- * From one to three members, the schedule delays the second new member.
+ * All stages from a position. Without renumbering, a stage replaces one member, or adds or removes one or
+ * two. Two, because DC/OS has no even sizes. With three or more members, two empty disks are a minority: they
+ * cannot elect each other. From one to three members, the schedule delays the second new member.
  *
  * A single server is never replaced or rebuilt, because no other server has its data.
  */
@@ -96,7 +96,10 @@ function sortedEdges(space: SearchSpace, position: Position): readonly Edge[] {
   return edges;
 }
 
-/** With `explicit` ids, a host of the target gets only its final id. A spare can get any id, so it does not matter which one joins. */
+/**
+ * With `explicit` ids, a host of the target gets only its final id. A spare can get any id, so it does not
+ * matter which one joins.
+ */
 function explicitEdges(space: SearchSpace, position: Position): readonly Edge[] {
   const { slots, size } = position;
   const [joining, leave] = [joinable(space, position), leavable(space, position)];
@@ -131,8 +134,9 @@ function explicitEdges(space: SearchSpace, position: Position): readonly Edge[] 
 }
 
 /**
- * Renumberings, with a full stop or in a proved order without one. The direct way to the target is never worse than a
- * detour. If it is too far, one or two members change at a time, and each one that joins is in the target.
+ * Renumberings, with a full stop or in a proved order without one. The direct way to the target is never
+ * worse than a detour. If it is too far, one or two members change at a time, and each one that joins is in
+ * the target.
  */
 function renumberings(space: SearchSpace, position: Position): readonly Edge[] {
   const direct = renumbering(space, position, space.target);
@@ -158,8 +162,9 @@ function renumberings(space: SearchSpace, position: Position): readonly Edge[] {
 }
 
 /**
- * Null if it is not allowed, or loses data. Members that keep their disks must be a quorum of the new ensemble, so that each
- * new quorum has data. They must also meet each quorum of the old ensemble, so that they have every acknowledged write.
+ * Null if it is not allowed, or loses data. Members that keep their disks must be a quorum of the new
+ * ensemble, so that each new quorum has data. They must also meet each quorum of the old ensemble, so that
+ * they have every acknowledged write.
  */
 function renumbering(space: SearchSpace, position: Position, slots: Slots): Edge | null {
   const { members, size } = position;

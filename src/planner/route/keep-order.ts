@@ -18,8 +18,8 @@ export interface Opening {
 }
 
 /**
- * The ranges with too few new members. Empty when the target keeps the order, and when no new member could help because
- * members with lower ids are removed.
+ * The ranges with too few new members. Empty when the target keeps the order, and when no new member could
+ * help because members with lower ids are removed.
  */
 export function unfilledOpenings(current: Ensemble, target: Ensemble): readonly Opening[] {
   const openings = openingsOf(current, target);

@@ -13,8 +13,8 @@ import { explainStage } from '../findings/explain-stage.js';
 import { stageOf, workOf } from '../work/stage-work.js';
 
 /**
- * An observer that becomes a voting member stops as an observer in the stage in which it joins. All other changes are one last stage,
- * so that a new observer learns the final list of members once.
+ * An observer that becomes a voting member stops as an observer in the stage in which it joins. All other
+ * changes are one last stage, so that a new observer learns the final list of members once.
  */
 export function withObservers(
   built: BuiltStages,

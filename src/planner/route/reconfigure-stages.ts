@@ -22,8 +22,8 @@ import { membershipChange, type Transition } from './transition.js';
 import { stateAtStart } from '../stage-state.js';
 
 /**
- * Gives each new member an unused id if ids are free, so that the old member can stay until the new one votes. Keeps
- * ids that the target names.
+ * Gives each new member an unused id if ids are free, so that the old member can stay until the new one
+ * votes. Keeps ids that the target names.
  */
 export function withFreeIds(request: PlanRequest): Change {
   const { change, idPolicy, current, observers = [] } = request;
@@ -79,7 +79,8 @@ function* obstaclesTo(
   const moved = renumbered(current, target);
   const highest = Math.max(...current.map(({ id }) => id));
   const late = target.filter(({ id, address }) => id < highest && idOf(current, address) === undefined);
-  // A member with a higher id must call back, and has no Kerberos principal for a server that is not on its list.
+  // A member with a higher id must call back, and has no Kerberos principal for a server that is not on its
+  // list.
   if (quorumKerberos === true && late.length > 0)
     yield `with Kerberos between the servers, ${named(
       target,
@@ -121,9 +122,9 @@ export function reconfigureStages(current: Ensemble, goal: Goal, setting: StageO
 }
 
 /**
- * Rebuilds, additions, replacements (members that are down first, the leader last), removals. At most two servers join
- * or leave at once. With Kerberos, all members restart before a new host joins. Outgoing members that are down can't, so they leave
- * before that.
+ * Rebuilds, additions, replacements (members that are down first, the leader last), removals. At most two
+ * servers join or leave at once. With Kerberos, all members restart before a new host joins. Outgoing members
+ * that are down can't, so they leave before that.
  */
 function transitionsOf(
   current: Ensemble,

@@ -37,8 +37,8 @@ export interface Route {
 const mostStates = 300_000;
 
 /**
- * The cheapest route from the current ensemble to the target. Null if the consents allow none. If spare hosts make the search too large,
- * it leaves out the last ones.
+ * The cheapest route from the current ensemble to the target. Null if the consents allow none. If spare hosts
+ * make the search too large, it leaves out the last ones.
  *
  * @param electionsIn depends on ids and roles, but not on addresses
  * @param avoid stages that the route must not contain, because no schedule is known for them
@@ -136,7 +136,10 @@ function positionAfter(
   };
 }
 
-/** Of routes with equal costs, the one that changes lower ids first wins. So the same request gives the same plan. */
+/**
+ * Of routes with equal costs, the one that changes lower ids first wins. So the same request gives the same
+ * plan.
+ */
 function orderOf({ slots }: Position, { kind, slots: next, leaving, joining }: Edge): string {
   const slot = slots.findIndex(
     (host, index) => host !== next[index] || (kind === 'rebuild' && leaving === 1 << host),
@@ -154,8 +157,9 @@ function halves(set: ServerSet): readonly [number, number] {
 }
 
 /**
- * Whether a target of one new server cannot get id 1, because too few hosts sort after it. It must join beside other
- * members, and only the highest ids can be removed. Without this check the search would explore everything.
+ * Whether a target of one new server cannot get id 1, because too few hosts sort after it. It must join
+ * beside other members, and only the highest ids can be removed. Without this check the search would explore
+ * everything.
  */
 function isBlocked({ policy, consents, wanted, members, spares, sizeAllowed }: SearchSpace): boolean {
   if (policy !== 'sorted' || consents.allowOutage) return false;

@@ -8,10 +8,11 @@ import { vacant, type SearchSpace } from './search-space.js';
 /**
  * Costs in the order of their importance. A smaller earlier one always wins:
  * - `stops`: stages that change ids. Each is a full stop, unless a proof allows it without one.
- * - `rebuilt`: hosts that are installed although they were members before. A requested rebuild does not count.
+ * - `rebuilt`: hosts that are installed although they were members before. A requested rebuild does not
+ *   count.
  * - `rounds`: stages that change the server list, because each of them changes every server and every agent.
- * - `exposure`: in each stage, members missing from the larger of the two ensembles, members that are down, and new members
- *   beyond the first, because they vote without data.
+ * - `exposure`: in each stage, members missing from the larger of the two ensembles, members that are down,
+ *   and new members beyond the first, because they vote without data.
  * - `elections`: as the schedules of the stages predict them.
  * - `stages`
  */
@@ -64,8 +65,9 @@ export function minElections({ kind }: Edge): number {
 }
 
 /**
- * The heuristic: no route from here to the target costs less. Null if there is none. A stage without renumbering corrects
- * one occupied slot, or fills or empties two. A host with a wrong id must leave and return, unless a stage renumbers it.
+ * The heuristic: no route from here to the target costs less. Null if there is none. A stage without
+ * renumbering corrects one occupied slot, or fills or empties two. A host with a wrong id must leave and
+ * return, unless a stage renumbers it.
  */
 export function minCosts(space: SearchSpace, position: Position): Costs | null {
   const { slots, members, used } = position;
@@ -105,8 +107,8 @@ function minMissing({ fullSize, wanted }: SearchSpace, { size }: Position, round
 }
 
 /**
- * Before a renumbering, a quorum of the target's members must have joined: one in each round, or two while the ensemble can
- * grow.
+ * Before a renumbering, a quorum of the target's members must have joined: one in each round, or two while
+ * the ensemble can grow.
  */
 function roundsWithRenumbering({ wanted }: SearchSpace, { members, size }: Position): number {
   const lacking = quorumOf(count(wanted)) - count(wanted & members);

@@ -28,8 +28,9 @@ export function startAt(space: SearchSpace, { leader, used }: Position): StageSt
 }
 
 /**
- * Remembers the elections of each kind of stage: which ids stay, leave and join, who leads, and who is down. Most stages of a
- * search differ from an earlier one only in their addresses. The result has the leader as an index, or `vacant`.
+ * Remembers the elections of each kind of stage: which ids stay, leave and join, who leads, and who is down.
+ * Most stages of a search differ from an earlier one only in their addresses. The result has the leader as an
+ * index, or `vacant`.
  */
 export function rememberElections(
   space: SearchSpace,

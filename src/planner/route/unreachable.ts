@@ -112,7 +112,8 @@ function openingFinding({ current, target, candidates }: UnreachableTarget, open
 }
 
 /**
- * No id changes, but there is no route. This happens only with single servers, because no other server has their data.
+ * No id changes, but there is no route. This happens only with single servers, because no other server has
+ * their data.
  */
 function noRoute({ current, target, alternatives }: UnreachableTarget): Finding {
   const single = Math.min(current.length, target.length) === 1;

@@ -1,6 +1,5 @@
 // Checks whether any order completes a stage from a given state, at any cost.
 
-import { isReconfigure } from '../predict/reconfigure.js';
 import { momentOf, type Moment } from '../predict/predict.js';
 import { topologyOf, type Topology } from '../../proof/zookeeper/topology.js';
 import { fullStopSteps } from './full-stop.js';
@@ -8,13 +7,14 @@ import { keyedReconfigure } from './reconfigure.js';
 import { isComplete, allowedSteps } from './rules.js';
 import { momentKey } from './search.js';
 import type { StageState } from '../stage-state.js';
+import { isReconfigureState } from '../../proof/zookeeper/script.js';
 
 /** Returns a check for many states of one stage. Results are reused. */
 export function completionCheck(): (stageState: StageState) => boolean {
   const known = new Map<string, boolean>();
   let topology: Topology | undefined;
   return (stageState) => {
-    if (isReconfigure(stageState)) return keyedReconfigure(stageState, new Set()) !== null;
+    if (isReconfigureState(stageState)) return keyedReconfigure(stageState, new Set()) !== null;
     topology ??= topologyOf(stageState);
     const moment = momentOf(topology, stageState);
     return stageState.fullStop

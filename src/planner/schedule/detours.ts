@@ -18,7 +18,10 @@ export interface DetourSearch {
 
 type Steps = readonly AllowedStep[];
 
-/** The steps that complete the stage; null: there are none. Outgoing members start again only if that saves an outage. */
+/**
+ * The steps that complete the stage; null: there are none. Outgoing members start again only if that saves an
+ * outage.
+ */
 export function safestSteps(search: DetourSearch, start: Moment): Steps | null {
   const direct = withoutStarts(search, start);
   // Under a leader, a member gets all writes before it votes. Its disk can have lost some.
@@ -28,7 +31,10 @@ export function safestSteps(search: DetourSearch, start: Moment): Steps | null {
   return outagesIn(detour) < outagesIn(direct) ? detour : direct;
 }
 
-/** A lenient order stops a voter while a member can't join. A detour avoids that, and wins unless it has more outages. */
+/**
+ * A lenient order stops a voter while a member can't join. A detour avoids that, and wins unless it has more
+ * outages.
+ */
 function withoutStarts(search: DetourSearch, start: Moment): Steps | null {
   const strict = cheapestSteps(search.topology, start, search.excluded, 'strict');
   if (strict !== null) return strict;
@@ -37,7 +43,9 @@ function withoutStarts(search: DetourSearch, start: Moment): Steps | null {
   return outagesIn(detour) <= outagesIn(lenient) ? detour : lenient;
 }
 
-/** A member with the new list can't join while the leader, or its quorum, needs a server that this list lacks. */
+/**
+ * A member with the new list can't join while the leader, or its quorum, needs a server that this list lacks.
+ */
 function withOldLists(search: DetourSearch, start: Moment): Steps | null {
   const { topology, excluded, canGetOldList } = search;
   if (!canGetOldList || start.leader < 0 || topology.restarts || topology.unchanged) return null;

@@ -8,10 +8,10 @@ import { isComplete, type AllowedStep } from './rules.js';
 import type { RestartStepKind } from '../../model/stage.js';
 
 /**
- * Stops all servers, the leader last. Fences the outgoing members. Starts the remaining ones with the new list, each
- * when its new id is free: every quorum of them has every write, and after a crash the order of the stops is unknown.
- * Then adds the new members one at a time. Two lists are never in use at the same time (R4, R5). Null when a new member
- * would not join at once, or would lead.
+ * Stops all servers, the leader last. Fences the outgoing members. Starts the remaining ones with the new
+ * list, each when its new id is free: every quorum of them has every write, and after a crash the order of
+ * the stops is unknown. Then adds the new members one at a time. Two lists are never in use at the same time
+ * (R4, R5). Null when a new member would not join at once, or would lead.
  */
 export function fullStopSteps(topology: Topology, start: Moment): readonly AllowedStep[] | null {
   const steps: AllowedStep[] = [];
@@ -44,8 +44,8 @@ function nextStep(topology: Topology, moment: Moment): ServerStep | null {
 }
 
 /**
- * A server starts when no server that could return after a reboot still uses its new id. If the ids form a cycle, one
- * of the servers is fenced until its turn.
+ * A server starts when no server that could return after a reboot still uses its new id. If the ids form a
+ * cycle, one of the servers is fenced until its turn.
  */
 function nextToReturn(topology: Topology, moment: Moment, down: ServerSet): ServerStep {
   const rivals = membersOf(down).map((server) => rivalsOf(topology, moment, server));
@@ -63,7 +63,8 @@ function step(kind: RestartStepKind, set: ServerSet): ServerStep {
 }
 
 /**
- * Outgoing members first, so that the last writes are on members that stay. The leader last, because it has all writes.
+ * Outgoing members first, so that the last writes are on members that stay. The leader last, because it has
+ * all writes.
  */
 function firstToStop(topology: Topology, { leader }: Moment, running: ServerSet): ServerSet {
   const followers = leader < 0 ? running : running & ~(1 << leader);

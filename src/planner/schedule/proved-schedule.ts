@@ -23,9 +23,9 @@ export type ProvedSchedule =
 const maxTries = 48;
 
 /**
- * Proves the cheapest schedule. A step that leads to a broken rule is excluded in that situation, and the search
- * continues without it. `faults`: number of faults until the end of the stage. `replicated`: the stores that must stay
- * safe.
+ * Proves the cheapest schedule. A step that leads to a broken rule is excluded in that situation, and the
+ * search continues without it. `faults`: number of faults until the end of the stage. `replicated`: the
+ * stores that must stay safe.
  */
 export function provedSchedule(
   stageState: StageState,
@@ -51,8 +51,8 @@ export function provedSchedule(
 }
 
 /**
- * Input of the proof: a state and its remaining steps. The serving members are observed or, at the start of a stage,
- * predicted. Seeds change no member, so the proof starts after them.
+ * Input of the proof: a state and its remaining steps. The serving members are observed or, at the start of a
+ * stage, predicted. Seeds change no member, so the proof starts after them.
  */
 export function scriptOf(
   stageState: StageState,

@@ -20,11 +20,12 @@ interface Choice {
 }
 
 /**
- * The steps that complete a stage by reconfiguration from any of its states, without the excluded list changes. Empty
- * when it is complete, null when a step would leave no quorum. The list changes by one member at a time. A server with different data stops first, and a
- * removed server is stopped and fenced before any other step. A new member joins when the former owner of its id is
- * removed, stopped and fenced, and is added only when it follows. Among the possible list changes, the one with the
- * highest failure tolerance is used: additions before removals, the leader last.
+ * The steps that complete a stage by reconfiguration from any of its states, without the excluded list
+ * changes. Empty when it is complete, null when a step would leave no quorum. The list changes by one member
+ * at a time. A server with different data stops first, and a removed server is stopped and fenced before any
+ * other step. A new member joins when the former owner of its id is removed, stopped and fenced, and is added
+ * only when it follows. Among the possible list changes, the one with the highest failure tolerance is used:
+ * additions before removals, the leader last.
  */
 export function keyedReconfigure(
   stageState: ReconfigureState,

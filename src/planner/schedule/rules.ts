@@ -11,11 +11,15 @@ export interface AllowedStep extends ServerStep {
   readonly effect: Effect;
 }
 
-/** Whether a server can stop although another one does not serve: never, or only when that one waits for this step. */
+/**
+ * Whether a server can stop although another one does not serve: never, or only when that one waits for this
+ * step.
+ */
 export type Strictness = 'strict' | 'lenient';
 
 /**
- * Whether the stage is complete: all members run with the new list, and all outgoing members are stopped and fenced.
+ * Whether the stage is complete: all members run with the new list, and all outgoing members are stopped and
+ * fenced.
  */
 export function isComplete(topology: Topology, moment: Moment): boolean {
   const done = moment.running & moment.to & moment.installed;
@@ -26,8 +30,8 @@ export function isComplete(topology: Topology, moment: Moment): boolean {
 }
 
 /**
- * All steps that the rules allow. First, a running server with different data is stopped, because it could be elected
- * and spread them. An outgoing member that could restart is fenced.
+ * All steps that the rules allow. First, a running server with different data is stopped, because it could be
+ * elected and spread them. An outgoing member that could restart is fenced.
  */
 export function allowedSteps(
   topology: Topology,
@@ -64,8 +68,9 @@ export function allowedDetour(topology: Topology, moment: Moment, step: ServerSt
 }
 
 /**
- * Members with the new list can't follow a leader that leaves, or whose id changes. So it can also restart with the old list, and
- * another member leads. A leader that leaves does this only if its stop would leave no member that can restart without an outage.
+ * Members with the new list can't follow a leader that leaves, or whose id changes. So it can also restart
+ * with the old list, and another member leads. A leader that leaves does this only if its stop would leave no
+ * member that can restart without an outage.
  */
 function kindsFor(topology: Topology, moment: Moment, server: number): readonly RestartStepKind[] {
   const next = nextKind(topology, moment, server);
@@ -79,8 +84,8 @@ function kindsFor(topology: Topology, moment: Moment, server: number): readonly 
 }
 
 /**
- * New members that do not serve. They lack writes, and their votes could complete a quorum (R7). No other server
- * restarts meanwhile.
+ * New members that do not serve. They lack writes, and their votes could complete a quorum (R7). No other
+ * server restarts meanwhile.
  */
 function idleNewMembers(topology: Topology, moment: Moment): ServerSet {
   return (
@@ -89,9 +94,10 @@ function idleNewMembers(topology: Topology, moment: Moment): ServerSet {
 }
 
 /**
- * While a server runs with the old list, or could return with it, too few servers run for two separate quorums. A
- * leader with the old list can get a write acknowledged by an old quorum, whatever lists its members have, and a
- * disjoint new quorum would not have that write. Before any server has the new list, there is only one kind of quorum.
+ * While a server runs with the old list, or could return with it, too few servers run for two separate
+ * quorums. A leader with the old list can get a write acknowledged by an old quorum, whatever lists its
+ * members have, and a disjoint new quorum would not have that write. Before any server has the new list,
+ * there is only one kind of quorum.
  */
 function haveOneQuorum(topology: Topology, moment: Moment): boolean {
   const couldRun = moment.running | ((moment.from | moment.to) & ~moment.fenced);
@@ -141,7 +147,8 @@ function canBegin(topology: Topology, moment: Moment, step: ServerStep, strictne
     const isIdle = moment.leader >= 0 && (moment.serving & bit) === 0;
     const absent = missing(topology, moment, bit);
     if (isIdle || absent === 0) return true;
-    // Example: an outgoing member leads, and members with the new list cannot follow it. They wait for this step.
+    // Example: an outgoing member leads, and members with the new list cannot follow it. They wait for this
+    // step.
     const isRunning = (absent & ~moment.running) === 0;
     return strictness === 'lenient' && isRunning && serveAfter(topology, moment, step, absent);
   }
@@ -187,8 +194,8 @@ function predecessorIsGone(topology: Topology, moment: Moment, server: number): 
 }
 
 /**
- * Servers other than `touched` that should serve but do not: members that stay, and new members that stopped and could
- * serve again now. Without a service, it is enough that they run.
+ * Servers other than `touched` that should serve but do not: members that stay, and new members that stopped
+ * and could serve again now. Without a service, it is enough that they run.
  */
 function missing(topology: Topology, moment: Moment, touched: ServerSet): ServerSet {
   const present = moment.leader >= 0 ? moment.serving : moment.running;

@@ -4,7 +4,6 @@ import { setOf } from '../../model/bit-set.js';
 import { at } from '../../model/invariant.js';
 import { momentOf, playSteps } from '../predict/predict.js';
 import { topologyOf } from '../../proof/zookeeper/topology.js';
-import { isReconfigure } from '../predict/reconfigure.js';
 import { safestSteps } from './detours.js';
 import { fullStopSteps } from './full-stop.js';
 import { reasonFor } from './reason.js';
@@ -13,11 +12,12 @@ import { keyedReconfigure } from './reconfigure.js';
 import { type ExcludedSteps, stepKey } from './search.js';
 import type { StageState } from '../stage-state.js';
 import type { PlannedAction, PlannedStep, KeyedSchedule } from './planned-step.js';
+import { isReconfigureState } from '../../proof/zookeeper/script.js';
 
 /**
- * The cheapest order of steps that completes a stage from any of its states: its start, after any step, or after a
- * crash. Empty when the stage is complete. Null when no order obeys the rules. Throws `InvariantError` when a list is
- * empty.
+ * The cheapest order of steps that completes a stage from any of its states: its start, after any step, or
+ * after a crash. Empty when the stage is complete. Null when no order obeys the rules. Throws
+ * `InvariantError` when a list is empty.
  */
 export function schedule(stageState: StageState): readonly PlannedStep[] | null {
   return keyedSchedule(stageState, new Set())?.steps ?? null;
@@ -25,7 +25,7 @@ export function schedule(stageState: StageState): readonly PlannedStep[] | null 
 
 /** `schedule` without the excluded steps. A full stop has only one order. */
 export function keyedSchedule(stageState: StageState, excluded: ExcludedSteps): KeyedSchedule | null {
-  if (isReconfigure(stageState)) return keyedReconfigure(stageState, excluded);
+  if (isReconfigureState(stageState)) return keyedReconfigure(stageState, excluded);
   const { fullStop } = stageState;
   const topology = topologyOf(stageState);
   const start = momentOf(topology, stageState);

@@ -17,9 +17,9 @@ export function stepKey(moment: Moment, { kind, server }: ServerStep): string {
 }
 
 /**
- * The cheapest allowed steps that complete the stage. Null when there are none. Costs compare in this order: steps
- * without service; steps that tolerate no failure; elections; lost failure tolerance, summed over the steps; number of
- * steps; how late new members join; distance from ascending ids.
+ * The cheapest allowed steps that complete the stage. Null when there are none. Costs compare in this order:
+ * steps without service; steps that tolerate no failure; elections; lost failure tolerance, summed over the
+ * steps; number of steps; how late new members join; distance from ascending ids.
  */
 export function cheapestSteps(
   topology: Topology,
@@ -91,9 +91,9 @@ function fullFailureTolerance({ views: { from, to } }: Topology): number {
 }
 
 /**
- * A lower limit for the remaining cost. Each member that stays and is not done must stop once, and an id that passes to
- * another server is free from the stop to the install. Each of these steps lowers the failure tolerance by at least
- * one. A leader that must stop causes an election.
+ * A lower limit for the remaining cost. Each member that stays and is not done must stop once, and an id that
+ * passes to another server is free from the stop to the install. Each of these steps lowers the failure
+ * tolerance by at least one. A leader that must stop causes an election.
  */
 function minRest(topology: Topology, { running, to, fenced, installed, leader }: Moment): number {
   const updates = count(topology.survivors & ~(to & running & installed));

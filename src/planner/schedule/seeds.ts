@@ -9,8 +9,8 @@ import type { PlannedAction } from './planned-step.js';
 const minVotersForSeed = 2;
 
 /**
- * The seeds that a stage needs now. Without a leader, no server can copy data. A member that runs until it is rebuilt
- * has a second server as its seed.
+ * The seeds that a stage needs now. Without a leader, no server can copy data. A member that runs until it is
+ * rebuilt has a second server as its seed.
  */
 export function pendingSeeds(
   { seeds = [], servers, from }: StageState,

@@ -10,8 +10,8 @@ interface GraphEdge<State, Step> {
   readonly cost: number;
   readonly order?: string;
   /**
-   * The exact edge, if it takes long to compute: only edges on short paths need it. `cost` is then a lower limit, and `to` has
-   * the same heuristic as the exact state.
+   * The exact edge, if it takes long to compute: only edges on short paths need it. `cost` is then a lower
+   * limit, and `to` has the same heuristic as the exact state.
    */
   readonly exact?: () => Pick<GraphEdge<State, Step>, 'to' | 'cost'>;
 }

@@ -136,7 +136,10 @@ function* reconfigureFaults({ zookeeper }: Plan, stage: Stage): Iterable<string>
     yield `Stage ${number} changes the list of a single server by reconfiguration.`;
 }
 
-/** The kinds of stages that can have each field. A new optional field of `Stage` does not compile without a row here. */
+/**
+ * The kinds of stages that can have each field. A new optional field of `Stage` does not compile without a
+ * row here.
+ */
 const kindsWith: Readonly<Record<OptionalField, readonly StageKind[]>> = {
   admits: ['admit'],
   restarts: ['restart'],

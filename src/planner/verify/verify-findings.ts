@@ -20,7 +20,9 @@ export function structureFindings(plan: Plan): readonly Finding[] {
   }));
 }
 
-/** Why a stage cannot be explored: it names hosts that it does not contain, or has steps that it cannot have. */
+/**
+ * Why a stage cannot be explored: it names hosts that it does not contain, or has steps that it cannot have.
+ */
 export function stageObstacles(stage: Stage, leader: Address | null): readonly Finding[] {
   return [...obstaclesOf(stage, leader)].map((what) => ({
     rule: 'unknown-host',
@@ -31,7 +33,9 @@ export function stageObstacles(stage: Stage, leader: Address | null): readonly F
   }));
 }
 
-/** A proof counts moments in 9 bits, and a step has up to three. The longest planned stage has about 40 steps. */
+/**
+ * A proof counts moments in 9 bits, and a step has up to three. The longest planned stage has about 40 steps.
+ */
 const maxSteps = 150;
 
 /** Kinds of steps that a stage by reconfiguration cannot contain. */
@@ -62,8 +66,9 @@ function* obstaclesOf(stage: Stage, leader: Address | null): Iterable<string> {
 }
 
 /**
- * An error that names every server that is not in its final state. Empty when the stage is complete. As in the
- * scheduler, every member must run with the new server list, and every outgoing member must be stopped and fenced.
+ * An error that names every server that is not in its final state. Empty when the stage is complete. As in
+ * the scheduler, every member must run with the new server list, and every outgoing member must be stopped
+ * and fenced.
  */
 export function incompleteFindings({ number }: Pick<Stage, 'number'>, end: StageState): readonly Finding[] {
   const unfinished = new Map<string, string[]>();

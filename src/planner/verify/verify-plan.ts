@@ -28,8 +28,8 @@ export type PreparedStage =
   | { readonly kind: 'obstacle'; readonly stage: Stage; readonly findings: readonly Finding[] };
 
 /**
- * Each stage of the file. It starts with the members that are not down, and with the leader that the previous step
- * predicts.
+ * Each stage of the file. It starts with the members that are not down, and with the leader that the previous
+ * step predicts.
  */
 export function prepareStages(plan: Plan): readonly PreparedStage[] {
   const family = familyOf(plan.zookeeper);
@@ -75,8 +75,8 @@ export interface FoundCounterexample {
 }
 
 /**
- * The simplest counterexample of a stage within these faults, or null. If it starts with two running servers of one id,
- * a counterexample that continues to a lost write is preferred.
+ * The simplest counterexample of a stage within these faults, or null. If it starts with two running servers
+ * of one id, a counterexample that continues to a lost write is preferred.
  */
 export function simplestCounterexample(task: StageTask, faults: number): FoundCounterexample | null {
   const script = scriptOf(task.stageState, task.stage.steps);

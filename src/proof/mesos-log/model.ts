@@ -1,7 +1,7 @@
 // The protocol model of Mesos' replicated log. Each master has a replica and its own configured quorum.
 //
-// Sources: docs/replicated-log-internals.md and src/log/recover.cpp at Mesos 1.2.0. The model follows one write W. Any master can
-// make it at any moment, on any quorum. If W cannot be lost, no write can.
+// Sources: docs/replicated-log-internals.md and src/log/recover.cpp at Mesos 1.2.0. The model follows one
+// write W. Any master can make it at any moment, on any quorum. If W cannot be lost, no write can.
 
 import { count, growSet, has, lowest, membersOf, type ServerSet } from '../../model/bit-set.js';
 import { at } from '../../model/invariant.js';
@@ -65,8 +65,8 @@ function isAlikeAt(
 }
 
 /**
- * A replica that is due can restart at any moment, and then votes without W. Only if all voters are down, other replicas can start a
- * new log.
+ * A replica that is due can restart at any moment, and then votes without W. Only if all voters are down,
+ * other replicas can start a new log.
  */
 function simplify({ points }: CompiledSchedule, faults: number, state: LogState): void {
   const { due } = at(points, state.point);
@@ -90,8 +90,8 @@ function ownQuorum({ topology, points }: CompiledSchedule, { point }: LogState, 
 }
 
 /**
- * Any running master can be elected by voters that are a quorum for it, while the previous master has not noticed that yet. The
- * two masters with the smallest quorums are the worst case.
+ * Any running master can be elected by voters that are a quorum for it, while the previous master has not
+ * noticed that yet. The two masters with the smallest quorums are the worst case.
  */
 function elections({ compiled, state, begin }: LogExpansion): LogRule | null {
   if (state.up === 0) return null;
@@ -129,8 +129,8 @@ function writes({ compiled, state, after, begin, emit, symmetry }: LogExpansion)
 }
 
 /**
- * An empty replica recovers from a quorum of voters, and then votes. If 2q - 1 replicas run and all are empty, they start a
- * new log (`log_auto_initialize`).
+ * An empty replica recovers from a quorum of voters, and then votes. If 2q - 1 replicas run and all are
+ * empty, they start a new log (`log_auto_initialize`).
  */
 function recoveries({ compiled, state, after, begin, emit }: LogExpansion): void {
   const voters = state.voting & state.up;
@@ -155,8 +155,8 @@ function scriptEvent({ compiled, state, after, begin, emit }: LogExpansion): voi
     if (state.up !== due || (serving & ~state.voting) !== 0) return;
     begin('gate', server);
     after.point += 1;
-    // When a gate passes, W has reached all replicas that kept running. If its master went down, another master was elected
-    // meanwhile, learned W and sent it to every voter.
+    // When a gate passes, W has reached all replicas that kept running. If its master went down, another
+    // master was elected meanwhile, learned W and sent it to every voter.
     after.has |= state.orphaned ? state.voting & state.up : state.pending;
     after.pending = 0;
     after.writer = -1;
@@ -209,7 +209,10 @@ function crashesAndRestarts({ compiled, faults, state, after, begin, emit }: Log
   }
 }
 
-/** Whether the gate can pass after all crashed masters have restarted and all replicas have recovered that can. */
+/**
+ * Whether the gate can pass after all crashed masters have restarted and all replicas have recovered that
+ * can.
+ */
 function canFinish({ compiled, state }: LogExpansion): boolean {
   const { phase, serving, due } = at(compiled.points, state.point);
   if (phase !== 'gate' || (state.up & ~due) !== 0) return true;

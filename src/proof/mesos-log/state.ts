@@ -2,7 +2,10 @@ import { decodeFaults, decodePoint, decodeServer, encodeProgress } from '../expl
 import type { ServerSet } from '../../model/bit-set.js';
 import { type StateEncoding } from '../explorer/protocol-model.js';
 
-/** The variable part of a replicated log's state. The rest follows from the point of the script. At most 14 masters. */
+/**
+ * The variable part of a replicated log's state. The rest follows from the point of the script. At most 14
+ * masters.
+ */
 export interface LogState {
   /** Index of `CompiledSchedule.points`. */
   point: number;

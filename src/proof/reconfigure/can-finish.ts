@@ -49,7 +49,10 @@ export function listFinishCheck(
   };
 }
 
-/** The states in which nothing more happens by itself: changes are complete, a leader is elected, and all servers have joined. */
+/**
+ * The states in which nothing more happens by itself: changes are complete, a leader is elected, and all
+ * servers have joined.
+ */
 function* restStates(
   compiled: CompiledReconfiguration,
   electionsIn: Elections,

@@ -69,7 +69,10 @@ export function isQuorum({ counts, quorum }: CountedList, set: ServerSet): boole
   return count(set & counts) >= quorum;
 }
 
-/** Throws `InvariantError` for a script that is too large, and for steps that a stage by reconfiguration cannot have. */
+/**
+ * Throws `InvariantError` for a script that is too large, and for steps that a stage by reconfiguration
+ * cannot have.
+ */
 export function compileReconfiguration(script: Script): CompiledReconfiguration {
   const { from, to, steps, configuration = from } = script;
   const addresses = [...addressesIn(from, to)].sort((a, b) => claimedId(script, a) - claimedId(script, b));
@@ -166,7 +169,9 @@ function changedBy(script: Script, list: Ensemble, kind: 'add' | 'remove', host:
   ]);
 }
 
-/** Servers that were removed before the script starts and are not fenced. They can have missed their removal. */
+/**
+ * Servers that were removed before the script starts and are not fenced. They can have missed their removal.
+ */
 function removedBefore({ from, configuration = from, servers }: Script): readonly Address[] {
   return servers
     .filter(({ running, fenced }) => !running && !fenced)

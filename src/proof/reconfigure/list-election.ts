@@ -16,7 +16,10 @@ export interface ListElection {
 
 export type Elections = (state: ListState) => readonly ListElection[];
 
-/** All elections of the servers outside the group. Results are kept for states with the same servers and lists. */
+/**
+ * All elections of the servers outside the group. Results are kept for states with the same servers and
+ * lists.
+ */
 export function electionsBy(compiled: CompiledReconfiguration): Elections {
   const known = new Map<number, Map<number, readonly ListElection[]>>();
   return (state) => {
@@ -158,7 +161,10 @@ export function canFollowLeader(
   return isQuorum(list, group) && isQuorum(at(lists, Math.max(newest, seenBy(state, server))), group);
 }
 
-/** Whether a server is in its own list. Otherwise it ends when it starts (C.8). A new server has a list with itself. */
+/**
+ * Whether a server is in its own list. Otherwise it ends when it starts (C.8). A new server has a list with
+ * itself.
+ */
 export function findsOwnId(
   { lists }: CompiledReconfiguration,
   { active, blank }: ListState,

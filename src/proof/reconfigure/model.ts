@@ -1,4 +1,5 @@
-// The protocol model of an ensemble that changes its own server list (docs/reference/proof-model.md, "Reconfiguration").
+// The protocol model of an ensemble that changes its own server list (docs/reference/proof-model.md,
+// "Reconfiguration").
 
 import { has, lowest, type ServerSet } from '../../model/bit-set.js';
 import { at } from '../../model/invariant.js';
@@ -46,8 +47,8 @@ export function listModel(
 }
 
 /**
- * Few servers have steps, so the whole script is one segment. All members that stay are interchangeable: only lists, steps and gates
- * distinguish two servers.
+ * Few servers have steps, so the whole script is one segment. All members that stay are interchangeable: only
+ * lists, steps and gates distinguish two servers.
  */
 function segmentsIn({
   points,
@@ -106,7 +107,9 @@ function elections(expansion: ListExpansion): BrokenRule | null {
   return null;
 }
 
-/** The followers acknowledge a proposal, the leader commits it, and the followers activate it (C.2 to C.4). */
+/**
+ * The followers acknowledge a proposal, the leader commits it, and the followers activate it (C.2 to C.4).
+ */
 function changes({ compiled, state, after, begin, emit }: ListExpansion): void {
   const { leader, group, active, seen, logged } = state;
   if (leader < 0) return;

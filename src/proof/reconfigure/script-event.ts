@@ -7,8 +7,8 @@ import type { ListExpansion } from './list-event.js';
 import { versionOf, withVersion, type ListState } from './state.js';
 
 /**
- * The gate passes with the expected active list, running and serving servers, and a leader that is in its list and knows no
- * proposal.
+ * The gate passes with the expected active list, running and serving servers, and a leader that is in its
+ * list and knows no proposal.
  */
 export function gateHolds(
   { lists }: CompiledReconfiguration,
@@ -91,7 +91,9 @@ export function mayPropose(
   );
 }
 
-/** The answer can be lost. So the next gate checks the active list, and a forgotten change is proposed again. */
+/**
+ * The answer can be lost. So the next gate checks the active list, and a forgotten change is proposed again.
+ */
 function proposeChange(expansion: ListExpansion, point: ListPoint, server: number): void {
   const { compiled, state, after, begin, emit } = expansion;
   const { version } = at(compiled.points, state.point + 1);

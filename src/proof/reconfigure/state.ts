@@ -13,8 +13,8 @@ export const maxLists = 4;
 export type Versions = number;
 
 /**
- * The variable part of the state of an ensemble that changes its own list. Lists are numbered 0, 1, … `group` also has
- * servers without a vote.
+ * The variable part of the state of an ensemble that changes its own list. Lists are numbered 0, 1, … `group`
+ * also has servers without a vote.
  */
 export interface ListState extends Omit<EnsembleState, 'holdersList'> {
   /** The active list of each server (C.1). */

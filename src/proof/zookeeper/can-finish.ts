@@ -13,8 +13,8 @@ import type { ServerState } from '../../model/stage.js';
 /**
  * A function that answers for states before a gate. All other states continue to the next gate by themselves.
  *
- * A run can continue if the gate can still pass, or if `replan` knows another order of steps. It can also continue if a
- * server runs that should not: then it stops and informs the operator.
+ * A run can continue if the gate can still pass, or if `replan` knows another order of steps. It can also
+ * continue if a server runs that should not: then it stops and informs the operator.
  */
 export function finishCheck(
   compiled: CompiledSchedule,

@@ -48,7 +48,10 @@ export interface CompiledSchedule {
     /** Servers with an empty disk, or one that never synced. */
     readonly blank: ServerSet;
   };
-  /** Servers that have copied data as unlisted observers. They have a prefix of the history, not an empty disk. */
+  /**
+   * Servers that have copied data as unlisted observers. They have a prefix of the history, not an empty
+   * disk.
+   */
   readonly seeded: ServerSet;
 }
 

@@ -18,8 +18,8 @@ import type { View } from './topology.js';
 import { isBrokenByElection, type EnsembleTraceStep } from './trace.js';
 
 /**
- * One sentence or two for each event, and how the rule is broken. A lost write has three entries at the end: who has the
- * write, who is elected without it, and what happens to it.
+ * One sentence or two for each event, and how the rule is broken. A lost write has three entries at the end:
+ * who has the write, who is elected without it, and what happens to it.
  */
 export function counterexampleOf(
   compiled: CompiledSchedule,
@@ -131,8 +131,8 @@ function listName({ topology }: CompiledSchedule, view: View): string {
 }
 
 /**
- * A write that an election loses. `holders`: a quorum of the last leader's list (`view`). None of them votes. The easiest
- * example has the write on the leader, and on servers that still serve.
+ * A write that an election loses. `holders`: a quorum of the last leader's list (`view`). None of them votes.
+ * The easiest example has the write on the leader, and on servers that still serve.
  */
 export function lostWriteOf(
   { topology }: CompiledSchedule,

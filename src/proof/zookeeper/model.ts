@@ -1,4 +1,5 @@
-// The protocol model of an ensemble whose servers restart with a new server list (docs/reference/proof-model.md).
+// The protocol model of an ensemble whose servers restart with a new server list
+// (docs/reference/proof-model.md).
 
 import { count, growSet, has, lowest, type ServerSet } from '../../model/bit-set.js';
 import { at } from '../../model/invariant.js';

@@ -10,13 +10,19 @@ import { encoded } from '../explorer/protocol-model.js';
 import { ensembleEncoding } from './state.js';
 import type { Topology } from './topology.js';
 
-/** The servers whose acknowledgements count for a leader with one of the two lists, and the number that it needs. */
+/**
+ * The servers whose acknowledgements count for a leader with one of the two lists, and the number that it
+ * needs.
+ */
 interface ListQuorum {
   readonly counted: ServerSet;
   readonly quorum: number;
 }
 
-/** The tables of a point. Points at which the same servers have the new list share the results of `SharedTables`. */
+/**
+ * The tables of a point. Points at which the same servers have the new list share the results of
+ * `SharedTables`.
+ */
 export interface PointTables extends SharedTables {
   readonly point: Point;
 }
@@ -96,7 +102,9 @@ function listQuorum({ family, all, views }: Topology, list: 'from' | 'to'): List
   return { counted: family === '3.5.4' ? knows.from | knows.to : all, quorum };
 }
 
-/** The results of all elections of the looking servers. A server without data wins only if no voter has data. */
+/**
+ * The results of all elections of the looking servers. A server without data wins only if no voter has data.
+ */
 export function outcomesFor(
   { symmetry, outcomes: known }: SearchTables,
   table: PointTables,
@@ -150,8 +158,8 @@ export function cutsFor(
 }
 
 /**
- * All sets of followers that a leader can lose and keep its quorum (M.5). The largest sets are not enough: a server of a
- * smaller set can be unable to join again, if it then hears too few servers.
+ * All sets of followers that a leader can lose and keep its quorum (M.5). The largest sets are not enough: a
+ * server of a smaller set can be unable to join again, if it then hears too few servers.
  */
 export function possibleCuts(
   hearing: Hearing,

@@ -18,10 +18,17 @@ export interface ObservedState {
   readonly leader: Address | null;
   readonly serving: readonly Address[];
   /**
-   * For a stage by reconfiguration: the active server list. It can be between `from` and `to`. All members share it, so
-   * `holds` only says which servers are in it.
+   * For a stage by reconfiguration: the active server list. It can be between `from` and `to`. All members
+   * share it, so `holds` only says which servers are in it.
    */
   readonly configuration?: Ensemble;
+}
+
+/** Whether this is the state of a stage by reconfiguration. For a `Stage`, use `isByReconfiguration`. */
+export function isReconfigureState<State extends Pick<ObservedState, 'configuration'>>(
+  state: State,
+): state is State & { readonly configuration: Ensemble } {
+  return state.configuration !== undefined;
 }
 
 export interface Script extends StageEnsembles, ObservedState {

@@ -4,7 +4,10 @@ import { decodeFaults, decodePoint, decodeServer, encodeProgress } from '../expl
 import type { ServerSet } from '../../model/bit-set.js';
 import { type StateEncoding } from '../explorer/protocol-model.js';
 
-/** The variable part of an ensemble's state. The rest follows from the point of the script. At most 14 servers. */
+/**
+ * The variable part of an ensemble's state. The rest follows from the point of the script. At most 14
+ * servers.
+ */
 export interface EnsembleState {
   /** Index of the compiled script's `points`. */
   point: number;

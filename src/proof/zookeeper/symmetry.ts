@@ -8,8 +8,9 @@ import { hearingAt, type Hearing } from './election/hearing.js';
 import type { Topology } from './topology.js';
 
 /**
- * Two servers are interchangeable if an exchange changes nothing for the model: their lists, which servers they hear and find, and the
- * steps and gates of the segment. Ids matter only for hearing, because the model lets any server with equal data win an election.
+ * Two servers are interchangeable if an exchange changes nothing for the model: their lists, which servers
+ * they hear and find, and the steps and gates of the segment. Ids matter only for hearing, because the model
+ * lets any server with equal data win an election.
  */
 export function segmentsIn({ topology, points, seeded }: CompiledSchedule): readonly Segment[] {
   const disks = [topology.fresh, seeded];

@@ -25,9 +25,15 @@ export interface View {
   readonly size: number;
   readonly quorum: number;
   readonly members: ServerSet;
-  /** For each server with this list: the servers whose votes it counts. They can exchange votes (M.1), and the list has their ids (M.2). */
+  /**
+   * For each server with this list: the servers whose votes it counts. They can exchange votes (M.1), and the
+   * list has their ids (M.2).
+   */
   readonly hears: ByList<readonly ServerSet[]>;
-  /** For each server with this list: the servers that answer it when it starts while they follow a leader (M.1). */
+  /**
+   * For each server with this list: the servers that answer it when it starts while they follow a leader
+   * (M.1).
+   */
   readonly reaches: ByList<readonly ServerSet[]>;
   /** The servers whose id is in this list, at any address. */
   readonly knows: ByList<ServerSet>;
@@ -43,7 +49,10 @@ export interface Topology {
   readonly family: ZooKeeperFamily;
   /** Whether both lists are equal. Then all servers count as servers with the list `to`. */
   readonly unchanged: boolean;
-  /** Whether the stage restarts members with the list that they have. After its restart, a server counts as one with the list `to`. */
+  /**
+   * Whether the stage restarts members with the list that they have. After its restart, a server counts as
+   * one with the list `to`.
+   */
   readonly restarts: boolean;
   /** Whether every server that stays keeps its id. */
   readonly stable: boolean;
@@ -76,23 +85,33 @@ export interface StageEnsembles {
   /** These start from an empty disk in this stage. */
   readonly fresh: readonly Address[];
   /**
-   * These start with empty ZooKeeper data, because their data differed. Nothing else on the host changes. While such a
-   * host runs with its old data (`installed` is false), its stop comes first.
+   * These start with empty ZooKeeper data, because their data differed. Nothing else on the host changes.
+   * While such a host runs with its old data (`installed` is false), its stop comes first.
    */
   readonly reseeds?: readonly Address[];
   readonly family: ZooKeeperFamily;
   /** In an upgrade: the family of a server after its restart. Absent: `family`. */
   readonly nextFamily?: ZooKeeperFamily;
-  /** Members whose machines are permanently lost: not running, and fenced. If `fresh` has one, the stage rebuilds it. */
+  /**
+   * Members whose machines are permanently lost: not running, and fenced. If `fresh` has one, the stage
+   * rebuilds it.
+   */
   readonly gone?: readonly Address[];
-  /** Two running servers with one id do not break a rule. For counterexamples that show what happens to the writes. */
+  /**
+   * Two running servers with one id do not break a rule. For counterexamples that show what happens to the
+   * writes.
+   */
   readonly allowSharedIds?: boolean;
   /**
-   * With Kerberos between the servers, a member refuses hosts that are not on its list. These are not in `from`, but the
-   * members that have `from` accept them: their files name them as observers. Absent: members accept all hosts.
+   * With Kerberos between the servers, a member refuses hosts that are not on its list. These are not in
+   * `from`, but the members that have `from` accept them: their files name them as observers. Absent: members
+   * accept all hosts.
    */
   readonly admitted?: readonly Address[];
-  /** Whether `to` has further observers. Each member must then restart with it, also if the voters stay. Absent: no. */
+  /**
+   * Whether `to` has further observers. Each member must then restart with it, also if the voters stay.
+   * Absent: no.
+   */
   readonly addsObservers?: true;
   /** Members that must restart although no list changes. Absent: the stage changes lists. */
   readonly restarts?: readonly Address[];
@@ -238,12 +257,14 @@ interface Peer {
 }
 
 /**
- * Whether two running servers can exchange votes (M.1; `QuorumCnxManager` at release-3.4.8 and release-3.8.0). Only connections
- * from the higher id last. So the list of the higher server must have the address of the lower one, under an id below its own.
- * From 3.5.4 it is enough that the lower server can call: the higher one calls back. A list with one member opens no election port.
+ * Whether two running servers can exchange votes (M.1; `QuorumCnxManager` at release-3.4.8 and
+ * release-3.8.0). Only connections from the higher id last. So the list of the higher server must have the
+ * address of the lower one, under an id below its own. From 3.5.4 it is enough that the lower server can
+ * call: the higher one calls back. A list with one member opens no election port.
  *
- * With Kerberos the lower server must accept the higher one, and a call back does not help: the higher server expects the host
- * that its own list has for this id (`QuorumCnxManager.startConnection`; measured on 3.4.14 and 3.8.0).
+ * With Kerberos the lower server must accept the higher one, and a call back does not help: the higher server
+ * expects the host that its own list has for this id (`QuorumCnxManager.startConnection`; measured on 3.4.14
+ * and 3.8.0).
  */
 function canExchangeVotes(a: Peer, b: Peer, family: ZooKeeperFamily): boolean {
   if (a.id === noId || b.id === noId || a.id === b.id || a.list.length === 1 || b.list.length === 1)
@@ -263,9 +284,9 @@ function canCall(higher: Peer, lower: Peer): boolean {
 }
 
 /**
- * Whether a server that starts gets an answer from one that follows a leader, and so calls no other server. It must have the
- * other's address. If the other has the higher id, that one must be able to call back. Measured on 3.8.0: a member that
- * restarted with the old list never heard the new member.
+ * Whether a server that starts gets an answer from one that follows a leader, and so calls no other server.
+ * It must have the other's address. If the other has the higher id, that one must be able to call back.
+ * Measured on 3.8.0: a member that restarted with the old list never heard the new member.
  */
 function getsAnswer(caller: Peer, settled: Peer, family: ZooKeeperFamily): boolean {
   if (idOf(caller.list, settled.address) === undefined || !canExchangeVotes(caller, settled, family))

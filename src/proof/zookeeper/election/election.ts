@@ -39,11 +39,12 @@ export interface Election extends Service {
 }
 
 /**
- * The predicted result. Votes rank by data, then by id, and each server adopts the best vote that it hears. A server that
- * sees a quorum of its list behind its vote follows that leader, if its list has the leader's address.
+ * The predicted result. Votes rank by data, then by id, and each server adopts the best vote that it hears. A
+ * server that sees a quorum of its list behind its vote follows that leader, if its list has the leader's
+ * address.
  *
- * A winner without a quorum waits for it until `initLimit`, with the servers that reached it. Meanwhile the others hold
- * another round (measured on 3.8.0). If that fails too, the prediction is that no server serves.
+ * A winner without a quorum waits for it until `initLimit`, with the servers that reached it. Meanwhile the
+ * others hold another round (measured on 3.8.0). If that fails too, the prediction is that no server serves.
  */
 export function elect(topology: Topology, voters: Voters): Election {
   const hearing = hearingOf(topology, voters);

@@ -80,8 +80,8 @@ export function isQuorumFor(hearing: Hearing, server: number, set: ServerSet): b
 }
 
 /**
- * The servers whose acknowledgements count for a leader: up to 3.4.14 all, later only members (M.5; `Leader.processAck` at
- * release-3.4.14 and release-3.8.0).
+ * The servers whose acknowledgements count for a leader: up to 3.4.14 all, later only members (M.5;
+ * `Leader.processAck` at release-3.4.14 and release-3.8.0).
  */
 export function countedBy(hearing: Hearing, leader: number): ServerSet {
   return hearing.family === '3.5.4' ? at(hearing.knows, leader) | (1 << leader) : hearing.all;
@@ -92,7 +92,10 @@ export function countedAtStart(hearing: Hearing, leader: number): ServerSet {
   return hearing.family === '3.4.6' ? hearing.all : at(hearing.knows, leader) | (1 << leader);
 }
 
-/** The votes that a server adopts: up to 3.4.12 all, later only those for ids of its list (M.2, ZOOKEEPER-2988). */
+/**
+ * The votes that a server adopts: up to 3.4.12 all, later only those for ids of its list (M.2,
+ * ZOOKEEPER-2988).
+ */
 export function adoptedBy(hearing: Hearing, server: number): ServerSet {
   return hearing.family === '3.4.6' ? hearing.all : at(hearing.knows, server);
 }
@@ -102,7 +105,10 @@ export function mayJoin(hearing: Hearing, server: number, leader: number, group:
   return canFollow(hearing, server, leader, at(hearing.hears, server) & group);
 }
 
-/** Whether a server joins in any case. It starts while the group follows the leader, so only some servers answer it (M.1). */
+/**
+ * Whether a server joins in any case. It starts while the group follows the leader, so only some servers
+ * answer it (M.1).
+ */
 export function mustJoin(hearing: Hearing, server: number, leader: number, group: ServerSet): boolean {
   return canFollow(hearing, server, leader, at(hearing.reaches, server) & group);
 }

@@ -14,8 +14,8 @@ export interface ElectionOption {
 }
 
 /**
- * The results that matter. Each other result is reached from one of these when more servers join. Any server can win here,
- * because the callers compare the data.
+ * The results that matter. Each other result is reached from one of these when more servers join. Any server
+ * can win here, because the callers compare the data.
  */
 export function electionOptions(hearing: Hearing, looking: ServerSet): ElectionOption[] {
   const options: ElectionOption[] = [];
@@ -58,14 +58,19 @@ function electedBy(
   return isQuorumFor(hearing, leader, group & counted) ? { leader, voters: voters | helpers, group } : null;
 }
 
-/** Whether the vote for `leader` reaches all voters, from one to the next, and each of them adopts it (M.2). */
+/**
+ * Whether the vote for `leader` reaches all voters, from one to the next, and each of them adopts it (M.2).
+ */
 function isHeardByAll(hearing: Hearing, leader: number, voters: ServerSet): boolean {
   const adopts = (server: number, reached: ServerSet): boolean =>
     (at(hearing.hears, server) & reached) !== 0 && has(adoptedBy(hearing, server), leader);
   return growSet(1 << leader, voters, adopts) === voters;
 }
 
-/** Whether `earlier` leads to all that `later` leads to: with no more voters, and the rest of the group can join. */
+/**
+ * Whether `earlier` leads to all that `later` leads to: with no more voters, and the rest of the group can
+ * join.
+ */
 function leadsTo(hearing: Hearing, earlier: ElectionOption, later: ElectionOption): boolean {
   if ((earlier.voters & ~later.voters) !== 0 || (earlier.group & ~later.group) !== 0) return false;
   const joins = (server: number, group: ServerSet): boolean => mayJoin(hearing, server, later.leader, group);
