@@ -5,7 +5,6 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { hostDirectory } from '../../src/lab/processes/lab-files.js';
 import { type Lab, waitServing } from '../../src/lab/processes/lab.js';
-import type { InUse } from '../../src/engine/contract/former-action.js';
 import { type Address, addressesIn, type Ensemble, ensembleOf } from '../../src/model/ensemble.js';
 import { familyOf, hasRollingChangeBug } from '../../src/model/family.js';
 import { invariant } from '../../src/model/invariant.js';
@@ -39,7 +38,7 @@ interface Way {
 const stopped = { from: three, to: members(1, 2), idPolicy: 'explicit', leader: 'zk3' } as const;
 
 const ways: readonly Way[] = [
-  { scenario: { ...stopped, name: 'plain stop' }, work: () => stopLeader({}) },
+  { scenario: { ...stopped, name: 'plain stop' }, work: () => stopLeader({ isInUse: false }) },
   { scenario: { ...stopped, name: 'stop by succession' }, work: () => stopLeader({ isInUse: true }) },
   {
     // A whole run: the addition before it decides where the clients are.
@@ -98,7 +97,7 @@ export async function compareElections(options: BenchOptions): Promise<void> {
   );
 }
 
-function stopLeader(use: InUse): Work {
+function stopLeader(use: { readonly isInUse: boolean }): Work {
   return async (lab, writeProbe) => {
     await writeProbe.start(addressesIn(three));
     await sleep(warmMs);

@@ -4,7 +4,7 @@
 import { waitServing } from '../../src/lab/processes/lab.js';
 import { type Address, addressesIn, idOf } from '../../src/model/ensemble.js';
 import type { Plan, Stage } from '../../src/planner/plan.js';
-import type { FormerAction } from '../../src/engine/contract/former-action.js';
+import type { Action } from '../../src/engine/contract/action.js';
 import type { Platform } from '../../src/engine/contract/platform.js';
 import { leadersOf, observeServices } from '../../src/engine/observe/cluster-snapshot.js';
 import { zookeeperPlatform } from '../../src/platforms/zookeeper/platform.js';
@@ -80,20 +80,29 @@ async function followStage(platform: Platform, stage: Stage): Promise<number> {
       ensemble,
       stamp: `runbook/${stage.number}`,
       leftovers: 'wipe',
+      observers: 'unchanged',
     });
   }
-  for (const { address } of outgoingMembers) await perform(platform, { kind: 'stop', address });
+  for (const { address } of outgoingMembers)
+    await perform(platform, { kind: 'stop', address, isInUse: false });
   const [leader] = leadersOf(await observeServices(platform, survivors, signal));
   let timeouts = 0;
   for (const address of [...survivors].sort((a, b) => Number(a === leader) - Number(b === leader))) {
-    await perform(platform, { kind: 'update', address, ensemble });
+    await perform(platform, {
+      kind: 'switch-list',
+      address,
+      ensemble,
+      observers: 'unchanged',
+      isInUse: false,
+      replicas: 'keep',
+    });
     if (!(await settles(platform, address, survivors))) timeouts += 1;
   }
   for (const address of newMembers) if (!(await settles(platform, address, survivors))) timeouts += 1;
   return timeouts;
 }
 
-async function perform(platform: Platform, action: FormerAction): Promise<void> {
+async function perform(platform: Platform, action: Action): Promise<void> {
   const outcome = await platform.perform(action, { id: 'bench', outputs: {}, signal });
   if (outcome.kind !== 'done') throw new Error(`${action.kind} ${action.address}: ${outcome.reason}`);
 }

@@ -191,9 +191,12 @@ async function letLead(lab: Lab, wanted: Address, ensemble: Ensemble): Promise<v
     if (address === undefined) continue;
     // Without a write, the member that restarted last has the highest zxid, and two members lead in turn for ever.
     await platform.roundTrip(addresses, signal);
-    await platform.perform({ kind: 'stop', address }, { id: 'bench', outputs: {}, signal });
+    await platform.perform({ kind: 'stop', address, isInUse: false }, { id: 'bench', outputs: {}, signal });
     await waitServing(lab.cluster, [wanted]);
-    await platform.perform({ kind: 'start', address }, { id: 'bench', outputs: {}, signal });
+    await platform.perform(
+      { kind: 'start', address, replicas: 'keep' },
+      { id: 'bench', outputs: {}, signal },
+    );
     await waitServing(lab.cluster, addresses);
   }
 }

@@ -4,8 +4,10 @@
 // journals contain steps, and `loop/action-for.ts` turns a step into the action that the present state needs.
 
 import type { VersionStep } from '../../model/change/upgrade.js';
-import type { Address, Ensemble } from '../../model/ensemble.js';
-import type { Stage } from '../../planner/plan.js';
+import { type Address, addressesIn, type Ensemble, type Member } from '../../model/ensemble.js';
+import { invariant } from '../../model/invariant.js';
+import type { Plan, Stage } from '../../planner/plan.js';
+import { type ConfigChange, restartWorkOf } from '../../planner/work/stage-work.js';
 import type { ListedObserver } from './observer.js';
 
 /** One change of one host. */
@@ -168,7 +170,7 @@ interface Seeding {
 interface StampedRestart extends StopsServer {
   readonly ensemble: Ensemble;
   readonly stamp: string;
-  readonly change: SettingsChange;
+  readonly change: ConfigChange;
   /** The operator's shell command, if there is one. If the command fails, the server stays stopped. */
   readonly whileStopped: string | null;
 }
@@ -194,30 +196,32 @@ export type Leftovers = 'refuse' | 'wipe' | 'keep';
  */
 export type OtherReplicas = 'keep' | 'empty';
 
-/** What a restart does to the settings of a server. */
-export type SettingsChange =
-  | { readonly kind: 'none' }
-  /** `zoo.cfg` gets these lines. The former file is saved under the name of the action's stamp. */
-  | { readonly kind: 'set'; readonly settings: Readonly<Record<string, string>> }
-  /** The settings become what they were before the action with the stamp `savedBy`. */
-  | { readonly kind: 'restore'; readonly savedBy: string };
-
 /** The action that restarts one server in a stage of restarts. `isRepeated`: see {@link UpgradeAction.isRepeated}. */
 export function stampedRestart(
-  { settings, restores, upgrade, whileStopped }: Stage,
+  stage: Stage,
   server: Omit<StampedRestart, 'change' | 'whileStopped'>,
   isRepeated: boolean,
 ): RestartAction | UpgradeAction {
-  const change: SettingsChange =
-    restores !== undefined
-      ? { kind: 'restore', savedBy: restores }
-      : settings !== undefined
-        ? { kind: 'set', settings }
-        : { kind: 'none' };
-  const restart = { ...server, change, whileStopped: whileStopped ?? null };
-  return upgrade === undefined
-    ? { kind: 'restart', ...restart }
-    : { kind: 'upgrade', ...restart, versions: upgrade, isRepeated };
+  const work = restartWorkOf(stage);
+  invariant(work !== null, `stage ${stage.number} restarts servers`);
+  const restart = { ...server, change: work.config, whileStopped: work.whileStopped };
+  return work.kind === 'upgrade'
+    ? { kind: 'upgrade', ...restart, versions: work.versions, isRepeated }
+    : { kind: 'restart', ...restart };
+}
+
+/** The smallest id of a seed. Ensembles have at most 9 members, and their ids are usually small. */
+const firstSeedId = 200;
+
+/**
+ * The server id of the seed on `address`. It is above all other ids of the plan: a server opens election connections only to
+ * lower ids, and no member knows the seed, so the seed must open them all. It is not much higher, because ZooKeeper refuses ids
+ * above 254 with `extendedTypesEnabled`. Each seed of a stage gets its own id.
+ */
+export function seedIdOf(address: Address, stage: Stage, plan: Plan, observers: readonly Member[]): number {
+  const ensembles = [plan.from, ...plan.stages.map(({ ensemble }) => ensemble)];
+  const taken = [...ensembles.flat(), ...observers].map(({ id }) => id + 1);
+  return Math.max(firstSeedId, ...taken) + addressesIn(stage.ensemble).indexOf(address);
 }
 
 /** The stamp that an install or a restart in this stage of the run leaves on a disk. */

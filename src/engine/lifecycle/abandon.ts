@@ -11,76 +11,95 @@ export interface AbandonHost extends Omit<LockHost, 'lock'> {
   readonly lock: Pick<ClusterLock, 'holder' | 'release'>;
   readonly now: () => number;
   readonly by: string;
-  /** Also releases the lock of a live process, which then stops before its next change. */
+  /** Releases the lock even if a live process has it. That process then stops before its next change. */
   readonly force: boolean;
 }
 
 /**
- * `over`: the run had ended before. `live`: the lock is released, and a live process will notice that before its next change.
- * Nothing was changed unless `abandoned`.
+ * Only `abandoned` has changed something. `was` tells what the run was before: unfinished (`open`), ended already (`over`), or
+ * in the hands of a process that still runs and will notice the released lock before its next change (`live`).
  */
 export type AbandonEnd =
   | { readonly kind: 'abandoned'; readonly was: 'open' | 'over' | 'live' }
   | { readonly kind: 'in-use'; readonly by: LockHolder }
   | { readonly kind: 'busy' | 'unknown'; readonly reason: string };
 
-/** Releases the lock of `run`, and journals that. `folder`: null for a run of another machine. */
+/** Releases the cluster's lock of `run`, and journals that. A run of another machine has no `folder` here, and no record. */
 export async function abandonRun(
-  host: AbandonHost,
+  ports: AbandonHost,
   folder: RunFolder | null,
   run: string,
   reason = 'ended by the operator',
 ): Promise<AbandonEnd> {
-  const reading = await readHolder(host);
+  const reading = await readHolder(ports);
   if (reading.kind === 'unknown') return unknown(reading.reason);
-  const held = reading.kind === 'held' && reading.by.run === run ? reading : null;
-  if (held?.lives === true && !host.force) return { kind: 'in-use', by: held.by };
-  const release = folder === null ? null : await takeProcessLock(folder.path);
-  const isBusy = folder !== null && release === null;
-  if (isBusy && !host.force) return { kind: 'busy', reason: `A process works on run ${run}. Stop it first.` };
+  const lock = reading.kind === 'held' && reading.by.run === run ? reading : null;
+  if (lock?.lives === true && !ports.force) return { kind: 'in-use', by: lock.by };
+  const end = await endRun(ports, { run, folder, holder: lock?.by ?? null }, reason);
+  return end.kind === 'abandoned' && lock?.lives === true ? { kind: 'abandoned', was: 'live' } : end;
+}
+
+/** `holder`: the entry of this run in the cluster's lock, if it has the lock. */
+async function endRun(
+  ports: AbandonHost,
+  {
+    run,
+    folder,
+    holder,
+  }: { readonly run: string; readonly folder: RunFolder | null; readonly holder: LockHolder | null },
+  reason: string,
+): Promise<AbandonEnd> {
+  const releaseFolder = folder === null ? null : await takeProcessLock(folder.path);
+  const isBusy = folder !== null && releaseFolder === null;
+  if (isBusy && !ports.force)
+    return { kind: 'busy', reason: `A process works on run ${run}. Stop it first.` };
   try {
-    const released = held === null ? null : await host.lock.release(held.by.token, host.signal);
+    const released = holder === null ? null : await ports.lock.release(holder.token, ports.signal);
     if (released?.kind === 'unknown') return unknown(released.reason);
     if (released?.kind === 'not-held') return unknown('another process took the lock at the same time');
-    const was = isBusy ? 'live' : folder === null ? 'open' : await note(host, folder, reason);
-    return { kind: 'abandoned', was: held?.lives === true ? 'live' : was };
+    // Only the process that has the folder may write to its journal.
+    if (isBusy) return { kind: 'abandoned', was: 'live' };
+    return {
+      kind: 'abandoned',
+      was: folder === null ? 'open' : await recordAbandoned(ports, folder, reason),
+    };
   } finally {
-    await release?.();
+    await releaseFolder?.();
   }
 }
 
 /**
- * Releases a lock that a run can't hold any more: it has ended. Data that were restored from a backup contain such a lock. `home`: the state
- * folder. False: the run can continue, or this state folder does not know it.
+ * Releases the lock of a run that the state folder `home` shows as ended, and returns whether it did. Such a lock comes back
+ * when the data are restored from the backup of that run.
  */
 export async function releaseEnded(
-  host: Omit<AbandonHost, 'force'>,
+  ports: Omit<AbandonHost, 'force'>,
   home: string,
   { run }: LockHolder,
 ): Promise<boolean> {
   const folder = runFolder(home, run);
   const state = await readableRun(folder);
   if (state === null || !isOver(state)) return false;
-  return (await abandonRun({ ...host, force: false }, folder, run)).kind === 'abandoned';
+  return (await abandonRun({ ...ports, force: false }, folder, run)).kind === 'abandoned';
 }
 
 /**
- * Ends the runs on the cluster of `begun` that stopped before they had the lock. Otherwise a later `resume` would begin an outdated
- * change. `home`: the state folder.
+ * Ends the earlier runs in the state folder `home` that stopped on the same cluster before they had its lock. Otherwise a later
+ * `resume` would begin a change that `begun` has made outdated.
  */
 export async function abandonUnbegun(
-  host: Omit<AbandonHost, 'force'>,
+  ports: Omit<AbandonHost, 'force'>,
   home: string,
   begun: Pick<RunState, 'run' | 'cluster'>,
 ): Promise<void> {
-  for (const run of (await listRuns(home)).filter((one) => one !== begun.run).toReversed()) {
+  for (const run of (await listRuns(home)).filter((other) => other !== begun.run).toReversed()) {
     const folder = runFolder(home, run);
     const state = await readableRun(folder);
     if (state?.cluster !== begun.cluster) continue;
-    // That run has ended the ones before it.
+    // This run had the lock, so it has ended the runs before it in the same way.
     if ((await readMark(folder)) !== 'none') return;
     if (state.status === 'stopped')
-      await abandonRun({ ...host, force: false }, folder, run, `run ${begun.run} has begun instead`);
+      await abandonRun({ ...ports, force: false }, folder, run, `run ${begun.run} has begun instead`);
   }
 }
 
@@ -95,11 +114,15 @@ function unknown(reason: string): AbandonEnd {
   };
 }
 
-async function note(host: AbandonHost, folder: RunFolder, reason: string): Promise<'open' | 'over'> {
+async function recordAbandoned(
+  ports: AbandonHost,
+  folder: RunFolder,
+  reason: string,
+): Promise<'open' | 'over'> {
   const state = await readableRun(folder);
   if (state === null || isOver(state)) return 'over';
-  const journal = await Journal.continue(folder.journal, { now: host.now, onRecord: () => undefined });
-  await journal.append({ kind: 'run-abandoned', by: host.by, reason });
+  const journal = await Journal.continue(folder.journal, { now: ports.now, onRecord: () => undefined });
+  await journal.append({ kind: 'run-abandoned', by: ports.by, reason });
   await journal.close();
   return 'open';
 }

@@ -1,4 +1,8 @@
-// Starts, resumes and rolls back runs: lock, journal, engine.
+// Starts, resumes and rolls back runs.
+//
+// Each of the three takes two locks, opens the journal, and then executes the plan in the same loop. The process lock keeps
+// two processes on this machine out of one run folder. The cluster's lock, a node in the ensemble, keeps two runs from any
+// machines out of one cluster.
 
 import { randomUUID } from 'node:crypto';
 import { mkdir, rm } from 'node:fs/promises';
@@ -11,8 +15,7 @@ import { doTasks } from '../tasks/run-tasks.js';
 import type { Task, WatchEnd } from '../contract/task.js';
 import type { TaskPlace } from '../contract/task-data.js';
 import { type EngineHost, recordEnd, type RunEnd, type RunLog } from '../run/run.js';
-import { execute, areWritesVerified } from '../loop/run-stages.js';
-import { obstacleToUndo } from '../observe/observe-stage.js';
+import { execute, areWritesVerified } from '../loop/run-plan.js';
 import type { Failure } from '../contract/failure.js';
 import { heldLock, released, unanswered, objectionWithoutQuorum } from '../lock/held-lock.js';
 import type { JournalRecord, Purpose, RunEvent, RunOptions, SimulationFacts } from '../journal/events.js';
@@ -24,15 +27,17 @@ import { preflight } from '../observe/preflight.js';
 import { markOriginal, readMark, type RunFolder } from '../journal/run-folder.js';
 import { type ReleaseProcessLock, takeProcessLock } from '../lock/process-lock.js';
 import { applyRecord, foldJournal } from '../journal/fold-journal.js';
-import type { RunState } from '../journal/run-state.js';
+import { isRollback, type RunState } from '../journal/run-state.js';
 import type { RunSettings } from '../contract/settings.js';
 import { abandonUnbegun, releaseEnded } from './abandon.js';
 import { removeSeeds } from './remove-seeds.js';
+import { rollbackObstacle } from './rollback-obstacle.js';
 import { planRollback } from './undo-stage.js';
 
+/** What the caller provides for a run. The lifecycle adds the journal and takes the lock. */
 export interface SessionHost extends Omit<EngineHost, 'log' | 'lock'> {
   readonly lock: ClusterLock;
-  /** The operator is sure that no other process works on the run. */
+  /** `--force`: the operator is sure that no other process works on the run. */
   readonly force?: boolean;
   /** Shows the operator what the run waits for before it continues. */
   readonly note?: (text: string) => void;
@@ -40,17 +45,19 @@ export interface SessionHost extends Omit<EngineHost, 'log' | 'lock'> {
   readonly version: string;
   /** The commit that this program was built from. */
   readonly commit?: string;
-  /** The options that the ports of this host were built with, for the journal. */
+  /** The options that these ports were built with. The journal keeps them, so that `resume` builds the same ports. */
   readonly options?: RunOptions;
   /** Called with each record once it is on disk, and with the new state. */
   readonly onRecord: (record: JournalRecord, state: RunState) => void;
 }
 
-/** Only the ends of `RunEnd` can follow a change. */
+/** How a start, a resume or a rollback has ended. With any kind that `RunEnd` lacks, this process has changed no member. */
 export type SessionEnd =
   | RunEnd
   | { readonly kind: 'refused'; readonly failure: Failure }
+  /** Another run has the cluster's lock. */
   | { readonly kind: 'locked'; readonly by: LockHolder }
+  /** Another process on this machine works on the same run. */
   | { readonly kind: 'busy' }
   | { readonly kind: 'no-such-run' }
   | { readonly kind: 'damaged'; readonly fault: JournalFault }
@@ -67,9 +74,9 @@ export interface NewRun {
   /** The hosts were checked for this plan a moment ago, and can run it. */
   readonly areHostsReady?: boolean;
   readonly settings: RunSettings;
-  /** The observers of the ensemble; absent: none. */
+  /** The observers of the ensemble, if it has any. */
   readonly observers?: readonly KnownObserver[];
-  /** What must be approved; absent: nothing. */
+  /** Whether a person must approve each stage or each step. By default the run asks for neither. */
   readonly approvals?: ApprovalScope | undefined;
   readonly simulation?: SimulationFacts;
 }
@@ -79,39 +86,39 @@ export interface NewRun {
  * dies in between can be resumed. A refused run leaves no folder. A run whose new members are not ready stops without the lock: the
  * operator can resume it, or apply another plan.
  */
-export async function startRun(host: SessionHost, request: NewRun): Promise<SessionEnd> {
+export async function startRun(ports: SessionHost, request: NewRun): Promise<SessionEnd> {
   const { folder, plan } = request;
   await mkdir(folder.path, { recursive: true, mode: 0o700 });
-  return withProcessLock(host, folder, async () => {
-    // The lock comes first: the traces of another run are no fault of the cluster.
-    const before = await host.lock.holder(host.signal);
+  return withProcessLock(ports, folder, async () => {
+    // Ask for the lock first. In the middle of another run the preflight would fail, and blame the cluster.
+    const before = await ports.lock.holder(ports.signal);
     const home = dirname(dirname(folder.path));
-    if (before.kind === 'held' && !(await releaseEnded(host, home, before.by)))
-      return forget(folder, { kind: 'locked', by: before.by });
-    const unexpected = await preflight(host.platform, plan, host.signal, request.areHostsReady);
-    if (unexpected?.kind === 'refused') return forget(folder, unexpected);
-    const { journal, log } = await openLog(host, folder.journal, null);
-    return closing(journal, async () => {
-      await log.append(beginning(host, request));
+    if (before.kind === 'held' && !(await releaseEnded(ports, home, before.by)))
+      return removeFolder(folder, { kind: 'locked', by: before.by });
+    const unexpected = await preflight(ports.platform, plan, ports.signal, request.areHostsReady);
+    if (unexpected?.kind === 'refused') return removeFolder(folder, unexpected);
+    const { journal, log } = await openLog(ports, folder.journal, null);
+    return withJournalClosed(journal, async () => {
+      await log.append(runStartedEvent(ports, request));
       if (unexpected) return stopBeforeLock(log, unexpected.failure);
-      const holder = holderOf(host, folder.run);
-      const taken = await takeLock(host, holder, true);
-      if (taken.kind === 'held') return forget(folder, { kind: 'locked', by: taken.by });
+      const holder = holderOf(ports, folder.run);
+      const taken = await takeLock(ports, holder, true);
+      if (taken.kind === 'held') return removeFolder(folder, { kind: 'locked', by: taken.by });
       if (taken.kind !== 'acquired') {
         const answer = taken.kind === 'unknown' ? taken : { reason: 'it is free, but could not be taken' };
-        return forget(folder, { kind: 'refused', failure: unanswered(answer) });
+        return removeFolder(folder, { kind: 'refused', failure: unanswered(answer) });
       }
       await markOriginal(folder);
-      await abandonUnbegun(host, home, log.state());
-      const lock = heldLock(host, holder, true);
-      const engine = { ...host, log, lock };
-      const first = await doTasks(engine, beforeRun, host.runTasks?.beforeRun() ?? [], nothingToWatch);
-      if (first.kind === 'failed') {
+      await abandonUnbegun(ports, home, log.state());
+      const lock = heldLock(ports, holder, true);
+      const run = { ...ports, log, lock };
+      const tasksEnd = await doTasks(run, beforeRun, ports.runTasks?.beforeRun() ?? [], nothingToWatch);
+      if (tasksEnd.kind === 'failed') {
         await lock.release();
-        return forget(folder, { kind: 'refused', failure: first.failure });
+        return removeFolder(folder, { kind: 'refused', failure: tasksEnd.failure });
       }
-      if (first.kind === 'interrupted') return pauseBeforeStages(engine);
-      return execute(engine);
+      if (tasksEnd.kind === 'interrupted') return pauseBeforeStages(run);
+      return execute(run);
     });
   });
 }
@@ -126,19 +133,19 @@ const beforeRun: TaskPlace = { when: 'before-run', stage: null };
 /** Before the run there is no ensemble of a stage to watch. */
 const nothingToWatch = (): Promise<WatchEnd> => Promise.resolve({ kind: 'interrupted' });
 
-/** Opens the journal of a run, and keeps the state that follows from it. `before`: null for a new journal. */
+/** Continues the journal whose state is `before`, or creates it. The log keeps the state up to date with each record. */
 async function openLog(
-  host: SessionHost,
+  ports: SessionHost,
   file: string,
   before: RunState | null,
 ): Promise<{ readonly journal: Journal; readonly log: RunLog }> {
   let state = before;
   const options: JournalOptions = {
-    now: host.now,
-    elapsedMs: host.elapsedMs,
+    now: ports.now,
+    elapsedMs: ports.elapsedMs,
     onRecord: (record) => {
       state = applyRecord(state, record);
-      host.onRecord(record, state);
+      ports.onRecord(record, state);
     },
   };
   const journal = await (before === null ? Journal.create(file, options) : Journal.continue(file, options));
@@ -159,99 +166,106 @@ function aboutProcess({ by, version, commit, options, force }: SessionHost) {
   return { by, version, commit, options, force: force === true ? force : undefined };
 }
 
-function beginning(host: SessionHost, request: NewRun): RunEvent {
+function runStartedEvent(ports: SessionHost, request: NewRun): RunEvent {
   const { folder, purpose, cluster, clusterFile, plan, settings, observers, approvals, simulation } = request;
   const schema = 'succession.journal/1';
   const { run } = folder;
-  const about = { schema, ...aboutProcess(host), run, purpose, cluster, clusterFile } as const;
+  const about = { schema, ...aboutProcess(ports), run, purpose, cluster, clusterFile } as const;
   return { kind: 'run-started', ...about, plan, settings, observers, approvals, simulation };
 }
 
-function holderOf(host: SessionHost, run: string): LockHolder {
-  const since = new Date(host.now()).toISOString();
-  return { run, owner: host.by, since, token: randomUUID(), pid: process.pid, pidSpace: pidSpace() };
+function holderOf(ports: SessionHost, run: string): LockHolder {
+  const since = new Date(ports.now()).toISOString();
+  return { run, owner: ports.by, since, token: randomUUID(), pid: process.pid, pidSpace: pidSpace() };
 }
 
-async function forget(folder: RunFolder, end: SessionEnd): Promise<SessionEnd> {
-  // The live file can be written at the same time.
+async function removeFolder(folder: RunFolder, end: SessionEnd): Promise<SessionEnd> {
+  // The caller can still be writing its live file into the folder.
   await rm(folder.path, { recursive: true, maxRetries: 5 });
   return end;
 }
 
 /** Continues a run that was paused, stopped or killed. */
-export async function resumeRun(host: SessionHost, folder: RunFolder): Promise<SessionEnd> {
+export async function resumeRun(ports: SessionHost, folder: RunFolder): Promise<SessionEnd> {
   return reopen(
-    host,
+    ports,
     folder,
-    (engine) => resumeEngine(engine, host),
-    (state) => checkAgain(host, folder, state),
+    (run) => continueRun(run, ports),
+    (state) => checkAgain(ports, folder, state),
   );
 }
 
-/** The checks of {@link startRun}, for a run that they have stopped. Null: it can begin. */
-async function checkAgain(host: SessionHost, folder: RunFolder, state: RunState): Promise<SessionEnd | null> {
-  const holder = await host.lock.holder(host.signal);
+/** Repeats the checks of {@link startRun} for a run that they have stopped. Returns null if the run can begin now. */
+async function checkAgain(
+  ports: SessionHost,
+  folder: RunFolder,
+  state: RunState,
+): Promise<SessionEnd | null> {
+  const holder = await ports.lock.holder(ports.signal);
   if (holder.kind === 'held' && holder.by.run !== state.run) return { kind: 'locked', by: holder.by };
-  const unexpected = await preflight(host.platform, state.plan, host.signal);
+  const unexpected = await preflight(ports.platform, state.plan, ports.signal);
   if (unexpected?.kind !== 'stopped') return unexpected;
-  const { journal, log } = await openLog(host, folder.journal, state);
-  return closing(journal, async () => {
-    await log.append({ kind: 'run-resumed', ...aboutProcess(host) });
+  const { journal, log } = await openLog(ports, folder.journal, state);
+  return withJournalClosed(journal, async () => {
+    await log.append({ kind: 'run-resumed', ...aboutProcess(ports) });
     return stopBeforeLock(log, unexpected.failure);
   });
 }
 
-async function resumeEngine(engine: EngineHost, host: SessionHost): Promise<RunEnd> {
-  await engine.log.append({ kind: 'run-resumed', ...aboutProcess(host) });
-  const first = await doTasks(engine, beforeRun, beforeRunOf(engine), nothingToWatch);
-  if (first.kind === 'failed') return recordEnd(engine, { kind: 'stopped', failure: first.failure });
-  if (first.kind === 'interrupted') return pauseBeforeStages(engine);
-  return execute(engine);
+async function continueRun(run: EngineHost, ports: SessionHost): Promise<RunEnd> {
+  await run.log.append({ kind: 'run-resumed', ...aboutProcess(ports) });
+  const tasksEnd = await doTasks(run, beforeRun, beforeRunOf(run), nothingToWatch);
+  if (tasksEnd.kind === 'failed') return recordEnd(run, { kind: 'stopped', failure: tasksEnd.failure });
+  if (tasksEnd.kind === 'interrupted') return pauseBeforeStages(run);
+  return execute(run);
 }
 
-/** The tasks before the run expect the cluster as it is before the first stage. */
+/** The tasks before the run expect the original ensemble, so they are not repeated once a stage has begun. */
 function beforeRunOf({ runTasks, log }: EngineHost): readonly Task[] {
   return log.state().stages.length === 0 ? (runTasks?.beforeRun() ?? []) : [];
 }
 
-async function pauseBeforeStages(engine: EngineHost): Promise<RunEnd> {
-  return recordEnd(engine, { kind: 'paused', reason: 'paused by the operator before the first stage' });
+async function pauseBeforeStages(run: EngineHost): Promise<RunEnd> {
+  return recordEnd(run, { kind: 'paused', reason: 'paused by the operator before the first stage' });
 }
 
-/** Returns to the ensemble before the present stage. A repetition continues the rollback. */
-export async function rollbackRun(host: SessionHost, folder: RunFolder): Promise<SessionEnd> {
-  const undo = async (engine: EngineHost): Promise<SessionEnd> => {
-    const state = engine.log.state();
-    if (state.undoes !== null) return resumeEngine(engine, host);
-    const way = await planRollback(engine, state);
-    if (way.kind === 'nothing-to-undo') return (await removeSeeds(engine, [])) ?? way;
-    if (way.kind === 'refused') return way;
-    const { stage, copies = [] } = way;
-    const failure = await obstacleToUndo(engine, stage);
+/** Returns to the ensemble before the present stage. If a rollback has begun already, this continues it. */
+export async function rollbackRun(ports: SessionHost, folder: RunFolder): Promise<SessionEnd> {
+  const undo = async (run: EngineHost): Promise<SessionEnd> => {
+    const state = run.log.state();
+    if (isRollback(state)) return continueRun(run, ports);
+    const rollback = await planRollback(run, state);
+    if (rollback.kind === 'nothing-to-undo') return (await removeSeeds(run, [])) ?? rollback;
+    if (rollback.kind === 'refused') return rollback;
+    const { stage, copies } = rollback;
+    const failure = await rollbackObstacle(run, stage);
     if (failure) return { kind: 'refused', failure };
-    const stopped = await removeSeeds(engine, copies);
+    const stopped = await removeSeeds(run, copies);
     if (stopped !== null) return stopped;
-    await engine.log.append({
+    await run.log.append({
       kind: 'rollback-started',
-      ...aboutProcess(host),
+      ...aboutProcess(ports),
       undoes: stage.number - 1,
       stage,
     });
-    return execute(engine);
+    return execute(run);
   };
-  return reopen(host, folder, undo, () => Promise.resolve({ kind: 'nothing-to-undo' }));
+  return reopen(ports, folder, undo, () => Promise.resolve({ kind: 'nothing-to-undo' }));
 }
 
-/** Opens the journal of an unfinished run under the process lock. `unbegun`: comes first for a run that never had the cluster's lock. */
+/**
+ * Takes both locks for an unfinished run, opens its journal, and calls `work`. If the run never had the cluster's lock,
+ * `unbegun` is called first, and can end the command.
+ */
 async function reopen(
-  host: SessionHost,
+  ports: SessionHost,
   folder: RunFolder,
-  work: (engine: EngineHost) => Promise<SessionEnd>,
+  work: (run: EngineHost) => Promise<SessionEnd>,
   unbegun: (state: RunState) => Promise<SessionEnd | null>,
 ): Promise<SessionEnd> {
   const known = await readJournal(folder.journal);
   if (known.kind === 'missing') return { kind: 'no-such-run' };
-  return withProcessLock(host, folder, async () => {
+  return withProcessLock(ports, folder, async () => {
     const reading = await readJournal(folder.journal);
     if (reading.kind === 'missing') return { kind: 'no-such-run' };
     if (reading.kind === 'damaged') return { kind: 'damaged', fault: reading.fault };
@@ -259,31 +273,51 @@ async function reopen(
     if (before === null) return { kind: 'no-such-run' };
     if (before.status === 'finished' || before.status === 'abandoned')
       return { kind: 'already-over', state: before };
-    const holder = holderOf(host, before.run);
     const mark = await readMark(folder);
     const isUnbegun = mark === 'none' && before.stages.length + before.tasks.length === 0;
     const early = isUnbegun ? await unbegun(before) : null;
-    if (early !== null) return early;
-    // A process can die after it released the lock and before its last record. It has then verified all writes.
-    const begins = host.force === true || mark === 'none' || areWritesVerified(before);
-    const taken = await takeLock(host, holder, begins);
-    if (taken.kind === 'held') return { kind: 'locked', by: taken.by };
-    if (taken.kind === 'free') return { kind: 'refused', failure: released(before.run) };
-    if (taken.kind === 'unknown') {
-      const failure = objectionWithoutQuorum(host.force === true, mark, before, taken);
-      if (failure !== null) return { kind: 'refused', failure };
-    }
-    // Writes that are known to be lost are never forgotten.
-    const isBehind = (mark === 'copied' || host.force === true) && before.verifiedWrites === null;
-    if (isBehind) await writing(() => host.writeProbe.forgetEarlier());
-    await markOriginal(folder);
-    const { journal, log } = await openLog(host, folder.journal, before);
-    const lock = heldLock(host, holder, taken.kind === 'acquired');
-    return closing(journal, () => work({ ...host, lock, log }));
+    return early ?? retakeLock(ports, { folder, before, mark }, work);
   });
 }
 
-async function closing(journal: Journal, work: () => Promise<SessionEnd>): Promise<SessionEnd> {
+interface StoredRun {
+  readonly folder: RunFolder;
+  readonly before: RunState;
+  /** Whether this folder is the one that took the cluster's lock, or a copy of it. */
+  readonly mark: Awaited<ReturnType<typeof readMark>>;
+}
+
+/**
+ * A run that has begun expects its own lock in the cluster. If the lock is free, somebody has ended the run elsewhere, and the
+ * cluster can have changed since. The run then continues only with `--force`.
+ */
+async function retakeLock(
+  ports: SessionHost,
+  { folder, before, mark }: StoredRun,
+  work: (run: EngineHost) => Promise<SessionEnd>,
+): Promise<SessionEnd> {
+  const isForced = ports.force === true;
+  const holder = holderOf(ports, before.run);
+  // A process can also die between the release of the lock and its last record. It has then verified all writes.
+  const mayBeFree = isForced || mark === 'none' || areWritesVerified(before);
+  const taken = await takeLock(ports, holder, mayBeFree);
+  if (taken.kind === 'held') return { kind: 'locked', by: taken.by };
+  if (taken.kind === 'free') return { kind: 'refused', failure: released(before.run) };
+  if (taken.kind === 'unknown') {
+    const failure = objectionWithoutQuorum(isForced, mark, before, taken);
+    if (failure !== null) return { kind: 'refused', failure };
+  }
+  // Another process can have gone on with this run and deleted the probe's nodes, so the ledger in this folder would report
+  // lost writes. After a verification the ledger stays: writes that are known to be lost must not be forgotten.
+  const isLedgerOutdated = (mark === 'copied' || isForced) && before.verifiedWrites === null;
+  if (isLedgerOutdated) await writing(() => ports.writeProbe.forgetEarlier());
+  await markOriginal(folder);
+  const { journal, log } = await openLog(ports, folder.journal, before);
+  const lock = heldLock(ports, holder, taken.kind === 'acquired');
+  return withJournalClosed(journal, () => work({ ...ports, lock, log }));
+}
+
+async function withJournalClosed(journal: Journal, work: () => Promise<SessionEnd>): Promise<SessionEnd> {
   try {
     return await work();
   } finally {

@@ -1,4 +1,4 @@
-// Removes servers that have only copied data, when the operator gives up their stage. No member depends on them.
+// Removes the seeds of a stage that the operator gives up. A seed has only copied data, so no member depends on it.
 
 import type { Address } from '../../model/ensemble.js';
 import type { PauseWatch } from '../../time/pause-watch.js';
@@ -7,15 +7,18 @@ import { type EngineHost, recordEnd, type RunEnd } from '../run/run.js';
 import type { Platform } from '../contract/platform.js';
 import type { RunState } from '../journal/run-state.js';
 
-/** Before a rollback: journals and removes the seeds on `copies`, and all second servers. Returns the end of the run if that fails. */
-export async function removeSeeds(host: EngineHost, copies: readonly Address[]): Promise<RunEnd | null> {
-  const { log, lock, by } = host;
+/**
+ * Removes the seeds on the hosts `copies` and the seeds beside members, before a rollback. Returns the end of the run if that
+ * fails, and otherwise null.
+ */
+export async function removeSeeds(run: EngineHost, copies: readonly Address[]): Promise<RunEnd | null> {
+  const { log, lock, by } = run;
   const hosts = [...new Set([...copies, ...withSecondServer(log.state())])];
   if (hosts.length === 0) return null;
   await log.append({ kind: 'seeds-given-up', by, hosts });
-  // During a pause of this process, another one can make a seed a member.
-  const failure = await lock.guard(async (watch) => (await lock.loss()) ?? remove(host, copies, watch));
-  return failure === null ? null : recordEnd(host, { kind: 'stopped', failure });
+  // If this process is suspended, another one can take over and make a seed a member. The guard then aborts the removal.
+  const failure = await lock.guard(async (watch) => (await lock.loss()) ?? remove(run, copies, watch));
+  return failure === null ? null : recordEnd(run, { kind: 'stopped', failure });
 }
 
 async function remove(
@@ -42,7 +45,7 @@ async function remove(
   return null;
 }
 
-/** Removes the seeds beside members. One that stays removes itself later. */
+/** Removes the seeds beside members. A failure is not reported: such a seed removes itself after an hour. */
 export async function removeSecondServers(
   platform: Platform,
   state: RunState,

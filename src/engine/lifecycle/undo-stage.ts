@@ -1,83 +1,92 @@
-// Finds the stage that a rollback undoes.
+// Finds the stage that a rollback undoes, and builds the stage that runs it backwards.
 
 import { type Address, addressesIn, idOf, sameEnsemble } from '../../model/ensemble.js';
-import type { ObserverChange, Stage, StageKind } from '../../planner/plan.js';
-import { forward } from '../observe/observe-stage.js';
-import type { EngineHost } from '../run/run.js';
-import type { Failure } from '../contract/failure.js';
 import { serverReports } from '../../model/server-report.js';
+import type { ObserverChange, Stage, StageKind } from '../../planner/plan.js';
+import { goneIn } from '../../planner/stage-state.js';
+import {
+  hostsAdmittedBy,
+  isByReconfiguration,
+  observerChangeOf,
+  restartWorkOf,
+  type RestartWork,
+  stageOf,
+  type StageWork,
+  type UpgradeWork,
+  upgradeWorkOf,
+  workOf,
+} from '../../planner/work/stage-work.js';
+import { stampOf } from '../contract/action.js';
+import type { Failure } from '../contract/failure.js';
 import { taskTraits } from '../contract/task-kinds.js';
 import {
-  type StepState,
-  type TaskState,
   lastSafeEnsemble,
   observersBefore,
   type RunState,
+  type StepState,
+  type TaskState,
 } from '../journal/run-state.js';
-import { type Services, servingOf, observeServices } from '../observe/cluster-snapshot.js';
-import { stampOf } from '../contract/action.js';
-import { goneIn } from '../../planner/stage-state.js';
+import { observeServices, type Services, servingOf } from '../observe/cluster-snapshot.js';
+import type { EngineHost } from '../run/run.js';
+import { resumeCommand } from './rollback-obstacle.js';
 
-/**
- * `copies`: hosts that copy the data for a later stage, which is given up. `nothing-to-undo`: no stage has open work, and every member
- * serves.
- */
 export type RollbackPlan =
-  | { readonly kind: 'stage'; readonly stage: Stage; readonly copies?: readonly Address[] }
+  /** `copies`: new members of the following stage that only copy data so far. The rollback removes them first. */
+  | { readonly kind: 'stage'; readonly stage: Stage; readonly copies: readonly Address[] }
+  /** No stage has open work, and every member serves. */
   | { readonly kind: 'nothing-to-undo' }
   | { readonly kind: 'refused'; readonly failure: Failure };
 
-/** Observes the members only if no member is in the middle of a change. Read-only. */
-export async function planRollback(
-  host: Pick<EngineHost, 'platform' | 'settings' | 'sleep' | 'signal'>,
-  state: RunState,
-): Promise<RollbackPlan> {
-  const earlier = await stageBeforeCopies(host, state);
+type RollbackPorts = Pick<EngineHost, 'platform' | 'settings' | 'sleep' | 'signal'>;
+
+/** Which stage counts for a rollback: only one with open work, or also the last finished one. */
+type Scope = 'under way' | 'finished';
+
+/**
+ * A rollback undoes the stage that is under way. A finished stage is undone only if it was an upgrade, or if a member does
+ * not serve after it. From a whole ensemble, the operator goes back with a new plan. Read-only.
+ */
+export async function planRollback(ports: RollbackPorts, state: RunState): Promise<RollbackPlan> {
+  const earlier = await undoStageBeforeCopies(ports, state);
   if (earlier !== null) return earlier;
-  const underWay = undoStage(state, 'under way');
-  if (underWay !== null) return { kind: 'stage', stage: underWay };
-  const last = state.plan.stages.find(({ number }) => number === state.stages.at(-1)?.number);
-  // No new plan can undo an upgrade, so the rollback does that also while all members serve.
-  const upgraded = last?.upgrade === undefined ? null : undoStage(state, 'finished');
-  if (upgraded !== null) return { kind: 'stage', stage: upgraded };
+  const last = plannedStage(state, state.stages.at(-1)?.number);
+  // No new plan can return to an older version, so a rollback undoes an upgrade also while all members serve.
+  const wasUpgrade = last !== undefined && upgradeWorkOf(last) !== null;
+  const stage = undoStage(state, 'under way') ?? (wasUpgrade ? undoStage(state, 'finished') : null);
+  if (stage !== null) return { kind: 'stage', stage, copies: [] };
   const gone = last === undefined ? state.plan.gone : goneIn(state.plan, last);
-  const members = lastSafeEnsemble(state)
-    .map((member) => member.address)
-    .filter((address) => !gone.includes(address));
-  const { missing, services } = await missingFor(host, members);
+  const members = addressesIn(lastSafeEnsemble(state)).filter((address) => !gone.includes(address));
+  const { missing, services } = await membersNotServing(ports, members);
   if (missing.length === 0) return { kind: 'nothing-to-undo' };
   const finished = undoStage(state, 'finished');
   return finished === null
     ? { kind: 'refused', failure: onlyForward(state, missing, services) }
-    : { kind: 'stage', stage: finished };
+    : { kind: 'stage', stage: finished, copies: [] };
 }
 
 /**
- * The next stage copies data while the gate after a stage still holds. If a new member of that earlier stage fails meanwhile, the
- * rollback undoes the earlier stage. Null: the open stage has done more, or these members serve.
+ * A stage can begin to copy data before the ensemble has been stable after the stage before it (`loop/overlap.ts`). Example:
+ * stage 1 has added zk4, stage 2 has only started a seed on zk5, and then zk4 fails. The rollback removes the seed and undoes
+ * stage 1. Null if the open stage has done more than copy, or if the new members of the earlier stage serve.
  */
-async function stageBeforeCopies(
-  host: Parameters<typeof planRollback>[0],
-  state: RunState,
-): Promise<RollbackPlan | null> {
+async function undoStageBeforeCopies(ports: RollbackPorts, state: RunState): Promise<RollbackPlan | null> {
   const open = state.stages.at(-1);
   if (open === undefined || open.endedAt !== null || tasksOf(state, open.number).length > 0) return null;
-  const before = state.plan.stages.find(({ number }) => number === open.number - 1);
+  const before = plannedStage(state, open.number - 1);
   if (before === undefined) return null;
-  const copies = [...new Set(open.steps.map(({ step }) => step.host))];
-  // A host of the earlier stage would have lost its disk.
+  // A seed on a host of the earlier stage has wiped that host's disk, so the earlier stage can't be undone.
   const isCopy = ({ step }: StepState): boolean =>
     (step.kind === 'seed' || step.kind === 'join') &&
     !addressesIn(before.from, before.ensemble).includes(step.host);
   if (!open.steps.every(isCopy)) return null;
   const stage = undoStage({ ...state, stages: state.stages.slice(0, -1) }, 'finished');
-  if (stage === null || (await missingFor(host, before.fresh)).missing.length === 0) return null;
-  return { kind: 'stage', stage, copies };
+  if (stage === null || (await membersNotServing(ports, before.fresh)).missing.length === 0) return null;
+  return { kind: 'stage', stage, copies: [...new Set(open.steps.map(({ step }) => step.host))] };
 }
 
-/** The members that do not serve after the time of an election. */
-async function missingFor(
-  { platform, settings, sleep, signal }: Pick<EngineHost, 'platform' | 'settings' | 'sleep' | 'signal'>,
+/** Waits for up to `downMs`, so that members that are only in an election do not count. */
+async function membersNotServing(
+  { platform, settings, sleep, signal }: RollbackPorts,
   members: readonly Address[],
 ): Promise<{ readonly missing: readonly Address[]; readonly services: Services }> {
   for (let leftMs = settings.downMs; ; leftMs -= settings.pollMs) {
@@ -89,7 +98,7 @@ async function missingFor(
   }
 }
 
-/** A member is missing, and no earlier ensemble can be restored: after a rebuild, or when agents know the new masters. */
+/** A member is missing, and no earlier ensemble can return: after a rebuild, or when the agents know the new masters. */
 function onlyForward(state: RunState, missing: readonly Address[], services: Services): Failure {
   const names = missing.join(' and ');
   return {
@@ -101,7 +110,7 @@ function onlyForward(state: RunState, missing: readonly Address[], services: Ser
     expected: 'every member serves',
     next: [`read the log of the server on ${names} and correct what it reports`],
     commands: [
-      forward(state),
+      resumeCommand(state),
       {
         command: `succession runs --abandon ${state.run}`,
         purpose: `end the run if ${names} can't be repaired; then plan a replacement`,
@@ -110,29 +119,26 @@ function onlyForward(state: RunState, missing: readonly Address[], services: Ser
   };
 }
 
-/** The other kinds are their own opposite. New hosts leave the lists without a restart. */
-const oppositeOf: Partial<Record<StageKind, StageKind>> = {
+/** Admitted hosts leave the server lists as observers do, without a restart. */
+const oppositeOf: Readonly<Record<StageKind, StageKind>> = {
   grow: 'shrink',
   shrink: 'grow',
   admit: 'observers',
+  replace: 'replace',
+  rebuild: 'rebuild',
+  renumber: 'renumber',
+  observers: 'observers',
+  restart: 'restart',
 };
 
-/**
- * The stage that undoes the last one, or null. `under way`: only if that has open work. Removed members return with their own
- * disks. A rebuild can't be undone: it does not change the server list.
- */
-function undoStage(state: RunState, which: 'under way' | 'finished'): Stage | null {
-  const stage = stageToUndo(state, which);
-  if (stage === undefined) return null;
-  const observers = observerChangeIn(state, stage);
-  const isListKept = observers === undefined || sameEnsemble(observers.from, observers.to);
-  if (sameEnsemble(stage.from, stage.ensemble) && isListKept && stage.restarts === undefined) return null;
-  // The restarts of `admit` change no list that the ensemble manages itself.
-  const reconfigures = state.plan.stages.some(({ method }) => method === 'reconfigure');
-  return {
+/** The stage that runs the last one backwards: the outgoing members return with their own disks, and the new ones leave. */
+function undoStage(state: RunState, scope: Scope): Stage | null {
+  const stage = stageToUndo(state, scope);
+  const work = stage === undefined ? null : oppositeWork(state, stage);
+  if (stage === undefined || work === null) return null;
+  const frame = {
     number: stage.number + 1,
-    kind: oppositeOf[stage.kind] ?? stage.kind,
-    method: reconfigures ? 'reconfigure' : 'restart',
+    kind: oppositeOf[stage.kind],
     from: stage.ensemble,
     ensemble: stage.from,
     renumbered: stage.renumbered,
@@ -140,60 +146,87 @@ function undoStage(state: RunState, which: 'under way' | 'finished'): Stage | nu
     fullStop: stage.fullStop,
     reason: `undo stage ${stage.number}: return to the last safe ensemble`,
     steps: [],
-    ...(stage.restarts === undefined ? {} : undoneRestarts(state, stage)),
-    ...(observers === undefined ? {} : { observers: { from: observers.to, to: observers.from } }),
   };
+  return stageOf(frame, work);
+}
+
+/** Null if there is nothing to run backwards. A rebuild changes no server list, and the wiped disk can't return. */
+function oppositeWork(state: RunState, stage: Stage): StageWork | null {
+  const work = workOf(stage);
+  switch (work.kind) {
+    case 'restart':
+    case 'upgrade':
+      return oppositeRestarts(state, stage, work);
+    case 'membership':
+    case 'observers':
+    case 'admit': {
+      const change = observersChangedUntil(state, stage);
+      const keepsObservers = change === null || sameEnsemble(change.from, change.to);
+      if (sameEnsemble(stage.from, stage.ensemble) && keepsObservers) return null;
+      // `admit` restarts the members also where the ensemble manages its own list. Its opposite must reconfigure there.
+      const method = state.plan.stages.some(isByReconfiguration) ? 'reconfigure' : 'restart';
+      if (change === null) return { kind: 'membership', method, observers: null };
+      const kind = work.kind === 'membership' ? 'membership' : 'observers';
+      return { kind, method, observers: { from: change.to, to: change.from } };
+    }
+  }
 }
 
 /**
- * No further member restarts, and a stopped one starts again. If the configuration changed, each server that can have it restarts with the
- * former one, and in an upgrade with the former version. Observers follow the steps of the members, and only a restart starts them again.
+ * If the stage has changed settings or the version, each server whose step has begun restarts with the former ones. After a
+ * plain restart no member restarts again: the steps of the rollback only start a member that is stopped. Observers stay on
+ * the list even then, because no step starts an observer, and only its restart task does.
  */
-function undoneRestarts(
-  state: RunState,
-  stage: Stage,
-): Pick<Stage, 'restarts' | 'restores' | 'upgrade' | 'whileStopped'> {
+function oppositeRestarts(state: RunState, stage: Stage, work: RestartWork | UpgradeWork): StageWork {
   const { endedAt = null, steps = [] } = state.stages.find(({ number }) => number === stage.number) ?? {};
-  const begun = endedAt === null ? steps.map(({ step }) => step.host) : (stage.restarts ?? []);
-  const { settings, upgrade, whileStopped } = stage;
-  const restored = { restarts: [...new Set(begun)], restores: stampOf(state.run, stage.number) };
-  if (upgrade !== undefined)
-    return { ...restored, whileStopped, upgrade: { from: upgrade.to, to: upgrade.from } };
-  if ((settings ?? stage.newConfiguration) !== undefined) return restored;
-  return { restarts: begun.filter((address) => idOf(stage.ensemble, address) === undefined) };
+  const begun = endedAt === null ? steps.map(({ step }) => step.host) : work.servers;
+  const config = { kind: 'restore', savedBy: stampOf(state.run, stage.number) } as const;
+  const servers = [...new Set(begun)];
+  if (work.kind === 'upgrade')
+    return { ...work, servers, config, versions: { from: work.versions.to, to: work.versions.from } };
+  if (work.config.kind !== 'none') return { kind: 'restart', servers, config, whileStopped: null };
+  const observers = begun.filter((address) => idOf(stage.ensemble, address) === undefined);
+  return { kind: 'restart', servers: observers, config: work.config, whileStopped: null };
 }
 
-/** The change of observers in a stage. Hosts that the members accept for this or a later stage count as new observers. */
-function observerChangeIn(state: RunState, stage: Stage): Stage['observers'] {
-  const admitted = state.plan.stages.flatMap(({ number, admits = [] }) =>
-    number <= stage.number ? admits : [],
-  );
+/**
+ * The change of observers that a rollback of `stage` must undo. Hosts that an `admit` stage has put on the server lists, and
+ * that are no members yet, count as added observers.
+ */
+function observersChangedUntil(state: RunState, stage: Stage): ObserverChange | null {
+  const admitted = state.plan.stages.filter(({ number }) => number <= stage.number).flatMap(hostsAdmittedBy);
   const waiting = admitted.filter(({ address }) => idOf(stage.from, address) === undefined);
-  if (waiting.length === 0) return stage.observers;
+  if (waiting.length === 0) return observerChangeOf(stage);
   const present = observersBefore(state, stage);
-  const { from, to } = stage.observers ?? { from: present, to: present };
+  const { from, to } = observerChangeOf(stage) ?? { from: present, to: present };
   const others = (servers: ObserverChange['to']): ObserverChange['to'] =>
     servers.filter(({ address }) => idOf(waiting, address) === undefined);
   return { from: others(from), to: [...others(to), ...waiting].sort((a, b) => a.id - b.id) };
 }
 
 /**
- * The stage with open steps. Otherwise the next stage, if its tasks have begun: its configuration can be served already.
- * Otherwise the last stage, if it has open tasks after its steps and none of them is final.
+ * The first of these that exists:
+ * 1. The stage whose steps have begun and not ended.
+ * 2. The next stage, if its tasks have begun. On DC/OS its configuration can be served to the hosts already.
+ * 3. The last finished stage, unless a final task after it has begun, such as the update of the agents.
  */
-function stageToUndo(state: RunState, which: 'under way' | 'finished'): Stage | undefined {
-  const planned = (number: number): Stage | undefined =>
-    state.plan.stages.find((stage) => stage.number === number);
+function stageToUndo(state: RunState, scope: Scope): Stage | undefined {
   const begun = state.stages.at(-1);
-  if (begun !== undefined && begun.endedAt === null) return planned(begun.number);
-  const done = begun?.number ?? 0;
-  if (tasksOf(state, done + 1).length > 0) return planned(done + 1);
-  const after = tasksOf(state, done).filter(({ startedAt }) => startedAt >= (begun?.endedAt ?? 0));
-  const mayGo =
-    which === 'finished' ? state.verifiedWrites === null : after.some((task) => task.done === null);
-  // A restart removes no member, so its tasks can be undone.
-  const isFinal = planned(done)?.restarts === undefined && after.some(({ kind }) => taskTraits[kind].final);
-  return mayGo && !isFinal ? planned(done) : undefined;
+  const { number = 0, endedAt = 0 } = begun ?? {};
+  if (endedAt === null) return plannedStage(state, number);
+  if (tasksOf(state, number + 1).length > 0) return plannedStage(state, number + 1);
+  const stage = plannedStage(state, number);
+  if (stage === undefined) return undefined;
+  const tasksAfter = tasksOf(state, number).filter(({ startedAt }) => startedAt >= endedAt);
+  const isInScope =
+    scope === 'finished' ? state.verifiedWrites === null : tasksAfter.some(({ done }) => done === null);
+  // A restart removes no member, so none of its tasks is final.
+  const isFinal = restartWorkOf(stage) === null && tasksAfter.some(({ kind }) => taskTraits[kind].final);
+  return isInScope && !isFinal ? stage : undefined;
+}
+
+function plannedStage({ plan }: RunState, number: number | undefined): Stage | undefined {
+  return plan.stages.find((stage) => stage.number === number);
 }
 
 function tasksOf({ tasks }: RunState, stage: number): readonly TaskState[] {

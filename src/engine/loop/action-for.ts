@@ -1,155 +1,133 @@
-// Turns a step into an action on its host.
+// Turns a step into the action that its host needs in the present state. Pure.
 
-import { addressesIn, idOf, type Address, ensembleOf, type Member } from '../../model/ensemble.js';
-import type { Plan, Stage } from '../../planner/plan.js';
+import { type Address, ensembleOf, idOf, type Member } from '../../model/ensemble.js';
+import { invariant } from '../../model/invariant.js';
+import { isSeeded } from '../../model/stage.js';
+import type { Stage } from '../../planner/plan.js';
+import { changedList, isReconfigure } from '../../planner/predict/reconfigure.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import type { StageState } from '../../planner/stage-state.js';
+import { observerChangeOf, workOf } from '../../planner/work/stage-work.js';
 import {
   type Action,
   type Leftovers,
   type OtherReplicas,
-  type JoinAction,
-  type ReconfigureAction,
+  seedIdOf,
   stampedRestart,
+  stampOf,
+  type SwitchListAction,
 } from '../contract/action.js';
+import { observersBefore, reseedsOf, type RunState } from '../journal/run-state.js';
 import { leaderCopyStamp } from '../observe/seed-state.js';
-import { observersBefore, type RunState } from '../journal/run-state.js';
-import { invariant } from '../../model/invariant.js';
-import { changedList, isReconfigure } from '../../planner/predict/reconfigure.js';
+import { reseedStamp } from '../observe/stage-state.js';
 
-/** The action of `step`. `stamp` marks the disks that this stage installs. */
-export function actionFor(
-  step: PlannedStep,
-  stage: Stage,
-  state: RunState,
-  stamp: string,
-  stageState: StageState,
-): Action {
+/** The host of a step, and what the run knows. */
+interface Target {
+  readonly address: Address;
+  readonly stage: Stage;
+  readonly state: RunState;
+  readonly stageState: StageState;
+}
+
+export function actionFor(step: PlannedStep, stage: Stage, state: RunState, stageState: StageState): Action {
   const address = step.host;
-  const leftovers = mayBeWiped(state, stage, address) ? 'wipe' : 'refuse';
-  const server = stageState.servers.find((candidate) => candidate.address === address);
-  const isInUse = server?.running === true;
+  const target: Target = { address, stage, state, stageState };
   const isOutgoing = idOf(stage.ensemble, address) === undefined;
-  const kept = keepsData(state, stage, address) ? 'keep' : leftovers;
-  const replicas = replicasOf(stage, address);
   switch (step.kind) {
+    case 'stop':
+      return { kind: isOutgoing ? 'retire' : 'stop', address, isInUse: isRunning(target) };
+    case 'fence': {
+      const hasSeed = stageState.servers.some((server) => server.address === address && isSeeded(server));
+      // A rollback fences the new member of the stage that it undoes. That can still be a seed.
+      return { kind: isOutgoing && hasSeed ? 'discard-seed' : 'fence', address };
+    }
+    case 'start':
+      return { kind: 'start', address, replicas: replicasOf(target) };
+    case 'seed':
+      return seedAction(target);
+    case 'install': {
+      const disk = { stamp: stampFor(target), leftovers: leftoversOf(target) };
+      return { kind: 'install', address, ensemble: stage.ensemble, observers: 'unchanged', ...disk };
+    }
+    case 'update':
+      return updateAction(target);
+    case 'restart':
+      return restartAction(target);
     case 'join':
-      return joinAction(address, stage, stamp, stageState, kept);
+      return joinAction(target);
     case 'add':
     case 'remove':
-      return listAction(step.kind, address, stageState);
-    case 'seed':
-      return seedAction(address, stage, state, stamp, stageState, leftovers);
-    case 'stop':
-      return { kind: isOutgoing ? 'retire' : 'stop', address, isInUse };
-    case 'fence':
-      return { kind: isOutgoing && server?.seeded === true ? 'discard-seed' : 'fence', address };
-    case 'start':
-      return { kind: 'start', address, replicas };
-    case 'update': {
-      const observers = stage.admits === undefined ? 'unchanged' : listedObservers(state, stage);
-      return { kind: 'switch-list', address, ensemble: stage.ensemble, isInUse, replicas, observers };
-    }
-    case 'restart': {
-      const restart = { address, ensemble: stage.from, isInUse };
-      if (stage.restarts === undefined)
-        return { kind: 'switch-list', ...restart, replicas: 'keep', observers: 'unchanged' };
-      return stampedRestart(stage, { ...restart, stamp }, isInUse);
-    }
-    case 'install':
-      return {
-        kind: 'install',
-        address,
-        ensemble: stage.ensemble,
-        stamp,
-        leftovers: kept,
-        observers: 'unchanged',
-      };
+      return reconfigureAction(step.kind, target);
   }
 }
 
-/** The observers, and the new hosts that the members must accept. */
-function listedObservers(state: RunState, stage: Stage): readonly Member[] {
-  const { admits = [] } = stage;
-  return [...observersBefore(state, stage).map(({ id, address }) => ({ id, address })), ...admits].sort(
-    (a, b) => a.id - b.id,
-  );
+function updateAction(target: Target): SwitchListAction {
+  const { address, stage } = target;
+  return {
+    kind: 'switch-list',
+    address,
+    ensemble: stage.ensemble,
+    observers: observersAfterUpdate(target),
+    isInUse: isRunning(target),
+    replicas: replicasOf(target),
+  };
 }
 
-/** The smallest id of a seed. Ensembles have at most 9 members, and their ids are usually small. */
-const firstSeedId = 200;
-
-/**
- * The id is above all others: a server opens connections only to lower ids, and no member knows the seed. Ids above 254 are
- * impossible with `extendedTypesEnabled`. Several seeds of a stage have different ids.
- */
-export function seedIdOf(address: Address, stage: Stage, plan: Plan, observers: readonly Member[]): number {
-  const ensembles = [plan.from, ...plan.stages.map((one) => one.ensemble)];
-  const taken = [...ensembles.flat(), ...observers].map((one) => one.id + 1);
-  return Math.max(firstSeedId, ...taken) + addressesIn(stage.ensemble).indexOf(address);
+function observersAfterUpdate({ state, stage }: Target): readonly Member[] | 'unchanged' {
+  const work = workOf(stage);
+  switch (work.kind) {
+    case 'admit': {
+      const present = observersBefore(state, stage).map(({ id, address }) => ({ id, address }));
+      return [...present, ...work.hosts].sort((a, b) => a.id - b.id);
+    }
+    case 'membership':
+    case 'observers':
+    case 'restart':
+    case 'upgrade':
+      return 'unchanged';
+  }
 }
 
-function seedAction(
-  address: Address,
-  stage: Stage,
-  { plan, observers }: RunState,
-  stamp: string,
-  { servers, from, to, leader }: StageState,
-  leftovers: 'wipe' | 'refuse',
-): Action {
-  const members = servers.flatMap((server) => {
-    const id = idOf(server.holds === 'to' ? to : from, server.address);
+function restartAction(target: Target): Action {
+  const { address, stage } = target;
+  const server = { address, ensemble: stage.from, isInUse: isRunning(target) };
+  const work = workOf(stage);
+  switch (work.kind) {
+    case 'restart':
+    case 'upgrade':
+      // A server that runs and still needs its upgrade step can have come back with a wrong version.
+      return stampedRestart(stage, { ...server, stamp: stampFor(target) }, server.isInUse);
+    case 'membership':
+    case 'observers':
+    case 'admit':
+      // The server restarts with the old server list, so that another member leads or so that this one can join.
+      return { kind: 'switch-list', ...server, observers: 'unchanged', replicas: 'keep' };
+  }
+}
+
+function seedAction(target: Target): Action {
+  const { address, stage, state, stageState } = target;
+  const members = stageState.servers.flatMap((server) => {
+    const id = idOf(server.holds === 'to' ? stageState.to : stageState.from, server.address);
     return server.running && id !== undefined ? [{ id, address: server.address }] : [];
   });
   return {
     kind: idOf(members, address) === undefined ? 'seed' : 'seed-beside',
     address,
-    id: seedIdOf(address, stage, plan, observers),
+    id: seedIdOf(address, stage, state.plan, state.observers),
     ensemble: ensembleOf(members),
-    target: to,
-    stamp: address === leader ? leaderCopyStamp(stamp) : stamp,
-    leftovers,
+    target: stageState.to,
+    stamp: address === stageState.leader ? leaderCopyStamp(stampFor(target)) : stampFor(target),
+    leftovers: mayBeWiped(target) ? 'wipe' : 'refuse',
   };
 }
 
-/** In a rollback, removed members return with their own disks. */
-function replicasOf({ from, fresh }: Stage, address: string): OtherReplicas {
-  return idOf(from, address) === undefined && !fresh.includes(address) ? 'empty' : 'keep';
-}
-
 /**
- * An observer that becomes a voter has an older state of the same history. Like a seed that was stopped, it receives the rest when it
- * joins.
+ * A member that returns in a rollback keeps its data. They are an older state of the same history, and the member has no vote
+ * before it is in sync.
  */
-function keepsData({ reseeds }: RunState, { observers }: Stage, address: string): boolean {
-  return idOf(observers?.from ?? [], address) !== undefined && !reseeds.some((one) => one.host === address);
-}
-
-/** Only a host that was a member or an observer during this run can be wiped. Other data on a new member could still be needed. */
-function mayBeWiped(state: RunState, stage: Stage, address: string): boolean {
-  const before = state.plan.stages
-    .filter((earlier) => earlier.number <= stage.number)
-    .map((earlier) => earlier.from);
-  const reseeded = state.reseeds.some((one) => one.host === address);
-  return (
-    reseeded ||
-    [state.plan.from, state.plan.observers?.from ?? [], ...before].some(
-      (ensemble) => idOf(ensemble, address) !== undefined,
-    )
-  );
-}
-
-/**
- * The server starts with the present list and itself. A member that returns in a rollback keeps its data: they are an older
- * state of the same history, and it has no vote before it is in sync.
- */
-function joinAction(
-  address: Address,
-  stage: Stage,
-  stamp: string,
-  stageState: StageState,
-  leftovers: Leftovers,
-): JoinAction {
+function joinAction(target: Target): Action {
+  const { address, stage, stageState } = target;
   invariant(isReconfigure(stageState), `${address} joins in a stage by reconfiguration`);
   const id = idOf(stage.ensemble, address);
   invariant(id !== undefined, `${address} is a member after the stage`);
@@ -159,27 +137,69 @@ function joinAction(
     kind: 'join',
     address,
     ensemble: ensembleOf([...others, { id, address }]),
-    stamp,
-    leftovers: isFresh ? leftovers : 'keep',
     observers: 'unchanged',
+    stamp: stampFor(target),
+    leftovers: isFresh ? leftoversOf(target) : 'keep',
   };
 }
 
-/** Changes the observed list through serving members. The outgoing member is tried last. */
-function listAction(kind: 'add' | 'remove', address: Address, stageState: StageState): ReconfigureAction {
+/**
+ * The request goes to the running members, and to the member that it is about only as the last choice. A leader that is
+ * removed is never asked, because it does not answer after it has handed over.
+ */
+function reconfigureAction(kind: 'add' | 'remove', { address, stageState }: Target): Action {
   invariant(isReconfigure(stageState), `the list changes in a stage by reconfiguration: ${kind} ${address}`);
-  const { configuration, servers } = stageState;
+  const { configuration, servers, leader } = stageState;
   const members = servers
     .filter((server) => server.running && idOf(configuration, server.address) !== undefined)
     .map((server) => server.address);
-  // A leader that has handed over answers no request.
-  const handsOver = kind === 'remove' && stageState.leader === address;
-  const outgoingMember = members.filter((member) => member === address && !handsOver);
+  const handsOver = kind === 'remove' && leader === address;
+  const lastChoice = members.includes(address) && !handsOver ? [address] : [];
   const change = {
     address,
     from: configuration,
     ensemble: changedList(stageState, kind, address),
-    through: [...members.filter((member) => member !== address), ...outgoingMember],
+    through: [...members.filter((member) => member !== address), ...lastChoice],
   };
   return kind === 'add' ? { kind: 'add-voter', ...change } : { kind: 'remove-voter', ...change, handsOver };
+}
+
+function isRunning({ address, stageState }: Target): boolean {
+  return stageState.servers.some((server) => server.address === address && server.running);
+}
+
+/** A host whose data differ gets another stamp. With the stage's own stamp, its install would keep these data. */
+function stampFor({ address, stage, state }: Target): string {
+  const stamp = stampOf(state.run, stage.number);
+  return reseedsOf(state, stage).includes(address) ? reseedStamp(stamp) : stamp;
+}
+
+/** A server that is neither a member before the stage nor fresh is a removed member that returns in a rollback. */
+function replicasOf({ address, stage }: Target): OtherReplicas {
+  return idOf(stage.from, address) === undefined && !stage.fresh.includes(address) ? 'empty' : 'keep';
+}
+
+/** An observer that becomes a voter keeps its data, and receives the missing writes when it joins. */
+function leftoversOf(target: Target): Leftovers {
+  const wasObserver = idOf(observerChangeOf(target.stage)?.from ?? [], target.address) !== undefined;
+  if (wasObserver && !hasDifferentData(target)) return 'keep';
+  return mayBeWiped(target) ? 'wipe' : 'refuse';
+}
+
+/**
+ * The run wipes only a host that was a member or an observer during this run. Data on any other host can belong to another
+ * ensemble.
+ */
+function mayBeWiped(target: Target): boolean {
+  const { address, stage, state } = target;
+  const { from, observers, stages } = state.plan;
+  const earlier = stages.filter(({ number }) => number <= stage.number).map((begun) => begun.from);
+  const wasServer = [from, observers?.from ?? [], ...earlier].some(
+    (list) => idOf(list, address) !== undefined,
+  );
+  return wasServer || hasDifferentData(target);
+}
+
+function hasDifferentData({ address, state }: Target): boolean {
+  return state.reseeds.some(({ host }) => host === address);
 }

@@ -1,21 +1,35 @@
-// Preparations run while a gate holds. The hold is still complete before the next voter stops.
+// Uses the time in which a gate only waits.
+//
+// Before a voter stops, a gate must have seen the ensemble stable for `settings.holdMs` (6 to 10 s by default). Work that
+// can't disturb the voters runs during that wait, which saves about one such wait in each stage:
+//
+// - `beginsWithCopy`: the next stage starts its seed at once, and the wait after this stage runs while the seed copies.
+// - `prepareDuringFirstGate`: the first gate of a process waits while the tasks before the stage prepare files.
+// - `checkDuringLastGate`: the checks after a stage begin while its last gate waits.
+//
+// In each case the wait is still complete before the next voter stops.
 
 import { idOf } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
+import { observerChangeOf } from '../../planner/work/stage-work.js';
 import { type Limit, withLimit } from '../../time/limit.js';
-import type { Memory } from './record-progress.js';
-import { hasBegun, observeStage } from '../observe/observe-stage.js';
-import type { EngineHost } from '../run/run.js';
 import type { Task, TaskReading } from '../contract/task.js';
 import { taskTraits } from '../contract/task-kinds.js';
-import { contextOf } from '../tasks/run-tasks.js';
 import { waitForStage } from '../gate/wait-for-stage.js';
+import { hasBegun } from '../journal/run-state.js';
+import { observeStage } from '../observe/observe-stage.js';
+import type { EngineHost } from '../run/run.js';
+import { contextOf } from '../tasks/run-tasks.js';
+import type { Memory } from './memory.js';
 
-/** Whether the first step of a stage starts a new member without a vote. That step needs no hold, unless tasks change observers before it. */
+/**
+ * Whether the first thing that a stage does is to start a new member without a vote. That needs no stable ensemble. It is
+ * not the first thing if the stage changes observers, because tasks do that before the steps.
+ */
 export function beginsWithCopy(stage: Stage | undefined): boolean {
   const first = stage?.steps[0];
-  if (stage === undefined || first === undefined || stage.observers !== undefined) return false;
-  // A rollback of the stage before could not remove the seed of a member.
+  if (stage === undefined || first === undefined || observerChangeOf(stage) !== null) return false;
+  // A seed beside a present member does not count: a rollback of the previous stage could not remove it.
   return ['seed', 'join'].includes(first.kind) && idOf(stage.from, first.host) === undefined;
 }
 
@@ -27,88 +41,92 @@ interface Preparation {
 }
 
 /**
- * Lets the first gate of a process hold while `work` runs the tasks, if they only prepare. A gate that has not passed when they end
- * counts for nothing: the gate before the first step holds as usual, and reports what is wrong.
+ * Runs the first gate of this process beside `runTasks`, if the tasks change nothing that a gate observes. If the gate
+ * passes before the tasks end, the gate before the first step need not wait again. Otherwise its result is dropped: the
+ * gate before the first step then waits as usual, and reports what is wrong.
  */
-export function holdDuring<T>(
-  host: EngineHost,
+export function prepareDuringFirstGate<T>(
+  run: EngineHost,
   { stage, tasks, memory }: Preparation,
-  work: () => Promise<T>,
+  runTasks: () => Promise<T>,
 ): Promise<T> {
-  const prepares = tasks.length > 0 && tasks.every(({ kind }) => taskTraits[kind].prepares === true);
-  if (!prepares || memory.heldEpoch !== null || hasBegun(host.log.state(), stage)) return work();
-  return withLimit({ stop: host.signal }, async ({ signal, abort }) => {
-    // The views show the task.
-    const silent = { ...host, signal, onProgress: () => undefined };
-    const [held, result] = await Promise.allSettled([
-      heldEpoch(silent, stage),
-      work().finally(() => abort()),
+  const onlyPrepare = tasks.length > 0 && tasks.every(({ kind }) => taskTraits[kind].prepares === true);
+  if (!onlyPrepare || memory.stableEpoch !== null || hasBegun(run.log.state(), stage)) return runTasks();
+  return withLimit({ stop: run.signal }, async ({ signal, abort }) => {
+    // The views show the progress of the tasks, not of this gate.
+    const silentRun = { ...run, signal, onProgress: () => undefined };
+    const [epoch, result] = await Promise.allSettled([
+      awaitStableEpoch(silentRun, stage),
+      runTasks().finally(() => abort()),
     ]);
     if (result.status === 'rejected') throw result.reason;
-    if (held.status === 'rejected') throw held.reason;
-    memory.heldEpoch = held.value;
+    if (epoch.status === 'rejected') throw epoch.reason;
+    memory.stableEpoch = epoch.value;
     return result.value;
   });
 }
 
-/** The epoch in which the first gate of a stage has held; null: it has not. */
-async function heldEpoch(host: EngineHost, stage: Stage): Promise<number | null> {
-  const reading = await observeStage(host, stage);
+/** The epoch in which the first gate of the stage has passed, if it has. */
+async function awaitStableEpoch(run: EngineHost, stage: Stage): Promise<number | null> {
+  const reading = await observeStage(run, stage);
   if (reading.kind === 'refused') return null;
-  const gate = await waitForStage(host, stage, reading.stageState, { holdMs: host.settings.holdMs });
+  const gate = await waitForStage(run, stage, reading.stageState, { holdMs: run.settings.holdMs });
   return gate.kind === 'passed' ? gate.evidence.epoch : null;
 }
 
-/** The tasks after a stage, and the host for the last gate of that stage. */
-export interface EarlyChecks {
+/** The tasks after a stage, and the run that the last gate of that stage must use so that their checks begin early. */
+interface EarlyChecks {
   readonly tasks: readonly Task[];
-  readonly gateHost: EngineHost;
+  readonly lastGateRun: EngineHost;
 }
 
 /**
- * Lets the checks at the start of `tasks` look while the last gate of their stage holds. A check that has passed then does not look
- * again. All other results count for nothing, and so do those of a hold that breaks. Looks change nothing, so they need no record.
+ * Starts the read-only checks at the beginning of `tasks` as soon as all conditions of the stage's last gate are true. On
+ * DC/OS, for example, the health checks then run while the gate waits. A check that passes early is not repeated. If it
+ * does not pass, or if a condition of the gate breaks, its result is dropped and the task checks again at its usual time.
+ * A check changes nothing, so the early ones need no journal record.
  */
-export function checkDuringHold<T>(
-  host: EngineHost,
+export function checkDuringLastGate<T>(
+  run: EngineHost,
   tasks: readonly Task[],
   work: (early: EarlyChecks) => Promise<T>,
 ): Promise<T> {
   const firstChange = tasks.findIndex(({ kind }) => taskTraits[kind].onlyChecks !== true);
   const checks = firstChange < 0 ? tasks : tasks.slice(0, firstChange);
-  const early = new Map<Task, Promise<TaskReading | null>>();
-  let endLooks: (() => void) | undefined;
-  const forget = (): void => {
-    endLooks?.();
-    early.clear();
+  const earlyReadings = new Map<Task, Promise<TaskReading | null>>();
+  let abortChecks: (() => void) | undefined;
+  const dropReadings = (): void => {
+    abortChecks?.();
+    earlyReadings.clear();
   };
-  const look = ({ signal, abort, ended }: Limit): Promise<void> => {
-    endLooks = abort;
-    for (const task of checks) early.set(task, lookSilently({ ...host, signal }, task));
+  const startChecks = ({ signal, abort, ended }: Limit): Promise<void> => {
+    abortChecks = abort;
+    for (const task of checks) earlyReadings.set(task, checkSilently({ ...run, signal }, task));
     return ended;
   };
   const onProgress: EngineHost['onProgress'] = (progress) => {
-    if (progress.heldMs === 0) forget();
-    else if (early.size < checks.length && progress.holdMs > 0) void withLimit({ stop: host.signal }, look);
-    host.onProgress(progress);
+    if (progress.heldMs === 0) dropReadings();
+    else if (earlyReadings.size < checks.length && progress.holdMs > 0)
+      void withLimit({ stop: run.signal }, startChecks);
+    run.onProgress(progress);
   };
-  const withEarlyLook = (task: Task): Task => ({
+  const withEarlyReading = (task: Task): Task => ({
     ...task,
     look: async (context) => {
-      const reading = await early.get(task);
+      const reading = await earlyReadings.get(task);
       if (reading?.kind === 'done')
         return { ...reading, evidence: [...reading.evidence, 'seen while the gate after the stage held'] };
-      // This task can wait for a long time, so the later ones look again too.
-      forget();
+      // This task can now wait for minutes. The early readings of the later tasks would be too old by then.
+      dropReadings();
       return task.look(context);
     },
   });
-  const all = tasks.map((task) => (checks.includes(task) ? withEarlyLook(task) : task));
-  return work({ tasks: all, gateHost: { ...host, onProgress } }).finally(forget);
+  const wrapped = tasks.map((task) => (checks.includes(task) ? withEarlyReading(task) : task));
+  return work({ tasks: wrapped, lastGateRun: { ...run, onProgress } }).finally(dropReadings);
 }
 
-/** Null: the look has thrown an error, which the look of the task itself will report. */
-function lookSilently(host: EngineHost, task: Task): Promise<TaskReading | null> {
+/** An error gives no reading. The task checks again at its usual time, and reports the error then. */
+function checkSilently(run: EngineHost, task: Task): Promise<TaskReading | null> {
   const silent = { progress: () => undefined, watchEnsemble: async () => ({ kind: 'interrupted' }) as const };
-  return task.look({ ...contextOf(host, task), ...silent }).catch(() => null);
+  return task.look({ ...contextOf(run, task), ...silent }).catch(() => null);
 }

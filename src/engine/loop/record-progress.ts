@@ -1,94 +1,122 @@
-// Journals the start of a stage, the end of a step, and deviations from the plan.
+// Journals what a passed gate shows: the start of a stage, the end of a step, and deviations from the plan.
 
-import type { Address } from '../../model/ensemble.js';
+import { type Address, idOf } from '../../model/ensemble.js';
+import { isSeeded } from '../../model/stage.js';
 import type { Stage } from '../../planner/plan.js';
-import type { EngineHost } from '../run/run.js';
-import { hasBegun } from '../observe/observe-stage.js';
-import { type RunState, stepInFlight } from '../journal/run-state.js';
-import type { StateReading } from '../observe/stage-state.js';
-import type { StepAction } from '../journal/events.js';
-import { isTaken } from './take-step.js';
+import type { StageState } from '../../planner/stage-state.js';
 import type { GateResult } from '../gate/wait-for-gate.js';
+import type { StepAction } from '../journal/events.js';
+import { hasBegun, type RunState, stepInFlight } from '../journal/run-state.js';
+import type { StateReading } from '../observe/stage-state.js';
+import type { EngineHost } from '../run/run.js';
+import type { Memory } from './memory.js';
 
-/** What a process remembers between two steps of a stage. A new process starts without it. */
-export interface Memory {
-  /** The steps that should come next. */
-  expected: readonly StepAction[] | 'as planned' | 'anything';
-  /** The epoch in which a gate has held for its whole time; null: none yet. Until the next election, no gate needs to hold. */
-  heldEpoch: number | null;
-  /** The epoch in which the last stage has ended without a hold, so that the next one could begin its preparation; null: none. */
-  owedEpoch: number | null;
-  /** When the present step began, by `elapsedMs`; null: another process began it. */
-  begunMs: number | null;
-  /** Further faults of the last proof; null: no proof yet. */
-  faults: number | null;
-}
-
-/** A gate that passes ends the step before it, unless its host shows that the step is incomplete. */
+/**
+ * The first gate that passes begins the stage. A later one ends the step before it, if the host shows that step's result.
+ * Otherwise the step stays open, and the proof chooses it again or finds another order.
+ */
 export async function recordProgress(
-  host: EngineHost,
+  run: EngineHost,
   stage: Stage,
-  { stageState, loaded }: StateReading & { readonly kind: 'state' },
-  gate: GateResult & { readonly kind: 'passed' },
-  { begunMs }: Memory,
+  { stageState, loaded }: Extract<StateReading, { readonly kind: 'state' }>,
+  gate: Extract<GateResult, { readonly kind: 'passed' }>,
+  { stepBegunMs }: Memory,
 ): Promise<void> {
-  const state = host.log.state();
+  const state = run.log.state();
   if (!hasBegun(state, stage)) {
-    await host.log.append({ kind: 'stage-started', stage: stage.number, ...gate.evidence, loaded });
+    await run.log.append({ kind: 'stage-started', stage: stage.number, ...gate.evidence, loaded });
     return;
   }
   const inFlight = stepInFlight(state);
-  if (inFlight === null || !isTaken(inFlight.step, stageState)) return;
-  await host.log.append({
+  if (inFlight === null || !showsResult(inFlight.step, stageState)) return;
+  await run.log.append({
     kind: 'step-done',
     id: inFlight.step.id,
-    tookMs: begunMs === null ? Math.max(0, host.now() - inFlight.startedAt) : host.elapsedMs() - begunMs,
+    // Only the wall clock can measure a step that an earlier process began.
+    tookMs:
+      stepBegunMs === null ? Math.max(0, run.now() - inFlight.startedAt) : run.elapsedMs() - stepBegunMs,
     heldMs: gate.heldMs,
     gate: gate.evidence,
     loaded,
   });
 }
 
-function stepsToTake(state: RunState, stage: Stage): readonly StepAction[] {
-  const taken = state.stages.find((begun) => begun.number === stage.number)?.steps ?? [];
-  const done = taken.filter((step) => step.done !== null);
-  return stage.steps
-    .filter((planned) => !done.some(({ step }) => isSameAction(step, planned)))
-    .map(({ kind, host }) => ({ kind, host }));
+/** Whether the host of a step shows the result of that step. */
+function showsResult({ kind, host }: StepAction, { servers, restarts, configuration }: StageState): boolean {
+  const server = servers.find(({ address }) => address === host);
+  if (server === undefined) return false;
+  switch (kind) {
+    case 'stop':
+      return !server.running;
+    case 'fence':
+      return server.fenced;
+    case 'seed':
+      return isSeeded(server);
+    case 'start':
+      return server.running;
+    case 'restart':
+      // In a stage of restarts, `to` means that the server has restarted. Any other restart keeps the old server list.
+      return server.running && server.holds === (restarts === undefined ? 'from' : 'to');
+    case 'install':
+    case 'update':
+      return server.running && server.installed && server.holds === 'to';
+    case 'join':
+      return server.running && server.installed;
+    case 'add':
+      return idOf(configuration ?? [], host) !== undefined;
+    case 'remove':
+      return idOf(configuration ?? [], host) === undefined;
+  }
 }
 
-function isSameAction(one: StepAction, other: StepAction): boolean {
-  return one.kind === other.kind && one.host === other.host;
+/** The result of a proof, and the leader that it started from. */
+interface ProvedOrder {
+  readonly steps: readonly StepAction[];
+  readonly faults: number;
+  readonly leader: Address | null;
 }
 
-/** Journals that the remaining steps are not the expected ones. */
-export async function recordOrder(
-  host: EngineHost,
+/**
+ * Journals that the proof has found another order than expected, usually because another member leads. Also journals that
+ * the rest of the stage tolerates fewer faults than before, which means that something has failed already.
+ */
+export async function recordDeviations(
+  run: EngineHost,
   stage: Stage,
-  expected: Memory['expected'],
-  remaining: readonly StepAction[],
-  leader: Address | null,
+  memory: Memory,
+  { steps, faults, leader }: ProvedOrder,
 ): Promise<void> {
-  if (expected === 'anything') return;
-  const planned = expected === 'as planned' ? stepsToTake(host.log.state(), stage) : expected;
-  const isExpected =
-    planned.length === remaining.length &&
-    planned.every((step, index) => {
-      const found = remaining[index];
-      return found !== undefined && isSameAction(step, found);
-    });
-  if (!isExpected) await host.log.append({ kind: 'steps-reordered', leader, planned, remaining });
+  const { expectedSteps } = memory;
+  const remaining = withoutDetails(steps);
+  if (expectedSteps !== 'anything') {
+    const planned = withoutDetails(
+      expectedSteps === 'as planned' ? stepsLeft(run.log.state(), stage) : expectedSteps,
+    );
+    if (!isSameOrder(planned, remaining))
+      await run.log.append({ kind: 'steps-reordered', leader, planned, remaining });
+  }
+  const before = memory.provedFaults ?? run.log.state().plan.proof.faults;
+  if (faults < before)
+    await run.log.append({ kind: 'fewer-faults-tolerated', before, after: faults, remaining });
+  memory.provedFaults = faults;
+  memory.expectedSteps = remaining;
 }
 
-/** Journals once that the rest tolerates fewer faults than the plan: something has failed already. */
-export async function recordBound(
-  host: EngineHost,
-  memory: Memory,
-  faults: number,
-  remaining: readonly StepAction[],
-): Promise<void> {
-  const before = memory.faults ?? host.log.state().plan.proof.faults;
-  memory.faults = faults;
-  if (faults >= before) return;
-  await host.log.append({ kind: 'fewer-faults-tolerated', before, after: faults, remaining });
+/** The steps of the plan that the journal does not show as done. */
+function stepsLeft(state: RunState, stage: Stage): readonly StepAction[] {
+  const taken = state.stages.find(({ number }) => number === stage.number)?.steps ?? [];
+  const completed = taken.filter(({ done }) => done !== null);
+  return stage.steps.filter((planned) => !completed.some(({ step }) => isSameStep(step, planned)));
+}
+
+function withoutDetails(steps: readonly StepAction[]): readonly StepAction[] {
+  return steps.map(({ kind, host }) => ({ kind, host }));
+}
+
+function isSameOrder(first: readonly StepAction[], second: readonly StepAction[]): boolean {
+  return first.length === second.length && first.every((step, index) => isSameStep(step, second[index]));
+}
+
+function isSameStep(first: StepAction, second: StepAction | undefined): boolean {
+  return first.kind === second?.kind && first.host === second.host;
 }

@@ -1,23 +1,19 @@
-// If the data of one server differ after its restart, it starts again from an empty disk, before any other step.
+// If the data of one server differ after its restart, that server starts again from an empty disk, before any other step.
 //
-// After a loss of quorum under load, a server of 3.8.0 can keep transactions that were never committed (measured in 2 of 8 long
-// runs). It serves wrong data, and spreads them if it becomes the leader.
+// After a loss of quorum under load, a server of 3.8.0 can keep transactions that were never committed (measured in 2 of 8
+// long runs). It serves wrong data, and spreads them if it becomes the leader.
 
 import type { Address } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
 import type { StageState } from '../../planner/stage-state.js';
 import type { Failure } from '../contract/failure.js';
+import { reseedsOf, type RunState } from '../journal/run-state.js';
 import type { ProvedRest } from '../run/prove-rest.js';
-import type { RunState } from '../journal/run-state.js';
-
-/** Hosts that start again from an empty disk in this stage. */
-export function reseedsOf(state: RunState, stage: Stage): readonly Address[] {
-  return state.reseeds.filter((one) => one.stage === stage.number).map((one) => one.host);
-}
 
 /**
- * The host that can start again from an empty disk: only its data differ, this stage restarted it, it does not lead, and it has
- * not done so before. Null: a person must find out which data are right.
+ * The host that the run may wipe by itself, if there is one. It is the only host whose data differ, it does not lead, this
+ * stage has started its server, and the stage has not wiped it before. In every other case a person must find out which
+ * data are right.
  */
 export function reseedable(
   state: RunState,
@@ -29,15 +25,17 @@ export function reseedable(
   const [host] = differing;
   if (host === undefined || differing.length > 1 || host === leader || leader === null) return null;
   const reseeds = reseedsOf(state, stage);
-  const waiting = stageState.servers.some((server) => reseeds.includes(server.address) && !server.installed);
-  const begun = state.stages.find((one) => one.number === stage.number);
-  const touched = begun?.steps.some(
+  const isAnotherOpen = stageState.servers.some(
+    ({ address, installed }) => reseeds.includes(address) && !installed,
+  );
+  const steps = state.stages.find(({ number }) => number === stage.number)?.steps ?? [];
+  const wasStarted = steps.some(
     ({ step }) => step.host === host && step.kind !== 'stop' && step.kind !== 'fence',
   );
-  return touched === true && !waiting && !reseeds.includes(host) ? host : null;
+  return wasStarted && !isAnotherOpen && !reseeds.includes(host) ? host : null;
 }
 
-/** The state in which the data of `host` are known to differ. It must stop before any other step. */
+/** The state in which the data of `host` are known to differ. The schedule then stops `host` before any other step. */
 export function asReseeded(stageState: StageState, host: Address): StageState {
   return {
     ...stageState,
@@ -48,7 +46,7 @@ export function asReseeded(stageState: StageState, host: Address): StageState {
   };
 }
 
-/** The failure if the rest of the stage is not safe without this host. */
+/** The failure if the rest of the stage is not safe while `host` has an empty disk. */
 export function unprovedReseed(
   failure: Failure,
   host: Address,

@@ -222,7 +222,7 @@ describe('a new member that is not ready', () => {
     host: newMember,
     seen: 'its disk is full',
     remedy: 'free space',
-    isOfNewMember: true,
+    kind: 'new-member-fault',
   } as const;
   const twoRuns = trialsFolder();
   const stopped = { kind: 'stopped', failure: { code: 'preflight' } };

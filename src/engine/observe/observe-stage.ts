@@ -1,7 +1,7 @@
 // The present state of a stage, from observations and the journal.
 
 import { missingFrom } from '../../model/change.js';
-import { type Address, addressesIn, idOf } from '../../model/ensemble.js';
+import { type Address, addressesIn } from '../../model/ensemble.js';
 import { familyOf } from '../../model/family.js';
 import { invariant } from '../../model/invariant.js';
 import type { Stage } from '../../planner/plan.js';
@@ -9,15 +9,17 @@ import { traitsOf } from '../../planner/platform-traits.js';
 import { schedule } from '../../planner/schedule/schedule.js';
 import type { EngineHost } from '../run/run.js';
 import { stampOf } from '../contract/action.js';
-import type { Failure } from '../contract/failure.js';
-import { noWayBack } from './check-versions.js';
-import { reseedsOf } from '../loop/reseed.js';
-import { type RunState, hostsOfOpenSteps, stoppedHosts } from '../journal/run-state.js';
+import {
+  acceptsOutage,
+  reseedsOf,
+  type RunState,
+  hostsOfOpenSteps,
+  stoppedHosts,
+} from '../journal/run-state.js';
 import { readState } from './reconfigure-state.js';
-import { type ClusterSnapshot, servingOf, takeSnapshot, observeServices } from './cluster-snapshot.js';
+import { type ClusterSnapshot, takeSnapshot } from './cluster-snapshot.js';
 import type { StateReading } from './stage-state.js';
 import { seedContext } from './seed-state.js';
-import { acceptsOutage, noSchedule } from '../loop/take-step.js';
 import { goneIn, rulesOf, startedBy } from '../../planner/stage-state.js';
 
 /**
@@ -95,47 +97,3 @@ export function hasBegun(state: RunState, stage: Stage): boolean {
 type Observer = Pick<EngineHost, 'platform' | 'settings' | 'elapsedMs' | 'sleep' | 'signal'> & {
   readonly log: Pick<EngineHost['log'], 'state'>;
 };
-
-/** Why a rollback is impossible from the present state; null: it is possible. Read-only. */
-export async function obstacleToUndo(host: EngineHost, stage: Stage): Promise<Failure | null> {
-  const state: RunState = { ...host.log.state(), undoes: stage.number - 1 };
-  const lost = goneIn(state.plan, stage).filter(
-    (address) => idOf(stage.ensemble, address) !== undefined && idOf(stage.from, address) === undefined,
-  );
-  if (lost.length > 0) return noWayBackTo(state, lost);
-  const reading = await observeStage({ ...host, log: { state: () => state } }, stage);
-  if (reading.kind === 'refused') return reading.failure;
-  const { stageState } = reading;
-  const services = await observeServices(
-    host.platform,
-    stageState.servers.map((server) => server.address),
-    host.signal,
-  );
-  const final = noWayBack(state, stage, services);
-  if (final !== null) return { ...final, commands: [forward(state)] };
-  const seen = stageState.leader === null ? stageState : { ...stageState, serving: servingOf(services) };
-  if (schedule(seen) !== null) return null;
-  return {
-    ...noSchedule(stage, stageState),
-    next: [],
-    commands: [forward(state)],
-  };
-}
-
-/** A machine that is gone can't return, and half a rollback would also lose the new member. */
-function noWayBackTo(state: RunState, lost: readonly Address[]): Failure {
-  return {
-    code: 'no-schedule',
-    responsible: 'operator',
-    message: `no rollback to ${lost.join(' and ')}: by the plan ${lost.length === 1 ? 'this machine is' : 'these machines are'} gone`,
-    seen: lost.map((address) => `${address} is gone`),
-    expected: 'all members of the ensemble before the stage can serve again',
-    next: [],
-    commands: [forward(state)],
-  };
-}
-
-/** The command of a run that can't be rolled back. */
-export function forward({ run }: RunState): NonNullable<Failure['commands']>[number] {
-  return { command: `succession resume ${run}`, purpose: 'continue towards the target' };
-}

@@ -1,7 +1,7 @@
 // Proves the remaining steps of a stage from the observed state.
 
 import { startOnlyWithData } from '../../model/empty-servers.js';
-import type { ServerState } from '../../model/stage.js';
+import { type ServerState, withSeed } from '../../model/stage.js';
 import type { Stage } from '../../planner/plan.js';
 import { predictStep } from '../../planner/predict/predict.js';
 import { provedSchedule, type ProvedSchedule } from '../../planner/schedule/proved-schedule.js';
@@ -14,33 +14,33 @@ export type ProvedRest =
   | {
       readonly kind: 'proved';
       readonly steps: readonly PlannedStep[];
-      /** Further faults that it tolerates: fewer than the plan if something has failed already. */
+      /** How many further faults these steps survive. Fewer than in the plan means that something has failed already. */
       readonly faults: number;
-      /** States explored. */
+      /** How many states the proof has explored. */
       readonly states: number;
     }
   | { readonly kind: 'refuted'; readonly failure: Failure }
-  /** No order of steps keeps the rules. */
+  /** No order of steps reaches the end of the stage, even without a fault. */
   | { readonly kind: 'none' };
 
-/** Plain data, for another thread. */
+/** Plain data without functions, so that it can be sent to another thread. */
 export interface RestToProve {
   readonly stage: Stage;
   readonly stageState: StageState;
   /** Faults that the plan tolerates in each stage. */
   readonly faults: number;
-  /** What must stay safe. */
+  /** The stores that must lose no write: ZooKeeper, and on DC/OS also the logs of Mesos. */
   readonly replicated: readonly Replicated[];
 }
 
-/** Limit of the memory of a long run. */
+/** A run often proves the same state again, after a wait or an announcement. This many results are kept. */
 const maxRemembered = 500;
 
 const remembered = new Map<string, ProvedSchedule>();
 
 /**
- * Proves the remaining steps with the faults of the plan. If that fails, something has failed already, and one fault less is
- * enough. If the present state itself breaks a rule, the steps that correct it are accepted.
+ * Finds an order for the remaining steps that survives the faults of the plan. If there is none, the present state already
+ * contains a fault that the plan has allowed for, so the search is repeated with one fault less, down to none.
  */
 export function proveRest({ stage, stageState, faults, replicated }: RestToProve): ProvedRest {
   let found = rememberedSchedule(stageState, faults, replicated);
@@ -51,7 +51,8 @@ export function proveRest({ stage, stageState, faults, replicated }: RestToProve
   }
   if (found.kind === 'none') return found;
   const { states, refutation } = found.proof;
-  // The rules of the schedule correct a state that breaks a rule.
+  // If the present state itself breaks a rule, no order can be proved. The schedule's steps are taken, because they
+  // lead out of that state.
   if (refutation?.atStart === true) return { kind: 'proved', steps: found.steps, faults: 0, states };
   if (found.kind === 'proved') return { kind: 'proved', steps: found.steps, faults: bound, states };
   return { kind: 'refuted', failure: refuted(stage, refutation?.counterexample ?? []) };
@@ -63,16 +64,16 @@ export function statesAfter(start: StageState, steps: readonly PlannedStep[]): r
   for (const { kind, host } of steps) {
     const before = states.at(-1) ?? start;
     const { after } = predictStep(before, kind, host);
-    // A prediction knows no seeds, and has its own order of servers.
+    // A prediction ignores seeds, and lists the servers in another order. The states must equal the observed ones
+    // exactly, or the run would not find their proofs again.
     const servers = before.servers.map((server): ServerState => {
-      const { seeded: _seeded, hasSecondServer: _second, ...plain } = server;
       if (server.address !== host) return server;
-      if (kind !== 'seed')
-        return {
-          ...(kind === 'install' ? plain : server),
-          ...after.servers.find((one) => one.address === host),
-        };
-      return { ...server, seeded: true, ...(server.running ? { hasSecondServer: true } : { fenced: false }) };
+      if (kind === 'seed')
+        return server.running
+          ? withSeed(server, 'second-server')
+          : withSeed({ ...server, fenced: false }, 'started');
+      const predicted = after.servers.find(({ address }) => address === host);
+      return { ...(kind === 'install' ? withSeed(server, 'none') : server), ...predicted };
     });
     states.push({ ...after, servers });
   }

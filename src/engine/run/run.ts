@@ -1,55 +1,74 @@
-// What the engine needs from its caller, and how it ends.
+// A run as the engine sees it: the ports that its caller provides, its journal and its lock. Also the ways in which it ends.
 
 import type { ApprovalChannel } from '../contract/approvals.js';
-import type { RunTasks } from '../contract/task.js';
-import type { TaskKind } from '../contract/task-kinds.js';
-import type { TaskProgress } from '../contract/task-data.js';
 import type { Failure } from '../contract/failure.js';
-import type { HeldLock } from '../lock/held-lock.js';
+import type { RunTasks } from '../contract/task.js';
+import type { TaskProgress } from '../contract/task-data.js';
+import type { TaskKind } from '../contract/task-kinds.js';
+import type { GatePorts } from '../gate/wait-for-gate.js';
 import type { RunEvent } from '../journal/events.js';
 import { JournalUnwritableError } from '../journal/journal.js';
-import type { ProvedRest, RestToProve } from './prove-rest.js';
 import type { RunState } from '../journal/run-state.js';
+import type { HeldLock } from '../lock/held-lock.js';
 import type { Services } from '../observe/cluster-snapshot.js';
-import type { GateHost } from '../gate/wait-for-gate.js';
+import type { ProvedRest, RestToProve } from './prove-rest.js';
 
-/** The journal and its fold. `append` resolves when the record is on disk and in `state`. */
+/** The journal, and the state that follows from it. `append` resolves when the record is on disk and in `state`. */
 export interface RunLog {
   readonly state: () => RunState;
   readonly append: (event: RunEvent) => Promise<void>;
 }
 
-export interface EngineHost extends GateHost {
+/** A run that this process works on. */
+export interface EngineHost extends GatePorts {
   readonly log: RunLog;
   readonly lock: HeldLock;
-  /** `proveRest`, in another thread: it must not delay the write probe. */
+  /** Calls `proveRest`, usually in another thread. A proof on the main thread would delay the write probe. */
   readonly proveRest: (rest: RestToProve) => Promise<ProvedRest>;
-  /** Announces the next calls of `proveRest` if all goes as planned, so that their proofs can begin. Replaces earlier announcements. */
+  /**
+   * Announces the next calls of `proveRest` if all goes as planned, so that these proofs can run during the present step.
+   * Each call replaces the earlier announcements.
+   */
   readonly proveAhead?: (rests: readonly RestToProve[]) => void;
-  /** Tasks around the stages; absent: none. */
+  /** The platform's tasks around the stages, if it has any. */
   readonly runTasks?: RunTasks;
-  /** Tasks whose failures the operator ignores. */
+  /** The kinds of tasks whose failures the operator ignores with `--ignore`. */
   readonly ignored?: readonly TaskKind[];
   /** The operator, as `user@host`. */
   readonly by: string;
-  /** Absent: no person can approve. */
+  /** Where a person approves steps. Without it, a run that needs an approval pauses. */
   readonly approvalChannel?: ApprovalChannel;
   readonly onTaskProgress?: (progress: TaskProgress) => void;
-  /** Shows the state of the servers while no gate does. */
+  /** Receives the state of the servers during tasks and approvals. At other times the gates report it. */
   readonly onServices?: (services: Services) => void;
-  /** Whether the operator requested a pause after the present action. */
+  /** Whether the operator has asked for a pause after the present action, as with the first Ctrl-C. */
   readonly pauseRequested: () => boolean;
-  /** Aborted if the operator stops the run at once. */
+  /** Aborted if the operator stops the run at once, as with the second Ctrl-C. */
   readonly signal: AbortSignal;
 }
 
-/** How this process's part of a run ended. */
+/** How this process's part of a run has ended. */
 export type RunEnd =
   | { readonly kind: 'finished' }
   | { readonly kind: 'paused'; readonly reason: string }
   | { readonly kind: 'stopped'; readonly failure: Failure }
-  /** Another process has the cluster's lock. This process changed nothing after that, not even the journal. */
+  /** Another process has the cluster's lock. This process has changed nothing since, not even the journal. */
   | { readonly kind: 'lock-lost'; readonly failure: Failure };
+
+/** What the operator has asked for: nothing, a pause after the present action, or a stop at once. */
+export type Interruption = 'none' | 'pause' | 'abort';
+
+export function interruptionOf({ signal, pauseRequested }: EngineHost): Interruption {
+  if (signal.aborted) return 'abort';
+  return pauseRequested() ? 'pause' : 'none';
+}
+
+/** Both interruptions leave a run that `resume` continues. */
+export function pausedBy(interruption: Exclude<Interruption, 'none'>): RunEnd {
+  const reason =
+    interruption === 'abort' ? 'stopped at once by the operator' : 'paused by the operator between two steps';
+  return { kind: 'paused', reason };
+}
 
 /** Journals why a run does not continue. */
 export async function recordEnd(
@@ -60,15 +79,18 @@ export async function recordEnd(
     await log.append({ kind: 'run-paused', reason: end.reason });
     return end;
   }
-  // The failure can be an effect of another process that now works on the run. It can use the same journal, under another
-  // mount.
+  // The cause of the failure can be another process that has taken over the run. On a shared state folder it appends to
+  // the same journal, so this process must not write to it any more.
   const loss = end.failure.code === 'lock-lost' ? end.failure : await lock.loss();
   if (loss !== null) return { kind: 'lock-lost', failure: loss };
   await log.append({ kind: 'run-stopped', failure: end.failure });
   return end;
 }
 
-/** Throws `error` again, unless its cause is a process that has taken the lock and writes the same journal under another mount. */
+/**
+ * The journal refuses a record after another process has appended to it. If that process has also taken the lock, the run
+ * was taken over, which is a regular end. Any other error is thrown again.
+ */
 export async function endOfTakeover({ lock }: Pick<EngineHost, 'lock'>, error: unknown): Promise<RunEnd> {
   const loss = error instanceof JournalUnwritableError ? await lock.loss() : null;
   if (loss === null) throw error;

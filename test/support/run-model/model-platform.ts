@@ -90,7 +90,7 @@ export function modelCluster(servers: SimulatedServers): ModelCluster {
     observeService: async (address, signal) => trouble.service(await inner.observeService(address, signal)),
     observeHost: async (address, signal) =>
       trouble.silent.has(address)
-        ? { kind: 'unknown', address, reason: 'no route to host' }
+        ? { kind: 'unknown', address, reason: 'no route to host', obstacle: 'no-answer' }
         : {
             ...(await inner.observeHost(address, signal)),
             ...(trouble.edited.has(address)

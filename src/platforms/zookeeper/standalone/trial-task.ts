@@ -8,7 +8,7 @@ import { hostUnknown } from '../../../engine/observe/state-failures.js';
 import { type Outcome, type Platform } from '../../../engine/contract/platform.js';
 import { stampOf } from '../../../engine/contract/action.js';
 import type { RunTasks, Task, TaskContext, TaskReading } from '../../../engine/contract/task.js';
-import { seedIdOf } from '../../../engine/loop/action-for.js';
+import { seedIdOf } from '../../../engine/contract/action.js';
 import { type Address, addressesIn, idOf, noObservers, sameEnsemble } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import type { Plan, Stage } from '../../../planner/plan.js';

@@ -1,0 +1,51 @@
+// Finds out whether a rollback can be completed, before it changes anything.
+
+import { type Address, idOf } from '../../model/ensemble.js';
+import type { Stage } from '../../planner/plan.js';
+import { schedule } from '../../planner/schedule/schedule.js';
+import { goneIn } from '../../planner/stage-state.js';
+import type { Failure } from '../contract/failure.js';
+import type { RunState } from '../journal/run-state.js';
+import { noSchedule } from '../loop/decide.js';
+import { noWayBack } from '../observe/check-versions.js';
+import { observeServices, servingOf } from '../observe/cluster-snapshot.js';
+import { observeStage } from '../observe/observe-stage.js';
+import type { EngineHost } from '../run/run.js';
+
+/** Why the run can't execute `stage`, which undoes the stage before it. Null if nothing is in the way. Read-only. */
+export async function rollbackObstacle(run: EngineHost, stage: Stage): Promise<Failure | null> {
+  // The journal does not have the rollback yet, so the stage is observed as if it had.
+  const state: RunState = { ...run.log.state(), undoes: stage.number - 1 };
+  const lost = goneIn(state.plan, stage).filter(
+    (address) => idOf(stage.ensemble, address) !== undefined && idOf(stage.from, address) === undefined,
+  );
+  if (lost.length > 0) return membersAreGone(state, lost);
+  const reading = await observeStage({ ...run, log: { state: () => state } }, stage);
+  if (reading.kind === 'refused') return reading.failure;
+  const { stageState } = reading;
+  const addresses = stageState.servers.map((server) => server.address);
+  const services = await observeServices(run.platform, addresses, run.signal);
+  const versionFailure = noWayBack(state, stage, services);
+  if (versionFailure !== null) return { ...versionFailure, commands: [resumeCommand(state)] };
+  const observed = stageState.leader === null ? stageState : { ...stageState, serving: servingOf(services) };
+  if (schedule(observed) !== null) return null;
+  return { ...noSchedule(stage, stageState), next: [], commands: [resumeCommand(state)] };
+}
+
+/** A machine that is gone can't return. A rollback would stop the new member and get nothing in its place. */
+function membersAreGone(state: RunState, lost: readonly Address[]): Failure {
+  return {
+    code: 'no-schedule',
+    responsible: 'operator',
+    message: `no rollback to ${lost.join(' and ')}: by the plan ${lost.length === 1 ? 'this machine is' : 'these machines are'} gone`,
+    seen: lost.map((address) => `${address} is gone`),
+    expected: 'all members of the ensemble before the stage can serve again',
+    next: [],
+    commands: [resumeCommand(state)],
+  };
+}
+
+/** The command that leads on from a run that can't be rolled back. */
+export function resumeCommand({ run }: RunState): NonNullable<Failure['commands']>[number] {
+  return { command: `succession resume ${run}`, purpose: 'continue towards the target' };
+}

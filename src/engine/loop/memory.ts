@@ -1,0 +1,32 @@
+// What a process remembers between the rounds of its stages.
+//
+// Nothing here is needed for safety. A process that resumes a run starts with an empty memory: it then waits a little
+// longer at its first gate, and compares the remaining steps with the plan instead of with the previous round.
+
+import type { StepAction } from '../journal/events.js';
+
+export interface Memory {
+  /** The steps that should come next. If the proof finds another order, the run journals that. */
+  expectedSteps: readonly StepAction[] | 'as planned' | 'anything';
+  /**
+   * The last epoch in which a gate has seen the ensemble stable for the whole `settings.holdMs`. Until the next election
+   * changes the epoch, later gates need not wait that long again.
+   */
+  stableEpoch: number | null;
+  /** The last epoch in which a stage has ended without that wait, and left it to the next stage (`overlap.ts`). */
+  owedEpoch: number | null;
+  /** When this process began its last step, by `elapsedMs`. */
+  stepBegunMs: number | null;
+  /** How many further faults the last proof tolerated. */
+  provedFaults: number | null;
+}
+
+export function emptyMemory(): Memory {
+  return {
+    expectedSteps: 'as planned',
+    stableEpoch: null,
+    owedEpoch: null,
+    stepBegunMs: null,
+    provedFaults: null,
+  };
+}

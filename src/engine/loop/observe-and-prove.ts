@@ -1,0 +1,212 @@
+// The first part of a round: finds out the state of the stage, and proves the remaining steps from it.
+//
+// It changes no host. It journals what the observation shows, such as the end of the previous step. What to do about
+// the result is left to `decide`.
+
+import { type Address, idOf } from '../../model/ensemble.js';
+import { isSeeded } from '../../model/stage.js';
+import type { Stage } from '../../planner/plan.js';
+import { traitsOf } from '../../planner/platform-traits.js';
+import { predictStep } from '../../planner/predict/predict.js';
+import type { PlannedStep } from '../../planner/schedule/planned-step.js';
+import { schedule } from '../../planner/schedule/schedule.js';
+import type { StageState } from '../../planner/stage-state.js';
+import type { Failure } from '../contract/failure.js';
+import type { GateResult } from '../gate/wait-for-gate.js';
+import { holdBefore, observedState, waitForStage } from '../gate/wait-for-stage.js';
+import type { LoadedList, StepProof } from '../journal/events.js';
+import { isRollback } from '../journal/run-state.js';
+import { wrongVersion } from '../observe/check-versions.js';
+import { observeStage } from '../observe/observe-stage.js';
+import { isCopyOutdated } from '../observe/seed-state.js';
+import type { StateReading } from '../observe/stage-state.js';
+import { type ProvedRest, statesAfter } from '../run/prove-rest.js';
+import type { EngineHost } from '../run/run.js';
+import { isQuietTimeDue } from '../tasks/quiet-time.js';
+import type { Memory } from './memory.js';
+import { recordDeviations, recordProgress } from './record-progress.js';
+import { asReseeded, reseedable } from './reseed.js';
+
+/** What stays the same in all rounds of a stage. */
+export interface StageLoop {
+  readonly stage: Stage;
+  readonly memory: Memory;
+  /** The run for the gate after the last step. It lets the checks after the stage begin early (`overlap.ts`). */
+  readonly lastGateRun: EngineHost;
+  /** The gate after the last step does not wait for stability: the next stage does, while its new member copies data. */
+  readonly defersStability: boolean;
+}
+
+/** What one round has found. */
+export type Round =
+  | ProvedRound
+  /** The operator stopped the run at once, so the observation is incomplete. */
+  | { readonly kind: 'aborted' }
+  /** A host does not answer, or its files or its process fit no state of the stage. */
+  | { readonly kind: 'unexpected-state'; readonly failure: Failure }
+  /** No order of steps leads from this state to the end of the stage. */
+  | { readonly kind: 'no-schedule'; readonly stageState: StageState }
+  /** The ensemble did not become stable, runs a wrong version, or the proof has found a counterexample. */
+  | { readonly kind: 'unsafe'; readonly failure: Failure }
+  /** While seeds copied data, only members died that the stage was going to stop anyway. */
+  | { readonly kind: 'outgoing-member-died' }
+  /** During the gate, a member with a seed beside it has gained or lost the leadership, which changes its steps. */
+  | { readonly kind: 'copy-outdated' }
+  /** Only the data of `host` differ. `rest` is the proof of the stage with `host` starting from an empty disk. */
+  | {
+      readonly kind: 'data-differ';
+      readonly host: Address;
+      readonly failure: Failure;
+      readonly rest: ProvedRest;
+    };
+
+/** The gate has passed, and the rest of the stage is proved. */
+export interface ProvedRound {
+  readonly kind: 'proved';
+  /** The state as the gate has left it. */
+  readonly stageState: StageState;
+  readonly gate: PassedGate;
+  /** The server lists of processes that this observation has seen for the first time. */
+  readonly loaded: readonly LoadedList[];
+  /** The proved order of the remaining steps. */
+  readonly remaining: readonly PlannedStep[];
+  /** The first remaining step, or the repair of a file after them. Null if the stage is complete. */
+  readonly step: PlannedStep | null;
+  readonly proof: StepProof;
+  /** The operator has asked for a quiet time after each changed member, and it has not passed yet. */
+  readonly isQuietTimeDue: boolean;
+}
+
+export type PassedGate = Extract<GateResult, { readonly kind: 'passed' }>;
+type FailedGate = Extract<GateResult, { readonly kind: 'failed' }>;
+export type KnownState = Extract<StateReading, { readonly kind: 'state' }>;
+
+export async function observeAndProve(run: EngineHost, loop: StageLoop): Promise<Round> {
+  const { stage, memory } = loop;
+  const reading = await observeStage(run, stage);
+  if (run.signal.aborted) return { kind: 'aborted' };
+  if (reading.kind === 'refused') return { kind: 'unexpected-state', failure: reading.failure };
+  const { stageState } = reading;
+  const likelySteps = schedule(stageState);
+  if (likelySteps === null) return { kind: 'no-schedule', stageState };
+
+  const [next] = likelySteps;
+  const isDeferred = loop.defersStability && next === undefined && reading.unwritten.length === 0;
+  const stableForMs = isDeferred ? 0 : holdBefore(run, stageState, next);
+  const gate = await waitAtGate(run, loop, stageState, next, stableForMs);
+  if (gate.kind === 'interrupted') return { kind: 'aborted' };
+  if (gate.kind === 'failed') return explainFailedGate(run, stage, stageState, gate);
+  const failure = wrongVersion(run.log.state(), stage, stageState, gate.services);
+  if (failure !== null) return { kind: 'unsafe', failure };
+  if (stableForMs > 0) memory.stableEpoch = gate.evidence.epoch;
+  if (isDeferred) memory.owedEpoch = gate.evidence.epoch;
+  if (isCopyOutdated(stageState, gate.evidence.leader)) return { kind: 'copy-outdated' };
+
+  return proveAfterGate(run, loop, reading, gate);
+}
+
+function waitAtGate(
+  run: EngineHost,
+  { stage, memory, lastGateRun }: StageLoop,
+  stageState: StageState,
+  next: PlannedStep | undefined,
+  stableForMs: number,
+): Promise<GateResult> {
+  // Nothing watches the ensemble after the last gate of a run, so that gate always waits for its whole time.
+  const endsRun = next === undefined && stage.number === run.log.state().plan.stages.at(-1)?.number;
+  return waitForStage(next === undefined ? lastGateRun : run, stage, stageState, {
+    holdMs: stableForMs,
+    heldEpoch: endsRun ? null : memory.stableEpoch,
+    owedEpoch: memory.owedEpoch,
+    elects: (next?.elections ?? 0) > 0,
+  });
+}
+
+async function proveAfterGate(
+  run: EngineHost,
+  { stage, memory }: StageLoop,
+  reading: KnownState,
+  gate: PassedGate,
+): Promise<Round> {
+  const stageState = observedState(reading.stageState, gate);
+  const rest = await prove(run, stage, stageState);
+  if (rest.kind === 'none') return { kind: 'no-schedule', stageState: reading.stageState };
+  if (rest.kind === 'refuted') return { kind: 'unsafe', failure: rest.failure };
+  await recordProgress(run, stage, reading, gate, memory);
+  const round: ProvedRound = {
+    kind: 'proved',
+    stageState,
+    gate,
+    loaded: reading.loaded ?? [],
+    remaining: rest.steps,
+    step: rest.steps[0] ?? rewriteStep(stageState, reading.unwritten),
+    proof: { faults: rest.faults, states: rest.states },
+    isQuietTimeDue: isQuietTimeDue(run, stage, gate),
+  };
+  // The order can change again during a quiet time, so the round after it reports deviations.
+  if (round.step !== null && !round.isQuietTimeDue)
+    await recordDeviations(run, stage, memory, {
+      steps: rest.steps,
+      faults: rest.faults,
+      leader: gate.evidence.leader,
+    });
+  return round;
+}
+
+/** Proves the rest of the stage for the faults and stores that the plan was proved for. */
+async function prove(run: EngineHost, stage: Stage, stageState: StageState): Promise<ProvedRest> {
+  const state = run.log.state();
+  // A rollback is proved for ZooKeeper only: the model of the Mesos log has no replica that returns empty.
+  const replicated = isRollback(state) ? (['zookeeper'] as const) : traitsOf(state.plan.platform).replicated;
+  const rules = { stage, faults: state.plan.proof.faults, replicated };
+  const rest = await run.proveRest({ ...rules, stageState });
+  if (rest.kind === 'proved')
+    run.proveAhead?.(statesAfter(stageState, rest.steps).map((later) => ({ ...rules, stageState: later })));
+  return rest;
+}
+
+/**
+ * An interrupted step can leave a server running with the right list, while its file has another one. Its next restart
+ * would load that file, so the stage ends with an `update` of each such host.
+ */
+function rewriteStep(stageState: StageState, [host]: readonly Address[]): PlannedStep | null {
+  if (host === undefined) return null;
+  const { serving, leader, failureTolerance, elections } = predictStep(stageState, 'update', host);
+  const reason = 'its file still has the list of an incomplete step';
+  return { kind: 'update', host, reason, serving, leader, failureTolerance, elections };
+}
+
+/** Finds out whether the gate has failed in one of the two ways that the run can get over by itself. */
+async function explainFailedGate(
+  run: EngineHost,
+  stage: Stage,
+  stageState: StageState,
+  gate: FailedGate,
+): Promise<Round> {
+  const { failure, about, leader } = gate;
+  if (await haveOnlyOutgoingMembersDied(run, stage, stageState, gate))
+    return { kind: 'outgoing-member-died' };
+  const host =
+    failure.code === 'diverged' ? reseedable(run.log.state(), stage, stageState, about, leader) : null;
+  if (host === null) return { kind: 'unsafe', failure };
+  const rest = await prove(run, stage, asReseeded({ ...stageState, leader }, host));
+  return { kind: 'data-differ', host, failure, rest };
+}
+
+/**
+ * Example: zk4 replaces zk2, and zk2 dies while the seed on zk4 copies the data. The stage was going to stop zk2 anyway. The
+ * host must confirm that the process is gone, because a member that only hangs could wake up later.
+ */
+async function haveOnlyOutgoingMembersDied(
+  { platform, signal }: EngineHost,
+  stage: Stage,
+  { servers }: StageState,
+  { failure, about }: FailedGate,
+): Promise<boolean> {
+  const mustStop = (address: Address): boolean =>
+    idOf(stage.ensemble, address) === undefined ||
+    servers.some((server) => server.address === address && !server.installed);
+  if (failure.code !== 'member-down' || !servers.some(isSeeded) || !about.every(mustStop)) return false;
+  const hosts = await Promise.all(about.map((address) => platform.observeHost(address, signal)));
+  return hosts.every((host) => host.kind === 'observed' && !host.running);
+}

@@ -1,0 +1,148 @@
+// Executes a plan: for each stage its approval, the tasks before it, its steps and the tasks after it. At the end the
+// run verifies every acknowledged write and releases the cluster's lock. `run-stage.ts` has the loop over the steps.
+
+import { addressesIn } from '../../model/ensemble.js';
+import type { Stage } from '../../planner/plan.js';
+import type { Task } from '../contract/task.js';
+import type { TaskPlace } from '../contract/task-data.js';
+import { watchEnsemble } from '../gate/wait-for-stage.js';
+import { writing } from '../journal/journal.js';
+import type { RunState } from '../journal/run-state.js';
+import { type EngineHost, endOfTakeover, pausedBy, recordEnd, type RunEnd } from '../run/run.js';
+import { awaitStageApproval, needsStageApproval, showServicesDuring } from '../tasks/ask-approval.js';
+import { doTasks } from '../tasks/run-tasks.js';
+import { verifyWrites } from '../tasks/verify-writes.js';
+import { emptyMemory, type Memory } from './memory.js';
+import { beginsWithCopy, checkDuringLastGate, prepareDuringFirstGate } from './overlap.js';
+import { runStage } from './run-stage.js';
+
+const finished: RunEnd = { kind: 'finished' };
+
+/**
+ * Executes the rest of a run, from the state that its journal and its hosts show. Throws `JournalUnwritableError` if a
+ * record can't be written, and then changes nothing more.
+ */
+export function execute(run: EngineHost): Promise<RunEnd> {
+  return runToEnd(run).catch((error: unknown) => endOfTakeover(run, error));
+}
+
+async function runToEnd(run: EngineHost): Promise<RunEnd> {
+  const afterStages = areWritesVerified(run.log.state()) ? finished : await runAndVerify(run);
+  const end = afterStages.kind === 'finished' ? await leaveCluster(run) : afterStages;
+  return end.kind === 'finished' || end.kind === 'lock-lost' ? end : recordEnd(run, end);
+}
+
+/**
+ * Whether the run has found every acknowledged write. The write probe then deletes its nodes, so a resumed run must not
+ * verify again: it would report all writes as lost.
+ */
+export function areWritesVerified({ verifiedWrites }: RunState): boolean {
+  return verifiedWrites !== null && verifiedWrites.members.every((member) => member.lost === 0);
+}
+
+async function runAndVerify(run: EngineHost): Promise<RunEnd> {
+  try {
+    await writing(() => run.writeProbe.start(addressesIn(run.log.state().plan.from)));
+    const end = await runStages(run);
+    if (end.kind !== 'finished') return end;
+  } finally {
+    // This flushes the probe's ledger. Without it, the verification would not know all acknowledged writes.
+    await writing(() => run.writeProbe.stop());
+  }
+  // A process that has taken over the lock can have finished the run and deleted the probe's nodes.
+  const lock = await confirmLock(run);
+  return lock.kind === 'finished' ? verifyWrites(run) : lock;
+}
+
+async function runStages(run: EngineHost): Promise<RunEnd> {
+  const { plan, undoes } = run.log.state();
+  const memory = emptyMemory();
+  // A stage that a rollback undoes gets no further steps and no tasks.
+  const stages = plan.stages.filter(({ number }) => number !== undoes);
+  for (const stage of stages) {
+    const end = await runWithTasks(run, stage, plan.stages[plan.stages.indexOf(stage) + 1], memory);
+    if (end.kind !== 'finished') return end;
+  }
+  const last = plan.stages.at(-1);
+  const tasks = run.runTasks?.afterRun(stages) ?? [];
+  return last === undefined ? finished : runTasks(run, last, { when: 'after-run', stage: null }, tasks);
+}
+
+async function runWithTasks(
+  run: EngineHost,
+  stage: Stage,
+  next: Stage | undefined,
+  memory: Memory,
+): Promise<RunEnd> {
+  const isOpen = !isDone(run.log.state(), stage);
+  const prepared = isOpen ? await prepareStage(run, stage, memory) : finished;
+  if (prepared.kind !== 'finished') return prepared;
+  const tasksAfter = run.runTasks?.afterStage(stage, next?.ensemble ?? null) ?? [];
+  const defersStability = tasksAfter.length === 0 && beginsWithCopy(next);
+  return checkDuringLastGate(run, tasksAfter, async ({ tasks, lastGateRun }) => {
+    const end = isOpen ? await runStage(run, { stage, memory, lastGateRun, defersStability }) : finished;
+    if (end.kind !== 'finished') return end;
+    return runTasks(run, stage, { when: 'after-stage', stage: stage.number }, tasks);
+  });
+}
+
+/** Waits for the approval of the stage, and does the tasks before it. */
+async function prepareStage(run: EngineHost, stage: Stage, memory: Memory): Promise<RunEnd> {
+  if (needsStageApproval(run.log.state(), stage)) {
+    const approval = await awaitStageApproval(run, stage);
+    if (approval.kind === 'ended') return approval.end;
+  }
+  const tasks = run.runTasks?.beforeStage(stage) ?? [];
+  return prepareDuringFirstGate(run, { stage, tasks, memory }, () =>
+    runTasks(run, stage, { when: 'before-stage', stage: stage.number }, tasks),
+  );
+}
+
+async function runTasks(
+  run: EngineHost,
+  stage: Stage,
+  place: TaskPlace,
+  tasks: readonly Task[],
+): Promise<RunEnd> {
+  const end = await showServicesDuring(run, stage, () =>
+    doTasks(run, place, tasks, (stableForMs) => watchEnsemble(run, stage, stableForMs)),
+  );
+  switch (end.kind) {
+    case 'done':
+      return finished;
+    case 'failed':
+      return { kind: 'stopped', failure: end.failure };
+    case 'interrupted':
+      return pausedBy(!run.signal.aborted && run.pauseRequested() ? 'pause' : 'abort');
+  }
+}
+
+function isDone(state: RunState, stage: Stage): boolean {
+  return state.stages.some(({ number, endedAt }) => number === stage.number && endedAt !== null);
+}
+
+/**
+ * Deletes the nodes of the write probe and releases the lock. If the release has no answer, the run only pauses: a lock
+ * that stays would block every later run, and `resume` releases it.
+ */
+async function leaveCluster(run: EngineHost): Promise<RunEnd> {
+  const { purpose, plan } = run.log.state();
+  const lock = await confirmLock(run);
+  if (lock.kind !== 'finished') return lock;
+  // The lab of a rehearsal is deleted as a whole.
+  if (purpose === 'apply') await run.writeProbe.clear(addressesIn(plan.to), run.signal);
+  const released = await run.lock.release();
+  if (released.kind === 'unknown') {
+    const reason = `everything is done, but the cluster's lock could not be released: ${released.reason}`;
+    return { kind: 'paused', reason };
+  }
+  await run.log.append({ kind: 'run-finished' });
+  return finished;
+}
+
+/** Ends the run unless this process still holds the cluster's lock. */
+async function confirmLock(run: EngineHost): Promise<RunEnd> {
+  const failure = await run.lock.objection();
+  if (run.signal.aborted) return pausedBy('abort');
+  return failure === null ? finished : { kind: 'stopped', failure };
+}

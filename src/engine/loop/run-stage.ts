@@ -1,0 +1,111 @@
+// The loop that takes the steps of one stage.
+
+import { addressesIn } from '../../model/ensemble.js';
+import type { Stage } from '../../planner/plan.js';
+import type { PlannedStep } from '../../planner/schedule/planned-step.js';
+import type { Failure } from '../contract/failure.js';
+import { seedFailure } from '../gate/seed-progress.js';
+import { type EngineHost, interruptionOf, type RunEnd } from '../run/run.js';
+import { awaitStepApproval, type WaitEnd } from '../tasks/ask-approval.js';
+import { waitQuietTime } from '../tasks/quiet-time.js';
+import { decide, type Decision } from './decide.js';
+import { observeAndProve, type ProvedRound, type StageLoop } from './observe-and-prove.js';
+import { takeStep } from './take-step.js';
+
+const goOn: WaitEnd = { kind: 'continue' };
+
+/**
+ * Takes at most one step in each round, until the stage is complete:
+ *
+ * 1. Observe all hosts, and wait at a gate until the ensemble is as predicted and stable. Then search an order for the
+ *    remaining steps from that state, and prove that it survives the faults that the plan tolerates.
+ * 2. Decide what comes next. `decide` is pure, and has every rule that can keep a step from being taken.
+ * 3. Act: take the first step of that order, wait for a person, or end.
+ *
+ * The next step never comes from the plan's list or from the previous round. So a start, a resume after `kill -9` and a
+ * rollback are the same path. After every wait a new round begins, because the cluster can have changed meanwhile.
+ */
+export async function runStage(run: EngineHost, loop: StageLoop): Promise<RunEnd> {
+  const { stage, memory } = loop;
+  run.writeProbe.moveTo(addressesIn(stage.from, stage.ensemble));
+  // The stage of a rollback has no planned steps.
+  memory.expectedSteps = stage.steps.length > 0 ? 'as planned' : 'anything';
+  for (;;) {
+    const round = await observeAndProve(run, loop);
+    const decision = decide({
+      stage,
+      round,
+      state: run.log.state(),
+      interruption: interruptionOf(run),
+      writes: run.writeProbe.read(),
+      unavailableBudgetMs: run.settings.unavailableBudgetMs,
+    });
+    const result = await act(run, loop, decision);
+    if (result.kind === 'ended') return result.end;
+  }
+}
+
+async function act(run: EngineHost, loop: StageLoop, decision: Decision): Promise<WaitEnd> {
+  const { stage } = loop;
+  switch (decision.kind) {
+    case 'take-step':
+      return takeNextStep(run, loop, decision.step, decision.round);
+    case 'await-approval':
+      return awaitStepApproval(run, stage, decision.step);
+    case 'quiet-time':
+      return waitQuietTime(run, stage);
+    case 'reseed':
+      return recordReseed(run, loop, decision);
+    case 'observe-again':
+      return goOn;
+    case 'finish-stage':
+      return finishStage(run, stage, decision.epoch);
+    case 'refuse-step':
+      return stopped(await withSeedLog(run, decision));
+    case 'end':
+      return { kind: 'ended', end: decision.end };
+  }
+}
+
+async function takeNextStep(
+  run: EngineHost,
+  { stage, memory }: StageLoop,
+  step: PlannedStep,
+  round: ProvedRound,
+): Promise<WaitEnd> {
+  memory.stepBegunMs = run.elapsedMs();
+  const result = await takeStep(run, stage, step, round);
+  if (result.kind === 'failed') return stopped(result.failure);
+  if (result.kind === 'acted') memory.expectedSteps = round.remaining.slice(1);
+  return goOn;
+}
+
+/** The next round reads this record, and finds steps that stop the host and start it from an empty disk. */
+async function recordReseed(
+  run: EngineHost,
+  { stage, memory }: StageLoop,
+  { host, evidence }: Extract<Decision, { kind: 'reseed' }>,
+): Promise<WaitEnd> {
+  await run.log.append({ kind: 'reseed', stage: stage.number, host, evidence });
+  memory.expectedSteps = 'anything';
+  return goOn;
+}
+
+async function finishStage(run: EngineHost, stage: Stage, epoch: number | null): Promise<WaitEnd> {
+  await run.log.append({ kind: 'stage-done', stage: stage.number, ensemble: stage.ensemble, epoch });
+  return { kind: 'ended', end: { kind: 'finished' } };
+}
+
+/** If a seed has ended after each of its starts, only the log of its server says why. */
+async function withSeedLog(
+  { platform, signal }: EngineHost,
+  { step, failure, leader }: Extract<Decision, { kind: 'refuse-step' }>,
+): Promise<Failure> {
+  if (step.kind !== 'seed' || leader === null) return failure;
+  const seed = await platform.observeSeed?.(step.host, leader, signal);
+  return seed ? seedFailure(failure, [seed]) : failure;
+}
+
+function stopped(failure: Failure): WaitEnd {
+  return { kind: 'ended', end: { kind: 'stopped', failure } };
+}
