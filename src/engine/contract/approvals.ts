@@ -38,7 +38,7 @@ export const approvalRequestSchema = z.object({
   question: z.string(),
   /** What it is about, one line each. */
   about: z.array(z.string()).readonly(),
-  /** When the run continues without an answer, in ms since the epoch; absent: never. */
+  /** When the run continues without an answer, in ms since the epoch. Without it, the run waits for ever. */
   until: z.number().min(0).optional(),
 });
 
@@ -50,7 +50,7 @@ export interface ApprovalChannel {
   readonly forget: (id: string) => Promise<void>;
   /** Shows the request. Can be repeated. */
   readonly open: (request: ApprovalRequest) => void;
-  /** The decision; null: none yet. */
+  /** The decision on this request, or null while nobody has decided. */
   readonly look: (id: string) => Promise<Decision | null>;
   /** Hides the request. */
   readonly close: (id: string) => void;

@@ -13,7 +13,7 @@ export const lockHolderSchema = z.object({
   token: z.string(),
   /** The process id on the owner's host. */
   pid: z.int().min(1),
-  /** `pidSpace()` of that process. */
+  /** Names the boot and the pid namespace in which `pid` is valid (`pidSpace()`), where the system tells them. */
   pidSpace: z.string().nullable(),
 });
 
@@ -33,13 +33,13 @@ export type LockView =
 export interface Unanswered {
   readonly kind: 'unknown';
   readonly reason: string;
-  /** Whether it refuses our credentials, or access to the lock. */
+  /** Set if the ensemble refuses our credentials, or our access to the lock's node. */
   readonly isRefused?: true;
 }
 
 export type LockResult = { readonly kind: 'acquired' } | Exclude<LockView, { readonly kind: 'free' }>;
 
-/** The lock survives the death of its holder. */
+/** The lock is a persistent node. It survives the death of its holder, because an interrupted run still owns the cluster. */
 export interface ClusterLock {
   /**
    * Takes the lock if it is free, or from the process with the token `from`. Until `disconnect`, this process then keeps a

@@ -31,7 +31,7 @@ const runFailureCodes = [
 /** Codes of the engine itself. */
 export type RunFailureCode = (typeof runFailureCodes)[number];
 
-/** Stable codes; `run-failures.ts` and `task-failures.ts` explain them. A task fails with its kind as the code. */
+/** Stable codes; The files in `../failures/` explain them. A task fails with its kind as the code. */
 export const failureCodes = [...runFailureCodes, ...taskKinds] as const;
 
 export type FailureCode = (typeof failureCodes)[number];
@@ -46,7 +46,7 @@ export const failureSchema = z.object({
   code: z.enum(failureCodes),
   responsible: z.enum(responsibleParties),
   message: z.string(),
-  /** What the servers reported; absent: they were not asked. */
+  /** What the servers reported, if they were asked. */
   servers: z.array(serverReportSchema).readonly().optional(),
   /** What else was seen, one line each. */
   seen: strings,

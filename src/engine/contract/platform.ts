@@ -11,7 +11,10 @@ import type { TaskOutputs } from './task-data.js';
 import type { TaskKind } from './task-kinds.js';
 import type { FormerAction } from './former-action.js';
 
-/** `unknown`, for example after a broken connection, is neither success nor failure: observe before you repeat. */
+/**
+ * `unknown` is neither success nor failure. After a broken SSH connection, for example, the script can have done nothing, a
+ * part, or everything. The caller observes the host before it repeats the action.
+ */
 export type Outcome =
   | { readonly kind: 'done'; readonly evidence: readonly string[] }
   | {
@@ -23,11 +26,11 @@ export type Outcome =
     };
 
 export interface ActionContext {
-  /** `<run>-<step>`: the name of what the action starts on hosts, so that it is found again and never started twice. */
+  /** `<run>-<step>`. A script that outlives the connection gets this name, so that a repetition waits for it. */
   readonly id: string;
   /** Outputs of the run's tasks that are done. */
   readonly outputs: TaskOutputs;
-  /** The checks that the operator ignores; absent: none. */
+  /** The checks that the operator ignores with `--ignore`. */
   readonly ignored?: readonly TaskKind[] | undefined;
   readonly signal: AbortSignal;
   /** Shows how far the action is, as one line. */
@@ -42,11 +45,14 @@ export interface GateMoment {
 
 export type PlannedSteps = Pick<Plan, 'from' | 'gone' | 'quorumKerberos' | 'stages'>;
 
-/** A kind of cluster. It knows nothing of order or safety. No method throws because of the cluster. */
+/**
+ * A kind of cluster. A platform observes and acts on one host at a time, and leaves the order of steps and all rules of safety
+ * to the engine. No method throws because of the cluster: it returns what it could not find out.
+ */
 export interface Platform {
-  /** Read-only, at most 2 s. */
+  /** Asks the server on its client port. Read-only, and takes at most 2 s. */
   observeService(address: Address, signal: AbortSignal): Promise<ServiceObservation>;
-  /** Read-only, at most 10 s. */
+  /** Reads the process and the files of the server on its host. Read-only, and takes at most 10 s. */
   observeHost(
     address: Address,
     signal: AbortSignal,
@@ -54,18 +60,24 @@ export interface Platform {
   ): Promise<HostObservation | HostUnknown>;
   perform(action: Action | FormerAction, context: ActionContext): Promise<Outcome>;
   /**
-   * What the steps of `plan` need and the hosts lack. Read-only, at most 30 s. `observeHost` reports unreachable hosts.
-   * Absent: a preflight task checks the hosts.
+   * What the steps of `plan` need and the hosts lack, apart from hosts that do not answer: `observeHost` reports those.
+   * Read-only, and takes at most 30 s. A platform without this method runs its checks in a preflight task.
    */
   checkHosts?(plan: PlannedSteps, signal: AbortSignal): Promise<readonly HostFault[]>;
-  /** Further conditions before the next step. Changes no file and no server, and takes at most 30 s. */
+  /**
+   * The platform's own conditions for a gate, such as a recovered Mesos registrar. Changes no file and no server, and takes at
+   * most 30 s.
+   */
   furtherConditions?(moment: GateMoment, signal: AbortSignal): Promise<readonly Condition[]>;
-  /** What `address` has copied from the member `source`; null: not known. Read-only, at most 10 s. Absent: never known. */
+  /** How much the seed on `address` has copied from the member `source`, if that is known. Read-only, at most 10 s. */
   observeSeed?(address: Address, source: Address, signal: AbortSignal): Promise<SeedObservation | null>;
-  /** Ends the seed beside a member and deletes its files, if there is one. Changes no member. Absent: no member has such a seed. */
+  /** Ends the seed beside the member on `address` and deletes its files, if there is one. The member stays as it is. */
   removeSecondServer?(address: Address, signal: AbortSignal): Promise<void>;
-  /** Whether all services of every member can run now; absent: always. Pure. */
+  /**
+   * Whether all services of every member can run at this point of the stage. On DC/OS some wait until all masters have the
+   * same list, and the run must not take a quiet time in that state. Pure. Without this method the answer is yes.
+   */
   isComplete?(moment: GateMoment): boolean;
-  /** Writes a node through each address, reads it through the next one after a sync, and deletes it. */
+  /** Writes a node through each address, reads it through the next address after a `sync`, and deletes it. */
   roundTrip(addresses: readonly Address[], signal: AbortSignal): Promise<RoundTrip>;
 }

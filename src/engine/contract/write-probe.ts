@@ -3,18 +3,21 @@
 import type { Address } from '../../model/ensemble.js';
 import type { LostWrites, WriteProbeReading } from '../../model/write-probe.js';
 
-/** `unknown`: a member does not answer. */
+/** The result is `unknown` if a member does not answer. */
 export type WriteVerification =
   | { readonly kind: 'verified'; readonly acknowledged: number; readonly members: readonly LostWrites[] }
   | { readonly kind: 'unknown'; readonly reason: string };
 
 /** The write probe of one run. Its ledger survives the process, so a resumed run checks every write. */
 export interface WriteProbe {
-  /** Excludes writes of earlier processes from the verification: with a copied ledger, their process can have deleted them. Call it before `start`. */
+  /**
+   * Leaves the writes of earlier processes out of the verification. If the ledger is a copy, the process that has the original
+   * can have verified and deleted them. Call it before `start`.
+   */
   forgetEarlier(): Promise<void>;
   /** Connects its clients, which rotate over `addresses`. */
   start(addresses: readonly Address[]): Promise<void>;
-  /** From now on clients connect to these. */
+  /** From now on the probe's clients connect to these addresses. */
   moveTo(addresses: readonly Address[]): void;
   /** Writes only often enough to notice an outage, while the run changes nothing. */
   rest(): void;
