@@ -37,7 +37,14 @@ function setUp(zooCfg = ownFile): void {
 test('an observer gets the new list and keeps its role, its id and every other byte', async () => {
   setUp();
   const platform = zookeeperPlatform(fake.cluster, localTransport(), [observer]);
-  const action = { kind: 'update', address: observer.address, ensemble: target } as const;
+  const action = {
+    kind: 'switch-list',
+    address: observer.address,
+    ensemble: target,
+    observers: 'unchanged',
+    isInUse: false,
+    replicas: 'keep',
+  } as const;
   expect(await platform.perform(action, actionContext(never))).toMatchObject({ kind: 'done' });
   const read = (file: string): string => readFileSync(join(fake.home(observer.address), file), 'utf8');
   expect(read('conf/zoo.cfg')).toBe(ownFile.replace('server.2=', 'server.5='));
@@ -52,7 +59,12 @@ test('an observer that is down gets the new list and stays down', async () => {
   setUp();
   rmSync(join(fake.home(observer.address), 'run'));
   const platform = zookeeperPlatform(fake.cluster, localTransport(), [observer]);
-  const action = { kind: 'update', address: observer.address, ensemble: target, noRestart: true } as const;
+  const action = {
+    kind: 'write-list',
+    address: observer.address,
+    ensemble: target,
+    observers: 'unchanged',
+  } as const;
   expect(await platform.perform(action, actionContext(never))).toMatchObject({ kind: 'done' });
   expect(await platform.observeHost(observer.address, never)).toMatchObject({
     ensemble: target,
@@ -69,7 +81,9 @@ test('the zoo.cfg of a new member lists the observers', async () => {
   put(join(fake.home('10.0.0.1'), 'data/myid'), '1\n');
   const platform = zookeeperPlatform(fake.cluster, localTransport(), [observer]);
   const install = { address: '10.0.0.2', ensemble: target, stamp: 'run/1', leftovers: 'refuse' } as const;
-  expect(await platform.perform({ kind: 'install', ...install }, actionContext(never))).toMatchObject({
+  expect(
+    await platform.perform({ kind: 'install', observers: 'unchanged', ...install }, actionContext(never)),
+  ).toMatchObject({
     kind: 'done',
   });
   const text = readFileSync(join(fake.home('10.0.0.2'), 'conf/zoo.cfg'), 'utf8');
