@@ -1,4 +1,4 @@
-// The clients that are connected to a member.
+// The clients that are connected to a member. The operator must know them before that member leaves.
 
 import * as z from 'zod';
 import { clientAddresses } from '../../planner/observer-changes.js';
@@ -9,21 +9,21 @@ import { countWords, formatList } from '../../model/wording.js';
 const address = z.string().min(1);
 const count = z.int().min(1);
 
-/** Clients of one member, by address. Those with the most connections come first. */
+/** The clients of one member, by address. Those with the most connections come first. */
 export const connectedClientsSchema = z.object({
   member: address,
-  /** At most {@link maxListed}. */
+  /** At most {@link maxListed} of them. */
   clients: z.array(z.object({ address, connections: count })).readonly(),
-  /** All connections, also of clients that are not listed. */
+  /** The number of all connections, also of clients that are not listed. */
   connections: z.int().min(0),
-  /** How many clients are not listed; absent: none. */
+  /** The number of further clients, if there are any. */
   unlisted: count.optional(),
 });
 export type ConnectedClients = Readonly<z.infer<typeof connectedClientsSchema>>;
 
-/** Clients of an outgoing member before the run. */
+/** The clients that an outgoing member had before the run. */
 export const formerClientsSchema = connectedClientsSchema.extend({
-  /** Those that were connected to no member at the end of the run; absent: not known yet. */
+  /** Added at the end of the run: those of them that are then connected to no member. */
   lost: z.array(address).readonly().optional(),
 });
 export type FormerClients = Readonly<z.infer<typeof formerClientsSchema>>;
@@ -33,7 +33,7 @@ export type ClientsReading =
   | { readonly kind: 'known'; readonly connected: ConnectedClients }
   | { readonly kind: 'unknown'; readonly address: Address; readonly reason: string };
 
-/** Members and observers that the plan removes, and that ran when it was made. */
+/** The members and observers that the plan removes, without those that were down when it was made. */
 export function outgoingMembers(plan: Pick<Plan, 'from' | 'to' | 'down' | 'observers'>): readonly Address[] {
   return clientAddresses(plan).removed.filter((member) => !plan.down.includes(member));
 }
@@ -45,7 +45,7 @@ const maxNamed = 5;
 /** Counts the connections of each address. */
 export function clientsByAddress(member: string, addresses: readonly string[]): ConnectedClients {
   const counts = new Map<string, number>();
-  for (const one of addresses) counts.set(one, (counts.get(one) ?? 0) + 1);
+  for (const client of addresses) counts.set(client, (counts.get(client) ?? 0) + 1);
   const all = [...counts].sort(([a, many], [b, few]) => few - many || (a < b ? -1 : 1));
   return {
     member,
@@ -91,7 +91,7 @@ function namesOf({ clients, unlisted = 0 }: ConnectedClients): string {
   return withOthers(names, unlisted);
 }
 
-/** The first names, and the number of the others. `unlisted`: how many have no name. */
+/** The first names, and the number of the others. `unlisted` counts further clients that `names` lacks. */
 function withOthers(names: readonly string[], unlisted: number): string {
   const others = Math.max(names.length - maxNamed, 0) + unlisted;
   return formatList([...names.slice(0, maxNamed), ...(others === 0 ? [] : [countWords(others, 'other')])]);

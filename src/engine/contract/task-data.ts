@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { formerClientsSchema } from './connected-clients.js';
 import { agentsProgressSchema, dcosOutputsSchema } from './task-data-dcos.js';
 
-export { type AgentResult, type AgentsLeft, type AgentsProgress } from './task-data-dcos.js';
+export { type AgentResult, type AgentsLeft } from './task-data-dcos.js';
 
 const address = z.string().min(1);
 const count = z.int().min(0);

@@ -1,4 +1,6 @@
-/** Kinds of tasks, in the order in which they come around a stage. */
+// The kinds of tasks. Journals, plans and `--ignore` name them, so the engine knows those of every platform.
+
+/** In the order in which they come in a run. */
 export const taskKinds = [
   'preflight',
   'checks',
@@ -19,15 +21,18 @@ export const taskKinds = [
 export type TaskKind = (typeof taskKinds)[number];
 
 interface TaskTraits {
-  /** Duration in ms, if no earlier run measured it. */
+  /** The duration that estimates use when no earlier run has measured this kind. */
   readonly estimateMs: number;
-  /** Whether `--ignore` accepts it, because it does not protect the ensemble. */
+  /** `--ignore` accepts this kind, because the safety of the ensemble does not depend on it. */
   readonly ignorable?: true;
-  /** Whether it excludes a rollback: it removes a member from other databases, or from the list of the agents. */
+  /**
+   * Once such a task has begun, a rollback can't bring the outgoing member back: the task removes that member
+   * from other databases, or from the agents' list of masters.
+   */
   readonly final?: true;
-  /** Whether it can run before a stage while a gate holds: it changes nothing that a gate observes. */
+  /** The task changes nothing that a gate observes, so it can run during the gate before its stage. */
   readonly prepares?: true;
-  /** Whether it only waits for a result of the stage, so that it can look while the last gate of that stage holds. */
+  /** The task only waits for a result of its stage, so its check can run during the last gate of that stage. */
   readonly onlyChecks?: true;
 }
 
@@ -46,6 +51,6 @@ export const taskTraits: Readonly<Record<TaskKind, TaskTraits>> = {
   decommission: { estimateMs: 60_000, final: true },
   agents: { estimateMs: 900_000, final: true },
   dns: { estimateMs: 60_000, ignorable: true },
-  // An hour in the runbook of DC/OS.
+  // The runbook of DC/OS asks for one hour.
   soak: { estimateMs: 3_600_000 },
 };

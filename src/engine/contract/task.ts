@@ -105,6 +105,12 @@ export interface Task {
   look(context: TaskContext): Promise<TaskReading>;
   /** Does the work that is left, and reports progress during long waits. */
   perform(context: TaskContext): Promise<Outcome>;
+  /**
+   * If a task has this method, a failed `perform` does not stop the run. The journal records that attempt as
+   * `unknown`, and this method replaces the next check. So the task can still count as done, or refuse in a way
+   * that the operator can ignore. Changes nothing.
+   */
+  checkAfterFailure?(context: TaskContext, reason: string): Promise<TaskReading>;
 }
 
 /** The tasks of a run, and when they come. The functions must give the same tasks after a `resume`. */

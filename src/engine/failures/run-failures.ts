@@ -1,4 +1,5 @@
-// Failures of the engine: the cluster, the journal or the lock is not as the run needs it.
+// Explains each failure of the engine itself: the cluster, the journal or the lock is not as the run needs it.
+// docs/reference/failures.md is generated from these entries.
 
 import { emptyQuorumWarning, emptyServersGuide } from '../../model/empty-servers.js';
 import type { FailureEntry, RunFailureCode } from '../contract/failure.js';

@@ -1,4 +1,5 @@
-// Failures of the tasks around the stages. The code is the kind of the task.
+// Explains the failure of each kind of task. A task fails with its kind as the code, such as `backup`.
+// docs/reference/failures.md is generated from these entries.
 
 import type { TaskKind } from '../contract/task-kinds.js';
 import type { FailureEntry } from '../contract/failure.js';

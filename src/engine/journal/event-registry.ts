@@ -1,4 +1,4 @@
-// How each event of a run reads, and how much it matters. Its fields are in events.ts.
+// The log level and the message of each event of a run. The fields of the events are in events.ts.
 
 import { countWords, clockTime } from '../../model/wording.js';
 import { duration } from '../../model/duration.js';
@@ -8,7 +8,7 @@ import { stageChange } from '../../planner/wording.js';
 import { givenWords, programWords, stepWords } from './event-wording.js';
 import type { RunEvent, StepAction } from './events.js';
 
-/** `detail`: an event within a stage that went as planned. */
+/** `detail` is for events within a stage that go as planned. */
 export type EventLevel = 'detail' | 'info' | 'warning' | 'error';
 
 /** What a message needs besides the event. */
@@ -22,18 +22,18 @@ type EventOf<K extends Kind> = Extract<RunEvent, { readonly kind: K }>;
 
 interface EventEntry<K extends Kind> {
   readonly level: EventLevel;
-  /** One line without a full stop; null: logs leave the event out. */
+  /** One line without a full stop. Returns null if the event is not worth a line: an action that succeeded. */
   readonly message: (event: EventOf<K>, context: EventContext) => string | null;
 }
 
-/** Who continues a run, and with which program: it can be a later one than the program that started the run. */
+/** Who continues a run, and with which version of Succession. It can be newer than the one that began it. */
 function operatorWords({ by, version, commit, force }: EventOf<'run-resumed' | 'rollback-started'>): string {
   const program =
     version === undefined || commit === undefined ? '' : ` with ${programWords(version, commit)}`;
   return `${by}${program}${force === true ? ' and --force' : ''}`;
 }
 
-/** Every event of a run. */
+/** One entry for each kind of event, so that a new kind does not compile without a level and a message. */
 export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
   'run-started': {
     level: 'info',
@@ -86,8 +86,8 @@ export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
     level: 'detail',
     message: ({ id, tookMs, evidence, ignoredBy }) => {
       const result = ignoredBy === null ? 'done' : `ignored by ${ignoredBy}`;
-      const seen = evidence.length > 0 ? `: ${evidence.slice(0, 3).join('; ')}` : '';
-      return `${id} ${result} in ${duration(tookMs)}${seen}`;
+      const found = evidence.length > 0 ? `: ${evidence.slice(0, 3).join('; ')}` : '';
+      return `${id} ${result} in ${duration(tookMs)}${found}`;
     },
   },
   reseed: {
@@ -133,7 +133,7 @@ export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
   'run-abandoned': { level: 'info', message: ({ by, reason }) => `abandoned by ${by}: ${reason}` },
 };
 
-/** The message of an event; null: logs leave it out. */
+/** The line that logs show for an event, or null if they leave it out. */
 export function eventMessage<K extends Kind>(
   event: EventOf<K> & { readonly kind: K },
   context: EventContext,

@@ -1,4 +1,5 @@
-// Words for parts of events, the same in every view. Without zod: the dashboard loads this file.
+// The wording of parts of events, so that every view says them in the same way.
+// The dashboard loads this file in the browser, so it must not import zod.
 
 import type { Failure } from '../contract/failure.js';
 import type { ServerReport } from '../../model/server-report.js';
@@ -11,7 +12,7 @@ export function serverLines(
   return Array.from(servers, ({ address, evidence }) => `${address}: ${evidence}`);
 }
 
-/** Everything that was seen, one line each. */
+/** All evidence of a failure, one line each: what the servers reported, and then everything else. */
 export function seenLines({ servers = [], seen }: Failure): readonly string[] {
   return [...serverLines(servers), ...seen];
 }
@@ -31,7 +32,7 @@ export function decisionPlaceWords({ via, from }: { readonly via: string; readon
   return `${via === 'command' ? 'by command' : 'on the dashboard'} (${from})`;
 }
 
-/** `by ana@ops, on the dashboard (10.0.0.9)`; for a quiet time that ended by itself, `the quiet time ended`. */
+/** `by ana@ops, on the dashboard (10.0.0.9)`, or `the quiet time ended` if no person has decided. */
 export function givenWords(given: {
   readonly by: string;
   readonly via: string;

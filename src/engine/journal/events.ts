@@ -1,4 +1,8 @@
-// The events of a run: one JSON object in each line of the journal. The state of a run is folded from them.
+// The events of a run. Each line of the journal is one event as a JSON object, and fold-journal.ts computes the
+// state of the run from these lines.
+//
+// Every later release must read what an earlier one wrote. So a field is never renamed or removed, and a new
+// field is optional.
 
 import * as z from 'zod';
 import { lostWritesSchema } from '../../model/write-probe.js';
@@ -22,56 +26,65 @@ const stage = z.int().min(1);
 const ms = z.number().min(0);
 const result = z.enum(['done', 'failed', 'unknown']);
 
-/** A rehearsal runs on a lab of its own, a simulation on simulated servers. */
+/** `apply` changes the real cluster, a rehearsal a lab that is started for it, a simulation nothing real. */
 export const purposeSchema = z.enum(['apply', 'rehearsal', 'simulation']);
 export type Purpose = z.infer<typeof purposeSchema>;
 
-/** What a simulation depends on, besides plan and settings: the same values repeat it. */
+/** The inputs of a simulation besides plan and settings. The same inputs give the same simulation. */
 const simulationFactsSchema = z.object({
   seed: z.int(),
-  /** Number of faults to inject. */
+  /** The number of faults to inject. */
   faults: count,
   clients: z.int().min(1),
-  /** Between two writes of a client. */
+  /** The time between two writes of one client. */
   pauseMs: ms,
   /** Members that are down from the beginning. */
   down: addresses,
 });
 export type SimulationFacts = Readonly<z.infer<typeof simulationFactsSchema>>;
 
-/** The options that shape a run, besides those in its plan, its settings and its approvals. All but `ignore` hold until the run ends. */
+/**
+ * The options of a run that are not in its plan, its settings or its approvals. `resume` and `rollback` keep
+ * them, except `ignore`, which applies to one command.
+ */
 const runOptionsSchema = z.object({
-  /** False: `--no-backup`. */
+  /** False after `--no-backup`. */
   backup: z.boolean(),
   /** `--ignore`: the checks whose failures do not stop this command. */
   ignore: z.array(z.enum(taskKinds)).readonly(),
   /** The clients of the write probe, and the time between two writes of one client. */
   load: z.object({ clients: z.int().min(1), pauseMs: ms }),
-  /** Which of `--notify-command` and `--notify-url` were given. Their values can be secret, and are not in the journal. */
+  /** Which of `--notify-command` and `--notify-url` were given. The journal omits their secret values. */
   notify: z.array(z.enum(['command', 'url'])).readonly(),
 });
 export type RunOptions = Readonly<z.infer<typeof runOptionsSchema>>;
 
-/** What a process says about itself when it starts, resumes or rolls back a run. Succession 0.1.0 wrote none of these fields. */
+/**
+ * What a process records about itself when it starts, resumes or rolls back a run. Succession 0.1.0 wrote none
+ * of these fields.
+ */
 const processFields = {
   /** The commit that the program was built from. */
   commit: z.string().optional(),
   /** The options from this record on. A simulation has none. */
   options: runOptionsSchema.optional(),
-  /** `--force`. It holds for this process only. */
+  /** `--force`. It applies to this process only. */
   force: z.literal(true).optional(),
 };
 
-/** What was proved before a step: from the observed state to the end of the stage. */
+/** The proof that the run made before a step. It covers all steps from the observed state to the stage's end. */
 export const stepProofSchema = z.object({
-  /** Further faults that the rest tolerates. */
+  /** How many further faults these steps tolerate. */
   faults: count,
-  /** States explored. */
+  /** How many states the proof explored. */
   states: count,
 });
 export type StepProof = Readonly<z.infer<typeof stepProofSchema>>;
 
-/** A step as the engine chose it. `id` counts the steps that were taken: `<stage>.<n>`. */
+/**
+ * A step as the engine chose it. The `id` `2.3` means the third step that was taken in stage 2. If the leader
+ * has changed, that can be another action than step 2.3 of the plan.
+ */
 export const takenStepSchema = z.object({
   id: z.string(),
   kind: z.enum(stepKinds),
@@ -87,7 +100,11 @@ const stepActionSchema = takenStepSchema.pick({ kind: true, host: true });
 export type StepAction = Readonly<z.infer<typeof stepActionSchema>>;
 const stepActions = z.array(stepActionSchema.readonly()).readonly();
 
-/** The server list that a process was started with. `process`: see `HostObservation`. `observers`: absent if there were none. */
+/**
+ * The server list that a ZooKeeper process read at its start. Once the run rewrites `zoo.cfg`, the file no longer
+ * shows which list the running process has, so the journal must remember it. `process` identifies the process
+ * as in `HostObservation`. `observers` is omitted if the list had none.
+ */
 const loadedListSchema = z.object({
   address,
   process: z.string(),
@@ -96,7 +113,10 @@ const loadedListSchema = z.object({
 });
 export type LoadedList = Readonly<z.infer<typeof loadedListSchema>>;
 
-/** What a gate saw when it passed. `epoch`: the common one of all serving members; null when none had to serve. */
+/**
+ * What a gate observed when it passed. `epoch` is the epoch of all serving members, or null if no member had to
+ * serve, as in a planned outage.
+ */
 export const gateEvidenceSchema = z.object({
   leader: address.nullable(),
   epoch: z.int().nullable(),
@@ -104,15 +124,15 @@ export const gateEvidenceSchema = z.object({
 });
 export type GateEvidence = Readonly<z.infer<typeof gateEvidenceSchema>>;
 
-/** Lists of the processes that were observed for the first time. */
+/** The server lists of the processes that the run has observed for the first time. */
 const loaded = z.array(loadedListSchema).readonly().optional();
 
 const header = {
   seq: count,
   at: z.iso.datetime(),
-  /** The first 16 hex digits of the SHA-256 of the line before. */
+  /** The first 16 hex digits of the SHA-256 of the line before. With it, a reader notices an edited line. */
   previous: z.string(),
-  /** By how much the clock of this machine was set since the record before; absent: it was not. */
+  /** Present if the clock of this machine was set since the record before. Durations subtract this jump. */
   clockSetMs: z.int().optional(),
 };
 
@@ -120,7 +140,7 @@ function event<Kind extends string, Payload extends z.ZodRawShape>(kind: Kind, p
   return z.object({ ...header, kind: z.literal(kind), ...payload });
 }
 
-/** An event as the journal has it. */
+/** One line of the journal: an event with its number, its time and the digest of the line before. */
 export const journalRecordSchema = z.discriminatedUnion('kind', [
   event('run-started', {
     schema: z.literal('succession.journal/1'),
@@ -128,14 +148,14 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
     run: z.string(),
     purpose: purposeSchema,
     cluster: z.string(),
-    /** The operator's cluster file, absolute: the run writes the new members into it at the end. */
+    /** The absolute path of the operator's cluster file. At its end, the run writes the new members there. */
     clusterFile: z.string(),
     by: z.string(),
     plan: planSchema,
     settings: runSettingsSchema,
-    /** Absent: the ensemble has none. */
+    /** Omitted if the ensemble has no observers. */
     observers: z.array(knownObserverSchema).readonly().optional(),
-    /** What must be approved; absent: nothing. */
+    /** The value of `--approve`, if that option was given. */
     approvals: z.enum(approvalScopes).optional(),
     simulation: simulationFactsSchema.optional(),
     ...processFields,
@@ -146,9 +166,9 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
   event('step-acted', { id: z.string(), result, evidence: strings }),
   event('step-done', {
     id: z.string(),
-    /** From the intent until the gate passed. */
+    /** The time from `step-intent` until the gate after the step passed. */
     tookMs: ms,
-    /** How long the conditions of the gate had held when it passed. */
+    /** For how long all conditions of that gate had been met when it passed. */
     heldMs: ms,
     gate: gateEvidenceSchema,
     loaded,
@@ -176,19 +196,19 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
     evidence: strings,
     outputs: taskOutputsSchema,
     agents: agentsProgressSchema.optional(),
-    /** The operator who ignored the failure of this task; null: it succeeded. */
+    /** The operator who ignored the failure of this task with `--ignore`, or null if the task succeeded. */
     ignoredBy: z.string().nullable(),
   }),
-  /** The data of a replica differ: this host starts again from an empty disk. */
+  /** The data of the server on `host` differ from the leader's, so it will start again from an empty disk. */
   event('reseed', { stage, host: address, evidence: z.string() }),
-  /** The remaining steps of a stage are not the `planned` ones. */
+  /** The remaining steps of a stage are not the `planned` ones, for example because another member leads. */
   event('steps-reordered', { leader: address.nullable(), planned: stepActions, remaining: stepActions }),
-  /** The remaining steps are proved for fewer further faults than before: something has failed. */
+  /** Something has failed, so the remaining steps are proved for fewer further faults than before. */
   event('fewer-faults-tolerated', { before: count, after: count, remaining: stepActions }),
   event('stage-done', { stage, ensemble, epoch: z.int().nullable() }),
-  /** Before a rollback, the run is about to remove the servers that only copy the data on these hosts. */
+  /** Before a rollback, the run will remove the seeds on these hosts: servers that only copy the data. */
   event('seeds-given-up', { by: z.string(), hosts: addresses }),
-  /** The run leaves the stage `undoes`. `stage` leads back to the ensemble before it. */
+  /** The run gives up the stage `undoes`. The added `stage` leads back to the ensemble before that stage. */
   event('rollback-started', {
     by: z.string(),
     undoes: stage,

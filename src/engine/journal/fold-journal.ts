@@ -18,7 +18,7 @@ interface StageDraft extends Writable<Omit<StageProgress, 'steps'>> {
   steps: StepState[];
 }
 
-/** A copy of a state that records change in place. A copy for each record would take quadratic time. */
+/** A state that the records change in place. Copying the state for each record would take quadratic time. */
 interface Draft extends Writable<
   Omit<RunState, 'stages' | 'tasks' | 'approvals' | 'reseeds' | 'deviations'>
 > {
@@ -29,12 +29,19 @@ interface Draft extends Writable<
   deviations: RunState['deviations'][number][];
 }
 
-/** The state after one more record; `state` is null before the first. Throws on a journal that does not begin with `run-started`. */
+/**
+ * The state after one more record. For the first record, `state` is null.
+ *
+ * @throws Error if the first record is not `run-started`.
+ */
 export function applyRecord(state: RunState | null, record: JournalRecord): RunState {
-  return stateOf(advanced(state && draftOf(state), record));
+  return stateOf(advance(state && draftOf(state), record));
 }
 
-/** The state after all records, which follow the state `before`; null: there is none. Throws as {@link applyRecord}. */
+/**
+ * The state after all `records`, or null for an empty journal. If the records continue a journal, `before` is
+ * the state of its earlier part. Throws as {@link applyRecord} does.
+ */
 export function foldJournal(
   records: readonly JournalRecord[],
   before: RunState | null = null,
@@ -42,13 +49,13 @@ export function foldJournal(
   const known = before === null ? folded.get(records) : undefined;
   if (known?.records === records.length) return known;
   let draft = before && draftOf(before);
-  for (const record of records) draft = advanced(draft, record);
+  for (const record of records) draft = advance(draft, record);
   const state = draft && stateOf(draft);
   if (before === null && state !== null) folded.set(records, state);
   return state;
 }
 
-/** A command gets the same records each time that it reads an unchanged journal. */
+/** The results of earlier folds. `readJournal` returns the same array for as long as the file is unchanged. */
 const folded = new WeakMap<readonly JournalRecord[], RunState>();
 
 function draftOf(state: RunState): Draft {
@@ -66,14 +73,14 @@ function stateOf(draft: Draft): RunState {
   return { ...draft, tasks: [...draft.tasks.values()], approvals: [...draft.approvals.values()] };
 }
 
-function advanced(draft: Draft | null, record: JournalRecord): Draft {
+function advance(draft: Draft | null, record: JournalRecord): Draft {
   const at = Date.parse(record.at);
   if (record.kind === 'run-started') return beginRun(record, at);
   if (draft === null) throw new Error(`a journal begins with run-started, this one with ${record.kind}`);
   const passedMs = Math.max(0, at - draft.lastAt - (record.clockSetMs ?? 0));
   const stage = draft.stages.at(-1);
   if (stage?.endedAt === null) stage.tookMs += passedMs;
-  change(draft, record, at);
+  applyEvent(draft, record, at);
   draft.lastAt = at;
   draft.tookMs += passedMs;
   draft.records += 1;
@@ -115,7 +122,7 @@ function beginRun(record: RecordOf<'run-started'>, at: number): Draft {
 
 type LaterRecord = Exclude<JournalRecord, { readonly kind: 'run-started' }>;
 
-function change(draft: Draft, record: LaterRecord, at: number): void {
+function applyEvent(draft: Draft, record: LaterRecord, at: number): void {
   const stage = draft.stages.at(-1);
   const steps = stage?.steps ?? [];
   switch (record.kind) {
@@ -126,11 +133,11 @@ function change(draft: Draft, record: LaterRecord, at: number): void {
       return interrupt(steps, draft.lastAt);
     case 'stage-started':
       draft.stages.push(beginStage(record, at));
-      return load(draft, record.loaded);
+      return recordLoadedLists(draft, record.loaded);
     case 'step-intent':
       interrupt(steps, at);
       steps.push(beginStep(record, draft.resumes, at));
-      return load(draft, record.loaded);
+      return recordLoadedLists(draft, record.loaded);
     case 'step-acted': {
       const { id, result, evidence } = record;
       return editStep(steps, id, ({ startedAt }) => ({ result, actedMs: at - startedAt, evidence }));
@@ -138,7 +145,7 @@ function change(draft: Draft, record: LaterRecord, at: number): void {
     case 'step-done': {
       const { id, tookMs, heldMs, gate } = record;
       editStep(steps, id, () => ({ interruptedAt: null, done: { at, tookMs, heldMs, gate } }));
-      return load(draft, record.loaded);
+      return recordLoadedLists(draft, record.loaded);
     }
     case 'approval-requested': {
       const { id, subject, question, about, until } = record;
@@ -148,35 +155,12 @@ function change(draft: Draft, record: LaterRecord, at: number): void {
       const { id, by, via, from } = record;
       return edit(draft.approvals, id, { given: { by, via, from, at } });
     }
-    case 'task-intent': {
-      const { id, task: kind, place, part = null, sentence } = record;
-      const {
-        agents = null,
-        agentResults = [],
-        addedAgents = [],
-        hasFailed = false,
-      } = draft.tasks.get(id) ?? {};
-      const open = { addedAgents, hasFailed, startedAt: at, result: null, done: null };
-      return putLast(draft.tasks, { id, kind, place, part, sentence, agents, agentResults, ...open });
-    }
-    case 'agents-listed': {
-      const before = draft.tasks.get(record.id)?.addedAgents ?? [];
-      return edit(draft.tasks, record.id, { addedAgents: [...before, ...(record.added ?? [])] });
-    }
-    case 'agent-ended': {
-      const { id, agent, result, seen, remedy, isReached, tasks, lostTasks } = record;
-      draft.tasks.get(id)?.agentResults.push({ agent, result, seen, remedy, isReached, tasks, lostTasks });
-      return edit(draft.tasks, id, { hasFailed: false });
-    }
-    case 'task-acted': {
-      const { id, result, agents = null } = record;
-      return edit(draft.tasks, id, { result, agents, hasFailed: result === 'failed' });
-    }
-    case 'task-done': {
-      const { tookMs, evidence, outputs, agents, ignoredBy } = record;
-      const done = { at, tookMs, evidence, outputs, ignoredBy };
-      return edit(draft.tasks, record.id, { done, ...(agents === undefined ? {} : { agents }) });
-    }
+    case 'task-intent':
+    case 'agents-listed':
+    case 'agent-ended':
+    case 'task-acted':
+    case 'task-done':
+      return applyTaskEvent(draft.tasks, record, at);
     case 'reseed':
       draft.reseeds.push({ stage: record.stage, host: record.host });
       draft.deviations.push(record);
@@ -209,6 +193,39 @@ function change(draft: Draft, record: LaterRecord, at: number): void {
   }
 }
 
+type TaskRecord = RecordOf<'task-intent' | 'agents-listed' | 'agent-ended' | 'task-acted' | 'task-done'>;
+
+function applyTaskEvent(tasks: Draft['tasks'], record: TaskRecord, at: number): void {
+  const { id } = record;
+  switch (record.kind) {
+    case 'task-intent': {
+      const { task: kind, place, part = null, sentence } = record;
+      // After a `resume` the task begins again. It keeps what earlier processes recorded about agents.
+      const { agents = null, agentResults = [], addedAgents = [], hasFailed = false } = tasks.get(id) ?? {};
+      const open = { addedAgents, hasFailed, startedAt: at, result: null, done: null };
+      return putLast(tasks, { id, kind, place, part, sentence, agents, agentResults, ...open });
+    }
+    case 'agents-listed':
+      return edit(tasks, id, { addedAgents: (tasks.get(id)?.addedAgents ?? []).concat(record.added ?? []) });
+    case 'agent-ended': {
+      const { agent, result, seen, remedy, isReached, lostTasks } = record;
+      tasks
+        .get(id)
+        ?.agentResults.push({ agent, result, seen, remedy, isReached, tasks: record.tasks, lostTasks });
+      return edit(tasks, id, { hasFailed: false });
+    }
+    case 'task-acted': {
+      const { result, agents = null } = record;
+      return edit(tasks, id, { result, agents, hasFailed: result === 'failed' });
+    }
+    case 'task-done': {
+      const { tookMs, evidence, outputs, agents, ignoredBy } = record;
+      const done = { at, tookMs, evidence, outputs, ignoredBy };
+      return edit(tasks, id, { done, ...(agents === undefined ? {} : { agents }) });
+    }
+  }
+}
+
 function setStatus(draft: Draft, status: RunState['status'], failure = draft.failure): void {
   draft.status = status;
   draft.failure = failure;
@@ -231,15 +248,16 @@ function beginRollback(
   };
   draft.undoes = undoes;
   setStatus(draft, 'running', null);
-  // A later stage has only copied data. The rollback takes its number.
+  // The stage after `undoes` can have begun, but then it has only seeded new members. It is dropped, because
+  // the stage of the rollback gets its number.
   draft.stages = draft.stages.filter((stage) => stage.number <= undoes);
   for (const stage of draft.stages) stage.endedAt ??= at;
 }
 
-/** A new process of a server takes the place of the one before it. */
-function load(draft: Draft, seen: readonly LoadedList[] = []): void {
-  const others = draft.loaded.filter((one) => !seen.some(({ address }) => address === one.address));
-  draft.loaded = [...others, ...seen];
+/** Keeps one list for each host: that of the newest process there. */
+function recordLoadedLists(draft: Draft, lists: readonly LoadedList[] = []): void {
+  const others = draft.loaded.filter((known) => !lists.some(({ address }) => address === known.address));
+  draft.loaded = [...others, ...lists];
 }
 
 function beginStage(record: RecordOf<'stage-started'>, startedAt: number): StageDraft {
@@ -249,12 +267,12 @@ function beginStage(record: RecordOf<'stage-started'>, startedAt: number): Stage
   return { number: stage, startedAt, epochBefore: epoch, gate, ...open };
 }
 
-function beginStep({ step, proof }: RecordOf<'step-intent'>, session: number, startedAt: number): StepState {
+function beginStep({ step, proof }: RecordOf<'step-intent'>, resumes: number, startedAt: number): StepState {
   const open = { result: null, actedMs: null, evidence: [], interruptedAt: null, done: null };
-  return { step, session, startedAt, proof: proof ?? null, ...open };
+  return { step, session: resumes, startedAt, proof: proof ?? null, ...open };
 }
 
-/** Only the last step can be under way: each step interrupts the one before it. */
+/** Marks the step that is under way as interrupted. Only the last step can be: each step interrupts it. */
 function interrupt(steps: StepState[], at: number): void {
   const last = steps.at(-1);
   if (last !== undefined && isUnderWay(last)) steps[steps.length - 1] = { ...last, interruptedAt: at };
@@ -266,6 +284,7 @@ function editStep(steps: StepState[], id: string, part: (step: StepState) => Par
   if (step !== undefined) steps[index] = { ...step, ...part(step) };
 }
 
+/** Adds or replaces the value, and makes it the last one in the order of the map. */
 function putLast<Value extends { readonly id: string }>(all: Map<string, Value>, value: Value): void {
   all.delete(value.id);
   all.set(value.id, value);

@@ -1,4 +1,7 @@
-// The journal: append-only JSON lines. Each line is on disk before the run acts on it.
+// Writes the journal of a run: JSON lines that are only appended.
+//
+// The run records its intent, waits until the disk has that line, and only then changes a host. So after a
+// crash at any moment, the journal names every change that can have happened.
 
 import { type FileHandle, mkdir, open } from 'node:fs/promises';
 import { dirname } from 'node:path';
@@ -9,7 +12,7 @@ import { firstDigest, lineDigest, readJournalLines } from './read-journal.js';
 /** The journal can't be written, so the run must not change anything. */
 export class JournalUnwritableError extends Error {
   override readonly name = 'JournalUnwritableError';
-  /** What to do before the run can continue. */
+  /** What the operator must do before the run can continue. */
   readonly remedy: string;
 
   constructor(message: string, { remedy = 'Make room on that disk', ...options }: UnwritableOptions = {}) {
@@ -22,19 +25,22 @@ interface UnwritableOptions extends ErrorOptions {
   readonly remedy?: string;
 }
 
-/** Writes a journal. The caller holds the process lock of the run. A line takes 0.27 ms with fdatasync, so none are batched. */
+/**
+ * An open journal. The caller must hold the process lock of the run's folder. Each line is written and synced
+ * alone: that takes 0.27 ms with fdatasync, so batches would gain nothing.
+ */
 export class Journal {
   readonly #handle: FileHandle;
   readonly #now: () => number;
   readonly #elapsedMs: () => number;
-  /** By how much `now` was ahead of `elapsedMs` at the last record. */
+  /** `now - elapsedMs` at the last record. The difference changes only when the wall clock is set. */
   #aheadMs: number;
   readonly #onRecord: (record: JournalRecord) => void;
   #seq: number;
   #previous: string;
-  /** Bytes of the file up to the last record. */
+  /** The size of the file, in bytes, up to the end of the last complete record. */
   #length: number;
-  /** Most bytes that a failed append has left after that. */
+  /** After an append has failed: the most bytes that it can have left behind the last complete record. */
   #remains = 0;
   #queue: Promise<unknown> = Promise.resolve();
 
@@ -63,7 +69,10 @@ export class Journal {
     });
   }
 
-  /** Continues a readable journal, after it has cut off a torn last line. Throws `JournalUnwritableError`. */
+  /**
+   * Opens an existing journal. If a crash has left half a line at its end, that part is removed.
+   * Throws `JournalUnwritableError`, also when the journal is damaged.
+   */
   static async continue(file: string, options: JournalOptions): Promise<Journal> {
     return writing(async () => {
       const handle = await open(file, 'r+');
@@ -85,7 +94,7 @@ export class Journal {
     return turn;
   }
 
-  /** By how much the wall clock was set since the last record. Less than 1 s is rounding and scheduling. */
+  /** By how much the wall clock was set since the last record. Rounding and scheduling explain up to 1 s. */
   #clockChange(): Pick<JournalRecord, 'clockSetMs'> {
     const aheadMs = this.#now() - this.#elapsedMs();
     const clockSetMs = Math.round(aheadMs - this.#aheadMs);
@@ -102,7 +111,7 @@ export class Journal {
       ...this.#clockChange(),
       ...event,
     };
-    // A person can print the file on a terminal.
+    // Text from hosts can contain control characters, and a person can print this file on a terminal.
     const line = visible(JSON.stringify(record));
     const bytes = Buffer.byteLength(line) + 1;
     await writing(async () => {
@@ -119,7 +128,10 @@ export class Journal {
     return record;
   }
 
-  /** A record must not follow the remains of a failed one, nor a record of another process. */
+  /**
+   * Removes the part of a line that a failed append has left, for example on a full disk. Any other change of
+   * the size comes from another process, and a further record would break the chain of digests.
+   */
   async #cutRemains(): Promise<void> {
     const { size } = await this.#handle.stat();
     if (size === this.#length) return;
@@ -137,21 +149,22 @@ export class Journal {
 }
 
 export interface JournalOptions {
-  /** ms since the epoch. */
+  /** The time in ms since 1970. */
   readonly now: () => number;
-  /** ms on a clock that is never set; absent: `now`. */
+  /** A time in ms from a clock that is never set. Without it, the journal can't notice that `now` was set. */
   readonly elapsedMs?: () => number;
   /** Called after each record is on disk. */
   readonly onRecord: (record: JournalRecord) => void;
 }
 
+/** A new file survives a power failure only if its folder is synced too. */
 async function syncFolder(folder: string): Promise<void> {
   const handle = await open(folder, 'r');
   await handle.sync();
   await handle.close();
 }
 
-/** Turns errors of the file system into `JournalUnwritableError`. */
+/** Does `work`, which writes into the folder of a run. Turns its errors into `JournalUnwritableError`. */
 export async function writing<Result>(work: () => Promise<Result>): Promise<Result> {
   try {
     return await work();

@@ -1,4 +1,5 @@
-// What the process of a run shows between two records of the journal. The run works without this file.
+// `live.json`: what the process of a run shows to `succession watch` between two records of the journal.
+// The run never reads it, and works without it. All points in time are in ms since 1970.
 
 import * as z from 'zod';
 import { failureCodes } from '../contract/failure.js';
@@ -8,16 +9,16 @@ import { taskProgressSchema } from '../contract/task-data.js';
 
 const ms = z.number();
 
-/** A condition of the present gate. */
+/** One condition of the gate that the run waits for. */
 const liveConditionSchema = z.object({
-  /** See `Condition` in gate/expectation.ts. */
+  /** See `Condition` in contract/expectation.ts. */
   code: z.string(),
   label: z.string(),
   state: z.enum(['pass', 'wait', 'alarm']),
   seen: z.string(),
-  /** Since when it has this state, in ms since the epoch. */
+  /** When the condition got this state. */
   since: ms,
-  /** With which failure an alarm stops the run; null: none. */
+  /** The failure with which an alarm of this condition stops the run, or null if there is none. */
   failureCode: z.enum(failureCodes).nullable(),
 });
 
@@ -26,29 +27,28 @@ export type LiveCondition = Readonly<z.infer<typeof liveConditionSchema>>;
 /** The gate that the run waits for. */
 const liveGateSchema = z.object({
   conditions: z.array(liveConditionSchema).readonly(),
-  /** Since the gate began to wait. After `limitMs` the gate fails. */
+  /** For how long the gate has waited. When this reaches `limitMs`, the gate fails. */
   waitedMs: ms,
   limitMs: ms,
-  /** For how long all conditions have held. After `holdMs` the gate passes. */
+  /** For how long all conditions have been met. When this reaches `holdMs`, the gate passes. */
   heldMs: ms,
   holdMs: ms,
 });
 
 export type LiveGate = Readonly<z.infer<typeof liveGateSchema>>;
 
-/** The document `succession.live/1`: `live.json` in the folder of a run while its process lives. */
+/** The document `succession.live/1`. It is in the folder of a run for as long as a process works on the run. */
 export const liveReadingSchema = z.object({
   schema: z.literal('succession.live/1'),
-  /** In ms since the epoch. */
   at: ms,
   pid: z.int().min(1),
-  /** Null: the run waits for no gate. */
+  /** Null while the run waits for no gate. */
   gate: liveGateSchema.nullable(),
   services: z.array(serverReportSchema).readonly(),
-  /** When the servers were asked, in ms since the epoch; null: not yet. */
+  /** When `services` were observed, or null before the first observation. */
   servicesAt: ms.nullable(),
   writeProbe: writeProbeReadingSchema,
-  /** Progress of the present task; null: none runs. */
+  /** The progress of the task that runs, or null between tasks. */
   task: taskProgressSchema.nullable(),
   /** Whether the operator requested a pause. */
   pausing: z.boolean(),

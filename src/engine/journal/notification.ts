@@ -1,4 +1,4 @@
-// Notifications for people who do not watch the run: its start, what waits for them, and its end.
+// Notifications for people who do not watch the run. They learn when it starts, needs an approval, and ends.
 
 import * as z from 'zod';
 import { failureSummarySchema } from '../contract/failure.js';
@@ -9,10 +9,13 @@ import { approvalRequestSchema } from '../contract/approvals.js';
 
 const count = z.int().min(0);
 
-/** `succession.notification/1`. It omits what was seen on hosts: that can be long, and `succession show` prints it. */
+/**
+ * The document `succession.notification/1`. It omits the evidence of a failure, which can be long.
+ * `succession show` prints it.
+ */
 export const notificationSchema = z.object({
   schema: z.literal('succession.notification/1'),
-  /** The same for every delivery attempt. */
+  /** The same in every attempt to deliver it, so that a receiver can drop duplicates. */
   id: z.string(),
   /** `started` also covers a run that is resumed or rolled back. */
   event: z.enum(['started', 'approval-requested', 'paused', 'stopped', 'finished']),
@@ -43,12 +46,12 @@ const notified: Partial<Record<JournalRecord['kind'], Notification['event']>> = 
   'run-finished': 'finished',
 };
 
-/** The notification about a record; null: there is none. `state` is the fold including the record. */
+/** The notification about `record`, or null if nobody needs one. `state` already includes the record. */
 export function notificationOf(record: JournalRecord, state: RunState, by: string): Notification | null {
   const { run, purpose, cluster } = state;
   const event = notified[record.kind];
   const request = record.kind === 'approval-requested' ? record : null;
-  // A quiet time ends by itself.
+  // A request with an end time is a quiet time. It ends by itself, so it needs nobody's attention.
   if (event === undefined || request?.until !== undefined) return null;
   const message = record.kind === 'run-started' ? `started by ${by}` : eventMessage(record, state);
   return {

@@ -1,12 +1,17 @@
-// Reads a journal, and checks its chain of digests.
+// Reads a journal, and checks that nobody has edited it.
+//
+// Each line has its number and the digest of the line before. So if line 7 is changed or removed, line 8 shows
+// it. A long run writes a long journal, and `resume` and `watch` read it again and again, so the reader keeps
+// its last result and parses only what is new.
 
 import crypto, { createHash, type Hash } from 'node:crypto';
+import type { Stats } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 import * as z from 'zod';
 import { currentRecord } from '../../compat/stored/journal.js';
 import { type JournalRecord, journalRecordSchema } from './events.js';
 
-/** A journal that can't be used, with the faulty line. */
+/** Why a journal can't be used. `line` is the first faulty line, from 1. */
 export interface JournalFault {
   readonly line: number;
   readonly message: string;
@@ -21,20 +26,20 @@ export type JournalReading =
 /** The field `previous` of the first record. */
 export const firstDigest: string = '0'.repeat(16);
 
-/** The field `previous` of the record after this line. */
+/** The digest of a line. The next record has it in its field `previous`. */
 export function lineDigest(line: string | Buffer): string {
-  // `hash` exists from Node 20.12, and needs half the time.
+  // `crypto.hash` takes half the time of `createHash`, but exists only from Node 20.12 on.
   const { hash }: Partial<typeof crypto> = crypto;
   return (hash?.('sha256', line) ?? createHash('sha256').update(line).digest('hex')).slice(0, 16);
 }
 
-/** Fields of every line of every version. `version` is in the first record of each process. */
+/** The fields that every release writes. Only the first record of each process has `version`. */
 const headerSchema = z.object({ seq: z.int(), previous: z.string(), version: z.string().optional() });
 type Header = z.infer<typeof headerSchema>;
 
 type ParsedLine =
   | { readonly kind: 'record'; readonly record: JournalRecord }
-  /** An intact line that this version does not know. */
+  /** The line has a valid header, but this release does not know the rest. A later one can have written it. */
   | { readonly kind: 'foreign'; readonly header: Header; readonly message: string }
   | { readonly kind: 'broken'; readonly message: string };
 
@@ -58,7 +63,10 @@ function parseLine(line: string): ParsedLine {
 const stepRecords = ['step-intent', 'step-acted', 'step-done'] as const;
 let stepSchemas: ReadonlyMap<unknown, z.ZodType> | undefined;
 
-/** Most lines of a long journal. Their schemas change no value, so a compiled check is enough: it makes no copy and is faster. */
+/**
+ * The fast path for records of steps, which are most lines of a long journal. Their schemas have no defaults
+ * and change no value, so a compiled check can replace the parse, which would copy the record.
+ */
 function isStepRecord(value: unknown): value is JournalRecord {
   if (typeof value !== 'object' || value === null || !('kind' in value)) return false;
   stepSchemas ??= new Map(
@@ -75,8 +83,9 @@ function fault(line: number, message: string): JournalFault {
 }
 
 /**
- * Parses a line without the reports of the servers, if it is a `step-done`. The digest in the next line still covers them. The keys
- * can't be inside a JSON string, where their quotes would be escaped.
+ * Parses a line that is far from the end of the journal. In a `step-done` it skips the reports of the servers
+ * (see `recentBytes`). The digest in the next line still covers them. Searching the bytes for the keys is safe:
+ * inside a JSON string, their quotes would be escaped.
  */
 function parseOldLine(line: Buffer): ParsedLine {
   const start = line.indexOf(serversKey);
@@ -89,12 +98,15 @@ function parseOldLine(line: Buffer): ParsedLine {
 
 const [serversKey, loadedKey] = [Buffer.from('"servers":['), Buffer.from('},"loaded":[')];
 
-/** The lines up to some point of a journal. */
+/** The records from the start of a journal up to some line, and the first fault among them. */
 class Chain {
   readonly records: JournalRecord[];
   previous: string;
   fault: JournalFault | null = null;
-  /** An unknown line in its place in the chain. It is of another version, unless the next line lacks its digest. */
+  /**
+   * Set after a line that has the right number and digest, but a content that this release does not know. The
+   * next line tells why: if it has this line's digest, another release wrote the line. Otherwise it was edited.
+   */
   #unknown: { readonly digest: string; readonly ifChanged: JournalFault } | null = null;
 
   constructor(records: readonly JournalRecord[] = [], previous = firstDigest) {
@@ -102,7 +114,7 @@ class Chain {
     this.previous = previous;
   }
 
-  /** Whether a further line can change the reading. */
+  /** Whether a further line can change the result. After a fault, only the check of `#unknown` can. */
   get isOpen(): boolean {
     return this.fault === null || this.#unknown !== null;
   }
@@ -150,16 +162,16 @@ class Chain {
   }
 }
 
-/** Checks every line of a journal's text. Only a last line without its newline can be unreadable. */
+/** Reads a journal from its text, and checks every line. A last line without its line break is ignored. */
 export function readJournalText(text: string): JournalReading {
   const chain = new Chain();
-  // A crash can cut off the last line. The run never acted on it.
+  // A crash can cut off the last line. The run never acted on it, because it waits until a line is on disk.
   // oxlint-disable-next-line no-restricted-properties -- JSON lines
   for (const line of text.split('\n').slice(0, -1)) if (chain.isOpen) chain.add(line);
   return chain.reading();
 }
 
-/** The complete lines of a journal. `bytes`: their length. */
+/** The complete lines of a journal, with the digest of the last one and their length in bytes. */
 export interface JournalLines {
   readonly reading: JournalReading;
   readonly previous: string;
@@ -167,8 +179,9 @@ export interface JournalLines {
 }
 
 /**
- * The last intact journal, with the hash of its bytes. `resume` reads a journal several times, and `watch` after each record. Lines
- * are parsed only once, as long as the file begins with the same bytes.
+ * The last intact journal that this process has read. `resume` reads a journal several times, and `watch` after
+ * each record. If the file has the same `stamp`, it is not read again. If it begins with bytes that have the
+ * same `hash`, only the lines after them are parsed.
  */
 let last: {
   readonly chain: Chain;
@@ -177,7 +190,10 @@ let last: {
   readonly stamp: string | null;
 } | null = null;
 
-/** Reads a journal. Before its last 4 MB, `gate.servers` of a `step-done` is left empty. Throws only for errors of the file system. */
+/**
+ * Reads a journal. In records `step-done` before its last 4 MB, `gate.servers` is left empty. Throws only for
+ * errors of the file system.
+ */
 export async function readJournal(file: string): Promise<JournalReading> {
   let handle: FileHandle;
   try {
@@ -195,15 +211,13 @@ export async function readJournal(file: string): Promise<JournalReading> {
 
 /** Reads an open journal in pieces, so that its text is never in memory as a whole. */
 export async function readJournalLines(handle: FileHandle): Promise<JournalLines> {
-  const { dev, ino, size, ctimeMs } = await handle.stat();
-  // File systems round times, so a file that has just changed can change again with the same time.
-  const stamp =
-    Date.now() - ctimeMs > (ctimeMs % 1000 === 0 ? 2000 : 100) ? `${dev} ${ino} ${size} ${ctimeMs}` : null;
+  const stats = await handle.stat();
+  const stamp = fileStamp(stats);
   if (stamp !== null && last?.stamp === stamp)
     return { reading: last.chain.reading(), previous: last.chain.previous, bytes: last.bytes };
   const known = await knownBeginning(handle);
   const { chain, hash } = known ?? { chain: new Chain(), hash: createHash('sha256') };
-  const recentFrom = size - recentBytes;
+  const recentFrom = stats.size - recentBytes;
   let bytes = known?.bytes ?? 0;
   let buffer = Buffer.allocUnsafe(pieceBytes);
   while (chain.isOpen) {
@@ -217,6 +231,7 @@ export async function readJournalLines(handle: FileHandle): Promise<JournalLines
     hash.update(piece.subarray(0, start));
     bytes += start;
     if (start > 0) continue;
+    // The piece has no line break. Either the file ends here, or the line is longer than the buffer.
     if (piece.length < buffer.length) break;
     if (buffer.length < longestLineBytes) buffer = Buffer.allocUnsafe(2 * buffer.length);
     else chain.add('a line that is too long');
@@ -225,11 +240,24 @@ export async function readJournalLines(handle: FileHandle): Promise<JournalLines
   return { reading: chain.reading(), previous: chain.previous, bytes };
 }
 
-/** About 1000 steps of five members. Reports of servers are two thirds of a journal, and no decision needs old ones. */
+/**
+ * A text that changes whenever the file changes, or null if the last change is too recent for that. File
+ * systems round times, some to whole seconds, so a second change can get the same time as the first.
+ */
+function fileStamp({ dev, ino, size, ctimeMs }: Stats): string | null {
+  const roundingMs = ctimeMs % 1000 === 0 ? 2000 : 100;
+  return Date.now() - ctimeMs > roundingMs ? `${dev} ${ino} ${size} ${ctimeMs}` : null;
+}
+
+/**
+ * The end of a journal that is parsed in full: about 1000 steps of five members. The reports of the servers are
+ * two thirds of a journal, and no decision needs old ones.
+ */
 const recentBytes = 4_000_000;
 const pieceBytes = 1 << 20;
 const longestLineBytes = 64 * pieceBytes;
 
+/** A copy of the `last` chain, if the file still begins with the bytes that it was read from. */
 async function knownBeginning(
   handle: FileHandle,
 ): Promise<{ readonly chain: Chain; readonly hash: Hash; readonly bytes: number } | null> {

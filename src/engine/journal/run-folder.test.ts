@@ -1,8 +1,8 @@
-import { mkdir, mkdtemp, rm, utimes, writeFile } from 'node:fs/promises';
+import { cp, link, mkdir, mkdtemp, rename, rm, utimes, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { listRuns, newRunName, runFolder, simulationName } from './run-folder.js';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { listRuns, markOriginal, newRunName, readMark, runFolder, simulationName } from './run-folder.js';
 
 let home: string;
 
@@ -40,4 +40,22 @@ test('a simulation comes before a run on real servers of the same second', async
 
 test('without a folder there are no runs', async () => {
   expect(await listRuns(join(home, 'nowhere'))).toEqual([]);
+});
+
+test('a moved folder is the original; a copy is not, even with hard links', async () => {
+  const own = await mkdtemp(join(tmpdir(), 'succession-original-'));
+  onTestFinished(() => rm(own, { recursive: true }));
+  const [original, copy, linked, moved] = ['a', 'b', 'c', 'd'].map((run) => runFolder(own, run));
+  if (!original || !copy || !linked || !moved) throw new Error('four folders');
+  await mkdir(original.path, { recursive: true });
+  expect(await readMark(original)).toBe('none');
+  await markOriginal(original);
+  await cp(original.path, copy.path, { recursive: true });
+  await mkdir(linked.path);
+  await link(original.origin, linked.origin);
+  expect(await readMark(original)).toBe('own');
+  expect(await readMark(copy)).toBe('copied');
+  expect(await readMark(linked)).toBe('copied');
+  await rename(original.path, moved.path);
+  expect(await readMark(moved)).toBe('own');
 });

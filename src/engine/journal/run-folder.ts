@@ -1,4 +1,4 @@
-// The folder of a run, with its name and its files.
+// The folder of a run on the operator's machine: its name, its files, and whether it is a copy.
 
 import { randomBytes } from 'node:crypto';
 import { readdir, stat, open, readFile } from 'node:fs/promises';
@@ -16,6 +16,7 @@ export function runFolder(home: string, run: string) {
     run,
     path,
     journal: join(path, 'journal.jsonl'),
+    /** The writes that were acknowledged to the write probe. */
     ledger: join(path, 'ledger.jsonl'),
     /** The report of a finished run, as JSON. */
     report: join(path, 'report.json'),
@@ -23,15 +24,15 @@ export function runFolder(home: string, run: string) {
     cluster: join(path, 'cluster.yaml'),
     /** The values of `--notify-command` and `--notify-url`, which can be secret. */
     notify: join(path, 'notify.json'),
-    /** Distinguishes this folder from a copy. */
+    /** The mark that tells this folder from a copy of it: see {@link markOriginal}. */
     origin: join(path, 'origin'),
-    /** The present state, for other processes. It is deleted when the process ends. */
+    /** What the run is doing, for other processes such as `watch`. It is deleted when the process ends. */
     live: join(path, 'live.json'),
-    /** Decisions of other processes about approvals, in `<id>.json`. */
+    /** A folder in which other processes, such as `approve`, put their decisions as `<id>.json`. */
     approvals: join(path, 'approvals'),
     /** The plan at the start of `apply`, and of a simulation. */
     plan: join(path, 'plan.json'),
-    /** Of a simulation only: its events, and the events that are injected faults, one a line. */
+    /** Only a simulation has these two: all its events, and its injected faults, one in each line. */
     events: join(path, 'events.log'),
     faults: join(path, 'faults.log'),
   };
@@ -40,7 +41,7 @@ export function runFolder(home: string, run: string) {
 /** The files of one run. */
 export type RunFolder = Readonly<ReturnType<typeof runFolder>>;
 
-/** A name for a new run that sorts by time: `20261123-063144-9f3a`. `now` in ms since the epoch. */
+/** A name for a new run that sorts by time: `20261123-063144-9f3a`. `now` is in ms since 1970. */
 export function newRunName(now: number): string {
   return `${timeStamp(now)}-${randomBytes(2).toString('hex')}`;
 }
@@ -53,7 +54,7 @@ function timeStamp(ms: number): string {
 
 const simulationPrefix = 'sim-';
 
-/** The name of a simulation. `digest` is that of plan, options, seed and version, so the same simulation has one name. */
+/** The name of a simulation. `digest` covers plan, options, seed and version: a repetition gets the same name. */
 export function simulationName(seed: number, digest: string): string {
   return `${simulationPrefix}${seed}-${digest.slice(0, 8)}`;
 }
@@ -72,7 +73,9 @@ export async function listRuns(home: string): Promise<readonly string[]> {
 }
 
 /**
- * The name, which starts with the time. The name of a simulation does not: there the time of its plan counts. Within one second a simulation comes first, because a run on real servers before it would have taken longer.
+ * The key that sorts runs by their start. The name of a run begins with that time. The name of a simulation
+ * does not, so the time of its plan file counts. Within one second, the `!` sorts a simulation first: a run on
+ * real servers that began before it would have taken longer than that second.
  */
 async function orderOf(home: string, name: string): Promise<string> {
   // oxlint-disable-next-line no-restricted-properties -- a name that `simulationName` wrote
@@ -87,8 +90,11 @@ async function orderOf(home: string, name: string): Promise<string> {
 }
 
 /**
- * Marks the folder as the one in which the run continues. The mark has the host name and the inodes of the folder and of the
- * mark's own file: every kind of copy has other ones. Throws `JournalUnwritableError`.
+ * Marks the folder as the one in which the run continues. While the ensemble has no quorum, the cluster's lock
+ * can't be read, and only this mark keeps two copies of the folder from resuming at once (lock/held-lock.ts).
+ *
+ * The mark contains the host name, and the inodes of the folder and of the mark's own file. Every kind of copy,
+ * also one with hard links, changes at least one of them. Throws `JournalUnwritableError`.
  */
 export async function markOriginal(folder: RunFolder): Promise<void> {
   await writing(async () => {
@@ -102,8 +108,15 @@ export async function markOriginal(folder: RunFolder): Promise<void> {
   });
 }
 
-/** `own`: a process of this run took the cluster's lock here. `copied`: this is a copy. `none`: no process had the lock. */
-export async function readMark(folder: RunFolder): Promise<'own' | 'copied' | 'none'> {
+/**
+ * - `own`: a process took the cluster's lock while it worked in this very folder.
+ * - `copied`: a process took the lock in another folder, and this one is a copy of that.
+ * - `none`: no process of this run has had the lock.
+ */
+export type FolderMark = 'own' | 'copied' | 'none';
+
+/** Reads what {@link markOriginal} has written. */
+export async function readMark(folder: RunFolder): Promise<FolderMark> {
   try {
     const written = await readFile(folder.origin, 'utf8');
     return lastingPart(written) === lastingPart(await markOf(folder)) ? 'own' : 'copied';
@@ -113,7 +126,10 @@ export async function readMark(folder: RunFolder): Promise<'own' | 'copied' | 'n
   }
 }
 
-/** macOS takes its host name from the network, so the name changes when a laptop moves or joins a VPN. There only the inodes count. */
+/**
+ * The part of a mark that is compared. macOS takes its host name from the network, so the name changes when a
+ * laptop moves or joins a VPN. There only the inodes count.
+ */
 function lastingPart(mark: string): string {
   return process.platform === 'darwin' ? mark.slice(mark.indexOf(' ')) : mark;
 }
@@ -123,7 +139,7 @@ async function markOf({ path, origin }: RunFolder): Promise<string> {
   return `${hostname()} ${folder.ino} ${file.ino}\n`;
 }
 
-/** The state of a run. Null when its journal is missing, empty or damaged. */
+/** The state of a run, or null if its journal is missing, empty or damaged. */
 export async function readableRun(folder: RunFolder): Promise<RunState | null> {
   const reading = await readJournal(folder.journal);
   return reading.kind === 'read' ? foldJournal(reading.records) : null;

@@ -1,4 +1,7 @@
-// The state of a run. journal/fold-journal.ts computes it from the journal.
+// The state of a run, and questions about it. fold-journal.ts computes the state from the journal.
+//
+// The library exports these types, so their fields keep their names. Points in time are in ms since 1970. The
+// word "epoch" always means ZooKeeper's epoch, which grows with each election.
 
 import type { Address, Ensemble } from '../../model/ensemble.js';
 import { observersAtEnd } from '../../planner/observer-changes.js';
@@ -15,66 +18,61 @@ import type {
 } from './events.js';
 import type { ApprovalRequest, ApprovalScope } from '../contract/approvals.js';
 import type { KnownObserver } from '../contract/observer.js';
-import type { AgentResult, AgentsProgress, TaskPart, TaskPlace } from '../contract/task-data.js';
-import type { TaskKind } from '../contract/task-kinds.js';
+import type { RecordedTask } from '../contract/task.js';
+import type { TaskPart, TaskPlace } from '../contract/task-data.js';
 
-/** The fields of an event. */
+/** The record of one kind of event. */
 export type RecordOf<Kind extends JournalRecord['kind']> = Extract<JournalRecord, { readonly kind: Kind }>;
 
-/** `running` also covers a run whose process died: only its lock shows the difference. */
+/** A run whose process has died is still `running` here. Only its locks show that no process works on it. */
 export type RunStatus = 'running' | 'paused' | 'stopped' | 'finished' | 'abandoned';
 
-/** A step that has begun. Times in ms since the epoch. */
+/** A step that has begun. */
 export interface StepState {
   readonly step: TakenStep;
-  /** How often the run had been resumed by then. It identifies the session, even if the clock was set. */
+  /**
+   * The value of `RunState.resumes` when the step began. If both are equal, the present process took the step.
+   * Times can't tell that, because the clock can have been set.
+   */
   readonly session: number;
   readonly startedAt: number;
-  /** Of the rest of the stage, before the step; null: not known. */
+  /** The proof of this step and the rest of its stage, or null if the journal has none. */
   readonly proof: StepProof | null;
+  /** How the action ended, or null if it has not ended or the process died during it. */
   readonly result: RecordOf<'step-acted'>['result'] | null;
-  /** Duration of the action without its gate; null: not known. */
+  /** The duration of the action, without the gate after it. It is null whenever `result` is. */
   readonly actedMs: number | null;
-  /** Output of the action. */
+  /** What the action reported. */
   readonly evidence: readonly string[];
   /**
-   * When the run left the step without an observed end: at the last record of a process that ended, or when another step
-   * began. Null otherwise. A resumed run can still find that it is done.
+   * Set if the run left the step before its gate passed. It is the time of the last record of the process that
+   * ended, or the start of the next step. A resumed run can still find the step done, and then clears this.
    */
   readonly interruptedAt: number | null;
+  /** Set when the gate after the step has passed. */
   readonly done: ({ readonly at: number } & Pick<RecordOf<'step-done'>, 'tookMs' | 'heldMs' | 'gate'>) | null;
 }
 
-/** A stage that has begun. Times in ms since the epoch. */
+/** A stage that has begun. */
 export interface StageProgress {
   readonly number: number;
   readonly startedAt: number;
   readonly epochBefore: number | null;
-  /** What the gate before the first step saw. */
+  /** What the gate before the first step observed. */
   readonly gate: GateEvidence;
   readonly endedAt: number | null;
-  /** From its start to its end, or to the last record. Not `endedAt - startedAt`: the clock could have been set. */
+  /** The time up to its end, or up to the last record. Unlike `endedAt - startedAt`, it omits clock jumps. */
   readonly tookMs: number;
   readonly epochAfter: number | null;
   readonly steps: readonly StepState[];
 }
 
-/** A task that has begun. Times in ms since the epoch. */
-export interface TaskState {
-  readonly id: string;
-  readonly kind: TaskKind;
+/** A task that has begun. */
+export interface TaskState extends RecordedTask {
   readonly place: TaskPlace;
-  /** Null: the task is not a part of a larger one. */
+  /** Set if the task is one part of a larger piece of work. */
   readonly part: TaskPart | null;
   readonly sentence: string;
-  /** Progress of a round over the agents when it ended last; null: it has not ended yet. */
-  readonly agents: AgentsProgress | null;
-  /** One for each `agent-ended` of all sessions. */
-  readonly agentResults: readonly AgentResult[];
-  /** The agents that the run first saw in an inventory of this task. */
-  readonly addedAgents?: readonly Address[];
-  /** Whether it has failed after the last of `agentResults`. */
-  readonly hasFailed?: boolean;
   readonly startedAt: number;
   readonly result: RecordOf<'task-acted'>['result'] | null;
   readonly done:
@@ -82,54 +80,56 @@ export interface TaskState {
     | null;
 }
 
-/** An approval that the run waits for, or waited for. Times in ms since the epoch. */
+/** An approval that the run waits for, or waited for. */
 export interface ApprovalState extends ApprovalRequest {
   readonly requestedAt: number;
   readonly given: ({ readonly at: number } & Pick<RecordOf<'approval-given'>, 'by' | 'via' | 'from'>) | null;
 }
 
-/** Everything that the journal contains about a run. */
+/** Everything that the journal says about a run. */
 export interface RunState extends Pick<
   RecordOf<'run-started'>,
   'run' | 'purpose' | 'cluster' | 'clusterFile' | 'by' | 'plan' | 'settings'
 > {
-  /** The observers at the start. */
+  /** The ZooKeeper observers at the start of the run. */
   readonly observers: readonly KnownObserver[];
-  /** The options that hold now. Null: the journal has none, as in a simulation and in a run of Succession 0.1.0. */
+  /** The options of the latest process. A simulation and a run of Succession 0.1.0 have none. */
   readonly options: RunOptions | null;
-  /** Null: the servers are real. */
+  /** Set if the servers are simulated. */
   readonly simulation: SimulationFacts | null;
-  /** The stage that a rollback undoes; null: no rollback. */
+  /** Set by a rollback: the number of the stage that it undoes. See {@link isRollback}. */
   readonly undoes: number | null;
   readonly status: RunStatus;
   readonly startedAt: number;
   readonly lastAt: number;
-  /** From the first record to the last one. Not `lastAt - startedAt`: the clock could have been set. */
+  /** The time from the first record to the last. Unlike `lastAt - startedAt`, it omits clock jumps. */
   readonly tookMs: number;
+  /** How often the run has been resumed. */
   readonly resumes: number;
   readonly stages: readonly StageProgress[];
   readonly tasks: readonly TaskState[];
-  /** What must be approved; null: nothing. */
+  /** The value of `--approve`, or null if the run needs no approvals. */
   readonly approvalScope: ApprovalScope | null;
   readonly approvals: readonly ApprovalState[];
-  /** Hosts that start again from an empty disk because their data differed. */
+  /** The hosts that start again from an empty disk, because their data differed from the leader's. */
   readonly reseeds: readonly { readonly stage: number; readonly host: Address }[];
-  /** The server list that each process was started with. */
+  /** For each host, the server list that its newest observed ZooKeeper process read at its start. */
   readonly loaded: readonly LoadedList[];
+  /** Where the run has differed from its plan. */
   readonly deviations: readonly RecordOf<'reseed' | 'steps-reordered' | 'fewer-faults-tolerated'>[];
   readonly failure: Failure | null;
   readonly verifiedWrites: Pick<RecordOf<'writes-verified'>, 'acknowledged' | 'members'> | null;
-  /** Number of records. */
+  /** The number of records in the journal. */
   readonly records: number;
 }
 
-/** The step that has begun and whose gate has not passed; null: there is none. */
+/** The last step, if its gate has not passed. It can be interrupted: compare {@link stepUnderWay}. */
 export function stepInFlight(state: RunState): StepState | null {
   const last = state.stages.at(-1)?.steps.at(-1);
   return last && last.done === null ? last : null;
 }
 
-/** The present step of the run; null after an interruption. */
+/** The last step, if its gate has not passed and the run has not left it. */
 export function stepUnderWay(state: RunState): StepState | null {
   const step = stepInFlight(state);
   return step !== null && isUnderWay(step) ? step : null;
@@ -140,18 +140,18 @@ export function isUnderWay({ interruptedAt, done }: StepState): boolean {
   return interruptedAt === null && done === null;
 }
 
-/** Until the end or the interruption of the step, in ms; null: neither has happened. */
+/** The time until the step was done or interrupted, or null while it is under way. */
 export function stepTookMs({ startedAt, interruptedAt, done }: StepState): number | null {
   return done?.tookMs ?? (interruptedAt === null ? null : interruptedAt - startedAt);
 }
 
-/** The last ensemble that a stage reached completely. */
+/** The ensemble of the last complete stage that was not undone, or else the one at the start of the run. */
 export function lastSafeEnsemble(state: RunState): Ensemble {
   const done = state.stages.findLast((stage) => stage.endedAt !== null && stage.number !== state.undoes);
   return state.plan.stages.find((stage) => stage.number === done?.number)?.ensemble ?? state.plan.from;
 }
 
-/** The observers when a stage begins. */
+/** The ZooKeeper observers at the start of a stage. */
 export function observersBefore(
   { plan, observers }: RunState,
   { number }: Pick<Stage, 'number'>,
@@ -160,12 +160,12 @@ export function observersBefore(
   return observersAtEnd({ from: observers, to: [] }, earlier);
 }
 
-/** Hosts whose last step has no observed end. */
+/** The hosts whose last step has not passed its gate. The step can have happened fully, in part, or not at all. */
 export function hostsOfOpenSteps(state: RunState): readonly Address[] {
   return lastSteps(state).flatMap(({ step, done }) => (done === null ? step.host : []));
 }
 
-/** Hosts whose last step is a stop. A schedule can start such a member again after other steps. */
+/** The hosts that the run has stopped and not touched since. A later step can start such a member again. */
 export function stoppedHosts(state: RunState): readonly Address[] {
   return lastSteps(state).flatMap(({ step }) => (step.kind === 'stop' ? step.host : []));
 }
@@ -194,7 +194,7 @@ export function nextStepId(state: RunState, stage: Stage): string {
   return `${stage.number}.${taken + 1}`;
 }
 
-/** The hosts that start again from an empty disk in `stage`, because their data differed from the others'. */
+/** The hosts that start again from an empty disk in `stage`, because their data differed. */
 export function reseedsOf(state: RunState, stage: Stage): readonly Address[] {
   return state.reseeds.filter((reseed) => reseed.stage === stage.number).map((reseed) => reseed.host);
 }

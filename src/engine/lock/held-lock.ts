@@ -1,55 +1,92 @@
-// The lock in the cluster, as this process holds it.
+// The cluster's lock, the znode /succession/lock, as this process holds it.
+//
+// A process can lose the lock without noticing. Ana closes her laptop during a run, and its ZooKeeper session
+// ends. Ben resumes the run from a copy of its folder, and takes the lock. When Ana opens the laptop, her
+// process must not continue. So a process reads the lock before each change, and aborts a change during which
+// it was suspended.
 
 import { startOnlyWithData } from '../../model/empty-servers.js';
 import { withLimit } from '../../time/limit.js';
 import { type PauseWatch, watchForPause } from '../../time/pause-watch.js';
 import type { ClusterLock, LockHolder, Unanswered } from '../contract/cluster-lock.js';
 import type { Failure } from '../contract/failure.js';
-import { type LockHost, takeLock } from './living-holder.js';
+import type { FolderMark } from '../journal/run-folder.js';
 import type { RunState } from '../journal/run-state.js';
+import { type LockHost, takeLock } from './living-holder.js';
+
+/** Whether this process has the lock. It may change the cluster only if the answer is `held`. */
+export type LockStanding =
+  | { readonly kind: 'held' }
+  /** Another process has taken or released the lock. The failure is `lock-lost`. */
+  | { readonly kind: 'lost'; readonly failure: Failure }
+  /** The lock can't be read. The failure is `lock-unknown`. */
+  | { readonly kind: 'unknown'; readonly failure: Failure };
 
 export interface HeldLock {
-  /** Why this process must change nothing more; null: it holds the lock. Call it before each change. */
+  /** Reads the lock. Call it before each change. */
+  readonly confirm: () => Promise<LockStanding>;
+  /**
+   * Reads the lock for at most 3 s, also after the operator has stopped the run. Call it before a record about
+   * a failure or an aborted change: if the lock is `lost`, the journal belongs to another process.
+   */
+  readonly confirmQuickly: () => Promise<LockStanding>;
   readonly objection: () => Promise<Failure | null>;
-  /** The failure `lock-lost` if another process has the lock, or null. Takes 3 s at most. */
   readonly loss: () => Promise<Failure | null>;
   /**
-   * Does `work`, which checks the lock and then changes the cluster. Its signal aborts after a pause of this process in which another
-   * one could have taken the lock.
+   * Does `work`, which confirms the lock and then changes the cluster. The signal of `work` aborts if this
+   * process was suspended for so long that another one could have taken the lock.
    */
   readonly guard: <T>(work: (watch: PauseWatch) => Promise<T>) => Promise<T>;
   /** Releases the lock, unless another process holds it. */
   readonly release: () => ReturnType<ClusterLock['release']>;
 }
 
-/** The session of this process ends 6 s after its last ping, and pings are 2 s apart. */
+/**
+ * The ZooKeeper session of this process ends 6 s after its last ping, and the pings are 2 s apart. So a
+ * suspension of 4 s can be enough to lose the session.
+ */
 const PAUSE_MS = 4000;
 
-/** `taken` is false if the run continues although the lock could not be read. It is then taken as soon as the cluster answers. */
-export function heldLock(host: LockHost, holder: LockHolder, taken: boolean): HeldLock {
+/**
+ * The lock of `holder`. `taken` is false if the run continues without a quorum (see {@link resumeWithoutQuorum}).
+ * The first confirmation that the cluster answers then takes the lock.
+ */
+export function heldLock(access: LockHost, holder: LockHolder, taken: boolean): HeldLock {
   let isTaken = taken;
-  const objection = async (signal: AbortSignal): Promise<Failure | null> => {
-    if (!isTaken) {
-      const result = await takeLock({ ...host, signal }, holder, false);
-      if (result.kind === 'held') return lost(result.by);
-      if (result.kind === 'free') return released(holder.run);
-      if (result.kind === 'unknown') return unanswered(result);
-      isTaken = true;
-      return null;
+  const confirm = async (signal: AbortSignal): Promise<LockStanding> => {
+    const wasTaken = isTaken;
+    const view = wasTaken
+      ? await access.lock.holder(signal)
+      : await takeLock({ ...access, signal }, holder, false);
+    switch (view.kind) {
+      case 'acquired':
+        isTaken = true;
+        return { kind: 'held' };
+      case 'held':
+        return wasTaken && view.by.token === holder.token
+          ? { kind: 'held' }
+          : { kind: 'lost', failure: takenByOther(view.by) };
+      case 'free':
+        return { kind: 'lost', failure: released(holder.run) };
+      case 'unknown':
+        return { kind: 'unknown', failure: unanswered(view) };
     }
-    const view = await host.lock.holder(signal);
-    if (view.kind === 'unknown') return unanswered(view);
-    if (view.kind === 'free') return released(holder.run);
-    return view.by.token === holder.token ? null : lost(view.by);
   };
+  const confirmQuickly = (): Promise<LockStanding> =>
+    withLimit({ limitMs: 3000 }, ({ signal }) => confirm(signal));
   return {
-    objection: () => objection(host.signal),
-    loss: async () => {
-      const failure = await withLimit({ limitMs: 3000 }, ({ signal }) => objection(signal));
-      return failure?.code === 'lock-lost' ? failure : null;
+    confirm: () => confirm(access.signal),
+    confirmQuickly,
+    objection: async () => {
+      const standing = await confirm(access.signal);
+      return standing.kind === 'held' ? null : standing.failure;
     },
-    guard: (work) => watchForPause({ pauseMs: PAUSE_MS, stop: host.signal }, work),
-    release: () => host.lock.release(holder.token, host.signal),
+    loss: async () => {
+      const standing = await confirmQuickly();
+      return standing.kind === 'lost' ? standing.failure : null;
+    },
+    guard: (work) => watchForPause({ pauseMs: PAUSE_MS, stop: access.signal }, work),
+    release: () => access.lock.release(holder.token, access.signal),
   };
 }
 
@@ -60,7 +97,7 @@ export function describeHolder({ run, owner, pid, since }: LockHolder): string {
 
 const expected = 'the token of this process in /succession/lock';
 
-function lost(by: LockHolder): Failure {
+function takenByOther(by: LockHolder): Failure {
   return {
     code: 'lock-lost',
     responsible: 'operator',
@@ -72,7 +109,7 @@ function lost(by: LockHolder): Failure {
   };
 }
 
-/** The lock is free, although this run has not released it. */
+/** The failure for a lock that is free, although this run has not released it. */
 export function released(run: string): Failure {
   return {
     code: 'lock-lost',
@@ -89,6 +126,7 @@ export function released(run: string): Failure {
   };
 }
 
+/** The failure for a lock that can't be read. Its remedy depends on whether the members refuse or are silent. */
 export function unanswered({ reason, isRefused }: Omit<Unanswered, 'kind'>): Failure {
   const failure = {
     code: 'lock-unknown',
@@ -117,32 +155,48 @@ export function unanswered({ reason, isRefused }: Omit<Unanswered, 'kind'>): Fai
   };
 }
 
+/** Whether a process may continue a run although it can't read the lock. */
+export type ResumeVerdict =
+  { readonly kind: 'allowed' } | { readonly kind: 'refused'; readonly failure: Failure };
+
 /**
- * Why a run must not continue while the lock can't be read; null: it can. Without a quorum the lock can't change, so it still
- * belongs to a run that has begun a stage. Copies of the state folder would all claim that, so only the folder of the last
- * process continues, where the process lock admits one process. With `force` the operator takes responsibility for a copy.
+ * A run can stop while the ensemble has no quorum, and `resume` must be able to repair that. Without a quorum
+ * the lock can't be read, but it can't change either. So it still belongs to a run that has begun a stage.
  *
- * One case remains: a copy resumed the run, then the quorum was lost, and then both folders are resumed. As soon as a quorum
- * serves, one of them takes the lock, and the other stops before its next change.
+ * Every copy of the run's folder could argue in this way. Therefore only the folder in which the last process
+ * worked may continue, and there the process lock admits only one process. With `--force`, the operator takes
+ * the responsibility for a copy.
+ *
+ * One case remains: a copy has resumed the run, so both folders have the mark `own`. Then the quorum is lost,
+ * and both are resumed. As soon as a quorum serves, one process takes the lock, and the other stops before its
+ * next change.
  */
-export function objectionWithoutQuorum(
+export function resumeWithoutQuorum(
   force: boolean,
-  mark: 'own' | 'copied' | 'none',
+  mark: FolderMark,
   { run, stages }: RunState,
   answer: Unanswered,
-): Failure | null {
+): ResumeVerdict {
   const failure = unanswered(answer);
-  if (stages.length === 0) return failure;
-  if (force || mark === 'own') return null;
+  if (stages.length === 0) return { kind: 'refused', failure };
+  if (force || mark === 'own') return { kind: 'allowed' };
   return {
-    ...failure,
-    message: `this state folder is a copy, and without a quorum it is unknown whether another process works on run ${run}`,
-    next: ['resume on the machine and in the folder where the last process of the run worked'],
-    commands: [
-      {
-        command: `succession resume ${run} --force`,
-        purpose: 'continue here, if you are sure that no other process works on the run',
-      },
-    ],
+    kind: 'refused',
+    failure: {
+      ...failure,
+      message: `this state folder is a copy, and without a quorum it is unknown whether another process works on run ${run}`,
+      next: ['resume on the machine and in the folder where the last process of the run worked'],
+      commands: [
+        {
+          command: `succession resume ${run} --force`,
+          purpose: 'continue here, if you are sure that no other process works on the run',
+        },
+      ],
+    },
   };
+}
+
+export function objectionWithoutQuorum(...given: Parameters<typeof resumeWithoutQuorum>): Failure | null {
+  const verdict = resumeWithoutQuorum(...given);
+  return verdict.kind === 'allowed' ? null : verdict.failure;
 }

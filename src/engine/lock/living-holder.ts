@@ -1,8 +1,12 @@
-// Which process holds the cluster's lock, and is it alive?
+// Finds out which process holds the cluster's lock, and whether that process is alive.
+//
+// The lock survives the death of its holder, so that no other run begins on a half-changed ensemble. Only a
+// process of the same run may take it over, and only from a dead process.
 
 import { readFileSync, readlinkSync } from 'node:fs';
 import type { ClusterLock, LockHolder, LockResult, LockView } from '../contract/cluster-lock.js';
 
+/** What it takes to read and take the lock. */
 export interface LockHost {
   readonly lock: ClusterLock;
   readonly sleep: (ms: number, signal: AbortSignal) => Promise<void>;
@@ -12,14 +16,15 @@ export interface LockHost {
 }
 
 /**
- * How long the session of a dead process can remain, in ms. The platform requests 6 s. Servers grant at least two ticks, and
- * end sessions on a tick: 9 s with ticks of 3 s.
+ * How long the ZooKeeper session of a dead process can remain. The platform requests a timeout of 6 s. But a
+ * server grants at least two ticks, and ends sessions only on a tick: with `tickTime=3000` that makes 9 s.
  */
 const SESSION_MS = 15_000;
 const POLL_MS = 500;
 
 export type HolderReading = Exclude<LockView, { readonly kind: 'held' }> | HeldReading;
 
+/** A lock that a process holds. If it can't be shown that the process has ended, it `lives`. */
 export interface HeldReading {
   readonly kind: 'held';
   readonly by: LockHolder;
@@ -27,8 +32,9 @@ export interface HeldReading {
 }
 
 /**
- * Reads the lock. A process of this machine is looked up at once. A process of another machine lives if its session remains,
- * so this waits until a dead one would have lost it.
+ * Reads the lock. If the holder is a process of this machine, its process id shows at once whether it lives.
+ * For a process of another machine, only its ZooKeeper session shows that. The function then waits until a dead
+ * process would have lost its session.
  */
 export async function readHolder({
   lock,
@@ -36,7 +42,7 @@ export async function readHolder({
   signal,
   note,
 }: Omit<LockHost, 'lock'> & { readonly lock: Pick<ClusterLock, 'holder'> }): Promise<HolderReading> {
-  // Counts the sleeps: the clock can be set.
+  // The loop counts its sleeps instead of reading the clock, which can be set meanwhile.
   for (let waitedMs = 0; ; waitedMs += POLL_MS) {
     const view = await lock.holder(signal);
     if (view.kind !== 'held') return view;
@@ -53,24 +59,30 @@ export async function readHolder({
 }
 
 /**
- * Takes the lock for `holder`, if necessary from a dead process of the same run. A free lock is taken only if `begins`: a run
- * keeps its lock until its end, so a free lock shows that the run ended elsewhere.
+ * Takes the lock for `holder`, if necessary from a dead process of the same run.
+ *
+ * A free lock is taken only if the run `begins`. A run keeps its lock until its end, so if a resumed run finds
+ * the lock free, it was finished or abandoned elsewhere. The result is then `free`.
  */
 export async function takeLock(
-  host: LockHost,
+  access: LockHost,
   holder: LockHolder,
   begins: boolean,
 ): Promise<LockResult | { readonly kind: 'free' }> {
-  const reading = await readHolder(host);
+  const reading = await readHolder(access);
   if (reading.kind === 'unknown') return reading;
-  if (reading.kind === 'free') return begins ? host.lock.acquire(holder, null, host.signal) : reading;
+  if (reading.kind === 'free') return begins ? access.lock.acquire(holder, null, access.signal) : reading;
   const { by, lives } = reading;
   if (lives || by.run !== holder.run) return { kind: 'held', by, connected: lives };
-  // Another process can be faster. The platform compares and sets the node, so one of them gets 'held'.
-  return host.lock.acquire(holder, by.token, host.signal);
+  // Two processes can get here at once. The platform replaces the znode only if it still has the dead
+  // process's token, so the slower one gets `held`.
+  return access.lock.acquire(holder, by.token, access.signal);
 }
 
-/** Where process ids are unique: this boot of this machine, and the PID namespace of a container. Null: not on Linux. */
+/**
+ * Names the scope in which a process id is unique: this boot of this machine, and the PID namespace, which is
+ * another one in a container. Returns null on systems other than Linux.
+ */
 export function pidSpace(): string | null {
   try {
     const boot = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
@@ -80,7 +92,10 @@ export function pidSpace(): string | null {
   }
 }
 
-/** `unknown`: a process of another machine. A reused process id counts as running. */
+/**
+ * Whether a process still runs. That is `unknown` if it belongs to another {@link pidSpace}, such as another
+ * machine. If another program has got its process id since, the answer is `runs`, which is the safe error.
+ */
 export function processState(process_: {
   readonly pid: number;
   readonly pidSpace: string | null;
@@ -95,7 +110,7 @@ export function processExists(pid: number): boolean {
     process.kill(pid, 0);
     return true;
   } catch (error) {
-    // EPERM: it runs as another user.
+    // Only ESRCH means that there is no such process. With EPERM, it runs as another user.
     return !(error instanceof Error && 'code' in error && error.code === 'ESRCH');
   }
 }

@@ -1,8 +1,8 @@
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
-import { isWorkedOn, takeProcessLock } from './process-lock.js';
+import { assert, describe, expect, onTestFinished, test } from 'vitest';
+import { isWorkedOn, lockFolder } from './process-lock.js';
 
 /** Its path is too long for a socket file. */
 function newFolder(): string {
@@ -13,39 +13,45 @@ function newFolder(): string {
   return folder;
 }
 
+/** Takes a lock that must be free, and returns its release. */
+async function take(folder: string, platform: NodeJS.Platform): Promise<() => Promise<void>> {
+  const lock = await lockFolder(folder, platform);
+  assert(lock.kind === 'locked', `${folder} is in use`);
+  return lock.release;
+}
+
 describe.each(['linux', 'darwin'] as const)('the lock of %s', (platform) => {
   test('has one holder at a time, and is free after its release', async () => {
     const folder = newFolder();
-    const release = await takeProcessLock(folder, platform);
-    expect(release).not.toBeNull();
-    expect(await takeProcessLock(folder, platform)).toBeNull();
+    const release = await take(folder, platform);
+    expect(await lockFolder(folder, platform)).toEqual({ kind: 'in-use' });
     expect(await isWorkedOn(folder, platform)).toBe(true);
-    await release?.();
+    await release();
     expect(await isWorkedOn(folder, platform)).toBe(false);
     expect(readdirSync(folder)).toEqual([]);
   });
 
   test('never has two holders that ask at the same moment', async () => {
     const folder = newFolder();
-    const asking = Array.from({ length: 6 }, () => takeProcessLock(folder, platform));
-    const holders = (await Promise.all(asking)).filter((release) => release !== null);
+    const asking = Array.from({ length: 6 }, () => lockFolder(folder, platform));
+    const holders = (await Promise.all(asking)).filter((lock) => lock.kind === 'locked');
     expect(holders.length).toBeLessThanOrEqual(1);
-    await holders[0]?.();
+    await holders[0]?.release();
     expect(await isWorkedOn(folder, platform)).toBe(false);
   });
 
   test('does not lock a copy of the folder', async () => {
     const [folder, copy] = [newFolder(), newFolder()];
-    const release = await takeProcessLock(folder, platform);
+    const release = await take(folder, platform);
     cpSync(folder, copy, { recursive: true });
     expect(await isWorkedOn(copy, platform)).toBe(false);
-    await release?.();
+    await release();
   });
 });
 
 test('a claim is dead if another program has only its process id or only its port', async () => {
   const [folder, other] = [newFolder(), newFolder()];
-  const releases = [await takeProcessLock(folder, 'darwin'), await takeProcessLock(other, 'darwin')];
+  const releases = [await take(folder, 'darwin'), await take(other, 'darwin')];
   const [[claim = ''], [otherClaim = '']] = [readdirSync(folder), readdirSync(other)];
   await releases[0]?.();
   writeFileSync(join(folder, claim), '');
@@ -57,8 +63,8 @@ test('a claim is dead if another program has only its process id or only its por
 
   expect(await isWorkedOn(folder, 'darwin')).toBe(false);
   await (
-    await takeProcessLock(folder, 'darwin')
-  )?.();
+    await take(folder, 'darwin')
+  )();
   expect(readdirSync(folder)).toEqual([]);
   await releases[1]?.();
 });

@@ -1,4 +1,5 @@
-// A lock against a second process on this machine. It ends with its process, also after `kill -9`.
+// The process lock keeps a second process on this machine out of a run's folder, so that the journal has one
+// writer. Unlike the cluster's lock it needs no quorum, and it ends with its process, also after `kill -9`.
 
 import { createHash } from 'node:crypto';
 import { readdir, rm, stat, writeFile } from 'node:fs/promises';
@@ -11,16 +12,30 @@ import { processExists } from './living-holder.js';
 
 export type ReleaseProcessLock = () => Promise<void>;
 
-/** Takes the lock of a run's folder; null: another process has it. */
+/** The result of {@link lockFolder}. `in-use` means that another process has the lock. */
+export type FolderLock =
+  { readonly kind: 'locked'; readonly release: () => Promise<void> } | { readonly kind: 'in-use' };
+
+/** Takes the process lock of a folder. It does not wait for another process. */
+export async function lockFolder(
+  folder: string,
+  platform: NodeJS.Platform = process.platform,
+): Promise<FolderLock> {
+  if (await isEarlierProcessAtWork(folder)) return { kind: 'in-use' };
+  const name = await lockName(folder);
+  if (platform !== 'linux') return lockByClaim(folder, name);
+  // On Linux the lock is an abstract Unix socket: only one process can listen on its name, and it leaves no
+  // file. Earlier releases use the same name, so it must not change.
+  const listener = await listen({ path: `\0succession-run-${name}` });
+  return listener.kind === 'in-use' ? listener : { kind: 'locked', release: listener.close };
+}
+
 export async function takeProcessLock(
   folder: string,
   platform: NodeJS.Platform = process.platform,
 ): Promise<ReleaseProcessLock | null> {
-  if (await isEarlierProcessAtWork(folder)) return null;
-  const name = await lockName(folder);
-  if (platform !== 'linux') return takeByClaim(folder, name);
-  // An abstract Unix socket leaves no file. A process of an earlier release uses the same name.
-  return (await listen({ path: `\0succession-run-${name}` }))?.close ?? null;
+  const lock = await lockFolder(folder, platform);
+  return lock.kind === 'locked' ? lock.release : null;
 }
 
 /** Whether a process works on the run in this folder. Writes nothing. */
@@ -30,12 +45,12 @@ export async function isWorkedOn(
 ): Promise<boolean> {
   if (platform !== 'linux')
     return (await claimsIn(folder, await lockName(folder))).some(({ lives }) => lives);
-  const release = await takeProcessLock(folder, platform);
-  await release?.();
-  return release === null;
+  const lock = await lockFolder(folder, platform);
+  if (lock.kind === 'locked') await lock.release();
+  return lock.kind === 'in-use';
 }
 
-/** The same under every mount of a file system, and another one for a copy of the folder. */
+/** The name comes from the inode, not from the path. So every mount gives the same name, and a copy another. */
 async function lockName(folder: string): Promise<string> {
   const { dev, ino } = await stat(folder);
   return createHash('sha256')
@@ -46,28 +61,33 @@ async function lockName(folder: string): Promise<string> {
 
 const loopback = '127.0.0.1';
 
-/** Two processes that claim a folder at the same moment see each other, and both give way. Each tries again after a random pause. */
+/**
+ * If two processes claim a folder at the same moment, each sees the other's claim, and both give up. So each
+ * tries again after a random pause.
+ */
 const claimTries = 4;
 const longestPauseMs = 50;
 
 /**
- * The lock of macOS, which has no abstract sockets. A socket file would stay after `kill -9`, and its path can have only 103 bytes. A
- * port that follows from the name could belong to any other program.
+ * The lock on macOS, which has no abstract sockets. Two simpler locks don't work there. A socket file would stay
+ * after `kill -9`, and its path can have only 103 bytes. A TCP port that is computed from the name could belong
+ * to any other program.
  *
- * So a process listens on a free port, and creates the empty file `lock-NAME-PID-PORT` in the folder: its claim. Then it reads the
- * other claims. It has the lock if none of them lives. Of two processes, the later one always sees the claim of the earlier one.
+ * So a process listens on a free port, and creates the empty file `lock-NAME-PID-PORT` in the folder: its claim.
+ * Then it reads the other claims, and has the lock if none of them lives. Each process writes before it reads,
+ * so the later of two processes always sees the claim of the earlier one.
  */
-async function takeByClaim(folder: string, name: string): Promise<ReleaseProcessLock | null> {
+async function lockByClaim(folder: string, name: string): Promise<FolderLock> {
   for (let tries = 1; ; tries += 1) {
-    const release = await claim(folder, name);
-    if (release !== null || tries === claimTries) return release;
+    const lock = await claim(folder, name);
+    if (lock.kind === 'locked' || tries === claimTries) return lock;
     await sleep(Math.random() * longestPauseMs);
   }
 }
 
-async function claim(folder: string, name: string): Promise<ReleaseProcessLock | null> {
+async function claim(folder: string, name: string): Promise<FolderLock> {
   const listener = await listen({ host: loopback, port: 0 });
-  if (listener === null) throw new Error(`no port of ${loopback} is free`);
+  if (listener.kind === 'in-use') throw new Error(`no port of ${loopback} is free`);
   const own = join(folder, `lock-${name}-${process.pid}-${listener.port}`);
   const release = async (): Promise<void> => {
     await discard(own);
@@ -82,17 +102,18 @@ async function claim(folder: string, name: string): Promise<ReleaseProcessLock |
   } finally {
     if (!isAlone) await release();
   }
-  return isAlone ? release : null;
+  return isAlone ? { kind: 'locked', release } : { kind: 'in-use' };
 }
 
-/** A claim that stays on the disk does no harm once its port is closed. */
+/** Removes a claim, and ignores errors: a claim that stays on the disk does no harm once its port is closed. */
 function discard(file: string): Promise<void> {
   return rm(file, { force: true }).catch(() => undefined);
 }
 
 /**
- * A claim lives while its process exists and its port is in use. One of them is not enough: after a reboot, another program can have
- * the process id or the port. A process that Ctrl-Z has suspended keeps both.
+ * The claims in a folder. A claim lives while its process exists and its port is in use. One of the two is not
+ * enough: after a reboot, another program can have the process id or the port. A process that Ctrl-Z has
+ * suspended keeps both, and so keeps the lock.
  */
 async function claimsIn(
   folder: string,
@@ -113,24 +134,27 @@ async function claimsIn(
 
 async function isInUse(port: number): Promise<boolean> {
   const listener = await listen({ host: loopback, port });
-  await listener?.close();
-  return listener === null;
+  if (listener.kind === 'listening') await listener.close();
+  return listener.kind === 'in-use';
 }
 
-/** Listens without keeping the process alive. Null: the address is in use. */
-function listen(
-  address: ListenOptions,
-): Promise<{ readonly port: number; readonly close: () => Promise<void> } | null> {
-  // An open connection would delay `close`.
+type Listener =
+  | { readonly kind: 'listening'; readonly port: number; readonly close: () => Promise<void> }
+  | { readonly kind: 'in-use' };
+
+/** Occupies an address. The socket does not keep the process alive. */
+function listen(address: ListenOptions): Promise<Listener> {
+  // Any connection is ended at once, because an open one would delay `close`.
   const server = createServer((socket) => socket.destroy());
   return new Promise((resolve, reject) => {
     server.once('error', (error) => {
-      if ('code' in error && error.code === 'EADDRINUSE') resolve(null);
+      if ('code' in error && error.code === 'EADDRINUSE') resolve({ kind: 'in-use' });
       else reject(error);
     });
     server.listen(address, () => {
       const bound = server.unref().address();
       resolve({
+        kind: 'listening',
         port: typeof bound === 'object' && bound !== null ? bound.port : 0,
         close: () => new Promise((closed) => void server.close(() => closed())),
       });

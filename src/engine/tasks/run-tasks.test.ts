@@ -268,6 +268,23 @@ describe('tasks', () => {
     expect(trial.work.changes.filter((hostAction) => hostAction === 'tried')).toHaveLength(3);
   });
 
+  test('a task with a check for failures decides itself what its failure means', async () => {
+    const trial = await trialWith((work) => ({
+      ...plannedTasks(work),
+      afterRun: () => [
+        task(work, 'dns', 'dns', {
+          perform: async () => ({ kind: 'failed', reason: 'no hook', evidence: [], remedy: '' }),
+          checkAfterFailure: async (_, reason) => ({ kind: 'done', evidence: [`despite: ${reason}`] }),
+        }),
+      ],
+    }));
+    expect(await trial.start()).toEqual({ kind: 'finished' });
+    expect((await trial.state()).tasks.at(-1)).toMatchObject({
+      result: 'unknown',
+      done: { evidence: ['despite: no hook'] },
+    });
+  });
+
   test('a watch reports only an ensemble that fails', async () => {
     const seen: WatchEnd[] = [];
     const trial = await trialWith((work) => ({

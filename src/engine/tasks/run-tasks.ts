@@ -1,40 +1,46 @@
-// Runs the tasks around the stages: observe, perform, observe again, with journal records.
+// Runs the tasks around the stages. For each task that the journal does not have as done:
+//
+// 1. Check it. If it is done, record that. If it refuses, stop the run, unless the operator ignores its kind.
+// 2. Confirm the cluster's lock, perform the task, and record the outcome.
+// 3. Unless it has failed, go back to 1. Only a check shows that a task is done, so an unknown outcome, such as
+//    a lost connection, needs no rule of its own.
 
 import type { Address } from '../../model/ensemble.js';
-import { outputsOf, type Task, type TaskContext, type TaskReading } from '../contract/task.js';
-import type { AgentsProgress, TaskPlace } from '../contract/task-data.js';
-import type { EngineHost } from '../run/run.js';
 import type { Failure } from '../contract/failure.js';
-import { seenLines } from '../journal/event-wording.js';
 import type { Outcome } from '../contract/platform.js';
+import { outputsOf, type Task, type TaskContext, type TaskReading } from '../contract/task.js';
+import type { TaskPlace } from '../contract/task-data.js';
 import { taskTraits } from '../contract/task-kinds.js';
-import type { RunState } from '../journal/run-state.js';
+import { seenLines } from '../journal/event-wording.js';
+import type { RunState, TaskState } from '../journal/run-state.js';
+import type { EngineHost } from '../run/run.js';
 
+/** How a list of tasks ended. `interrupted` means that the operator has paused or stopped the run. */
 export type TasksEnd =
   | { readonly kind: 'done' }
   | { readonly kind: 'failed'; readonly failure: Failure }
   | { readonly kind: 'interrupted' };
 
-/** The part of the engine's host that tasks need. */
-type TaskHost = Pick<
+/** The part of a run that tasks need. */
+type RunOfTasks = Pick<
   EngineHost,
   'log' | 'signal' | 'pauseRequested' | 'now' | 'elapsedMs' | 'sleep' | 'onTaskProgress' | 'ignored' | 'by'
-> & { readonly lock: Pick<EngineHost['lock'], 'objection' | 'loss' | 'guard'> };
+> & { readonly lock: Pick<EngineHost['lock'], 'confirm' | 'confirmQuickly' | 'guard'> };
 
-/** How often a task is performed, whatever the outcome was. */
+/** If a task is still not done after it was performed this often, something undoes it, and the run stops. */
 const MAX_TRIES = 3;
 
-/** Runs the tasks of one place that are not done, one after the other. */
+/** Runs the tasks of one place in their order, and skips those that are done. */
 export async function doTasks(
-  host: TaskHost,
+  run: RunOfTasks,
   place: TaskPlace,
   tasks: readonly Task[],
   watchEnsemble: TaskContext['watchEnsemble'],
 ): Promise<TasksEnd> {
   for (const task of tasks) {
-    if (isDone(host.log.state(), task)) continue;
-    if (host.signal.aborted || host.pauseRequested()) return { kind: 'interrupted' };
-    const end = await doTask(host, place, task, watchEnsemble);
+    if (isDone(run.log.state(), task)) continue;
+    if (run.signal.aborted || run.pauseRequested()) return { kind: 'interrupted' };
+    const end = await doTask(run, place, task, watchEnsemble);
     if (end.kind !== 'done') return end;
   }
   return { kind: 'done' };
@@ -71,16 +77,16 @@ export function unfinishedAfter(
   };
 }
 
-/** Evidence of an outcome for the journal, with the reason of an unknown one. */
+/** The evidence of an outcome for the journal. An unknown outcome has its reason as the first line. */
 export function evidenceOf(outcome: Outcome): readonly string[] {
   return outcome.kind === 'unknown' ? [outcome.reason, ...outcome.evidence] : outcome.evidence;
 }
 
-/** What a task needs to look. */
-export function contextOf(host: TaskHost, { id }: Task): Omit<TaskContext, 'progress' | 'watchEnsemble'> {
-  const { signal, now, elapsedMs, sleep } = host;
-  const state = host.log.state();
-  const own = () => host.log.state().tasks.find((known) => known.id === id);
+/** The part of a task's context that does not depend on when and how the engine calls the task. */
+export function contextOf(run: RunOfTasks, { id }: Task): Omit<TaskContext, 'progress' | 'watchEnsemble'> {
+  const { signal, now, elapsedMs, sleep } = run;
+  const state = run.log.state();
+  const own = () => run.log.state().tasks.find((known) => known.id === id);
   return {
     run: state.run,
     clusterFile: state.clusterFile,
@@ -92,116 +98,146 @@ export function contextOf(host: TaskHost, { id }: Task): Omit<TaskContext, 'prog
     sleep,
     agentLog: {
       results: () => own()?.agentResults ?? [],
-      known: () => knownAgents(host.log.state()),
+      known: () => knownAgents(run.log.state()),
       listed: (agents, down) => {
-        const known = new Set(knownAgents(host.log.state()));
+        const known = new Set(knownAgents(run.log.state()));
         const added = agents.filter((agent) => !known.has(agent));
-        return host.log.append({ kind: 'agents-listed', id, total: agents.length, down, added });
+        return run.log.append({ kind: 'agents-listed', id, total: agents.length, down, added });
       },
-      ended: (result) => host.log.append({ kind: 'agent-ended', id, ...result }),
+      ended: (result) => run.log.append({ kind: 'agent-ended', id, ...result }),
       hasStopped: () => own()?.hasFailed === true,
-      isPausing: () => host.pauseRequested(),
+      isPausing: () => run.pauseRequested(),
     },
   };
 }
+
+type KeptProgress = NonNullable<TaskState['agents']> | undefined;
 
 function isDone({ tasks }: RunState, { id }: Task): boolean {
   return tasks.some((known) => known.id === id && known.done !== null);
 }
 
 async function doTask(
-  host: TaskHost,
+  run: RunOfTasks,
   place: TaskPlace,
   task: Task,
   watchEnsemble: TaskContext['watchEnsemble'],
 ): Promise<TasksEnd> {
   const { id, kind, sentence, part } = task;
-  let agents: AgentsProgress | undefined;
+  // Progress is only shown, with one exception: the records of a task keep its last progress over agents.
+  let agents: KeptProgress;
   const context: TaskContext = {
-    ...contextOf(host, task),
+    ...contextOf(run, task),
     progress: (progress) => {
       if (progress.kind === 'agents') agents = progress;
-      host.onTaskProgress?.(progress);
+      run.onTaskProgress?.(progress);
     },
     watchEnsemble,
   };
-  const startedAt = host.elapsedMs();
-  await host.log.append({ kind: 'task-intent', id, task: kind, place, part, sentence });
+  const startedAt = run.elapsedMs();
+  await run.log.append({ kind: 'task-intent', id, task: kind, place, part, sentence });
+  let reading = await task.look(context);
   for (let tries = 0; ; tries += 1) {
-    const reading = await task.look(context);
-    if (host.signal.aborted) return { kind: 'interrupted' };
+    if (run.signal.aborted) return { kind: 'interrupted' };
     if (reading.kind === 'done')
-      return recordDone(host, task, startedAt, reading, { agents, ignoredBy: null });
+      return recordDone(run, task, startedAt, reading, { agents, ignoredBy: null });
     if (reading.kind === 'refused') {
-      if (taskTraits[kind].ignorable !== true || host.ignored?.includes(kind) !== true)
-        return { kind: 'failed', failure: reading.failure };
+      if (!isIgnored(run, task)) return { kind: 'failed', failure: reading.failure };
       const evidence = [reading.failure.message, ...seenLines(reading.failure)];
-      return recordDone(host, task, startedAt, { kind: 'done', evidence }, { agents, ignoredBy: host.by });
+      return recordDone(run, task, startedAt, { kind: 'done', evidence }, { agents, ignoredBy: run.by });
     }
-    if (tries >= MAX_TRIES) return { kind: 'failed', failure: endless(task, reading) };
-    const outcome = await performUnderLock(host, task, context);
-    if (outcome.kind === 'interrupted') return outcome;
-    if (outcome.kind === 'without-lock') return { kind: 'failed', failure: outcome.failure };
-    await host.log.append({
+    if (tries >= MAX_TRIES) return { kind: 'failed', failure: notLasting(task, reading) };
+    const attempt = await performUnderLock(run, task, context);
+    if (attempt.kind !== 'performed') return attempt;
+    const outcome = outcomeToRecord(task, attempt);
+    await run.log.append({
       kind: 'task-acted',
       id,
       result: outcome.kind,
       evidence: evidenceOf(outcome),
       agents,
     });
-    if (host.signal.aborted) return { kind: 'interrupted' };
-    if (outcome.kind === 'unknown' && host.pauseRequested()) return { kind: 'interrupted' };
-    // The next look shows the result of an unknown outcome.
-    if (outcome.kind === 'failed') {
-      return {
-        kind: 'failed',
-        failure: {
-          code: kind,
-          responsible: 'cluster',
-          message: `${sentence}: ${outcome.reason}`,
-          seen: outcome.evidence,
-          expected: 'the task succeeds',
-          next: [outcome.remedy],
-        },
-      };
-    }
+    if (isInterrupted(run, outcome)) return { kind: 'interrupted' };
+    if (outcome.kind === 'failed') return { kind: 'failed', failure: taskFailed(task, outcome) };
+    reading = await checkAfter(task, context, attempt);
   }
 }
 
-/** After a pause of this process, the task is aborted, and its outcome is unknown. */
+function isIgnored({ ignored = [] }: RunOfTasks, { kind }: Task): boolean {
+  return taskTraits[kind].ignorable === true && ignored.includes(kind);
+}
+
+/** A long task ends early with an unknown outcome when the operator requests a pause. */
+function isInterrupted(run: RunOfTasks, outcome: Outcome): boolean {
+  return run.signal.aborted || (outcome.kind === 'unknown' && run.pauseRequested());
+}
+
+/** One call of `perform`. If this process `wasSuspended` meanwhile, the signal of the task has aborted. */
+interface Attempt {
+  readonly kind: 'performed';
+  readonly outcome: Outcome;
+  readonly wasSuspended: boolean;
+}
+
+/** Performs the task if this process has the cluster's lock, and still has it afterwards. */
 function performUnderLock(
-  { lock, signal: stop }: TaskHost,
+  { lock, signal: stop }: RunOfTasks,
   task: Task,
   context: TaskContext,
-): Promise<
-  Outcome | { readonly kind: 'interrupted' } | { readonly kind: 'without-lock'; readonly failure: Failure }
-> {
-  return lock.guard(async ({ signal, check }) => {
-    const objection = await lock.objection();
+): Promise<Attempt | TasksEnd> {
+  return lock.guard(async (watch) => {
+    const before = await lock.confirm();
     if (stop.aborted) return { kind: 'interrupted' };
-    if (objection !== null) return { kind: 'without-lock', failure: objection };
-    check();
-    const outcome = await task.perform({ ...context, signal });
-    if (!check()) return outcome;
-    const loss = await lock.loss();
-    if (loss !== null) return { kind: 'without-lock', failure: loss };
-    return outcome.kind === 'failed' ? { ...outcome, kind: 'unknown' } : outcome;
+    if (before.kind !== 'held') return { kind: 'failed', failure: before.failure };
+    // If the process was suspended since it read the lock, this aborts the signal before the task begins.
+    watch.check();
+    const outcome = await task.perform({ ...context, signal: watch.signal });
+    if (!watch.check()) return { kind: 'performed', outcome, wasSuspended: false };
+    const after = await lock.confirmQuickly();
+    if (after.kind === 'lost') return { kind: 'failed', failure: after.failure };
+    return { kind: 'performed', outcome, wasSuspended: true };
   });
 }
 
+/**
+ * A failure counts as unknown in two cases, so that a check decides: the abort after a suspension can have
+ * caused it, or the task has its own check for failures.
+ */
+function outcomeToRecord(task: Task, { outcome, wasSuspended }: Attempt): Outcome {
+  const isFinal = !wasSuspended && task.checkAfterFailure === undefined;
+  return outcome.kind === 'failed' && !isFinal ? { ...outcome, kind: 'unknown' } : outcome;
+}
+
+function checkAfter(task: Task, context: TaskContext, { outcome }: Attempt): Promise<TaskReading> {
+  if (outcome.kind === 'failed' && task.checkAfterFailure !== undefined)
+    return task.checkAfterFailure(context, outcome.reason);
+  return task.look(context);
+}
+
 async function recordDone(
-  host: TaskHost,
+  run: RunOfTasks,
   { id }: Task,
   startedAt: number,
   { evidence, outputs = {} }: TaskReading & { readonly kind: 'done' },
-  end: { readonly agents: AgentsProgress | undefined; readonly ignoredBy: string | null },
+  end: { readonly agents: KeptProgress; readonly ignoredBy: string | null },
 ): Promise<TasksEnd> {
-  const tookMs = host.elapsedMs() - startedAt;
-  await host.log.append({ kind: 'task-done', id, tookMs, evidence, outputs, ...end });
+  const tookMs = run.elapsedMs() - startedAt;
+  await run.log.append({ kind: 'task-done', id, tookMs, evidence, outputs, ...end });
   return { kind: 'done' };
 }
 
-function endless({ kind, sentence }: Task, reading: TaskReading & { readonly kind: 'to-do' }): Failure {
+function taskFailed({ kind, sentence }: Task, outcome: Exclude<Outcome, { readonly kind: 'done' }>): Failure {
+  return {
+    code: kind,
+    responsible: 'cluster',
+    message: `${sentence}: ${outcome.reason}`,
+    seen: outcome.evidence,
+    expected: 'the task succeeds',
+    next: [outcome.remedy],
+  };
+}
+
+function notLasting({ kind, sentence }: Task, reading: TaskReading & { readonly kind: 'to-do' }): Failure {
   return {
     code: kind,
     responsible: 'cluster',

@@ -33,8 +33,8 @@ const end = await doTasks(
   {
     log: { state: () => state, append: async (event) => void (await journal.append(event)) },
     lock: {
-      objection: () => Promise.resolve(null),
-      loss: () => Promise.resolve(null),
+      confirm: () => Promise.resolve({ kind: 'held' }),
+      confirmQuickly: () => Promise.resolve({ kind: 'held' }),
       guard: (work) => work({ signal, check: () => false }),
     },
     signal,
