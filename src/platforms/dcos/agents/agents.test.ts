@@ -1,9 +1,12 @@
-import { describe, expect, test } from 'vitest';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { type SimulatedAgent, SimulatedAgents } from '../../../../test/support/dcos/simulated-agents.js';
 import { testCluster, testTask } from '../../../../test/support/dcos/task-context.js';
 import { localTransport } from '../../../remote/local.js';
 import { mesosAccess } from '../services/mesos-access.js';
-import { agentScript } from './agent-script.js';
+import { upgradeUnitScript } from './agent-script.js';
 import { agentsTask } from './agents.js';
 
 const ten = Array.from({ length: 10 }, (_, index) => `task-${index}`);
@@ -95,10 +98,25 @@ describe('a round over the agents', () => {
   test.each([
     ['1.9.10', false],
     ['1.13.9', true],
-  ] as const)('on DC/OS %s, the upgrade gets --skip-checks: %s', (version, expected) => {
+  ] as const)('on DC/OS %s, the upgrade gets --skip-checks: %s', async (version, expected) => {
+    const root = mkdtempSync(join(tmpdir(), 'succession-unit-'));
+    onTestFinished(() => rmSync(root, { recursive: true }));
+    const folder = join(root, 'var/lib/succession/succession-agent-upgrade');
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(join(root, 'upgrade.sh'), 'echo "arguments: $*"');
     const cluster = { ...testCluster, dcos: { ...testCluster.dcos, version } };
-    const script = agentScript(cluster, { masters: cluster.masters, package: 'p', upgradeUrl: 'u' });
-    expect(script.includes('bash dcos_node_upgrade.sh --skip-checks')).toBe(expected);
+    const target = { masters: cluster.masters, package: 'p', upgradeUrl: `file://${root}/upgrade.sh` };
+    const script = upgradeUnitScript(cluster, target).replaceAll(/(?<==)\/(var|opt)\//g, `${root}$&`);
+    // The real `sync` would wait for all disks of this machine.
+    await localTransport().run('agent', `sync() { :; }\n${script}`, {
+      timeoutMs: 20_000,
+      signal: testTask().context.signal,
+    });
+    const written = (name: string) => readFileSync(join(folder, name), 'utf8');
+    expect([written('status'), written('output')]).toEqual([
+      '0\n',
+      `arguments: ${expected ? '--skip-checks' : ''}\n`,
+    ]);
   });
 
   test('a pause lets the agents at work end, and begins no others', async () => {

@@ -4,7 +4,7 @@ import { isIPv4 } from 'node:net';
 import { askAgentList, findMesosLeader, type ListedAgent } from '../../../clients/mesos-inventory.js';
 import type { AgentsLeft } from '../../../engine/contract/task-data-dcos.js';
 import type { Address } from '../../../model/ensemble.js';
-import { quote } from '../../../remote/quote.js';
+import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { singleConnections } from '../../../remote/transport.js';
 import { compact } from '../../compact.js';
 import { askHost, type HostReach } from '../../hosts/ask-host.js';
@@ -42,16 +42,10 @@ export interface Inventory {
   readonly notes: readonly string[];
 }
 
-/** A copy of the znode `/cluster-id` (`packages/bootstrap` in dcos/dcos). */
-export const clusterIdFile = '/var/lib/dcos/cluster-id';
-
-/**
- * dcos-history keeps the leader's `/state-summary` of the last hour, as one JSON text a file (`statebuffer.py` in dcos/dcos).
- * DC/OS 2.1 has no such service.
- */
-const historyScript = `echo "clusterId=$(cat ${clusterIdFile} 2>/dev/null)"
-cat /var/lib/dcos/dcos-history/*/*.state-summary.json 2>/dev/null |
-  grep -ao 'slave([0-9]*)@[0-9.]*' | sort -u | sed 's/.*@/agent=/'`;
+const historyFile = shellFile(new URL('./shell/read-agent-history.sh', import.meta.url));
+const deadAgentsFile = shellFile(new URL('./shell/find-dead-agents.sh', import.meta.url));
+const historyScript = shellScript(historyFile({}));
+const deadAgentsScript = shellScript(deadAgentsFile({}));
 
 /** Whether the cluster file selects any agent. */
 export function hasAgents({ agents }: DcosCluster): boolean {
@@ -205,11 +199,9 @@ export async function deadAmong(
   sources: AgentSources,
   silent: readonly Address[],
 ): Promise<ReadonlySet<Address>> {
-  // curl: 7 is a failed connection, 28 a timeout.
-  const probe = `curl -s -m 5 -o /dev/null "http://$0:5051/health"; case $? in 7 | 28) echo "dead=$0" ;; esac`;
   const options = { stdin: silent.join('\n'), timeoutMs: 30_000 + silent.length * 200 };
   for (const master of silent.length === 0 ? [] : sources.masters) {
-    const answer = await askHost(sources, master, `xargs -n 1 -P 32 sh -c ${quote(probe)}`, options);
+    const answer = await askHost(sources, master, deadAgentsScript, options);
     if (answer.kind === 'answered')
       return new Set(answer.lines.flatMap(([key, address]) => (key === 'dead' ? [address] : [])));
   }

@@ -11,7 +11,7 @@ import { jsonIn } from '../../json-text.js';
 import type { AgentsContext } from './cluster-agents.js';
 import { clusterVersion } from '../versions.js';
 import { agentFaults, type AgentHost, agentHostIn, type AgentTarget } from './agent-host.js';
-import { agentLookScript, agentScriptMs, agentSilenceMs, settleMs } from './agent-script.js';
+import { agentInspectionScript, agentScriptMs, agentSilenceMs, settleMs } from './agent-script.js';
 import { type AgentBefore, beforeSchema, isWhole, judgeTasks, type Losses } from './agent-tasks.js';
 import { agentReach, type AgentSources } from './inventory.js';
 
@@ -113,7 +113,7 @@ async function judgeEnd(
 export async function lookAtAgent(round: Round, agent: Address): Promise<AgentResult> {
   const { cluster, target, context, signal } = round;
   const options = { timeoutMs: 150_000, signal };
-  const end = await agentReach(round).transport.run(agent, agentLookScript(cluster, target), options);
+  const end = await agentReach(round).transport.run(agent, agentInspectionScript(cluster, target), options);
   if (end.kind === 'unknown') return notReached(agent, end.reason);
   const { host } = readEnd(round, agent, end);
   if ('result' in host) return host;

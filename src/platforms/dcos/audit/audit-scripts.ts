@@ -1,59 +1,37 @@
-// Read-only scripts that find files and applications with addresses of masters.
+// The read-only scripts that search files for addresses of masters. The shell is in shell/.
 
-import { quote } from '../../../remote/quote.js';
-import { outputFunctions } from '../../hosts/shell-report.js';
+import { shellFile, type ShellPart, shellScript } from '../../../remote/shell-file.js';
+import { outputLibrary } from '../../hosts/shell-report.js';
 
-/** Larger files are no configuration. */
-const largestKiB = 1024;
-/** Limit for one host. */
+const matchAddresses = shellFile(new URL('./shell/match-addresses.sh', import.meta.url), [
+  'place',
+  'patterns',
+  'max_lines',
+]);
+const searchFiles = shellFile(new URL('./shell/search-files.sh', import.meta.url), [
+  'match_script',
+  'limit_s',
+]);
+const searchGenconf = shellFile(new URL('./shell/search-genconf.sh', import.meta.url), ['genconf']);
+
+/** The time limit of the search on one host. */
 const limitSeconds = 90;
-/** Further lines of one host are not reported. */
+/** The audit reports at most this number of lines for one host. */
 export const maxHits = 200;
 
-/**
- * Leaves out what DC/OS writes itself and updates with each configuration: `packages/dcos-config--setup_…` and
- * `/etc/resolv.conf`. In other packages operators can have edited only `etc/`. Links are not followed, because all of
- * `/opt/mesosphere/etc` leads to packages.
- */
-const trees = `/etc /opt/mesosphere /opt/mesosphere/packages/*/etc \
-/var/lib/dcos/mesos-slave-common /var/lib/dcos/mesos-resources`;
-const leftOut = `-path /opt/mesosphere/packages -o -path /etc/resolv.conf \
--o -path '/opt/mesosphere/packages/dcos-config--*' -o -path '/opt/mesosphere/packages/dcos-metadata--*'`;
-const smallFiles = `-type f -size -${largestKiB}k -print0`;
-
-/** Prints `hits`, lines of `FILE:LINE:ADDRESS`, and the values that {@link search} describes. */
+/** Searches the configuration files of a host. */
 export function filesScript(addresses: readonly string[]): string {
-  return `${outputFunctions}${search(`find ${trees} \\( ${leftOut} \\) -prune -o ${smallFiles}`, addresses)}`;
+  return shellScript(searchLibrary('host', addresses), 'search_files');
 }
 
-/** The same for the folder `genconf`. Also prints `config`, the text of config.yaml, and the number of upgrade `scripts`. */
+/** Searches the folder `genconf` in `directory` of the bootstrap node. */
 export function genconfSearchScript(directory: string, addresses: readonly string[]): string {
-  const aside = `-path ./serve -o -path ./state -o -name 'config.yaml.succession-*' -o -name '*.bak' -o -name '*.old' -o -name '*~'`;
-  return `${outputFunctions}cd ${quote(`${directory}/genconf`)} || exit 20
-${search(`find . \\( ${aside} \\) -prune -o ${smallFiles}`, addresses)}
-say64 config <config.yaml
-say scripts "$(ls -d serve/upgrade/*/ 2>/dev/null | wc -l)"
-`;
+  return shellScript(searchLibrary('genconf', addresses), searchGenconf({ genconf: `${directory}/genconf` }));
 }
 
-/**
- * Prints `files`, the number of searched files; `status` (124 after the time limit); `find` and `grep`, their exit statuses;
- * and `errors`, their first message. Messages about missing files are left out: not every host has every folder.
- */
-function search(find: string, addresses: readonly string[]): string {
+function searchLibrary(place: 'host' | 'genconf', addresses: readonly string[]): ShellPart {
   const patterns = addresses.flatMap((address) => ['-e', address]);
-  // With `-w` 10.0.0.1 does not match 10.0.0.12. With `-o` the rest of the line, which can have a secret, is not printed.
-  const grep = `xargs -0 -r grep ${quote('-IonwHF', ...patterns)} --`;
-  const work = `${find} >"$0/list" 2>"$0/errors"; echo "$?" >"$0/find"
-{ ${grep} <"$0/list" 2>>"$0/errors"; echo "$?" >"$0/grep"; } | head -n ${maxHits + 1} >"$0/hits"`;
-  return `export LC_ALL=C
-folder=$(mktemp -d) || exit 20
-timeout ${limitSeconds} sh -c ${quote(work)} "$folder" </dev/null 2>>"$folder/errors"; status=$?
-say64 hits <"$folder/hits"
-say files "$(tr -cd '\\000' <"$folder/list" | wc -c)"
-say find "$(cat "$folder/find")"
-say grep "$(cat "$folder/grep")"
-say errors "$(grep -v 'No such file or directory$' "$folder/errors" | head -n 1 | cut -c 1-200)"
-say status "$status"
-rm -rf "$folder"`;
+  // One line more than `maxHits` shows that the report is incomplete.
+  const match = matchAddresses({ place, patterns, max_lines: maxHits + 1 });
+  return [outputLibrary, searchFiles({ match_script: shellScript(match), limit_s: limitSeconds })];
 }
