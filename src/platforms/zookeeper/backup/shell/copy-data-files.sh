@@ -20,22 +20,23 @@ while read -r name; do
   place=$data
   case $name in log.*) place=$log ;; esac
   file=$place/version-2/$name
-  copy=$place/$backups/$run/version-2/$name
-  text=$(cp -p "$file" "$copy" 2>&1) || { discard; fail copy "$text"; }
+  # Not `copy`: host.sh deletes the path in that variable when the script ends.
+  saved=$place/$backups/$run/version-2/$name
+  text=$(cp -p "$file" "$saved" 2>&1) || { discard; fail copy "$text"; }
   case $name in
     log.*)
       # The server writes to its newest log meanwhile. A copy can have later bytes without earlier ones, and
       # ZooKeeper does not start on such a log. `cmp` finds the first missing byte, and the copy ends there.
       # ZooKeeper accepts a log that ends at any byte.
-      missing=$(cmp -l "$copy" "$file" 2>/dev/null | awk '{ print $1; exit }')
-      [ -z "$missing" ] || text=$(truncate -s "$((missing - 1))" "$copy" 2>&1) ||
+      missing=$(cmp -l "$saved" "$file" 2>/dev/null | awk '{ print $1; exit }')
+      [ -z "$missing" ] || text=$(truncate -s "$((missing - 1))" "$saved" 2>&1) ||
         { discard; fail copy "$text"; }
       continue
       ;;
     # The end of a compressed snapshot, such as snapshot.100000001.gz, can't be checked here.
     snapshot.*.*) complete=$((complete + 1)) ;;
     # A complete snapshot ends with the string "/" (FileSnap.isValidSnapshot): the bytes 00 00 00 01 2f.
-    snapshot.*) [ "$(tail -c 5 "$copy" | base64)" != AAAAAS8= ] || complete=$((complete + 1)) ;;
+    snapshot.*) [ "$(tail -c 5 "$saved" | base64)" != AAAAAS8= ] || complete=$((complete + 1)) ;;
   esac
   snapshots=$((snapshots + 1))
 done
