@@ -78,6 +78,12 @@ export function readinessOf(found: readonly (HostProblem | HostFault)[]): Readin
   return { kind: isEnsembleReady ? 'new-members-not-ready' : 'not-ready', faults, hints };
 }
 
+/** The problem in both shapes. */
+export function withFlags(problem: HostProblem): HostProblem & HostFault {
+  const flag = { fault: 'isFault', hint: 'isHint', 'new-member-fault': 'isOfNewMember' }[problem.kind];
+  return Object.defineProperty({ ...problem }, flag, { value: true });
+}
+
 /** Accepts a problem in either shape. */
 export function asProblem(found: HostProblem | HostFault): HostProblem {
   if ('kind' in found) return found;

@@ -1,3 +1,5 @@
+// Runs a script on a host, and parses the values that it prints with `say` (shell/output.sh).
+
 import * as z from 'zod';
 import type { Address } from '../../model/ensemble.js';
 import { withoutNul } from '../../model/visible.js';
@@ -68,8 +70,11 @@ export function byKey(lines: ReturnType<typeof hostLines>): Readonly<Record<stri
 /** Values that a host reported. */
 export type KnownHost<Values> = Values & { readonly kind: 'known'; readonly address: Address };
 
-/** A host that gave no answer, or an unreadable one. `isReached`: the script itself failed. */
-export type SilentHost = Pick<HostUnknown, 'kind' | 'address' | 'reason' | 'cause' | 'isReached'>;
+/** A host that gave no answer, or an unreadable one. */
+export type SilentHost = Pick<
+  HostUnknown,
+  'kind' | 'address' | 'reason' | 'cause' | 'obstacle' | 'isReached'
+>;
 
 /** Runs a read-only script. `schema` has a schema of {@link printed} for each key. Never throws. */
 export async function readHost<Values extends object>(
@@ -82,7 +87,12 @@ export async function readHost<Values extends object>(
   const answer = await askHost(hosts, address, script, options);
   if (answer.kind === 'unknown') {
     const { ran, ...unknown } = answer;
-    return { ...unknown, address, ...(ran ? { isReached: true } : {}) };
+    return {
+      ...unknown,
+      address,
+      obstacle: ran ? 'script-failed' : 'no-answer',
+      ...(ran ? { isReached: true } : {}),
+    };
   }
   return parseLines(address, answer.lines, schema);
 }
@@ -97,7 +107,12 @@ export function parseLines<Values extends object>(
   const parsed = schema.safeParse(byKey(lines), { jitless: true });
   return parsed.success
     ? { ...parsed.data, kind: 'known', address }
-    : { kind: 'unknown', address, reason: `unreadable answer: ${z.prettifyError(parsed.error)}` };
+    : {
+        kind: 'unknown',
+        address,
+        obstacle: 'no-answer',
+        reason: `unreadable answer: ${z.prettifyError(parsed.error)}`,
+      };
 }
 
 /** Reads the state of a host's server, for at most 10 s. `dial`: the address for the transport. Never throws. */
@@ -109,7 +124,7 @@ export async function readServer<Values extends object>(
 ): Promise<KnownHost<Values> | HostUnknown> {
   const reading = await readHost(hosts, dial, script, schema, { timeoutMs: 10_000 });
   if (reading.kind === 'known') return { ...reading, address };
-  const reason = `${reading.isReached === true ? "can't read the state of the server: " : ''}${reading.reason}`;
+  const reason = `${reading.obstacle === 'script-failed' ? "can't read the state of the server: " : ''}${reading.reason}`;
   return { ...reading, address, reason };
 }
 

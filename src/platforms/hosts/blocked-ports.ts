@@ -1,3 +1,5 @@
+// Finds a firewall, or a name that does not resolve, between two hosts. Read-only.
+
 import type { HostFault } from '../../engine/contract/host-fault.js';
 import type { Address } from '../../model/ensemble.js';
 import { quote } from '../../remote/quote.js';
@@ -7,7 +9,8 @@ import { outputLibrary } from './shell-report.js';
 
 const portsFile = shellFile(new URL('./shell/ports.sh', import.meta.url));
 const portsFromContainer = shellFile(new URL('./shell/ports-from-container.sh', import.meta.url), [
-  'in_container',
+  'container_program',
+  'container_name',
   'target',
   'target_ports',
 ]);
@@ -15,15 +18,14 @@ const portsFromContainer = shellFile(new URL('./shell/ports-from-container.sh', 
 /** The shell functions `port_state` and `say_ports`. They need {@link outputLibrary} before them. */
 export const portLibrary: ShellPart = portsFile({});
 
-/**
- * A connection that must be possible, between the addresses to connect to. `listening`: ports that are open at `to`. `inContainer`:
- * the command before one that runs in the container of the server on `from`, which can know other names than its host.
- */
+/** The network path from one host to another. Both addresses are those to connect to. */
 export interface Way {
   readonly from: Address;
   readonly to: Address;
+  /** Ports on which a server listens at `to`. If one of them refuses a connection, a firewall does that. */
   readonly listening: readonly number[];
-  readonly inContainer?: string | undefined;
+  /** The container of the server on `from`, if it resolves the name `to` instead of its host. */
+  readonly container?: { readonly program: string; readonly name: string } | undefined;
 }
 
 /** What keeps `from` from the ports of `to`. `unknown`: `from` can't tell. */
@@ -34,7 +36,7 @@ export type Obstacle =
 
 /** A silent port takes 3 s. All are tried at the same time. */
 const timeoutMs = 30_000;
-/** A busy host can miss one. */
+/** A busy host can miss a connection, so an obstacle counts only if it is found this often in a row. */
 const tries = 3;
 const pollMs = 2000;
 
@@ -44,36 +46,41 @@ export function portsScript(address: Address, ports: readonly number[]): string 
 }
 
 /**
- * Finds what keeps `from` from the ports of `to`. A port that refuses is closed or behind a firewall: it counts only where a server
- * listens.
+ * Finds what keeps `from` from the ports of `to`. A silent port is always blocked. A port that refuses is
+ * blocked only if a server listens there: otherwise it can simply be closed.
  */
 export async function obstacleOn(
   hosts: HostReach,
-  way: Way,
+  path: Way,
   ports: readonly number[],
   sleep: (ms: number, signal: AbortSignal) => Promise<void>,
 ): Promise<Obstacle> {
-  const { from, to, inContainer } = way;
+  const { from, to, container } = path;
   const script = shellScript(
     outputLibrary,
     portLibrary,
-    inContainer === undefined
+    container === undefined
       ? portsScript(to, ports)
-      : portsFromContainer({ in_container: inContainer, target: to, target_ports: ports.map(String) }),
+      : portsFromContainer({
+          container_program: container.program,
+          container_name: container.name,
+          target: to,
+          target_ports: ports.map(String),
+        }),
   );
   for (let round = 1; ; round += 1) {
     const answer = await askHost(hosts, from, script, { timeoutMs });
     if (answer.kind === 'unknown') return { kind: 'unknown', reason: answer.reason };
-    const obstacle = obstacleIn(answer.values, way, ports);
-    const canEnd = obstacle.kind === 'blocked' || obstacle.kind === 'unresolved';
-    if (!canEnd || round === tries) return obstacle;
+    const obstacle = obstacleIn(answer.values, path, ports);
+    const canPass = obstacle.kind === 'blocked' || obstacle.kind === 'unresolved';
+    if (!canPass || round === tries) return obstacle;
     await sleep(pollMs, hosts.signal);
   }
 }
 
 function obstacleIn(
   values: ReadonlyMap<string, string>,
-  { listening, inContainer }: Way,
+  { listening, container }: Way,
   ports: readonly number[],
 ): Obstacle {
   if (values.get('names') === '2') return { kind: 'unresolved' };
@@ -85,7 +92,7 @@ function obstacleIn(
   if (blocked.length > 0) return { kind: 'blocked', ports: blocked };
   const found = [...states.values()];
   if (found.includes('unresolved'))
-    return inContainer === undefined
+    return container === undefined
       ? { kind: 'unresolved' }
       : { kind: 'unknown', reason: 'its host does not know the name' };
   return found.includes('unknown') ? { kind: 'unknown', reason: 'curl fails there' } : { kind: 'none' };

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -167,7 +167,7 @@ describe('a fault before the first change', () => {
         host: newMember,
         seen: 'there is no unit zookeeper',
         remedy: 'apt-get install zookeeperd',
-        isOfNewMember: true,
+        kind: 'new-member-fault',
       },
     ]);
   });
@@ -190,8 +190,7 @@ describe('a fault before the first change', () => {
         host: newMember,
         seen: `does not start ZooKeeper after a reboot, but ${crontab} on 10.0.0.1 does`,
         remedy: expect.any(String) as string,
-        isHint: true,
-        isOfNewMember: true,
+        kind: 'hint',
       },
     ]);
   });
@@ -214,6 +213,13 @@ describe('a fault before the first change', () => {
     const faults = await faultsOf(cluster);
     expect(faults).toHaveLength(3);
     for (const fault of faults) expect(fault).toMatch(/'sudo service zookeeper stop' .*password/);
+  });
+
+  test('the check of sudo runs no line of a service command', async () => {
+    const done = join(mkdtempSync(join(tmpdir(), 'succession-sudo-')), 'done');
+    onTestFinished(() => rmSync(dirname(done), { recursive: true }));
+    await check(setUp({ commands: { stop: `sudo true\ntouch ${done}` } }).cluster);
+    expect(existsSync(done)).toBe(false);
   });
 
   test('a port of the new member is in use', async () => {

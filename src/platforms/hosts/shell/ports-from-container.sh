@@ -2,11 +2,12 @@
 # a name differently from its host, so the container resolves the name, and the host connects. Read-only.
 
 . ./ports.sh
-: "${in_container?}" # The start of a command that runs in the container, such as `docker exec zk`.
-: "${target?}"       # The name of the other host.
-: "${target_ports?}" # Its ports, as a list.
+: "${container_program?}" # docker or podman.
+: "${container_name?}"
+: "${target?}"            # The name of the other host.
+: "${target_ports?}"      # Its ports, as a list.
 
-found=$(eval "$in_container getent ahosts \"\$target\"" 2>/dev/null </dev/null)
+found=$("$container_program" exec "$container_name" getent ahosts "$target" 2>/dev/null </dev/null)
 status=$?
 # getent ends with status 2 if the name has no address. After any other failure, for example because the
 # container is stopped, the host resolves the name itself.

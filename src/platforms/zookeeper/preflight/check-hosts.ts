@@ -1,11 +1,23 @@
-import { type Address, idOf } from '../../../model/ensemble.js';
-import type { HostFault } from '../../../engine/contract/host-fault.js';
-import { asProblem } from '../../../engine/contract/host-problem.js';
-import { otherUse } from '../../../engine/observe/other-ensemble.js';
-import type { ServiceObservation } from '../../../model/server-report.js';
+// The checks of a plain ensemble's hosts before a change. To add one, write a `Check` and put it into `checks`.
+
+import { type Check, checked, type CheckResult, runChecks } from '../../../engine/contract/host-check.js';
+import {
+  asProblem,
+  hostFault,
+  hostHint,
+  type HostProblem,
+  ofNewMember,
+  withFlags,
+} from '../../../engine/contract/host-problem.js';
+import type { HostUnknown } from '../../../engine/contract/observation.js';
 import type { KnownObserver } from '../../../engine/contract/observer.js';
 import type { PlannedSteps } from '../../../engine/contract/platform.js';
+import { otherUse } from '../../../engine/observe/other-ensemble.js';
+import { type Address, idOf } from '../../../model/ensemble.js';
+import type { ServiceObservation } from '../../../model/server-report.js';
+import { isByReconfiguration } from '../../../planner/work/stage-work.js';
 import { openPorts } from '../../hosts/open-ports.js';
+import { connectorOver } from '../../tunnels/cluster-connector.js';
 import type { Cluster, ClusterHosts } from '../cluster-file.js';
 import { credentialsFor } from '../credentials.js';
 import { dialAddress, haveSamePlaces, hostView, portsAt } from '../host/host-view.js';
@@ -15,7 +27,7 @@ import { newMemberFiles } from '../server-list/new-member-files.js';
 import { growthFaults } from '../standalone/growth-faults.js';
 import { upgradeFaults } from '../upgrade/upgrade-faults.js';
 import { networkFaults } from './check-network.js';
-import { type FilesOfHosts, listFaults, contradictions, membersWith } from './file-faults.js';
+import { contradictions, type FilesOfHosts, listFaults, membersWith } from './file-faults.js';
 import {
   accountOf,
   hostFaults,
@@ -25,99 +37,96 @@ import {
   readResources,
   rebootHints,
 } from './read-resources.js';
-import { connectorOver } from '../../tunnels/cluster-connector.js';
 
-/** The hosts of a plan. `observers`: those that get a new server list. */
-interface PlanHosts {
+/** The hosts of a plan, by what the plan does with them. */
+interface PlannedHosts {
+  /** The present members, without those that are gone. */
   readonly members: readonly Address[];
+  /** Hosts that get an empty disk: new members and rebuilt ones. */
   readonly fresh: readonly Address[];
+  /** Hosts on which the plan takes a step. */
   readonly changed: readonly Address[];
   readonly outgoing: readonly Address[];
+  /** Observers that get a new server list. */
   readonly observers: readonly Address[];
 }
 
-/** What the hosts lack for the steps of a plan. `observeHost` reports unreachable hosts. Read-only. */
+/** What each check gets. Every host of the plan has been observed once. */
+interface Subject {
+  readonly hosts: ClusterHosts;
+  readonly plan: PlannedSteps;
+  readonly planned: PlannedHosts;
+  readonly observed: readonly SeenHost[];
+  /** Hosts that have not reported the state of their server. */
+  readonly unknown: readonly HostUnknown[];
+  readonly files: FilesOfHosts;
+}
+
+/** The operator reads their problems in this order. */
+const checks: readonly Check<Subject>[] = [
+  checkReadable,
+  checkSettings,
+  ({ hosts, plan, files, planned }) => checked(listFaults(hosts.cluster, plan, files, planned.observers)),
+  checkCredentials,
+  checkCommands,
+  checkResources,
+  async ({ hosts, plan, observed }) => checked((await upgradeFaults(hosts, plan, observed)).map(asProblem)),
+  async ({ hosts, plan, observed }) => checked((await growthFaults(hosts, plan, observed)).map(asProblem)),
+];
+
+/**
+ * What the hosts lack for the steps of a plan. A host that does not answer is no problem here: the engine
+ * reports it when it observes the cluster. Read-only.
+ */
 export async function checkPlannedHosts(
   hosts: ClusterHosts,
   plan: PlannedSteps,
   observers: readonly KnownObserver[],
   observeService: (address: Address) => Promise<ServiceObservation>,
-): Promise<readonly HostFault[]> {
-  const { cluster } = hosts;
-  const planned = hostsOf(cluster, plan, observers);
-  const addresses = [...new Set([...planned.members, ...planned.changed, ...planned.observers])];
-  const answers = await Promise.all(addresses.map((address) => observeHost(hosts, address)));
-  const unreadable = answers
-    .filter((answer) => answer.kind === 'unknown')
-    .filter((answer) => answer.isReached);
-  const seen = answers.filter((answer) => answer.kind === 'observed');
-  const files = new Map(seen.map((host) => [host.address, host.files]));
-  const running = seen.filter((host) => host.running).map((host) => host.address);
-  const [readiness, network, upgrade, growth, inUse] = await Promise.all([
-    readinessFaults(hosts, planned, seen, (address) => newSettings(cluster, plan, files, address)),
+): Promise<readonly HostProblem[]> {
+  const subject = await observePlannedHosts(hosts, plan, observers);
+  const { planned, observed } = subject;
+  const running = observed.filter((host) => host.running).map((host) => host.address);
+  const [{ problems }, network, inUse] = await Promise.all([
+    runChecks(checks, subject),
     networkFaults(hosts, plan.stages, running),
-    upgradeFaults(hosts, plan, seen),
-    growthFaults(hosts, plan, seen),
-    inOtherEnsembles(plan, seen, observeService),
+    inOtherEnsembles(subject, observeService),
   ]);
-  const faults: readonly HostFault[] = [
-    ...unreadable.map(({ address: host, reason }) => ({
-      host,
-      seen: reason,
-      remedy: `let the account of ssh.user read it, set ssh.sudo, or correct the path in the cluster file; if the machine is lost, plan with --gone ${host}`,
-    })),
-    ...membersWith(cluster, files, planned.members).flatMap((member) =>
-      contradictions(cluster, plan, member),
-    ),
-    ...listFaults(cluster, plan, files, planned.observers),
-    ...(await credentialsFaults(cluster, plan)),
-    ...commandFaults(cluster, planned),
-    ...readiness,
-    ...upgrade.map((one): HostFault => (asProblem(one).kind === 'hint' ? { ...one, isHint: true } : one)),
-    ...growth,
-  ];
   // A member that runs until it is rebuilt is a part of the ensemble.
   const isNew = (host: Address): boolean =>
     planned.fresh.includes(host) && !(planned.members.includes(host) && running.includes(host));
-  // Remedies for such a host would harm the other ensemble. The checks before the first step refuse it.
-  if (inUse.length > 0) return [...inUse, ...faults.filter((fault) => !isNew(fault.host))];
+  // A remedy such as "stop the program on port 2181" would harm the other ensemble. So the problems of new
+  // members are left out. The engine refuses such a host before the first step.
+  if (inUse.length > 0) return [...inUse, ...problems.filter(({ host }) => !isNew(host))].map(withFlags);
   return [
-    ...faults.map((fault) => (isNew(fault.host) ? ofNewMember(fault) : fault)),
+    ...problems.map((problem) => (isNew(problem.host) ? ofNewMember(problem) : problem)),
     ...network.map(ofNewMember),
-  ];
+  ].map(withFlags);
 }
 
-/** A hint for each new member that belongs to another ensemble. */
-async function inOtherEnsembles(
-  { from, stages }: PlannedSteps,
-  seen: readonly SeenHost[],
-  observeService: (address: Address) => Promise<ServiceObservation>,
-): Promise<readonly HostFault[]> {
-  const added = seen.filter(
-    ({ address }) => idOf(from, address) === undefined && stages.some(({ fresh }) => fresh.includes(address)),
-  );
-  const hints = await Promise.all(
-    added.map(async (host): Promise<readonly HostFault[]> => {
-      const use = otherUse(from, host, await observeService(host.address));
-      return use === null ? [] : [{ host: host.address, ...use, isHint: true }];
-    }),
-  );
-  return hints.flat();
-}
-
-function ofNewMember(fault: HostFault): HostFault {
-  return { ...fault, isOfNewMember: true };
+async function observePlannedHosts(
+  hosts: ClusterHosts,
+  plan: PlannedSteps,
+  observers: readonly KnownObserver[],
+): Promise<Subject> {
+  const planned = hostsOf(hosts.cluster, plan, observers);
+  const addresses = [...new Set([...planned.members, ...planned.changed, ...planned.observers])];
+  const answers = await Promise.all(addresses.map((address) => observeHost(hosts, address)));
+  const observed = answers.filter((answer) => answer.kind === 'observed');
+  const unknown = answers.filter((answer) => answer.kind === 'unknown');
+  const files = new Map(observed.map((host) => [host.address, host.files]));
+  return { hosts, plan, planned, observed, unknown, files };
 }
 
 function hostsOf(
   cluster: Cluster,
   { from, gone, stages }: PlannedSteps,
   observers: readonly KnownObserver[],
-): PlanHosts {
-  // An observer that is down never stops a run. A reconfiguration writes no file of an observer.
-  const updated = stages.some((stage) => stage.method === 'restart')
-    ? observers.filter(({ address, served }) => served && hostView(cluster, address) !== undefined)
-    : [];
+): PlannedHosts {
+  // A reconfiguration writes no file of an observer. An observer that is down never stops a run.
+  const updated = stages.every(isByReconfiguration)
+    ? []
+    : observers.filter(({ address, served }) => served && hostView(cluster, address) !== undefined);
   return {
     members: from.map((member) => member.address).filter((address) => !gone.includes(address)),
     fresh: stages.flatMap((stage) => stage.fresh),
@@ -129,90 +138,147 @@ function hostsOf(
   };
 }
 
-/** The `zoo.cfg` that a new member will get; empty when there is none. */
-function newSettings(cluster: Cluster, plan: PlannedSteps, files: FilesOfHosts, address: Address): string {
+/** A hint for each new member that belongs to another ensemble. */
+async function inOtherEnsembles(
+  { plan: { from, stages }, observed }: Subject,
+  observeService: (address: Address) => Promise<ServiceObservation>,
+): Promise<readonly HostProblem[]> {
+  const added = observed.filter(
+    ({ address }) => idOf(from, address) === undefined && stages.some(({ fresh }) => fresh.includes(address)),
+  );
+  const hints = await Promise.all(
+    added.map(async (host) => {
+      const use = otherUse(from, host, await observeService(host.address));
+      return use === null ? [] : [hostHint(host.address, use.seen, use.remedy)];
+    }),
+  );
+  return hints.flat();
+}
+
+/** Our account can read the files of each server. */
+function checkReadable({ unknown }: Subject): CheckResult {
+  const unreadable = unknown.filter(({ obstacle }) => obstacle === 'script-failed');
+  return checked(
+    unreadable.map(({ address, reason }) =>
+      hostFault(
+        address,
+        reason,
+        `let the account of ssh.user read it, set ssh.sudo, or correct the path in the cluster file; if the machine is lost, plan with --gone ${address}`,
+      ),
+    ),
+  );
+}
+
+/** The `zoo.cfg` of each member agrees with the cluster file and with the plan. */
+function checkSettings({ hosts: { cluster }, plan, planned, files }: Subject): CheckResult {
+  const members = membersWith(cluster, files, planned.members);
+  return checked(members.flatMap((member) => contradictions(cluster, plan, member)));
+}
+
+/** This machine can read the credentials that a reconfiguration needs. */
+async function checkCredentials({ hosts, plan }: Subject): Promise<CheckResult> {
+  if (!plan.stages.some(isByReconfiguration)) return checked();
+  const credentials = await credentialsFor(hosts.cluster);
+  if (credentials.kind !== 'unreadable') return checked();
+  const remedy = 'correct zookeeper.credentialsFile in the cluster file';
+  return checked([hostFault('this machine', credentials.reason, remedy)]);
+}
+
+/** The run knows how to stop and start each server that it changes. */
+function checkCommands({ hosts, planned: { changed, observers } }: Subject): CheckResult {
+  return checked(
+    [...new Set([...changed, ...observers])].flatMap((address) => {
+      const unknown = hostView(hosts.cluster, address)?.commands.unknown;
+      return unknown === undefined ? [] : [hostFault(address, unknown.reason, unknown.remedy)];
+    }),
+  );
+}
+
+/** Each host has the folders, space, programs and rights for its steps, and a new member is like the others. */
+async function checkResources(subject: Subject): Promise<CheckResult> {
+  const { members, fresh, changed, outgoing, observers } = subject.planned;
+  const current = await readResourcesOf(subject, [...members, ...observers], () => '');
+  const running = current.readings.filter(({ address }) => members.includes(address));
+  const added = await readResourcesOf(subject, fresh, (address) =>
+    accountOf(modelsOf(subject.hosts.cluster, address, running)),
+  );
+  const problems = [...current.problems, ...added.problems];
+  for (const reading of added.readings)
+    problems.push(...(await newMemberProblems(subject, reading, running)));
+  const written = [
+    ...current.readings.filter(({ address }) => !fresh.includes(address)),
+    ...added.readings,
+  ].filter(({ address }) => changed.includes(address) || observers.includes(address));
+  const leaving = running.filter(({ address }) => outgoing.includes(address));
+  return checked([...problems, ...written.flatMap(hostFaults), ...leaving.flatMap(outgoingFaults)]);
+}
+
+/** Reads those of `addresses` that were observed. `accountFor`: the account that will run the server there. */
+async function readResourcesOf(
+  { hosts, observed }: Subject,
+  addresses: readonly Address[],
+  accountFor: (address: Address) => string,
+): Promise<{ readonly readings: readonly HostReading[]; readonly problems: readonly HostProblem[] }> {
+  const answers = await Promise.all(
+    observed.flatMap(({ address }) => {
+      const host = addresses.includes(address) ? hostView(hosts.cluster, address) : undefined;
+      return host === undefined ? [] : [readResources(hosts, host, accountFor(address))];
+    }),
+  );
+  return {
+    readings: answers.filter((answer) => answer.kind === 'known'),
+    // These hosts have just answered `observeHost`, so the connection is not the cause.
+    problems: answers
+      .filter((answer) => answer.kind === 'unknown')
+      .map(({ address, reason }) => hostFault(address, reason, `check ${address}`)),
+  };
+}
+
+/** The members that a new one must be like: those with the same paths, or else all. */
+function modelsOf(
+  cluster: Cluster,
+  address: Address,
+  members: readonly HostReading[],
+): readonly HostReading[] {
+  const others = members.filter((member) => member.address !== address);
+  const alike = others.filter((member) => haveSamePlaces(cluster, address, member.address));
+  return alike.length > 0 ? alike : others;
+}
+
+async function newMemberProblems(
+  subject: Subject,
+  reading: HostReading,
+  members: readonly HostReading[],
+): Promise<readonly HostProblem[]> {
+  const { hosts, observed } = subject;
+  const { cluster } = hosts;
+  const { address } = reading;
+  const { clientPort, quorumPort, electionPort } = portsAt(cluster, address);
+  // A member that runs until it is rebuilt uses these ports itself.
+  const isRunning = observed.some((host) => host.address === address && host.running);
+  const ports = isRunning ? [] : [clientPort, quorumPort, electionPort];
+  const connector = connectorOver(hosts.transport);
+  const usedPorts = await openPorts(connector, dialAddress(cluster, address), ports, hosts.signal);
+  const models = modelsOf(cluster, address, members);
+  const faults = newMemberFaults(reading, models, usedPorts);
+  const host = hostView(cluster, address);
+  if (host === undefined) return faults;
+  const model = {
+    members: models.flatMap((member) => hostView(cluster, member.address) ?? []),
+    account: accountOf(models),
+  };
+  return [
+    ...faults,
+    ...(host.commands.isByHand === true ? rebootHints(reading, members) : []),
+    ...(await missingFiles(hosts, host, newSettings(subject, address), model)).map(asProblem),
+  ];
+}
+
+/** The `zoo.cfg` that a new member will get; empty if the run can't make one. */
+function newSettings({ hosts: { cluster }, plan, files }: Subject, address: Address): string {
   const ensemble = plan.stages.find((stage) => stage.fresh.includes(address))?.ensemble ?? [];
   const host = hostView(cluster, address);
   const members = membersWith(cluster, files, [address, ...plan.from.map((member) => member.address)]);
   const made = host && newMemberFiles(cluster, host, ensemble, members);
   return made?.kind === 'files' ? made.files.zooCfg.text : '';
-}
-
-async function credentialsFaults(cluster: Cluster, { stages }: PlannedSteps): Promise<readonly HostFault[]> {
-  if (!stages.some((stage) => stage.method === 'reconfigure')) return [];
-  const credentials = await credentialsFor(cluster);
-  if (credentials.kind !== 'unreadable') return [];
-  const remedy = 'correct zookeeper.credentialsFile in the cluster file';
-  return [{ host: 'this machine', seen: credentials.reason, remedy }];
-}
-
-/** Servers without known service commands can only be observed. */
-function commandFaults(cluster: Cluster, { changed, observers }: PlanHosts): readonly HostFault[] {
-  return [...new Set([...changed, ...observers])].flatMap((host) => {
-    const unknown = hostView(cluster, host)?.commands.unknown;
-    return unknown === undefined ? [] : [{ host, seen: unknown.reason, remedy: unknown.remedy }];
-  });
-}
-
-async function readinessFaults(
-  hosts: ClusterHosts,
-  { members, fresh, changed, outgoing, observers }: PlanHosts,
-  seen: readonly SeenHost[],
-  zooCfgOf: (address: Address) => string,
-): Promise<readonly HostFault[]> {
-  const { cluster } = hosts;
-  const faults: HostFault[] = [];
-  const read = async (
-    addresses: readonly Address[],
-    accountFor: (address: Address) => string,
-  ): Promise<readonly HostReading[]> => {
-    const answers = await Promise.all(
-      seen.flatMap(({ address }) => {
-        const host = addresses.includes(address) ? hostView(cluster, address) : undefined;
-        return host === undefined ? [] : [readResources(hosts, host, accountFor(address))];
-      }),
-    );
-    return answers.flatMap((answer) => {
-      if (answer.kind === 'known') return [answer];
-      // The host has answered `observeHost`, so this is not a fault of the connection.
-      faults.push({ host: answer.address, seen: answer.reason, remedy: `check ${answer.address}` });
-      return [];
-    });
-  };
-  const current = await read([...members, ...observers], () => '');
-  const running = current.filter(({ address }) => members.includes(address));
-  /** The members that a new one is like. */
-  const modelsOf = (address: Address): readonly HostReading[] => {
-    const others = running.filter((member) => member.address !== address);
-    const alike = others.filter((member) => haveSamePlaces(cluster, address, member.address));
-    return alike.length > 0 ? alike : others;
-  };
-  const added = await read(fresh, (address) => accountOf(modelsOf(address)));
-  for (const reading of added) {
-    const { address } = reading;
-    const { clientPort, quorumPort, electionPort } = portsAt(cluster, address);
-    // A running server uses its own ports.
-    const isRunning = seen.some((host) => host.address === address && host.running);
-    const ports = isRunning ? [] : [clientPort, quorumPort, electionPort];
-    const used = await openPorts(
-      connectorOver(hosts.transport),
-      dialAddress(cluster, address),
-      ports,
-      hosts.signal,
-    );
-    const models = modelsOf(address);
-    faults.push(...newMemberFaults(reading, models, used));
-    const host = hostView(cluster, address);
-    if (host?.commands.isByHand === true) faults.push(...rebootHints(reading, running));
-    const model = {
-      members: models.flatMap((one) => hostView(cluster, one.address) ?? []),
-      account: accountOf(models),
-    };
-    if (host !== undefined) faults.push(...(await missingFiles(hosts, host, zooCfgOf(address), model)));
-  }
-  const written = [...current.filter(({ address }) => !fresh.includes(address)), ...added].filter(
-    ({ address }) => changed.includes(address) || observers.includes(address),
-  );
-  const leaving = running.filter(({ address }) => outgoing.includes(address));
-  return [...faults, ...written.flatMap(hostFaults), ...leaving.flatMap(outgoingFaults)];
 }

@@ -47,6 +47,7 @@ test.concurrent('a firewall that drops packets to the new member is a fault', as
   };
   expect(await check(transport)).toEqual([
     {
+      kind: 'fault',
       host: member,
       seen: `can't reach port 3888 of ${added}`,
       remedy: expect.stringContaining('2888 and 3888') as string,
@@ -59,6 +60,7 @@ const unknownName = 'zk4.invalid';
 test.concurrent('a member that does not know the name of the new one is a fault', async () => {
   expect(await check(localTransport(), unknownName)).toEqual([
     {
+      kind: 'fault',
       host: member,
       seen: `can't resolve the name ${unknownName}`,
       remedy: expect.stringContaining('/etc/hosts') as string,
@@ -69,7 +71,7 @@ test.concurrent('a member that does not know the name of the new one is a fault'
 test.concurrent.each([
   ['knows the name', `echo '${added} STREAM'`, []],
   ['does not know the name', 'return 2', [{ host: member, seen: `can't resolve the name ${unknownName}` }]],
-  ['does not run', 'return 1', [{ host: member, isHint: true }]],
+  ['does not run', 'return 1', [{ host: member, kind: 'hint' }]],
 ])('a container that %s', async (_, answer, faults) => {
   expect(await check(after(`docker() { ${answer}; }`), unknownName, true)).toMatchObject(faults);
 });
@@ -77,7 +79,7 @@ test.concurrent.each([
 test.concurrent('a host without curl is a hint', async () => {
   const faults = await check(after('curl() { return 127; }'));
   expect(faults).toMatchObject([
-    { host: added, isHint: true },
-    { host: member, isHint: true },
+    { host: added, kind: 'hint' },
+    { host: member, kind: 'hint' },
   ]);
 });

@@ -1,48 +1,44 @@
+// Checks the network between new members of a plain ensemble and the running ones, before the run begins.
+
 import { isIP } from 'node:net';
-import { type Address, addressesIn } from '../../../model/ensemble.js';
-import type { HostFault } from '../../../engine/contract/host-fault.js';
+import type { HostProblem } from '../../../engine/contract/host-problem.js';
 import type { PlannedSteps } from '../../../engine/contract/platform.js';
+import { type Address, addressesIn } from '../../../model/ensemble.js';
 import { pause } from '../../../remote/pause.js';
-import { networkFault, obstacleOn, type Way } from '../../hosts/blocked-ports.js';
+import type { Way } from '../../hosts/blocked-ports.js';
+import { checkConnections, type Direction, type NeededConnection } from '../../hosts/check-connections.js';
 import type { Cluster, ClusterHosts } from '../cluster-file.js';
-import { execIn } from '../host/container-files.js';
 import { dialAddress, hostView, portsAt } from '../host/host-view.js';
 
-/** For a firewall between members. */
-export const openPeerPorts = (ports: readonly number[]): string =>
-  `open ports ${ports.join(' and ')} between all members, in both directions`;
+/** The remedy for a firewall between members. */
+export function openPeerPorts(ports: readonly number[]): string {
+  return `open ports ${ports.join(' and ')} between all members, in both directions`;
+}
 
 /**
- * Checks that new members and the running ones that stay beside them reach each other. A seed connects only to the others: it
- * would not find a firewall that keeps them from the new member. Ports that refuse are no fault yet: a server can be restarting.
+ * Checks that each new member and the running members of its ensemble reach each other.
+ *
+ * A seed is no such test: it only opens connections, so it would not notice a firewall that keeps the members
+ * from it. A port that refuses is no fault yet, because its server can be restarting.
  */
-export async function networkFaults(
+export function networkFaults(
   hosts: ClusterHosts,
   stages: readonly Pick<PlannedSteps['stages'][number], 'fresh' | 'ensemble'>[],
   running: readonly Address[],
-): Promise<readonly HostFault[]> {
-  const ways = stages.flatMap(({ fresh, ensemble }) =>
-    fresh.flatMap((added) =>
-      addressesIn(ensemble)
-        .filter((member) => member !== added && running.includes(member))
-        .flatMap((member) => [
-          { from: added, to: member },
-          { from: member, to: added },
-        ]),
-    ),
-  );
-  const faults = await Promise.all(
-    ways.map(async ({ from, to }) => {
-      const { quorumPort, electionPort } = portsAt(hosts.cluster, to);
-      const ports = [quorumPort, electionPort];
-      const way = wayBetween(hosts.cluster, from, to);
-      return networkFault({ from, to }, await obstacleOn(hosts, way, ports, pause), openPeerPorts(ports));
-    }),
-  );
-  return faults.flat();
+): Promise<readonly HostProblem[]> {
+  const newMembers = stages.flatMap(({ fresh, ensemble }) => {
+    const peers = addressesIn(ensemble).filter((member) => running.includes(member));
+    return fresh.map((added) => ({ added, peers }));
+  });
+  const needs = ({ from, to }: Direction): NeededConnection => {
+    const { quorumPort, electionPort } = portsAt(hosts.cluster, to);
+    const ports = [quorumPort, electionPort];
+    return { path: wayBetween(hosts.cluster, from, to), ports, firewallRemedy: openPeerPorts(ports) };
+  };
+  return checkConnections(hosts, newMembers, needs, pause);
 }
 
-/** Between two hosts of the cluster file. `listening`: ports that are open at `to`. */
+/** The path between two hosts of the cluster file. `listening`: the ports that are open at `to`. */
 export function wayBetween(
   cluster: Cluster,
   from: Address,
@@ -50,7 +46,7 @@ export function wayBetween(
   listening: readonly number[] = [],
 ): Way {
   const [near, far] = [dialAddress(cluster, from), dialAddress(cluster, to)];
-  // Only names differ in a container.
+  // A container can resolve a name differently from its host. An IP address is the same for both.
   const container = isIP(far) === 0 ? hostView(cluster, from)?.container : null;
-  return { from: near, to: far, listening, inContainer: container ? execIn(container) : undefined };
+  return { from: near, to: far, listening, container: container ?? undefined };
 }

@@ -2,12 +2,15 @@
 
 import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
+import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { printed, readHost, readServer } from '../../hosts/ask-host.js';
-import { type Obstacle, portsScript } from '../../hosts/blocked-ports.js';
-import { portFunction } from '../../hosts/port-state.js';
-import { outputFunctions } from '../../hosts/shell-report.js';
+import { type Obstacle, portLibrary, portsScript } from '../../hosts/blocked-ports.js';
+import { outputLibrary } from '../../hosts/shell-report.js';
 import type { ClusterHosts } from '../cluster-file.js';
-import { hostFunctions, type HostView } from '../host/host-view.js';
+import { hostScript } from '../host/host-script.js';
+import type { HostView } from '../host/host-view.js';
+
+const countResets = shellFile(new URL('./shell/count-resets.sh', import.meta.url));
 
 /** More connections than a server usually resets in the same second for other reasons. */
 const attempts = 16;
@@ -18,9 +21,14 @@ const timeoutMs = 10_000;
 const resetsSchema = z.object({ resets: printed.count });
 
 /**
- * What keeps the host `from` from the quorum port of a running member. Only a leader listens there, and a listener of ours would keep
- * the member from leading. Linux counts each connection that it refuses because no program listens (`OutRsts`, RFC 1213). It does not
- * count those that a firewall refuses. Read-only; call it for one `from` at a time.
+ * Finds what keeps the host `from` from the quorum port of a running member. Read-only.
+ *
+ * Only a leader listens on that port, and a listener of ours would keep the member from leading. So the port
+ * refuses connections, with or without a firewall. But Linux counts each connection that it refuses because
+ * no program listens (`OutRsts`, RFC 1213), and not those that a firewall refuses. If zk4 is refused 16 times
+ * and the counter of zk1 grows by only 2, a firewall is between them.
+ *
+ * Call it for one `from` at a time: the counter does not tell whose connections were refused.
  */
 export async function quorumPortObstacle(
   hosts: ClusterHosts,
@@ -28,12 +36,17 @@ export async function quorumPortObstacle(
   member: HostView,
 ): Promise<Obstacle> {
   const port = member.ports.quorumPort;
-  const script = `${outputFunctions}${portFunction}${portsScript(member.dial, Array(attempts).fill(port))}`;
-  const before = await readServer(hosts, member, resetsScript(member), resetsSchema);
+  const script = shellScript(
+    outputLibrary,
+    portLibrary,
+    portsScript(member.dial, Array(attempts).fill(port)),
+  );
+  const resetsScript = hostScript(member, countResets({}));
+  const before = await readServer(hosts, member, resetsScript, resetsSchema);
   if (before.kind === 'unknown') return before;
   const tried = await readHost(hosts, from, script, z.object({ [port]: printed.texts }), { timeoutMs });
   if (tried.kind === 'unknown') return tried;
-  const after = await readServer(hosts, member, resetsScript(member), resetsSchema);
+  const after = await readServer(hosts, member, resetsScript, resetsSchema);
   if (after.kind === 'unknown') return after;
   return obstacleBy(port, tried[port] ?? [], after.resets - before.resets);
 }
@@ -49,11 +62,4 @@ export function obstacleBy(port: number, states: readonly string[], resets: numb
   return resets > maxResets
     ? { kind: 'unknown', reason: `port ${port} is closed, and that host resets many other connections` }
     : { kind: 'none' };
-}
-
-/** The counter of the server's network, which can be that of a container. The first line has the names. */
-function resetsScript(host: HostView): string {
-  return `${hostFunctions(host)}alive || fail 'no server runs'
-say resets "$(awk '$1 == "Tcp:" { if (column) print $column; for (i = 2; i <= NF; i++) if ($i == "OutRsts") column = i }' "/proc/$pid/net/snmp")"
-`;
 }

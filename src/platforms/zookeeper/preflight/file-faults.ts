@@ -3,9 +3,10 @@
 import { join } from 'node:path';
 import { tlsRemedy } from '../../../clients/zookeeper/observe-service.js';
 import { type Address, describeEnsemble, type Ensemble } from '../../../model/ensemble.js';
-import type { HostFault } from '../../../engine/contract/host-fault.js';
+import { hostFault, type HostProblem, withFlags } from '../../../engine/contract/host-problem.js';
 import { acceptsListedHostsOnly } from '../host/observe-host.js';
 import type { PlannedSteps } from '../../../engine/contract/platform.js';
+import { isByReconfiguration } from '../../../planner/work/stage-work.js';
 import type { Cluster } from '../cluster-file.js';
 import { type HostView, hostListed, hostView } from '../host/host-view.js';
 import { plainPort } from '../discover/found-member.js';
@@ -24,17 +25,18 @@ import { listOf, type MemberFiles, type ServerFiles, withList } from '../server-
 export type FilesOfHosts = ReadonlyMap<Address, ServerFiles | null>;
 
 /**
- * Files that the run could not read or write, each with its first such line. Applies all changes of the plan to the files.
- * `observers` get the last server list. Also returns hints: settings of new members that differ from those of others.
+ * Plays all changes of the plan on copies of the files, and reports the first line of each file that the run
+ * could not read or write. `observers` get the last server list. Also returns how the settings of each new
+ * member will differ from those of the others.
  */
 export function listFaults(
   cluster: Cluster,
   { from, gone, stages }: PlannedSteps,
   current: FilesOfHosts,
   observers: readonly Address[],
-): readonly HostFault[] {
-  const faults = new Map<Address, HostFault>();
-  const hints: HostFault[] = [];
+): readonly ReturnType<typeof withFlags>[] {
+  const faults = new Map<Address, HostProblem>();
+  const hints: HostProblem[] = [];
   const files = new Map(current);
   const change = (host: Address, made: ReturnType<typeof withList>): void => {
     if (made.kind === 'files') files.set(host, made.files);
@@ -43,7 +45,7 @@ export function listFaults(
         reason: seen,
         remedy = 'correct this line on each member and restart the members one after the other, or make the change by hand',
       } = made;
-      faults.set(host, { host, seen, remedy });
+      faults.set(host, hostFault(host, seen, remedy));
     }
   };
   const rewrite = (host: Address, ensemble: Ensemble): void => {
@@ -52,10 +54,11 @@ export function listFaults(
     if (own === null) {
       const path = hostView(cluster, host)?.configurationPath ?? '';
       const remedy = 'set paths.configuration in the cluster file to the zoo.cfg of the server';
-      faults.set(host, { host, seen: `there is no ${path}`, remedy });
+      faults.set(host, hostFault(host, `there is no ${path}`, remedy));
     } else change(host, withList(host, own, { cluster, ensemble, reader: host }));
   };
-  // Also for a member that no step changes: quorums of groups and weights are not those of the plan.
+  // Every member is checked, also if no step changes it: with groups or weights in its file, it would count
+  // other quorums than the proof of the plan.
   for (const { address } of from)
     if (!gone.includes(address) && files.get(address) != null) rewrite(address, from);
   for (const { steps, from: before, ensemble, fresh } of stages) {
@@ -79,9 +82,9 @@ export function listFaults(
     for (const { kind, host } of steps)
       if ((kind === 'update' || kind === 'restart') && !fresh.includes(host)) rewrite(host, ensemble);
   }
-  const last = stages.findLast((stage) => stage.method === 'restart');
+  const last = stages.findLast((stage) => !isByReconfiguration(stage));
   if (last !== undefined) for (const host of observers) rewrite(host, last.ensemble);
-  return [...faults.values(), ...hints];
+  return [...faults.values(), ...hints].map(withFlags);
 }
 
 /** The hosts that have files, each once. */
@@ -101,12 +104,12 @@ export function contradictions(
   cluster: Cluster,
   { stages, quorumKerberos }: Pick<PlannedSteps, 'stages' | 'quorumKerberos'>,
   { host, files }: MemberFiles,
-): readonly HostFault[] {
+): readonly HostProblem[] {
   const { address } = host;
   const settings = settingsIn(files.zooCfg.text);
   const list = listOf(cluster, address, files);
   const servers = list.kind === 'list' ? list.servers : [];
-  const faults: HostFault[] = [
+  const faults: HostProblem[] = [
     ...clientPortFaults(
       cluster,
       host,
@@ -115,7 +118,7 @@ export function contradictions(
     ),
   ];
   const report = (seen: string, remedy: string): void => {
-    faults.push({ host: address, seen: `${files.zooCfg.path}: ${seen}`, remedy });
+    faults.push(hostFault(address, `${files.zooCfg.path}: ${seen}`, remedy));
   };
   const other = servers.flatMap((server) => {
     const [first] = server.addresses;
@@ -153,7 +156,7 @@ export function contradictions(
     );
   const own = servers.find((server) => server.address === address);
   const isNamed = own?.addresses.some((listed) => hostListed(cluster, listed) !== undefined);
-  const reconfigures = stages.some((stage) => stage.method === 'reconfigure');
+  const reconfigures = stages.some(isByReconfiguration);
   if (isNamed === false && reconfigures)
     report(
       `server.${own?.id} is ${own?.addresses[0].host}. A reconfiguration would send this line to all members`,
@@ -177,7 +180,7 @@ function clientPortFaults(
   { address: host, dial, ports }: HostView,
   settings: ReadonlyMap<string, string>,
   client: ListedServer['client'],
-): readonly HostFault[] {
+): readonly HostProblem[] {
   const secure = settings.get('secureClientPort');
   if (secure === undefined || plainPort(dial, settings, client) !== null) return [];
   const other = settings.has('clientPort') ? 'clientPort is for its own machine only' : 'no clientPort';
@@ -188,5 +191,5 @@ function clientPortFaults(
       ? []
       : [`set zookeeper.clientPort: ${secure} in the cluster file`]),
   ];
-  return remedies.length === 0 ? [] : [{ host, seen, remedy: remedies.join(', and ') }];
+  return remedies.length === 0 ? [] : [hostFault(host, seen, remedies.join(', and '))];
 }

@@ -6,28 +6,33 @@ import { formatList } from '../../../model/wording.js';
 import type { Condition } from '../../../engine/contract/expectation.js';
 import type { GateMoment } from '../../../engine/contract/platform.js';
 import { pause } from '../../../remote/pause.js';
-import { quote } from '../../../remote/quote.js';
-import { askHost } from '../../hosts/ask-host.js';
+import { shellFile, shellScript } from '../../../remote/shell-file.js';
+import { askHost, type HostAnswer } from '../../hosts/ask-host.js';
 import { type Obstacle, obstacleOn, obstacleText } from '../../hosts/blocked-ports.js';
 import type { ClusterHosts } from '../cluster-file.js';
-import { execIn } from '../host/container-files.js';
-import { hostFunctions, type HostView, hostView, portsAt } from '../host/host-view.js';
-import { portPattern } from '../host/server-log.js';
+import { hostScript } from '../host/host-script.js';
+import { hostView, portsAt } from '../host/host-view.js';
 import { openPeerPorts, wayBetween } from './check-network.js';
 import { quorumPortObstacle } from './closed-port.js';
 
-/** A listener that no run ends, because the run was killed, ends after this time. */
-const listenerSeconds = 30;
-/** A server without data opens its election port after 1 to 2 s. */
-const startSeconds = 10;
+const listenerFile = shellFile(new URL('./shell/listener.sh', import.meta.url));
+const quorumPortFile = shellFile(new URL('./shell/quorum-port.sh', import.meta.url), [
+  'quorum_port',
+  'election_port',
+  'listener',
+]);
+
 const timeoutMs = 60_000;
 
 /**
- * Whether the members reach the election port and the quorum port of new members that can't lead yet, and these reach both ports of the
- * members. A firewall that refuses connections looks like a port without a server. Only a leader has a quorum port, so another
- * program listens there on a new member for a moment.
+ * The condition of a gate that the members reach the election port and the quorum port of each new member
+ * that can't lead yet, and that the new member reaches both ports of theirs.
  *
- * `checked`: new members that need no further check, with what is still unknown about each; adds to it.
+ * A firewall that refuses connections looks like a port without a server, and only a leader listens on its
+ * quorum port. So another program listens there on the new member for a moment (shell/quorum-port.sh).
+ *
+ * @param checked new members that need no further check, each with what could not be checked. This function
+ * adds to it.
  */
 export async function newMembersReached(
   hosts: ClusterHosts,
@@ -40,16 +45,16 @@ export async function newMembersReached(
   // A reconfiguration lists a new member only when it follows.
   const added = [...alone, ...serving.filter((address) => !lists.has(address))];
   if (added.length === 0) return [];
-  const open = added.filter((address) => !checked.has(address));
+  const unchecked = added.filter((address) => !checked.has(address));
   const members = serving.filter((member) => !added.includes(member));
   const faults: string[] = [];
   // One at a time: a member can't tell whose connections it has refused.
-  for (const address of open) {
-    const others = added.filter((one) => one !== address);
+  for (const address of unchecked) {
+    const others = added.filter((other) => other !== address);
     faults.push(...(await checkPorts(hosts, address, { members, others }, checked)));
   }
   const blocked = faults.join('; ');
-  const about = { code: 'new-member-reached', label: 'new member reached', about: open };
+  const about = { code: 'new-member-reached', label: 'new member reached', about: unchecked };
   if (blocked !== '') return [{ ...about, state: 'alarm', seen: blocked, failureCode: 'seed-failed' }];
   const isChecked = added.every((address) => checked.has(address));
   const unknown = added.flatMap((address) => checked.get(address) || []);
@@ -73,10 +78,15 @@ async function checkPorts(
   }
   const { quorumPort, electionPort } = portsAt(cluster, address);
   const ports = [quorumPort, electionPort];
-  const ask = (script: string, signal = hosts.signal): ReturnType<typeof askHost> =>
-    askHost({ ...hosts, signal }, host.dial, `${hostFunctions(host)}${script}`, { timeoutMs });
-  const listener = ask(listen(host));
-  const answer = await ask(awaitPorts(host));
+  const functions = quorumPortFile({
+    quorum_port: quorumPort,
+    election_port: electionPort,
+    listener: shellScript(listenerFile({})),
+  });
+  const runOnHost = (command: string, signal = hosts.signal): Promise<HostAnswer> =>
+    askHost({ ...hosts, signal }, host.dial, hostScript(host, functions, command), { timeoutMs });
+  const listener = runOnHost('run_listener');
+  const answer = await runOnHost('await_ports');
   const isOpen = (port: number): boolean =>
     answer.kind === 'answered' && answer.values.get(`${port}`) === 'open';
   const listening = ports.filter(isOpen);
@@ -90,7 +100,7 @@ async function checkPorts(
     ),
   ]);
   // Also after an interruption: the server needs the port.
-  await ask(endListener(host), new AbortController().signal);
+  await runOnHost('end_listener', new AbortController().signal);
   await listener;
   const toLeaders = await Promise.all(
     members
@@ -101,9 +111,9 @@ async function checkPorts(
   );
   const obstacles = [...direct, ...toLeaders];
   const textsOf = (isUnknown: boolean): readonly string[] => {
-    const found = obstacles.filter((one) => one.text !== '' && one.isUnknown === isUnknown);
+    const found = obstacles.filter((attempt) => attempt.text !== '' && attempt.isUnknown === isUnknown);
     return [...new Set(found.map(({ text }) => text))].map((text) => {
-      const hostsWith = found.filter((one) => one.text === text).map(({ from }) => from);
+      const hostsWith = found.filter((attempt) => attempt.text === text).map(({ from }) => from);
       return `${formatList(hostsWith)} ${text}`;
     });
   };
@@ -126,52 +136,4 @@ interface Tried {
 
 function tried(from: Address, to: Address, obstacle: Obstacle): Tried {
   return { from, isUnknown: obstacle.kind === 'unknown', text: obstacleText(obstacle, to) };
-}
-
-/** An argument of the listener. `port`: as shell text. */
-const markOf = (port: string): string => `-Dsuccession.listener.${port}=yes`;
-
-/** A command that runs where the server runs. */
-function beside({ container }: HostView, ...command: readonly string[]): string {
-  return `${container === null ? '' : `${execIn(container)} `}${quote(...command)}`;
-}
-
-/**
- * Listens on the quorum port until `endListener`. Every Java from 6 on has this class, which is the program `rmiregistry`. The filter
- * makes it refuse all objects. Options in the environment are for the server: an agent would need a port that the server uses.
- */
-function listen(host: HostView): string {
-  const program = `unset JAVA_TOOL_OPTIONS _JAVA_OPTIONS JDK_JAVA_OPTIONS
-"$1" -Xmx16m '-Djdk.serialFilter=!*' "${markOf('$2')}" sun.rmi.registry.RegistryImpl "$2" &
-n=0
-while kill -0 $! && [ $n -lt ${listenerSeconds * 5} ]; do n=$((n + 1)); sleep 0.2; done
-kill $!`;
-  return `alive || exit 0
-java=$(readlink "/proc/$pid/exe")
-case $java in */java) ;; *) java=java ;; esac
-${beside(host, 'sh', '-c', program, 'sh')} "$java" ${host.ports.quorumPort} </dev/null >/dev/null 2>&1
-exit 0
-`;
-}
-
-function endListener(host: HostView): string {
-  // Does not match its own command line.
-  const pattern = markOf(`${host.ports.quorumPort}`).replaceAll('.', '\\.');
-  const program = `for id in $(grep -lsE -e '${pattern}' /proc/[0-9]*/cmdline | tr -dc '0-9\\n'); do kill "$id"; done`;
-  return `${beside(host, 'sh', '-c', program)} 2>/dev/null
-exit 0
-`;
-}
-
-/** Waits until both ports are open where the server runs, and prints those that are. The listener has no address of its own. */
-function awaitPorts({ ports: { quorumPort, electionPort } }: HostView): string {
-  return `alive || exit 0
-listens() { cat "/proc/$pid/net/tcp" "/proc/$pid/net/tcp6" 2>/dev/null | awk '$4 == "0A" { print $2 }' | grep -q "$1"; }
-quorum() { listens '^00*${portPattern(quorumPort)}'; }
-election() { listens '${portPattern(electionPort)}'; }
-n=0
-until { quorum && election; } || [ ! -d "/proc/$pid" ] || [ $n -ge ${startSeconds * 5} ]; do n=$((n + 1)); sleep 0.2; done
-! quorum || say ${quorumPort} open
-! election || say ${electionPort} open
-`;
 }

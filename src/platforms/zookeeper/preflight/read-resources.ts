@@ -1,13 +1,24 @@
+// Reads what a run needs on a host, and finds what the host lacks: folders, space, commands, accounts.
+
 import * as z from 'zod';
-import { quote } from '../../../remote/quote.js';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
 import { type HostReach, type KnownHost, printed, readServer } from '../../hosts/ask-host.js';
-import { shellScript } from '../../../remote/shell-file.js';
-import { hostFunctions, type HostView } from '../host/host-view.js';
+import { shellFile } from '../../../remote/shell-file.js';
+import { hostScript } from '../host/host-script.js';
+import type { HostView } from '../host/host-view.js';
 import { bootLibrary } from '../managers/by-hand.js';
 import { systemdUnit } from '../managers/systemd.js';
 import { formatList } from '../../../model/wording.js';
-import type { HostFault } from '../../../engine/contract/host-fault.js';
+import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
+
+const readResourcesFile = shellFile(new URL('./shell/read-resources.sh', import.meta.url), [
+  'account',
+  'programs',
+  'units',
+  'sudo_commands',
+  'ready_command',
+  'is_by_hand',
+]);
 
 const names = printed.text.transform((text) => text.split('|').filter((name) => name !== ''));
 
@@ -75,118 +86,74 @@ function programOf(command: string): string | undefined {
   return /^\s*((?:'[^']*'|\\'|[\w./@%+,:-])+)(?=\s|$)/.exec(command)?.[1];
 }
 
-/** The command after `sudo`; undefined when only a shell can find it. */
+/** The command after `sudo`; undefined when only a shell can find it, as in a text of several lines. */
 function afterSudo(command: string): string | undefined {
-  return /^\s*sudo\s([\w./@%+,:=\s-]+)$/.exec(command)?.[1]?.trim();
+  return /^\s*sudo[ \t]([\w./@%+,:= \t-]+)\s*$/.exec(command)?.[1]?.trim();
 }
-
-const accountAndJava = `java=
-if alive; then
-  say account "$(stat -c %U "/proc/$pid" 2>/dev/null)"
-  java=$(readlink "/proc/$pid/exe" 2>/dev/null)
-else
-  say account ''
-fi
-say hasAccount "$(yes_if test -z "$account" -o -n "$(id -u "$account" 2>/dev/null)")"
-case $java in
-  */java) ;;
-  *) java=$(command -v java || ls -d "\${JAVA_HOME:-/none}/bin/java" /usr/lib/jvm/*/bin/java /usr/java/*/bin/java /opt/*/bin/java 2>/dev/null | head -n 1) ;;
-esac
-say hasJava "$(yes_if test -x "$java")"`;
-
-/** The image of a container has the account and the Java. */
-const inImage = `say account ''
-say hasAccount yes
-say hasJava yes`;
 
 function script(host: HostView, account: string): string {
-  const { start, stop, running, enable, disable, enabled, ready } = host.commands;
-  const commands = [start, stop, running, enable, disable, enabled];
-  const programs = [...new Set(commands.flatMap((command) => programOf(command) ?? []))];
-  const units = ready === undefined ? new Set(commands.flatMap((command) => systemdUnit(command) ?? [])) : [];
-  const asRoot = [...new Set(commands.flatMap((command) => afterSudo(command) ?? []))];
-  return `${hostFunctions(host)}account=${quote(account)}
-yes_if() { if "$@" >/dev/null 2>&1; then echo yes; else echo no; fi; }
-# Whether the account of the server could write into a folder, by its owner, group and mode.
-opens() {
-  [ -n "$account" ] && [ "$account" != root ] || return 0
-  mode=$(stat -L -c %a "$1")
-  case $mode in *[2367]) return 0 ;; esac
-  [ "$(stat -L -c %U "$1")" != "$account" ] || return 0
-  case $mode in *[2367]?) ;; *) return 1 ;; esac
-  id -Gn "$account" 2>/dev/null | tr ' ' '\\n' | grep -qxF "$(stat -L -c %G "$1")"
+  const { start, stop, running, enable, disable, enabled, ready, isByHand } = host.commands;
+  const foundIn = (find: (command: string) => string | undefined): readonly string[] => [
+    ...new Set([start, stop, running, enable, disable, enabled].flatMap((command) => find(command) ?? [])),
+  ];
+  return hostScript(
+    host,
+    bootLibrary,
+    readResourcesFile({
+      account,
+      programs: foundIn(programOf).join(' '),
+      // `ready` looks for the unit itself, and knows a better remedy.
+      units: ready === undefined ? foundIn(systemdUnit) : [],
+      sudo_commands: foundIn(afterSudo),
+      ready_command: ready ?? ':',
+      is_by_hand: isByHand === true,
+    }),
+  );
 }
-place() {
-  folder=$2; exists=yes
-  until [ -e "$folder" ]; do folder=$(dirname "$folder"); exists=no; done
-  say "$1" "$exists $(yes_if test -d "$folder" -a -w "$folder") $(yes_if opens "$folder") $(stat -L -c %U "$folder") $(df -Pk "$folder" | awk 'NR == 2 { print $4 }') $folder"
-}
-say user "$(id -un)"
-place configuration "$(dirname "$(readlink -f "$configuration" || echo "$configuration")")"
-place data "$data"
-place log "$log"
-missing=
-for program in base64 mktemp readlink stat ${programs.join(' ')}; do
-  command -v "$program" >/dev/null 2>&1 || missing="$missing|$program"
-done
-for unit in ${[...units].join(' ')}; do
-  systemctl cat "$unit" >/dev/null 2>&1 || missing="$missing|$unit"
-done
-say missing "$missing"
-unready=$(sh -c ${quote(ready ?? ':')} 2>&1 </dev/null) && unready=
-say unready "$unready"
-# Lists the command instead of running it; fails where it is forbidden or needs a password.
-denied=
-${asRoot.map((command) => `sudo -n -l ${command} >/dev/null 2>&1 </dev/null || denied="$denied|sudo ${command}"`).join('\n')}
-say denied "$denied"
-${host.container === null ? accountAndJava : inImage}
-${shellScript(bootLibrary)}say restarts "$(boot_lines | tr '\\n' '|')"
-${host.commands.isByHand === true ? `say boots "$({ boot_services "$configuration"; boot_files; } | tr '\\n' '|')"` : "say boots ''"}
-say snapshotBytes "$(find "$data/version-2/" -name 'snapshot.*' -exec stat -c %s {} + 2>/dev/null | sort -n | tail -n 1 | grep . || echo 0)"
-`;
-}
-
-// Finds what a run lacks on a host: folders, space, commands, accounts. Pure.
 
 const MiB = 1024 ** 2;
 /** ZooKeeper allocates each transaction log in blocks of this size (`preAllocSize`, 64 MB). */
 const logBytes = 64 * MiB;
 
 /** The faults of a host that the run changes. `zoo.cfg`, `myid` and their copies need a few KiB. */
-export function hostFaults(reading: HostReading): readonly HostFault[] {
+export function hostFaults(reading: HostReading): readonly HostProblem[] {
   const { address: host, user, missing, denied, configuration, data } = reading;
   const faults = [configuration, data].flatMap((place) => placeFaults(reading, place, MiB));
   if (missing.length > 0)
-    faults.push({
-      host,
-      seen: `${user} finds no ${missing.join(', no ')} there`,
-      remedy: 'install what is missing, or correct `commands` in the cluster file',
-    });
+    faults.push(
+      hostFault(
+        host,
+        `${user} finds no ${missing.join(', no ')} there`,
+        'install what is missing, or correct `commands` in the cluster file',
+      ),
+    );
   if (denied.length > 0)
-    faults.push({
-      host,
-      seen: `${user} can't run '${denied.join("', '")}' without a password`,
-      remedy: 'allow it in sudoers with NOPASSWD, or set ssh.sudo in the cluster file',
-    });
+    faults.push(
+      hostFault(
+        host,
+        `${user} can't run '${denied.join("', '")}' without a password`,
+        'allow it in sudoers with NOPASSWD, or set ssh.sudo in the cluster file',
+      ),
+    );
   return faults;
 }
 
 /** The faults of a member that must stay down. */
-export function outgoingFaults({ address: host, restarts }: HostReading): readonly HostFault[] {
+export function outgoingFaults({ address: host, restarts }: HostReading): readonly HostProblem[] {
   if (restarts.length === 0) return [];
   const seen = `${restarts.join(' and ')} would start ZooKeeper again after the run has stopped it`;
-  return [{ host, seen, remedy: 'remove the line that starts ZooKeeper' }];
+  return [hostFault(host, seen, 'remove the line that starts ZooKeeper')];
 }
 
 /** What an operator must add on a new member that no service manager starts. */
 export function rebootHints(
   { address: host, boots }: HostReading,
   members: readonly HostReading[],
-): readonly HostFault[] {
+): readonly HostProblem[] {
   const model = members.find((member) => member.boots.length > 0);
   if (model === undefined || boots.length > 0) return [];
   const seen = `does not start ZooKeeper after a reboot, but ${formatList(model.boots)} on ${model.address} does`;
-  return [{ host, seen, remedy: 'add the same there', isHint: true }];
+  return [hostHint(host, seen, 'add the same there')];
 }
 
 /** The further faults of a new member. `members`: those that run; `ports`: its own ports that are in use. */
@@ -194,15 +161,15 @@ export function newMemberFaults(
   reading: HostReading,
   members: readonly HostReading[],
   ports: readonly number[],
-): readonly HostFault[] {
+): readonly HostProblem[] {
   const { address: host, data, log } = reading;
   const snapshotBytes = Math.max(0, ...members.map((member) => member.snapshotBytes));
   const faults = [
-    // It receives a snapshot, and writes its own first one.
+    // The new member receives a snapshot from the leader, and then writes a snapshot of its own.
     ...spaceFaults(reading, data, 2 * snapshotBytes + logBytes),
     ...(log.folder === data.folder ? [] : placeFaults(reading, log, logBytes)),
   ];
-  const add = (seen: string, remedy: string): void => void faults.push({ host, seen, remedy });
+  const add = (seen: string, remedy: string): void => void faults.push(hostFault(host, seen, remedy));
   const [lacks, remedy = 'install it'] = reading.unready;
   if (lacks !== undefined) add(lacks, remedy);
   if (ports.length > 0)
@@ -231,16 +198,20 @@ export function accountOf(members: readonly HostReading[]): string {
   return accounts.size === 1 ? account : '';
 }
 
-function placeFaults(reading: HostReading, place: Place, minBytes: number): HostFault[] {
+function placeFaults(reading: HostReading, place: Place, minBytes: number): HostProblem[] {
   if (place.isWritable) return spaceFaults(reading, place, minBytes);
   const seen = `${reading.user} can't create files in ${place.folder}, which belongs to ${place.owner}`;
   const remedy = 'let the account of ssh.user write there, or set ssh.sudo in the cluster file';
-  return [{ host: reading.address, seen, remedy }];
+  return [hostFault(reading.address, seen, remedy)];
 }
 
-function spaceFaults({ address }: HostReading, { folder, freeBytes }: Place, minBytes: number): HostFault[] {
+function spaceFaults(
+  { address }: HostReading,
+  { folder, freeBytes }: Place,
+  minBytes: number,
+): HostProblem[] {
   if (freeBytes >= minBytes) return [];
   const [free, least] = [freeBytes, minBytes].map((size) => Math.floor(size / MiB));
   const seen = `${folder} has ${free} MiB free, and needs ${least} MiB`;
-  return [{ host: address, seen, remedy: `free space in ${folder}` }];
+  return [hostFault(address, seen, `free space in ${folder}`)];
 }

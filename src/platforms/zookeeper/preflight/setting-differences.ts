@@ -1,7 +1,9 @@
+// Compares the files that a new member will get with those of the members. Pure.
+
 import { isIP } from 'node:net';
 import { isLoopback } from '../../../model/address.js';
 import { formatList } from '../../../model/wording.js';
-import type { HostFault } from '../../../engine/contract/host-fault.js';
+import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
 import type { Cluster } from '../cluster-file.js';
 import { acceptsHosts } from '../contradictions.js';
 import type { HostView } from '../host/host-view.js';
@@ -24,7 +26,7 @@ export function settingDifferences(
   host: HostView,
   created: ServerFiles,
   members: readonly MemberFiles[],
-): readonly HostFault[] {
+): readonly HostProblem[] {
   const own = settingsIn(created.zooCfg.text);
   const others = members
     .filter((member) => member.host.address !== host.address)
@@ -48,26 +50,22 @@ export function settingDifferences(
     const found = different.map(
       ({ member, settings }) => `${member.address} has ${shown(settings.get(key))}`,
     );
-    return [
-      {
-        host: host.address,
-        seen: `gets ${value === undefined || !secret.test(key) ? shown(value) : key}, but ${formatList(found)}`,
-        remedy: `to change this, set ${key} in zookeeper.settings of the cluster file`,
-        isHint: true,
-      },
-    ];
+    const seen = `gets ${value === undefined || !secret.test(key) ? shown(value) : key}, but ${formatList(found)}`;
+    const remedy = `to change this, set ${key} in zookeeper.settings of the cluster file`;
+    return [hostHint(host.address, seen, remedy)];
   });
 }
 
 /**
- * Addresses of the copied member that its new twin can't use. `newMemberFiles` replaces them only if they are written as on the server
- * lines, and here the lines have host names.
+ * Finds an IP address of a member in the `zoo.cfg` that a new member will get. For example, zk4 gets a copy of
+ * zk2's file with `clientPortAddress=10.0.0.2`, and could not listen there. `newMemberFiles` replaces such an
+ * address only if the server lines have it too, and these lines have host names.
  */
 export function foreignAddresses(
   host: HostView,
   created: ServerFiles,
   members: readonly MemberFiles[],
-): readonly HostFault[] {
+): readonly HostProblem[] {
   const others = members
     .filter((member) => member.host.address !== host.address)
     .map((member) => ({ member: member.host, settings: settingsIn(member.files.zooCfg.text) }));
@@ -78,7 +76,7 @@ export function foreignAddresses(
     if (!isPlace || owner === undefined || owners.length > 1 || others.length === 1) return [];
     const seen = `gets ${key}=${value}, which is the address of ${owner.member.address}`;
     const remedy = `set ${key} in zookeeper.settings of the cluster file: "{address}" stands for the name of each new member, such as ${host.address}. Then apply again: a stopped run keeps its own copy of the cluster file`;
-    return [{ host: host.address, seen, remedy }];
+    return [hostFault(host.address, seen, remedy)];
   });
 }
 
@@ -87,11 +85,11 @@ export function placeDifferences(
   cluster: Cluster,
   host: HostView,
   members: readonly MemberFiles[],
-): readonly HostFault[] {
+): readonly HostProblem[] {
   const place = placeOf(host);
   if (!acceptsHosts(cluster) || members.every((member) => placeOf(member.host) === place)) return [];
   const seen = `gets ${place}, but the members differ there`;
-  return [{ host: host.address, seen, remedy: changeUnder('paths or clientPort', host), isHint: true }];
+  return [hostHint(host.address, seen, changeUnder('paths or clientPort', host))];
 }
 
 /** Whether the server line of a new member has fewer addresses than that of another. */
@@ -99,14 +97,14 @@ export function addressDifferences(
   cluster: Cluster,
   host: HostView,
   created: ServerFiles,
-): readonly HostFault[] {
+): readonly HostProblem[] {
   const list = listOf(cluster, host.address, created);
   const servers = list.kind === 'list' ? list.servers : [];
   const own = servers.find(({ address }) => address === host.address)?.addresses.length ?? 0;
   const other = servers.find(({ addresses }) => addresses.length > own);
   if (own === 0 || other === undefined) return [];
   const seen = `gets ${own} of ${other.addresses.length} addresses on its server line: ${other.address} has ${other.addresses.length}`;
-  return [{ host: host.address, seen, remedy: changeUnder('otherAddresses', host), isHint: true }];
+  return [hostHint(host.address, seen, changeUnder('otherAddresses', host))];
 }
 
 function placeOf({ configurationPath, dataDirectory, ports }: HostView): string {

@@ -1,0 +1,90 @@
+# Reads what a run needs on a host: folders, space, programs, rights, the server's account and Java.
+# Read-only. `answerSchema` in read-resources.ts explains each key.
+
+. ../../shell/host.sh
+. ../../managers/shell/find-boot.sh
+: "${account?}"       # The account that runs the other members' servers. Empty if it is not known.
+: "${programs?}"      # The programs of the service commands, as words of a shell.
+: "${units?}"         # A list of the systemd units that the service commands name.
+: "${sudo_commands?}" # A list of the commands that the service commands give to sudo.
+: "${ready_command?}" # `commands.ready` of the cluster file.
+: "${is_by_hand?}"    # yes if no service manager starts the server.
+
+yes_if() { if "$@" >/dev/null 2>&1; then echo yes; else echo no; fi; }
+
+# opens FOLDER
+# Succeeds if the server's account could write into the folder, as its owner, by its group, or like everybody.
+opens() {
+  [ -n "$account" ] && [ "$account" != root ] || return 0
+  mode=$(stat -L -c %a "$1")
+  case $mode in *[2367]) return 0 ;; esac
+  [ "$(stat -L -c %U "$1")" != "$account" ] || return 0
+  case $mode in *[2367]?) ;; *) return 1 ;; esac
+  id -Gn "$account" 2>/dev/null | tr ' ' '\n' | grep -qxF "$(stat -L -c %G "$1")"
+}
+
+# say_place KEY FOLDER
+# Describes the folder, or the nearest one above it that exists:
+#   EXISTS WRITABLE_FOR_US WRITABLE_FOR_THE_SERVER OWNER FREE_KIB PATH
+say_place() {
+  folder=$2; exists=yes
+  until [ -e "$folder" ]; do folder=$(dirname "$folder"); exists=no; done
+  say "$1" "$exists $(yes_if test -d "$folder" -a -w "$folder") $(yes_if opens "$folder") $(stat -L -c %U "$folder") $(df -Pk "$folder" | awk 'NR == 2 { print $4 }') $folder"
+}
+
+say user "$(id -un)"
+# If zoo.cfg is a link, the run replaces the file that it leads to.
+say_place configuration "$(dirname "$(readlink -f "$configuration" || echo "$configuration")")"
+say_place data "$data"
+say_place log "$log"
+
+missing=
+eval "set -- base64 mktemp readlink stat $programs"
+for program do
+  command -v "$program" >/dev/null 2>&1 || missing="$missing|$program"
+done
+eval "set -- $units"
+for unit do
+  systemctl cat "$unit" >/dev/null 2>&1 || missing="$missing|$unit"
+done
+say missing "$missing"
+
+unready=$(sh -c "$ready_command" 2>&1 </dev/null) && unready=
+say unready "$unready"
+
+# `sudo -l` does not run the command. It fails if the command is forbidden or needs a password.
+denied=
+eval "set -- $sudo_commands"
+for command do
+  # shellcheck disable=SC2086 # The command has only plain words.
+  sudo -n -l $command >/dev/null 2>&1 </dev/null || denied="$denied|sudo $command"
+done
+say denied "$denied"
+
+if [ -n "$container_name" ]; then
+  # The image has the account and the Java.
+  say account ''
+  say hasAccount yes
+  say hasJava yes
+else
+  java=
+  if alive; then
+    say account "$(stat -c %U "/proc/$pid" 2>/dev/null)"
+    java=$(readlink "/proc/$pid/exe" 2>/dev/null)
+  else
+    say account ''
+  fi
+  say hasAccount "$(yes_if test -z "$account" -o -n "$(id -u "$account" 2>/dev/null)")"
+  # shellcheck disable=SC2012 # ls leaves out the paths that do not exist.
+  case $java in
+    */java) ;;
+    *) java=$(command -v java || ls -d "${JAVA_HOME:-/none}/bin/java" /usr/lib/jvm/*/bin/java /usr/java/*/bin/java /opt/*/bin/java 2>/dev/null | head -n 1) ;;
+  esac
+  say hasJava "$(yes_if test -x "$java")"
+fi
+
+say restarts "$(boot_lines | tr '\n' '|')"
+if [ "$is_by_hand" = yes ]; then say boots "$({ boot_services "$configuration"; boot_files; } | tr '\n' '|')"
+else say boots ''
+fi
+say snapshotBytes "$(find "$data/version-2/" -name 'snapshot.*' -exec stat -c %s {} + 2>/dev/null | sort -n | tail -n 1 | grep . || echo 0)"
