@@ -55,7 +55,9 @@ export type Backup = Readonly<z.infer<typeof backupSchema>>;
 // The order of the fields below is their order in schemas/ and in the JSON of a report.
 const { authorityKey, ...firstDcosOutputs } = dcosOutputsSchema.shape;
 
-/** What tasks found out for later tasks, steps and the report. The journal stores it, so it has no secrets. */
+/**
+ * What tasks found out for later tasks, steps and the report. The journal stores it, so it has no secrets.
+ */
 export const taskOutputsSchema = z.object({
   ...firstDcosOutputs,
   /** The clients that were connected to the outgoing members before the run. */

@@ -32,7 +32,9 @@ interface TaskTraits {
   readonly final?: true;
   /** The task changes nothing that a gate observes, so it can run during the gate before its stage. */
   readonly prepares?: true;
-  /** The task only waits for a result of its stage, so its check can run during the last gate of that stage. */
+  /**
+   * The task only waits for a result of its stage, so its check can run during the last gate of that stage.
+   */
   readonly onlyChecks?: true;
 }
 

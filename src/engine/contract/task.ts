@@ -84,8 +84,8 @@ export interface TaskContext {
   /** Shows the operator how far the task is. */
   readonly progress: (progress: TaskProgress) => void;
   /**
-   * Waits until the ensemble meets every condition of a gate, and then watches it for `stableForMs`. The watch
-   * tolerates a short break of a condition, and fails on a break that lasts.
+   * Waits until the ensemble meets every condition of a gate, and then watches it for `stableForMs`. The
+   * watch tolerates a short break of a condition, and fails on a break that lasts.
    */
   readonly watchEnsemble: (stableForMs: number) => Promise<WatchEnd>;
 }
@@ -107,8 +107,8 @@ export interface Task {
   perform(context: TaskContext): Promise<Outcome>;
   /**
    * If a task has this method, a failed `perform` does not stop the run. The journal records that attempt as
-   * `unknown`, and this method replaces the next check. So the task can still count as done, or refuse in a way
-   * that the operator can ignore. Changes nothing.
+   * `unknown`, and this method replaces the next check. So the task can still count as done, or refuse in a
+   * way that the operator can ignore. Changes nothing.
    */
   checkAfterFailure?(context: TaskContext, reason: string): Promise<TaskReading>;
 }
@@ -120,8 +120,8 @@ export interface RunTasks {
   /** Before the steps of a stage, also of the stage that a rollback adds. */
   beforeStage(stage: Stage): readonly Task[];
   /**
-   * When the ensemble of `stage` is reached, before the next stage begins. `next` is the ensemble that the next
-   * stage will reach, or null after the last stage.
+   * When the ensemble of `stage` is reached, before the next stage begins. `next` is the ensemble that the
+   * next stage will reach, or null after the last stage.
    */
   afterStage(stage: Stage, next: Ensemble | null): readonly Task[];
   /** After the last stage. `stages` are those that `afterStage` was called for: all but an undone one. */

@@ -1,5 +1,5 @@
-// Explains each failure of the engine itself: the cluster, the journal or the lock is not as the run needs it.
-// docs/reference/failures.md is generated from these entries.
+// Explains each failure of the engine itself: the cluster, the journal or the lock is not as the run needs
+// it. docs/reference/failures.md is generated from these entries.
 
 import { emptyQuorumWarning, emptyServersGuide } from '../../model/empty-servers.js';
 import type { FailureEntry, RunFailureCode } from '../contract/failure.js';

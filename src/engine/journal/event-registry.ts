@@ -22,7 +22,7 @@ type EventOf<K extends Kind> = Extract<RunEvent, { readonly kind: K }>;
 
 interface EventEntry<K extends Kind> {
   readonly level: EventLevel;
-  /** One line without a full stop. Returns null if the event is not worth a line: an action that succeeded. */
+  /** One line without a full stop. It is null for a routine event, such as a successful action. */
   readonly message: (event: EventOf<K>, context: EventContext) => string | null;
 }
 

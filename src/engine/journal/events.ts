@@ -1,5 +1,5 @@
-// The events of a run. Each line of the journal is one event as a JSON object, and fold-journal.ts computes the
-// state of the run from these lines.
+// The events of a run. Each line of the journal is one event as a JSON object, and fold-journal.ts computes
+// the state of the run from these lines.
 //
 // Every later release must read what an earlier one wrote. So a field is never renamed or removed, and a new
 // field is optional.
@@ -60,8 +60,8 @@ const runOptionsSchema = z.object({
 export type RunOptions = Readonly<z.infer<typeof runOptionsSchema>>;
 
 /**
- * What a process records about itself when it starts, resumes or rolls back a run. Succession 0.1.0 wrote none
- * of these fields.
+ * What a process records about itself when it starts, resumes or rolls back a run. Succession 0.1.0 wrote
+ * none of these fields.
  */
 const processFields = {
   /** The commit that the program was built from. */
@@ -72,7 +72,9 @@ const processFields = {
   force: z.literal(true).optional(),
 };
 
-/** The proof that the run made before a step. It covers all steps from the observed state to the stage's end. */
+/**
+ * The proof that the run made before a step. It covers all steps from the observed state to the stage's end.
+ */
 export const stepProofSchema = z.object({
   /** How many further faults these steps tolerate. */
   faults: count,
@@ -101,9 +103,9 @@ export type StepAction = Readonly<z.infer<typeof stepActionSchema>>;
 const stepActions = z.array(stepActionSchema.readonly()).readonly();
 
 /**
- * The server list that a ZooKeeper process read at its start. Once the run rewrites `zoo.cfg`, the file no longer
- * shows which list the running process has, so the journal must remember it. `process` identifies the process
- * as in `HostObservation`. `observers` is omitted if the list had none.
+ * The server list that a ZooKeeper process read at its start. Once the run rewrites `zoo.cfg`, the file no
+ * longer shows which list the running process has, so the journal must remember it. `process` identifies the
+ * process as in `HostObservation`. `observers` is omitted if the list had none.
  */
 const loadedListSchema = z.object({
   address,
@@ -114,8 +116,8 @@ const loadedListSchema = z.object({
 export type LoadedList = Readonly<z.infer<typeof loadedListSchema>>;
 
 /**
- * What a gate observed when it passed. `epoch` is the epoch of all serving members, or null if no member had to
- * serve, as in a planned outage.
+ * What a gate observed when it passed. `epoch` is the epoch of all serving members, or null if no member had
+ * to serve, as in a planned outage.
  */
 export const gateEvidenceSchema = z.object({
   leader: address.nullable(),

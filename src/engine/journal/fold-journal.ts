@@ -55,7 +55,9 @@ export function foldJournal(
   return state;
 }
 
-/** The results of earlier folds. `readJournal` returns the same array for as long as the file is unchanged. */
+/**
+ * The results of earlier folds. `readJournal` returns the same array for as long as the file is unchanged.
+ */
 const folded = new WeakMap<readonly JournalRecord[], RunState>();
 
 function draftOf(state: RunState): Draft {

@@ -37,7 +37,9 @@ const liveGateSchema = z.object({
 
 export type LiveGate = Readonly<z.infer<typeof liveGateSchema>>;
 
-/** The document `succession.live/1`. It is in the folder of a run for as long as a process works on the run. */
+/**
+ * The document `succession.live/1`. It is in the folder of a run for as long as a process works on the run.
+ */
 export const liveReadingSchema = z.object({
   schema: z.literal('succession.live/1'),
   at: ms,

@@ -1,8 +1,8 @@
 // Reads a journal, and checks that nobody has edited it.
 //
-// Each line has its number and the digest of the line before. So if line 7 is changed or removed, line 8 shows
-// it. A long run writes a long journal, and `resume` and `watch` read it again and again, so the reader keeps
-// its last result and parses only what is new.
+// Each line has its number and the digest of the line before. So if line 7 is changed or removed, line 8
+// shows it. A long run writes a long journal, and `resume` and `watch` read it again and again, so the reader
+// keeps its last result and parses only what is new.
 
 import crypto, { createHash, type Hash } from 'node:crypto';
 import type { Stats } from 'node:fs';
@@ -39,7 +39,9 @@ type Header = z.infer<typeof headerSchema>;
 
 type ParsedLine =
   | { readonly kind: 'record'; readonly record: JournalRecord }
-  /** The line has a valid header, but this release does not know the rest. A later one can have written it. */
+  /**
+   * The line has a valid header, but this release does not know the rest. A later one can have written it.
+   */
   | { readonly kind: 'foreign'; readonly header: Header; readonly message: string }
   | { readonly kind: 'broken'; readonly message: string };
 
@@ -84,8 +86,8 @@ function fault(line: number, message: string): JournalFault {
 
 /**
  * Parses a line that is far from the end of the journal. In a `step-done` it skips the reports of the servers
- * (see `recentBytes`). The digest in the next line still covers them. Searching the bytes for the keys is safe:
- * inside a JSON string, their quotes would be escaped.
+ * (see `recentBytes`). The digest in the next line still covers them. Searching the bytes for the keys is
+ * safe: inside a JSON string, their quotes would be escaped.
  */
 function parseOldLine(line: Buffer): ParsedLine {
   const start = line.indexOf(serversKey);
@@ -105,7 +107,8 @@ class Chain {
   fault: JournalFault | null = null;
   /**
    * Set after a line that has the right number and digest, but a content that this release does not know. The
-   * next line tells why: if it has this line's digest, another release wrote the line. Otherwise it was edited.
+   * next line tells why: if it has this line's digest, another release wrote the line. Otherwise it was
+   * edited.
    */
   #unknown: { readonly digest: string; readonly ifChanged: JournalFault } | null = null;
 
@@ -179,9 +182,9 @@ export interface JournalLines {
 }
 
 /**
- * The last intact journal that this process has read. `resume` reads a journal several times, and `watch` after
- * each record. If the file has the same `stamp`, it is not read again. If it begins with bytes that have the
- * same `hash`, only the lines after them are parsed.
+ * The last intact journal that this process has read. `resume` reads a journal several times, and `watch`
+ * after each record. If the file has the same `stamp`, it is not read again. If it begins with bytes that
+ * have the same `hash`, only the lines after them are parsed.
  */
 let last: {
   readonly chain: Chain;
@@ -250,8 +253,8 @@ function fileStamp({ dev, ino, size, ctimeMs }: Stats): string | null {
 }
 
 /**
- * The end of a journal that is parsed in full: about 1000 steps of five members. The reports of the servers are
- * two thirds of a journal, and no decision needs old ones.
+ * The end of a journal that is parsed in full: about 1000 steps of five members. The reports of the servers
+ * are two thirds of a journal, and no decision needs old ones.
  */
 const recentBytes = 4_000_000;
 const pieceBytes = 1 << 20;

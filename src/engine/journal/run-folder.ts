@@ -54,7 +54,9 @@ function timeStamp(ms: number): string {
 
 const simulationPrefix = 'sim-';
 
-/** The name of a simulation. `digest` covers plan, options, seed and version: a repetition gets the same name. */
+/**
+ * The name of a simulation. `digest` covers plan, options, seed and version: a repetition gets the same name.
+ */
 export function simulationName(seed: number, digest: string): string {
   return `${simulationPrefix}${seed}-${digest.slice(0, 8)}`;
 }
@@ -74,8 +76,8 @@ export async function listRuns(home: string): Promise<readonly string[]> {
 
 /**
  * The key that sorts runs by their start. The name of a run begins with that time. The name of a simulation
- * does not, so the time of its plan file counts. Within one second, the `!` sorts a simulation first: a run on
- * real servers that began before it would have taken longer than that second.
+ * does not, so the time of its plan file counts. Within one second, the `!` sorts a simulation first: a run
+ * on real servers that began before it would have taken longer than that second.
  */
 async function orderOf(home: string, name: string): Promise<string> {
   // oxlint-disable-next-line no-restricted-properties -- a name that `simulationName` wrote
@@ -90,11 +92,12 @@ async function orderOf(home: string, name: string): Promise<string> {
 }
 
 /**
- * Marks the folder as the one in which the run continues. While the ensemble has no quorum, the cluster's lock
- * can't be read, and only this mark keeps two copies of the folder from resuming at once (lock/held-lock.ts).
+ * Marks the folder as the one in which the run continues. While the ensemble has no quorum, the cluster's
+ * lock can't be read, and only this mark keeps two copies of the folder from resuming at once
+ * (lock/held-lock.ts).
  *
- * The mark contains the host name, and the inodes of the folder and of the mark's own file. Every kind of copy,
- * also one with hard links, changes at least one of them. Throws `JournalUnwritableError`.
+ * The mark contains the host name, and the inodes of the folder and of the mark's own file. Every kind of
+ * copy, also one with hard links, changes at least one of them. Throws `JournalUnwritableError`.
  */
 export async function markOriginal(folder: RunFolder): Promise<void> {
   await writing(async () => {

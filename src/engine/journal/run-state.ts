@@ -31,8 +31,8 @@ export type RunStatus = 'running' | 'paused' | 'stopped' | 'finished' | 'abandon
 export interface StepState {
   readonly step: TakenStep;
   /**
-   * The value of `RunState.resumes` when the step began. If both are equal, the present process took the step.
-   * Times can't tell that, because the clock can have been set.
+   * The value of `RunState.resumes` when the step began. If both are equal, the present process took the
+   * step. Times can't tell that, because the clock can have been set.
    */
   readonly session: number;
   readonly startedAt: number;
@@ -45,8 +45,9 @@ export interface StepState {
   /** What the action reported. */
   readonly evidence: readonly string[];
   /**
-   * Set if the run left the step before its gate passed. It is the time of the last record of the process that
-   * ended, or the start of the next step. A resumed run can still find the step done, and then clears this.
+   * Set if the run left the step before its gate passed. It is the time of the last record of the process
+   * that ended, or the start of the next step. A resumed run can still find the step done, and then clears
+   * this.
    */
   readonly interruptedAt: number | null;
   /** Set when the gate after the step has passed. */
@@ -160,7 +161,10 @@ export function observersBefore(
   return observersAtEnd({ from: observers, to: [] }, earlier);
 }
 
-/** The hosts whose last step has not passed its gate. The step can have happened fully, in part, or not at all. */
+/**
+ * The hosts whose last step has not passed its gate. The step can have happened fully, in part, or not at
+ * all.
+ */
 export function hostsOfOpenSteps(state: RunState): readonly Address[] {
   return lastSteps(state).flatMap(({ step, done }) => (done === null ? step.host : []));
 }
@@ -188,7 +192,9 @@ export function hasBegun(state: RunState, stage: Stage): boolean {
   return state.stages.some((begun) => begun.number === stage.number);
 }
 
-/** The id of the next step of `stage`. Steps are numbered as they are taken: `2.3` is the third of stage 2. */
+/**
+ * The id of the next step of `stage`. Steps are numbered as they are taken: `2.3` is the third of stage 2.
+ */
 export function nextStepId(state: RunState, stage: Stage): string {
   const taken = state.stages.find((begun) => begun.number === stage.number)?.steps.length ?? 0;
   return `${stage.number}.${taken + 1}`;
@@ -200,8 +206,9 @@ export function reseedsOf(state: RunState, stage: Stage): readonly Address[] {
 }
 
 /**
- * Whether a step of `stage` may leave the ensemble without a quorum. The operator has agreed to an outage only
- * in the stages for which the plan shows one. A rollback always may: a half-changed ensemble would be worse.
+ * Whether a step of `stage` may leave the ensemble without a quorum. The operator has agreed to an outage
+ * only in the stages for which the plan shows one. A rollback always may: a half-changed ensemble would be
+ * worse.
  */
 export function acceptsOutage(state: RunState, { fullStop, steps }: Stage): boolean {
   return fullStop || steps.some((planned) => planned.failureTolerance < 0) || isRollback(state);

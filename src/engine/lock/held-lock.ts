@@ -26,8 +26,8 @@ export interface HeldLock {
   /** Reads the lock. Call it before each change. */
   readonly confirm: () => Promise<LockStanding>;
   /**
-   * Reads the lock for at most 3 s, also after the operator has stopped the run. Call it before a record about
-   * a failure or an aborted change: if the lock is `lost`, the journal belongs to another process.
+   * Reads the lock for at most 3 s, also after the operator has stopped the run. Call it before a record
+   * about a failure or an aborted change: if the lock is `lost`, the journal belongs to another process.
    */
   readonly confirmQuickly: () => Promise<LockStanding>;
   readonly objection: () => Promise<Failure | null>;
@@ -48,8 +48,8 @@ export interface HeldLock {
 const PAUSE_MS = 4000;
 
 /**
- * The lock of `holder`. `taken` is false if the run continues without a quorum (see {@link resumeWithoutQuorum}).
- * The first confirmation that the cluster answers then takes the lock.
+ * The lock of `holder`. `taken` is false if the run continues without a quorum (see
+ * {@link resumeWithoutQuorum}). The first confirmation that the cluster answers then takes the lock.
  */
 export function heldLock(access: LockHost, holder: LockHolder, taken: boolean): HeldLock {
   let isTaken = taken;
@@ -126,7 +126,9 @@ export function released(run: string): Failure {
   };
 }
 
-/** The failure for a lock that can't be read. Its remedy depends on whether the members refuse or are silent. */
+/**
+ * The failure for a lock that can't be read. Its remedy depends on whether the members refuse or are silent.
+ */
 export function unanswered({ reason, isRefused }: Omit<Unanswered, 'kind'>): Failure {
   const failure = {
     code: 'lock-unknown',
@@ -168,8 +170,8 @@ export type ResumeVerdict =
  * the responsibility for a copy.
  *
  * One case remains: a copy has resumed the run, so both folders have the mark `own`. Then the quorum is lost,
- * and both are resumed. As soon as a quorum serves, one process takes the lock, and the other stops before its
- * next change.
+ * and both are resumed. As soon as a quorum serves, one process takes the lock, and the other stops before
+ * its next change.
  */
 export function resumeWithoutQuorum(
   force: boolean,

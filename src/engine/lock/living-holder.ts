@@ -33,8 +33,8 @@ export interface HeldReading {
 
 /**
  * Reads the lock. If the holder is a process of this machine, its process id shows at once whether it lives.
- * For a process of another machine, only its ZooKeeper session shows that. The function then waits until a dead
- * process would have lost its session.
+ * For a process of another machine, only its ZooKeeper session shows that. The function then waits until a
+ * dead process would have lost its session.
  */
 export async function readHolder({
   lock,
@@ -61,8 +61,8 @@ export async function readHolder({
 /**
  * Takes the lock for `holder`, if necessary from a dead process of the same run.
  *
- * A free lock is taken only if the run `begins`. A run keeps its lock until its end, so if a resumed run finds
- * the lock free, it was finished or abandoned elsewhere. The result is then `free`.
+ * A free lock is taken only if the run `begins`. A run keeps its lock until its end, so if a resumed run
+ * finds the lock free, it was finished or abandoned elsewhere. The result is then `free`.
  */
 export async function takeLock(
   access: LockHost,

@@ -50,7 +50,9 @@ export async function isWorkedOn(
   return lock.kind === 'in-use';
 }
 
-/** The name comes from the inode, not from the path. So every mount gives the same name, and a copy another. */
+/**
+ * The name comes from the inode, not from the path. So every mount gives the same name, and a copy another.
+ */
 async function lockName(folder: string): Promise<string> {
   const { dev, ino } = await stat(folder);
   return createHash('sha256')
@@ -69,13 +71,13 @@ const claimTries = 4;
 const longestPauseMs = 50;
 
 /**
- * The lock on macOS, which has no abstract sockets. Two simpler locks don't work there. A socket file would stay
- * after `kill -9`, and its path can have only 103 bytes. A TCP port that is computed from the name could belong
- * to any other program.
+ * The lock on macOS, which has no abstract sockets. Two simpler locks don't work there. A socket file would
+ * stay after `kill -9`, and its path can have only 103 bytes. A TCP port that is computed from the name could
+ * belong to any other program.
  *
- * So a process listens on a free port, and creates the empty file `lock-NAME-PID-PORT` in the folder: its claim.
- * Then it reads the other claims, and has the lock if none of them lives. Each process writes before it reads,
- * so the later of two processes always sees the claim of the earlier one.
+ * So a process listens on a free port, and creates the empty file `lock-NAME-PID-PORT` in the folder: its
+ * claim. Then it reads the other claims, and has the lock if none of them lives. Each process writes before
+ * it reads, so the later of two processes always sees the claim of the earlier one.
  */
 async function lockByClaim(folder: string, name: string): Promise<FolderLock> {
   for (let tries = 1; ; tries += 1) {
@@ -105,14 +107,16 @@ async function claim(folder: string, name: string): Promise<FolderLock> {
   return isAlone ? { kind: 'locked', release } : { kind: 'in-use' };
 }
 
-/** Removes a claim, and ignores errors: a claim that stays on the disk does no harm once its port is closed. */
+/**
+ * Removes a claim, and ignores errors: a claim that stays on the disk does no harm once its port is closed.
+ */
 function discard(file: string): Promise<void> {
   return rm(file, { force: true }).catch(() => undefined);
 }
 
 /**
- * The claims in a folder. A claim lives while its process exists and its port is in use. One of the two is not
- * enough: after a reboot, another program can have the process id or the port. A process that Ctrl-Z has
+ * The claims in a folder. A claim lives while its process exists and its port is in use. One of the two is
+ * not enough: after a reboot, another program can have the process id or the port. A process that Ctrl-Z has
  * suspended keeps both, and so keeps the lock.
  */
 async function claimsIn(

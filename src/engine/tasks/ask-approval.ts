@@ -7,7 +7,7 @@ import type { ApprovalRequest, ApprovalScope, Decision } from '../contract/appro
 import { decisionPlaceWords } from '../journal/event-wording.js';
 import { isRollback, nextStepId, type RunState } from '../journal/run-state.js';
 import { observeServices } from '../observe/cluster-snapshot.js';
-import type { EngineHost, RunEnd } from '../run/run.js';
+import { type EngineHost, pausedBy, type RunEnd } from '../run/run.js';
 import { missingWritesFailure } from './verify-writes.js';
 
 /**
@@ -39,25 +39,6 @@ export function awaitStageApproval(run: EngineHost, stage: Stage): Promise<WaitE
 /** Requests the approval of `step`, and waits for the decision. */
 export function awaitStepApproval(run: EngineHost, stage: Stage, step: PlannedStep): Promise<WaitEnd> {
   return awaitDecision(run, stage, stepRequest(run.log.state(), stage, step));
-}
-
-export type ApprovalEnd =
-  { readonly kind: 'given' | 'given-now' } | { readonly kind: 'ended'; readonly end: RunEnd };
-
-export async function asApprovalEnd(wait: Promise<WaitEnd> | false): Promise<ApprovalEnd> {
-  if (wait === false) return { kind: 'given' };
-  const end = await wait;
-  return end.kind === 'continue' ? { kind: 'given-now' } : end;
-}
-
-export function stageApproval(run: EngineHost, stage: Stage): Promise<ApprovalEnd> {
-  return asApprovalEnd(needsStageApproval(run.log.state(), stage) && awaitStageApproval(run, stage));
-}
-
-export function stepApproval(run: EngineHost, stage: Stage, step: PlannedStep): Promise<ApprovalEnd> {
-  return asApprovalEnd(
-    needsStepApproval(run.log.state(), stage, step) && awaitStepApproval(run, stage, step),
-  );
 }
 
 /** A rollback never waits for an approval: it would leave the ensemble half changed meanwhile. */
@@ -119,7 +100,7 @@ async function awaitDecision(run: EngineHost, stage: Stage, request: ApprovalReq
       const { readsMissing } = run.writeProbe.read();
       if (readsMissing > 0)
         return { kind: 'ended', end: { kind: 'stopped', failure: missingWritesFailure(readsMissing) } };
-      if (run.signal.aborted) return paused('stopped at once by the operator');
+      if (run.signal.aborted) return { kind: 'ended', end: pausedBy('abort') };
       if (run.pauseRequested()) return paused('paused by the operator before an approval');
       await run.sleep(pollMs, run.signal);
     }
@@ -141,8 +122,8 @@ async function followDecision(
 }
 
 /**
- * Returns a function that observes the servers in the background, and shows the result to the operator. A call
- * does nothing while an observation is under way, or within `observeMs` after the start of the last one.
+ * Returns a function that observes the servers in the background, and shows the result to the operator. A
+ * call does nothing while an observation is under way, or within `observeMs` after the start of the last one.
  */
 function servicesRefresher(
   { platform, onServices, elapsedMs, signal }: EngineHost,

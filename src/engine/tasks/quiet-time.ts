@@ -13,8 +13,8 @@ import { watchEnsemble } from '../gate/wait-for-stage.js';
 import { decisionPlaceWords } from '../journal/event-wording.js';
 import type { TakenStep } from '../journal/events.js';
 import { type ApprovalState, isRollback, type RunState } from '../journal/run-state.js';
-import type { EngineHost } from '../run/run.js';
-import { type ApprovalEnd, asApprovalEnd, paused, type WaitEnd } from './ask-approval.js';
+import { type EngineHost, pausedBy } from '../run/run.js';
+import { paused, type WaitEnd } from './ask-approval.js';
 
 /**
  * Whether the quiet time after the last step of `stage` is still to come, or was interrupted. A rollback has
@@ -56,10 +56,6 @@ export async function waitQuietTime(run: EngineHost, stage: Stage): Promise<Wait
   }
 }
 
-export function quietTime(run: EngineHost, stage: Stage, moment: GateMoment): Promise<ApprovalEnd> {
-  return asApprovalEnd(isQuietTimeDue(run, stage, moment) && waitQuietTime(run, stage));
-}
-
 function lastStepOf(state: RunState, stage: Stage): TakenStep | undefined {
   return state.stages.find((begun) => begun.number === stage.number)?.steps.at(-1)?.step;
 }
@@ -91,7 +87,7 @@ async function watchUntil(run: EngineHost, stage: Stage, id: string, until: numb
 }
 
 async function endAfterWatch(run: EngineHost, id: string, watch: QuietWatchEnd): Promise<WaitEnd> {
-  if (run.signal.aborted) return paused('stopped at once by the operator');
+  if (run.signal.aborted) return { kind: 'ended', end: pausedBy('abort') };
   const decision = (await run.approvalChannel?.look(id)) ?? null;
   if (decision !== null) {
     const { approved, by, via, from } = decision;

@@ -2,8 +2,8 @@
 //
 // 1. Check it. If it is done, record that. If it refuses, stop the run, unless the operator ignores its kind.
 // 2. Confirm the cluster's lock, perform the task, and record the outcome.
-// 3. Unless it has failed, go back to 1. Only a check shows that a task is done, so an unknown outcome, such as
-//    a lost connection, needs no rule of its own.
+// 3. Unless it has failed, go back to 1. Only a check shows that a task is done, so an unknown outcome, such
+//    as a lost connection, needs no rule of its own.
 
 import type { Address } from '../../model/ensemble.js';
 import type { Failure } from '../contract/failure.js';
@@ -56,7 +56,10 @@ export function knownAgents(state: Pick<RunState, 'tasks'>): readonly Address[] 
   return [...new Set([...(outputsOf(state).knownAgents ?? []), ...ofRounds])];
 }
 
-/** Agents that runs have not finished. `known`: a run has selected them. `left`: a run has reported them, also untouched ones. */
+/**
+ * Agents that runs have not finished. `known`: a run has selected them. `left`: a run has reported them, also
+ * untouched ones.
+ */
 export interface UnfinishedAgents {
   readonly known: readonly Address[];
   readonly left: readonly Address[];

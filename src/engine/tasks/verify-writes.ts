@@ -4,7 +4,7 @@ import { startOnlyWithData } from '../../model/empty-servers.js';
 import type { LostWrites } from '../../model/write-probe.js';
 import { notRebuiltYet } from '../../planner/stage-state.js';
 import type { Failure } from '../contract/failure.js';
-import type { EngineHost, RunEnd } from '../run/run.js';
+import { type EngineHost, pausedBy, type RunEnd } from '../run/run.js';
 
 /** Looks up the writes on each member, and journals the result. The run finishes only if none is lost. */
 export async function verifyWrites(run: EngineHost): Promise<RunEnd> {
@@ -13,8 +13,7 @@ export async function verifyWrites(run: EngineHost): Promise<RunEnd> {
   const gone = notRebuiltYet(plan.gone, plan.stages);
   const addresses = plan.to.map((member) => member.address).filter((address) => !gone.includes(address));
   const result = await run.writeProbe.verify(addresses, run.signal);
-  if (result.kind === 'unknown' && run.signal.aborted)
-    return { kind: 'paused', reason: 'stopped at once by the operator' };
+  if (result.kind === 'unknown' && run.signal.aborted) return pausedBy('abort');
   if (result.kind === 'unknown') return { kind: 'stopped', failure: unverifiedFailure(result.reason) };
   const { acknowledged, members } = result;
   await run.log.append({ kind: 'writes-verified', acknowledged, members });

@@ -47,9 +47,9 @@ export function agentHostIn(
   lines: ReturnType<typeof hostLines>,
   tool: CheckTool,
 ): AgentHost | SilentHost {
-  // Each look begins with this key. Checks of an earlier look don't count.
-  const lastLook = lines.slice(lines.findLastIndex(([key]) => key === 'dockerFault'));
-  const host = parseLines(address, lastLook, hostSchema);
+  // The script prints the state several times, and each state begins with this key. Only the last one counts.
+  const lastState = lines.slice(lines.findLastIndex(([key]) => key === 'dockerFault'));
+  const host = parseLines(address, lastState, hostSchema);
   if (host.kind === 'unknown') return host;
   const { checkStatus, checkOutput = '' } = host;
   const checks = checkStatus === undefined ? null : judgeChecks(tool, checkStatus, checkOutput);
@@ -64,7 +64,10 @@ export function masterListIn(text: string): readonly Address[] {
 /** The times of the activation and of Mesos' start are in whole seconds and read one after the other. */
 export const clockErrorMs = 3_000;
 
-/** Differences between an agent and its new configuration. Empty: the agent is done. `laterMs`: from the look at the host to `mesos`. */
+/**
+ * What an agent lacks of its new configuration and its health. An agent without faults is done. `laterMs` is
+ * the time from the report of the `host` to the reading of `mesos`.
+ */
 export function agentFaults(
   configuration: AgentTarget,
   host: AgentHost,

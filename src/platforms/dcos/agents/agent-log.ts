@@ -13,7 +13,9 @@ export interface AgentLog {
   /** Records the inventory. Call it before the first of these agents is changed. They are then `known`. */
   listed(agents: readonly Address[], down: AgentsLeft): Promise<void>;
   ended(result: AgentResult): Promise<void>;
-  /** Whether the round has failed since its last result. Only then has the operator seen the failed agents. */
+  /**
+   * Whether the round has failed since its last result. Only then has the operator seen the failed agents.
+   */
   hasStopped(): boolean;
   /** Whether the operator has requested a pause. The round then begins no further agent. */
   isPausing(): boolean;

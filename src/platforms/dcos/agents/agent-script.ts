@@ -1,5 +1,5 @@
-// The one script that updates an agent. A run sends it over SSH, and `succession agents --export` writes it to a
-// file. The shell is in shell/: begin with update-agent.sh.
+// The one script that updates an agent. A run sends it over SSH, and `succession agents --export` writes it
+// to a file. The shell is in shell/: begin with update-agent.sh.
 
 import { stateRoot } from '../../../remote/detached-scripts.js';
 import { shellFile, type ShellPart, shellScript } from '../../../remote/shell-file.js';
@@ -34,11 +34,15 @@ const updateAgentFile = shellFile(new URL('./shell/update-agent.sh', import.meta
 
 /** The time limit of `dcos_node_upgrade.sh`, which downloads packages. */
 const upgradeSeconds = 1200;
-/** The time for an updated agent to become healthy. Mesos removes an agent after 5 minutes without an answer. */
+/**
+ * The time for an updated agent to become healthy. Mesos removes an agent after 5 minutes without an answer.
+ */
 export const settleMs = 600_000;
 /** The time limit of the whole script, with the download. */
 export const agentScriptMs: number = (upgradeSeconds + 400) * 1000 + settleMs;
-/** For how long the script can print nothing. It prints a line every 5 s, but the node checks can take 90 s. */
+/**
+ * For how long the script can print nothing. It prints a line every 5 s, but the node checks can take 90 s.
+ */
 export const agentSilenceMs = 120_000;
 
 /** The same name in all runs and releases, so that each finds an upgrade that another has started. */
@@ -52,8 +56,8 @@ export function agentInspectionScript(cluster: DcosCluster, target: AgentTarget)
 }
 
 /**
- * Updates an agent, and waits until it is healthy. It does not use `runDetached`, which would need one login for
- * each part of this work, and polls.
+ * Updates an agent, and waits until it is healthy. It does not use `runDetached`, which would need one login
+ * for each part of this work, and polls.
  */
 export function agentScript(cluster: DcosCluster, target: AgentTarget): string {
   return shellScript(

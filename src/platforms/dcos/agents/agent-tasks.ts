@@ -5,7 +5,10 @@ import type { AgentReading } from '../../../clients/mesos-agent.js';
 import type { AgentResult } from '../../../engine/contract/task-data-dcos.js';
 import type { AgentHost } from './agent-host.js';
 
-/** Agent id and tasks before the update. `by`: the task and the try that have read them. `id` null: not known. */
+/**
+ * The Mesos id and the Mesos tasks of an agent before its update. `by` names the round and the try that read
+ * them. `id` is null if the agent did not answer.
+ */
 export const beforeSchema = z.object({
   by: z.string(),
   id: z.string().nullable(),

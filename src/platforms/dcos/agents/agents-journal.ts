@@ -1,4 +1,5 @@
-// The journal of `succession agents`: one file for each cluster, with the records that a run writes for its rounds.
+// The journal of `succession agents`. Each cluster has one such file, with the same records that a run writes
+// for its rounds. With it, a repeated command continues an interrupted round, and remembers dead agents.
 
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
@@ -8,7 +9,10 @@ import type { AgentResult, AgentsLeft } from '../../../engine/contract/task-data
 import type { JournalRecord, RunEvent } from '../../../engine/journal/events.js';
 import type { AgentLog } from './agent-log.js';
 
-/** An older round is not continued. Too many tasks have ended by themselves, and would count as lost. */
+/**
+ * An older round is not continued: too many Mesos tasks have ended by themselves since, and would count as
+ * lost.
+ */
 const staleMs = 24 * 3_600_000;
 
 /** The journal of the agents of a cluster under `home`. */
@@ -16,7 +20,7 @@ export function agentsJournalFile(home: string, cluster: string): string {
   return join(home, 'agents', cluster, 'journal.jsonl');
 }
 
-/** What earlier calls of `succession agents` have recorded. Times are in ms since the epoch. */
+/** What earlier calls of `succession agents` have recorded. Times are in ms since 1970. */
 export interface EarlierRounds {
   /** The last record of each agent. */
   readonly agents: ReadonlyMap<Address, { readonly isDone: boolean; readonly at: number }>;
@@ -72,13 +76,15 @@ export function foldAgentsJournal(records: readonly JournalRecord[]): EarlierRou
 
 /** The round of one call of `succession agents`. */
 export interface JournalledRound {
-  /** Hosts keep their tasks before the upgrade under this name. */
+  /** Each agent stores the list of its Mesos tasks before the upgrade under this name. */
   readonly id: string;
   /** Whether it continues the round of an earlier call, as `resume` does. */
   readonly isContinued: boolean;
   readonly log: Omit<AgentLog, 'isPausing'>;
-  /** Takes the results of the look at all agents. Call it before the round lists them. Writes nothing. */
-  looked(looks: readonly AgentResult[]): void;
+  /**
+   * Takes the results of the inspection of all agents. Call it before the round lists them. Writes nothing.
+   */
+  looked(inspections: readonly AgentResult[]): void;
   /** Call it when the operator has the report. After `done`, the next call begins a new round. */
   reported(result: Outcome['kind']): Promise<void>;
 }
@@ -86,17 +92,23 @@ export interface JournalledRound {
 /** What a call knows before its round. */
 export interface RoundStart {
   readonly package: string;
-  /** Of this program. */
+  /** The version of Succession. */
   readonly version: string;
-  /** In ms since the epoch. */
+  /** In ms since 1970. */
   readonly now: number;
-  /** The agents that any journal has as left. Other agents that are done already get no record: 10,000 would take 2 MB. */
+  /**
+   * The agents that any journal has as unfinished. If one of them is found done, that is recorded. Other
+   * agents that are done already get no record: 10,000 of them would take 2 MB.
+   */
   readonly remembered: readonly Address[];
-  /** Agents that count as left, but that no round touches. */
+  /** Agents that are reported as unfinished, but that no round updates. */
   readonly untouched: AgentsLeft;
 }
 
-/** For an agent that was done, and is no longer. It gets another try, and does not stop other agents before that. */
+/**
+ * The result for an agent that this round has finished, and that is unhealthy again. It gets another try, and
+ * does not count against the failure budget before that try.
+ */
 const notTried = { result: 'unknown', isReached: false, remedy: 'repeat the command' } as const;
 
 /** Continues the open round of this configuration, or begins a new one. */
@@ -115,15 +127,17 @@ export function journalledRound(
   return {
     id,
     isContinued: earlier !== null,
-    looked: (looks) => {
+    looked: (inspections) => {
       const last = new Map(earlier?.results.map(({ agent, result }) => [agent, result]));
-      // A look does not show lost tasks. So a listed agent without a result gets its script, which prints the old tasks.
-      const done = looks.filter(
+      // An inspection does not show lost Mesos tasks. An agent that the round has listed can have been
+      // upgraded without a result. So it gets the update script even if it seems done: that prints its former
+      // tasks.
+      const done = inspections.filter(
         ({ agent, result }) => result === 'done' && !listed.has(agent) && !last.has(agent),
       );
-      const undone = looks
+      const undone = inspections
         .filter(({ agent, result }) => result !== 'done' && last.get(agent) === 'done')
-        .map((look): AgentResult => (look.isReached ? { ...look, ...notTried } : look));
+        .map((found): AgentResult => (found.isReached ? { ...found, ...notTried } : found));
       const remembered = new Set(start.remembered);
       results = [...done, ...(earlier?.results ?? []), ...undone];
       unrecorded = [...done.filter(({ agent }) => remembered.has(agent)), ...undone];

@@ -7,7 +7,10 @@ import type { DcosHosts } from '../cluster-file.js';
 import type { MesosAccess } from '../services/mesos-access.js';
 import { runRound } from './round.js';
 
-/** Gives every agent the newest configuration. `stage`: number of the stage before. `what`: names the change for people. */
+/**
+ * Gives every agent the newest configuration. `stage`: number of the stage before. `what`: names the change
+ * for people.
+ */
 export function agentsTask(
   hosts: DcosHosts,
   access: MesosAccess,
@@ -19,7 +22,8 @@ export function agentsTask(
     id: `${stage}.agents`,
     kind: 'agents',
     sentence: `give ${what} to the agents`,
-    // The script of each agent looks before and after its update. A look from here would take two more shells.
+    // The update script inspects its agent before and after the upgrade. To do that from here would take two
+    // more logins for each agent, so this check only reports the end of the last round.
     look: async ({ outputs }) => {
       if (outputs.configuration === undefined) return { kind: 'refused', failure: noConfiguration };
       if (last?.outcome.kind !== 'done') return { kind: 'to-do', evidence: last?.outcome.evidence ?? [] };

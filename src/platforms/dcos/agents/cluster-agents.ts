@@ -1,6 +1,7 @@
 // What the command `succession agents` and the task of a run need to know about a round over the agents.
 
 import type { HostFault } from '../../../engine/contract/host-fault.js';
+import type { OrProblem } from '../../../engine/contract/host-problem.js';
 import type { Outcome } from '../../../engine/contract/platform.js';
 import type { TaskContext } from '../../../engine/contract/task.js';
 import type { AgentResult, AgentsLeft } from '../../../engine/contract/task-data-dcos.js';
@@ -23,7 +24,9 @@ export function agentsCommandLine(clusterFile: string): string {
 
 /** What the journals of earlier runs know, and the cluster and its file do not. */
 export interface EarlierRuns extends UnfinishedAgents {
-  /** The masters that an unfinished run has reached. The cluster file gets them only at the end of the run. */
+  /**
+   * The masters that an unfinished run has reached. The cluster file gets them only at the end of the run.
+   */
   readonly masters: readonly Address[];
 }
 
@@ -38,6 +41,7 @@ export interface ClusterAgents {
   /** What the inventory lacks, one line for each reason. */
   readonly notes: readonly string[];
   /** The script that updates an agent, or why no agent can be updated. */
+  readonly updateScript: OrProblem<string>;
   readonly script: string | HostFault;
   /** Finds out for each agent whether it is done. Changes nothing. */
   look(context: AgentsContext, onResult: (result: AgentResult) => Promise<void>): Promise<void>;

@@ -11,11 +11,14 @@ import { askHost, type HostReach } from '../../hosts/ask-host.js';
 import type { DcosCluster, DcosHosts } from '../cluster-file.js';
 import type { MesosAccess } from '../services/mesos-access.js';
 
-/** The masters that know the agents, and the ways to them. */
+/** The masters that know the agents, and how to reach them. */
 export interface AgentSources extends DcosHosts, HostReach {
   readonly access: MesosAccess;
   readonly masters: readonly Address[];
-  /** Agents that the journal has as left. They count like those of dcos-history, which forgets them after an hour. */
+  /**
+   * Agents that the journal has as left. They count like those of dcos-history, which forgets them after an
+   * hour.
+   */
   readonly left?: readonly Address[];
 }
 
@@ -34,7 +37,9 @@ export interface Inventory {
   readonly agents: readonly Agent[];
   /** Why the agents of Mesos are missing; null: the leader has listed them. */
   readonly trouble: string | null;
-  /** Agents that count as left, but that no round touches. */
+  /**
+   * Agents that are reported as unfinished, but that no round updates: see `doubtful` and `withoutAddress`.
+   */
   readonly untouched: AgentsLeft;
   /** The id that the masters have on disk. Empty: none has one, or they differ. */
   readonly clusterId: string;
@@ -52,7 +57,12 @@ export function hasAgents({ agents }: DcosCluster): boolean {
   return agents.only?.length !== 0;
 }
 
-/** Reads the inventory. `earlier`: agents that an earlier look has selected. `keepers`: the masters whose history is read. Read-only; never rejects. */
+/**
+ * Reads the inventory. Changes nothing, and never rejects.
+ *
+ * @param earlier the agents that an earlier inventory has selected.
+ * @param keepers the masters whose dcos-history is read.
+ */
 export async function readInventory(
   sources: AgentSources,
   earlier: readonly Address[] = [],
@@ -72,13 +82,13 @@ export async function readInventory(
     for (const address of addresses) all.set(address, { address, role, attributes, down });
   };
   const valuesOf = (name: string): readonly string[] => history.flatMap((answer) => valuesIn(answer, name));
-  missing([...(sources.left ?? []).filter((one) => isIPv4(one)), ...earlier], null, 'an earlier look');
+  missing([...(sources.left ?? []).filter((agent) => isIPv4(agent)), ...earlier], null, 'an earlier look');
   missing(
-    valuesOf('agent').filter((one) => isIPv4(one)),
+    valuesOf('agent').filter((agent) => isIPv4(agent)),
     null,
     'dcos-history',
   );
-  missing(cluster.agents.only?.filter((one) => isIPv4(one)) ?? [], null, 'the cluster file');
+  missing(cluster.agents.only?.filter((agent) => isIPv4(agent)) ?? [], null, 'the cluster file');
   missing(cluster.agents.private, 'slave', 'the cluster file');
   missing(cluster.agents.public, 'slave_public', 'the cluster file');
   // A host can be listed twice, with an old id and with a new one.
@@ -91,7 +101,7 @@ export async function readInventory(
   const wanted = select(
     [...all.values()],
     cluster,
-    earlier.filter((one) => !withAttributes.has(one)),
+    earlier.filter((agent) => !withAttributes.has(agent)),
   );
   // `agents.except` can mean an agent that only the history knows, because its attributes are not known.
   const { only = [], except = [], private: privates, public: publics } = cluster.agents;
@@ -133,7 +143,7 @@ function namesOnly({ cluster, left = [] }: AgentSources, inMesos: readonly Liste
   const listed = inMesos.flatMap(({ address, name, attributes }) =>
     address === null ? [{ address: name, attributes }] : [],
   );
-  const forgotten = left.filter((one) => !isIPv4(one) && !inMesos.some(({ name }) => name === one));
+  const forgotten = left.filter((agent) => !isIPv4(agent) && !inMesos.some(({ name }) => name === agent));
   return [...select(listed, cluster).map(({ address }) => address), ...forgotten];
 }
 
@@ -159,12 +169,15 @@ export async function agentsOfLeader(
   return listed.kind === 'answered' ? listed.value : `/slaves of ${leader.address}: ${listed.reason}`;
 }
 
-/** The agents that `agents.only` and `agents.except` select. An agent loses its attributes when Mesos forgets it, so `earlier` ones stay if `only` names an attribute. */
-export function select<One extends Pick<Agent, 'address' | 'attributes'>>(
-  agents: readonly One[],
+/**
+ * The agents that `agents.only` and `agents.except` select. When Mesos forgets an agent, its attributes are
+ * no longer known. So if `only` names an attribute, the agents in `earlier` stay selected.
+ */
+export function select<Selectable extends Pick<Agent, 'address' | 'attributes'>>(
+  agents: readonly Selectable[],
   { agents: { only, except } }: DcosCluster,
   earlier: readonly Address[] = [],
-): readonly One[] {
+): readonly Selectable[] {
   const [wanted, unwanted] = [
     new Set([...(only ?? []), ...(hasAttribute(only) ? earlier : [])]),
     new Set(except),
@@ -186,14 +199,15 @@ export function downIn({ agents }: Inventory): AgentsLeft {
   return agents.flatMap(({ address, down }) => (down === null ? [] : [{ agent: address, seen: down }]));
 }
 
-/** The way to agents: no connection stays open. */
+/** How scripts reach agents. There can be thousands of them, so no connection stays open. */
 export function agentReach({ transport, signal }: HostReach): HostReach {
   return { transport: singleConnections(transport), signal };
 }
 
 /**
- * Of agents that SSH does not reach: those whose Mesos port a master does not reach either. The others run tasks, and only
- * this machine is cut off from them. Mesos' own list can't tell: its rate limit keeps a dead rack active for hours.
+ * Which of the `silent` agents, which SSH does not reach, are dead: a master does not reach their Mesos port
+ * either. The others still run tasks, and only this machine is cut off from them. The list of Mesos can't
+ * tell the difference, because its rate limit for removals keeps a dead rack active for hours.
  */
 export async function deadAmong(
   sources: AgentSources,

@@ -1,8 +1,10 @@
-// The agents outside of a run. The masters show which configuration they must have.
+// The agents outside of a run, for `succession agents`. No task has generated a configuration then, so the
+// agents must get the one that the masters run.
 
 import { isIPv4 } from 'node:net';
 import { findMesosLeader } from '../../../clients/mesos-inventory.js';
 import type { HostFault } from '../../../engine/contract/host-fault.js';
+import { hostFault, notOk, ok, type OrProblem } from '../../../engine/contract/host-problem.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { HostReach } from '../../hosts/ask-host.js';
 import type { ClusterAgents, EarlierRuns } from './cluster-agents.js';
@@ -16,7 +18,7 @@ import { type MesosAccess, mesosAccess } from '../services/mesos-access.js';
 import type { AgentTarget } from './agent-host.js';
 import { agentScript } from './agent-script.js';
 import { addressesOf, downIn, readInventory } from './inventory.js';
-import { lookAtAgents, runRound } from './round.js';
+import { inspectAgents, runRound } from './round.js';
 
 type Hosts = DcosHosts & HostReach;
 
@@ -24,22 +26,28 @@ type Hosts = DcosHosts & HostReach;
 export async function openAgents(hosts: Hosts, earlier: EarlierRuns): Promise<ClusterAgents | HostFault> {
   const { cluster } = hosts;
   const access = mesosAccess(hosts);
-  const running = await runningConfiguration(hosts, access, [
+  const found = await runningConfiguration(hosts, access, [
     ...new Set([...cluster.masters, ...earlier.masters]),
   ]);
-  if ('remedy' in running) return running;
-  // The run has reported agents that had only a name. No command could ever finish that name.
+  if (found.kind === 'problem') return found.problem;
+  const running = found.value;
+  // A run also reports agents that Mesos listed without an address. Such a name could never become done.
   const left = earlier.left.filter((agent) => isIPv4(agent));
   const sources = { ...hosts, access, masters: running.masters, left };
   const [inventory, upgradeUrl] = await Promise.all([
     readInventory(sources, earlier.known),
     upgradeUrlOf(hosts, running.package),
   ]);
-  if (inventory.trouble !== null) return noLeader(inventory.trouble);
+  if (inventory.trouble !== null)
+    return hostFault(
+      'the masters',
+      inventory.trouble,
+      '`succession status` shows the state of Mesos on each master',
+    );
   const target = {
     ...running,
     clusterId: inventory.clusterId,
-    upgradeUrl: typeof upgradeUrl === 'string' ? upgradeUrl : '',
+    upgradeUrl: upgradeUrl.kind === 'ok' ? upgradeUrl.value : '',
   };
   const addresses = addressesOf(inventory);
   return {
@@ -48,10 +56,11 @@ export async function openAgents(hosts: Hosts, earlier: EarlierRuns): Promise<Cl
     down: downIn(inventory),
     untouched: inventory.untouched,
     notes: inventory.notes,
-    script: typeof upgradeUrl === 'string' ? exported(hosts, target) : upgradeUrl,
-    look: (context, onResult) => lookAtAgents({ ...sources, target, context }, inventory.agents, onResult),
+    updateScript: upgradeUrl.kind === 'ok' ? ok(exported(hosts, target)) : upgradeUrl,
+    script: upgradeUrl.kind === 'ok' ? exported(hosts, target) : upgradeUrl.problem,
+    look: (context, onResult) => inspectAgents({ ...sources, target, context }, inventory.agents, onResult),
     update: (context) => {
-      // The operator has chosen this program.
+      // With `external: true`, runs leave the agents to another program. This command updates them anyway.
       const own = {
         ...cluster,
         agentsRollout: cluster.agentsRollout && { ...cluster.agentsRollout, external: false },
@@ -68,21 +77,24 @@ function exported({ cluster }: Hosts, target: AgentTarget): string {
 ${agentScript(cluster, target)}`;
 }
 
-function noLeader(seen: string): HostFault {
-  return { host: 'the masters', seen, remedy: '`succession status` shows the state of Mesos on each master' };
+function noLeader(seen: string): OrProblem<never> {
+  return notOk('the masters', seen, '`succession status` shows the state of Mesos on each master');
 }
 
-/** That of the leader of Mesos, if each master of its list that answers has it too. The lists of the `candidates` can name further masters. */
+/**
+ * The configuration of the leading Mesos master, if every master of its list that answers has the same one.
+ * The cluster file can be outdated, so the `master_list` of each candidate is searched for further masters.
+ */
 async function runningConfiguration(
   hosts: Hosts,
   access: MesosAccess,
   candidates: readonly Address[],
-): Promise<Omit<AgentTarget, 'upgradeUrl'> | HostFault> {
+): Promise<OrProblem<Omit<AgentTarget, 'upgradeUrl'>>> {
   const read = (masters: readonly Address[]) =>
     mapConcurrent(masters, (master) => readMasterConfiguration(hosts, master, null));
   const listed = await read(candidates);
-  const named = new Set(listed.flatMap((one) => (one.kind === 'known' ? one.masterList : [])));
-  const all = [...listed, ...(await read([...named].filter((one) => !candidates.includes(one))))];
+  const named = new Set(listed.flatMap((master) => (master.kind === 'known' ? master.masterList : [])));
+  const all = [...listed, ...(await read([...named].filter((master) => !candidates.includes(master))))];
   const addresses = all.map(({ address }) => address);
   const options = { timeoutMs: 10_000, signal: hosts.signal, ask: access.way(addresses) };
   const found = await findMesosLeader(addresses, options);
@@ -91,7 +103,7 @@ async function runningConfiguration(
   if (leader?.kind !== 'known' || leader.package === null || leader.masterList.length === 0) {
     const reason = leader?.kind === 'unknown' ? leader.reason : 'it has no package or no master_list';
     const remedy = 'check that it answers over SSH, and /opt/mesosphere there';
-    return { host: found.address, seen: `its configuration is not known: ${reason}`, remedy };
+    return notOk(found.address, `its configuration is not known: ${reason}`, remedy);
   }
   for (const master of all)
     if (
@@ -99,28 +111,28 @@ async function runningConfiguration(
       leader.masterList.includes(master.address) &&
       master.package !== leader.package
     )
-      return {
-        host: master.address,
-        seen: `runs ${master.package ?? 'no configuration'}, but the leader ${leader.address} runs ${leader.package}`,
-        remedy: 'resume or roll back the run that changes the masters',
-      };
-  return { package: leader.package, masters: leader.masterList };
+      return notOk(
+        master.address,
+        `runs ${master.package ?? 'no configuration'}, but the leader ${leader.address} runs ${leader.package}`,
+        'resume or roll back the run that changes the masters',
+      );
+  return ok({ package: leader.package, masters: leader.masterList });
 }
 
-async function upgradeUrlOf(hosts: Hosts, name: string): Promise<string | HostFault> {
+async function upgradeUrlOf(hosts: Hosts, name: string): Promise<OrProblem<string>> {
   const { bootstrap, dcos } = hosts.cluster;
   const [config, served] = await Promise.all([
     readBootstrapConfig(hosts),
     askBootstrap(hosts, earlierScript(bootstrap, name, dcos.version)),
   ]);
-  const fault = (seen: string, remedy: string): HostFault => ({ host: bootstrap.address, seen, remedy });
+  const fault = (seen: string, remedy: string): OrProblem<never> => notOk(bootstrap.address, seen, remedy);
   const unread = 'check bootstrap in the cluster file, and that the host answers over SSH';
   if (config.kind === 'unknown') return fault(config.reason, unread);
   if (served.kind === 'unknown') return fault(served.reason, unread);
   const [url, path] = [config.config.content['bootstrap_url'], served.values.get('path')];
   if (typeof url !== 'string')
     return fault('config.yaml has no bootstrap_url', 'restore genconf/config.yaml');
-  if (path !== undefined) return `${url}/${path}`;
+  if (path !== undefined) return ok(`${url}/${path}`);
   return fault(
     `no served dcos_node_upgrade.sh installs ${name}`,
     `with the genconf/ of the masters, run: bash ${bootstrap.generator} --generate-node-upgrade-script ${dcos.version}`,

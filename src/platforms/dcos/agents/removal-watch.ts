@@ -1,16 +1,23 @@
-// Pauses a round while Mesos gives up agents. It removes only one in 20 minutes (`MESOS_SLAVE_REMOVAL_RATE_LIMIT` of DC/OS), so
-// the tasks of the others are not started elsewhere: further restarts of agents would add to the damage.
+// Pauses a round while Mesos gives up agents. It removes only one in 20 minutes
+// (`MESOS_SLAVE_REMOVAL_RATE_LIMIT` of DC/OS), so the tasks of the others are not started elsewhere: further
+// restarts of agents would add to the damage.
 
 import { findMesosLeader, type MesosLeader } from '../../../clients/mesos-inventory.js';
 import { countWords } from '../../../model/wording.js';
 import type { Round } from './update-agent.js';
 
-/** Mesos gives up an agent after 20 pings of 15 s. After this time without a further one, no update before the pause can add any. */
+/**
+ * Mesos gives up an agent after 20 unanswered pings of 15 s. So if it gives up no further agent for this
+ * long, the updates before the pause have done no further harm, and the round continues.
+ */
 const quietMs = 300_000;
 /** Mesos answers at most two requests for metrics a second. */
 export const watchMs = 5_000;
 
-/** Returns the function that says why no agent can begin now; null: one can. Removals before its first call don't count. */
+/**
+ * Returns the function that says why no agent can begin now; null: one can. Removals before its first call
+ * don't count.
+ */
 export function removalWatch({ access, masters, signal, context }: Round): () => Promise<string | null> {
   let last: MesosLeader | null = null;
   /** The count without the removals that pause the round. */

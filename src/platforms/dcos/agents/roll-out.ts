@@ -28,8 +28,8 @@ export interface RolloutSteps {
 }
 
 /**
- * Works on `agents`, from each zone in turn. Agents without the attribute are one zone. A percentage refers to the agents of
- * the zone in `all`. Always waits for the agents at work, also before it rejects.
+ * Works on `agents`, from each zone in turn. Agents without the attribute are one zone. A percentage refers
+ * to the agents of the zone in `all`. Always waits for the agents at work, also before it rejects.
  */
 export async function rollOut(
   agents: readonly Agent[],

@@ -17,9 +17,11 @@ import { lookAtAgent, type Round, updateAgent } from './update-agent.js';
 const maxPauseMs = 1_800_000;
 /** Agents register again within this time after an election (`agent_reregister_timeout` of Mesos). */
 const leaderMs = 600_000;
-const maxLooks = 64;
+const maxInspections = 64;
 
-/** Gives the configuration to each agent that the log does not have as done. `earlier`: see `readInventory`. */
+/**
+ * Gives the configuration to each agent that the log does not have as done. `earlier`: see `readInventory`.
+ */
 export async function runRound(given: Round, earlier: readonly Address[]): Promise<RoundEnd> {
   const { context, cluster, signal } = given;
   const results = context.agentLog.results();
@@ -35,7 +37,7 @@ export async function runRound(given: Round, earlier: readonly Address[]): Promi
   await context.agentLog.listed(addressesOf(first), downIn(first));
   if (tally.rollout.external) {
     const toDo = first.agents.filter(({ address }) => !tally.done.has(address));
-    await lookAtAgents(round, toDo, async (result) => {
+    await inspectAgents(round, toDo, async (result) => {
       if (signal.aborted) return;
       tally.add(result);
       await context.agentLog.ended(result);
@@ -65,19 +67,20 @@ export async function runRound(given: Round, earlier: readonly Address[]): Promi
     (agent) => tally.isNew(agent) || (agent.down !== null && tally.done.has(agent.address)),
   );
   const lost = having((result) => result.result === 'unknown' && result.isReached);
-  const both = bothLooks(first, second);
+  const both = bothInventories(first, second);
   halt = await pass([...again, ...lost], 'within-budget');
   const end = await judge(round, tally, both, halt);
-  // Failures of an earlier process can exceed the budget together with unreachable agents. The operator can have repaired them.
+  // Failures of an earlier process can exceed the budget together with unreachable agents. The operator can
+  // have repaired them.
   const old = having((result) => result.result === 'failed' && resumed.has(result));
   if (end.outcome.kind !== 'failed' || halt !== null || tally.isSpent || !isTold || old.length === 0)
     return end;
   return judge(round, tally, both, await pass(old, 'retry'));
 }
 
-/** The second look reads no history, so it lacks what the first one found there. */
-function bothLooks(first: Inventory, second: Inventory): Inventory {
-  const untouched = new Map([...first.untouched, ...second.untouched].map((one) => [one.agent, one]));
+/** The second inventory reads no dcos-history, so it lacks what the first one found there. */
+function bothInventories(first: Inventory, second: Inventory): Inventory {
+  const untouched = new Map([...first.untouched, ...second.untouched].map((left) => [left.agent, left]));
   for (const { address } of second.agents) untouched.delete(address);
   return {
     ...second,
@@ -86,19 +89,19 @@ function bothLooks(first: Inventory, second: Inventory): Inventory {
   };
 }
 
-/** Looks at agents, and reports each result as it comes. Read-only. */
-export async function lookAtAgents(
+/** Inspects agents, and reports each result as it comes. Read-only. */
+export async function inspectAgents(
   round: Round,
   agents: readonly Agent[],
   onResult: (result: AgentResult) => Promise<void>,
 ): Promise<void> {
   let done = 0;
-  const look = async ({ address }: Agent): Promise<void> => {
+  const inspect = async ({ address }: Agent): Promise<void> => {
     await onResult(await lookAtAgent(round, address));
     done += 1;
     round.context.progress({ kind: 'count', what: 'agents looked at', done, total: agents.length });
   };
-  await mapConcurrent(agents, look, maxLooks);
+  await mapConcurrent(agents, inspect, maxInspections);
 }
 
 function isStopping({ signal, context }: Round): boolean {
@@ -121,7 +124,10 @@ async function awaitInventory(
   }
 }
 
-/** Returns the function that updates some agents. Its result says why Mesos has stopped the round; null: it has not. */
+/**
+ * Returns the function that updates some agents. Its result says why Mesos has stopped the round; null: it
+ * has not.
+ */
 function passOver(round: Round, tally: Tally) {
   const { context, signal } = round;
   const show = (note?: string): void => context.progress(tally.progress(note));
@@ -174,7 +180,10 @@ function passOver(round: Round, tally: Tally) {
   };
 }
 
-/** Dead agents are left out. Agents that run, but were not reached, count like failures: they would lose their masters. */
+/**
+ * The outcome of the round. Dead agents do not count against the failure budget. Agents that run, but that
+ * SSH did not reach, do count: they still have the old list, and would lose their masters.
+ */
 async function judge(
   round: Round,
   tally: Tally,
@@ -219,7 +228,7 @@ async function judge(
 /** Each remedy once, with its agents. */
 function remedyFor(results: readonly AgentResult[]): string {
   const agentsOf = (remedy: string): string => {
-    const agents = results.filter((one) => one.remedy === remedy).map(({ agent }) => agent);
+    const agents = results.filter((result) => result.remedy === remedy).map(({ agent }) => agent);
     return agents.length > 5
       ? `${agents.slice(0, 5).join(', ')} and ${agents.length - 5} more`
       : agents.join(', ');

@@ -6,7 +6,10 @@ import type { Losses } from './agent-tasks.js';
 import type { Agent } from './inventory.js';
 import { countOf, type Rollout } from './roll-out.js';
 
-/** Whether the update can have harmed the agent. Such agents stop a round; agents that were not reached never do. */
+/**
+ * Whether the update can have harmed the agent. Such agents stop a round; agents that were not reached never
+ * do.
+ */
 export function isHarmed({ result, isReached }: AgentResult): boolean {
   return result !== 'done' && isReached;
 }
@@ -35,7 +38,7 @@ export class Tally {
     const selected = new Set(agents.map(({ address }) => address));
     const own = earlier.filter(({ agent }) => selected.has(agent));
     for (const result of own) this.add(result);
-    for (const result of new Map(own.map((one) => [one.agent, one])).values()) {
+    for (const result of new Map(own.map((last) => [last.agent, last])).values()) {
       this.losses.tasks += result.tasks;
       this.losses.lostTasks += result.lostTasks;
     }
@@ -73,7 +76,10 @@ export class Tally {
     return countOf(this.rollout.failureBudget, this.agents.length);
   }
 
-  /** Whether no further agent can begin. Every canary must succeed; agents that were done already count as such. */
+  /**
+   * Whether no further agent can begin. Every canary must succeed; agents that were done already count as
+   * such.
+   */
   get isSpent(): boolean {
     return this.#harmed > (this.done.size < this.rollout.canary ? 0 : this.budget);
   }

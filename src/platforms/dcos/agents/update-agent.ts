@@ -1,4 +1,4 @@
-// Updates one agent, or looks at it, with one shell.
+// Updates or inspects one agent, with one SSH login.
 
 import { ownProperty } from '../../own-property.js';
 import { type AgentReading, observeAgent } from '../../../clients/mesos-agent.js';
@@ -26,7 +26,10 @@ export interface Update {
   /** `agentScript`, the same for all. */
   readonly script: string;
   readonly losses: Losses;
-  /** How often the log has it as done or failed. The state that its host has kept for an earlier try is out of date. */
+  /**
+   * How often the journal has this agent as done or failed. The number becomes part of `AgentBefore.by`, so
+   * that the list of Mesos tasks that the host has stored for an earlier try is not used again.
+   */
   readonly earlierTries: number;
   readonly say: (line: string) => void;
 }
@@ -92,17 +95,17 @@ async function judgeEnd(
   const kept = beforeSchema.safeParse(jsonIn(values.get('before') ?? '')).data;
   // An earlier process of this try could have started the unit. The host has then kept the older state.
   const known = kept?.by === own.by ? { ...kept, id: kept.id ?? (values.get('idBefore') || null) } : own;
-  const lookedAt = context.elapsedMs();
+  const inspectedAt = context.elapsedMs();
   // The script has read the metrics, unless they need a token.
   const parts = round.cluster.dcos.security === 'strict' ? 'all' : 'tasks';
   let healthySince: number | null = null;
   for (;;) {
-    const { mesos, faults } = await faultsOf(round, host, lookedAt, parts);
+    const { mesos, faults } = await faultsOf(round, host, inspectedAt, parts);
     if (signal.aborted) return plainResult(agent, 'unknown', 'the run was stopped', 'check the agent');
     const now = context.elapsedMs();
     healthySince = faults.length > 0 ? null : (healthySince ?? now);
     if (healthySince === null) {
-      if (now - lookedAt >= settleMs) return plainResult(agent, 'failed', faults.join('; '), readLog);
+      if (now - inspectedAt >= settleMs) return plainResult(agent, 'failed', faults.join('; '), readLog);
     } else if (isWhole(known, host, mesos) || now - healthySince >= missedMs)
       return judgeTasks(known, host, mesos, losses);
     await context.sleep(pollMs, signal);
@@ -144,10 +147,10 @@ function readEnd(
   return { values, host: plainResult(agent, 'failed', [seen + detail.trim(), ...checks].join('; '), remedy) };
 }
 
-async function faultsOf(round: Round, host: AgentHost, lookedAt: number, parts: 'all' | 'tasks') {
+async function faultsOf(round: Round, host: AgentHost, inspectedAt: number, parts: 'all' | 'tasks') {
   const mesos = await mesosOf(round, host.address, parts);
   const strict = round.cluster.dcos.security === 'strict';
-  const laterMs = round.context.elapsedMs() - lookedAt;
+  const laterMs = round.context.elapsedMs() - inspectedAt;
   return { mesos, faults: agentFaults(round.target, host, mesos, { strict, laterMs }) };
 }
 

@@ -42,7 +42,9 @@ export async function askMarathon(
   return { kind: 'answered', value };
 }
 
-/** Strict security requires a token, which Admin Router accepts. Otherwise the master asks its own Marathon. */
+/**
+ * Strict security requires a token, which Admin Router accepts. Otherwise the master asks its own Marathon.
+ */
 function wayTo(
   { cluster, transport }: DcosHosts,
   access: MesosAccess,

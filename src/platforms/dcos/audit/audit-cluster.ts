@@ -1,3 +1,5 @@
+// The audit: a search of hosts, Marathon, DNS and genconf for hard-coded addresses of masters.
+
 import { resolveName } from '../../../clients/dns.js';
 import type { AddressAudit, AuditFinding } from './address-audit.js';
 import type { Task, TaskContext } from '../../../engine/contract/task.js';
@@ -31,8 +33,8 @@ const dnsMs = 6_000;
 const maxHosts = 16;
 
 /**
- * Searches the files of every host, Marathon, DNS and `genconf` for hard-coded `addresses`. Does not search hosts that leave,
- * unless `addresses` has all masters. A host can name its own address.
+ * Searches the files of every host, Marathon, DNS and `genconf` for hard-coded `addresses`. Does not search
+ * hosts that leave, unless `addresses` has all masters. A host can name its own address.
  */
 export async function auditCluster(
   hosts: DcosHosts & HostReach,
@@ -60,7 +62,7 @@ export async function auditCluster(
   let done = 0;
   const findings = await Promise.all([
     findInMarathon(hosts, access, running, addresses).then((found) =>
-      blockedBy.length === 0 ? found : found.map((one) => blockedFinding(one, blockedBy)),
+      blockedBy.length === 0 ? found : found.map((finding) => blockedFinding(finding, blockedBy)),
     ),
     mapConcurrent(
       searched,

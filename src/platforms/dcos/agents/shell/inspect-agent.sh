@@ -65,7 +65,8 @@ check_node() {
 
 # Prints the state of the agent for agent-host.ts, which takes the key dockerFault as the start of a state.
 # Sets `fault` to the last thing that is wrong, or to nothing if the agent is done.
-# Also sets `docker_fault`, `package` (the active configuration) and `agent_id` (the id that Mesos has on disk).
+# Also sets `docker_fault`, `package` (the active configuration) and `agent_id` (the id that Mesos has on
+# disk).
 # shellcheck disable=SC2034 # update-agent.sh reads these variables.
 inspect_agent() {
   report_docker

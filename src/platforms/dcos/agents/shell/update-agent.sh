@@ -37,7 +37,8 @@ end() {
   exit 0
 }
 
-# Waits until no other copy of this script runs on the host. Descriptor 8 keeps the lock until the script ends.
+# Waits until no other copy of this script runs on the host. Descriptor 8 keeps the lock until the script
+# ends.
 lock_host() {
   [ -d "$state_root" ] || mkdir -p "$state_root" || fail host "can't create $state_root"
   exec 8<"$state_root"
