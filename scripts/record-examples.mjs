@@ -5,15 +5,14 @@ import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
-import { saveDecision } from '../src/cli/run/approval-channel.js';
-import { executeRun } from '../src/cli/run/execute-run.js';
+import { operationContext } from '../src/operations/operate.js';
+import { saveDecision } from '../src/operations/run/approval-channel.js';
+import { beginRun } from '../src/operations/run/drive-run.js';
 import { liveZookeeper } from '../src/platforms/zookeeper/live-cluster.js';
-import { distributionFor, rehearsalLab } from '../src/cli/rehearse/rehearsal-lab.js';
-import { commandContext, processTerminal } from '../src/cli/terminal/terminal.js';
+import { distributionFor, rehearsalLab } from '../src/operations/rehearsal/rehearsal-lab.js';
 import { orderServer, stopLab } from '../src/lab/processes/lab.js';
 import { addressesIn, idOf } from '../src/model/ensemble.js';
 import { newRunName, runFolder } from '../src/engine/journal/run-folder.js';
-import { startRun } from '../src/engine/lifecycle/lifecycle.js';
 import { settingsFor } from '../src/engine/contract/settings.js';
 
 /** @typedef {import('../src/planner/plan.js').Plan} Plan */
@@ -89,16 +88,13 @@ async function record(plan, home, kept, expected, meanwhile) {
   const actions = [];
   /** @type {Running | null} */
   let running = null;
-  const terminal = {
-    ...processTerminal(),
-    asks: false,
-    repaints: false,
-    onRecord: (/** @type {JournalRecord} */ one) => {
-      if (running) actions.push(meanwhile(one, running));
+  const context = operationContext(home, new AbortController().signal, {
+    name: 'ana@ops',
+    onEvent: (event) => {
+      if (event.kind === 'record' && running) actions.push(meanwhile(event.record, running));
     },
-  };
-  const context = { ...commandContext(terminal, { output: 'text', color: false, home }), by: 'ana@ops' };
-  const lab = await rehearsalLab(context, folder.run, {
+  });
+  const { lab } = await rehearsalLab(context, folder.run, {
     idPolicy: plan.idPolicy,
     ensemble: plan.from,
     spareAddresses: addressesIn(plan.from, plan.to).filter((one) => idOf(plan.from, one) === undefined),
@@ -107,18 +103,16 @@ async function record(plan, home, kept, expected, meanwhile) {
   });
   running = { lab, folder };
   try {
-    const settings = settingsFor(tickMs, plan.expected.unavailableMs);
-    const approvals = expected === 'finished' ? /** @type {const} */ ('stages') : undefined;
-    const { clusterFile, cluster } = lab;
-    const request = { folder, purpose: /** @type {const} */ ('rehearsal'), plan, settings, approvals };
-    const end = await executeRun(
-      context,
-      { cluster: liveZookeeper(cluster), plan },
+    const end = await beginRun(context, {
+      purpose: 'rehearsal',
       folder,
-      settings,
-      { load },
-      (host) => startRun(host, { ...request, cluster: cluster.name, clusterFile }),
-    );
+      plan,
+      settings: settingsFor(tickMs, plan.expected.unavailableMs),
+      servers: { kind: 'live', cluster: liveZookeeper(lab.cluster), observers: [] },
+      choices: { backup: true, ignore: [], load, notify: {} },
+      clusterFile: lab.clusterFile,
+      approvals: expected === 'finished' ? 'stages' : undefined,
+    });
     await Promise.all(actions);
     if (end.kind !== expected) throw new Error(`the run has ${end.kind}, and was to be ${expected}`);
     await mkdir(kept, { recursive: true });

@@ -1,4 +1,5 @@
-// The library: the planner, and the state of a run from its journal.
+// The library: the operations of the command line, the planner, and the state of a run from its journal.
+// See docs/reference/library.md.
 
 import './platforms/registry.js';
 
@@ -14,3 +15,13 @@ export type { JournalRecord } from './engine/journal/events.js';
 // These also accept what programs for earlier releases pass, and return the fields that they read.
 export { checkPlan, foldJournal, makePlan, planMarkdown, planText, readJournal } from './compat/library.js';
 export type { Consents, PlanRequest, RunState } from './compat/library.js';
+
+export { apply, type ApplyOptions, type ApplyOutcome } from './operations/apply.js';
+export { plan, type PlanOptions, type PlanOutcome } from './operations/plan.js';
+export { rehearse, type RehearseOptions, type RehearseOutcome } from './operations/rehearse.js';
+export { resume, type ResumeOptions, type ResumeOutcome, rollback } from './operations/resume.js';
+export { status, type StatusOptions, type StatusOutcome } from './operations/status.js';
+export { verify, type VerifyOptions, type VerifyOutcome } from './operations/verify.js';
+export type { Consent, OperationEvent, Operator, Review } from './operations/operator.js';
+export type { Failed, Problem } from './operations/problem.js';
+export type { RunOutcome } from './operations/run/conclude-run.js';

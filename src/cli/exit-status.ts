@@ -1,5 +1,7 @@
 // Exit statuses, and the error that sets one.
 
+import type { Problem } from '../operations/problem.js';
+
 /** Documented in docs/reference/exit-status.md. */
 export const exitStatus = {
   done: 0,
@@ -27,7 +29,20 @@ export class CommandError extends Error {
   }
 }
 
-/** Bad input: the fault, its place and the remedy. */
-export function badInput(...lines: readonly string[]): CommandError {
-  return new CommandError(exitStatus.badInput, lines);
+const statusByProblem: Readonly<Record<Problem['kind'], ExitStatus>> = {
+  'bad-input': exitStatus.badInput,
+  'invalid-change': exitStatus.badInput,
+  'other-master-list': exitStatus.badInput,
+  'unsafe-plan': exitStatus.noSafePlan,
+  interrupted: exitStatus.stopped,
+  aborted: exitStatus.stopped,
+  'not-as-expected': exitStatus.notAsExpected,
+  'not-ready': exitStatus.notAsExpected,
+  'run-active': exitStatus.locked,
+  'in-use': exitStatus.locked,
+};
+
+/** The exit status of a command that the problem has ended. */
+export function exitStatusOf({ kind }: Problem): ExitStatus {
+  return statusByProblem[kind];
 }

@@ -1,10 +1,10 @@
 // The entry of the command line: arguments in, exit status out.
 
 import { CommanderError } from 'commander';
+import { plainPalette } from '../output/text/palette.js';
 import '../platforms/registry.js';
-import { closeAll } from '../remote/at-end.js';
 import { joinLines } from '../model/visible.js';
-import { CommandError, exitStatus } from './exit-status.js';
+import { CommandError, exitStatus, exitStatusOf } from './exit-status.js';
 import { buildProgram } from './program.js';
 import { processTerminal, type Terminal } from './terminal/terminal.js';
 
@@ -26,34 +26,15 @@ export async function main(argv: readonly string[], terminal: Terminal = process
     const failure = error instanceof CommandError ? error : await explain(error);
     terminal.err(`${joinLines(failure.lines)}\n`);
     return failure.status;
-  } finally {
-    await closeAll();
   }
 }
 
 async function explain(error: unknown): Promise<CommandError> {
-  const { JournalUnwritableError } = await import('../engine/journal/journal.js');
-  if (error instanceof JournalUnwritableError)
-    return new CommandError(exitStatus.stopped, [
-      `The journal can't be written: ${error.message}`,
-      `  The run did nothing after its last record. ${error.remedy}, then \`succession resume\`.`,
-    ]);
-  if (hasNodeCode(error, 'ENOSPC', 'EDQUOT'))
-    return new CommandError(exitStatus.stopped, [
-      error.message,
-      '  Free space on that disk, then try again.',
-    ]);
-  if (hasNodeCode(error, 'ENOTDIR', 'EACCES', 'EPERM', 'EROFS', 'ELOOP', 'ENAMETOOLONG') && 'path' in error)
-    return new CommandError(exitStatus.badInput, [
-      error.message,
-      '  Runs and labs are under --home. Name a writable folder.',
-    ]);
+  const { problemLines, problemOf } = await import('../operations/explain-problem.js');
+  const problem = problemOf(error);
+  if (problem !== null) return new CommandError(exitStatusOf(problem), problemLines(problem, plainPalette));
   return new CommandError(exitStatus.internal, [
     ...(error instanceof Error ? (error.stack ?? error.message) : String(error)).split('\n'),
     'This is a bug in succession. `succession resume` checks the cluster before it continues a run.',
   ]);
-}
-
-function hasNodeCode(error: unknown, ...codes: readonly string[]): error is Error {
-  return error instanceof Error && 'code' in error && codes.some((code) => code === error.code);
 }

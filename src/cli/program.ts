@@ -2,11 +2,10 @@
 
 import { type Command, Option } from 'commander';
 import { visible } from '../model/visible.js';
-import { badInput } from './exit-status.js';
+import { badInput } from '../operations/problem.js';
 import { EnvironmentCommand } from './options/environment-command.js';
-import { commandContext, type CommandHost, type GlobalOptions, type Terminal } from './terminal/terminal.js';
-import { commit, version } from './version.js';
-import { onFirstTunnel } from '../remote/notices.js';
+import { commandContext, type Program, type GlobalOptions, type Terminal } from './terminal/terminal.js';
+import { commit, version } from '../operations/version.js';
 
 /** The commands in the order of `succession --help`. */
 const summaries = {
@@ -29,7 +28,7 @@ const summaries = {
   completion: 'Print a completion script for your shell',
 };
 
-type LoadCommand = () => Promise<(host: CommandHost) => Command>;
+type LoadCommand = () => Promise<(program: Program) => Command>;
 
 const loaders: Readonly<Record<string, LoadCommand>> = {
   init: async () => (await import('./commands/init.js')).initCommand,
@@ -62,16 +61,8 @@ export async function buildProgram(
   end: (status: number) => void,
   argv: readonly string[] | null,
 ): Promise<Command> {
-  const host: CommandHost = {
-    context: (command) => {
-      const context = commandContext(terminal, command.optsWithGlobals<GlobalOptions>());
-      onFirstTunnel(({ host: member, port }) =>
-        context.say(
-          `This machine gets no direct connection to port ${port} of ${member}. Such ports are reached through SSH.`,
-        ),
-      );
-      return context;
-    },
+  const forCommands: Program = {
+    context: (command) => commandContext(terminal, command.optsWithGlobals<GlobalOptions>()),
     end,
   };
   const program = new EnvironmentCommand('succession')
@@ -116,11 +107,13 @@ export async function buildProgram(
     .note('Each option is also an environment variable: SUCCESSION_HOME is --home.');
   for (const [name, summary] of Object.entries(summaries)) {
     const load = argv === null || argv.includes(name) ? loaders[name] : undefined;
-    const command = load === undefined ? new EnvironmentCommand(name) : (await load())(host);
+    const command = load === undefined ? new EnvironmentCommand(name) : (await load())(forCommands);
     program.addCommand(command.summary(summary));
   }
   if (argv === null || argv.includes('complete'))
-    program.addCommand((await import('./commands/completion.js')).completeCommand(host), { hidden: true });
+    program.addCommand((await import('./commands/completion.js')).completeCommand(forCommands), {
+      hidden: true,
+    });
   program.hook('preAction', (_, command) => refuseControlCharacters(command));
   return prepare(program);
 }

@@ -47,7 +47,10 @@ export function makePlan({ consents, serviceGate, ...request }: PlanRequest): Pl
   return plan({ ...findings, ...request, consents: { allowRebuild, allowRenumber, allowOutage } });
 }
 
-/** Why the steps of a plan can't be run, one sentence each; empty if they can. */
+/**
+ * Checks only the form of a plan, and returns a sentence for each fault. It proves nothing: a plan that loses
+ * writes can have a correct form. To find out whether a plan is safe, call `verify`.
+ */
 export function checkPlan(given: Plan): readonly string[] {
   if (!isEarlierPlan(given)) return check(given);
   const parsed = planSchema.safeParse(currentPlan(given));

@@ -3,67 +3,24 @@ import type { ClientReach } from '../clients/zookeeper/access.js';
 import type { Address, Ensemble, IdPolicy } from '../model/ensemble.js';
 import type { Checked } from '../model/fault.js';
 import type { HostFault } from '../engine/contract/host-fault.js';
-import type { AddressAudit } from '../engine/journal/address-audit.js';
 import type { ClientsReading } from '../engine/contract/connected-clients.js';
 import type { KnownObserver } from '../engine/contract/observer.js';
 import type { ServiceStatus } from '../engine/contract/service-status.js';
-import type { Outcome, Platform } from '../engine/contract/platform.js';
-import type { RunTasks, TaskContext } from '../engine/contract/task.js';
-import type { AgentResult, AgentsLeft } from '../engine/contract/task-data.js';
+import type { Platform } from '../engine/contract/platform.js';
+import type { RunTasks } from '../engine/contract/task.js';
 import type { RunSettings } from '../engine/contract/settings.js';
-import type { UnfinishedAgents } from '../engine/tasks/run-tasks.js';
 import type { Plan } from '../planner/plan.js';
 import type { StageFindings } from '../planner/request.js';
-import { quote } from '../remote/quote.js';
 import type { Transport } from '../remote/transport.js';
 import type { NotifySettings } from './cluster-keys.js';
+import type { ClusterAgents, EarlierRuns } from './dcos/agents/cluster-agents.js';
+import type { AddressAudit } from './dcos/audit/address-audit.js';
 
 /** A host that a plan names. */
 export interface PlannedHost {
   readonly address: Address;
   /** The member that it replaces. Null: it is a member itself, or is added. */
   readonly replaces: Address | null;
-}
-
-/** What work on agents needs, inside or outside of a run. */
-export type AgentsContext = Pick<
-  TaskContext,
-  'id' | 'clusterFile' | 'elapsedMs' | 'sleep' | 'progress' | 'agentLog'
->;
-
-/** The command that finishes the agents that a run has left out. */
-export function agentsCommandLine(clusterFile: string): string {
-  return `succession agents --cluster ${quote(clusterFile)}`;
-}
-
-/** What the journals know beyond the cluster and its file. */
-export interface EarlierRuns extends UnfinishedAgents {
-  /** The masters that an unfinished run has reached. The cluster file gets them only at the end of the run. */
-  readonly masters: readonly Address[];
-}
-
-/** The agents of a cluster, and the configuration of its masters. */
-export interface ClusterAgents {
-  readonly package: string;
-  readonly masters: readonly Address[];
-  readonly addresses: readonly Address[];
-  readonly down: AgentsLeft;
-  /** Not in `addresses`: they count as left, but no round touches them. */
-  readonly untouched: AgentsLeft;
-  /** What the inventory lacks. */
-  readonly notes: readonly string[];
-  /** The script that updates an agent, or why no agent can be updated. */
-  readonly script: string | HostFault;
-  /** Read-only. */
-  look(context: AgentsContext, onResult: (result: AgentResult) => Promise<void>): Promise<void>;
-  update(context: AgentsContext): Promise<RoundEnd>;
-}
-
-/** The end of a round over the agents. `left`: those that are not done. */
-export interface RoundEnd {
-  readonly outcome: Outcome;
-  readonly total: number;
-  readonly left: AgentsLeft;
 }
 
 /** A cluster that can be observed and changed. */
@@ -82,7 +39,10 @@ export interface LiveCluster {
   readonly hosts: { readonly listed: readonly Address[]; readonly others: 'allowed' | 'unknown' };
   /** What the steps of a plan mean for the other services; null where there are none. */
   readonly stageFindings: StageFindings | null;
-  /** The same cluster with these hosts. A plan can name hosts that the file does not. They tell what differs there. */
+  /**
+   * The same cluster, able to reach these hosts. A plan can name a new member that the cluster file does not
+   * list. The platform then reads from that host what differs there, such as the paths of its files.
+   */
   withHosts(hosts: readonly PlannedHost[], transport: Transport): Promise<LiveCluster>;
   /** The text of a complete cluster file. A run keeps it: later, members that tell something now can be down. */
   readonly completeFile: string;
@@ -140,8 +100,8 @@ export interface ClusterFile {
   updateMembers(path: string, ensemble: Ensemble): Promise<Checked<string>>;
   /** Writes the version of ZooKeeper in the same way. Absent: the file names none. */
   updateVersion?(path: string, version: string): Promise<Checked<string>>;
-  /** The cluster. Asks live members for what the file does not say. With `lookout`, it does not wait for unreachable ones. */
-  open(signal: AbortSignal, lookout?: Lookout): Promise<Checked<LiveCluster>>;
+  /** The cluster. Asks live members for what the file does not say. With `monitor`, it does not wait for unreachable ones. */
+  open(signal: AbortSignal, monitor?: Lookout): Promise<Checked<LiveCluster>>;
 }
 
 /** Parses the text of a cluster file. Reports everything that is wrong with it, with `fileName:line`. */

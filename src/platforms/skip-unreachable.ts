@@ -4,22 +4,22 @@ import type { Lookout } from '../clients/lookout.js';
 import type { Transport } from '../remote/transport.js';
 import type { LiveCluster } from './live-cluster.js';
 
-/** Ends commands when the lookout gives up their host, or ends itself. `portOf`: the client port of a host; undefined: it has none. */
+/** Ends commands when the monitor gives up their host, or ends itself. `portOf`: the client port of a host; undefined: it has none. */
 export function skippingTransport(
   transport: Transport,
-  lookout: Lookout,
+  monitor: Lookout,
   portOf: (host: string) => number | undefined,
 ): Transport {
   return {
     run: async (host, command, options) => {
       const port = portOf(host);
-      const signal = port === undefined ? options.signal : lookout.signalFor(host, port);
+      const signal = port === undefined ? options.signal : monitor.signalFor(host, port);
       const onStart = (): void => {
-        lookout.answered(host);
+        monitor.answered(host);
         options.onStart?.();
       };
       const result = await transport.run(host, command, { ...options, signal, onStart });
-      const reason = result.kind === 'unknown' ? lookout.reasonOf(host) : null;
+      const reason = result.kind === 'unknown' ? monitor.reasonOf(host) : null;
       return reason === null ? result : { kind: 'unknown', cause: 'unreachable', reason };
     },
     tunnels: transport.tunnels,
@@ -27,24 +27,24 @@ export function skippingTransport(
   };
 }
 
-/** The cluster for observations that end as soon as the lookout has given up the hosts that are left. */
-export function skippingCluster(cluster: LiveCluster, lookout: Lookout): LiveCluster {
+/** The cluster for observations that end as soon as the monitor has given up the hosts that are left. */
+export function skippingCluster(cluster: LiveCluster, monitor: Lookout): LiveCluster {
   const { reach, serviceStatus } = cluster;
   const ports = new Map(
     cluster.hosts.listed.map((address) => [reach.dial(address), reach.clientPort(address)]),
   );
   const signalFor = (address: string): AbortSignal =>
-    lookout.signalFor(reach.dial(address), reach.clientPort(address));
+    monitor.signalFor(reach.dial(address), reach.clientPort(address));
   return {
     ...cluster,
-    transport: () => skippingTransport(cluster.transport(), lookout, (host) => ports.get(host)),
+    transport: () => skippingTransport(cluster.transport(), monitor, (host) => ports.get(host)),
     platformOver: (...over) => {
       const platform = cluster.platformOver(...over);
       return {
         ...platform,
         observeService: async (address) => {
           const service = await platform.observeService(address, signalFor(address));
-          const reason = service.port === 'silent' ? lookout.reasonOf(reach.dial(address)) : null;
+          const reason = service.port === 'silent' ? monitor.reasonOf(reach.dial(address)) : null;
           return reason === null ? service : { ...service, evidence: reason };
         },
       };

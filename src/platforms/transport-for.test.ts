@@ -2,19 +2,15 @@ import { chmodSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { sshdMissing, testSshd } from '../../test/support/zookeeper/ssh-server.js';
-import { closeAll } from '../remote/at-end.js';
 import type { CommandResult } from '../remote/transport.js';
 import type { HostAccess } from './cluster-keys.js';
+import { withConnections } from './connections.js';
 import { transportFor } from './transport-for.js';
 
-async function runOnce(access: HostAccess, command: string): Promise<CommandResult> {
-  const transport = transportFor(access);
-  try {
-    const signal = new AbortController().signal;
-    return await transport.run('127.0.0.1', command, { timeoutMs: 20_000, signal });
-  } finally {
-    await closeAll();
-  }
+const limits = { timeoutMs: 20_000, signal: new AbortController().signal };
+
+function runOnce(access: HostAccess, command: string): Promise<CommandResult> {
+  return withConnections(() => transportFor(access).run('127.0.0.1', command, limits));
 }
 
 const sudo = `#!/bin/sh
@@ -35,6 +31,25 @@ describe('transportFor', () => {
   test('this machine', async () => {
     expect(await runOnce({ transport: 'local' }, 'echo here')).toMatchObject({ stdout: 'here\n' });
   });
+
+  test.skipIf(sshdMissing !== null)(
+    'the end of an operation leaves the connections of another one open',
+    async ({ onTestFinished }) => {
+      const sshd = await testSshd();
+      onTestFinished(() => sshd.end());
+      const access = { transport: 'ssh', ssh: { configFile: sshd.configFile, sudo: 'none' } } as const;
+      // It has the client's port, so it is the same only for commands over one connection.
+      const command = 'echo "$SSH_CONNECTION"';
+      const connection = () => transportFor(access).run('127.0.0.1', command, limits);
+      await withConnections(async () => {
+        const first = await connection();
+        expect(first).toMatchObject({ stdout: expect.stringContaining('127.0.0.1') as string });
+        const stdout = 'stdout' in first ? first.stdout : '';
+        expect(await runOnce(access, command)).not.toMatchObject({ stdout });
+        expect(await connection()).toMatchObject({ stdout });
+      });
+    },
+  );
 
   test.skipIf(sshdMissing !== null)(
     "a host over SSH, as root with the password of a file that is its owner's alone",

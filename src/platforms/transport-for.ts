@@ -1,7 +1,7 @@
-import { closeAtEnd } from '../remote/at-end.js';
 import { localTransport } from '../remote/local.js';
 import { sshTransport } from '../remote/ssh.js';
 import type { Transport } from '../remote/transport.js';
+import { sharedTransport } from './connections.js';
 import { readPasswordFile } from './secret-file.js';
 import type { HostAccess } from './cluster-keys.js';
 
@@ -14,23 +14,13 @@ const needsLinux: Transport = {
   close: () => Promise.resolve(),
 };
 
-/** By their settings. */
-const open = new Map<string, Transport>();
-
 /**
- * The transport that the cluster file names. It connects at the first command. All parts of a command share the connections, so each
- * host sees one login. They stay open until `closeAll`.
+ * The transport that the cluster file names. It connects at the first command. SSH connections belong
+ * to the operation (see connections.ts), so `close` leaves them open.
  */
 export function transportFor({ transport, ssh }: HostAccess): Transport {
   if (transport === 'local') return process.platform === 'linux' ? localTransport() : needsLinux;
-  const key = JSON.stringify(ssh ?? null);
-  const shared = open.get(key) ?? connect(ssh);
-  if (!open.has(key))
-    closeAtEnd(() => {
-      open.delete(key);
-      return shared.close();
-    });
-  open.set(key, shared);
+  const shared = sharedTransport(JSON.stringify(ssh ?? null), () => connect(ssh));
   return {
     run: (host, command, options) => shared.run(host, command, options),
     tunnels: shared.tunnels,

@@ -7,7 +7,7 @@ import { createServer } from 'node:net';
 import { dirname, join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import * as z from 'zod';
-import { parsePlanFile } from '../../src/cli/plan/plan-document.js';
+import { parsePlanFile } from '../../src/operations/planning/plan-file.js';
 import { checkPlan, readJournal } from '../../src/index.js';
 import { reportSchema } from '../../src/output/report/report.js';
 import { loadClusterFile } from '../../src/platforms/read-cluster.js';

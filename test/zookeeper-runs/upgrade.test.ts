@@ -4,7 +4,7 @@ import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { RunningWriteProbe } from '../../src/clients/write-probe/write-probe.js';
-import { distributionFor } from '../../src/cli/rehearse/rehearsal-lab.js';
+import { distributionFor } from '../../src/operations/rehearsal/rehearsal-lab.js';
 import { listRuns } from '../../src/engine/journal/run-folder.js';
 import { hostDirectory } from '../../src/lab/processes/lab-files.js';
 import { labInstallCommand, offerVersions } from '../../src/lab/processes/lab-versions.js';

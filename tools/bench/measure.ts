@@ -23,7 +23,7 @@ import { startRun } from '../../src/engine/lifecycle/lifecycle.js';
 import { settingsFor, withSyncTime } from '../../src/engine/contract/settings.js';
 import { leadersOf, observeServices } from '../../src/engine/observe/cluster-snapshot.js';
 import { duration } from '../../src/model/duration.js';
-import { withProver } from '../../src/cli/proof-workers/prove-ahead.js';
+import { withProver } from '../../src/operations/proof/prove-ahead.js';
 
 /** One change of one ensemble. */
 export interface Scenario {

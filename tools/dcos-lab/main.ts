@@ -2,6 +2,7 @@
 
 import { CommanderError } from 'commander';
 import { CommandError, exitStatus } from '../../src/cli/exit-status.js';
+import { ProblemError } from '../../src/operations/problem.js';
 import { labProgram } from './program.js';
 
 try {
@@ -11,5 +12,8 @@ try {
   else if (error instanceof CommandError) {
     process.stderr.write(`${error.lines.join('\n')}\n`);
     process.exitCode = error.status;
+  } else if (error instanceof ProblemError && error.problem.kind === 'bad-input') {
+    process.stderr.write(`${error.problem.lines.join('\n')}\n`);
+    process.exitCode = exitStatus.badInput;
   } else throw error;
 }

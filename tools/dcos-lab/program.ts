@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { Command, InvalidArgumentError } from 'commander';
 import { CommandError, exitStatus } from '../../src/cli/exit-status.js';
-import { defaultHome } from '../../src/cli/state-folder.js';
+import { defaultHome } from '../../src/operations/state-folder.js';
 import type { OrderResult } from '../../src/lab/processes/daemon-client.js';
 import { hostsClusterPath, isHostsLab, sshConfigPath } from './lab/lab-folder.js';
 import { runInLab } from './lab/lab-process.js';

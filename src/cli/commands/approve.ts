@@ -1,13 +1,14 @@
 import { hostname } from 'node:os';
 import type { Command } from 'commander';
 import { isWorkedOn } from '../../engine/lock/process-lock.js';
+import { badInput } from '../../operations/problem.js';
 import { untilWords } from '../../output/live/task-progress-text.js';
-import { badInput } from '../exit-status.js';
-import { chooseOpenRun } from '../history/choose-run.js';
-import { readRun } from '../history/run-report.js';
+import { chooseOpenRun } from '../../operations/history/choose-run.js';
+import { readRun } from '../../operations/history/run-report.js';
 import { EnvironmentCommand } from '../options/environment-command.js';
-import { saveDecision } from '../run/approval-channel.js';
-import type { CommandHost, Terminal } from '../terminal/terminal.js';
+import { saveDecision } from '../../operations/run/approval-channel.js';
+import { answersYes } from '../run/consent.js';
+import type { Program, Terminal } from '../terminal/terminal.js';
 
 interface ApproveOptions {
   readonly yes?: true;
@@ -15,7 +16,7 @@ interface ApproveOptions {
 }
 
 /** `succession approve`: answers what a run waits for, from another terminal. */
-export function approveCommand(host: CommandHost): Command {
+export function approveCommand(program: Program): Command {
   return new EnvironmentCommand('approve')
     .description('Approve or reject the stage or step that a run waits for. Approval also ends a quiet time.')
     .argument('[run]', 'name of the run; default: the newest unfinished run')
@@ -24,10 +25,10 @@ export function approveCommand(host: CommandHost): Command {
     .example('Show the request and answer it', 'succession approve')
     .example('Approve from a script', 'succession approve 20261123-063144-9f3a --yes')
     .action(async (name: string | undefined, options: ApproveOptions, command: Command) => {
-      const context = host.context(command);
+      const context = program.context(command);
       const folder = await chooseOpenRun(context, name);
       const state = await readRun(folder);
-      const request = state.approvals.find((one) => one.given === null);
+      const request = state.approvals.find(({ given }) => given === null);
       const isRunning = state.status === 'running' && (await isWorkedOn(folder.path));
       if (request === undefined || !isRunning) return context.say(`Run ${folder.run} waits for no approval.`);
       const until = untilWords(request.until, context.terminal.now());
@@ -44,5 +45,5 @@ async function decision({ asks, ask }: Terminal, options: ApproveOptions): Promi
   if (options.yes) return true;
   if (options.no) return false;
   if (!asks) throw badInput('There is no terminal for a question.', '  Use --yes or --no.');
-  return /^y(?:es)?$/i.test((await ask('Approve? [y/N] ')).trim());
+  return answersYes({ ask }, 'Approve');
 }

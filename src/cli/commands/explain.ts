@@ -1,15 +1,15 @@
 import { Argument, type Command } from 'commander';
 import { currentFailureCode } from '../../compat/stored/journal.js';
 import { failureCodes } from '../../engine/contract/failure.js';
+import { badInput } from '../../operations/problem.js';
 import { explanationDocument, explanationOf } from '../../output/status/failure-pages.js';
-import { badInput } from '../exit-status.js';
 import { EnvironmentCommand } from '../options/environment-command.js';
-import { didYouMean } from '../options/suggestions.js';
+import { didYouMean } from '../../operations/suggestions.js';
 import { printResult, viewsOf } from '../terminal/print-result.js';
-import type { CommandHost } from '../terminal/terminal.js';
+import type { Program } from '../terminal/terminal.js';
 
 /** `succession explain`: the meaning of a failure code. */
-export function explainCommand(host: CommandHost): Command {
+export function explainCommand(program: Program): Command {
   const argument = new Argument('<code>', 'failure code');
   // For help and completion. `choices()` would print a worse message.
   argument.argChoices = [...failureCodes];
@@ -24,6 +24,6 @@ export function explainCommand(host: CommandHost): Command {
           `There is no failure code '${text}'.${didYouMean(text, failureCodes)}`,
           `  The codes are: ${failureCodes.join(', ')}.`,
         );
-      printResult(host.context(command), explanationOf(code), viewsOf(explanationDocument(code)));
+      printResult(program.context(command), explanationOf(code), viewsOf(explanationDocument(code)));
     });
 }

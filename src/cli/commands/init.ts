@@ -1,21 +1,25 @@
 import { writeFile } from 'node:fs/promises';
 import { type Command, Option } from 'commander';
+import { isHealthy, readStatus } from '../../operations/cluster/read-status.js';
+import { badInput } from '../../operations/problem.js';
+import { statusDocument } from '../../output/status/status.js';
 import { openPlaces, starterFile } from '../../platforms/dcos/starter-file.js';
-import { usualClusterFile } from '../cluster/cluster-file.js';
-import { badInput } from '../exit-status.js';
+import { usualClusterFile } from '../../operations/cluster/cluster-file.js';
+import { exitStatus, type ExitStatus } from '../exit-status.js';
 import { type DcosOptions, dcosStarter } from '../init/dcos-starter.js';
 import { plainStarter, type PlainOptions } from '../init/plain-starter.js';
 import { EnvironmentCommand } from '../options/environment-command.js';
 import { programName } from '../options/program-name.js';
-import type { CommandContext, CommandHost } from '../terminal/terminal.js';
-import { printStatus } from './status.js';
+import { printResult, viewsOf } from '../terminal/print-result.js';
+import { withCommandConnections } from '../terminal/terminal-operator.js';
+import type { CommandContext, Program } from '../terminal/terminal.js';
 
 interface InitOptions extends DcosOptions, PlainOptions {
   readonly outputFile: string;
 }
 
 /** `succession init`: a first cluster file, from a running ensemble or from a genconf folder. */
-export function initCommand(host: CommandHost): Command {
+export function initCommand(program: Program): Command {
   return new EnvironmentCommand('init')
     .description(
       'Write a cluster file. For ZooKeeper, read everything from the members. For DC/OS, read the genconf folder.',
@@ -40,7 +44,7 @@ export function initCommand(host: CommandHost): Command {
       'succession init --bootstrap 10.0.0.9 --directory /root/dcos --ssh-user centos',
     )
     .action(async (hosts: readonly string[], options: InitOptions, command: Command) => {
-      const context = host.context(command);
+      const context = program.context(command);
       const { genconf, bootstrap, directory } = options;
       const isDcos = [genconf, bootstrap, directory].some((option) => option !== undefined);
       if (isDcos === hosts.length > 0)
@@ -48,20 +52,34 @@ export function initCommand(host: CommandHost): Command {
           'For ZooKeeper, name a member: succession init HOST',
           'For DC/OS, name the genconf folder: succession init --genconf FOLDER, or --bootstrap ADDRESS --directory FOLDER',
         );
-      if (isDcos) return describeDcos(context, options);
-      const { text, summary, open } = await plainStarter(hosts, options);
-      await writeNew(options.outputFile, text);
-      context.say(`${options.outputFile}: ${summary[0] ?? ''}`, ...summary.slice(1));
-      const cluster = open(options.outputFile);
-      await printStatus(host, context, cluster);
-      const file = options.outputFile === usualClusterFile ? '' : ` --cluster ${options.outputFile}`;
-      const apply = `${programName()} apply${file}`;
-      context.say(
-        cluster.ensemble.length === 1
-          ? `Grow it to an ensemble of three: ${apply} --add HOST --add HOST`
-          : `Replace a member: ${apply} --replace OLD=NEW`,
+      await withCommandConnections(context, async () =>
+        isDcos
+          ? describeDcos(context, options)
+          : program.end(await describeEnsemble(context, hosts, options)),
       );
     });
+}
+
+/** Writes the cluster file of a plain ensemble, and shows its status. */
+async function describeEnsemble(
+  context: CommandContext,
+  hosts: readonly string[],
+  options: InitOptions,
+): Promise<ExitStatus> {
+  const { text, summary, open } = await plainStarter(hosts, options);
+  await writeNew(options.outputFile, text);
+  context.say(`${options.outputFile}: ${summary[0] ?? ''}`, ...summary.slice(1));
+  const cluster = open(options.outputFile);
+  const status = await readStatus(cluster);
+  printResult(context, status, viewsOf(statusDocument(status)));
+  const file = options.outputFile === usualClusterFile ? '' : ` --cluster ${options.outputFile}`;
+  const apply = `${programName()} apply${file}`;
+  context.say(
+    cluster.ensemble.length === 1
+      ? `Grow it to an ensemble of three: ${apply} --add HOST --add HOST`
+      : `Replace a member: ${apply} --replace OLD=NEW`,
+  );
+  return isHealthy(status) ? exitStatus.done : exitStatus.notAsExpected;
 }
 
 async function describeDcos(context: CommandContext, options: InitOptions): Promise<void> {

@@ -13,23 +13,19 @@ import {
   waitServing,
 } from '../../lab/processes/lab.js';
 import { addressesIn, idOf } from '../../model/ensemble.js';
+import { addresses, currentEnsemble } from '../../operations/planning/change-request.js';
+import { badInput } from '../../operations/problem.js';
 import { paragraph, table, verbatim } from '../../output/text/document.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { quote } from '../../remote/quote.js';
-import { deadline } from '../cluster/cluster.js';
-import { badInput, exitStatus } from '../exit-status.js';
-import {
-  addresses,
-  type ChangeOptions,
-  currentEnsemble,
-  platformOption,
-  repeatable,
-} from '../options/change-options.js';
+import { deadline } from '../../operations/cluster/cluster.js';
+import { exitStatus } from '../exit-status.js';
+import { type ChangeOptions, platformOption, repeatable } from '../options/change-options.js';
 import { EnvironmentCommand, integer } from '../options/environment-command.js';
-import { distributionFor, newLab } from '../rehearse/rehearsal-lab.js';
-import { makeStateFolder } from '../state-folder.js';
+import { distributionFor, newLab } from '../../operations/rehearsal/rehearsal-lab.js';
+import { makeStateFolder } from '../../operations/state-folder.js';
 import { printResult, viewsOf } from '../terminal/print-result.js';
-import type { CommandContext, CommandHost } from '../terminal/terminal.js';
+import type { CommandContext, Program } from '../terminal/terminal.js';
 
 interface LabOption {
   readonly lab?: string;
@@ -41,7 +37,7 @@ type UpOptions = LabOption &
   };
 
 /** The command and its parts. */
-export function labCommand(host: CommandHost): Command {
+export function labCommand(program: Program): Command {
   const lab = new EnvironmentCommand('lab')
     .description('Run real ZooKeeper servers on this machine. Each has its own loopback address.')
     .example(
@@ -50,16 +46,16 @@ export function labCommand(host: CommandHost): Command {
     )
     .example('Simulate failures', 'succession lab pause 10.0.0.2', 'succession lab kill 10.0.0.1')
     .example('Stop the lab', 'succession lab down');
-  for (const part of [up(host), status(host), down(host)]) lab.addCommand(part);
-  for (const order of serverOrders) lab.addCommand(serverCommand(host, order));
-  return withHostsLab(lab, (command) => hostsLabCall(host, command));
+  for (const part of [up(program), status(program), down(program)]) lab.addCommand(part);
+  for (const order of serverOrders) lab.addCommand(serverCommand(program, order));
+  return withHostsLab(lab, (command) => hostsLabCall(program, command));
 }
 
-function hostsLabCall(host: CommandHost, command: Command): HostsLabCall {
-  const context = host.context(command);
+function hostsLabCall(program: Program, command: Command): HostsLabCall {
+  const context = program.context(command);
   const { output, terminal } = context;
   const folder = labFolder(context, command.opts<LabOption>());
-  return { command, folder, isJson: output === 'json', terminal, end: host.end };
+  return { command, folder, isJson: output === 'json', terminal, end: program.end };
 }
 
 function labPart(name: string, description: string): EnvironmentCommand {
@@ -71,7 +67,7 @@ function labFolder({ home }: CommandContext, { lab }: LabOption): string {
   return lab === undefined ? join(home, 'labs', 'default') : resolve(lab);
 }
 
-function up(host: CommandHost): Command {
+function up(program: Program): Command {
   return labPart('up', 'Start an ensemble and write its cluster file.')
     .addOption(platformOption())
     .option('--current <A,B,C>', 'members')
@@ -85,15 +81,15 @@ function up(host: CommandHost): Command {
       'succession lab up --current 10.0.0.1,10.0.0.2,10.0.0.3 --spare 10.0.0.25 --zookeeper 3.4.8',
     )
     .action(async (options: UpOptions, command: Command) => {
-      if (await leadToHostsLab(hostsLabCall(host, command))) return;
-      const context = host.context(command);
+      if (await leadToHostsLab(hostsLabCall(program, command))) return;
+      const context = program.context(command);
       const directory = labFolder(context, options);
       const distribution = await distributionFor(options.zookeeper ?? null);
       const ensemble = currentEnsemble(options);
       const { idPolicy, addressKind } = traitsOf(options.platform);
       const spares = addresses(options.spare, addressKind, '--spare');
       makeStateFolder(directory);
-      const { cluster } = await newLab({
+      const { lab } = await newLab({
         directory,
         name: 'lab',
         idPolicy,
@@ -104,33 +100,33 @@ function up(host: CommandHost): Command {
         lingerMs: null,
         reconfig: options.reconfig === true,
       });
-      const missing = await waitServing(cluster, addressesIn(ensemble));
+      const missing = await waitServing(lab.cluster, addressesIn(ensemble));
       if (missing.length > 0) context.warn(`Not serving after 60 s: ${missing.join(', ')}`);
       printStatus(context, await labStatus(directory, deadline(30_000)));
-      if (missing.length > 0) host.end(exitStatus.notAsExpected);
+      if (missing.length > 0) program.end(exitStatus.notAsExpected);
     });
 }
 
-function status(host: CommandHost): Command {
+function status(program: Program): Command {
   return labPart('status', 'Show the servers of the lab and their loopback addresses.')
     .example('Show the lab', 'succession lab status')
     .action(async (options: LabOption, command: Command) => {
-      if (await leadToHostsLab(hostsLabCall(host, command))) return;
-      const context = host.context(command);
-      const seen = await labStatus(labFolder(context, options), deadline(30_000));
-      printStatus(context, seen);
-      if (seen.kind !== 'up') host.end(exitStatus.notAsExpected);
+      if (await leadToHostsLab(hostsLabCall(program, command))) return;
+      const context = program.context(command);
+      const found = await labStatus(labFolder(context, options), deadline(30_000));
+      printStatus(context, found);
+      if (found.kind !== 'up') program.end(exitStatus.notAsExpected);
     });
 }
 
-function printStatus(context: CommandContext, seen: LabStatus): void {
-  if (context.output !== 'json' && seen.kind === 'none')
+function printStatus(context: CommandContext, found: LabStatus): void {
+  if (context.output !== 'json' && found.kind === 'none')
     return context.warn('There is no lab. `succession lab up --current A,B,C` starts one.');
-  if (context.output !== 'json' && seen.kind === 'stale')
+  if (context.output !== 'json' && found.kind === 'stale')
     return context.warn(
-      `The lab in ${seen.directory} has ended. \`succession lab down\` deletes its folder.`,
+      `The lab in ${found.directory} has ended. \`succession lab down\` deletes its folder.`,
     );
-  const hosts = seen.kind === 'up' ? seen.hosts : [];
+  const hosts = found.kind === 'up' ? found.hosts : [];
   const rows = hosts.map(({ id, address, standIn, mode, running }) => [
     id ?? '-',
     address,
@@ -138,26 +134,26 @@ function printStatus(context: CommandContext, seen: LabStatus): void {
     mode ?? (running ? 'not serving' : 'stopped'),
   ]);
   const shell =
-    seen.kind === 'up'
+    found.kind === 'up'
       ? [
           paragraph('The next commands find it after:'),
-          verbatim([`  export SUCCESSION_CLUSTER=${quote(seen.lab.clusterFile)}`]),
+          verbatim([`  export SUCCESSION_CLUSTER=${quote(found.lab.clusterFile)}`]),
         ]
       : [];
   printResult(
     context,
-    { schema: 'succession.lab/1', ...seen },
+    { schema: 'succession.lab/1', ...found },
     viewsOf({ blocks: [table(['id', 'address', 'listens on', 'role'], rows), ...shell] }),
   );
 }
 
-function down(host: CommandHost): Command {
+function down(program: Program): Command {
   return labPart('down', 'Stop all servers and delete the folder of the lab.')
     .option('--keep-files', 'keep the folder with its logs and data')
     .example('Stop the lab and keep its logs', 'succession lab down --keep-files')
     .action(async (options: LabOption & { keepFiles?: true }, command: Command) => {
-      if (await leadToHostsLab(hostsLabCall(host, command))) return;
-      const context = host.context(command);
+      if (await leadToHostsLab(hostsLabCall(program, command))) return;
+      const context = program.context(command);
       await stopLab(labFolder(context, options), options.keepFiles ? 'keep' : 'remove');
       context.say('The lab is down.');
     });
@@ -172,13 +168,13 @@ const orderHelp: Readonly<Record<ServerOrder, string>> = {
   wipe: 'Kill a server and delete its data.',
 };
 
-function serverCommand(host: CommandHost, order: ServerOrder): Command {
+function serverCommand(program: Program, order: ServerOrder): Command {
   return labPart(order, orderHelp[order])
     .argument('<address>', 'address of the server, as in `succession lab status`')
     .example('Choose a server by its address', `succession lab ${order} 10.0.0.2`)
     .action(async (address: string, options: LabOption, command: Command) => {
-      if (await leadToHostsLab(hostsLabCall(host, command))) return;
-      const context = host.context(command);
+      if (await leadToHostsLab(hostsLabCall(program, command))) return;
+      const context = program.context(command);
       const result = await orderServer(labFolder(context, options), order, address);
       if (result.kind !== 'done')
         throw badInput(

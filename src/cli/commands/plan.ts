@@ -1,22 +1,26 @@
 import type { Command } from 'commander';
-import type { Ensemble } from '../../model/ensemble.js';
-import { clusterOption, foundClusterFile } from '../cluster/cluster-file.js';
-import { readCluster } from '../cluster/observe-cluster.js';
-import { badInput, exitStatus } from '../exit-status.js';
-import { type ChangeOptions, commonChangeOptions, withChangeOptions } from '../options/change-options.js';
+import { plan as planChange } from '../../operations/plan.js';
+import { exitStatus } from '../exit-status.js';
+import {
+  changeFieldsOf,
+  type ChangeOptions,
+  commonChangeOptions,
+  withChangeOptions,
+} from '../options/change-options.js';
 import { detailsOption, EnvironmentCommand } from '../options/environment-command.js';
-import { planLive } from '../plan/live-plan.js';
+import { clusterOption, inputOf } from '../options/file-options.js';
 import { commandAfterPlan } from '../plan/next-command.js';
-import { printPlan } from '../plan/plan-document.js';
-import type { CommandContext, CommandHost } from '../terminal/terminal.js';
+import { printPlan } from '../plan/print-plan.js';
+import { terminalOperator, unlessFailed } from '../terminal/terminal-operator.js';
+import type { Program } from '../terminal/terminal.js';
 
-interface PlanOptions extends ChangeOptions {
+interface PlanCommandOptions extends ChangeOptions {
   readonly cluster?: string;
   readonly configuration?: string;
 }
 
 /** `succession plan`: the steps of a change. */
-export function planCommand(host: CommandHost): Command {
+export function planCommand(program: Program): Command {
   return withChangeOptions(new EnvironmentCommand('plan'))
     .description('Plan a change: the steps, their reasons and their risks. Planning changes nothing.')
     .addOption(clusterOption())
@@ -54,38 +58,27 @@ export function planCommand(host: CommandHost): Command {
       'succession plan --current 10.0.0.1,10.0.0.2,10.0.0.3 --replace 10.0.0.3=10.0.0.15 \\',
       '  --candidate 10.0.1.0/24',
     )
-    .action(async (options: PlanOptions, command: Command) => {
-      const context = host.context(command);
-      const { configuration } = options;
-      const listed =
-        configuration === undefined
-          ? undefined
-          : async (current: Ensemble) => {
-              const { matchingMasterList } = await import('../plan/matching-master-list.js');
-              return matchingMasterList(context, configuration, current);
-            };
-      const file = clusterToPlanFor(context, command, options);
-      const cluster = file === undefined ? null : await readCluster(file);
-      const { kind, plan, ...about } =
-        file === undefined || cluster === null
-          ? await planLive(context, options, null, listed)
-          : await planLive(context, options, { file, cluster }, listed);
-      await printPlan(context, plan, { ...about, next: commandAfterPlan(plan, command, cluster !== null) });
-      if (kind === 'unreachable') host.end(exitStatus.noSafePlan);
+    .action(async (options: PlanCommandOptions, command: Command) => {
+      const context = program.context(command);
+      const { platform, current, ensemble, configuration } = options;
+      const listsMembers = current !== undefined || ensemble !== undefined;
+      // A cluster file in the environment does not count when the options list the members.
+      const cluster =
+        listsMembers && command.getOptionValueSource('cluster') === 'env' ? undefined : options.cluster;
+      const request = {
+        ...changeFieldsOf(options),
+        configuration: configuration === undefined ? undefined : await inputOf(configuration),
+        home: context.home,
+        cluster,
+        platform,
+        current,
+        ensemble,
+      };
+      const { kind, plan, ...about } = unlessFailed(
+        context,
+        await planChange(request, terminalOperator(context)),
+      );
+      await printPlan(context, plan, { ...about, next: commandAfterPlan(plan, command, !listsMembers) });
+      if (kind === 'unreachable') program.end(exitStatus.noSafePlan);
     });
-}
-
-/** Undefined when the options list the members. A cluster file in the environment does not count then. */
-function clusterToPlanFor(
-  context: CommandContext,
-  command: Command,
-  { cluster, current, ensemble }: PlanOptions,
-): string | undefined {
-  const listsMembers = current !== undefined || ensemble !== undefined;
-  if (!listsMembers) return cluster ?? foundClusterFile(context);
-  if (cluster === undefined || command.getOptionValueSource('cluster') === 'env') return undefined;
-  throw badInput(
-    '--cluster can’t be combined with --current or --ensemble: it reads the members from the cluster.',
-    '  Give one of them.',
-  );
 }

@@ -1,28 +1,33 @@
 import type { Command } from 'commander';
+import { runFolder } from '../../engine/journal/run-folder.js';
 import { legendLines } from '../../lab/simulation/events.js';
-import { labInstallCommand } from '../../lab/processes/lab-versions.js';
-import { familyOf } from '../../model/family.js';
-import type { Plan } from '../../planner/plan.js';
-import { badInput, exitStatus } from '../exit-status.js';
+import { namedDcos } from '../../operations/planning/dcos-version.js';
+import { badInput } from '../../operations/problem.js';
+import type { Rehearsed } from '../../operations/rehearsal/rehearsed.js';
+import { usualRehearsal } from '../../operations/rehearsal/repeat-simulation.js';
+import { rehearse } from '../../operations/rehearse.js';
+import { replayCounterexample } from '../../operations/replay.js';
+import type { NotifyOptions } from '../../operations/run/run-choices.js';
+import { replayDocument } from '../../output/plan/replay-document.js';
+import { exitStatus, type ExitStatus } from '../exit-status.js';
 import {
+  changeFieldsOf,
   type ChangeOptions,
   commonChangeOptions,
-  currentEnsemble,
   withChangeOptions,
 } from '../options/change-options.js';
-import { namedDcos } from '../options/dcos-option.js';
 import { detailsOption, EnvironmentCommand, integer } from '../options/environment-command.js';
-import { type NotifyOptions, recipientsOf, withNotifyOptions } from '../options/run-options.js';
-import { parsePlanFile, planFromOptions, planView, readPlanFile } from '../plan/plan-document.js';
-import { planToRun } from '../plan/plan-to-run.js';
-import { rehearseOnLab } from '../rehearse/rehearse-on-lab.js';
-import { distributionFor } from '../rehearse/rehearsal-lab.js';
-import { usualRehearsal } from '../rehearse/repeat-simulation.js';
-import { downMembers, rehearseSimulated } from '../rehearse/simulate.js';
-import { replayPlan } from '../replay/replay-plan.js';
-import type { CommandContext, CommandHost } from '../terminal/terminal.js';
+import { inputOf } from '../options/file-options.js';
+import { withNotifyOptions } from '../options/run-options.js';
+import { planView } from '../plan/print-plan.js';
+import { printOutcome } from '../run/print-outcome.js';
+import { runOperator } from '../run/run-operator.js';
+import { printResult, viewsOf } from '../terminal/print-result.js';
+import { terminalOperator, unlessFailed } from '../terminal/terminal-operator.js';
+import type { CommandContext, Program } from '../terminal/terminal.js';
+import { withDashboard } from '../watch/rehearsal-dashboard.js';
 
-interface RehearseOptions extends ChangeOptions, NotifyOptions {
+interface RehearseCommandOptions extends ChangeOptions, NotifyOptions {
   readonly tick: number;
   readonly clients: number;
   readonly pause: number;
@@ -34,7 +39,7 @@ interface RehearseOptions extends ChangeOptions, NotifyOptions {
 }
 
 /** `succession rehearse`: runs a plan on real or simulated ZooKeeper servers on this machine. */
-export function rehearseCommand(host: CommandHost): Command {
+export function rehearseCommand(program: Program): Command {
   const command = withChangeOptions(new EnvironmentCommand('rehearse'))
     .description(
       'Run a plan on ZooKeeper servers on this machine while clients write. The report shows what they notice.',
@@ -66,69 +71,106 @@ export function rehearseCommand(host: CommandHost): Command {
         ...legendLines().map((line) => `  ${line}`),
       ].join('\n'),
     )
-    .action(async (file: string | undefined, options: RehearseOptions, self: Command) => {
-      const context = host.context(self);
-      const zookeeper = options.zookeeper ?? namedDcos(options)?.zookeeper ?? null;
-      if (options.counterexample) {
-        if (file === undefined)
-          throw badInput(
-            '--counterexample needs a plan file.',
-            '  For example: succession rehearse plan.json --counterexample',
-          );
-        const plan = await parsePlanFile(file);
-        const isGiven = self.getOptionValueSource('faults') !== 'default';
-        const faults = isGiven ? options.faults : plan.proof.faults;
-        const replay = { name: file, faults, zookeeper, tickMs: options.tick };
-        return host.end(await replayPlan(context, plan, replay));
-      }
-      checkSimulationOptions(options);
-      const given = file === undefined ? null : planToRun(context, file, await readPlanFile(file));
-      const distribution = options.simulate
-        ? null
-        : await distributionFor(zookeeper ?? given?.zookeeper ?? null);
-      const version = distribution?.version ?? zookeeper;
-      if (given !== null && version !== null) checkVersion(given, version);
-      const installing = options.upgradeTo === undefined ? {} : { whileStopped: labInstallCommand };
-      const plan = given ?? planned(context, { ...options, ...installing, zookeeper: version ?? undefined });
-      if (plan === null) return host.end(exitStatus.noSafePlan);
-      if (plan.stages.length === 0)
-        return context.say('The ensemble already matches the target. There is nothing to do.');
-      const isWatched = options.watch === true;
-      const load = { clients: options.clients, pauseMs: options.pause };
-      if (distribution !== null) {
-        const reconfig = options.reconfig === true;
-        const setting = { distribution, tickMs: options.tick, reconfig };
-        return host.end(await rehearseOnLab(context, plan, setting, { load, notify: options }, isWatched));
-      }
-      const recipients = recipientsOf(options, null);
-      const down = downMembers(plan, options.down);
-      const facts = { seed: options.seed ?? 1, faults: options.simulateFaults ?? 0, ...load, down };
-      host.end(await rehearseSimulated(context, plan, options.tick, facts, recipients, isWatched));
+    .action(async (file: string | undefined, options: RehearseCommandOptions, self: Command) => {
+      const context = program.context(self);
+      const isFaultsGiven = self.getOptionValueSource('faults') !== 'default';
+      program.end(
+        options.counterexample
+          ? await replay(context, file, options, isFaultsGiven)
+          : await withDashboard(context, (serve) =>
+              rehearseAndPrint(context, file, options, async (run) => {
+                if (options.watch) await serve(runFolder(context.home, run));
+              }),
+            ),
+      );
     });
   return withNotifyOptions(command);
 }
 
-function checkSimulationOptions({ simulate, seed, simulateFaults }: RehearseOptions): void {
-  if (simulate || (seed === undefined && simulateFaults === undefined)) return;
-  throw badInput(
-    `${seed === undefined ? '--simulate-faults' : '--seed'} is for simulated servers only.`,
-    '  Add --simulate. For faults on real servers, use `succession lab kill` and `lab pause`.',
-  );
+async function rehearseAndPrint(
+  context: CommandContext,
+  file: string | undefined,
+  options: RehearseCommandOptions,
+  beforeRun: (run: string) => Promise<void>,
+): Promise<ExitStatus> {
+  const { operator, signal } = runOperator(context);
+  const { platform, current, ensemble, clients, simulate, seed, simulateFaults, notifyCommand, notifyUrl } =
+    options;
+  const request = {
+    ...changeFieldsOf(options),
+    plan: file === undefined ? undefined : await inputOf(file),
+    home: context.home,
+    tickMs: options.tick,
+    pauseMs: options.pause,
+    signal,
+    platform,
+    current,
+    ensemble,
+    clients,
+    simulate,
+    seed,
+    simulateFaults,
+    notifyCommand,
+    notifyUrl,
+  };
+  const outcome = unlessFailed(context, await rehearse(request, { ...operator, beforeRun }));
+  if ('run' in outcome) return printRehearsal(context, outcome);
+  if (outcome.kind === 'unreachable') {
+    context.terminal.err(planView(context, outcome.plan, context.palette, {}));
+    return exitStatus.noSafePlan;
+  }
+  context.say('The ensemble already matches the target. There is nothing to do.');
+  return exitStatus.done;
 }
 
-/** A schedule is valid for the joining rules of one version family. */
-function checkVersion(plan: Plan, version: string): void {
-  if (familyOf(plan.zookeeper) === familyOf(version)) return;
-  throw badInput(
-    `The plan is for ZooKeeper ${plan.zookeeper}. Version ${version} has other joining rules.`,
-    `  Make the plan again with --zookeeper ${version}, or describe the change with options.`,
-  );
+async function printRehearsal(context: CommandContext, outcome: Rehearsed): Promise<ExitStatus> {
+  const { kind, run, servers } = outcome;
+  const repeat = servers.kind === 'simulated' ? [`  repeat: ${servers.repeatCommand}`] : undefined;
+  const status = await printOutcome(context, outcome, repeat);
+  if (servers.kind === 'simulated' && kind !== 'refused' && kind !== 'busy')
+    context.say(`Run ${run}. Events: ${servers.eventsFile}`);
+  if (servers.kind === 'kept') {
+    if (kind === 'refused')
+      context.say(`Check the members: succession status --cluster ${servers.clusterFile}`);
+    context.say(
+      `The lab stops after ${servers.lingerMs / 60_000} minutes. Stop it now: succession lab down --lab ${servers.directory}`,
+    );
+  }
+  return status;
 }
 
-/** Null after it has printed why no plan is safe. */
-function planned(context: CommandContext, options: RehearseOptions): Plan | null {
-  const result = planFromOptions(context, options, { current: currentEnsemble(options) });
-  if (result.kind !== 'unreachable') return result.plan;
-  context.terminal.err(planView(context, result.plan, context.palette, {}));
-  return null;
+/** `--counterexample`. */
+async function replay(
+  context: CommandContext,
+  file: string | undefined,
+  options: RehearseCommandOptions,
+  isFaultsGiven: boolean,
+): Promise<ExitStatus> {
+  const zookeeper = options.zookeeper ?? namedDcos(options)?.zookeeper;
+  if (file === undefined)
+    throw badInput(
+      '--counterexample needs a plan file.',
+      '  For example: succession rehearse plan.json --counterexample',
+    );
+  const stop = new AbortController();
+  const abort = (): void => stop.abort();
+  const beforeReplay = (): void => void process.once('SIGINT', abort).once('SIGTERM', abort);
+  const request = {
+    home: context.home,
+    signal: stop.signal,
+    plan: await inputOf(file),
+    faults: isFaultsGiven ? options.faults : undefined,
+    zookeeper,
+    tickMs: options.tick,
+  };
+  try {
+    const { report } = unlessFailed(
+      context,
+      await replayCounterexample(request, { ...terminalOperator(context), beforeReplay }),
+    );
+    printResult(context, report, viewsOf(replayDocument(report)));
+    return report.reproduced ? exitStatus.done : exitStatus.stopped;
+  } finally {
+    process.off('SIGINT', abort).off('SIGTERM', abort);
+  }
 }

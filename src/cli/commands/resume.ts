@@ -1,28 +1,35 @@
 // `succession resume` and `succession rollback`: continue an unfinished run, or undo its current stage.
 
 import type { Command } from 'commander';
-import { resumeRun, rollbackRun } from '../../engine/lifecycle/lifecycle.js';
+import { resume, rollback } from '../../operations/resume.js';
+import type { FurtherChoices } from '../../operations/run/run-choices.js';
 import { detailsOption, EnvironmentCommand } from '../options/environment-command.js';
 import { ignoreOption, withNotifyOptions } from '../options/run-options.js';
-import { continueRun, type ContinueOptions } from '../run/continue-run.js';
-import type { CommandHost } from '../terminal/terminal.js';
+import { printOutcome } from '../run/print-outcome.js';
+import { runOperator } from '../run/run-operator.js';
+import { unlessFailed } from '../terminal/terminal-operator.js';
+import type { Program } from '../terminal/terminal.js';
+
+interface ContinueOptions extends FurtherChoices {
+  readonly force?: true;
+}
 
 /** `succession resume`. */
-export function resumeCommand(host: CommandHost): Command {
-  return continuing(host, 'resume', resumeRun)
+export function resumeCommand(program: Program): Command {
+  return continuing(program, 'resume', resume)
     .description('Continue a run that was paused, stopped or killed. The run checks the cluster first.')
     .example('Continue the newest run', 'succession resume')
     .example('Continue another run', 'succession resume 20261123-063144-9f3a');
 }
 
 /** `succession rollback`. */
-export function rollbackCommand(host: CommandHost): Command {
-  return continuing(host, 'rollback', rollbackRun)
+export function rollbackCommand(program: Program): Command {
+  return continuing(program, 'rollback', rollback)
     .description('Undo the current stage of a run: outgoing members return, new members leave.')
     .example('Return to the ensemble before the stage', 'succession rollback');
 }
 
-function continuing(host: CommandHost, name: string, session: typeof resumeRun): EnvironmentCommand {
+function continuing(program: Program, name: string, operation: typeof resume): EnvironmentCommand {
   return withNotifyOptions(new EnvironmentCommand(name))
     .argument('[run]', 'name of the run; default: the newest unfinished run')
     .addOption(ignoreOption())
@@ -32,6 +39,10 @@ function continuing(host: CommandHost, name: string, session: typeof resumeRun):
       'continue while no quorum serves, in a copy of the state folder; make sure that no other process drives the run',
     )
     .action(async (run: string | undefined, options: ContinueOptions, command: Command) => {
-      host.end(await continueRun(host.context(command), run, session, options));
+      const context = program.context(command);
+      const { operator, signal } = runOperator(context);
+      const { force, ignore, notifyCommand, notifyUrl } = options;
+      const request = { home: context.home, signal, run, force, ignore, notifyCommand, notifyUrl };
+      program.end(await printOutcome(context, unlessFailed(context, await operation(request, operator))));
     });
 }

@@ -1,13 +1,15 @@
 import type { Command } from 'commander';
 import * as z from 'zod';
+import type { RunState } from '../../engine/journal/run-state.js';
 import { countWords } from '../../model/wording.js';
 import { readableRun, listRuns, runFolder } from '../../engine/journal/run-folder.js';
 import { isWorkedOn } from '../../engine/lock/process-lock.js';
 import { paragraph, table } from '../../output/text/document.js';
 import { detailsOption, EnvironmentCommand } from '../options/environment-command.js';
-import { abandon } from '../run/abandon.js';
+import { abandon } from '../../operations/abandon.js';
 import { printResult, viewsOf } from '../terminal/print-result.js';
-import type { CommandContext, CommandHost } from '../terminal/terminal.js';
+import { terminalOperator, unlessFailed } from '../terminal/terminal-operator.js';
+import type { CommandContext, Program } from '../terminal/terminal.js';
 
 const summarySchema = z.object({
   run: z.string(),
@@ -27,7 +29,7 @@ interface RunsOptions {
 }
 
 /** `succession runs`: the list of runs, and the end of a run that will not continue. */
-export function runsCommand(host: CommandHost): Command {
+export function runsCommand(program: Program): Command {
   return new EnvironmentCommand('runs')
     .description('List the runs, or abandon one and release its lock on the cluster.')
     .option('--abandon <run>', 'abandon this run; its changes stay')
@@ -37,9 +39,9 @@ export function runsCommand(host: CommandHost): Command {
     .example('List all runs', 'succession runs')
     .example('Release a cluster', 'succession runs --abandon 20261123-063144-9f3a')
     .action(async ({ abandon: run, cluster, force }: RunsOptions, command: Command) => {
-      const context = host.context(command);
+      const context = program.context(command);
       if (run === undefined) await list(context);
-      else await abandon(context, run, cluster, force === true);
+      else await abandonAndTell(context, run, cluster, force === true);
     });
 }
 
@@ -55,7 +57,13 @@ async function list(context: CommandContext): Promise<void> {
   const shown = context.details || context.output !== 'text' ? runs : runs.slice(-maxShown);
   const older = runs.length - shown.length;
   const open = runs.findLast(({ status, purpose }) => openStates.includes(status) && purpose === 'apply');
-  const rows = shown.map((one) => [one.run, one.status, one.purpose, one.cluster, one.stages]);
+  const rows = shown.map(({ run, status, purpose, cluster, stages }) => [
+    run,
+    status,
+    purpose,
+    cluster,
+    stages,
+  ]);
   printResult(
     context,
     { schema: 'succession.runs/1', runs },
@@ -84,4 +92,45 @@ async function summary(home: string, run: string): Promise<z.infer<typeof summar
     cluster,
     stages: `${done} of ${plan.stages.length}`,
   };
+}
+
+async function abandonAndTell(
+  context: CommandContext,
+  run: string,
+  cluster: string | undefined,
+  force: boolean,
+): Promise<void> {
+  const end = unlessFailed(
+    context,
+    await abandon({ home: context.home, run, cluster, force }, terminalOperator(context)),
+  );
+  switch (end.kind) {
+    case 'lock-released':
+      return context.say(
+        `The lock of the cluster is released. The process of run ${run} stops before its next change.`,
+        `  Then abandon the run: succession runs --abandon ${run}`,
+      );
+    case 'already-over':
+      return context.say(`Run ${run} had ended already. It holds no lock.`);
+    case 'abandoned':
+      return context.say(`Run ${run} is abandoned. It holds no lock.`, ...leftovers(end.state));
+  }
+}
+
+/** Changes that stay on the cluster. */
+function leftovers(state: RunState | null): readonly string[] {
+  if (state?.purpose !== 'apply') return [];
+  const open = state.tasks.find(
+    ({ kind, place }) =>
+      kind === 'configure' &&
+      !state.stages.some((stage) => stage.number === place.stage && stage.endedAt !== null),
+  );
+  return [
+    '  Check the cluster with `succession status`.',
+    ...(open === undefined
+      ? []
+      : [
+          `  ${open.id} changed config.yaml on the bootstrap node. \`succession show ${state.run}\` names the backup.`,
+        ]),
+  ];
 }

@@ -1,16 +1,17 @@
 import { constants, setPriority } from 'node:os';
 import type { Command } from 'commander';
-import { chooseRun } from '../history/choose-run.js';
-import { readRun } from '../history/run-report.js';
+import { chooseRun } from '../../operations/history/choose-run.js';
+import { readRun } from '../../operations/history/run-report.js';
 import { EnvironmentCommand, integer } from '../options/environment-command.js';
-import type { CommandContext, CommandHost } from '../terminal/terminal.js';
+import { withCommandConnections } from '../terminal/terminal-operator.js';
+import type { CommandContext, Program } from '../terminal/terminal.js';
 import { type Access, newAddress, readAddress, saveAddress } from '../watch/dashboard-address.js';
 import { namesPlan, readPlanSource } from '../watch/plan-source.js';
 import { watchRun } from '../watch/run-source.js';
 import { type DashboardSetup, type Listen, serveDashboard } from '../watch/serve-dashboard.js';
 
 /** `succession watch`: the dashboard of a run or a plan. */
-export function watchCommand(host: CommandHost): Command {
+export function watchCommand(program: Program): Command {
   return new EnvironmentCommand('watch')
     .description('Serve a dashboard of a run, or of a plan before its run, until Ctrl-C.')
     .argument('[run]', 'name of a run, or a plan file; default: the newest run')
@@ -25,15 +26,17 @@ export function watchCommand(host: CommandHost): Command {
     .example('Share the page with your team', 'succession watch --read-only --host 0.0.0.0 --port 8080')
     .example('Show a plan, and why it is unsafe', 'succession watch examples/runbook-expansion.json')
     .action(async (name: string | undefined, options: Listen & { readOnly?: true }, command: Command) => {
-      const context = host.context(command);
+      const context = program.context(command);
       const access = options.readOnly ? 'read-only' : 'approving';
-      const dashboard = namesPlan(name) ? await ofPlan(context, name) : await ofRun(context, name, access);
-      lowerPriority();
-      try {
-        await serveDashboard(context, dashboard, access, options);
-      } finally {
-        dashboard.source.close();
-      }
+      await withCommandConnections(context, async () => {
+        const dashboard = namesPlan(name) ? await ofPlan(context, name) : await ofRun(context, name, access);
+        lowerPriority();
+        try {
+          await serveDashboard(context, dashboard, access, options);
+        } finally {
+          dashboard.source.close();
+        }
+      });
     });
 }
 

@@ -1,6 +1,8 @@
 // Reads the genconf folder of a DC/OS cluster for `succession init`.
 
 import { resolve } from 'node:path';
+import { addresses } from '../../operations/planning/change-request.js';
+import { badInput, valueOf } from '../../operations/problem.js';
 import {
   foundCluster,
   localGenconf,
@@ -10,9 +12,7 @@ import {
 import type { Starter } from '../../platforms/dcos/starter-file.js';
 import type { LiveCluster } from '../../platforms/live-cluster.js';
 import { transportFor } from '../../platforms/transport-for.js';
-import { deadline, withTransport } from '../cluster/cluster.js';
-import { badInput } from '../exit-status.js';
-import { addresses, valueOf } from '../options/change-options.js';
+import { deadline, withTransport } from '../../operations/cluster/cluster.js';
 import { type AccessOptions, givenSudo, type SudoAccess } from './access-options.js';
 
 /** The options of `init` for DC/OS. */

@@ -6,8 +6,8 @@ import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { sshdMissing, testSshd } from '../../../test/support/zookeeper/ssh-server.js';
+import { withConnections } from '../../platforms/connections.js';
 import { parseGivenFile } from '../../platforms/zookeeper/given-file.js';
-import { closeAll } from '../../remote/at-end.js';
 import { givenSudo } from './access-options.js';
 import { plainStarter } from './plain-starter.js';
 
@@ -21,7 +21,6 @@ read -r line && [ "$line" = 'open sesame' ] && exec "$@"
 test.skipIf(sshdMissing !== null)('init finds an ensemble where sudo needs a password', async () => {
   const sshd = await testSshd();
   onTestFinished(() => sshd.end());
-  onTestFinished(() => closeAll());
   const name = 'zk1.init-with-password.example';
   appendFileSync(sshd.configFile, '  HostName 127.0.0.1\n');
   writeFileSync(join(sshd.folder, 'bin/sudo'), sudo, { mode: 0o755 });
@@ -41,7 +40,7 @@ test.skipIf(sshdMissing !== null)('init finds an ensemble where sudo needs a pas
   await once(server.stdout, 'data');
 
   const options = { sshConfig: sshd.configFile, sudo: 'password', sudoPasswordFile } as const;
-  const { text } = await plainStarter([name], options);
+  const { text } = await withConnections(() => plainStarter([name], options));
   expect(parseGivenFile(text, 'succession.yaml')).toMatchObject({
     ok: true,
     value: {
@@ -50,8 +49,7 @@ test.skipIf(sshdMissing !== null)('init finds an ensemble where sudo needs a pas
     },
   });
   writeFileSync(sudoPasswordFile, 'wrong\n');
-  await closeAll();
-  await expect(plainStarter([name], options)).rejects.toHaveProperty(
+  await expect(withConnections(() => plainStarter([name], options))).rejects.toHaveProperty(
     'lines.1',
     expect.stringContaining('refused the password'),
   );

@@ -4,6 +4,8 @@ import { resolve } from 'node:path';
 import { isLoopback } from '../../model/address.js';
 import type { Address } from '../../model/ensemble.js';
 import { countWords } from '../../model/wording.js';
+import { addresses } from '../../operations/planning/change-request.js';
+import { valueOf } from '../../operations/problem.js';
 import { transportFor } from '../../platforms/transport-for.js';
 import type { GivenCluster } from '../../platforms/zookeeper/cluster-file.js';
 import {
@@ -17,9 +19,8 @@ import type { LiveCluster } from '../../platforms/live-cluster.js';
 import { readServers } from '../../platforms/zookeeper/discover/read-servers.js';
 import { openQuestions, starterText } from '../../platforms/zookeeper/discover/starter-text.js';
 import type { Transport } from '../../remote/transport.js';
-import { deadline, withTransport } from '../cluster/cluster.js';
+import { deadline, withTransport } from '../../operations/cluster/cluster.js';
 import { CommandError, exitStatus } from '../exit-status.js';
-import { addresses, valueOf } from '../options/change-options.js';
 import { type AccessOptions, givenSudo, type SudoAccess } from './access-options.js';
 import { requirettyWords } from '../../remote/ssh-outcome.js';
 

@@ -1,15 +1,8 @@
 // Options that describe a change of the ensemble.
 
 import { type Command, Option } from 'commander';
-import { parseAddressList, parseEnsemble, parseReplacement } from '../../model/address-sets/address-list.js';
-import { type AddressKind, parseAddress } from '../../model/address.js';
-import type { Change, RestartRequest } from '../../model/change.js';
-import { parseSetting } from '../../model/change/setting.js';
-import { parseRelease, versionPlaceholder } from '../../model/change/upgrade.js';
-import { type Address, type Ensemble, sortedEnsemble } from '../../model/ensemble.js';
-import { allOf, type Checked } from '../../model/fault.js';
-import { registeredPlatforms, traitsOf } from '../../planner/platform-traits.js';
-import { badInput } from '../exit-status.js';
+import { type ChangeFields, editFields } from '../../operations/planning/change-request.js';
+import { registeredPlatforms } from '../../planner/platform-traits.js';
 import { integer } from './environment-command.js';
 
 /** The values of these options. */
@@ -112,150 +105,24 @@ export function withEditOptions<C extends Command>(command: C): C {
     .option('--faults <n>', 'faults that each stage must tolerate', integer(0, 7), 1);
 }
 
-/** Throws bad input with every fault, its place and its remedy. Neighbours with the same remedy print it once. */
-export function valueOf<T>(checked: Checked<T>): T {
-  if (checked.ok) return checked.value;
-  throw badInput(
-    ...checked.faults.flatMap(({ place, message, rule, remedy }, index) => [
-      `${place}: ${message} (${rule})`,
-      ...(checked.faults[index + 1]?.remedy === remedy ? [] : [`  ${remedy}`]),
-    ]),
-  );
-}
-
-/** The current members, from `--current` or `--ensemble`. */
-export function currentEnsemble(options: Pick<ChangeOptions, 'platform' | 'current' | 'ensemble'>): Ensemble {
-  const { addressKind: kind } = traitsOf(options.platform);
-  if (options.current !== undefined && options.ensemble !== undefined) {
-    throw badInput('--current and --ensemble both name the current members.', '  Give one of them.');
-  }
-  if (options.ensemble !== undefined) return valueOf(parseEnsemble(options.ensemble, kind, '--ensemble'));
-  if (options.current === undefined) {
-    throw badInput(
-      'The current members are not known.',
-      '  Give --current A,B,C, or --ensemble 1:A,2:B,3:C. For a running cluster, `plan` and `apply` need a cluster file:',
-      '  --cluster FILE, or succession.yaml in the current folder. `succession init` writes one.',
-    );
-  }
-  // People who assign ids by hand number the members in this order.
-  const members = valueOf(parseAddressList(options.current, kind, '--current'));
-  return traitsOf(options.platform).idPolicy === 'sorted'
-    ? sortedEnsemble(members)
-    : members.map((address, index) => ({ id: index + 1, address }));
-}
-
-/** Whether an option names a change. */
-export function namesChange(options: Omit<ChangeOptions, 'platform'>): boolean {
-  const { target, restart, upgradeTo } = options;
-  return (
-    (target ?? upgradeTo) !== undefined ||
-    [restart, ...editOptions.map((name) => options[name])].flat().length > 0
-  );
-}
-
 /** Whether the command line names a change. A script can export SUCCESSION_REPLACE for `plan`, and then run the plan file. */
 export function typesChange(command: Command): boolean {
-  return ['target', 'restart', 'upgradeTo', ...editOptions].some(
+  return ['target', 'restart', 'upgradeTo', ...editFields].some(
     (name) => command.getOptionValueSource(name) === 'cli',
   );
 }
 
-/** The options that name single changes. */
-const editOptions = ['replace', 'add', 'remove', 'rebuild', 'addObserver', 'promote', 'demote'] as const;
-
-/** The requested change. */
-export function requestedChange(options: ChangeOptions): Change {
-  const { addressKind: kind } = traitsOf(options.platform);
-  const edits = editOptions.some((name) => options[name].length > 0);
-  const { restart, whileStopped, set, upgradeTo } = options;
-  const restarts = restart.length > 0 || upgradeTo !== undefined;
-  const upgrade = requestedUpgrade(options);
-  if ((whileStopped !== undefined || set.length > 0) && !restarts)
-    throw badInput(
-      '--while-stopped and --set need --restart.',
-      '  Add --restart for all members, or --restart A.',
-    );
-  if (restarts) {
-    if (edits || options.target !== undefined)
-      throw badInput(
-        `${upgradeTo === undefined ? '--restart' : '--upgrade-to'} can’t be combined with options that change the members.`,
-        '  Make two plans, one after the other.',
-      );
-    return {
-      kind: 'restart',
-      ...upgrade,
-      work: {
-        ...(whileStopped === undefined ? {} : { whileStopped }),
-        ...(set.length === 0 ? {} : { settings: newSettings(set) }),
-      },
-      members: addresses(
-        restart.filter((text) => text !== ''),
-        kind,
-        '--restart',
-      ),
-    };
-  }
-  if (options.target !== undefined) {
-    if (edits)
-      throw badInput(
-        '--target can’t be combined with options for single changes, such as --replace or --add.',
-        '  Give one or the other.',
-      );
-    return /(^|,)\s*\d+:/.test(options.target)
-      ? { kind: 'target-with-ids', members: valueOf(parseEnsemble(options.target, kind, '--target')) }
-      : { kind: 'target', addresses: valueOf(parseAddressList(options.target, kind, '--target')) };
-  }
-  if (!edits)
-    throw badInput(
-      'No change is named.',
-      '  Give --target A,B,C, or any of --replace OLD=NEW, --add A, --remove A, --rebuild A, --restart, --add-observer A.',
-    );
-  return {
-    kind: 'edits',
-    replace: valueOf(
-      allOf(
-        options.replace.map((text, index) => parseReplacement(text, kind, `--replace, item ${index + 1}`)),
-      ),
-    ),
-    add: addresses(options.add, kind, '--add'),
-    remove: addresses(options.remove, kind, '--remove'),
-    rebuild: addresses(options.rebuild, kind, '--rebuild'),
-    observers: {
-      add: addresses(options.addObserver, kind, '--add-observer'),
-      promote: addresses(options.promote, kind, '--promote'),
-      demote: addresses(options.demote, kind, '--demote'),
-    },
-  };
-}
-
-function requestedUpgrade({
-  upgradeTo,
-  whileStopped,
-  restart,
-}: ChangeOptions): Pick<RestartRequest, 'upgradeTo'> {
-  if ((upgradeTo !== undefined) !== (whileStopped?.match(versionPlaceholder) != null))
-    throw badInput(
-      '--upgrade-to and a command with {version} need each other.',
-      "  For example: --upgrade-to 3.9.x --while-stopped 'ln -sfn /opt/zookeeper-{version} /opt/zookeeper'",
-    );
-  if (upgradeTo === undefined) return {};
-  if (restart.some((text) => text !== ''))
-    throw badInput(
-      '--upgrade-to changes all servers, so --restart can’t name some.',
-      '  To wait after each member, add --approve steps to `apply`.',
-    );
-  return {
-    upgradeTo: valueOf(allOf(upgradeTo.split(',').map((text) => parseRelease(text, '--upgrade-to')))),
-  };
-}
-
-function newSettings(texts: readonly string[]): Readonly<Record<string, string>> {
-  return Object.fromEntries(
-    valueOf(allOf(texts.map((text, index) => parseSetting(text, `--set, item ${index + 1}`)))),
-  );
-}
-
-/** Parses addresses. `option`: for messages. */
-export function addresses(texts: readonly string[], kind: AddressKind, option: string): readonly Address[] {
-  return valueOf(allOf(texts.map((text, index) => parseAddress(text, kind, `${option}, item ${index + 1}`))));
+/** The options of `withEditOptions` as fields of a request. */
+export function changeFieldsOf(options: Omit<ChangeOptions, 'platform'>): {
+  readonly [Field in keyof Required<ChangeFields>]: ChangeFields[Field];
+} {
+  const { target, replace, add, remove, rebuild, addObserver, promote, demote } = options;
+  const { upgradeTo, whileStopped, set, down, gone, leader, spare, candidate } = options;
+  const { zookeeper, dcos, allowRebuild, allowRenumber, allowOutage, reconfig, faults } = options;
+  const named = options.restart.filter((text) => text !== '');
+  const restart = options.restart.length > 0 && named.length === 0 ? 'all' : named;
+  const edits = { target, replace, add, remove, rebuild, addObserver, promote, demote };
+  const assumptions = { down, gone, leader, spare, candidate, zookeeper, dcos, reconfig };
+  const limits = { allowRebuild, allowRenumber, allowOutage, faults };
+  return { ...edits, restart, upgradeTo, whileStopped, set, ...assumptions, ...limits };
 }

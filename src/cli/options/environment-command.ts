@@ -2,7 +2,7 @@
 
 import { type Argument, Command, type Help, type HelpContext, InvalidArgumentError, Option } from 'commander';
 import { formerNamesOf } from '../../compat/options.js';
-import { didYouMean } from './suggestions.js';
+import { didYouMean } from '../../operations/suggestions.js';
 
 /** `--dry-run` is also `SUCCESSION_DRY_RUN`. */
 export class EnvironmentCommand extends Command {

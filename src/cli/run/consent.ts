@@ -1,9 +1,9 @@
 // Questions that the operator must answer before a run starts.
 
+import type { Consent, Review } from '../../operations/operator.js';
+import { badInput } from '../../operations/problem.js';
 import { confirmedRiskText } from '../../output/plan/confirmed-risk-text.js';
-import { confirmedRisks } from '../../planner/confirmed-risks.js';
-import type { Plan } from '../../planner/plan.js';
-import { badInput, CommandError, exitStatus } from '../exit-status.js';
+import { CommandError, exitStatus } from '../exit-status.js';
 import type { Terminal } from '../terminal/terminal.js';
 
 /** What the operator gave as options. */
@@ -13,35 +13,39 @@ export interface ConsentOptions {
   readonly confirm?: string;
 }
 
-/** Gets the operator's consent to the plan. Throws when the operator does not give it. `cluster`: its name. `confirmed`: the command
- * line with the consent to risks. */
-export async function askConsent(
+/**
+ * The operator's consent to the plan, from options or questions. Throws when a question can't be asked, or a
+ * wrong name is typed. `confirmed`: the command line with the consent to risks.
+ */
+export async function promptForConsent(
   terminal: Terminal,
-  plan: Plan,
-  cluster: string,
+  { cluster, risks }: Review,
   { yes, confirm }: ConsentOptions,
-  confirmed?: string,
-): Promise<void> {
-  const risks = confirmedRisks(plan).map(confirmedRiskText);
-  for (const risk of risks) {
+  confirmed: string,
+): Promise<Consent> {
+  for (const risk of risks.map(confirmedRiskText)) {
     if (confirm === undefined && !terminal.asks)
       throw badInput(
         risk,
         `  Confirm it with --confirm ${cluster}. --yes does not include this.`,
-        ...(confirmed === undefined ? [] : [`  ${confirmed}`]),
+        `  ${confirmed}`,
       );
     const typed = confirm ?? (await terminal.ask(`${risk}\nType the name of the cluster to confirm: `));
     if (typed.trim() !== cluster)
       throw badInput(`'${typed.trim()}' is not the name of the cluster.`, `  ${risk} Nothing was changed.`);
   }
-  if (risks.length > 0 || yes) return;
+  if (risks.length > 0 || yes) return { acceptedRisks: risks.map(({ kind }) => kind) };
   if (!terminal.asks)
     throw badInput('apply asks a question before it starts, but there is no terminal.', '  Add --yes.');
-  await requireYes(terminal, `Run this plan on ${cluster}`);
+  return answersYes(terminal, `Run this plan on ${cluster}`);
 }
 
-/** Asks a question, given without its question mark. Throws with exit status 4 unless the answer is yes. */
-export async function requireYes(terminal: Pick<Terminal, 'ask'>, question: string): Promise<void> {
-  const answer = await terminal.ask(`${question}? [y/N] `);
-  if (!/^y(es)?$/i.test(answer.trim())) throw new CommandError(exitStatus.stopped, ['Nothing was started.']);
+/** Asks a question, given without its question mark. */
+export async function answersYes(terminal: Pick<Terminal, 'ask'>, question: string): Promise<boolean> {
+  return /^y(?:es)?$/i.test((await terminal.ask(`${question}? [y/N] `)).trim());
+}
+
+/** Ends a command whose operator has answered no. */
+export function declinedError(): CommandError {
+  return new CommandError(exitStatus.stopped, ['Nothing was started.']);
 }

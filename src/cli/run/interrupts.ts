@@ -1,43 +1,45 @@
 // Ctrl-C: the first pauses the run between two steps, the second stops it at once.
 
-import { setMaxListeners } from 'node:events';
-
 /** For the help of `apply`, and printed when a run starts. */
 export const interruptsHint: string =
   'Ctrl-C pauses the run after the current step. A second Ctrl-C stops it at once.';
 
-/** What the operator requested by signals. */
+/** What the operator requests by signals. */
 export interface Interrupts {
   readonly pauseRequested: () => boolean;
   readonly signal: AbortSignal;
+  /** Starts to listen to SIGINT, SIGTERM and SIGHUP. `note` prints what happens. */
+  readonly listen: (note: (text: string) => void) => void;
   /** Stops listening. */
   readonly release: () => void;
 }
 
-/** Listens to SIGINT, SIGTERM and SIGHUP. `note` prints what happens. */
-export function listenForInterrupts(note: (text: string) => void): Interrupts {
+/** Interrupts that do not listen yet. */
+export function operatorInterrupts(): Interrupts {
   const controller = new AbortController();
-  // Each connection listens to it: hundreds are no leak.
-  setMaxListeners(0, controller.signal);
-  let asked = 0;
+  let note: ((text: string) => void) | null = null;
+  let presses = 0;
   const onInterrupt = (): void => {
-    asked += 1;
-    if (asked === 1) {
-      note('Pausing after the current step. Press Ctrl-C again to stop at once.');
+    presses += 1;
+    if (presses === 1) {
+      note?.('Pausing after the current step. Press Ctrl-C again to stop at once.');
       return;
     }
-    note('Stopping at once.');
+    note?.('Stopping at once.');
     controller.abort();
   };
   const onEnd = (): void => {
     controller.abort();
   };
-  process.on('SIGINT', onInterrupt);
-  process.on('SIGTERM', onEnd);
-  process.on('SIGHUP', onEnd);
   return {
-    pauseRequested: () => asked > 0,
+    pauseRequested: () => presses > 0,
     signal: controller.signal,
+    listen: (print) => {
+      note = print;
+      process.on('SIGINT', onInterrupt);
+      process.on('SIGTERM', onEnd);
+      process.on('SIGHUP', onEnd);
+    },
     release: () => {
       process.off('SIGINT', onInterrupt);
       process.off('SIGTERM', onEnd);

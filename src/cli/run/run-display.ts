@@ -53,7 +53,7 @@ const silent = {
 /** The display for this terminal and these options. */
 export function runDisplay(
   context: CommandContext,
-  writeProbe: WriteProbe,
+  writeProbe: Pick<WriteProbe, 'read'>,
   pausing: () => boolean,
 ): RunDisplay {
   const print = (text: string): void => context.terminal.err(`${text}\n`);
@@ -66,7 +66,7 @@ export function runDisplay(
 
 function frames(
   { terminal, palette }: CommandContext,
-  writeProbe: WriteProbe,
+  writeProbe: Pick<WriteProbe, 'read'>,
   pausing: () => boolean,
 ): RunDisplay {
   let state: RunState | null = null;
@@ -108,8 +108,8 @@ function frames(
       gate = progress;
       services = progress.services;
     },
-    onServices: (seen) => {
-      services = seen;
+    onServices: (observed) => {
+      services = observed;
     },
     onTaskProgress: (progress) => {
       task = progress;
@@ -125,7 +125,7 @@ function frames(
   };
 }
 
-function lines(context: CommandContext, writeProbe: WriteProbe): RunDisplay {
+function lines(context: CommandContext, writeProbe: Pick<WriteProbe, 'read'>): RunDisplay {
   let lastAt = 0;
   let isFirst = true;
   const beat = (text: (now: number) => string): void => {
@@ -152,7 +152,7 @@ function lines(context: CommandContext, writeProbe: WriteProbe): RunDisplay {
 }
 
 /** The records of the journal, and the progress between them, as JSON lines. */
-function jsonLines({ terminal, verbose }: CommandContext, writeProbe: WriteProbe): RunDisplay {
+function jsonLines({ terminal, verbose }: CommandContext, writeProbe: Pick<WriteProbe, 'read'>): RunDisplay {
   let lastAt = 0;
   const print = (line: object): void => {
     lastAt = terminal.now();

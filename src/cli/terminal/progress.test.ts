@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withProgress } from './progress.js';
+import { calculationProgress } from './progress.js';
 import { processTerminal } from './terminal.js';
 
 /** The lines that are shown when a stage is reported at each of these times. */
@@ -15,12 +15,13 @@ function shownAt(timesMs: readonly number[], output: 'text' | 'json', repaints: 
       end: () => void shown.push('end'),
     },
   };
-  withProgress({ terminal, output, quiet: false }, (onStage) => {
-    for (const [stage, timeMs] of timesMs.entries()) {
-      nowMs = timeMs;
-      onStage(stage, timesMs.length - 1);
-    }
-  });
+  const progress = calculationProgress({ terminal, output, quiet: false });
+  progress.begin();
+  for (const [stage, timeMs] of timesMs.entries()) {
+    nowMs = timeMs;
+    progress.onStage(stage, timesMs.length - 1);
+  }
+  progress.end();
   return shown;
 }
 

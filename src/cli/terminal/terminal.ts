@@ -1,10 +1,9 @@
 // Streams, environment and time, as commands use them.
 
-import { hostname, userInfo } from 'node:os';
 import type { Command } from 'commander';
 import type { JournalRecord } from '../../engine/journal/events.js';
 import { callable } from '../options/program-name.js';
-import { defaultHome } from '../state-folder.js';
+import { defaultHome, defaultOperatorName } from '../../operations/state-folder.js';
 import { type LiveArea, liveArea, type WindowSize } from './live-area.js';
 import { askOnce, ignoreClosedStreams } from './streams.js';
 import { colourPalette, type Palette, plainPalette, terminalText } from '../../output/text/palette.js';
@@ -104,7 +103,7 @@ export interface CommandContext {
 }
 
 /** What a command needs from the program. `end` sets the exit status, 0 by default. */
-export interface CommandHost {
+export interface Program {
   readonly context: (command: Command) => CommandContext;
   readonly end: (status: number) => void;
 }
@@ -126,17 +125,8 @@ export function commandContext(terminal: Terminal, options: GlobalOptions): Comm
     verbose: options.verbose === true,
     details: options.details === true,
     home: options.home || defaultHome(terminal.env),
-    by: `${userName()}@${hostname()}`,
+    by: defaultOperatorName(),
     say: quiet ? () => undefined : warn,
     warn,
   };
-}
-
-/** In some containers the user id has no name. */
-function userName(): string {
-  try {
-    return userInfo().username;
-  } catch {
-    return `uid-${process.getuid?.() ?? 'unknown'}`;
-  }
 }

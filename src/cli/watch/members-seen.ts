@@ -7,9 +7,9 @@ import type { RunState } from '../../engine/journal/run-state.js';
 import { observeServices } from '../../engine/observe/cluster-snapshot.js';
 import { stageAt } from '../../output/dashboard/ensemble-picture.js';
 import type { MembersSeen } from '../../output/dashboard/page-source.js';
-import { deadline, withTransport } from '../cluster/cluster.js';
-import { readCluster } from '../cluster/observe-cluster.js';
-import { clusterFileOfRun } from '../trusted-files.js';
+import { deadline, withTransport } from '../../operations/cluster/cluster.js';
+import { readCluster } from '../../operations/cluster/cluster-file.js';
+import { clusterFileOfRun } from '../../operations/trusted-files.js';
 
 /** Observes the members of the run; null when that is impossible. */
 export type AskMembers = (state: RunState, folder: RunFolder) => Promise<readonly ServerReport[] | null>;

@@ -2,23 +2,25 @@
 
 import { basename } from 'node:path';
 import { settingsFor } from '../../engine/contract/settings.js';
+import { calculating } from '../../operations/operate.js';
+import { parsePlanFile } from '../../operations/planning/plan-file.js';
 import type { PageMoment } from '../../output/dashboard/page-source.js';
 import { timetable } from '../../output/plan/timetable.js';
-import { measuredTimes } from '../history/measured-times.js';
+import { measuredTimes } from '../../operations/history/measured-times.js';
 import { derivePlan } from '../../planner/derive-plan.js';
-import { parsePlanFile } from '../plan/plan-document.js';
-import { verifyPlan } from '../proof-workers/verify-plan-file.js';
-import { withProgress } from '../terminal/progress.js';
+import { verifyPlan } from '../../operations/proof/verify-plan-file.js';
+import { inputOf } from '../options/file-options.js';
+import { terminalOperator } from '../terminal/terminal-operator.js';
 import type { CommandContext } from '../terminal/terminal.js';
-import { usualRehearsal } from '../rehearse/repeat-simulation.js';
-import { version } from '../version.js';
+import { usualRehearsal } from '../../operations/rehearsal/repeat-simulation.js';
+import { version } from '../../operations/version.js';
 import type { WatchedRun } from './run-source.js';
 
 /** Reads and proves the plan. Throws bad input when the file is not a plan. */
 export async function readPlanSource(context: CommandContext, file: string): Promise<WatchedRun> {
-  const given = await parsePlanFile(file);
+  const given = await parsePlanFile(await inputOf(file));
   const { faults: most } = given.proof;
-  const verification = withProgress(context, (onStage) =>
+  const verification = calculating({ emit: terminalOperator(context).onEvent }, (onStage) =>
     verifyPlan(given, { name: file, faults: most, onStage }),
   );
   const { verdict, faults, states, stages } = verification;

@@ -1,7 +1,7 @@
 // The folder of a run as the source of a dashboard. It is read a few times per second.
 
 import { readFile, stat } from 'node:fs/promises';
-import { saveDecision } from '../run/approval-channel.js';
+import { saveDecision } from '../../operations/run/approval-channel.js';
 import { readJournal } from '../../engine/journal/read-journal.js';
 import { isWorkedOn } from '../../engine/lock/process-lock.js';
 import { type LiveReading, liveReadingSchema } from '../../engine/journal/live-state.js';

@@ -2,11 +2,12 @@
 
 import { readFile } from 'node:fs/promises';
 import { setTimeout as wait } from 'node:timers/promises';
+import { badInput } from '../../operations/problem.js';
 import { pageApp, type PageFiles } from '../../output/dashboard/page-app.js';
-import { badInput, CommandError, exitStatus } from '../exit-status.js';
+import { CommandError, exitStatus } from '../exit-status.js';
 import { programName } from '../options/program-name.js';
 import type { CommandContext } from '../terminal/terminal.js';
-import { version } from '../version.js';
+import { version } from '../../operations/version.js';
 import { isLoopback } from '../../model/address.js';
 import { type Access, type DashboardAddress, hostHeaders, inUrl } from './dashboard-address.js';
 import type { WatchedRun } from './run-source.js';

@@ -2,8 +2,16 @@
 
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { quote } from '../../remote/quote.js';
+import { shellFile, shellScript } from '../../remote/shell-file.js';
 import { type DaemonAccess, daemonAddress, daemonPort, hostDirectory } from './lab-files.js';
+
+const ctl = shellFile(new URL('./shell/ctl.sh', import.meta.url), [
+  'address',
+  'daemon_address',
+  'daemon_port',
+  'daemon_pid',
+  'token',
+]);
 
 /** Creates the host's folders and files. */
 export async function writeHostFiles(
@@ -18,36 +26,10 @@ export async function writeHostFiles(
   await writeFile(join(home, 'conf', 'logback.xml'), logback);
 }
 
-/** The lab's replacement for `systemctl`. Without a daemon no server runs: `stop` does nothing and `start` fails. */
-function control(address: string, daemon: DaemonAccess): string {
-  return `#!/usr/bin/env bash
-# Controls the server of the lab's host ${address}.
-set -u
-home=\${0%/*}
-verb=\${1:-}
-
-ask() {
-  if ! { exec 3<>/dev/tcp/${daemonAddress(daemon.subnet)}/${daemonPort}; } 2>/dev/null; then
-    if kill -0 ${daemon.pid} 2>/dev/null; then echo "the lab's daemon accepts no connection" >&2; exit 2; fi
-    case $verb in
-      stop | kill) exit 0 ;;
-      running) exit 1 ;;
-    esac
-    echo 'the lab is down' >&2; exit 2
-  fi
-  printf '%s\\n' "${daemon.token} $verb "${quote(address)} >&3
-  read -r -t 60 verdict text <&3 || { echo "the lab's daemon does not answer" >&2; exit 2; }
-  if [ "$verdict" != ok ]; then echo "$text" >&2; exit 1; fi
-  if [ -n "$text" ]; then echo "$text"; fi
-}
-
-case $verb in
-  start | stop | kill | pause | continue | running) ask ;;
-  enable) touch "$home/enabled" ;;
-  disable) rm -f "$home/enabled" ;;
-  *) echo "usage: ctl start|stop|kill|pause|continue|running|enable|disable" >&2; exit 64 ;;
-esac
-`;
+/** The text of a host's `ctl`. */
+function control(address: string, { subnet, pid, token }: DaemonAccess): string {
+  const daemon = { daemon_address: daemonAddress(subnet), daemon_port: daemonPort, daemon_pid: pid, token };
+  return shellScript('#!/usr/bin/env bash', ctl({ address, ...daemon }));
 }
 
 /** Each probe is a new connection. At level INFO these lines would hide all others. */

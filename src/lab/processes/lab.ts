@@ -168,11 +168,11 @@ async function populate(
   await writeFile(labPaths(directory).cluster, renderClusterFile(cluster));
   const platform = zookeeperPlatform(cluster, localTransport());
   const { ensemble, observers = [] } = options;
-  const listed = observers.length === 0 ? {} : { observers };
+  const listed = observers.length === 0 ? 'unchanged' : observers;
   const outcomes = await Promise.all(
     [...ensemble, ...observers].map(({ address }) =>
       platform.perform(
-        { kind: 'install', address, ensemble, stamp: 'lab/0', leftovers: 'refuse', ...listed },
+        { kind: 'install', address, ensemble, stamp: 'lab/0', leftovers: 'refuse', observers: listed },
         { id: 'lab-0', outputs: {}, signal },
       ),
     ),

@@ -14,7 +14,8 @@ const parsing =
 const callers = new Set([
   'platforms/dcos/configuration/generate-configuration',
   'platforms/dcos/services/exhibitor-access',
-  'cli/plan/plan-document',
+  // It checks the arguments of a program, which are no text.
+  'operations/operate',
   'compat/library',
   // It reads only the JSON of tools/dcos-lab.
   'compat/hosts-lab',

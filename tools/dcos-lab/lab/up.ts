@@ -1,4 +1,4 @@
-import { deadline } from '../../../src/cli/cluster/cluster.js';
+import { deadline } from '../../../src/operations/cluster/cluster.js';
 import { CommandError, exitStatus } from '../../../src/cli/exit-status.js';
 import { duration } from '../../../src/model/duration.js';
 import { installDcos } from './install-dcos.js';

@@ -1,8 +1,8 @@
 // Files of the first release, which src/compat/ converts.
 
 import '../../../../src/platforms/registry.js';
-import { CommandError } from '../../../../src/cli/exit-status.js';
-import { planIn } from '../../../../src/cli/plan/plan-text.js';
+import { ProblemError } from '../../../../src/operations/problem.js';
+import { planIn } from '../../../../src/operations/planning/plan-file.js';
 import { firstDigest, readJournalText } from '../../../../src/engine/journal/read-journal.js';
 import { checkPlan } from '../../../../src/planner/verify/check-plan.js';
 import plan from '../../../releases/samples/db89dd94/plans/rebuild.json' with { type: 'json' };
@@ -39,6 +39,6 @@ export const earlierReleaseParsers: readonly Parser[] = [
     name: 'plan file of the first release',
     files: ['compat/stored/plan'],
     seeds: [JSON.stringify(plan)],
-    parse: (text) => refusing(CommandError, () => checkPlan(planIn(text, 'file'))),
+    parse: (text) => refusing(ProblemError, () => checkPlan(planIn(text, 'file'))),
   },
 ];

@@ -1,8 +1,8 @@
 // The files of a run and of a lab. A crash, a full disk or another version can have written them.
 
-import { recipientsSchema } from '../../../../src/cli/run/run-choices.js';
+import { recipientsSchema } from '../../../../src/operations/run/run-choices.js';
 import { dashboardAddressSchema } from '../../../../src/cli/watch/dashboard-address.js';
-import { keptStagesSchema } from '../../../../src/cli/history/measured-times.js';
+import { keptStagesSchema } from '../../../../src/operations/history/measured-times.js';
 import { windowFigures, windowSamples } from '../../../../src/clients/write-probe/ledger-figures.js';
 import { decodeEntry } from '../../../../src/clients/write-probe/ledger.js';
 import { PendingWrites } from '../../../../src/clients/write-probe/pending-writes.js';
@@ -130,13 +130,13 @@ export const fileParsers: readonly Parser[] = [
     task: null,
     pausing: false,
   }),
-  jsonFile('decision about an approval', 'cli/run/approval-channel', decisionSchema, {
+  jsonFile('decision about an approval', 'operations/run/approval-channel', decisionSchema, {
     approved: true,
     by: 'a',
     via: 'command',
     from: 'b',
   }),
-  jsonFile('notify.json', 'cli/run/run-choices', recipientsSchema, {
+  jsonFile('notify.json', 'operations/run/run-choices', recipientsSchema, {
     schema: 'succession.notify/1',
     notifyCommand: 'cat',
     notifyUrl: 'https://chat.example/hook',
@@ -145,7 +145,7 @@ export const fileParsers: readonly Parser[] = [
     token: 'a'.repeat(32),
     port: 80,
   }),
-  jsonFile('report.json', 'cli/history/measured-times', keptStagesSchema, {
+  jsonFile('report.json', 'operations/history/measured-times', keptStagesSchema, {
     stages: [
       {
         stage: 1,

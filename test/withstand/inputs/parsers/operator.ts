@@ -1,8 +1,8 @@
 // What an operator or a browser gives: options, cluster files, plans, config.yaml, requests.
 
 import '../../../../src/platforms/registry.js';
-import { CommandError } from '../../../../src/cli/exit-status.js';
-import { planIn } from '../../../../src/cli/plan/plan-text.js';
+import { ProblemError } from '../../../../src/operations/problem.js';
+import { planIn } from '../../../../src/operations/planning/plan-file.js';
 import { parseBlock } from '../../../../src/model/address-sets/address-block.js';
 import {
   parseAddressList,
@@ -129,9 +129,9 @@ export const operatorParsers: readonly Parser[] = [
   },
   {
     name: 'plan file',
-    files: ['cli/plan/plan-text'],
+    files: ['operations/planning/plan-file'],
     seeds: [JSON.stringify(smallPlan)],
-    parse: (text) => refusing(CommandError, () => checkPlan(planIn(text, 'file'))),
+    parse: (text) => refusing(ProblemError, () => checkPlan(planIn(text, 'file'))),
   },
   {
     name: 'cluster file of ZooKeeper',

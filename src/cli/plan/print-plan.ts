@@ -1,0 +1,51 @@
+// Prints plans.
+
+import { joinLines } from '../../model/visible.js';
+import { measuredTimes } from '../../operations/history/measured-times.js';
+import { planHtml } from '../../output/html/plan-page.js';
+import { planMarkdown } from '../../output/plan/change-request.js';
+import { planText } from '../../output/plan/plan-document.js';
+import { type SummaryContext, summaryLines } from '../../output/plan/summary.js';
+import type { Palette } from '../../output/text/palette.js';
+import type { Plan } from '../../planner/plan.js';
+import { printResult } from '../terminal/print-result.js';
+import type { CommandContext } from '../terminal/terminal.js';
+
+/** Prints a plan, with durations of earlier runs. As text it fits a screen, unless `--details` is given. */
+export async function printPlan(
+  context: CommandContext,
+  plan: Plan,
+  about: Pick<SummaryContext, 'notes' | 'next' | 'assumesHealth'> = {},
+): Promise<void> {
+  const measured = context.output === 'json' ? null : await measuredTimes(context.home, plan);
+  if (context.output !== 'text') context.say(...(about.notes ?? []));
+  printResult(context, plan, {
+    text: (value, palette, columns) => planView(context, value, palette, { ...about, measured, columns }),
+    markdown: (value) => planMarkdown(value, measured),
+    html: (value) => planHtml(value, measured),
+  });
+}
+
+/** Shows on standard error what a run will do, before it starts. */
+export async function showPlan(
+  context: CommandContext,
+  plan: Plan,
+  about: Pick<SummaryContext, 'assumesHealth'> & { readonly notes: readonly string[] },
+): Promise<void> {
+  const { terminal, palette } = context;
+  if (context.output === 'json' && !terminal.asks) return context.say(...about.notes);
+  if (context.quiet && !terminal.asks) return;
+  const measured = await measuredTimes(context.home, plan);
+  const { columns } = terminal.size();
+  terminal.err(`${planView(context, plan, palette, { ...about, measured, columns })}\n`);
+}
+
+/** The summary, or with `--details` the whole plan. Ends in a line break. */
+export function planView(
+  { details }: CommandContext,
+  plan: Plan,
+  palette: Palette,
+  about: SummaryContext,
+): string {
+  return details ? planText(plan, palette, about) : `${joinLines(summaryLines(plan, palette, about))}\n`;
+}

@@ -1,0 +1,133 @@
+// Prints how a run has ended: its report, and the last message with the exit status.
+
+import type { LockHolder } from '../../engine/contract/cluster-lock.js';
+import { outputsOf } from '../../engine/contract/task.js';
+import { runFolder } from '../../engine/journal/run-folder.js';
+import { isRollback, type RunState } from '../../engine/journal/run-state.js';
+import { countWords } from '../../model/wording.js';
+import { drivenLines } from '../../operations/explain-problem.js';
+import { reportOfRun } from '../../operations/history/run-report.js';
+import type { RunOutcome } from '../../operations/run/conclude-run.js';
+import { serverListLines, serverListValues } from '../../output/report/server-list-values.js';
+import { failureLines } from '../../output/status/failure-text.js';
+import type { Palette } from '../../output/text/palette.js';
+import { traitsOf } from '../../planner/platform-traits.js';
+import { agentsCommandLine } from '../../platforms/dcos/agents/cluster-agents.js';
+import { exitStatus, type ExitStatus } from '../exit-status.js';
+import type { CommandContext } from '../terminal/terminal.js';
+import { printReport } from './print-report.js';
+
+/**
+ * Prints the report and how the run has ended, and returns the exit status.
+ *
+ * @param repeat the next commands of a simulation, which can't be resumed
+ */
+export async function printOutcome(
+  context: CommandContext,
+  outcome: RunOutcome,
+  repeat?: readonly string[],
+): Promise<ExitStatus> {
+  if (outcome.kind === 'finished' || outcome.kind === 'stopped' || outcome.kind === 'already-over') {
+    const { state } = outcome;
+    if (state.status === 'finished' && isRollback(state)) context.say(undoneHint(state));
+    if (outcome.kind !== 'already-over') {
+      // In text the failure comes last, below the report.
+      const omitsFailure = context.output === 'text' && state.failure !== null;
+      const folder = runFolder(context.home, outcome.run);
+      printReport(
+        context,
+        omitsFailure ? await reportOfRun(folder, { ...state, failure: null }) : outcome.report,
+      );
+    }
+    if (state.status === 'finished' && state.purpose === 'apply') context.say(...valuesToCommit(state));
+    if (state.status === 'finished') warnOfAgents(context, state);
+  }
+  return explainEnd(context, outcome, repeat);
+}
+
+function warnOfAgents({ warn }: CommandContext, state: RunState): void {
+  const { agentsLeft = [] } = outputsOf(state);
+  if (agentsLeft.length === 0) return;
+  warn(
+    `${countWords(agentsLeft.length, 'agent')} left out or down:`,
+    ...agentsLeft.map(({ agent, seen }) => `  ${agent}: ${seen}`),
+    `Finish them when they are back: ${agentsCommandLine(state.clusterFile)}`,
+  );
+}
+
+/** New members of an undone stage keep their data. */
+function undoneHint({ plan, undoes }: RunState): string {
+  const undone = plan.stages.find((stage) => stage.number === undoes);
+  const hosts = (undone?.fresh ?? []).filter(
+    (address) => !plan.to.some((member) => member.address === address),
+  );
+  if (hosts.length === 0) return 'The ensemble is as before the stage.';
+  const { clearHost } = traitsOf(plan.platform);
+  return `The ensemble is as before the stage. Before you plan it again, ${clearHost} ${hosts.join(', ')}.`;
+}
+
+/** Otherwise the next run of a configuration management brings the former server list back. */
+function valuesToCommit({ tasks }: RunState): readonly string[] {
+  const finished = tasks.map(({ done }) => ({ outputs: done?.outputs ?? {} }));
+  const lines = serverListLines(finished);
+  if (lines.length === 0) return [];
+  return [
+    'If a tool writes zoo.cfg, give it the new server list:',
+    ...lines.map((line) => `  ${line}`),
+    ...serverListValues(finished).map(({ tool, text }) => `  ${tool}: ${text}`),
+  ];
+}
+
+/** Prints how the run has ended, with the next commands, and returns the exit status. */
+function explainEnd(context: CommandContext, end: RunOutcome, repeat?: readonly string[]): ExitStatus {
+  const { palette, warn: say } = context;
+  const { run } = end;
+  switch (end.kind) {
+    case 'finished':
+      return exitStatus.done;
+    case 'paused':
+      say(
+        `${palette.warn('Paused')}: ${end.reason}.`,
+        ...(repeat ?? [`  continue: succession resume ${run}`, `  roll back: succession rollback ${run}`]),
+      );
+      return exitStatus.stopped;
+    case 'stopped':
+      say(...failureLines(end.failure, palette, repeat === undefined ? run : undefined), ...(repeat ?? []));
+      return exitStatus.stopped;
+    case 'refused':
+      say(...failureLines(end.failure, palette), 'Nothing was changed.');
+      return exitStatus.notAsExpected;
+    case 'lock-lost':
+      say(...failureLines(end.failure, palette));
+      return exitStatus.locked;
+    case 'locked':
+      say(...(end.by.run === run ? drivenLines(end.by, palette) : heldLines(end.by, palette)));
+      return exitStatus.locked;
+    case 'busy':
+      say(
+        `${palette.bad('Locked')}: another process works on run ${run}. Nothing was changed.`,
+        `  Watch it: succession watch ${run}`,
+        '  Or stop it: Ctrl-C in its terminal',
+      );
+      return exitStatus.locked;
+    case 'already-over':
+      say(`Run ${run} is already ${end.state.status}. There is nothing to do.`);
+      return end.state.status === 'finished' ? exitStatus.done : exitStatus.badInput;
+    case 'nothing-to-undo':
+      say(
+        `Run ${run} has no incomplete change, and all members serve. There is nothing to undo.`,
+        `  To end the run: succession runs --abandon ${run}`,
+        '  Then you can make a new plan.',
+      );
+      return exitStatus.done;
+  }
+}
+
+/** Another run holds the lock. */
+function heldLines({ run, owner, since }: LockHolder, palette: Palette): readonly string[] {
+  return [
+    `${palette.bad('Locked')}: run ${run} of ${owner} holds the lock of this cluster since ${since}. Nothing was changed.`,
+    `  Wait until it ends, or continue it as ${owner}: succession resume ${run}`,
+    `  If it will not continue: succession runs --abandon ${run} --cluster FILE`,
+  ];
+}

@@ -1,0 +1,82 @@
+// The terminal as the operator of a run: its display, Ctrl-C, and typed approvals.
+
+import { hostname } from 'node:os';
+import { createInterface } from 'node:readline';
+import type { Operator, RunAttached } from '../../operations/operator.js';
+import type { CommandContext } from '../terminal/terminal.js';
+import { terminalOperator } from '../terminal/terminal-operator.js';
+import { operatorInterrupts } from './interrupts.js';
+import { type RunDisplay, runDisplay } from './run-display.js';
+
+/** The operator for an operation that drives a run, and the signal that a second Ctrl-C aborts. */
+export function runOperator(context: CommandContext): {
+  readonly operator: Operator;
+  readonly signal: AbortSignal;
+} {
+  const { name, onEvent: printEvent } = terminalOperator(context);
+  const interrupts = operatorInterrupts();
+  let display: RunDisplay | null = null;
+  const operator: Operator = {
+    name,
+    isPauseRequested: interrupts.pauseRequested,
+    approve: typedApproval(context),
+    onEvent: (event) => {
+      if (event.kind === 'run-attached') {
+        display = displayOf(context, event, interrupts.pauseRequested);
+        // Before this, nothing has been changed, and Ctrl-C ends the process as usual.
+        interrupts.listen(display.note);
+      } else if (event.kind === 'run-detached') {
+        display?.end();
+        interrupts.release();
+      } else if (event.kind === 'record') {
+        display?.onRecord(event.record, event.state);
+        context.terminal.onRecord(event.record);
+      } else if (event.kind === 'gate') display?.onProgress(event.progress);
+      else if (event.kind === 'servers') display?.onServices(event.services);
+      else if (event.kind === 'task') display?.onTaskProgress(event.progress);
+      else if (event.kind === 'waiting') display?.note(event.text);
+      else if (event.kind === 'notification-failed') display?.warn(event.text);
+      else printEvent(event);
+    },
+  };
+  return { operator, signal: interrupts.signal };
+}
+
+function displayOf(
+  context: CommandContext,
+  { isSimulated, now, readWrites }: RunAttached,
+  isPausing: () => boolean,
+): RunDisplay {
+  // In a simulation minutes pass in a second: it gets lines with virtual times, and no repainted frame.
+  const terminal = isSimulated ? { ...context.terminal, now, repaints: false } : context.terminal;
+  return runDisplay({ ...context, terminal }, { read: readWrites }, isPausing);
+}
+
+/** Shows a request, and waits for `y` or `n` on the terminal. Without a terminal, only other processes can answer. */
+function typedApproval({
+  terminal,
+  quiet,
+  verbose,
+  warn,
+  by,
+}: CommandContext): NonNullable<Operator['approve']> {
+  return ({ run, question, about }, closed) =>
+    new Promise((decide) => {
+      const here = terminal.asks ? 'Type y or n and Enter here, or' : 'Approve it';
+      // Also with `--quiet`, so that no run waits unnoticed. The repainted frame shows the question by itself.
+      if (quiet || !terminal.repaints || verbose)
+        warn(
+          question,
+          ...about.map((line) => `  ${line}`),
+          `${here} from another terminal: succession approve ${run}`,
+        );
+      if (!terminal.asks) return;
+      const prompt = createInterface({ input: process.stdin });
+      closed.addEventListener('abort', () => prompt.close());
+      prompt.on('line', (line) => {
+        const answer = line.trim();
+        if (/^(?:y|yes|n|no)$/i.test(answer))
+          decide({ approved: /^y/i.test(answer), by, via: 'terminal', from: hostname() });
+      });
+    });
+}

@@ -1,0 +1,97 @@
+// `abandon`: ends a run that will not continue, and releases its lock on the cluster.
+
+import * as z from 'zod';
+import { readableRun, listRuns, runFolder } from '../engine/journal/run-folder.js';
+import type { RunState } from '../engine/journal/run-state.js';
+import { type AbandonHost, abandonRun } from '../engine/lifecycle/abandon.js';
+import { removeSecondServers } from '../engine/lifecycle/remove-seeds.js';
+import { zookeeperLock } from '../platforms/zookeeper/cluster-lock.js';
+import { clearWrites } from '../platforms/zookeeper/platform.js';
+import { pause } from '../remote/pause.js';
+import { readCluster } from './cluster/cluster-file.js';
+import { deadline, knownAddresses, withTransport } from './cluster/cluster.js';
+import { commonFields, lineSchema, operate, type OperationContext } from './operate.js';
+import type { Operator } from './operator.js';
+import { badInput, type Failed, notAsExpected, ProblemError } from './problem.js';
+import { didYouMean } from './suggestions.js';
+import { clusterFileOfRun } from './trusted-files.js';
+
+/** The lock of a simulation ended with its process. */
+const noLock: AbandonHost['lock'] = {
+  release: async () => ({ kind: 'not-held' }),
+  holder: async () => ({ kind: 'free' }),
+};
+
+const requestSchema = z.strictObject({
+  ...commonFields,
+  run: lineSchema,
+  /** The cluster file, for a run of another machine. */
+  cluster: lineSchema.optional(),
+  /** Also release the lock of a living process. */
+  force: z.boolean().default(false),
+});
+
+type Ended =
+  /** `state` is null for a run of another machine. */
+  | { readonly kind: 'abandoned'; readonly state: RunState | null }
+  /** The process of the run lives, and stops before its next change. Then the run can be abandoned. */
+  | { readonly kind: 'lock-released' }
+  | { readonly kind: 'already-over' };
+
+/** Abandons a run. The changes that it has made stay. */
+export function abandon(options: z.input<typeof requestSchema>, operator: Operator): Promise<Ended | Failed> {
+  return operate(requestSchema, options, operator, abandonRequested);
+}
+
+async function abandonRequested(
+  context: OperationContext,
+  { run, cluster: clusterFile, force }: z.output<typeof requestSchema>,
+): Promise<Ended> {
+  const runs = await listRuns(context.home);
+  const folder = runs.includes(run) ? runFolder(context.home, run) : null;
+  const file = clusterFile ?? (folder === null ? undefined : clusterFileOfRun(folder));
+  if (file === undefined)
+    throw badInput(
+      `There is no run ${run} in ${context.home}.${didYouMean(run, runs)}`,
+      '  For a run of another machine, add --cluster FILE.',
+    );
+  const state = folder === null ? null : await readableRun(folder);
+  const cluster = state?.purpose === 'simulation' ? null : await readCluster(file, context.signal);
+  const addresses = cluster === null ? [] : knownAddresses(cluster, state?.plan ?? null);
+  const end = await abandonRun(
+    {
+      lock: cluster === null ? noLock : zookeeperLock(cluster.reach, addresses),
+      now: () => Date.now(),
+      by: context.by,
+      force,
+      sleep: pause,
+      note: context.say,
+      signal: deadline(30_000, context.signal),
+    },
+    folder,
+    run,
+  );
+  switch (end.kind) {
+    case 'in-use':
+      throw new ProblemError({
+        kind: 'run-active',
+        by: end.by,
+        advice: [
+          `  Or release the lock, which also stops that process: succession runs --abandon ${run} --force`,
+        ],
+      });
+    case 'busy':
+      throw new ProblemError({ kind: 'in-use', lines: [end.reason] });
+    case 'unknown':
+      throw notAsExpected(end.reason);
+    case 'abandoned':
+      if (end.was === 'live') return { kind: 'lock-released' };
+      if (end.was === 'over') return { kind: 'already-over' };
+      if (cluster !== null) await clearWrites(cluster.reach, addresses, { run }, deadline(30_000));
+      if (cluster !== null && state !== null)
+        await withTransport(cluster, (transport) =>
+          removeSecondServers(cluster.platformOver(transport, state.observers), state, deadline(30_000)),
+        );
+      return { kind: 'abandoned', state };
+  }
+}

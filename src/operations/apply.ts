@@ -1,0 +1,103 @@
+// `apply`: runs a change on a cluster.
+
+import { resolve } from 'node:path';
+import * as z from 'zod';
+import { approvalScopes } from '../engine/contract/approvals.js';
+import { withSyncTime } from '../engine/contract/settings.js';
+import { newRunName, runFolder } from '../engine/journal/run-folder.js';
+import type { ClusterSnapshot } from '../engine/observe/cluster-snapshot.js';
+import { commonFields, lineSchema, operate, type OperationContext } from './operate.js';
+import type { Consent, Operator, Planned, Review } from './operator.js';
+import { changeFields } from './planning/change-request.js';
+import { planInputSchema } from './planning/plan-file.js';
+import { reviewChange } from './planning/review-change.js';
+import { type Failed, refuseIfAborted } from './problem.js';
+import { concludeRun, type RunOutcome } from './run/conclude-run.js';
+import { beginRun } from './run/drive-run.js';
+import { ignoredKinds, ignoreField, notifyFields, productionLoad } from './run/run-choices.js';
+import { makeStateFolder } from './state-folder.js';
+
+const requestSchema = z.strictObject({
+  ...commonFields,
+  ...changeFields,
+  ...notifyFields,
+  ...ignoreField,
+  /** The cluster file. Default: `succession.yaml` in the current folder. */
+  cluster: lineSchema.optional(),
+  /** The path of a plan file, or a plan. It is proved again. Without it, other fields name the change. */
+  plan: planInputSchema.optional(),
+  /** Return the plan, and change nothing. */
+  dryRun: z.boolean().default(false),
+  /** Save the members' data before the run. Default: true. */
+  backup: z.boolean().default(true),
+  /** Wait for an approval before each stage, or before each step. */
+  approve: z.enum(approvalScopes).optional(),
+});
+
+export type ApplyOptions = z.input<typeof requestSchema>;
+
+/** The operator has not consented to the plan, or not to each of its risks. Nothing was changed. */
+export interface Declined {
+  readonly kind: 'declined';
+  readonly review: Review;
+}
+
+/** `Planned`: no run has started, because of `dryRun` or because the plan has no stages. */
+export type ApplyOutcome = RunOutcome | Planned | Declined | Failed;
+
+/** A check of the hosts counts for this long. If the operator reads the plan longer, the run repeats it. */
+const hostCheckValidMs = 10_000;
+
+/**
+ * Plans a change or proves the given plan, asks `operator.confirm`, and runs the plan under the cluster's
+ * lock. After a finished run, the cluster file has the new members.
+ */
+export function apply(options: ApplyOptions, operator: Operator = {}): Promise<ApplyOutcome> {
+  return operate(requestSchema, options, operator, async (context, request): Promise<ApplyOutcome> => {
+    const ignore = ignoredKinds(request.ignore);
+    const change = await reviewChange(context, request);
+    if (change.kind !== 'ready') return change;
+    const { review, cluster, readyAtMs } = change;
+    if (!includesRisks(await consentOf(context, review), review)) return { kind: 'declined', review };
+
+    makeStateFolder(context.home);
+    const folder = runFolder(context.home, newRunName(Date.now()));
+    await operator.beforeRun?.(folder.run);
+    const end = await beginRun(context, {
+      purpose: 'apply',
+      folder,
+      plan: review.plan,
+      settings: withSyncTime(cluster.settingsFor(review.plan), longestSyncMs(change.snapshot)),
+      servers: { kind: 'live', cluster, observers: change.observers },
+      choices: { backup: request.backup, ignore, load: productionLoad, notify: request },
+      clusterFile: resolve(change.file),
+      areHostsReady: readyAtMs !== null && performance.now() - readyAtMs < hostCheckValidMs,
+      approvals: request.approve,
+    });
+    return concludeRun(context, folder, end);
+  });
+}
+
+/** The operator's answer. An abort ends the wait for it. */
+async function consentOf({ operator, signal }: OperationContext, review: Review): Promise<Consent> {
+  refuseIfAborted(signal);
+  const aborted = new Promise<false>((settle) => {
+    signal.addEventListener('abort', () => settle(false), { once: true });
+  });
+  const consent = await Promise.race([operator.confirm?.(review), aborted]);
+  refuseIfAborted(signal);
+  return consent ?? false;
+}
+
+/** Whether the answer is a consent that covers each risk. In JavaScript an answer can be anything, such as `'no'`. */
+function includesRisks(consent: Consent, { risks }: Review): boolean {
+  const accepted = consent === true ? [] : consent === false ? null : consent.acceptedRisks;
+  return Array.isArray(accepted) && risks.every(({ kind }) => accepted.includes(kind));
+}
+
+/** The longest time that a member gives a follower to copy the data. Null when no host reports it. */
+function longestSyncMs(snapshot: ClusterSnapshot | null): number | null {
+  const hosts = [...(snapshot?.hosts.values() ?? [])];
+  const times = hosts.flatMap((host) => (host.kind === 'observed' ? (host.syncTimeMs ?? []) : []));
+  return times.length === 0 ? null : Math.max(...times);
+}

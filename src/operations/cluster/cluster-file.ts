@@ -1,0 +1,43 @@
+// The cluster file of an operation: the one that the request names, or the usual file in the current folder.
+
+import { existsSync } from 'node:fs';
+import type { Lookout } from '../../clients/lookout.js';
+import type { LiveCluster } from '../../platforms/live-cluster.js';
+import type { OperationContext } from '../operate.js';
+import { badInput, valueOf } from '../problem.js';
+import { foreignAccess } from '../trusted-files.js';
+import { within } from './cluster.js';
+
+/** The name that `init` gives it. */
+export const usualClusterFile = 'succession.yaml';
+
+/** The usual file, after a line that names it; undefined when there is none. Throws bad input when another account can have written it. */
+export function foundClusterFile({ say }: OperationContext): string | undefined {
+  if (!existsSync(usualClusterFile)) return undefined;
+  const reason = foreignAccess(usualClusterFile);
+  if (reason !== null)
+    throw badInput(
+      `The cluster file in the current folder is not used: ${reason}.`,
+      `  It can contain commands. If you trust it, name it: --cluster ${usualClusterFile}`,
+    );
+  say(`Cluster file: ${usualClusterFile}`);
+  return usualClusterFile;
+}
+
+/** The named file, or the usual one. Throws bad input when there is none. */
+export function clusterFile(context: OperationContext, named: string | undefined): string {
+  const file = named ?? foundClusterFile(context);
+  if (file !== undefined) return file;
+  throw badInput(
+    `There is no cluster file: --cluster is not given, and the current folder has no ${usualClusterFile}.`,
+    '  Write one with `succession init HOST`. HOST is a running member. For DC/OS, see `succession init --help`.',
+  );
+}
+
+/** Reads a cluster file, and asks members for what it does not say. Throws bad input with the place of the fault. */
+export async function readCluster(file: string, stop?: AbortSignal, monitor?: Lookout): Promise<LiveCluster> {
+  // `plan` without a cluster starts faster without the YAML parser.
+  const { loadClusterFile } = await import('../../platforms/read-cluster.js');
+  const described = valueOf(await loadClusterFile(file));
+  return valueOf(await within(30_000, stop, (signal) => described.open(signal, monitor)));
+}

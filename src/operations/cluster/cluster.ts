@@ -1,0 +1,69 @@
+// Connections to the hosts of a cluster, their time limits, and their addresses.
+
+import { setMaxListeners } from 'node:events';
+import type { Address } from '../../model/ensemble.js';
+import type { Plan } from '../../planner/plan.js';
+import type { LiveCluster } from '../../platforms/live-cluster.js';
+import type { Transport } from '../../remote/transport.js';
+import { refuseIfAborted } from '../problem.js';
+
+/** All addresses of the cluster and the plan. Members of the target come first: they outlast the run. */
+export function knownAddresses(cluster: LiveCluster, plan: Plan | null): readonly Address[] {
+  const planned = plan === null ? [] : [plan.to, plan.from, ...plan.stages.map((stage) => stage.ensemble)];
+  const members = [...planned, cluster.ensemble].flat().map((member) => member.address);
+  return [...new Set([...members, ...cluster.hosts.listed])];
+}
+
+/** Does `work` with connections to the hosts, then closes them. */
+export async function withTransport<T>(
+  cluster: Pick<LiveCluster, 'transport'>,
+  work: (transport: Transport) => Promise<T>,
+): Promise<T> {
+  const transport = cluster.transport();
+  try {
+    return await work(transport);
+  } finally {
+    await transport.close();
+  }
+}
+
+/**
+ * A signal that aborts after `ms`, or with `stop`. Any number of connections can listen to it. It does not keep
+ * the process alive.
+ */
+export function deadline(ms: number, stop?: AbortSignal): AbortSignal {
+  // Not `AbortSignal.timeout`: see src/time/limit.ts.
+  const controller = new AbortController();
+  setTimeout(() => controller.abort(), ms).unref();
+  if (stop?.aborted === true) controller.abort();
+  stop?.addEventListener('abort', () => controller.abort(), { once: true });
+  setMaxListeners(0, controller.signal);
+  return controller.signal;
+}
+
+/**
+ * Reads something from hosts within `ms`. Throws if the caller has aborted `stop` meanwhile: every host then
+ * seems to be silent, and the operation must not report that as a fault of the cluster.
+ */
+export async function within<T>(
+  ms: number,
+  stop: AbortSignal | undefined,
+  read: (signal: AbortSignal) => Promise<T>,
+): Promise<T> {
+  const result = await read(deadline(ms, stop));
+  refuseIfAborted(stop);
+  return result;
+}
+
+/** The cluster without the task that saves data before a run. */
+export function withoutBackup(cluster: LiveCluster): LiveCluster {
+  return {
+    ...cluster,
+    withHosts: async (...planned) => withoutBackup(await cluster.withHosts(...planned)),
+    runTasks: (...about) => {
+      const all = cluster.runTasks(...about);
+      if (all === null) return null;
+      return { ...all, beforeRun: () => all.beforeRun().filter(({ kind }) => kind !== 'backup') };
+    },
+  };
+}

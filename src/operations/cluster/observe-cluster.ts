@@ -1,0 +1,211 @@
+// Observes a live cluster: members, leader and versions.
+
+import type { KnownObserver } from '../../engine/contract/observer.js';
+import {
+  type Address,
+  addressesIn,
+  describeEnsemble,
+  type Ensemble,
+  idOf,
+  type IdPolicy,
+  sameEnsemble,
+} from '../../model/ensemble.js';
+import { observersIn } from '../../engine/observe/observers.js';
+import {
+  leadersOf,
+  reconfigurableHost,
+  takeSnapshot,
+  type ClusterSnapshot,
+} from '../../engine/observe/cluster-snapshot.js';
+import { serverLines } from '../../engine/journal/event-wording.js';
+import { listUnknown } from '../../engine/observe/preflight.js';
+import { failureLines } from '../../output/status/failure-text.js';
+import { conflictWords } from '../../output/status/health-wording.js';
+import { closedPort, type Silence, unmonitoredWords } from '../../output/status/silence.js';
+import { halfGrownLines } from '../../output/status/standalone-wording.js';
+import { plainPalette } from '../../output/text/palette.js';
+import { traitsOf } from '../../planner/platform-traits.js';
+import type { StageFindings } from '../../planner/request.js';
+import { pause } from '../../remote/pause.js';
+import { notAsExpected } from '../problem.js';
+import { deadline, within, withTransport } from './cluster.js';
+import type { LiveCluster } from '../../platforms/live-cluster.js';
+
+/** The current ensemble, and what a live cluster reports. A request overrides `leader` and `zookeeper`. */
+export interface PlanningFacts {
+  readonly current: Ensemble;
+  /** What these facts come from. */
+  readonly snapshot?: ClusterSnapshot;
+  readonly platform?: string;
+  readonly cluster?: string;
+  readonly idPolicy?: IdPolicy;
+  readonly leader?: Address | null;
+  readonly zookeeper?: string;
+  /** What each member and observer reports. */
+  readonly versions?: ReadonlyMap<Address, string>;
+  /** Members whose server does not run. */
+  readonly down?: readonly Address[];
+  /** Members that do not answer: neither the server nor its host. */
+  readonly silent?: readonly Address[];
+  /** Members whose server answers, but not their host. */
+  readonly hostsUnobserved?: readonly Omit<Silence, 'serves'>[];
+  /** Members that run, and whose client ports this machine does not reach. */
+  readonly closed?: readonly Silence[];
+  /** What can't be checked during a run, a sentence each. */
+  readonly unchecked?: readonly string[];
+  /** What the platform adds to the findings about the stages. */
+  readonly stageFindings?: StageFindings;
+  readonly observers?: readonly KnownObserver[];
+  /** Whether the servers run with `reconfigEnabled=true`. */
+  readonly reconfigure?: boolean;
+  /** Whether the servers authenticate each other by Kerberos. */
+  readonly quorumKerberos?: boolean;
+}
+
+/** Observes all hosts of a cluster once. */
+export function observeCluster(cluster: LiveCluster, stop?: AbortSignal): Promise<ClusterSnapshot> {
+  return withTransport(cluster, (transport) =>
+    within(30_000, stop, (signal) =>
+      takeSnapshot(cluster.platformOver(transport, []), cluster.hosts.listed, signal, [], { boot: true }),
+    ),
+  );
+}
+
+/**
+ * In ms, before conflicts are observed again. After an election, two members can report that they lead for one tick, and
+ * a follower reports the old epoch until the next transaction.
+ */
+export const conflictRecheckMs = 2500;
+
+/** Observes a cluster. Throws when two members lead, also the second time: no plan is safe then. */
+async function withOneLeader(cluster: LiveCluster, stop: AbortSignal): Promise<ClusterSnapshot> {
+  // A server on a spare host is not a member. `apply` refuses the host.
+  const leadingMembers = ({ services }: ClusterSnapshot): readonly Address[] =>
+    leadersOf(services).filter((address) => idOf(cluster.ensemble, address) !== undefined);
+  let snapshot = await observeCluster(cluster, stop);
+  if (leadingMembers(snapshot).length > 1) {
+    await pause(conflictRecheckMs, deadline(30_000, stop));
+    snapshot = await observeCluster(cluster, stop);
+  }
+  const leaders = leadingMembers(snapshot);
+  if (leaders.length < 2) return snapshot;
+  throw notAsExpected(
+    conflictWords({ kind: 'two-leaders', about: leaders, found: null }),
+    ...serverLines(snapshot.services.values()).map((line) => `  ${line}`),
+    ...halfGrown(cluster, snapshot).map((line) => `  ${line}`),
+    '  `succession explain two-leaders` says what to do. Then plan again.',
+  );
+}
+
+/** What the operator must do if one of several members runs standalone; otherwise empty. On DC/OS, Exhibitor writes the server list. */
+function halfGrown({ ensemble, platform }: LiveCluster, snapshot: ClusterSnapshot): readonly string[] {
+  if (!traitsOf(platform).capabilities.editableServerList) return [];
+  return halfGrownLines(
+    ensemble.map(({ address }) => {
+      const host = snapshot.hosts.get(address);
+      const running = host?.kind === 'observed' ? host.running : null;
+      return { address, running, mode: snapshot.services.get(address)?.mode ?? null };
+    }),
+  );
+}
+
+/** The state of a live cluster. Throws when it does not match the cluster file. */
+export async function planningFacts(
+  cluster: LiveCluster,
+  file: string,
+  stop: AbortSignal,
+): Promise<PlanningFacts> {
+  const snapshot = await withOneLeader(cluster, stop);
+  const [danger, ...remedy] = halfGrown(cluster, snapshot);
+  if (danger !== undefined) throw notAsExpected(danger, ...remedy.map((line) => `  ${line}`));
+  for (const member of cluster.ensemble) {
+    const host = snapshot.hosts.get(member.address);
+    const list = host?.kind === 'observed' ? host.ensemble : null;
+    if (list !== null && !sameEnsemble(list, cluster.ensemble)) {
+      throw notAsExpected(
+        `${member.address} has the server list ${describeEnsemble(list)}, but ${file} says ${describeEnsemble(cluster.ensemble)}.`,
+        ...serverLines(snapshot.services.values()).map((line) => `  ${line}`),
+        ...nameLines(snapshot, cluster.ensemble, member.address, file).map((line) => `  ${line}`),
+        `  Correct \`${cluster.membersKey}\` in ${file}, or complete the unfinished change: succession runs`,
+      );
+    }
+  }
+  const unsure = listUnknown(cluster.ensemble, snapshot);
+  if (unsure !== null) throw notAsExpected(...failureLines(unsure, plainPalette));
+  const leaders = leadersOf(snapshot.services);
+  const versions = [...snapshot.services.values()].flatMap((service) =>
+    service.version === null ? [] : [service.version],
+  );
+  const unobserved = addressesIn(cluster.ensemble).flatMap((address) => {
+    const host = snapshot.hosts.get(address);
+    if (host?.kind !== 'unknown') return [];
+    const answers = host.isReached === true || (snapshot.services.get(address)?.mode ?? null) !== null;
+    return [{ address, reason: host.reason, cause: host.cause, answers }];
+  });
+  const observers = observersIn(snapshot, cluster.ensemble);
+  return {
+    snapshot,
+    platform: cluster.platform,
+    cluster: cluster.name,
+    ...(cluster.stageFindings === null ? {} : { stageFindings: cluster.stageFindings }),
+    idPolicy: cluster.idPolicy,
+    current: cluster.ensemble,
+    leader: leaders.length === 1 ? (leaders[0] ?? null) : null,
+    zookeeper: versions[0] ?? cluster.zookeeperVersion,
+    reconfigure: reconfigurableHost(snapshot) !== null,
+    quorumKerberos: [...snapshot.hosts.values()].some(
+      (host) => host.kind === 'observed' && host.quorumKerberos === true,
+    ),
+    observers,
+    versions: new Map(
+      addressesIn(cluster.ensemble, observers).flatMap((address) => {
+        const version = snapshot.services.get(address)?.version ?? null;
+        return version === null ? [] : [[address, version]];
+      }),
+    ),
+    silent: unobserved.filter(({ answers }) => !answers).map(({ address }) => address),
+    hostsUnobserved: unobserved.filter(({ answers }) => answers),
+    closed: addressesIn(cluster.ensemble).flatMap((address) => {
+      const service = snapshot.services.get(address);
+      return (service && closedPort(service, snapshot)) ?? [];
+    }),
+    unchecked: unmonitoredWords([...snapshot.services.values()]),
+    down: addressesIn(cluster.ensemble).filter((address) => {
+      const host = snapshot.hosts.get(address);
+      return host?.kind === 'observed' && !host.running;
+    }),
+  };
+}
+
+/** The lines of two members that name one server in different ways, if they do. `other`: the member with another list. */
+function nameLines(
+  { hosts }: ClusterSnapshot,
+  ensemble: Ensemble,
+  other: Address,
+  file: string,
+): readonly string[] {
+  const nameOn = (member: Address, id: number): { readonly name: Address; readonly words: string } | null => {
+    const host = hosts.get(member);
+    if (host?.kind !== 'observed') return null;
+    const name = host.ensemble?.find((server) => server.id === id)?.address;
+    const place = host.listPlaces?.get(id);
+    return name === undefined || place === undefined
+      ? null
+      : { name, words: `${member}: ${place}: server.${id} is ${name}` };
+  };
+  for (const { id, address } of ensemble) {
+    const found = nameOn(other, id);
+    if (found === null || found.name === address) continue;
+    const usual = addressesIn(ensemble)
+      // A server's own line can have any name.
+      .filter((member) => member !== address)
+      .map((member) => nameOn(member, id))
+      .find((line) => line?.name === address);
+    return [
+      found.words,
+      ...(usual == null ? [] : [usual.words]),
+      `If both names lead to one server, add this to \`hosts\` in ${file}: {address: ${address}, aliases: [${found.name}]}`,
+    ];
+  }
+  return [];
+}

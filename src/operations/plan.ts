@@ -1,0 +1,39 @@
+// `plan`: the steps of a change, for a running cluster or for members that the request lists.
+
+import * as z from 'zod';
+import { foundClusterFile, readCluster } from './cluster/cluster-file.js';
+import { commonFields, lineSchema, operate } from './operate.js';
+import type { Operator, Planned } from './operator.js';
+import { changeFields, memberFields } from './planning/change-request.js';
+import { planLive } from './planning/live-plan.js';
+import { inputSchema } from './planning/plan-file.js';
+import { badInput, type Failed } from './problem.js';
+
+const requestSchema = z.strictObject({
+  ...commonFields,
+  ...memberFields,
+  ...changeFields,
+  /** The cluster file. Default, unless `current` or `ensemble` lists the members: `succession.yaml`. */
+  cluster: lineSchema.optional(),
+  /** `genconf/config.yaml` of DC/OS, to compare its master list with the members. */
+  configuration: inputSchema.optional(),
+});
+
+export type PlanOptions = z.input<typeof requestSchema>;
+
+export type PlanOutcome = Planned | Failed;
+
+/** Plans a change and proves the plan. With a cluster file it also checks the hosts. It changes nothing. */
+export function plan(options: PlanOptions, operator: Operator = {}): Promise<PlanOutcome> {
+  return operate(requestSchema, options, operator, async (context, request) => {
+    const listsMembers = request.current !== undefined || request.ensemble !== undefined;
+    if (listsMembers && request.cluster !== undefined)
+      throw badInput(
+        '--cluster can’t be combined with --current or --ensemble: it reads the members from the cluster.',
+        '  Give one of them.',
+      );
+    const file = listsMembers ? undefined : (request.cluster ?? foundClusterFile(context));
+    const named = file === undefined ? null : { file, cluster: await readCluster(file, context.signal) };
+    return (await planLive(context, request, named, request.configuration)).planned;
+  });
+}

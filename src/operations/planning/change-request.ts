@@ -1,0 +1,224 @@
+// The fields of a request that describe a change. Each has the name and the meaning of an option of
+// `succession plan`, and messages name that option.
+
+import * as z from 'zod';
+import { parseAddressList, parseEnsemble, parseReplacement } from '../../model/address-sets/address-list.js';
+import { type AddressKind, parseAddress } from '../../model/address.js';
+import type { Change, RestartRequest } from '../../model/change.js';
+import { parseSetting } from '../../model/change/setting.js';
+import { parseRelease, versionPlaceholder } from '../../model/change/upgrade.js';
+import { type Address, type Ensemble, sortedEnsemble } from '../../model/ensemble.js';
+import { allOf } from '../../model/fault.js';
+import { registeredPlatforms, traitsOf } from '../../planner/platform-traits.js';
+import { lineSchema } from '../operate.js';
+import { badInput, valueOf } from '../problem.js';
+
+const optionalLine = lineSchema.optional();
+const lines = z.array(lineSchema).readonly();
+const list = lines.default([]);
+const flag = z.boolean().default(false);
+
+/** The number of faults that each stage must tolerate. */
+export const faultsSchema = z.int().min(0).max(7);
+
+/** A change, what the planner may assume about the members, and what it may do. */
+export const changeFields = {
+  /** The members after the change: `A,B,C`, or `1:A,2:B,3:C` with their ids. */
+  target: optionalLine,
+  /** `OLD=NEW` for each member or observer that a new host replaces. */
+  replace: list,
+  add: list,
+  remove: list,
+  /** Members or observers that restart with an empty disk. */
+  rebuild: list,
+  restart: z.union([z.literal('all'), lines]).default([]),
+  /** A ZooKeeper version, such as `3.9.x`. `whileStopped` installs each `{version}`. */
+  upgradeTo: optionalLine,
+  /** With `restart`: a shell command that runs on each host while its server is stopped. */
+  whileStopped: optionalLine,
+  /** With `restart`: `KEY=VALUE` for each line of zoo.cfg. */
+  set: list,
+  addObserver: list,
+  promote: list,
+  demote: list,
+  /** Members whose server does not run. */
+  down: list,
+  /** Members whose machine is lost and stays off. */
+  gone: list,
+  leader: optionalLine,
+  /** Hosts that can be members temporarily. */
+  spare: list,
+  /** Addresses or subnets for suggestions when the change is impossible. */
+  candidate: list,
+  /** The ZooKeeper version. */
+  zookeeper: optionalLine,
+  /** The DC/OS version, such as `1.13.9`. */
+  dcos: optionalLine,
+  /** Hosts that stay may be wiped and rebuilt. */
+  allowRebuild: flag,
+  /** Hosts that stay may change their server id. */
+  allowRenumber: flag,
+  /** All servers may stop at once for some seconds. */
+  allowOutage: flag,
+  /** Assume `reconfigEnabled=true`. */
+  reconfig: flag,
+  /** The faults that each stage must tolerate, from 0 to 7. Default: 1. */
+  faults: faultsSchema.default(1),
+};
+
+/** The current members, for a plan without a cluster file. */
+export const memberFields = {
+  /** `dcos`, the default, or `zookeeper`. */
+  platform: z
+    .string()
+    .refine((name) => registeredPlatforms().some((known) => known.name === name), 'No such platform')
+    .default('dcos'),
+  /** `A,B,C`. */
+  current: optionalLine,
+  /** `1:A,2:B,3:C`, with the server ids. */
+  ensemble: optionalLine,
+};
+
+/** The fields of a change as a caller gives them. */
+export type ChangeFields = z.input<z.ZodObject<typeof changeFields>>;
+
+/** A change with its defaults, on a known platform. */
+export type ChangeRequest = z.output<z.ZodObject<typeof changeFields & typeof memberFields>>;
+
+/** The fields that name single changes. */
+export const editFields = [
+  'replace',
+  'add',
+  'remove',
+  'rebuild',
+  'addObserver',
+  'promote',
+  'demote',
+] as const;
+
+/** The current members, from `--current` or `--ensemble`. */
+export function currentEnsemble(request: Pick<ChangeRequest, 'platform' | 'current' | 'ensemble'>): Ensemble {
+  const { addressKind: kind } = traitsOf(request.platform);
+  if (request.current !== undefined && request.ensemble !== undefined) {
+    throw badInput('--current and --ensemble both name the current members.', '  Give one of them.');
+  }
+  if (request.ensemble !== undefined) return valueOf(parseEnsemble(request.ensemble, kind, '--ensemble'));
+  if (request.current === undefined) {
+    throw badInput(
+      'The current members are not known.',
+      '  Give --current A,B,C, or --ensemble 1:A,2:B,3:C. For a running cluster, `plan` and `apply` need a cluster file:',
+      '  --cluster FILE, or succession.yaml in the current folder. `succession init` writes one.',
+    );
+  }
+  // People who assign ids by hand number the members in this order.
+  const members = valueOf(parseAddressList(request.current, kind, '--current'));
+  return traitsOf(request.platform).idPolicy === 'sorted'
+    ? sortedEnsemble(members)
+    : members.map((address, index) => ({ id: index + 1, address }));
+}
+
+/** Whether a field names a change. */
+export function namesChange(request: Omit<ChangeRequest, 'platform'>): boolean {
+  return request.target !== undefined || namesRestart(request) || namesEdits(request);
+}
+
+function namesRestart({ restart, upgradeTo }: Pick<ChangeRequest, 'restart' | 'upgradeTo'>): boolean {
+  return restart === 'all' || restart.length > 0 || upgradeTo !== undefined;
+}
+
+function namesEdits(request: Omit<ChangeRequest, 'platform'>): boolean {
+  return editFields.some((name) => request[name].length > 0);
+}
+
+/** The requested change. */
+export function requestedChange(request: ChangeRequest): Change {
+  const { addressKind: kind } = traitsOf(request.platform);
+  const edits = namesEdits(request);
+  const { restart, whileStopped, set, upgradeTo } = request;
+  const restarts = namesRestart(request);
+  const upgrade = requestedUpgrade(request);
+  if ((whileStopped !== undefined || set.length > 0) && !restarts)
+    throw badInput(
+      '--while-stopped and --set need --restart.',
+      '  Add --restart for all members, or --restart A.',
+    );
+  if (restarts) {
+    if (edits || request.target !== undefined)
+      throw badInput(
+        `${upgradeTo === undefined ? '--restart' : '--upgrade-to'} can’t be combined with options that change the members.`,
+        '  Make two plans, one after the other.',
+      );
+    return {
+      kind: 'restart',
+      ...upgrade,
+      work: {
+        ...(whileStopped === undefined ? {} : { whileStopped }),
+        ...(set.length === 0 ? {} : { settings: newSettings(set) }),
+      },
+      members: addresses(restart === 'all' ? [] : restart, kind, '--restart'),
+    };
+  }
+  if (request.target !== undefined) {
+    if (edits)
+      throw badInput(
+        '--target can’t be combined with options for single changes, such as --replace or --add.',
+        '  Give one or the other.',
+      );
+    return /(^|,)\s*\d+:/.test(request.target)
+      ? { kind: 'target-with-ids', members: valueOf(parseEnsemble(request.target, kind, '--target')) }
+      : { kind: 'target', addresses: valueOf(parseAddressList(request.target, kind, '--target')) };
+  }
+  if (!edits)
+    throw badInput(
+      'No change is named.',
+      '  Give --target A,B,C, or any of --replace OLD=NEW, --add A, --remove A, --rebuild A, --restart, --add-observer A.',
+    );
+  return {
+    kind: 'edits',
+    replace: valueOf(
+      allOf(
+        request.replace.map((text, index) => parseReplacement(text, kind, `--replace, item ${index + 1}`)),
+      ),
+    ),
+    add: addresses(request.add, kind, '--add'),
+    remove: addresses(request.remove, kind, '--remove'),
+    rebuild: addresses(request.rebuild, kind, '--rebuild'),
+    observers: {
+      add: addresses(request.addObserver, kind, '--add-observer'),
+      promote: addresses(request.promote, kind, '--promote'),
+      demote: addresses(request.demote, kind, '--demote'),
+    },
+  };
+}
+
+function requestedUpgrade({
+  upgradeTo,
+  whileStopped,
+  restart,
+}: ChangeRequest): Pick<RestartRequest, 'upgradeTo'> {
+  if ((upgradeTo !== undefined) !== (whileStopped?.match(versionPlaceholder) != null))
+    throw badInput(
+      '--upgrade-to and a command with {version} need each other.',
+      "  For example: --upgrade-to 3.9.x --while-stopped 'ln -sfn /opt/zookeeper-{version} /opt/zookeeper'",
+    );
+  if (upgradeTo === undefined) return {};
+  if (restart !== 'all' && restart.length > 0)
+    throw badInput(
+      '--upgrade-to changes all servers, so --restart can’t name some.',
+      '  To wait after each member, add --approve steps to `apply`.',
+    );
+  return {
+    upgradeTo: valueOf(allOf(upgradeTo.split(',').map((text) => parseRelease(text, '--upgrade-to')))),
+  };
+}
+
+function newSettings(texts: readonly string[]): Readonly<Record<string, string>> {
+  return Object.fromEntries(
+    valueOf(allOf(texts.map((text, index) => parseSetting(text, `--set, item ${index + 1}`)))),
+  );
+}
+
+/** Parses addresses. `option`: for messages. */
+export function addresses(texts: readonly string[], kind: AddressKind, option: string): readonly Address[] {
+  return valueOf(allOf(texts.map((text, index) => parseAddress(text, kind, `${option}, item ${index + 1}`))));
+}

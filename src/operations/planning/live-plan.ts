@@ -1,0 +1,268 @@
+// Plans the change that a request names, for a running cluster or for members that the request lists.
+
+import { notReady, readinessOf } from '../../engine/contract/host-problem.js';
+import type { ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
+import type { KnownObserver } from '../../engine/contract/observer.js';
+import { plannedTasksOf } from '../../engine/tasks/planned-tasks.js';
+import { compareVersions } from '../../model/change/upgrade.js';
+import { type Address, addressesIn, idOf, noObservers } from '../../model/ensemble.js';
+import { familyOf } from '../../model/family.js';
+import { formatList } from '../../model/wording.js';
+import { silenceWords } from '../../output/status/silence.js';
+import type { MeasuredElections } from '../../planner/durations.js';
+import { makePlan } from '../../planner/plan-change.js';
+import type { Plan } from '../../planner/plan.js';
+import type { PlannedTasks } from '../../planner/planned-tasks.js';
+import { traitsOf } from '../../planner/platform-traits.js';
+import type { PlanRequest } from '../../planner/request.js';
+import type { LiveCluster, PlannedHost } from '../../platforms/live-cluster.js';
+import { clientNotes } from '../cluster/client-notes.js';
+import { within, withTransport } from '../cluster/cluster.js';
+import { type PlanningFacts, planningFacts } from '../cluster/observe-cluster.js';
+import { observerNotes } from '../cluster/observers.js';
+import { measuredElections } from '../history/measured-times.js';
+import { calculating, type OperationContext } from '../operate.js';
+import type { Planned } from '../operator.js';
+import { badInput, ProblemError } from '../problem.js';
+import { version } from '../version.js';
+import { addresses, type ChangeRequest, currentEnsemble, requestedChange } from './change-request.js';
+import { checkAgrees, namedDcos, namedStageFindings } from './dcos-version.js';
+import type { Input } from './plan-file.js';
+
+/** A cluster file and the cluster that it describes. */
+export interface NamedCluster {
+  readonly file: string;
+  readonly cluster: LiveCluster;
+}
+
+/** A plan, and what was observed for it. */
+export interface LivePlan {
+  readonly planned: Planned;
+  /** Of the cluster, right before the plan was made; null: none. */
+  readonly snapshot: ClusterSnapshot | null;
+  /** When all hosts were ready for the plan, by `performance.now()`; null: they are not, or that is unknown. */
+  readonly readyAtMs: number | null;
+}
+
+/**
+ * Throws when the request is invalid, or the hosts are not ready for it. `configuration`: a `config.yaml` of
+ * DC/OS whose master list must match the members.
+ */
+export async function planLive(
+  context: OperationContext,
+  given: ChangeRequest,
+  named: NamedCluster | null,
+  configuration?: Input,
+): Promise<LivePlan> {
+  const { signal } = context;
+  if (named !== null) checkAgrees(given, named.cluster.platformVersion, named.file);
+  const live: PlanningFacts =
+    named === null
+      ? { current: currentEnsemble(given) }
+      : await planningFacts(named.cluster, named.file, signal);
+  const request = { ...given, platform: live.platform ?? given.platform };
+  const { observers = [], closed = [], snapshot = null } = live;
+  // The module needs the YAML parser, and `plan` without a cluster starts faster without it.
+  const listed =
+    configuration === undefined
+      ? undefined
+      : await (await import('./matching-master-list.js')).matchingMasterList(configuration, live.current);
+  const measured = await measuredElections(context.home, versionFor(request, live));
+  const { kind, plan } = planRequested(context, request, live, measured, listed);
+  const unexplained = unexplainedSilence(request, live);
+  const assumesHealth = unexplained.length + closed.length > 0;
+  const notes = [
+    ...silenceNotes(unexplained, live),
+    ...silenceWords(closed),
+    ...observerNotes(observers, named?.cluster.hosts.listed ?? []),
+    ...(live.unchecked ?? []),
+  ];
+  if (named === null || plan.stages.length === 0)
+    return { planned: { kind, plan, notes, assumesHealth }, snapshot, readyAtMs: null };
+  const unlisted = unlistedHosts(plan, named.cluster);
+  if (unlisted.length > 0)
+    throw badInput(
+      `The plan needs ${formatList(unlisted)}, but ${named.file} has no such entry under hosts.`,
+      '  Add the address and the directory, then try again. With `transport: local`, each host must be on this machine.',
+    );
+  const cluster = await withPlannedHosts(named.cluster, plan);
+  const { areReady, lines } = await checkReadiness(cluster, plan, observers, signal);
+  const configured = await withNewConfiguration(cluster, plan, signal);
+  const plannedTasks = await tasksOfRun(cluster, configured, observers);
+  const planned = {
+    kind,
+    plan: plannedTasks === undefined ? configured : { ...configured, plannedTasks },
+    notes: [...notes, ...(await clientNotes(cluster, plan, signal)), ...lines],
+    assumesHealth,
+  };
+  return { planned, snapshot, readyAtMs: areReady ? performance.now() : null };
+}
+
+/** The ZooKeeper version for a plan: from the request, the cluster, or the default of the platform. An upgrade begins with the oldest one that runs. */
+function versionFor(request: ChangeRequest, live: PlanningFacts): string {
+  const [oldest] = [...(live.versions?.values() ?? [])].sort(compareVersions);
+  return (
+    (request.upgradeTo === undefined ? undefined : oldest) ??
+    request.zookeeper ??
+    live.zookeeper ??
+    namedDcos(request)?.zookeeper ??
+    traitsOf(request.platform).zookeeper
+  );
+}
+
+/**
+ * Plans the requested change. Throws when it is invalid. `listed`: the members in the order of a configuration
+ * file.
+ */
+export function planRequested(
+  context: OperationContext,
+  request: ChangeRequest,
+  live: PlanningFacts,
+  measured?: MeasuredElections,
+  listed?: readonly Address[],
+): Pick<Planned, 'kind' | 'plan'> {
+  const { addressKind: kind, idPolicy } = traitsOf(request.platform);
+  const zookeeper = versionFor(request, live);
+  if (familyOf(zookeeper) === undefined) {
+    throw badInput(
+      `--zookeeper: version '${zookeeper}' is not supported.`,
+      '  Supported are 3.4.5 and later, such as 3.4.8 or 3.8.',
+    );
+  }
+  const stageFindings = live.stageFindings ?? namedStageFindings(request);
+  const gone = addresses(request.gone, kind, '--gone');
+  const [leader] =
+    request.leader === undefined ? [live.leader ?? null] : addresses([request.leader], kind, '--leader');
+  const planRequest: PlanRequest = {
+    platform: request.platform,
+    idPolicy: live.idPolicy ?? idPolicy,
+    zookeeper,
+    cluster: live.cluster ?? null,
+    createdBy: `succession ${version}`,
+    current: live.current,
+    change: requestedChange(request),
+    leader: leader ?? null,
+    consents: {
+      allowRebuild: request.allowRebuild,
+      allowRenumber: request.allowRenumber,
+      allowOutage: request.allowOutage,
+    },
+    faults: request.faults,
+    spares: addresses(request.spare, kind, '--spare'),
+    candidates: request.candidate,
+    down: [...new Set([...addresses(request.down, kind, '--down'), ...gone, ...(live.down ?? [])])],
+    gone,
+    observers: (live.observers ?? []).map(({ id, address }) => ({ id, address })),
+    ...(live.versions === undefined ? {} : { versions: live.versions }),
+    ...(measured === undefined ? {} : { measured }),
+    ...(stageFindings === undefined ? {} : { stageFindings }),
+    ...(listed === undefined ? {} : { listed }),
+    ...(request.reconfig || live.reconfigure === true ? { reconfigure: true } : {}),
+    ...(live.quorumKerberos === true ? { quorumKerberos: true } : {}),
+  };
+  const result = calculating(context, (onStage) => makePlan({ ...planRequest, onStage }));
+  if (result.kind !== 'invalid') return result;
+  throw new ProblemError({ kind: 'invalid-change', findings: result.findings });
+}
+
+/** The cluster with all hosts of the plan. */
+export function withPlannedHosts(cluster: LiveCluster, plan: Plan): Promise<LiveCluster> {
+  return withTransport(cluster, (transport) => cluster.withHosts(hostsOf(plan), transport));
+}
+
+/** The members of any stage that the cluster file must list under `hosts`, and does not. */
+export function unlistedHosts(plan: Plan, { hosts }: LiveCluster): readonly Address[] {
+  if (hosts.others === 'allowed') return [];
+  return hostsOf(plan)
+    .map(({ address }) => address)
+    .filter((address) => !hosts.listed.includes(address));
+}
+
+/** The members of all stages, and the new observers. Outgoing and new members are paired in the order of their ids. */
+function hostsOf({ from, to, stages, observers = noObservers }: Plan): readonly PlannedHost[] {
+  const newObservers = observers.to.filter(({ address }) => idOf(observers.from, address) === undefined);
+  const outgoing = from.filter(({ address }) => idOf(to, address) === undefined);
+  const fresh = to.filter(({ address }) => idOf(from, address) === undefined);
+  return addressesIn(from, to, ...stages.map((stage) => stage.ensemble), newObservers).map((address) => ({
+    address,
+    replaces: outgoing[fresh.findIndex((member) => member.address === address)]?.address ?? null,
+  }));
+}
+
+/** Members that do not answer. Only the operator knows whether a machine is lost. */
+function unexplainedSilence(
+  { down, gone }: ChangeRequest,
+  { silent = [] }: PlanningFacts,
+): readonly Address[] {
+  return silent.filter((address) => ![...down, ...gone].includes(address));
+}
+
+function silenceNotes(
+  unexplained: readonly Address[],
+  { hostsUnobserved = [] }: PlanningFacts,
+): readonly string[] {
+  return [
+    ...silenceWords(hostsUnobserved.map((host) => ({ ...host, serves: true }))),
+    ...(hostsUnobserved.length === 0
+      ? []
+      : ['Server lists were compared only on hosts that answer. apply needs all hosts.']),
+    ...(unexplained.length === 0
+      ? []
+      : [
+          `No response from ${formatList(unexplained)}; the plan assumes that ${unexplained.length === 1 ? 'it is' : 'they are'} healthy. For a lost machine, add --gone ADDRESS.`,
+        ]),
+  ];
+}
+
+/**
+ * A line for each hint, and for each fault of a new member, which the operator can correct before `apply`. Throws
+ * for other faults.
+ */
+async function checkReadiness(
+  cluster: LiveCluster,
+  plan: Plan,
+  observers: readonly KnownObserver[],
+  stop: AbortSignal,
+): Promise<{ readonly areReady: boolean; readonly lines: readonly string[] }> {
+  const problems = await withTransport(cluster, (transport) =>
+    within(30_000, stop, async (signal) =>
+      cluster.platformOver(transport, observers).checkHosts?.(plan, signal),
+    ),
+  );
+  const { kind, faults, hints } = readinessOf(problems ?? []);
+  if (kind === 'not-ready') {
+    const failure = notReady(faults, 'hosts that are ready for every step of the plan');
+    throw new ProblemError({ kind: 'not-ready', failure });
+  }
+  const lines = [
+    ...faults.map(({ host, seen, remedy }) => `${host} is not ready: ${seen}. Before apply, ${remedy}.`),
+    ...hints.map(({ host, seen, remedy }) => `${host} ${seen}; ${remedy}.`),
+  ];
+  return { areReady: kind === 'ready', lines };
+}
+
+/** Throws when the changed configuration of the platform can't be rolled out. */
+async function withNewConfiguration(cluster: LiveCluster, plan: Plan, stop: AbortSignal): Promise<Plan> {
+  const found = await withTransport(cluster, (transport) =>
+    within(
+      180_000,
+      stop,
+      async (signal) => (await cluster.withNewConfiguration?.(transport, plan, signal)) ?? plan,
+    ),
+  );
+  if (!('faults' in found)) return found;
+  const failure = notReady(found.faults, 'a configuration that restarts can give to all hosts');
+  throw new ProblemError({ kind: 'not-ready', failure });
+}
+
+/** The tasks that a run of the plan will do around its stages; undefined: the cluster has none. */
+export function tasksOfRun(
+  cluster: LiveCluster,
+  plan: Plan,
+  observers: readonly KnownObserver[],
+): Promise<PlannedTasks | undefined> {
+  return withTransport(cluster, async (transport) => {
+    const runTasks = cluster.runTasks(transport, plan, observers);
+    return runTasks === null ? undefined : plannedTasksOf(runTasks, plan.stages);
+  });
+}

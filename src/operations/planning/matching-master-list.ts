@@ -1,0 +1,19 @@
+// Compares the master list of a DC/OS configuration file with the members.
+
+import type { Address, Ensemble } from '../../model/ensemble.js';
+import { checkConfiguration } from '../../platforms/dcos/configuration/check-configuration.js';
+import { readConfig } from '../../platforms/dcos/configuration/config-yaml.js';
+import { listedMasters } from '../../platforms/dcos/configuration/master-list.js';
+import { ProblemError, valueOf } from '../problem.js';
+import { type Input, inputName, readInput } from './plan-file.js';
+
+/** The master list of a configuration file. Throws when it does not match the cluster. */
+export async function matchingMasterList(input: Input, current: Ensemble): Promise<readonly Address[]> {
+  const file = inputName(input);
+  const text = await readInput(input, 'Name the genconf/config.yaml of the bootstrap node.');
+  const list = valueOf(listedMasters(valueOf(readConfig(text, file))));
+  const findings = [...checkConfiguration(list, current)];
+  if (findings.some((finding) => finding.severity === 'error'))
+    throw new ProblemError({ kind: 'other-master-list', file, findings });
+  return list.addresses;
+}

@@ -1,0 +1,79 @@
+// A rehearsal on real ZooKeeper servers.
+
+import { newRunName, runFolder } from '../../engine/journal/run-folder.js';
+import { settingsFor } from '../../engine/contract/settings.js';
+import { type LabOptions, stopLab } from '../../lab/processes/lab.js';
+import { labInstallCommand, offerVersions } from '../../lab/processes/lab-versions.js';
+import { addressesIn, idOf, noObservers } from '../../model/ensemble.js';
+import type { Plan } from '../../planner/plan.js';
+import { isByReconfiguration, stageOf, upgradeWorkOf } from '../../planner/work/stage-work.js';
+import { liveZookeeper } from '../../platforms/zookeeper/live-cluster.js';
+import type { OperationContext } from '../operate.js';
+import { concludeRun } from '../run/conclude-run.js';
+import { beginRun } from '../run/drive-run.js';
+import type { RunChoices } from '../run/run-choices.js';
+import { makeStateFolder } from '../state-folder.js';
+import { distributionFor, LINGER_MS, rehearsalLab } from './rehearsal-lab.js';
+import type { Rehearsed } from './rehearsed.js';
+
+type ServerSetting = Pick<LabOptions, 'distribution' | 'tickMs' | 'reconfig'>;
+
+/** Runs the plan on a new lab. The lab ends with the run, or waits for `resume` if the run has not finished. */
+export async function rehearseOnLab(
+  context: OperationContext,
+  given: Plan,
+  setting: ServerSetting,
+  choices: RunChoices,
+): Promise<Rehearsed> {
+  makeStateFolder(context.home);
+  const folder = runFolder(context.home, newRunName(Date.now()));
+  await context.operator.beforeRun?.(folder.run);
+  const plan = withLabInstall(given);
+  const { from, to } = plan.observers ?? noObservers;
+  const hosts = addressesIn(plan.from, ...plan.stages.map((stage) => stage.ensemble), from, to);
+  const offered = [setting.distribution];
+  for (const upgrade of plan.stages.map(upgradeWorkOf))
+    if (upgrade !== null) offered.push(await distributionFor(upgrade.versions.to));
+  const { lab, ownership } = await rehearsalLab(context, folder.run, {
+    ...setting,
+    idPolicy: plan.idPolicy,
+    ensemble: plan.from,
+    spareAddresses: hosts.filter((address) => idOf(plan.from, address) === undefined),
+    observers: from,
+    reconfig: setting.reconfig || plan.stages.some(isByReconfiguration),
+  });
+  const { directory, clusterFile } = lab;
+  let isKept = false;
+  try {
+    await offerVersions(directory, offered);
+    const observers = from.map((observer) => ({ ...observer, served: true }));
+    const end = await beginRun(context, {
+      purpose: 'rehearsal',
+      folder,
+      plan,
+      settings: settingsFor(setting.tickMs, plan.expected.unavailableMs),
+      servers: { kind: 'live', cluster: liveZookeeper(lab.cluster), observers },
+      choices,
+      clusterFile,
+    });
+    const outcome = await concludeRun(context, folder, end);
+    isKept = end.kind === 'refused' || end.kind === 'paused' || end.kind === 'stopped';
+    return {
+      ...outcome,
+      servers: isKept ? { kind: 'kept', directory, clusterFile, lingerMs: LINGER_MS } : { kind: 'removed' },
+    };
+  } finally {
+    if (!isKept) await stopLab(directory, 'remove');
+    // Otherwise a kept lab would run as long as the calling program does.
+    ownership?.release();
+  }
+}
+
+/** The operator's command for an upgrade would install ZooKeeper on this machine. */
+function withLabInstall(plan: Plan): Plan {
+  const stages = plan.stages.map((stage) => {
+    const upgrade = upgradeWorkOf(stage);
+    return upgrade === null ? stage : stageOf(stage, { ...upgrade, whileStopped: labInstallCommand });
+  });
+  return { ...plan, stages };
+}

@@ -1,0 +1,95 @@
+// `resume` and `rollback`: continue an unfinished run on its cluster, or on the lab of its rehearsal.
+
+import * as z from 'zod';
+import { resumeRun, rollbackRun } from '../engine/lifecycle/lifecycle.js';
+import { isWorkedOn } from '../engine/lock/process-lock.js';
+import { ownLab } from '../lab/processes/daemon-client.js';
+import { stopLab } from '../lab/processes/lab.js';
+import { readCluster } from './cluster/cluster-file.js';
+import { chooseOpenRun } from './history/choose-run.js';
+import { readRun } from './history/run-report.js';
+import { commonFields, lineSchema, operate, type OperationContext } from './operate.js';
+import type { Operator } from './operator.js';
+import { type Failed, notAsExpected, ProblemError } from './problem.js';
+import { labOfRun } from './rehearsal/rehearsal-lab.js';
+import { repeatCommand } from './rehearsal/repeat-simulation.js';
+import { concludeRun, type RunOutcome } from './run/conclude-run.js';
+import { driveRun } from './run/drive-run.js';
+import { continuedChoices, ignoreField, notifyFields, saveRecipients } from './run/run-choices.js';
+import { makeStateFolder } from './state-folder.js';
+import { clusterFileOfRun } from './trusted-files.js';
+
+const requestSchema = z.strictObject({
+  ...commonFields,
+  ...notifyFields,
+  ...ignoreField,
+  /** The name of the run. Default: the newest unfinished run in `home`. */
+  run: lineSchema.optional(),
+  /** Continue while no quorum serves, in a copy of `home`. Make sure that no other process drives the run. */
+  force: z.boolean().default(false),
+});
+
+export type ResumeOptions = z.input<typeof requestSchema>;
+
+export type ResumeOutcome = RunOutcome | Failed;
+
+/** Continues a run that was paused, stopped or killed. The consent to its plan still holds. */
+export function resume(options: ResumeOptions = {}, operator: Operator = {}): Promise<ResumeOutcome> {
+  return operate(requestSchema, options, operator, (context, request) =>
+    continueRun(context, request, resumeRun),
+  );
+}
+
+/** Undoes the current stage of an unfinished run: outgoing members return, and new members leave. */
+export function rollback(options: ResumeOptions = {}, operator: Operator = {}): Promise<ResumeOutcome> {
+  return operate(requestSchema, options, operator, (context, request) =>
+    continueRun(context, request, rollbackRun),
+  );
+}
+
+async function continueRun(
+  context: OperationContext,
+  request: z.output<typeof requestSchema>,
+  work: typeof resumeRun,
+): Promise<RunOutcome> {
+  const folder = await chooseOpenRun(context, request.run);
+  const clusterFile = clusterFileOfRun(folder);
+  const state = await readRun(folder);
+  const isRehearsal = state.purpose === 'rehearsal';
+  const lab = labOfRun(context.home, folder.run);
+  if (state.status === 'finished' || state.status === 'abandoned') {
+    // The process of a rehearsal can have died before it could end the lab.
+    if (isRehearsal) await stopLab(lab, 'remove');
+    return concludeRun(context, folder, { kind: 'already-over', state });
+  }
+  if (state.simulation !== null)
+    throw notAsExpected(
+      `Run ${folder.run} is a simulation and can't be continued: its servers ended with its process.`,
+      `  repeat: ${repeatCommand(folder, state, state.simulation)}`,
+    );
+  // Another `--home` would not help: no other folder has this run.
+  const remedy = '  Make room on that disk, or make the folder writable. Then repeat the command.';
+  makeStateFolder(folder.path, (fault) => new ProblemError({ kind: 'interrupted', lines: [fault, remedy] }));
+  const ownership = isRehearsal ? await ownLab(lab) : null;
+  if (isRehearsal && ownership === null)
+    throw notAsExpected(
+      `The lab of run ${folder.run} has ended, so the run can't be continued. Rehearse again.`,
+    );
+  try {
+    const cluster = await readCluster(clusterFile, context.signal);
+    const choices = await continuedChoices(context, folder, state, request);
+    // An operation that finds the run busy changes nothing, not even its recipients.
+    if (!(await isWorkedOn(folder.path))) await saveRecipients(folder, request);
+    const { plan, settings, observers } = state;
+    const end = await driveRun(
+      context,
+      { folder, plan, settings, choices, servers: { kind: 'live', cluster, observers } },
+      (ports) => work({ ...ports, force: request.force }, folder),
+    );
+    const outcome = await concludeRun(context, folder, end);
+    if (isRehearsal && end.kind === 'finished') await stopLab(lab, 'remove');
+    return outcome;
+  } finally {
+    ownership?.release();
+  }
+}

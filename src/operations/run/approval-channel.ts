@@ -1,0 +1,78 @@
+// Approvals of a run: from its operator, or from other processes by a file in the folder of the run.
+
+import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { hostname } from 'node:os';
+import { join } from 'node:path';
+import {
+  type ApprovalChannel,
+  type ApprovalRequest,
+  type Decision,
+  decisionSchema,
+} from '../../engine/contract/approvals.js';
+import type { RunFolder } from '../../engine/journal/run-folder.js';
+import type { OperationContext } from '../operate.js';
+
+/** An open request. `answer` returns the operator's decision, or throws the error of `approve`. */
+interface Question {
+  readonly closed: AbortController;
+  answer: () => Decision | null;
+}
+
+/** The approval channel for the operation that drives a run. */
+export function approvalChannel(
+  { operator, by }: Pick<OperationContext, 'operator' | 'by'>,
+  folder: RunFolder,
+): ApprovalChannel {
+  const questions = new Map<string, Question>();
+  const askOperator = async (request: ApprovalRequest, question: Question): Promise<void> => {
+    if (operator.approve === undefined) return;
+    try {
+      const answer = await operator.approve({ ...request, run: folder.run }, question.closed.signal);
+      const decision = decisionSchema.parse(
+        typeof answer === 'boolean' ? { approved: answer, by, via: 'command', from: hostname() } : answer,
+      );
+      question.answer = () => decision;
+    } catch (error) {
+      question.answer = () => {
+        throw error;
+      };
+    }
+  };
+  return {
+    forget: (id) => rm(decisionPath(folder, id), { force: true }),
+    open: (request) => {
+      if (questions.has(request.id)) return;
+      const question = { closed: new AbortController(), answer: () => null };
+      questions.set(request.id, question);
+      void askOperator(request, question);
+    },
+    look: async (id) => questions.get(id)?.answer() ?? (await readDecision(folder, id)),
+    close: (id) => {
+      questions.get(id)?.closed.abort();
+      questions.delete(id);
+      void rm(decisionPath(folder, id), { force: true });
+    },
+  };
+}
+
+/** Saves a decision for the process of the run. */
+export async function saveDecision(folder: RunFolder, id: string, decision: Decision): Promise<void> {
+  await mkdir(folder.approvals, { recursive: true, mode: 0o700 });
+  const path = decisionPath(folder, id);
+  await writeFile(`${path}.new`, `${JSON.stringify(decision)}\n`, { mode: 0o600 });
+  await rename(`${path}.new`, path);
+}
+
+function decisionPath(folder: RunFolder, id: string): string {
+  return join(folder.approvals, `${id}.json`);
+}
+
+/** Null when there is no complete decision yet. */
+async function readDecision(folder: RunFolder, id: string): Promise<Decision | null> {
+  try {
+    const parsed = decisionSchema.safeParse(JSON.parse(await readFile(decisionPath(folder, id), 'utf8')));
+    return parsed.success ? parsed.data : null;
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,228 @@
+// Connects the engine to the servers and to the operator. `apply`, `rehearse`, `resume` and `rollback` all
+// drive their run through this file.
+
+import { copyFile, mkdir, writeFile } from 'node:fs/promises';
+import type { ApprovalScope } from '../../engine/contract/approvals.js';
+import type { KnownObserver } from '../../engine/contract/observer.js';
+import type { RunSettings } from '../../engine/contract/settings.js';
+import type { Purpose, SimulationFacts } from '../../engine/journal/events.js';
+import type { RunFolder } from '../../engine/journal/run-folder.js';
+import { type SessionEnd, type SessionHost, startRun } from '../../engine/lifecycle/lifecycle.js';
+import { proveRest } from '../../engine/run/prove-rest.js';
+import type { Simulation } from '../../lab/simulation/simulation.js';
+import { visible } from '../../model/visible.js';
+import type { Plan } from '../../planner/plan.js';
+import type { NotifySettings } from '../../platforms/cluster-keys.js';
+import type { LiveCluster } from '../../platforms/live-cluster.js';
+import { zookeeperLock } from '../../platforms/zookeeper/cluster-lock.js';
+import { zookeeperWriteProbe } from '../../platforms/zookeeper/platform.js';
+import { pause } from '../../remote/pause.js';
+import { knownAddresses, withoutBackup, withTransport } from '../cluster/cluster.js';
+import type { OperationContext } from '../operate.js';
+import type { RunProgress } from '../operator.js';
+import { withProver } from '../proof/prove-ahead.js';
+import { commit, version } from '../version.js';
+import { approvalChannel } from './approval-channel.js';
+import { liveFile } from './live-file.js';
+import { notifier } from './notifier.js';
+import { journalOptions, recipientsOf, type RunChoices, saveRecipients } from './run-choices.js';
+
+interface LiveServers {
+  readonly kind: 'live';
+  readonly cluster: LiveCluster;
+  readonly observers: readonly KnownObserver[];
+}
+
+interface SimulatedEnsemble {
+  readonly kind: 'simulated';
+  readonly simulation: Simulation;
+  readonly facts: SimulationFacts;
+}
+
+/** A run, and the servers that it works on. */
+export interface RunSetup {
+  readonly folder: RunFolder;
+  readonly plan: Plan;
+  readonly settings: RunSettings;
+  readonly servers: LiveServers | SimulatedEnsemble;
+  readonly choices: RunChoices;
+}
+
+/** A run that has no journal yet. */
+export interface RunToBegin extends RunSetup {
+  readonly purpose: Purpose;
+  /** The absolute path of the cluster file; empty for a simulation. */
+  readonly clusterFile: string;
+  /** Whether the hosts were checked for this plan a moment ago, and can run it. */
+  readonly areHostsReady?: boolean;
+  readonly approvals?: ApprovalScope | undefined;
+}
+
+/** What the engine does with its ports: start, resume or roll back. */
+type EngineWork = (ports: SessionHost) => Promise<SessionEnd>;
+
+/**
+ * Writes the folder of a new run, and drives the run. `afterFirstEnd` can drive it further with the same
+ * ports: a simulation can't be resumed later, because its servers end with the operation.
+ */
+export async function beginRun(
+  context: OperationContext,
+  run: RunToBegin,
+  afterFirstEnd: (end: SessionEnd, ports: SessionHost) => Promise<SessionEnd> = async (end) => end,
+): Promise<SessionEnd> {
+  const { servers, choices: _, ...about } = run;
+  await keepInputs(run);
+  const subject =
+    servers.kind === 'live'
+      ? { cluster: servers.cluster.name, observers: servers.observers }
+      : { cluster: 'simulated', simulation: servers.facts };
+  return driveRun(context, run, async (ports) =>
+    afterFirstEnd(await startRun(ports, { ...about, ...subject }), ports),
+  );
+}
+
+/** Saves what `resume` needs beside the journal, and the plan for people. */
+async function keepInputs({
+  folder,
+  plan,
+  servers,
+  choices,
+  purpose,
+  clusterFile,
+}: RunToBegin): Promise<void> {
+  await mkdir(folder.path, { recursive: true, mode: 0o700 });
+  if (purpose === 'rehearsal') await copyFile(clusterFile, folder.cluster);
+  else {
+    if (servers.kind === 'live')
+      await writeFile(folder.cluster, servers.cluster.completeFile, { mode: 0o600 });
+    // `visible` makes the file safe to print on a terminal.
+    await writeFile(folder.plan, `${visible(JSON.stringify(plan, null, 2))}\n`);
+  }
+  if (servers.kind === 'live') await saveRecipients(folder, choices.notify);
+}
+
+/** Gives `work` the ports of the engine for this run, and closes them after it. */
+export function driveRun(context: OperationContext, run: RunSetup, work: EngineWork): Promise<SessionEnd> {
+  const { servers } = run;
+  switch (servers.kind) {
+    case 'live':
+      return driveLive(context, run, servers, work);
+    case 'simulated':
+      return driveSimulated(context, run, servers.simulation, work);
+  }
+}
+
+function driveLive(
+  context: OperationContext,
+  run: RunSetup,
+  { cluster, observers }: LiveServers,
+  work: EngineWork,
+): Promise<SessionEnd> {
+  const { folder, plan, choices } = run;
+  return withTransport(cluster, (transport) => {
+    const runTasks = (choices.backup ? cluster : withoutBackup(cluster)).runTasks(transport, plan, observers);
+    const probeSetup = { run: folder.run, ledgerFile: folder.ledger, ...choices.load };
+    const measuring = { writeProbe: zookeeperWriteProbe(cluster.reach, probeSetup), now: () => Date.now() };
+    return attached(context, run, measuring, cluster.notify, async (report) => {
+      const live = liveFile(folder.live, measuring, () => isPauseRequested(context));
+      try {
+        return await withProver((prover) =>
+          work({
+            ...operatorPorts(context, run, (progress) => {
+              live.update(progress);
+              report(progress);
+            }),
+            ...measuring,
+            ...prover,
+            platform: cluster.platformOver(transport, observers),
+            lock: zookeeperLock(cluster.reach, knownAddresses(cluster, plan)),
+            ...(runTasks === null ? {} : { runTasks }),
+            ignored: choices.ignore,
+            options: journalOptions(choices),
+            elapsedMs: () => performance.now(),
+            sleep: pause,
+            approvalChannel: approvalChannel(context, folder),
+            by: context.by,
+          }),
+        );
+      } finally {
+        await live.close();
+      }
+    });
+  });
+}
+
+function driveSimulated(
+  context: OperationContext,
+  run: RunSetup,
+  { servers, ...ports }: Simulation,
+  work: EngineWork,
+): Promise<SessionEnd> {
+  return attached(context, run, ports, null, (report) =>
+    work({
+      ...operatorPorts(context, run, report),
+      ...ports,
+      elapsedMs: ports.now,
+      sleep: async (ms) => {
+        servers.advance(ms);
+        // A request to pause or to stop can arrive only between two turns of the event loop.
+        await new Promise((resolve) => setImmediate(resolve));
+      },
+      by: 'simulation',
+      proveRest: async (rest) => proveRest(rest),
+    }),
+  );
+}
+
+/**
+ * Does `work` between the events `run-attached` and `run-detached`. Its `report` reaches the operator and the
+ * recipients of notifications. `fileRecipients`: those that the cluster file names.
+ */
+async function attached(
+  { emit, by }: OperationContext,
+  { folder, servers, choices }: RunSetup,
+  { writeProbe, now }: Pick<SessionHost, 'writeProbe' | 'now'>,
+  fileRecipients: NotifySettings | null,
+  work: (report: (progress: RunProgress) => void) => Promise<SessionEnd>,
+): Promise<SessionEnd> {
+  const isSimulated = servers.kind === 'simulated';
+  emit({ kind: 'run-attached', run: folder.run, isSimulated, now, readWrites: () => writeProbe.read() });
+  const notifications = notifier(recipientsOf(choices.notify, fileRecipients), by, (text) =>
+    emit({ kind: 'notification-failed', text }),
+  );
+  let end: SessionEnd | null = null;
+  try {
+    end = await work((progress) => {
+      if (progress.kind === 'record') notifications.onRecord(progress.record, progress.state);
+      emit(progress);
+    });
+    return end;
+  } finally {
+    await notifications.end(end);
+    emit({ kind: 'run-detached' });
+  }
+}
+
+/** The ports that are the same for live and for simulated servers. */
+function operatorPorts(
+  context: OperationContext,
+  { settings }: RunSetup,
+  report: (progress: RunProgress) => void,
+) {
+  return {
+    settings,
+    version,
+    commit,
+    signal: context.signal,
+    pauseRequested: () => isPauseRequested(context),
+    onRecord: (record, state) => report({ kind: 'record', record, state }),
+    onProgress: (progress) => report({ kind: 'gate', progress }),
+    onServices: (services) => report({ kind: 'servers', services }),
+    onTaskProgress: (progress) => report({ kind: 'task', progress }),
+    note: (text) => report({ kind: 'waiting', text }),
+  } satisfies Partial<SessionHost>;
+}
+
+function isPauseRequested({ operator }: OperationContext): boolean {
+  return operator.isPauseRequested?.() ?? false;
+}

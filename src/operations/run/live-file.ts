@@ -1,0 +1,103 @@
+// The state of a run for other processes, such as `succession watch`: a small file, written twice a second.
+
+import { rename, rm, writeFile } from 'node:fs/promises';
+import type { TaskProgress } from '../../engine/contract/task-data.js';
+import type { GateProgress } from '../../engine/gate/wait-for-gate.js';
+import type { LiveCondition, LiveReading } from '../../engine/journal/live-state.js';
+import type { SessionHost } from '../../engine/lifecycle/lifecycle.js';
+import { type ServerReport, serverReports } from '../../model/server-report.js';
+import { visible } from '../../model/visible.js';
+import type { RunProgress } from '../operator.js';
+
+const WRITE_MS = 500;
+
+/** The writer of the file. */
+export interface LiveFile {
+  readonly update: (event: RunProgress) => void;
+  /** Stops writing, and deletes the file. */
+  readonly close: () => Promise<void>;
+}
+
+/** Starts to write `file`. Readers never see half a file. Errors of the disk are ignored: the run does not need the file. */
+export function liveFile(
+  file: string,
+  { writeProbe, now }: Pick<SessionHost, 'writeProbe' | 'now'>,
+  isPausing: () => boolean,
+): LiveFile {
+  let gate: GateProgress | null = null;
+  let services: readonly ServerReport[] = [];
+  let servicesAt: number | null = null;
+  let conditions: readonly LiveCondition[] = [];
+  let task: TaskProgress | null = null;
+  let writing: Promise<void> | null = null;
+  const read = (): LiveReading => ({
+    schema: 'succession.live/1',
+    at: now(),
+    pid: process.pid,
+    gate: gate && {
+      conditions,
+      waitedMs: gate.waitedMs,
+      limitMs: gate.limitMs,
+      heldMs: gate.heldMs,
+      holdMs: gate.holdMs,
+    },
+    services,
+    servicesAt,
+    writeProbe: writeProbe.read(),
+    task,
+    pausing: isPausing(),
+  });
+  const write = async (): Promise<void> => {
+    try {
+      await writeFile(`${file}.new`, `${visible(JSON.stringify(read()))}\n`, { mode: 0o600 });
+      await rename(`${file}.new`, file);
+    } catch {
+      // The dashboard shows less.
+    }
+    writing = null;
+  };
+  const timer = setInterval(() => {
+    writing ??= write();
+  }, WRITE_MS);
+  timer.unref();
+  const update = (event: RunProgress): void => {
+    switch (event.kind) {
+      case 'record': {
+        const { kind } = event.record;
+        // An action on a host makes the observations of the last gate obsolete.
+        if (kind === 'step-done' || kind === 'step-intent' || kind === 'task-done') gate = null;
+        if (kind === 'task-intent' || kind === 'task-acted' || kind === 'task-done' || kind === 'step-acted')
+          task = null;
+        break;
+      }
+      case 'gate': {
+        const at = now();
+        conditions = event.progress.conditions.map(({ code, label, state, seen, failureCode }) => {
+          const before = gate === null ? undefined : conditions.find((condition) => condition.code === code);
+          const since = before?.state === state ? before.since : at;
+          return { code, label, state, seen, since, failureCode };
+        });
+        gate = event.progress;
+        services = serverReports(gate.services);
+        servicesAt = at;
+        break;
+      }
+      case 'servers':
+        services = serverReports(event.services);
+        servicesAt = now();
+        break;
+      case 'task':
+        task = event.progress;
+        break;
+      case 'waiting':
+      case 'notification-failed':
+        break;
+    }
+  };
+  const close = async (): Promise<void> => {
+    clearInterval(timer);
+    await writing;
+    await rm(file, { force: true }).catch(() => undefined);
+  };
+  return { update, close };
+}

@@ -1,0 +1,35 @@
+// `status`: the members of a cluster, their roles, and how many failures the ensemble tolerates.
+
+import * as z from 'zod';
+import { withLookout } from '../clients/lookout.js';
+import type { ClusterStatus } from '../output/status/status.js';
+import { skippingCluster } from '../platforms/skip-unreachable.js';
+import { deadline } from './cluster/cluster.js';
+import { clusterFile, readCluster } from './cluster/cluster-file.js';
+import { isHealthy, readStatus } from './cluster/read-status.js';
+import { commonFields, lineSchema, operate } from './operate.js';
+import type { Operator } from './operator.js';
+import type { Failed } from './problem.js';
+
+const requestSchema = z.strictObject({
+  ...commonFields,
+  /** The cluster file. Default: `succession.yaml` in the current folder. */
+  cluster: lineSchema.optional(),
+});
+
+export type StatusOptions = z.input<typeof requestSchema>;
+
+/** `healthy`: clients can write, and the members agree. `unhealthy` includes that this is not known. */
+export type StatusOutcome =
+  { readonly kind: 'healthy' | 'unhealthy'; readonly status: ClusterStatus } | Failed;
+
+/** Observes a cluster. It changes nothing, and does not wait long for hosts that are unreachable. */
+export function status(options: StatusOptions = {}, operator: Operator = {}): Promise<StatusOutcome> {
+  return operate(requestSchema, options, operator, (context, request) =>
+    withLookout(deadline(60_000, context.signal), async (lookout) => {
+      const cluster = await readCluster(clusterFile(context, request.cluster), context.signal, lookout);
+      const found = await readStatus(skippingCluster(cluster, lookout), context.signal);
+      return { kind: isHealthy(found) ? 'healthy' : 'unhealthy', status: found } as const;
+    }),
+  );
+}
