@@ -6,7 +6,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../src/output/report/report.js';
 import { whyNoHosts } from '../../tools/dcos-lab/lab/requirements.js';
-import { access } from '../../src/platforms/dcos/databases/stores.js';
+import { cockroachLibrary } from '../../src/platforms/dcos/shell-libraries.js';
+import { shellScript } from '../../src/remote/shell-file.js';
 import { dcosVersion } from '../../src/platforms/dcos/versions.js';
 import { type DcosLab, dcosLab } from '../support/dcos-lab/dcos-lab.js';
 import { figures } from '../support/dcos-lab/lab-figures.js';
@@ -73,7 +74,7 @@ describe.skipIf(whyNoHosts() !== null)(`two of five masters of DC/OS ${version} 
     expect(evidence('2.decommission')).toContain('CockroachDB: all ranges');
     const nodes = await lab.on(
       booted,
-      `${access}cockroach node status --decommission --format=csv "$access" --host=${booted}`,
+      `${shellScript(cockroachLibrary)}cockroach node status --decommission --format=csv "$cockroach_access" --host=${booted}`,
     );
     expect(nodes).toMatch(new RegExp(`,${dead.replaceAll('.', '\\.')}:26257,.*,true,true$`, 'm'));
     for (const master of after) {

@@ -5,7 +5,8 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../src/output/report/report.js';
 import { whyNoHosts } from '../../tools/dcos-lab/lab/requirements.js';
-import { access } from '../../src/platforms/dcos/databases/stores.js';
+import { cockroachLibrary } from '../../src/platforms/dcos/shell-libraries.js';
+import { shellScript } from '../../src/remote/shell-file.js';
 import { dcosVersion } from '../../src/platforms/dcos/versions.js';
 import { type DcosLab, dcosLab } from '../support/dcos-lab/dcos-lab.js';
 import { figures } from '../support/dcos-lab/lab-figures.js';
@@ -69,7 +70,7 @@ describe.skipIf(lacking !== null)('a master in the middle is replaced', () => {
     expect(database).toContain('CockroachDB: all ranges');
     const status = await up.on(
       newMember,
-      `${access}cockroach node status --decommission --format=csv "$access" --host=${newMember}`,
+      `${shellScript(cockroachLibrary)}cockroach node status --decommission --format=csv "$cockroach_access" --host=${newMember}`,
     );
     expect(status).toMatch(new RegExp(`,${old.replaceAll('.', '\\.')}:26257,.*,true,true$`, 'm'));
     if (dcosVersion(version)?.etcd !== true) return;

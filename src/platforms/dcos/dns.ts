@@ -48,6 +48,7 @@ export function dnsTask(dns: DnsSettings, target: DnsTarget): Task {
       const outcome = await runHook(dns, target, context.signal);
       if (outcome.kind === 'done')
         await waitUntilReady(context, limitMs, async () => ({
+          kind: 'checked',
           missing: await dnsFaults(dns, target.masters, context.signal),
           remedy,
         }));

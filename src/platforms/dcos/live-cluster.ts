@@ -1,6 +1,7 @@
 import { type ClientReach, plainAccess } from '../../clients/zookeeper/access.js';
 import { observeService } from '../../clients/zookeeper/observe-service.js';
 import { roundTrip } from '../../clients/write-probe/round-trip.js';
+import type { Action } from '../../engine/contract/action.js';
 import type { Platform } from '../../engine/contract/platform.js';
 import { askMasters } from './services/ask-masters.js';
 import { judgeMasters, openGates } from './services/conditions.js';
@@ -18,13 +19,11 @@ import { type DcosCluster, type DcosHosts, parseDcosClusterFile, withMasters } f
 import { inferredFacts } from './inferred-facts.js';
 import { dcosTasks } from './platform-tasks.js';
 import { withNewConfiguration } from './restart/read-change.js';
-import { restartMaster } from './actions/restart.js';
 import { serviceFindings } from './services/service-findings.js';
 import { serviceStatus } from './services/service-status.js';
 import { clusterVersion } from './versions.js';
 import { connectorOver } from '../tunnels/cluster-connector.js';
 import type { Transport } from '../../remote/transport.js';
-import { formerAction } from '../../engine/contract/former-action.js';
 
 /** `tickTime` in DC/OS (`packages/exhibitor/extra/start_exhibitor.py` in dcos/dcos). */
 const tickMs = 2000;
@@ -77,8 +76,10 @@ function liveDcos(cluster: DcosCluster, completeFile: string): LiveCluster {
     transport: openTransport,
     platformOver: (transport) => dcosPlatform({ cluster, transport }),
     runTasks: (transport, plan) => dcosTasks({ cluster, transport }, plan),
-    withNewConfiguration: (transport, plan, signal) =>
-      withNewConfiguration({ cluster, transport, signal }, plan),
+    withNewConfiguration: async (transport, plan, signal) => {
+      const result = await withNewConfiguration({ cluster, transport, signal }, plan);
+      return result.kind === 'ok' ? result.value : result;
+    },
     serviceStatus: (transport, signal, signalFor) => serviceStatus({ cluster, transport, signal }, signalFor),
     openAgents: (transport, earlier, signal) => openAgents({ cluster, transport, signal }, earlier),
     clientsOf: null,
@@ -103,12 +104,7 @@ function dcosPlatform(hosts: DcosHosts): Platform {
     observeService: (address, signal) =>
       observeService(address, reach.clientPort(address), { signal, access: reach.access }),
     observeHost: (address, signal) => observeMaster({ transport, signal }, address),
-    perform: (intent, context) => {
-      const action = formerAction(intent);
-      return action.kind === 'update' && action.stamp !== undefined
-        ? restartMaster(hosts, { ...action, stamp: action.stamp }, context)
-        : performOnMaster(hosts, action, context);
-    },
+    perform: (action: Action, context) => performOnMaster(hosts, action, context),
     furtherConditions: async (moment, signal) =>
       judgeMasters(version, moment, await askMasters({ ...hosts, signal }, access, moment)),
     isComplete: (moment) => openGates(version, moment).length === moment.expectation.running.length,

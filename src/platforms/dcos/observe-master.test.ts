@@ -122,15 +122,15 @@ describe('a master is observed as', () => {
       units: 'succession-r-1.2-upgrade.service',
       progress: 'x',
     });
-    expect(seen).toMatchObject({ kind: 'unknown', busy: true });
+    expect(seen).toMatchObject({ kind: 'unknown', obstacle: 'busy' });
     expect(seen.kind === 'unknown' && seen.reason).toContain('succession-r-1.2-upgrade');
   });
 
   test('unknown while Exhibitor restarts ZooKeeper with the new list', () => {
     const about: MasterAnswer = { ...serving, onDisk: next, loaded: next, process: '' };
-    expect(masterObservation(own, about)).toMatchObject({ kind: 'unknown', busy: true });
+    expect(masterObservation(own, about)).toMatchObject({ kind: 'unknown', obstacle: 'busy' });
     const restarting: MasterAnswer = { ...about, exhibitor: 'activating', loaded: '' };
-    expect(masterObservation(own, restarting)).toMatchObject({ kind: 'unknown', busy: true });
+    expect(masterObservation(own, restarting)).toMatchObject({ kind: 'unknown', obstacle: 'busy' });
   });
 
   test('a master between two lists, with remarks', () => {

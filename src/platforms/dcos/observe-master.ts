@@ -1,19 +1,17 @@
 import * as z from 'zod';
-import {
-  type Address,
-  describeEnsemble,
-  type Ensemble,
-  idOf,
-  sameEnsemble,
-} from '../../model/ensemble.js';
+import { type Address, describeEnsemble, type Ensemble, idOf, sameEnsemble } from '../../model/ensemble.js';
 import { parseServersSpec } from '../../clients/exhibitor.js';
 import { serverIdIn } from '../../clients/zookeeper/server-lines.js';
 import type { HostObservation, HostUnknown } from '../../engine/contract/observation.js';
 import { type HostReach, printed, readServer } from '../hosts/ask-host.js';
 import { namedList } from '../zookeeper/server-list/named-list.js';
 import { readServerList } from '../zookeeper/server-list/server-list.js';
-import { masterFunctions } from './masters/host-script.js';
+import { masterLibrary } from './shell-libraries.js';
+import { shellFile, shellScript } from '../../remote/shell-file.js';
 import { compact } from '../compact.js';
+
+const observe = shellFile(new URL('./shell/master/observe.sh', import.meta.url));
+const observeScript = shellScript(masterLibrary, observe({}));
 
 /** The script's answer. An empty value: there is no such file or process. */
 const answerSchema = z.object({
@@ -62,7 +60,7 @@ export async function observeMaster(
  * - The master is down: its next start uses the list on disk.
  */
 export function masterObservation(address: Address, answer: MasterAnswer): HostObservation | HostUnknown {
-  const busy = (reason: string): HostUnknown => ({ kind: 'unknown', address, reason, busy: true });
+  const busy = (reason: string): HostUnknown => ({ kind: 'unknown', address, obstacle: 'busy', reason });
   const { exhibitor, process, progress, stamp, units } = answer;
   if (units.trim() !== '')
     return busy(`an earlier action still runs: ${units.trim()}${progress && ', which activates packages'}`);
@@ -88,6 +86,7 @@ export function masterObservation(address: Address, answer: MasterAnswer): HostO
     process: process === '' ? null : process,
     ...(running && halfWay ? { isBehind: true } : {}),
     enabled: answer.enabled,
+    start: 'unsupported',
     // Exhibitor writes `myid` before each start.
     serverId: isWritten || ensemble === null ? myid : (idOf(ensemble, address) ?? null),
     ensemble,
@@ -113,20 +112,3 @@ function writtenList(zooCfg: string): Ensemble | null {
   const servers = namedList(list, null, ([first]) => first?.host ?? '');
   return servers.kind === 'list' && servers.ensemble.length > 0 ? servers.ensemble : null;
 }
-
-const observeScript = `${masterFunctions}
-exhibitor=$(unit_state dcos-exhibitor.service) || fail systemctl "$exhibitor"
-say exhibitor "$exhibitor"
-if find_zookeeper; then say process "$(process_name "$pid")"; else say process ''; fi
-if comes_back; then say enabled yes; else say enabled no; fi
-show myid "$data/myid"
-if [ -e "$zoo_cfg" ]; then say64 zooCfg <"$zoo_cfg"; else say zooCfg ''; fi
-say onDisk "$(list_on_disk)"
-say loaded "$(list_loaded)"
-show stamp "$stamp_file"
-if has_data; then say data yes; else say data no; fi
-if has_dcos; then say dcos yes; else say dcos no; fi
-show progress /opt/mesosphere/install_progress
-say units "$(systemctl list-units --no-legend --no-pager --plain 'succession-*.service' 2>/dev/null |
-  grep -E ' (running|start|stop[a-z-]*) ' | grep -o 'succession-[^ ]*[.]service')"
-`;

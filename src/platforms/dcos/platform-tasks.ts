@@ -1,5 +1,6 @@
 import { type Address, addressesIn, type Ensemble, idOf } from '../../model/ensemble.js';
-import type { Stage } from '../../planner/plan.js';
+import type { Plan, Stage } from '../../planner/plan.js';
+import { newConfigurationOf, restartWorkOf } from '../../planner/work/stage-work.js';
 import type { Task, RunTasks } from '../../engine/contract/task.js';
 import {
   blockedBy,
@@ -36,14 +37,15 @@ const defaultSoakMs = 3_600_000;
  * The tasks around the stages of `plan`. A stage that undoes another need not be in the plan. The run ends with the ensemble
  * of the last stage that `afterStage` got.
  */
-export function dcosTasks(hosts: DcosHosts, plan: ListedPlan): RunTasks {
+export function dcosTasks(hosts: DcosHosts, plan: Pick<Plan, 'from' | 'down' | 'stages'>): RunTasks {
   const { cluster } = hosts;
   const access = mesosAccess(hosts);
   const last = plan.stages.at(-1)?.ensemble ?? plan.from;
   const blockers = blockedBy(cluster, plan.down);
   const running = addressesIn(plan.from).filter((address) => !plan.down.includes(address));
-  const isRestart = plan.stages.some(({ restarts }) => restarts !== undefined);
-  const change = plan.stages[0]?.newConfiguration;
+  const isRestart = plan.stages.some((stage) => restartWorkOf(stage) !== null);
+  const [first] = plan.stages;
+  const change = first === undefined ? null : newConfigurationOf(first);
   let reached: Ensemble = last;
   const finished: ListedStage[] = [];
   const notIn = (ensemble: Ensemble): readonly Address[] =>
@@ -52,7 +54,7 @@ export function dcosTasks(hosts: DcosHosts, plan: ListedPlan): RunTasks {
     settleMs: cluster.settleMs,
     beforeRun: () =>
       compact([
-        preflightTask(hosts, access, plan),
+        preflightTask(hosts, access, plan, change),
         checksTask(hosts, { id: 'checks', masters: running, waits: false, blockedBy: blockers }),
         !isRestart &&
           auditTask(hosts, access, { leaving: notIn(last), down: plan.down, blockedBy: blockers }),
@@ -71,8 +73,8 @@ export function dcosTasks(hosts: DcosHosts, plan: ListedPlan): RunTasks {
       finished.push(stage);
       const after = tasksAfter(hosts, access, plan, stage, next);
       // If a rollback has no master to restore, no agent was changed either.
-      if (change === undefined || stage.restarts?.length === 0 || !hasAgents(cluster)) return after;
-      const what = `the ${stage.newConfiguration === undefined ? 'former' : 'new'} configuration`;
+      if (change === null || restartWorkOf(stage)?.servers.length === 0 || !hasAgents(cluster)) return after;
+      const what = `the ${newConfigurationOf(stage) === null ? 'former' : 'new'} configuration`;
       return [...after, agentsTask(hosts, access, stage.number, what)];
     },
     afterRun: () =>

@@ -3,7 +3,8 @@ import { mkdtemp, readdir, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { detectedLater, detectFunction } from './masters/ip-detect.js';
+import { shellScript } from '../../remote/shell-file.js';
+import { detectedLater, ipDetectLibrary } from './shell-libraries.js';
 
 let folder: string;
 
@@ -16,7 +17,7 @@ afterEach(() => rm(folder, { recursive: true }));
 async function detected(script: string, path = process.env['PATH']): Promise<string> {
   const file = join(folder, 'ip-detect');
   await writeFile(file, script);
-  const order = `set -u\n${detectFunction}detect_address "$1"`;
+  const order = shellScript('set -u', ipDetectLibrary, 'detect_address "$1"');
   const end = await new Promise<string>((resolve) => {
     execFile('/bin/sh', ['-c', order, 'sh', file], { env: { PATH: path } }, (error, stdout) =>
       resolve(`${error === null ? '' : 'failed: '}${stdout}`),

@@ -4,19 +4,26 @@ import { failed } from '../outcome.js';
 
 const pollMs = 10_000;
 
+/** What is not ready yet, one line each, and what the operator can do if it stays so. */
+interface Missing {
+  readonly kind: 'checked';
+  readonly missing: readonly string[];
+  readonly remedy: string;
+}
+
 /**
- * Looks every 10 s until nothing is missing. An outcome from `look` ends the wait. After `limitMs` the outcome is `failed`,
+ * Calls `check` every 10 s until nothing is missing, or until it returns an outcome. After `limitMs` the outcome is `failed`,
  * with the last `remedy`; after a stop by the operator it is `unknown`.
  */
 export async function waitUntilReady(
   { signal, elapsedMs, sleep, progress }: Pick<TaskContext, 'signal' | 'elapsedMs' | 'sleep' | 'progress'>,
   limitMs: number,
-  look: () => Promise<{ readonly missing: readonly string[]; readonly remedy: string } | Outcome>,
+  check: () => Promise<Missing | Outcome>,
 ): Promise<Outcome> {
   const until = elapsedMs() + limitMs;
   for (;;) {
-    const found = await look();
-    if ('kind' in found) return found;
+    const found = await check();
+    if (found.kind !== 'checked') return found;
     const { missing, remedy } = found;
     if (signal.aborted)
       return { kind: 'unknown', reason: 'stopped by the operator', evidence: missing, remedy };

@@ -6,7 +6,7 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { describeEnsemble, sortedEnsemble } from '../../../src/model/ensemble.js';
-import type { HostFault } from '../../../src/engine/contract/host-fault.js';
+import type { HostProblem } from '../../../src/engine/contract/host-problem.js';
 import type { Transport } from '../../../src/remote/transport.js';
 import { checkHosts, newMembersOf } from '../../../src/platforms/dcos/preflight/check-hosts.js';
 import { preflightOf } from '../../../src/platforms/dcos/preflight/check-subject.js';
@@ -31,7 +31,7 @@ async function check(
   version: string,
   installed = newHost,
   ipDetect = `echo ${installed}`,
-): Promise<readonly HostFault[]> {
+): Promise<readonly HostProblem[]> {
   const given = new Map([['master_list', JSON.stringify(testCluster.masters)]]);
   const settings = settingsOf(given, { version, variant: 'open', ipDetect: '', retry: dcosRetry });
   const generation = { settings, packageIds: [], packageListId: '', generatedAt: 'now' };
@@ -56,9 +56,9 @@ async function check(
   const cluster = { ...testCluster, dcos: { ...testCluster.dcos, version } };
   const stage = { number: 1, from, ensemble: from, fresh: [installed] };
   const plan = { from, down: [], stages: [stage] };
-  const { faults } = await checkHosts(preflightOf({ cluster, transport }, plan, testTask().context));
+  const { problems } = await checkHosts(preflightOf({ cluster, transport }, plan, testTask().context));
   server.close();
-  return faults;
+  return problems;
 }
 
 /** A line of `/proc/net/tcp`. Its inode is the port. */
@@ -193,6 +193,7 @@ describe.each(['1.9.10', '2.1.2'])('a new master of %s is refused with', (versio
       cause();
       expect(await check(version)).toEqual([
         {
+          kind: 'fault',
           host: newHost,
           seen: expect.stringMatching(seen) as string,
           remedy: expect.stringMatching(remedy) as string,

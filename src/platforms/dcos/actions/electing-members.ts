@@ -1,10 +1,16 @@
 import { type Address, addressesIn, type Ensemble } from '../../../model/ensemble.js';
-import { quote } from '../../../remote/quote.js';
 import { pause } from '../../../remote/pause.js';
+import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { askHost, type HostReach } from '../../hosts/ask-host.js';
+import { portLibrary } from '../../hosts/blocked-ports.js';
+import { masterLibrary } from '../shell-libraries.js';
 import { openMasterPorts } from './explain-failure.js';
-import { masterFunctions } from '../masters/host-script.js';
-import { portsScript } from '../../hosts/blocked-ports.js';
+
+const readElection = shellFile(new URL('../shell/master/read-election.sh', import.meta.url), [
+  'own_address',
+  'new_member',
+  'ports',
+]);
 
 /** Exhibitor restarts a ZooKeeper that does not serve every minute. Its port is closed for some seconds then. */
 const startingMs = 90_000;
@@ -23,7 +29,8 @@ export type Electing =
 interface Member {
   readonly address: Address;
   readonly state: 'elects' | 'starting' | 'down' | 'silent';
-  readonly seen: string;
+  /** The state in words, to follow the address: `is down`. */
+  readonly description: string;
   /** A port of the new member that does not answer, not even with a refusal: a firewall blocks it. */
   readonly blockedPort?: number | undefined;
 }
@@ -39,17 +46,17 @@ export async function electingMembers(
 ): Promise<Electing> {
   const others = addressesIn(ensemble).filter((address) => address !== newMember);
   const until = performance.now() + startingMs;
-  let asked: readonly Member[] = [];
+  let readings: readonly Member[] = [];
   for (let round = 1; ; round += 1) {
-    asked = await Promise.all(others.map((address) => askMember(hosts, address, newMember)));
-    const waits = asked.some(({ state }) => state === 'starting' || (state === 'silent' && round < tries));
+    readings = await Promise.all(others.map((address) => readMember(hosts, address, newMember)));
+    const waits = readings.some(({ state }) => state === 'starting' || (state === 'silent' && round < tries));
     if (hosts.signal.aborted || !waits || performance.now() >= until) break;
     await pause(pollMs, hosts.signal);
   }
-  const electing = asked.filter(({ state }) => state === 'elects');
-  const rest = asked
-    .filter((one) => !electing.includes(one))
-    .map(({ address, seen }) => `${address} ${seen}`);
+  const electing = readings.filter(({ state }) => state === 'elects');
+  const rest = readings
+    .filter((member) => !electing.includes(member))
+    .map(({ address, description }) => `${address} ${description}`);
   const members = electing.map(({ address }) => address);
   const needed = Math.floor(ensemble.length / 2);
   if (members.length < needed) {
@@ -69,27 +76,27 @@ export async function electingMembers(
   };
 }
 
-async function askMember(hosts: HostReach, address: Address, newMember: Address): Promise<Member> {
+async function readMember(hosts: HostReach, address: Address, newMember: Address): Promise<Member> {
   const script = electionScript(address, newMember);
   const answer = await askHost(hosts, address, script, { timeoutMs });
   if (answer.kind === 'unknown')
-    return { address, state: 'silent', seen: `does not answer: ${answer.reason}` };
+    return { address, state: 'silent', description: `does not answer: ${answer.reason}` };
   const { exhibitor, zookeeper, elections } = Object.fromEntries(answer.lines);
   const blockedPort = peerPorts.find((port) => answer.values.get(String(port)) === 'silent');
   if (zookeeper === 'runs' && elections === 'open')
-    return { address, state: 'elects', seen: '', blockedPort };
+    return { address, state: 'elects', description: '', blockedPort };
   if (elections === 'unknown')
-    return { address, state: 'silent', seen: "can't tell whether its port 3888 is open: curl fails" };
+    return { address, state: 'silent', description: "can't tell whether its port 3888 is open: curl fails" };
   return exhibitor === 'runs'
-    ? { address, state: 'starting', seen: 'runs Exhibitor, but no ZooKeeper listens on port 3888' }
-    : { address, state: 'down', seen: 'is down' };
+    ? { address, state: 'starting', description: 'runs Exhibitor, but no ZooKeeper listens on port 3888' }
+    : { address, state: 'down', description: 'is down' };
 }
 
-/** Prints the state of the member, and the ports of the new member as {@link portsScript} does. */
+/** Prints the state of the member on `address`, and of the new member's ports as that member sees them. */
 export function electionScript(address: Address, newMember: Address): string {
-  return `${masterFunctions}
-if exhibitor_runs; then say exhibitor runs; else say exhibitor down; fi
-if find_zookeeper; then say zookeeper runs; else say zookeeper down; fi
-say elections "$(port_state ${quote(address)} 3888)"
-${portsScript(newMember, peerPorts)}`;
+  return shellScript(
+    masterLibrary,
+    portLibrary,
+    readElection({ own_address: address, new_member: newMember, ports: peerPorts.map(String) }),
+  );
 }

@@ -1,6 +1,6 @@
 import { ownProperty } from '../../own-property.js';
 
-/** The meaning of a failure code of the scripts in this folder. `detail`: what the script found. */
+/** The meaning of a failure code of the scripts in shell/actions/. `detail`: what the script found. */
 export function explainFailure(
   host: string,
   code: string | undefined,

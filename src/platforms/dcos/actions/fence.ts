@@ -1,24 +1,61 @@
-import type { Address } from '../../../model/ensemble.js';
-import { mesosReplicas } from '../../../clients/mesos.js';
-import { pause } from '../../../remote/pause.js';
-import type { Outcome } from '../../../engine/contract/platform.js';
-import { openPorts } from '../../hosts/open-ports.js';
-import { askHost, type HostReach } from '../../hosts/ask-host.js';
-import { portsScript } from '../../hosts/blocked-ports.js';
-import { masterFunctions } from '../masters/host-script.js';
-import { failed } from '../../outcome.js';
 import { directConnector } from '../../../clients/connector.js';
+import { mesosReplicas } from '../../../clients/mesos.js';
+import type { DiscardSeedAction, FenceAction } from '../../../engine/contract/action.js';
+import type { ActionContext, Outcome } from '../../../engine/contract/platform.js';
+import type { Address } from '../../../model/ensemble.js';
+import { pause } from '../../../remote/pause.js';
+import { shellFile, shellScript } from '../../../remote/shell-file.js';
+import { askHost, type HostReach } from '../../hosts/ask-host.js';
+import { portLibrary } from '../../hosts/blocked-ports.js';
+import { openPorts } from '../../hosts/open-ports.js';
+import { failed } from '../../outcome.js';
 import { connectorOver } from '../../tunnels/cluster-connector.js';
+import type { DcosHosts } from '../cluster-file.js';
+import { masterLibrary, stopLibrary } from '../shell-libraries.js';
+import { runHostAction } from './run-action.js';
+import { stopMs } from './stop.js';
+
+const fence = shellFile(new URL('../shell/actions/fence.sh', import.meta.url));
+const witnessFence = shellFile(new URL('../shell/master/witness-fence.sh', import.meta.url), [
+  'fenced',
+  'ports',
+]);
+
+/** Disables DC/OS on a stopped master. */
+export const fenceScript: string = shellScript(masterLibrary, stopLibrary, fence({}));
 
 /** ZooKeeper: clients, followers, elections. Mesos. */
 const masterPorts: readonly number[] = [2181, 2888, 3888, 5050];
-/** The node of a replica disappears with its session, at most 40 s later. An election can come between. */
+/**
+ * ZooKeeper deletes the znode of a stopped Mesos replica when its session expires, after at most 40 s. An
+ * election in between starts that time again.
+ */
 const forgottenMs = 90_000;
 const pollMs = 2000;
 
-/** `others`: masters to ask, in this order. */
+/** Keeps a stopped master down, also after a reboot, and confirms from other hosts that it is gone. */
+export async function fenceMaster(
+  { cluster, transport }: DcosHosts,
+  { address }: FenceAction | DiscardSeedAction,
+  context: ActionContext,
+): Promise<Outcome> {
+  const outcome = await runHostAction(
+    transport,
+    { address, unitSuffix: 'fence', script: fenceScript, timeoutMs: stopMs },
+    context,
+  );
+  if (outcome.kind !== 'done') return outcome;
+  // The cluster file can lack new masters, and the newest configuration can lack old ones.
+  const known = new Set([...cluster.masters, ...(context.outputs.configuration?.masters ?? [])]);
+  const others = [...known].filter((other) => other !== address);
+  return proveFence({ transport, address, others, signal: context.signal }, outcome.evidence);
+}
+
+/** A fence to confirm. */
 export interface FenceProof extends HostReach {
+  /** The fenced master. */
   readonly address: Address;
+  /** The masters that can try to reach it, in the order in which they are asked. */
   readonly others: readonly Address[];
 }
 
@@ -37,10 +74,10 @@ export async function proveFence(proof: FenceProof, evidence: readonly string[])
       `find the program that listens on ${address}, and stop it`,
       evidence,
     );
-  // Directly: a tunnel would only show what the master reaches of itself, and the witness below shows more.
+  // No tunnel is used: it would only show what the fenced master reaches of itself. Another master tries below.
   const open = await openPorts(directConnector, address, masterPorts, signal);
   if (open.length > 0) return reachable('this machine', open);
-  const witness = await askAnother(proof);
+  const witness = await findWitness(proof);
   if (signal.aborted) return stopped;
   if (witness === null) {
     const reason = `no other master could try to reach ${address}`;
@@ -59,10 +96,13 @@ export async function proveFence(proof: FenceProof, evidence: readonly string[])
       : `this machine reaches port ${compared.join(', ')} of ${from}, and no port of ${address}`,
     `${from}, whose ZooKeeper ${witness.runs ? 'runs' : 'is down'}, reaches none of the ports ${masterPorts.join(', ')}`,
   ];
-  const replica = await awaitForgotten({ ...proof, others: [from, ...others.filter((one) => one !== from)] });
+  const replica = await awaitForgotten({
+    ...proof,
+    others: [from, ...others.filter((other) => other !== from)],
+  });
   if (signal.aborted) return { ...stopped, evidence: proved };
-  if (replica.isGone) return { kind: 'done', evidence: [...proved, replica.seen] };
-  return failed(replica.seen, 'find the Mesos master that keeps this node alive, and stop it', proved);
+  if (replica.isGone) return { kind: 'done', evidence: [...proved, replica.evidence] };
+  return failed(replica.evidence, 'find the Mesos master that keeps this node alive, and stop it', proved);
 }
 
 /** `open`: ports of the fenced master that accepted a connection. `runs`: whether the witness is a running member. */
@@ -73,12 +113,11 @@ interface Witness {
 }
 
 /**
- * Tries from the first running master. If all are stopped, an installed one will do; a host without DC/OS proves nothing.
- * Null: no master could try.
+ * Lets the first running master try the ports of the fenced one. If all masters are stopped, a stopped one is the witness. A host without DC/OS proves nothing. Null: no master could try.
  */
-async function askAnother(proof: FenceProof): Promise<Witness | null> {
+async function findWitness(proof: FenceProof): Promise<Witness | null> {
   const { address, others, signal } = proof;
-  let stoppedOne: Witness | null = null;
+  let stoppedWitness: Witness | null = null;
   for (const from of others) {
     const answer = await askHost(proof, from, witnessScript(address), { timeoutMs: 30_000 });
     if (signal.aborted) return null;
@@ -90,25 +129,25 @@ async function askAnother(proof: FenceProof): Promise<Witness | null> {
     // A host that can't measure proves nothing.
     if (!states.every((state) => state === 'refused' || state === 'silent')) continue;
     if (runs) return { from, open, runs };
-    if (answer.values.get('member') === 'stopped') stoppedOne ??= { from, open, runs };
+    if (answer.values.get('member') === 'stopped') stoppedWitness ??= { from, open, runs };
   }
-  return stoppedOne;
+  return stoppedWitness;
 }
 
-/** Prints the state of the master that runs it, and the ports of `address` as {@link portsScript} does. */
-export function witnessScript(address: Address): string {
-  return `${masterFunctions}
-if find_zookeeper; then say member runs; elif has_dcos; then say member stopped; else say member no; fi
-${portsScript(address, masterPorts)}`;
+/** Prints the state of the master that runs it, and of each port of `fenced`. */
+export function witnessScript(fenced: Address): string {
+  return shellScript(masterLibrary, portLibrary, witnessFence({ fenced, ports: masterPorts.map(String) }));
 }
 
-/** If no server answers, or the ACLs refuse access, the fence still holds: the process was seen to be gone. */
+/**
+ * Waits until /mesos/log_replicas no longer names the master. If no ZooKeeper answers, or its ACLs refuse access, the fence counts all the same: fence.sh has confirmed that the Mesos master is down.
+ */
 async function awaitForgotten({
   address,
   others,
   transport,
   signal,
-}: FenceProof): Promise<{ readonly isGone: boolean; readonly seen: string }> {
+}: FenceProof): Promise<{ readonly isGone: boolean; readonly evidence: string }> {
   const until = performance.now() + forgottenMs;
   for (;;) {
     const replicas = await mesosReplicas(others, 2181, {
@@ -118,11 +157,14 @@ async function awaitForgotten({
     });
     const isLate = performance.now() > until;
     if (replicas.kind === 'read' && !replicas.addresses.includes(address))
-      return { isGone: true, seen: `/mesos/log_replicas has ${replicas.count} replicas, none of ${address}` };
+      return {
+        isGone: true,
+        evidence: `/mesos/log_replicas has ${replicas.count} replicas, none of ${address}`,
+      };
     if (replicas.kind === 'forbidden' || (replicas.kind === 'unknown' && isLate))
-      return { isGone: true, seen: `/mesos/log_replicas can't be read: ${replicas.reason}` };
+      return { isGone: true, evidence: `/mesos/log_replicas can't be read: ${replicas.reason}` };
     if (signal.aborted || isLate)
-      return { isGone: false, seen: `/mesos/log_replicas still names ${address}` };
+      return { isGone: false, evidence: `/mesos/log_replicas still names ${address}` };
     await pause(pollMs, signal);
   }
 }

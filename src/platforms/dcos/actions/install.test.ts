@@ -15,9 +15,8 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { underFolder } from '../../../../test/support/dcos/fake-host.js';
 import { type MasterShell, masterShell, type ShellEnd } from '../../../../test/support/dcos/master-shell.js';
-import { preflightFunction, stopFunctions } from '../masters/action-shell.js';
-import { masterFunctions } from '../masters/host-script.js';
-import { wipeFunctions } from '../masters/wipe.js';
+import { shellScript } from '../../../remote/shell-file.js';
+import { installLibraries } from './install.js';
 
 let folder: string;
 let shell: MasterShell;
@@ -43,8 +42,7 @@ function put(path: string, text: string): void {
   writeFileSync(join(folder, path), text);
 }
 const has = (path: string): boolean => existsSync(join(folder, path));
-const wipe = (): Promise<ShellEnd> =>
-  shell.run(underFolder(folder, `${masterFunctions}${stopFunctions}${wipeFunctions}wipe\n`));
+const wipe = (): Promise<ShellEnd> => shell.run(underFolder(folder, shellScript(installLibraries, 'wipe')));
 
 test('a wiped host uses the name servers of the configuration, not those of DC/OS', async () => {
   expect((await wipe()).status).toBe(0);
@@ -106,7 +104,8 @@ test.each([
 test('users that the operator manages stay so, and are no earlier DC/OS', async () => {
   put('/etc/mesosphere/manual_host_users', '');
   put('/etc/mesosphere/roles/master', '');
-  const hasDcos = (): Promise<ShellEnd> => shell.run(underFolder(folder, `${masterFunctions}has_dcos\n`));
+  const hasDcos = (): Promise<ShellEnd> =>
+    shell.run(underFolder(folder, shellScript(installLibraries, 'has_dcos')));
   expect((await hasDcos()).status).toBe(0);
   expect((await wipe()).status).toBe(0);
   expect(readdirSync(join(folder, 'etc/mesosphere'))).toEqual(['manual_host_users']);
@@ -117,8 +116,9 @@ test('users that the operator manages stay so, and are no earlier DC/OS', async 
 function preflight(checks: readonly string[], limitSeconds = 180): Promise<ShellEnd> {
   const cases = checks.map((line, index) => `${index + 1}) echo '${line}'; exit 1 ;;`).join('\n');
   put('/dcos_install.sh', `echo >>${folder}/runs\ncase $(grep -c '' ${folder}/runs) in\n${cases}\nesac\n`);
-  const script = `${masterFunctions}${preflightFunction}pass_preflight '${folder}'\n`;
-  return shell.run(script.replace('+ 180', `+ ${limitSeconds}`));
+  return shell.run(
+    shellScript(installLibraries, `port_wait_seconds=${limitSeconds}`, `pass_preflight '${folder}'`),
+  );
 }
 const usedPort = 'Checking if port 2181 (required by zookeeper) is in use: FAIL ';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { sortedEnsemble } from '../../../model/ensemble.js';
 import type { CommandResult, Transport } from '../../../remote/transport.js';
-import type { FormerAction } from '../../../engine/contract/former-action.js';
+import type { Action } from '../../../engine/contract/action.js';
 import type { ActionContext } from '../../../engine/contract/platform.js';
 import type { DcosCluster } from '../cluster-file.js';
 import { performOnMaster } from './perform.js';
@@ -74,24 +74,25 @@ const context = (more: Partial<ActionContext> = {}): ActionContext => ({
   signal: new AbortController().signal,
   ...more,
 });
-const upgrade = (ensemble: typeof to, more: object = {}): FormerAction => ({
-  kind: 'update',
+const upgrade = (ensemble: typeof to, replicas: 'keep' | 'empty' = 'keep'): Action => ({
+  kind: 'switch-list',
   address: '127.0.0.11',
   ensemble,
-  ...more,
+  observers: 'unchanged',
+  isInUse: true,
+  replicas,
 });
 
 describe('an upgrade', () => {
-  test('runs the script of the newest configuration as its own unit, without a role', async () => {
+  test('runs the script of the newest configuration as its own unit', async () => {
     const { transport, sent } = standIn();
     const outcome = await performOnMaster({ cluster, transport }, upgrade(to), context());
     expect(outcome).toEqual({ kind: 'done', evidence: ['it'] });
     const [start] = sent.filter((one) => one.hostAction !== null);
     expect(start?.command).toContain('succession-20180828-101500-ab12-1.3-update');
     expect(start?.hostAction).toContain(configuration.upgradeUrl);
-    expect(start?.hostAction).toContain('dcos_node_upgrade.sh" --skip-checks >');
-    expect(start?.hostAction).not.toMatch(/dcos_node_upgrade\.sh"[^>]*master/);
-    expect(start?.hostAction).not.toContain('move_logs_aside succession');
+    expect(start?.hostAction).toContain('\nskips_checks=yes\n');
+    expect(start?.hostAction).toContain("\nmesos_logs_suffix=''\n");
   });
 
   test('to an older list only restarts the master', async () => {
@@ -99,14 +100,14 @@ describe('an upgrade', () => {
     await performOnMaster({ cluster, transport }, upgrade(from), context());
     const [start] = sent.filter((one) => one.hostAction !== null);
     expect(start?.hostAction).not.toContain('dcos_node_upgrade.sh');
-    expect(start?.hostAction).toContain('systemctl restart dcos-exhibitor.service');
+    expect(start?.hostAction).toContain('if exhibitor_runs; then\n  restart_exhibitor\n');
   });
 
   test('of a returning member renames its replicated logs first', async () => {
     const { transport, sent } = standIn();
-    await performOnMaster({ cluster, transport }, upgrade(to, { emptyReplicas: true }), context());
+    await performOnMaster({ cluster, transport }, upgrade(to, 'empty'), context());
     const [start] = sent.filter((one) => one.hostAction !== null);
-    expect(start?.hostAction).toContain('move_logs_aside succession-20180828-101500-ab12-1.3\n');
+    expect(start?.hostAction).toContain('\nmesos_logs_suffix=succession-20180828-101500-ab12-1.3\n');
   });
 
   test('waits for the action of an earlier process, and reports it', async () => {
@@ -153,10 +154,11 @@ const members =
 const electing = 'exhibitor=runs\nzookeeper=runs\nelections=open\n';
 
 describe('an install', () => {
-  const install: FormerAction = {
+  const install: Action = {
     kind: 'install',
     address: newMember,
     ensemble: to,
+    observers: 'unchanged',
     stamp: 'r/1',
     leftovers: 'refuse',
   };
@@ -169,7 +171,7 @@ describe('an install', () => {
     const [start] = sent.filter((one) => one.hostAction !== null);
     expect(start?.host).toBe(newMember);
     expect(start?.hostAction).toContain(configuration.installUrl);
-    expect(start?.hostAction).toContain('for member in 127.0.0.11 127.0.0.12; do');
+    expect(start?.hostAction).toContain("\nelecting_members='127.0.0.11 127.0.0.12'\n");
   });
 
   test.each([
@@ -202,7 +204,7 @@ describe('an install', () => {
 });
 
 describe('a fence', () => {
-  const fence: FormerAction = { kind: 'fence', address: '127.0.0.13' };
+  const fence: Action = { kind: 'fence', address: '127.0.0.13' };
 
   test('fails while another master reaches the host', async () => {
     const { transport } = standIn(({ host, command }) =>
@@ -226,6 +228,6 @@ describe('a fence', () => {
 
 test('DC/OS refuses changes of a list within a running ensemble', async () => {
   const { transport } = standIn();
-  const add: FormerAction = { kind: 'add', address: newMember, from, ensemble: to, through: masters };
+  const add: Action = { kind: 'add-voter', address: newMember, from, ensemble: to, through: masters };
   expect(await performOnMaster({ cluster, transport }, add, context())).toMatchObject({ kind: 'failed' });
 });

@@ -1,46 +1,51 @@
-import type { FormerAction } from '../../../engine/contract/former-action.js';
+import type { RestartAction, UpgradeAction } from '../../../engine/contract/action.js';
 import type { ActionContext, Outcome } from '../../../engine/contract/platform.js';
 import { type Address, describeEnsemble } from '../../../model/ensemble.js';
 import { pause } from '../../../remote/pause.js';
+import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { failed } from '../../outcome.js';
 import type { DcosHosts } from '../cluster-file.js';
-import { restartAllScript, stampScript } from '../masters/action-script.js';
-import { runHostAction, upgradeMs } from './perform.js';
 import { checksLimitMs } from '../services/checks.js';
 import { checkCommands, readNodeChecks } from '../services/node-checks.js';
+import { masterLibrary, startLibrary, stopLibrary } from '../shell-libraries.js';
 import { clusterVersion } from '../versions.js';
 import { waitUntilReady } from '../wait-until-ready.js';
+import { activationLibrary, activationMs } from './activation.js';
+import { type HostAction, runHostAction } from './run-action.js';
 
-/** The action of a step in a stage of restarts. */
-export type Restart = Extract<FormerAction, { readonly kind: 'update' }> & { readonly stamp: string };
+const restart = shellFile(new URL('../shell/actions/restart.sh', import.meta.url), ['stamp', 'activates']);
+const writeStamp = shellFile(new URL('../shell/actions/write-stamp.sh', import.meta.url), ['stamp']);
 
 /**
- * Restarts all services of a master, with the configuration of the run if it has one. The stamp comes last, after the health checks:
- * if they fail, the step is not done, and a resume repeats it. Never throws.
+ * Restarts all services of a master. If the run has generated a configuration, the master activates it.
+ *
+ * The stamp is written last, after the health checks of DC/OS have passed. If they fail, the step does not
+ * count as done, and a resumed run repeats it.
  */
 export async function restartMaster(
   hosts: DcosHosts,
-  action: Restart,
+  { address, ensemble, stamp, change, whileStopped }: RestartAction | UpgradeAction,
   context: ActionContext,
 ): Promise<Outcome> {
   const { cluster, transport } = hosts;
-  const { address, stamp } = action;
-  if ((action.settings ?? action.whileStopped) !== undefined)
+  if (change.kind === 'set' || whileStopped !== null)
     return failed('DC/OS takes no settings and no command for a restart', 'make a new plan');
   const { configuration } = context.outputs;
-  const { version, skipsChecks } = clusterVersion(cluster);
-  const upgrade =
-    configuration === undefined
-      ? null
-      : { url: configuration.upgradeUrl, package: configuration.package, version, skipsChecks };
-  const run = (kind: string, script: string): Promise<Outcome> =>
-    runHostAction(transport, { address, kind, script, timeoutMs: upgradeMs }, context);
-  // The reason of a rollback can be that the checks fail.
-  const isChecked = action.restores === undefined && context.ignored?.includes('checks') !== true;
+  const restartScript = shellScript(
+    masterLibrary,
+    startLibrary,
+    stopLibrary,
+    activationLibrary(cluster, describeEnsemble(ensemble), configuration ?? { package: '', upgradeUrl: '' }),
+    restart({ stamp, activates: configuration !== undefined }),
+  );
+  const run = (unitSuffix: HostAction['unitSuffix'], script: string): Promise<Outcome> =>
+    runHostAction(transport, { address, unitSuffix, script, timeoutMs: activationMs }, context);
+  // A rollback does not wait for the checks, because failing checks can be the reason for it.
+  const isChecked = change.kind !== 'restore' && context.ignored?.includes('checks') !== true;
   const parts = [
-    () => run('restart', restartAllScript({ list: describeEnsemble(action.ensemble), stamp, upgrade })),
+    () => run('restart', restartScript),
     ...(isChecked ? [() => awaitChecks(hosts, address, context)] : []),
-    () => run('stamp', stampScript(stamp)),
+    () => run('stamp', shellScript(masterLibrary, writeStamp({ stamp }))),
   ];
   const evidence: string[] = [];
   for (const part of parts) {
@@ -62,7 +67,7 @@ async function awaitChecks(
   const outcome = await waitUntilReady(clock, checksLimitMs, async () => {
     const { faults } = await readNodeChecks({ transport, signal }, address, checkTool);
     if (faults.length > 0) say?.(`${address}: waits for the health checks: ${faults.join('; ')}`);
-    return { missing: faults, remedy };
+    return { kind: 'checked', missing: faults, remedy };
   });
   return outcome.kind === 'done'
     ? { kind: 'done', evidence: [`${checkCommands[checkTool]} passes`] }

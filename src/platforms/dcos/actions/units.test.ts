@@ -1,8 +1,12 @@
+import { writeFileSync } from 'node:fs';
 import { afterEach, describe, expect, test } from 'vitest';
 import { type MasterShell, masterShell, type TestUnit } from '../../../../test/support/dcos/master-shell.js';
-import { fenceScript, stopScript } from '../masters/action-script.js';
-import { startFunctions } from '../masters/action-shell.js';
-import { masterFunctions } from '../masters/host-script.js';
+import { testCluster } from '../../../../test/support/dcos/task-context.js';
+import { shellScript } from '../../../remote/shell-file.js';
+import { masterLibrary, startLibrary } from '../shell-libraries.js';
+import { activationLibrary } from './activation.js';
+import { fenceScript } from './fence.js';
+import { stopScript } from './stop.js';
 
 const exhibitor = 'dcos-exhibitor.service';
 const marathon = 'dcos-marathon.service';
@@ -116,6 +120,21 @@ test.each([
   const inactive = { state: 'inactive' };
   const { run, states, bootInActivation } = master({ [exhibitor]: inactive, [marathon]: inactive });
   bootInActivation(activation);
-  expect(await run(`${masterFunctions}${startFunctions}${start}\n`)).toMatchObject({ status: 0 });
+  expect(await run(shellScript(masterLibrary, startLibrary, start))).toMatchObject({ status: 0 });
   expect(states()).toEqual({ [exhibitor]: 'active', [marathon]: 'active' });
+});
+
+test.each([
+  ['1.9.10', '0 '],
+  ['1.11.12', '1 --skip-checks'],
+])('dcos_node_upgrade.sh of %s gets no role, and its status 0 is not enough', async (version, printed) => {
+  const { run, path } = master({});
+  writeFileSync(path('upgrade.sh'), 'echo "$# $*"\n');
+  const cluster = { ...testCluster, dcos: { ...testCluster.dcos, version } };
+  const configuration = { package: 'dcos-config--setup_1', upgradeUrl: `file://${path('upgrade.sh')}` };
+  const activation = activationLibrary(cluster, '1:10.0.0.1', configuration);
+  expect(await run(shellScript(masterLibrary, startLibrary, activation, 'run_upgrade_script'))).toEqual({
+    status: 20,
+    lines: ['failed=upgrade', expect.stringMatching(`^detail=status 0, .*: ${printed}$`)],
+  });
 });

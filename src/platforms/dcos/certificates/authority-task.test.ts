@@ -164,12 +164,12 @@ describe('the key of a certificate authority of the operator', () => {
     const plan = { from, down: [], stages: [stage] };
     const preflight = preflightOf({ cluster, transport }, plan, testTask().context);
     const found = await checkAuthorityKey(preflight);
-    expect(found.faults.map((fault) => fault.host)).toEqual([newMember]);
-    expect(found.faults[0]?.seen).toContain(`${holder} has no `);
-    expect(found.faults[0]?.remedy).toContain('customCaKeyFile');
+    expect(found.problems.map((fault) => fault.host)).toEqual([newMember]);
+    expect(found.problems[0]?.seen).toContain(`${holder} has no `);
+    expect(found.problems[0]?.remedy).toContain('customCaKeyFile');
     write(place(holder, authorityKeyPath), newPair('theirs').key);
     const wrong = await checkAuthorityKey(preflight);
-    expect(wrong.faults.map((fault) => fault.host)).toEqual([holder, newMember]);
+    expect(wrong.problems.map((fault) => fault.host)).toEqual([holder, newMember]);
   });
 
   test('is not copied when config.yaml names no certificate, or an invalid one', async () => {

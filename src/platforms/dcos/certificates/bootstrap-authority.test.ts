@@ -21,8 +21,8 @@ test.each([
 
 test('before 2.0, a new member needs certificates that an operator copies', () => {
   const secured = [exhibitor('10.0.0.1', { hasCertificates: true })];
-  const { faults } = judgeExhibitorTls(secured, [exhibitor('10.0.0.4')], null);
-  expect(faults).toMatchObject([
+  const { problems } = judgeExhibitorTls(secured, [exhibitor('10.0.0.4')], null);
+  expect(problems).toMatchObject([
     { host: '10.0.0.4', remedy: expect.stringContaining('copy them') as string },
   ]);
 });
@@ -42,7 +42,7 @@ test.each<[string, readonly Partial<ExhibitorTls>[], Partial<ExhibitorTls>, stri
   ],
 ])('a new member that %s', (_, masters, newMember, expected) => {
   const all = masters.map((one, index) => exhibitor(`10.0.0.${index + 1}`, one));
-  const { faults } = judgeExhibitorTls(all, [exhibitor('10.0.0.4', newMember)], url);
-  expect(faults.length).toBe(expected === null ? 0 : 1);
-  expect(faults[0]?.seen ?? '').toContain(expected ?? '');
+  const { problems } = judgeExhibitorTls(all, [exhibitor('10.0.0.4', newMember)], url);
+  expect(problems.length).toBe(expected === null ? 0 : 1);
+  expect(problems[0]?.seen ?? '').toContain(expected ?? '');
 });

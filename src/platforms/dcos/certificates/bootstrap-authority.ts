@@ -5,15 +5,22 @@
 // Before, it uses TLS where an operator put certificates.
 
 import * as z from 'zod';
+import { checked, type CheckResult } from '../../../engine/contract/host-check.js';
+import { hostFault } from '../../../engine/contract/host-problem.js';
 import type { Address } from '../../../model/ensemble.js';
-import { quote } from '../../../remote/quote.js';
+import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { type HostReach, type KnownHost, printed, readHost, type SilentHost } from '../../hosts/ask-host.js';
-import { outputFunctions } from '../../hosts/shell-report.js';
+import { outputLibrary } from '../../hosts/shell-report.js';
 import { readBootstrapConfig } from '../configuration/genconf-files.js';
 import { exhibitorArtifacts, mayHaveExhibitorTls } from '../enterprise-places.js';
 import { clusterVersion } from '../versions.js';
 import { mapConcurrent } from '../map-concurrent.js';
-import { type Findings, nothingFound, oneFault, type Preflight } from '../preflight/check-subject.js';
+import { oneFault, type Preflight } from '../preflight/check-subject.js';
+
+const readTls = shellFile(new URL('../shell/certificates/read-exhibitor-tls.sh', import.meta.url), [
+  'certificates',
+  'ca_url',
+]);
 
 const tlsSchema = z.object({
   hasCertificates: printed.flag,
@@ -27,9 +34,9 @@ const tlsSchema = z.object({
 export type ExhibitorTls = Readonly<z.infer<typeof tlsSchema>> & { readonly address: Address };
 
 /** Reads the settings of the masters and of the new members. */
-export async function lookForBootstrapAuthority(hosts: Preflight): Promise<Findings> {
+export async function checkBootstrapAuthority(hosts: Preflight): Promise<CheckResult> {
   const { cluster, masters, fresh } = hosts;
-  if (!mayHaveExhibitorTls(cluster) || fresh.length === 0) return nothingFound;
+  if (!mayHaveExhibitorTls(cluster) || fresh.length === 0) return checked();
   const config = clusterVersion(cluster).bootstrapCa ? await readBootstrapConfig(hosts) : null;
   const url = config?.kind === 'known' ? bootstrapCaUrl(config.config.content) : null;
   const readAll = async (
@@ -61,13 +68,7 @@ function readExhibitorTls(
   address: Address,
   url: string | null,
 ): Promise<KnownHost<ExhibitorTls> | SilentHost> {
-  // Only the installer can verify the certificate of the CA. An answer is enough here.
-  const probe = `curl -ksS -m 10 -o /dev/null ${quote(url ?? '')} 2>/dev/null </dev/null; say curlStatus "$?"`;
-  const script = `${outputFunctions}
-if [ -e ${quote(`${exhibitorArtifacts}/client-key.pem`)} ]; then say hasCertificates yes; else say hasCertificates no; fi
-say isEnabled "$(sed -n 's/^EXHIBITOR_TLS_ENABLED=//p' /opt/mesosphere/etc/exhibitor 2>/dev/null)"
-${url === null ? '' : probe}
-`;
+  const script = shellScript(outputLibrary, readTls({ certificates: exhibitorArtifacts, ca_url: url ?? '' }));
   return readHost(hosts, address, script, tlsSchema, { timeoutMs: 30_000 });
 }
 
@@ -76,7 +77,7 @@ export function judgeExhibitorTls(
   masters: readonly ExhibitorTls[],
   fresh: readonly ExhibitorTls[],
   url: string | null,
-): Findings {
+): CheckResult {
   const names = (hosts: readonly ExhibitorTls[]): string => hosts.map(({ address }) => address).join(', ');
   const secured = masters.filter((one) => one.hasCertificates);
   const others = masters.filter((one) => !one.hasCertificates);
@@ -90,30 +91,28 @@ export function judgeExhibitorTls(
       .filter((one) => !one.hasCertificates && one.curlStatus !== 0)
       .map(({ address, curlStatus }) =>
         url === null
-          ? {
-              host: address,
-              seen: 'it has no certificates for its Exhibitor, and no bootstrap CA signs them',
-              remedy: `create them (the manual, security/ent/tls-ssl/exhibitor), and copy them to ${exhibitorArtifacts} on this host`,
-            }
-          : {
-              host: address,
-              seen: `it does not reach the bootstrap CA ${url}, which signs the certificate of its Exhibitor${curlStatus === null ? '' : ` (curl status ${curlStatus})`}`,
-              remedy: `start the bootstrap CA (the generator starts it) and open port 443, or copy certificates to ${exhibitorArtifacts} on this host`,
-            },
+          ? hostFault(
+              address,
+              'it has no certificates for its Exhibitor, and no bootstrap CA signs them',
+              `create them (the manual, security/ent/tls-ssl/exhibitor), and copy them to ${exhibitorArtifacts} on this host`,
+            )
+          : hostFault(
+              address,
+              `it does not reach the bootstrap CA ${url}, which signs the certificate of its Exhibitor${curlStatus === null ? '' : ` (curl status ${curlStatus})`}`,
+              `start the bootstrap CA (the generator starts it) and open port 443, or copy certificates to ${exhibitorArtifacts} on this host`,
+            ),
       );
     const note = `Exhibitor uses TLS, and ${names(fresh)} can get certificates`;
-    return { faults, notes: faults.length > 0 ? [] : [note] };
+    return checked(faults, faults.length > 0 ? [] : [note]);
   }
   const differing = masters.some((one) => one.isEnabled)
     ? fresh.filter((one) => one.hasCertificates || one.curlStatus === 0)
     : [];
-  return {
-    faults: differing.map(({ address }) => ({
-      host: address,
-      seen: 'its Exhibitor would use TLS, but the present masters have no certificates',
-      remedy:
-        'give the present masters certificates first (the manual, security/ent/tls-ssl/exhibitor), or set exhibitor_tls_enabled: false in config.yaml',
-    })),
-    notes: [],
-  };
+  const remedy =
+    'give the present masters certificates first (the manual, security/ent/tls-ssl/exhibitor), or set exhibitor_tls_enabled: false in config.yaml';
+  return checked(
+    differing.map(({ address }) =>
+      hostFault(address, 'its Exhibitor would use TLS, but the present masters have no certificates', remedy),
+    ),
+  );
 }

@@ -1,6 +1,6 @@
+import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { askText, type HttpAnswer } from '../../../clients/http.js';
 import { observeTls, type TlsReading } from '../../../clients/tls.js';
-import type { HostFault } from '../../../engine/contract/host-fault.js';
 import type { Task } from '../../../engine/contract/task.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { HostReach } from '../../hosts/ask-host.js';
@@ -45,19 +45,19 @@ export function certificatesTask(hosts: DcosHosts, order: CertificatesOrder): Ta
       waitUntilReady(context, limitMs, async () => {
         const faults = await allFaults({ ...hosts, signal: context.signal }, order);
         const remedies = new Set(faults.map(({ host, remedy }) => `${host}: ${remedy}`));
-        return { missing: inLines(faults), remedy: [...remedies].join('; ') };
+        return { kind: 'checked', missing: inLines(faults), remedy: [...remedies].join('; ') };
       }),
   };
 }
 
-function inLines(faults: readonly HostFault[]): readonly string[] {
+function inLines(faults: readonly HostProblem[]): readonly string[] {
   return faults.map(({ host, seen }) => `${host}: ${seen}`);
 }
 
 async function allFaults(
   hosts: DcosHosts & HostReach,
   { masters, newMembers }: CertificatesOrder,
-): Promise<readonly HostFault[]> {
+): Promise<readonly HostProblem[]> {
   const { cluster, signal } = hosts;
   const identities = await Promise.all(masters.map((address) => readIdentity(hosts, address)));
   const faults = identityFaults(cluster, identities);
@@ -79,10 +79,9 @@ async function allFaults(
 }
 
 /** The faults of the certificate at port 443 of a new member. `now`: ms since the epoch. */
-export function handshakeFaults(host: Address, reading: TlsReading, now: number): readonly HostFault[] {
-  const fault = (seen: string): HostFault => {
-    return { host, seen, remedy: 'read the logs of dcos-adminrouter and dcos-ca there' };
-  };
+export function handshakeFaults(host: Address, reading: TlsReading, now: number): readonly HostProblem[] {
+  const fault = (seen: string): HostProblem =>
+    hostFault(host, seen, 'read the logs of dcos-adminrouter and dcos-ca there');
   if (reading.kind === 'unknown') return [fault(`no TLS at port 443: ${reading.reason}`)];
   const { names, expiresAt } = reading;
   const expiry = Number.isNaN(expiresAt) ? 'an unknown time' : new Date(expiresAt).toISOString();
@@ -100,11 +99,11 @@ export function servedFaults(
   host: Address,
   reading: HttpAnswer<string>,
   authority: string,
-): readonly HostFault[] {
-  const fault = (seen: string): HostFault => {
+): readonly HostProblem[] {
+  const fault = (seen: string): HostProblem => {
     const remedy =
       "check that dcos-ca runs there, and that the host was installed from this cluster's bootstrap node";
-    return { host, seen, remedy };
+    return hostFault(host, seen, remedy);
   };
   if (reading.kind !== 'answered') return [fault(`no /ca/dcos-ca.crt: ${reading.reason}`)];
   const [known, served] = [authority, reading.value].map((pem) =>

@@ -1,9 +1,14 @@
 import { X509Certificate } from 'node:crypto';
 import * as z from 'zod';
-import type { HostFault } from '../../../engine/contract/host-fault.js';
+import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import type { Address } from '../../../model/ensemble.js';
-import { outputFunctions } from '../../hosts/shell-report.js';
+import { outputLibrary } from '../../hosts/shell-report.js';
+import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { type HostReach, type KnownHost, printed, readHost, type SilentHost } from '../../hosts/ask-host.js';
+
+const readFiles = shellFile(new URL('../shell/certificates/read-certificates.sh', import.meta.url), [
+  'certificates',
+]);
 
 /** The authority signs for years. A certificate that ends sooner is from an earlier cluster. */
 export const minValidMs: number = 7 * 86_400_000;
@@ -21,14 +26,7 @@ const certificatesSchema = z
 /** The answer of a master. Each start of a component creates its certificate again. */
 export type CertificatesReading = KnownHost<z.infer<typeof certificatesSchema>> | SilentHost;
 
-const script = `${outputFunctions}
-cat /run/dcos/pki/CA/ca-bundle.crt 2>/dev/null | say64 authority
-for file in ${folder}/*.crt; do
-  [ -f "$file" ] || continue
-  say name "$(basename "$file")"
-  say64 pem <"$file"
-done
-`;
+const script = shellScript(outputLibrary, readFiles({ certificates: folder }));
 
 /** Reads the certificates of a master. Never throws. */
 export function readCertificates(hosts: HostReach, address: Address): Promise<CertificatesReading> {
@@ -36,13 +34,10 @@ export function readCertificates(hosts: HostReach, address: Address): Promise<Ce
 }
 
 /** Each certificate must be from the cluster's authority, for this host, and valid long enough. `now`: ms since the epoch. */
-export function certificateFaults(reading: CertificatesReading, now: number): readonly HostFault[] {
+export function certificateFaults(reading: CertificatesReading, now: number): readonly HostProblem[] {
   const { address: host } = reading;
-  const fault = (seen: string): HostFault => ({
-    host,
-    seen,
-    remedy: 'read the log of dcos-ca there. The start of a component creates its certificate',
-  });
+  const fault = (seen: string): HostProblem =>
+    hostFault(host, seen, 'read the log of dcos-ca there. The start of a component creates its certificate');
   if (reading.kind === 'unknown') return [fault(`did not report its certificates: ${reading.reason}`)];
   if (reading.files.length === 0) return [fault(`there is no certificate in ${folder}`)];
   const authority = certificatesIn(reading.authority);

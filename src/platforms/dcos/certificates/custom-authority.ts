@@ -6,13 +6,23 @@
 
 import { createHash, createPrivateKey, createPublicKey, type KeyObject, X509Certificate } from 'node:crypto';
 import type { Address } from '../../../model/ensemble.js';
-import { quote } from '../../../remote/quote.js';
+import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { readSecretFile } from '../../secret-file.js';
 import { askHost, type HostReach, textAt } from '../../hosts/ask-host.js';
-import { outputFunctions } from '../../hosts/shell-report.js';
+import { outputLibrary } from '../../hosts/shell-report.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { pathInFolder, readBootstrapConfig } from '../configuration/genconf-files.js';
 import { authorityKeyPath } from '../enterprise-places.js';
+
+const readKey = shellFile(new URL('../shell/certificates/read-authority-key.sh', import.meta.url), [
+  'key_file',
+]);
+const placeKey = shellFile(new URL('../shell/certificates/place-authority-key.sh', import.meta.url), [
+  'key_file',
+]);
+const removeKey = shellFile(new URL('../shell/certificates/remove-authority-key.sh', import.meta.url), [
+  'key_file',
+]);
 
 /** The authority in config.yaml. `publicKey`: SHA-256 of its DER form (SubjectPublicKeyInfo), in hexadecimal digits. */
 export type ConfiguredAuthority =
@@ -44,13 +54,7 @@ export async function configuredAuthority(hosts: DcosHosts & HostReach): Promise
     : { kind: 'custom', certificatePath: certificate, publicKey };
 }
 
-const readScript = `${outputFunctions}key=${quote(authorityKeyPath)}
-[ -e "$key" ] || exit 0
-openssl=$(command -v openssl) || openssl=/opt/mesosphere/bin/openssl
-[ -x "$openssl" ] || fail 'there is no openssl'
-say mode "$(stat -L -c '%a %u' "$key")"
-"$openssl" pkey -in "$key" -passin pass: -pubout 2>/dev/null </dev/null | say64 publicKey
-`;
+const readScript = shellScript(outputLibrary, readKey({ key_file: authorityKeyPath }));
 
 /** Reads the public half of the key on a host. The private key stays there. Never throws. */
 export async function heldKey(hosts: HostReach, address: Address): Promise<HeldKey> {
@@ -117,19 +121,8 @@ export async function findKey(
   return { kind: 'missing', reasons: reasons.length === 0 ? ['there is no master to ask'] : reasons };
 }
 
-/** Renames the file after it is complete. Other users must be able to enter the folders above it. */
-const placeScript = `${outputFunctions}key=${quote(authorityKeyPath)}
-folder=\${key%/*}
-(umask 022; mkdir -p "$folder") && chmod 700 "$folder" || exit 20
-(umask 077; cat >"$key.new") && [ -s "$key.new" ] && chown 0:0 "$key.new" && mv -f "$key.new" "$key" && sync "$key"
-`;
-
-const removeScript = `key=${quote(authorityKeyPath)}
-rm -f "$key.new"
-[ ! -e "$key" ] || shred -u "$key" 2>/dev/null || rm -f "$key"
-rmdir "\${key%/*}" 2>/dev/null
-[ ! -e "$key" ]
-`;
+const placeScript = shellScript(outputLibrary, placeKey({ key_file: authorityKeyPath }));
+const removeScript = shellScript(removeKey({ key_file: authorityKeyPath }));
 
 /** Copies the key to a host, or removes it when `pem` is null. The result is the error; null: none. */
 export async function putKey(hosts: HostReach, address: Address, pem: string | null): Promise<string | null> {

@@ -1,10 +1,17 @@
 import * as z from 'zod';
-import type { HostFault } from '../../../engine/contract/host-fault.js';
+import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import type { Address } from '../../../model/ensemble.js';
-import { outputFunctions } from '../../hosts/shell-report.js';
+import { outputLibrary } from '../../hosts/shell-report.js';
+import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import type { DcosCluster } from '../cluster-file.js';
 import { clusterVersion } from '../versions.js';
 import { type HostReach, type KnownHost, printed, readHost, type SilentHost } from '../../hosts/ask-host.js';
+
+const readDigests = shellFile(new URL('../shell/certificates/read-identity.sh', import.meta.url), [
+  'cluster_id_file',
+  'secret_file',
+  'bundle_file',
+]);
 
 /** Paths from `packages/bootstrap` in dcos/dcos. Only DC/OS Enterprise has the bundle. */
 const files = {
@@ -25,12 +32,10 @@ const identitySchema = z.object({
 /** The identity of a master. */
 export type Identity = KnownHost<z.infer<typeof identitySchema>>;
 
-const script = `${outputFunctions}
-${Object.entries(files)
-  .map(([key, path]) => `say ${key} "$(if [ -f ${path} ]; then sha256sum <${path} | cut -d' ' -f1; fi)"`)
-  .join('\n')}
-cat ${files.bundle} 2>/dev/null | say64 authority
-`;
+const script = shellScript(
+  outputLibrary,
+  readDigests({ cluster_id_file: files.clusterId, secret_file: files.secret, bundle_file: files.bundle }),
+);
 
 /** Reads the identity of a master. Never throws. */
 export function readIdentity(hosts: HostReach, address: Address): Promise<Identity | SilentHost> {
@@ -52,16 +57,16 @@ export function identityFaults(
   cluster: DcosCluster,
   readings: readonly (Identity | SilentHost)[],
   mayLackBundle: readonly Address[] = [],
-): readonly HostFault[] {
+): readonly HostProblem[] {
   const known = readings.filter((one) => one.kind === 'known');
   const silent = readings.filter((one) => one.kind === 'unknown');
   // Without any secret there is no difference.
   const hasSecret = hasSharedSecret(cluster) && known.some(({ secret }) => secret !== '');
   const bundled = known.filter((one) => one.bundle !== '' || !mayLackBundle.includes(one.address));
   return [
-    ...silent.map(({ address: host, reason }) => {
-      return { host, seen: `did not answer: ${reason}`, remedy: 'check that the host responds over SSH' };
-    }),
+    ...silent.map(({ address: host, reason }) =>
+      hostFault(host, `did not answer: ${reason}`, 'check that the host responds over SSH'),
+    ),
     ...differences(known, 'clusterId'),
     ...(hasSecret ? differences(known, 'secret') : []),
     ...(hasAuthority(cluster) ? differences(bundled, 'bundle') : []),
@@ -69,15 +74,17 @@ export function identityFaults(
 }
 
 /** The masters that have no such file, or another one than most. */
-function differences(masters: readonly Identity[], key: keyof typeof files): readonly HostFault[] {
+function differences(masters: readonly Identity[], key: keyof typeof files): readonly HostProblem[] {
   const digests = masters.map((one) => one[key]).filter((one) => one !== '');
   const count = (wanted: string): number => digests.filter((one) => one === wanted).length;
   const usual = digests.reduce((best, one) => (count(one) > count(best) ? one : best), digests[0] ?? '');
   return masters
     .filter((one) => one[key] === '' || one[key] !== usual)
-    .map((one) => ({
-      host: one.address,
-      seen: one[key] === '' ? `has no ${files[key]}` : `its ${files[key]} differs from the other masters`,
-      remedy: 'read the logs of dcos-exhibitor and dcos-adminrouter there',
-    }));
+    .map((one) =>
+      hostFault(
+        one.address,
+        one[key] === '' ? `has no ${files[key]}` : `its ${files[key]} differs from the other masters`,
+        'read the logs of dcos-exhibitor and dcos-adminrouter there',
+      ),
+    );
 }

@@ -11,7 +11,7 @@ import type { Stage } from '../../../planner/plan.js';
 import { jsonIn } from '../../json-text.js';
 import { askHost, type HostAnswer, type HostReach, type SilentHost } from '../../hosts/ask-host.js';
 import type { DcosHosts } from '../cluster-file.js';
-import { readScript, rememberScript } from './bootstrap-scripts.js';
+import { readConfigScript, writeStateScript } from './bootstrap-scripts.js';
 import { type MasterConfiguration, readMasterConfiguration } from './master-configuration.js';
 
 /** One change of the configuration. */
@@ -63,7 +63,7 @@ const bootstrapRemedy =
 
 /** Reads config.yaml and the state of the task. */
 export async function readGenconf(job: ConfigurationJob) {
-  const script = readScript(job.cluster.bootstrap, job.context.id, taskBefore(job));
+  const script = readConfigScript(job.cluster.bootstrap, job.context.id, taskBefore(job));
   const answer = await askBootstrap(job, script);
   if (answer.kind === 'unknown') return answer;
   const { values } = answer;
@@ -99,7 +99,7 @@ export async function writeState(
   const masters = [...addressesIn(job.target)].sort(byCodeUnit);
   const previous = { ...generated.previous, masters: [...job.present].sort(byCodeUnit) };
   const state: ConfigurationState = { configSha, configuration: { ...generated, masters, previous } };
-  const answer = await askBootstrap(job, rememberScript(job.context.id), JSON.stringify(state));
+  const answer = await askBootstrap(job, writeStateScript(job.context.id), JSON.stringify(state));
   return answer.kind === 'unknown' ? unknown(answer.reason, evidence) : { kind: 'done', evidence };
 }
 

@@ -3,7 +3,7 @@ import type { Task, TaskReading } from '../../../engine/contract/task.js';
 import { addressesIn, sameEnsemble } from '../../../model/ensemble.js';
 import type { Fault } from '../../../model/fault.js';
 import type { DcosHosts } from '../cluster-file.js';
-import { writeScript } from './bootstrap-scripts.js';
+import { writeConfigScript } from './bootstrap-scripts.js';
 import { preferEarlier, withMasterList } from './config-edit.js';
 import { listInWords, readConfig, sameAddresses } from './config-yaml.js';
 import {
@@ -48,12 +48,12 @@ export function configureTask(hosts: DcosHosts, stage: ConfiguredStage): Task {
     sentence: sameEnsemble(from, ensemble)
       ? `check that ${address} serves the configuration that the masters run`
       : `generate the configuration with the masters ${listInWords(addressesIn(ensemble))} on ${address}`,
-    look: (context) => look(configurationJob(hosts, stage, context)),
-    perform: (context) => perform(configurationJob(hosts, stage, context)),
+    look: (context) => checkConfigured(configurationJob(hosts, stage, context)),
+    perform: (context) => configure(configurationJob(hosts, stage, context)),
   };
 }
 
-async function look(job: ConfigurationJob): Promise<TaskReading> {
+async function checkConfigured(job: ConfigurationJob): Promise<TaskReading> {
   const { file, present, target } = job;
   const genconf = await readGenconf(job);
   if (genconf.kind === 'unknown') return bootstrapUnknown(genconf.reason);
@@ -67,14 +67,14 @@ async function look(job: ConfigurationJob): Promise<TaskReading> {
   if (state?.configSha !== sha)
     return { kind: 'to-do', evidence: [`the generator has not run with the present ${file}`] };
   const { configuration } = state;
-  const reading = await (configuration.upgradeUrl === '' ? lookAtMasters : lookAtServed)(job, configuration);
+  const reading = await (configuration.upgradeUrl === '' ? checkMasters : checkServed)(job, configuration);
   if (reading.kind !== 'done') return reading;
   const evidence = [`${file} (sha256 ${sha}) lists the target`, ...reading.evidence];
   return { kind: 'done', evidence, outputs: { configuration } };
 }
 
 /** There is no upgrade script when no master needs one: for a rebuild, and after a rollback before any master was changed. */
-async function lookAtMasters(
+async function checkMasters(
   job: ConfigurationJob,
   { package: name }: GeneratedConfiguration,
 ): Promise<TaskReading> {
@@ -90,7 +90,7 @@ async function lookAtMasters(
     : { kind: 'to-do', evidence: [`dcos_install.sh does not install ${name}`] };
 }
 
-async function lookAtServed(
+async function checkServed(
   job: ConfigurationJob,
   configuration: GeneratedConfiguration,
 ): Promise<TaskReading> {
@@ -115,7 +115,7 @@ async function lookAtServed(
   });
 }
 
-async function perform(job: ConfigurationJob): Promise<Outcome> {
+async function configure(job: ConfigurationJob): Promise<Outcome> {
   const { cluster, context, file, present, target } = job;
   const { bootstrap } = cluster;
   if (/\s/.test(bootstrap.directory))
@@ -139,7 +139,7 @@ async function perform(job: ConfigurationJob): Promise<Outcome> {
   }
   const text = preferEarlier(edited.value, genconf.earlier, file);
   const sha = sha256(text);
-  const script = writeScript(bootstrap, context.id, genconf.sha, sha);
+  const script = writeConfigScript(bootstrap, context.id, genconf.sha, sha);
   const written = await askBootstrap(job, script, text);
   if (written.kind === 'unknown')
     return written.ran
@@ -191,7 +191,9 @@ function existingPackage(
   const addresses = addressesIn(job.target);
   const isKnown = configuration !== undefined && !isRebuild(job);
   const generated = isKnown ? [configuration.previous, configuration] : [];
-  const known = generated.find((one) => one.package !== '' && sameAddresses(one.masters, addresses));
+  const known = generated.find(
+    (earlier) => earlier.package !== '' && sameAddresses(earlier.masters, addresses),
+  );
   if (known !== undefined) return known.package;
   const running = masters.flatMap((master) =>
     master.kind === 'known' && master.package !== null && sameAddresses(master.masterList, addresses)

@@ -4,15 +4,27 @@ import * as z from 'zod';
 import type { Outcome } from '../../../engine/contract/platform.js';
 import type { Task, TaskContext } from '../../../engine/contract/task.js';
 import type { Address } from '../../../model/ensemble.js';
-import { quote } from '../../../remote/quote.js';
+import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import type { Transport } from '../../../remote/transport.js';
 import { askHost, printed, readHost } from '../../hosts/ask-host.js';
-import { outputFunctions } from '../../hosts/shell-report.js';
+import { outputLibrary } from '../../hosts/shell-report.js';
 import { failed } from '../../outcome.js';
 import { mapConcurrent } from '../map-concurrent.js';
 
+const findPackages = shellFile(new URL('../shell/master/find-packages.sh', import.meta.url), [
+  'config_package',
+  'metadata_package',
+]);
+const downloadPackages = shellFile(new URL('../shell/master/download-packages.sh', import.meta.url), [
+  'repository_url',
+  'config_package',
+  'metadata_package',
+]);
+
 /** The packages contain only settings, no programs. */
 const downloadMs = 180_000;
+
+type Packages = Readonly<Record<'config_package' | 'metadata_package', string>>;
 
 const answerSchema = z.object({ missing: printed.texts });
 
@@ -27,30 +39,34 @@ export function downloadTask(transport: Transport, stage: number, masters: reado
     sentence: 'download the new configuration on the masters that stay',
     look: async (context) => {
       const packages = packagesIn(context);
-      const script = `${outputFunctions}for package in ${quote(...packages)}; do
-  [ -d "/opt/mesosphere/packages/$package" ] || say missing "$package"
-done
-`;
-      const lacks = await mapConcurrent(packages.length === 0 ? [] : masters, async (address) => {
+      if (packages === null) return { kind: 'done', evidence: [] };
+      const script = shellScript(outputLibrary, findPackages(packages));
+      const lacks = await mapConcurrent(masters, async (address) => {
         const reach = { transport, signal: context.signal };
         const answer = await readHost(reach, address, script, answerSchema, { timeoutMs: 30_000 });
         if (answer.kind === 'unknown') return [`${address}: ${answer.reason}`];
         return answer.missing.map((name) => `${address} lacks ${name}`);
       });
       if (lacks.flat().length > 0) return { kind: 'to-do', evidence: lacks.flat() };
-      return { kind: 'done', evidence: packages.map((name) => `${masters.length} masters have ${name}`) };
+      return {
+        kind: 'done',
+        evidence: Object.values(packages).map((name) => `${masters.length} masters have ${name}`),
+      };
     },
     perform: (context) => download(transport, masters, context),
   };
 }
 
 /**
- * Configurations of one DC/OS build differ only in these packages (`gen/cloud-config.yaml` in dcos/dcos). None without an upgrade script:
+ * Configurations of one DC/OS build differ only in these packages (`gen/cloud-config.yaml` in dcos/dcos). Null without an upgrade script:
  * then the masters run the configuration already.
  */
-function packagesIn({ outputs: { configuration } }: TaskContext): readonly string[] {
-  if (configuration === undefined || configuration.upgradeUrl === '') return [];
-  return [configuration.package, configuration.package.replace(/^dcos-config--/, 'dcos-metadata--')];
+function packagesIn({ outputs: { configuration } }: TaskContext): Packages | null {
+  if (configuration === undefined || configuration.upgradeUrl === '') return null;
+  return {
+    config_package: configuration.package,
+    metadata_package: configuration.package.replace(/^dcos-config--/, 'dcos-metadata--'),
+  };
 }
 
 async function download(
@@ -58,10 +74,10 @@ async function download(
   masters: readonly Address[],
   context: TaskContext,
 ): Promise<Outcome> {
+  const packages = packagesIn(context);
+  if (packages === null) return { kind: 'done', evidence: [] };
   const url = context.outputs.configuration?.upgradeUrl.replace(/\/upgrade\/[^/]+\/[^/]+$/, '') ?? '';
-  const script = `${outputFunctions}text=$(. /opt/mesosphere/environment.export &&
-  pkgpanda fetch ${quote(`--repository-url=${url}`, ...packagesIn(context))} 2>&1 </dev/null) || fail 'pkgpanda fetch' "$text"
-`;
+  const script = shellScript(outputLibrary, downloadPackages({ repository_url: url, ...packages }));
   const faults = await mapConcurrent(masters, async (address) => {
     const answer = await askHost({ transport, signal: context.signal }, address, script, {
       timeoutMs: downloadMs,

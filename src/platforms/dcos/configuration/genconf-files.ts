@@ -1,11 +1,18 @@
 // The files of `genconf/` on the bootstrap node, as the generator reads them.
 
-import { quote } from '../../../remote/quote.js';
+import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { askHost, type HostReach, textAt } from '../../hosts/ask-host.js';
-import { outputFunctions } from '../../hosts/shell-report.js';
+import { outputLibrary } from '../../hosts/shell-report.js';
 import { yamlIn } from '../../yaml-text.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { type ConfigDocument, readConfig } from './config-yaml.js';
+
+const readScripts = shellFile(new URL('../shell/bootstrap/read-detect-scripts.sh', import.meta.url), [
+  'detect_ip',
+  'detect_ip_public',
+  'detect_ip6',
+  'detect_fault_domain',
+]);
 
 interface Unknown {
   readonly kind: 'unknown';
@@ -49,7 +56,7 @@ export const detectScripts = [
   { name: 'detect_fault_domain', key: 'fault_domain_detect', usual: 'genconf/fault-domain-detect' },
 ] as const;
 
-/** The scripts on a node, relative to `/opt/mesosphere`, or in a package. */
+/** The scripts on a node, relative to `/opt/mesosphere`, or in a package, with spaces between them. */
 export const detectFiles: string = detectScripts.map(({ name }) => `bin/${name}`).join(' ');
 
 /** The text of each script by its name on a node. */
@@ -61,13 +68,20 @@ export async function readDetectScripts(
   { content }: ConfigDocument,
 ): Promise<{ readonly kind: 'known'; readonly scripts: DetectScripts } | Unknown> {
   const { address, directory } = hosts.cluster.bootstrap;
-  const commands = detectScripts.flatMap(({ name, key, usual }) => {
+  const pathOf = ({ key, usual }: (typeof detectScripts)[number]): string => {
     const file = pathInFolder(content[`${key}_filename`] ?? usual);
-    if (file === null) return [];
-    const path = quote(`${directory}/${file}`);
-    return [`[ ! -f ${path} ] || head -c 100000 ${path} | say64 ${name}\n`];
-  });
-  const script = `${outputFunctions}${commands.join('')}exit 0\n`;
+    return file === null ? '' : `${directory}/${file}`;
+  };
+  const [ip, publicIp, ip6, faultDomain] = detectScripts;
+  const script = shellScript(
+    outputLibrary,
+    readScripts({
+      [ip.name]: pathOf(ip),
+      [publicIp.name]: pathOf(publicIp),
+      [ip6.name]: pathOf(ip6),
+      [faultDomain.name]: pathOf(faultDomain),
+    }),
+  );
   const answer = await askHost(hosts, address, script, { timeoutMs: 30_000 });
   if (answer.kind === 'unknown') return { kind: 'unknown', reason: `${address}: ${answer.reason}` };
   const scripts = new Map(

@@ -9,11 +9,13 @@ import { type UserConfig, userConfigOf } from './master-configuration.js';
 import { listedMasters } from './master-list.js';
 import { askJson } from '../../../clients/http.js';
 import { jsonIn } from '../../json-text.js';
-import { quote } from '../../../remote/quote.js';
+import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { askHost, type HostReach, textAt } from '../../hosts/ask-host.js';
-import { outputFunctions } from '../../hosts/shell-report.js';
+import { outputLibrary } from '../../hosts/shell-report.js';
 import { versionIn } from './generator.js';
 import { connectorOver } from '../../tunnels/cluster-connector.js';
+
+const readFolder = shellFile(new URL('../shell/bootstrap/read-folder.sh', import.meta.url), ['directory']);
 
 const isAddress = (text: string): boolean => parseAddress(text, 'ipv4', '').ok;
 const setting = z.string().min(1).nullable().catch(null);
@@ -121,11 +123,7 @@ export async function remoteGenconf(
   address: Address,
   directory: string,
 ): Promise<Checked<GenconfFolder>> {
-  const script = `${outputFunctions}cd ${quote(directory)} || fail 'there is no such folder'
-[ -r genconf/config.yaml ] || fail 'there is no readable genconf/config.yaml'
-say64 text <genconf/config.yaml
-ls | say64 names
-`;
+  const script = shellScript(outputLibrary, readFolder({ directory }));
   const answer = await askHost(hosts, address, script, { timeoutMs: 30_000 });
   if (answer.kind === 'unknown') return unreadable(`${address}:${directory}`, answer.reason);
   const names = (answer.values.get('names') ?? '').split('\n');

@@ -2,7 +2,7 @@ import type { Outcome } from '../../../engine/contract/platform.js';
 import { addressesIn } from '../../../model/ensemble.js';
 import { type DetachedResult, forgetDetached, runDetached } from '../../../remote/detached.js';
 import { hostLines } from '../../hosts/shell-report.js';
-import { generateScript, tagScript } from './bootstrap-scripts.js';
+import { generateScript, tagScript, versionScript } from './bootstrap-scripts.js';
 import { sameAddresses } from './config-yaml.js';
 import {
   askBootstrap,
@@ -19,10 +19,9 @@ import {
   otherBuild,
   readGeneratorEnd,
   useSameGenerator,
-  versionScript,
 } from './generator.js';
 import type { MasterConfiguration } from './master-configuration.js';
-import { earlierScript, usePackageScript, wayBackScript } from './served-scripts.js';
+import { earlierScript, usePackageScript, rollbackUpgradeScript } from './served-scripts.js';
 import { failed } from '../../outcome.js';
 
 /** The first run loads gigabytes into Docker. */
@@ -158,12 +157,13 @@ async function storeResult(
         evidence,
       );
   }
-  const previous =
+  const rollback =
     replaces === undefined
       ? await previousOf(job, configurationPackage, installUrl)
-      : await wayBackTo(job, replaces, reading);
-  if ('kind' in previous) return { ...previous, evidence };
-  const way =
+      : await serveRollbackTo(job, replaces, reading);
+  if (rollback.kind !== 'found') return { ...rollback, evidence };
+  const { previous } = rollback;
+  const rollbackNote =
     previous.upgradeUrl === ''
       ? `no upgrade script for ${previous.package} is served: a rollback must run the generator`
       : `upgrade script for a rollback to ${previous.package}: ${previous.upgradeUrl}`;
@@ -175,8 +175,14 @@ async function storeResult(
     ...(configurationPackage === made
       ? []
       : [`the generator made ${made} with the same settings in another order, which no host gets`]),
-    ...(['', configurationPackage].includes(previous.package) ? [] : [way]),
+    ...(['', configurationPackage].includes(previous.package) ? [] : [rollbackNote]),
   ]);
+}
+
+/** The configuration to which a rollback returns. */
+interface PreviousConfiguration {
+  readonly kind: 'found';
+  readonly previous: GeneratedPackage['previous'];
 }
 
 /** The configuration that the masters run. With an unchanged list it can be the generated one. */
@@ -184,29 +190,38 @@ async function previousOf(
   job: ConfigurationJob,
   generated: string,
   installUrl: string,
-): Promise<GeneratedPackage['previous'] | Outcome> {
+): Promise<PreviousConfiguration | Outcome> {
   const { cluster, present, target } = job;
   const packages = (await readMasters(job, null)).flatMap((master) =>
     master.kind === 'known' && master.package !== null ? [master.package] : [],
   );
   const same = sameAddresses(present, addressesIn(target)) ? packages[0] : undefined;
   const running = packages.find((name) => name !== generated) ?? same;
-  if (running === undefined) return { package: '', upgradeUrl: '' };
+  if (running === undefined) return { kind: 'found', previous: { package: '', upgradeUrl: '' } };
   const script = earlierScript(cluster.bootstrap, running, cluster.dcos.version);
   const answer = await askBootstrap(job, script);
   if (answer.kind === 'unknown') return unknown(answer.reason);
-  return { package: running, upgradeUrl: servedUrl(installUrl, answer.values.get('path') ?? '') };
+  return {
+    kind: 'found',
+    previous: { package: running, upgradeUrl: servedUrl(installUrl, answer.values.get('path') ?? '') },
+  };
 }
 
 /** Serves an upgrade script for the package `wanted`, so that a rollback is possible before the first master stops. */
-async function wayBackTo(
+async function serveRollbackTo(
   job: ConfigurationJob,
   wanted: string,
   { configurationPackage: made, upgradeUrl, installUrl }: GeneratorReading & { readonly kind: 'generated' },
-): Promise<GeneratedPackage['previous'] | Outcome> {
-  const answer = await askBootstrap(job, wayBackScript(job.cluster.bootstrap, { made, wanted, upgradeUrl }));
+): Promise<PreviousConfiguration | Outcome> {
+  const answer = await askBootstrap(
+    job,
+    rollbackUpgradeScript(job.cluster.bootstrap, { made, wanted, upgradeUrl }),
+  );
   if (answer.kind === 'answered')
-    return { package: wanted, upgradeUrl: servedUrl(installUrl, answer.values.get('path') ?? '') };
+    return {
+      kind: 'found',
+      previous: { package: wanted, upgradeUrl: servedUrl(installUrl, answer.values.get('path') ?? '') },
+    };
   if (!answer.ran) return unknown(answer.reason);
   return failed(
     `a rollback to ${wanted} would be impossible: ${answer.reason}`,

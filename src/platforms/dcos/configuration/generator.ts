@@ -1,10 +1,10 @@
+// Reads the output of `dcos_generate_config.sh`.
+
 import * as z from 'zod';
-import { quote } from '../../../remote/quote.js';
 import type { CommandResult } from '../../../remote/transport.js';
 import { jsonIn } from '../../json-text.js';
 import type { DcosCluster } from '../cluster-file.js';
 import type { MasterConfiguration } from './master-configuration.js';
-// Reads the output of `dcos_generate_config.sh --generate-node-upgrade-script`.
 
 /** The result, or why there is none. `output`: the last lines. */
 export type GeneratorReading =
@@ -148,15 +148,6 @@ function lastLines(text: string): readonly string[] {
 
 // Checks that the generator makes the DC/OS version of the cluster. Another version would upgrade the masters.
 
-/** Prints the generator's version. The generator can unpack gigabytes into Docker first. */
-export function versionScript({ directory, generator }: DcosCluster['bootstrap']): string {
-  return `cd ${quote(directory)} || exit 90
-unset DCOS_INSTALLER_DAEMONIZE
-export HOME="\${HOME:-/root}"
-bash ${quote(generator)} --version </dev/null
-`;
-}
-
 const buildSchema = z.object({
   version: z.string(),
   'dcos-image-commit': z.string(),
@@ -180,7 +171,7 @@ const answerSchema = z.object({ version: z.string(), variant: z.string() });
 /** `BOOTSTRAP_VARIANT` (`dcos_installer/cli.py`) */
 const variants: Readonly<Record<string, string>> = { '': 'open', ee: 'enterprise' };
 
-/** Compares the output of {@link versionScript} with the cluster. The result is null when both are the same. */
+/** Compares the output of `versionScript` with the cluster. The result is null when both are the same. */
 export function otherBuild(
   stdout: string,
   { version, variant }: Pick<DcosCluster['dcos'], 'version' | 'variant'>,

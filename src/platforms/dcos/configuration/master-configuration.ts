@@ -6,11 +6,17 @@ import { jsonIn } from '../../json-text.js';
 import { yamlIn } from '../../yaml-text.js';
 import { masterListIn } from '../agents/agent-host.js';
 import { askHost, type HostReach, type SilentHost } from '../../hosts/ask-host.js';
-import { outputFunctions } from '../../hosts/shell-report.js';
+import { outputLibrary } from '../../hosts/shell-report.js';
+import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import type { ConfigDocument } from './config-yaml.js';
 import { detectFiles, detectScripts, type DetectScripts } from './genconf-files.js';
 import { isMasterList } from './master-list.js';
-import { sayHttpStatus } from './served-scripts.js';
+import { httpStatusLibrary } from '../shell-libraries.js';
+
+const readConfiguration = shellFile(new URL('../shell/master/read-configuration.sh', import.meta.url), [
+  'detect_files',
+  'upgrade_url',
+]);
 
 /** The keys and values that the generator read, as text. Every node has them in `etc/user.config.yaml`. */
 export type UserConfig = Readonly<Record<string, string>>;
@@ -44,13 +50,11 @@ export async function readMasterConfiguration(
   address: Address,
   upgradeUrl: string | null,
 ): Promise<MasterConfiguration | SilentHost> {
-  const script = `${outputFunctions}active=$(readlink -f /opt/mesosphere/active/dcos-config 2>/dev/null)
-say package "\${active##*/}"
-for file in etc/master_list etc/user.config.yaml etc/dcos-version.json ${detectFiles}; do
-  [ ! -e "/opt/mesosphere/$file" ] || head -c 1000000 "/opt/mesosphere/$file" | say64 "\${file#*/}"
-done
-${upgradeUrl === null ? '' : sayHttpStatus(upgradeUrl)}
-`;
+  const script = shellScript(
+    outputLibrary,
+    httpStatusLibrary,
+    readConfiguration({ detect_files: detectFiles, upgrade_url: upgradeUrl ?? '' }),
+  );
   const answer = await askHost(hosts, address, script, { timeoutMs });
   if (answer.kind === 'unknown') return { kind: 'unknown', address, reason: answer.reason };
   const { values } = answer;

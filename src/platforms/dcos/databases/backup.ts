@@ -1,8 +1,8 @@
 import type { Task, TaskContext, TaskReading } from '../../../engine/contract/task.js';
 import type { Address } from '../../../model/ensemble.js';
-import { quote } from '../../../remote/quote.js';
+import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { askHost, type HostAnswer } from '../../hosts/ask-host.js';
-import { outputFunctions } from '../../hosts/shell-report.js';
+import { outputLibrary } from '../../hosts/shell-report.js';
 import type { DcosCluster, DcosHosts } from '../cluster-file.js';
 import {
   backupName,
@@ -13,6 +13,13 @@ import {
 import { clusterVersion } from '../versions.js';
 import { storesOf } from './stores.js';
 import { compact } from '../../compact.js';
+
+const dumpIamFile = shellFile(new URL('../shell/databases/dump-iam.sh', import.meta.url));
+const storeDump = shellFile(new URL('../shell/databases/store-dump.sh', import.meta.url), [
+  'state_folder',
+  'dump_file',
+]);
+const findDump = shellFile(new URL('../shell/databases/find-dump.sh', import.meta.url), ['dump_file']);
 
 const dumpMs = 600_000;
 
@@ -27,7 +34,7 @@ export function backupTask({ cluster, transport }: DcosHosts, masters: readonly 
   /** Why the last attempt failed. The next look reports it, because the operator can ignore a refusal. */
   let failure: string | null = null;
 
-  const ask = async (
+  const runOn = async (
     host: Address,
     script: string,
     { signal }: TaskContext,
@@ -42,11 +49,11 @@ export function backupTask({ cluster, transport }: DcosHosts, masters: readonly 
     const reasons: string[] = [];
     for (const master of masters) {
       context.progress({ kind: 'note', text: `dumping the IAM database on ${master}` });
-      const dump = await ask(master, dumpScript, context);
+      const dump = await runOn(master, dumpScript, context);
       const kept =
         dump.kind === 'unknown'
           ? dump
-          : await ask(bootstrap.address, keepDumpScript(context.id), context, dump.values.get('dump'));
+          : await runOn(bootstrap.address, storeDumpScript(context.id), context, dump.values.get('dump'));
       if (kept.kind === 'answered') return null;
       reasons.push(kept.reason);
     }
@@ -58,7 +65,7 @@ export function backupTask({ cluster, transport }: DcosHosts, masters: readonly 
     kind: 'backup',
     sentence: `copy ${file}${hasIam ? ' and the IAM database' : ''}`,
     look: async (context) => {
-      const copy = await ask(bootstrap.address, findBackupScript(bootstrap, context.id), context);
+      const copy = await runOn(bootstrap.address, findBackupScript(bootstrap, context.id), context);
       if (copy.kind === 'unknown') return refused(copy.reason);
       if (failure !== null) return refused(failure);
       const sha = copy.values.get('backup');
@@ -67,7 +74,7 @@ export function backupTask({ cluster, transport }: DcosHosts, masters: readonly 
         `${bootstrap.directory}/genconf/${backupName(context.id)} on ${bootstrap.address}, sha256 ${sha}`,
       ];
       if (hasIam) {
-        const dump = await ask(bootstrap.address, findDumpScript(context.id), context);
+        const dump = await runOn(bootstrap.address, findDumpScript(context.id), context);
         const [bytes, sum] =
           dump.kind === 'answered' ? ['bytes', 'sum'].map((key) => dump.values.get(key)) : [];
         if (bytes === undefined || sum === undefined)
@@ -77,7 +84,7 @@ export function backupTask({ cluster, transport }: DcosHosts, masters: readonly 
       return { kind: 'done', evidence: [...evidence, ...notCopied(cluster)] };
     },
     perform: async (context) => {
-      const copy = await ask(bootstrap.address, backupScript(bootstrap, context.id), context);
+      const copy = await runOn(bootstrap.address, backupScript(bootstrap, context.id), context);
       failure = copy.kind === 'unknown' ? copy.reason : hasIam ? await dumpIam(context) : null;
       return failure === null
         ? { kind: 'done', evidence: [] }
@@ -90,37 +97,14 @@ function dumpPath(taskId: string): string {
   return `${stateFolder}/${taskId}.iam.sql`;
 }
 
-/**
- * Prints the dump, compressed and in base64. It contains password hashes, so no file of the master holds it. The command
- * `iam-database-backup` exists since 1.12.
- */
-const dumpScript = `${outputFunctions}bin=/opt/mesosphere/bin
-folder=$(mktemp -d) || fail 'no temporary folder can be created'
-dump() {
-  if [ -x "$bin/iam-database-backup" ]; then "$bin/dcos-shell" iam-database-backup; return; fi
-  "$bin/dcos-shell" cockroach dump --certs-dir=/run/dcos/pki/cockroach --host="$("$bin/detect_ip")" iam
-}
-printf 'dump='
-{ dump 2>"$folder/errors" </dev/null; echo "$?" >"$folder/status"; } | gzip -c | base64 | tr -d '\\n'
-echo
-status=$(cat "$folder/status"); errors=$(tail -c 300 "$folder/errors")
-rm -rf "$folder"
-[ "$status" = 0 ] || fail "the dump ended with status $status: $errors"
-`;
+const dumpScript = shellScript(outputLibrary, dumpIamFile({}));
 
-/** Writes the dump from standard input to a file that only root can read. `gzip` detects a dump that is not complete. */
-function keepDumpScript(taskId: string): string {
-  return `${outputFunctions}file=${quote(dumpPath(taskId))}
-errors=$( { umask 077; mkdir -p ${quote(stateFolder)} && base64 -d | gzip -dc >"$file.new"; } 2>&1 ) || fail "$errors"
-[ -s "$file.new" ] || fail 'the dump is empty'
-errors=$( { sync "$file.new" && mv -f "$file.new" "$file"; } 2>&1 ) || fail "$errors"
-`;
+function storeDumpScript(taskId: string): string {
+  return shellScript(outputLibrary, storeDump({ state_folder: stateFolder, dump_file: dumpPath(taskId) }));
 }
 
 function findDumpScript(taskId: string): string {
-  return `${outputFunctions}file=${quote(dumpPath(taskId))}
-if [ -s "$file" ]; then say bytes "$(wc -c <"$file")"; say sum "$(sha256sum <"$file" | cut -c 1-64)"; fi
-`;
+  return shellScript(outputLibrary, findDump({ dump_file: dumpPath(taskId) }));
 }
 
 /** Commands from the manual of 1.11, "replacing a master node", and `packages/etcd/README.md` in dcos/dcos. */

@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { testCluster } from '../../../../test/support/dcos/task-context.js';
 import { removeScript } from './decommission.js';
-import { manualLeave } from './etcd-discovery.js';
+import { manualLeave, removeById } from './remedies.js';
 
 const program = '/opt/mesosphere/active/etcd/bin/etcd_discovery.py';
 const certificates = [
@@ -83,7 +83,8 @@ test.each(['open', 'enterprise'] as const)('members leave the databases of the %
     stderr: '',
   });
   execFileSync('sh', ['-c', here(manualLeave(cluster)).replace('ADDRESS', '10.0.0.2')]);
+  execFileSync('sh', ['-c', `${here(removeById(cluster))} 314adb68f4be206`]);
   expect(readFileSync(join(root, 'removed'), 'utf8')).toBe(
-    'node decommission 7 --wait=live --insecure --host=10.0.0.3\n10.0.0.1\n314adb68f4be206\n10.0.0.2\n',
+    'node decommission 7 --wait=live --insecure --host=10.0.0.3\n10.0.0.1\n314adb68f4be206\n10.0.0.2\n314adb68f4be206\n',
   );
 });

@@ -2,15 +2,22 @@ import type { Outcome } from '../../../engine/contract/platform.js';
 import type { Task, TaskContext } from '../../../engine/contract/task.js';
 import type { Address } from '../../../model/ensemble.js';
 import { detachedUnit, forgetDetached, runDetached } from '../../../remote/detached.js';
-import { quote } from '../../../remote/quote.js';
+import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import type { DcosCluster, DcosHosts } from '../cluster-file.js';
 import { waitUntilReady } from '../wait-until-ready.js';
-import { leaveFunction, removeById } from './etcd-discovery.js';
+import { cockroachLibrary } from '../shell-libraries.js';
 import { type Departure, survivorsOf } from './etcd-reading.js';
 import { type Leftovers, leftoversOf } from './leftovers.js';
-import { access, readStores, storesOf } from './stores.js';
+import { readStores, storesOf } from './stores.js';
 import { failed } from '../../outcome.js';
 import { compact } from '../../compact.js';
+
+const decommission = shellFile(new URL('../shell/databases/decommission.sh', import.meta.url), [
+  'cockroach_nodes',
+  'etcd_addresses',
+  'etcd_unstarted',
+  'etcd_uses_tls',
+]);
 
 /** CockroachDB takes 5 min to declare a node dead and 10 min to change the number of replicas. Then it copies ranges. */
 const limitMs = 2_700_000;
@@ -26,14 +33,14 @@ export interface DecommissionOrder extends Departure {
 /** The task after a stage: removes masters that left from CockroachDB and etcd, and waits until both are healthy. */
 export function decommissionTask(hosts: DcosHosts, order: DecommissionOrder): Task {
   const { left, stage } = order;
-  const look = async (signal: AbortSignal): Promise<Leftovers> =>
-    leftoversOf(await readStores({ ...hosts, signal }, order), order);
+  const readLeftovers = async (signal: AbortSignal): Promise<Leftovers> =>
+    leftoversOf(await readStores({ ...hosts, signal }, order), order, hosts.cluster);
   return {
     id: `${stage}.decommission`,
     kind: 'decommission',
     sentence: `${left.length === 0 ? '' : `remove ${left.join(', ')} from the databases on the masters, and `}check that the databases are healthy`,
     look: async ({ signal }) => {
-      const leftovers = await look(signal);
+      const leftovers = await readLeftovers(signal);
       const missing = inLines(leftovers);
       return missing.length > 0
         ? { kind: 'to-do', evidence: missing }
@@ -43,16 +50,16 @@ export function decommissionTask(hosts: DcosHosts, order: DecommissionOrder): Ta
       const { signal, sleep } = context;
       const removed = new Set<string>();
       const outcome = await waitUntilReady(context, limitMs, async () => {
-        const leftovers = await look(signal);
+        const leftovers = await readLeftovers(signal);
         const [through] = survivorsOf(order);
         const isRemovable = leftovers.cockroachNodes.length + leftovers.etcdOutgoingMembers.length > 0;
         if (through === undefined || !isRemovable || signal.aborted)
-          return { missing: inLines(leftovers), remedy };
+          return { kind: 'checked', missing: inLines(leftovers), remedy };
         const removal = await remove(hosts, through, leftovers, context);
         if (removal.kind !== 'done') return removal;
         for (const line of removal.evidence) removed.add(line);
         await sleep(1_000, signal);
-        return { missing: inLines(await look(signal)), remedy };
+        return { kind: 'checked', missing: inLines(await readLeftovers(signal)), remedy };
       });
       return { ...outcome, evidence: [...removed, ...outcome.evidence] };
     },
@@ -63,7 +70,7 @@ function inLines({ cockroachNodes, etcdOutgoingMembers, faults }: Leftovers): re
   return [
     ...cockroachNodes.map((id) => `CockroachDB: node ${id} is not decommissioned yet`),
     ...etcdOutgoingMembers.map((address) => `etcd: ${address} is still a member`),
-    ...faults.map(({ store, seen }) => `${store}: ${seen}`),
+    ...faults.map(({ host, seen }) => `${host}: ${seen}`),
   ];
 }
 
@@ -115,26 +122,18 @@ async function remove(
   return { kind: 'done', evidence };
 }
 
-/**
- * Uses `--wait=live`, because the default of CockroachDB 1.1 waits forever for a dead node. In 2.0.7 and 2.1.8 both wait until no
- * range has a copy on the node (pull request 27158 of cockroachdb/cockroach).
- */
+/** Removes these nodes and members from the databases. */
 export function removeScript(
-  cluster: DcosCluster,
-  {
-    cockroachNodes,
-    etcdOutgoingMembers,
-    etcdUnstarted,
-  }: Pick<Leftovers, 'cockroachNodes' | 'etcdOutgoingMembers' | 'etcdUnstarted'>,
+  { dcos }: DcosCluster,
+  leftovers: Pick<Leftovers, 'cockroachNodes' | 'etcdOutgoingMembers' | 'etcdUnstarted'>,
 ): string {
-  const lines = [
-    ...cockroachNodes.map(
-      (id) =>
-        `cockroach node decommission ${id} --wait=live "$access" --host="$(detect_ip)" </dev/null || exit 1`,
-    ),
-    ...etcdOutgoingMembers.map((address) => `leave_etcd ${quote(address)} || exit 1`),
-    ...etcdUnstarted.map((id) => `${removeById(cluster)} ${quote(id)} </dev/null || exit 1`),
-  ];
-  const functions = etcdOutgoingMembers.length > 0 ? leaveFunction(cluster) : '';
-  return `set -u\n${access}${functions}${lines.join('\n')}\n`;
+  return shellScript(
+    cockroachLibrary,
+    decommission({
+      cockroach_nodes: leftovers.cockroachNodes.map(String),
+      etcd_addresses: leftovers.etcdOutgoingMembers,
+      etcd_unstarted: leftovers.etcdUnstarted,
+      etcd_uses_tls: dcos.variant === 'enterprise',
+    }),
+  );
 }

@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { testCluster } from '../../../../test/support/dcos/task-context.js';
+import { cockroachRemedy } from './remedies.js';
 import { etcdFindings, etcdView } from './etcd-reading.js';
 import { cockroachReading, leftoversOf } from './leftovers.js';
 
@@ -48,13 +50,20 @@ describe('nodes of CockroachDB', () => {
       [3, '10.0.0.3', 2],
       [4, '10.0.0.4', 0],
     ]);
-    expect(leftoversOf({ cockroach: cockroachReading(nodes), etcd: null }, departure)).toEqual({
+    expect(leftoversOf({ cockroach: cockroachReading(nodes), etcd: null }, departure, testCluster)).toEqual({
       cockroachNodes: expected,
       etcdOutgoingMembers: [],
       etcdUnstarted: [],
       isEtcdOff: false,
       // The last report of the node that left does not count.
-      faults: [{ store: 'CockroachDB', seen: expect.stringMatching(/^2 .*under-replicated/) as string }],
+      faults: [
+        {
+          kind: 'fault',
+          host: 'CockroachDB',
+          seen: expect.stringMatching(/^2 .*under-replicated/) as string,
+          remedy: cockroachRemedy,
+        },
+      ],
       notes: [],
     });
   });
@@ -66,7 +75,7 @@ describe('nodes of CockroachDB', () => {
       [5, '10.0.0.1', 0],
     ]);
     const rebuilt = { left: [], masters: ['10.0.0.1', '10.0.0.2'], fresh: ['10.0.0.1'], down: [], late: [] };
-    const found = leftoversOf({ cockroach: cockroachReading(nodes), etcd: null }, rebuilt);
+    const found = leftoversOf({ cockroach: cockroachReading(nodes), etcd: null }, rebuilt, testCluster);
     expect(found).toMatchObject({ cockroachNodes: [1], faults: [] });
   });
 
@@ -74,9 +83,15 @@ describe('nodes of CockroachDB', () => {
     const found = leftoversOf(
       { cockroach: cockroachReading(status([[2, '10.0.0.2', 0]])), etcd: null },
       departure,
+      testCluster,
     );
     expect(found.faults).toEqual([
-      { store: 'CockroachDB', seen: expect.stringContaining('10.0.0.3, 10.0.0.4') as string },
+      {
+        kind: 'fault',
+        host: 'CockroachDB',
+        seen: expect.stringContaining('10.0.0.3, 10.0.0.4') as string,
+        remedy: cockroachRemedy,
+      },
     ]);
     for (const text of ['', 'Error: cannot dial server', status([])])
       expect(cockroachReading(text)).toMatchObject({ kind: 'unknown' });
@@ -85,7 +100,7 @@ describe('nodes of CockroachDB', () => {
   test('while a master is down, accepts under-replicated ranges and reports unavailable ones', () => {
     const down = { left: [], masters: ['10.0.0.1', '10.0.0.2'], fresh: [], down: ['10.0.0.1'], late: [] };
     const text = status([[2, '10.0.0.2', 2]]).replace('20,0,2,', '20,3,2,');
-    expect(leftoversOf({ cockroach: cockroachReading(text), etcd: null }, down)).toMatchObject({
+    expect(leftoversOf({ cockroach: cockroachReading(text), etcd: null }, down, testCluster)).toMatchObject({
       faults: [{ seen: expect.stringMatching(/^3 .*unavailable/) as string }],
       notes: [expect.stringMatching(/^CockroachDB: 2 .*under-replicated .*10\.0\.0\.1/)],
     });
@@ -98,7 +113,9 @@ describe('nodes of CockroachDB', () => {
     const [, row = ''] = status([[3, '10.0.0.3', 0]]).split('\n');
     const unchanged = { left: [], masters: ['10.0.0.3'], fresh: [], down: [], late: [] };
     const faults = (text: string): readonly string[] =>
-      leftoversOf({ cockroach: cockroachReading(text), etcd: null }, unchanged).faults.map((one) => one.seen);
+      leftoversOf({ cockroach: cockroachReading(text), etcd: null }, unchanged, testCluster).faults.map(
+        (one) => one.seen,
+      );
     expect(faults(`${gone}${row}\n`)).toEqual([]);
     expect(faults(`${gone}${row.replace('20,0,0,', '20,NULL,NULL,')}\n`)).toEqual([
       expect.stringMatching(/10\.0\.0\.3 .*ranges/),

@@ -1,6 +1,9 @@
 import * as z from 'zod';
+import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import type { Address } from '../../../model/ensemble.js';
+import type { DcosCluster } from '../cluster-file.js';
 import { type Departure, etcdFindings, type EtcdView } from './etcd-reading.js';
+import { cockroachRemedy, etcdRemedy } from './remedies.js';
 import { compact } from '../../compact.js';
 
 /** Since CockroachDB 2.1 a value is `NULL` when the node left. */
@@ -55,19 +58,18 @@ export interface Leftovers {
   readonly etcdUnstarted: readonly string[];
   /** Whether etcd is disabled on all masters. */
   readonly isEtcdOff: boolean;
-  readonly faults: readonly StoreFault[];
+  /** Each has the name of the database as its `host`. */
+  readonly faults: readonly HostProblem[];
   /** Facts that need no repair, or can't be repaired yet. */
   readonly notes: readonly string[];
 }
 
-/** A fault of a database. */
-export interface StoreFault {
-  readonly store: 'CockroachDB' | 'etcd';
-  readonly seen: string;
-}
-
 /** What both databases still keep of masters that left. */
-export function leftoversOf({ cockroach, etcd }: StoresReading, departure: Departure): Leftovers {
+export function leftoversOf(
+  { cockroach, etcd }: StoresReading,
+  departure: Departure,
+  cluster: DcosCluster,
+): Leftovers {
   const { down, late } = departure;
   const ranges = cockroach === null ? noFindings : cockroachFindings(cockroach, departure);
   const off = etcd?.filter((view) => view.kind === 'off') ?? [];
@@ -79,8 +81,8 @@ export function leftoversOf({ cockroach, etcd }: StoresReading, departure: Depar
     etcdUnstarted: members?.unstarted ?? [],
     isEtcdOff,
     faults: [
-      ...ranges.faults.map((seen): StoreFault => ({ store: 'CockroachDB', seen })),
-      ...(members?.faults ?? []).map((seen): StoreFault => ({ store: 'etcd', seen })),
+      ...ranges.faults.map((fault) => hostFault('CockroachDB', fault, cockroachRemedy)),
+      ...(members?.faults ?? []).map((fault) => hostFault('etcd', fault, etcdRemedy(cluster))),
     ],
     notes: compact([
       ...ranges.notes,

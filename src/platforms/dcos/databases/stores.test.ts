@@ -10,13 +10,13 @@ import { localTransport } from '../../../remote/local.js';
 import type { Transport } from '../../../remote/transport.js';
 import { decommissionTask } from './decommission.js';
 import { checkStores } from '../preflight/check-stores.js';
-import { type Findings, preflightOf } from '../preflight/check-subject.js';
+import { preflightOf } from '../preflight/check-subject.js';
 import type { ListedPlan } from '../agents/agent-rounds.js';
 import type { DcosCluster } from '../cluster-file.js';
 
 const cluster = { ...testCluster, dcos: { ...testCluster.dcos, version: '2.1.2' } } as const;
 const plan = { from: sortedEnsemble(cluster.masters), down: [], stages: [] };
-const check = (of: DcosCluster = cluster, planned: ListedPlan = plan): Promise<Findings> =>
+const check = (of: DcosCluster = cluster, planned: ListedPlan = plan) =>
   checkStores(preflightOf({ cluster: of, transport }, planned, testTask().context));
 let root: string;
 
@@ -70,11 +70,12 @@ const transport: Transport = {
 };
 
 const seen = async (): Promise<readonly string[]> =>
-  (await check()).faults.map(({ host, seen: what }) => `${host}: ${what}`);
+  (await check()).problems.map(({ host, seen: what }) => `${host}: ${what}`);
 
 test('reports both databases as healthy before a run', async () => {
   expect(await check()).toEqual({
-    faults: [],
+    problems: [],
+    outputs: {},
     notes: [expect.stringContaining('CockroachDB and etcd')],
   });
 });
@@ -88,7 +89,7 @@ test.each(['cockroach', 'bouncer'])('uses the certificate of root in %s', async 
     const refusal = `case "$*" in *" --certs-dir=${pki}/${folder} "*) ;; *) exit 1 ;; esac`;
     await program(host, 'cockroach', `${refusal}\ncat <<'END'\n${ranges(0)}END`);
   }
-  expect((await check()).faults).toEqual([]);
+  expect((await check()).problems).toEqual([]);
 });
 
 test('refuses a run with under-replicated ranges', async () => {
@@ -128,9 +129,9 @@ test('accepts stopped databases when DC/OS waits for all masters and one is dead
     await program(host, 'cockroach', silent);
     await program(host, 'dcos-etcdctl', silent);
   }
-  expect((await at('2.1.2')).faults.length).toBeGreaterThan(1);
-  const { faults, notes } = await at('2.1.0');
-  expect(faults).toEqual([]);
+  expect((await at('2.1.2')).problems.length).toBeGreaterThan(1);
+  const { problems, notes } = await at('2.1.0');
+  expect(problems).toEqual([]);
   expect(notes.join('\n')).toMatch(/^CockroachDB: .*\netcd on 10\.0\.0\.1: .*10\.0\.0\.3$/ms);
 });
 
@@ -151,13 +152,14 @@ test('accepts unavailable ranges only while a restarted master waits for a dead 
     return check({ ...cluster, dcos }, { ...plan, down });
   };
   expect(await at('false')).toEqual({
-    faults: [],
+    problems: [],
+    outputs: {},
     notes: [expect.stringMatching(/^CockroachDB: .*10\.0\.0\.2 .*10\.0\.0\.3$/)],
   });
-  expect((await at('true')).faults.map((one) => one.seen)).toEqual([
+  expect((await at('true')).problems.map((one) => one.seen)).toEqual([
     expect.stringMatching(/10\.0\.0\.1 .*decommissioned/),
   ]);
-  expect((await at('false', '1.13.10')).faults.map((one) => one.seen)).toEqual([
+  expect((await at('false', '1.13.10')).problems.map((one) => one.seen)).toEqual([
     expect.stringContaining('3 ranges'),
   ]);
 });
@@ -169,8 +171,8 @@ test('accepts disabled etcd on all masters, but not on some', async () => {
     await writeFile(join(root, host, 'dcos-etcd.service'), unit);
     await program(host, 'dcos-etcdctl', 'echo "dial tcp: connection refused" >&2; exit 1');
   }
-  const { faults, notes } = await check();
-  expect(faults).toEqual([]);
+  const { problems, notes } = await check();
+  expect(problems).toEqual([]);
   expect(notes[0]).toMatch(/CockroachDB$/);
   expect(notes[1]).toMatch(/^etcd: disabled .*calico_enabled$/);
   const order = { stage: 1, masters: cluster.masters, left: ['10.0.0.9'], fresh: [], down: [], late: [] };

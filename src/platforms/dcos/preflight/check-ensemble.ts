@@ -1,3 +1,4 @@
+import { checked, type CheckResult } from '../../../engine/contract/host-check.js';
 import { type Address, describeEnsemble } from '../../../model/ensemble.js';
 import { askClusterStatus, askConfiguration } from '../../../clients/exhibitor.js';
 import { askMesosMaster, mesosReplicas, type MesosReplicas } from '../../../clients/mesos.js';
@@ -6,7 +7,7 @@ import type { TaskContext } from '../../../engine/contract/task.js';
 import { mapConcurrent } from '../map-concurrent.js';
 import { askExhibitor, exhibitorLogin } from '../services/exhibitor-access.js';
 import { clusterVersion } from '../versions.js';
-import { type Findings, oneFault, type Preflight } from './check-subject.js';
+import { oneFault, type Preflight } from './check-subject.js';
 import { disagrees, ensembleFaults, type MasterAnswers } from './judge-ensemble.js';
 import { judgeMesos } from './judge-mesos.js';
 import { connectorOver } from '../../tunnels/cluster-connector.js';
@@ -24,7 +25,7 @@ const sessionMs = 40_000;
 const countMs = 2000;
 
 /** Checks ZooKeeper, Exhibitor and Mesos on all masters that are not down. */
-export async function checkEnsemble(preflight: Preflight): Promise<Findings> {
+export async function checkEnsemble(preflight: Preflight): Promise<CheckResult> {
   const { cluster, transport, access, plan, masters, blockers, context, signal } = preflight;
   const version = clusterVersion(cluster);
   const login = await exhibitorLogin(cluster);
@@ -71,9 +72,9 @@ export async function checkEnsemble(preflight: Preflight): Promise<Findings> {
   const strict = cluster.dcos.security === 'strict';
   const mesos = judgeMesos({ members: plan.from.length, strict, blockers }, answers, replicas);
   const leader = answers.find(({ service }) => service.mode === 'leader' || service.mode === 'standalone');
-  return {
-    faults: [...ensembleFaults({ ensemble: plan.from, down: plan.down }, answers), ...mesos.faults],
-    notes: [
+  return checked(
+    [...ensembleFaults({ ensemble: plan.from, down: plan.down }, answers), ...mesos.problems],
+    [
       `${masters.length} masters serve with ${describeEnsemble(plan.from)}; leader: ${leader?.address ?? 'none'}`,
       ...mesos.notes,
       ...plan.down.map((address) => `${address} is down, as the plan assumes`),
@@ -83,7 +84,7 @@ export async function checkEnsemble(preflight: Preflight): Promise<Findings> {
           ({ address }) => `${address}: Exhibitor requires a password; the server list comes from its file`,
         ),
     ],
-  };
+  );
 }
 
 /** Counts again while a dead master can still be among the replicas. */

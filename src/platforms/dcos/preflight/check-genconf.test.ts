@@ -31,8 +31,8 @@ afterEach(() => standIn.end());
 async function seen(): Promise<{ readonly faults: readonly string[]; readonly notes: readonly string[] }> {
   const cluster = { ...testCluster, bootstrap: standIn.folder };
   const hosts = { cluster, transport: standIn.transport };
-  const { faults, notes } = await checkGenconf(preflightOf(hosts, plan, testTask().context));
-  return { faults: faults.map((fault) => fault.seen), notes };
+  const { problems, notes } = await checkGenconf(preflightOf(hosts, plan, testTask().context));
+  return { faults: problems.map((fault) => fault.seen), notes };
 }
 
 test('a genconf that matches the masters, or has the list of the first stage, has no fault', async () => {

@@ -1,12 +1,14 @@
+import { checked, type CheckResult } from '../../../engine/contract/host-check.js';
+import { hostFault } from '../../../engine/contract/host-problem.js';
 import { addressesIn } from '../../../model/ensemble.js';
 import type { Fault } from '../../../model/fault.js';
 import type { ListedPlan } from '../agents/agent-rounds.js';
-import { genconfScript } from '../configuration/bootstrap-scripts.js';
+import { genconfScript, versionScript } from '../configuration/bootstrap-scripts.js';
 import { withMasterList } from '../configuration/config-edit.js';
 import { type ConfigDocument, readConfig } from '../configuration/config-yaml.js';
 import { askBootstrap } from '../configuration/configuration-job.js';
 import { readDetectScripts } from '../configuration/genconf-files.js';
-import { isBuildOfMasters, otherBuild, useSameGenerator, versionScript } from '../configuration/generator.js';
+import { isBuildOfMasters, otherBuild, useSameGenerator } from '../configuration/generator.js';
 import {
   differencesFrom,
   type MasterConfiguration,
@@ -15,7 +17,7 @@ import {
   userConfigOf,
 } from '../configuration/master-configuration.js';
 import { unplannedChange } from '../restart/read-change.js';
-import { type Findings, faultsOn, nothingFound, oneFault, type Preflight } from './check-subject.js';
+import { faultsOn, oneFault, type Preflight } from './check-subject.js';
 
 /** An unpacked generator answers within seconds. */
 const versionMs = 120_000;
@@ -24,8 +26,8 @@ const versionMs = 120_000;
  * Checks that `genconf/` can be edited for this plan, that it differs from what the masters run only as planned, and that the
  * generator has the version of the cluster.
  */
-export async function checkGenconf(preflight: Preflight): Promise<Findings> {
-  const { cluster, plan } = preflight;
+export async function checkGenconf(preflight: Preflight): Promise<CheckResult> {
+  const { cluster, plan, newConfiguration: change } = preflight;
   const { address, directory } = cluster.bootstrap;
   const [genconf, readings] = await Promise.all([
     askBootstrap(preflight, genconfScript(cluster.bootstrap)),
@@ -34,7 +36,7 @@ export async function checkGenconf(preflight: Preflight): Promise<Findings> {
   if (genconf.kind === 'unknown') {
     const remedy = 'correct bootstrap.directory in the cluster file';
     // `checkHosts` reports a silent host.
-    return genconf.ran ? oneFault(address, genconf.reason, remedy) : nothingFound;
+    return genconf.ran ? oneFault(address, genconf.reason, remedy) : checked();
   }
   const masters = readings.filter((one) => one.kind === 'known');
   const packages = new Set(masters.flatMap((one) => one.package ?? []));
@@ -52,14 +54,13 @@ export async function checkGenconf(preflight: Preflight): Promise<Findings> {
   const edit = config.ok ? editFaults(config.value, plan) : config.faults;
   const read = config.ok ? await readDetectScripts(preflight, config.value) : null;
   const scripts = read?.kind === 'known' ? read.scripts : new Map<string, string>();
-  const change = plan.stages[0]?.newConfiguration;
   const { differing, notes } =
-    config.ok && change === undefined
+    config.ok && change === null
       ? differencesFrom({ userConfig: userConfigOf(config.value), scripts }, masters)
       : { differing: [], notes: [] };
-  return {
-    faults: [
-      ...edit.map(({ place, message, remedy }) => ({ host: address, seen: `${place}: ${message}`, remedy })),
+  return checked(
+    [
+      ...edit.map(({ place, message, remedy }) => hostFault(address, `${place}: ${message}`, remedy)),
       ...faultsOn(address, [
         [
           differing.length > 0,
@@ -67,12 +68,12 @@ export async function checkGenconf(preflight: Preflight): Promise<Findings> {
           restoreGenconf,
         ],
       ]),
-      ...(change === undefined ? [] : await unplannedChange(preflight, addressesIn(plan.from), change)),
+      ...(change === null ? [] : await unplannedChange(preflight, addressesIn(plan.from), change)),
       ...different,
-      ...generator.faults,
+      ...generator.problems,
     ],
-    notes: [...notes, ...generator.notes],
-  };
+    [...notes, ...generator.notes],
+  );
 }
 
 /** The first fault that prevents the change of the master list for a stage. */
@@ -90,7 +91,7 @@ async function checkGenerator(
   { cluster: { bootstrap, dcos }, transport, signal }: Preflight,
   genconf: ReadonlyMap<string, string>,
   masters: readonly MasterConfiguration[],
-): Promise<Findings> {
+): Promise<CheckResult> {
   const tag = genconf.get('tag') ?? '';
   if (isBuildOfMasters(tag, masters)) return note('the generator has the same build as the masters');
   if (genconf.get('unpacked') !== 'yes')
@@ -105,6 +106,6 @@ async function checkGenerator(
     : oneFault(bootstrap.address, other, useSameGenerator);
 }
 
-function note(text: string): Findings {
-  return { faults: [], notes: [text] };
+function note(text: string): CheckResult {
+  return checked([], [text]);
 }

@@ -35,9 +35,9 @@ test.each([
   };
   const plan = { from, down: [], stages: [] };
   const found = await checkHosts(preflightOf({ cluster, transport }, plan, testTask().context, noMesos));
-  expect(found.faults.map(({ host }) => host).filter((host) => host !== cluster.bootstrap.address)).toEqual(
+  expect(found.problems.map(({ host }) => host).filter((host) => host !== cluster.bootstrap.address)).toEqual(
     hosts,
   );
-  expect(found).toMatchObject({ knownAgents: [good, silent], agentsLeft: [{ agent: silent }] });
+  expect(found.outputs).toMatchObject({ knownAgents: [good, silent], agentsLeft: [{ agent: silent }] });
   expect(found.notes[0]).toContain("succession agents --cluster 'my cluster.yaml'");
 });

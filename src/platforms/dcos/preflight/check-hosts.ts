@@ -1,26 +1,26 @@
+import type { CheckResult } from '../../../engine/contract/host-check.js';
+import type { HostProblem } from '../../../engine/contract/host-problem.js';
 import { type Address, addressesIn, describeEnsemble } from '../../../model/ensemble.js';
-import type { HostFault } from '../../../engine/contract/host-fault.js';
 import { type ListedPlan, livesUntilRound } from '../agents/agent-rounds.js';
 import { type Agent, agentReach, deadAmong, downIn, readInventory } from '../agents/inventory.js';
 import { countOf, rolloutOf } from '../agents/roll-out.js';
 import type { DcosCluster } from '../cluster-file.js';
 import { mapConcurrent } from '../map-concurrent.js';
-import { type Findings, lineAbout, type Preflight } from './check-subject.js';
+import { lineAbout, type Preflight } from './check-subject.js';
 import {
   bootstrapFaults,
   clockFaults,
   type ExpectedNode,
+  newMasterFaults,
   nodeFaults,
   synchronisationFaults,
 } from './judge-hosts.js';
-import { newMasterFaults } from './judge-new-master.js';
-import { readBootstrap, readClock, readClusterNode } from './read-hosts.js';
-import { readNewMaster } from './read-new-master.js';
+import { readBootstrap, readClock, readClusterNode, readNewMaster } from './read-hosts.js';
 import { compact } from '../../compact.js';
 import { agentsCommandLine } from '../agents/cluster-agents.js';
 
 /** Checks the host of every master, agent and new master, and the bootstrap node. */
-export async function checkHosts(preflight: Preflight): Promise<Findings> {
+export async function checkHosts(preflight: Preflight): Promise<CheckResult> {
   const { cluster, plan, masters } = preflight;
   const inventory = await readInventory(preflight);
   const expected = expectedNodes(cluster, plan, masters, inventory.agents);
@@ -42,13 +42,13 @@ export async function checkHosts(preflight: Preflight): Promise<Findings> {
   const answering = new Set([...known, ...knownNew].map(({ address }) => address));
   const clocks = await mapConcurrent([...answering], (address) => readClock(reachOf(address), address));
   const silent = [...nodes.map(({ reading }) => reading), ...clocks].flatMap((reading) =>
-    'reason' in reading && reading.isReached !== true && agents.has(reading.address) ? [reading] : [],
+    reading.kind === 'unknown' && reading.isReached !== true && agents.has(reading.address) ? [reading] : [],
   );
   const dead = await deadAmong(
     preflight,
     silent.map(({ address }) => address),
   );
-  const unread = clockFaults(clocks.filter((clock) => 'reason' in clock));
+  const unread = clockFaults(clocks.filter((clock) => clock.kind === 'unknown'));
   const nodeErrors = [...nodes.flatMap(({ faults }) => faults), ...unread].filter(
     ({ host }) => !dead.has(host),
   );
@@ -62,10 +62,10 @@ export async function checkHosts(preflight: Preflight): Promise<Findings> {
     ...bootstrapFaults(bootstrap),
     ...nodeErrors.filter((fault) => !ignored.includes(fault)),
     ...newMasters.flatMap((one) => newMasterFaults(one, members.includes(one.address) ? 'wiped' : 'refused')),
-    ...clockFaults(clocks.filter((clock) => 'offsetMs' in clock)),
+    ...clockFaults(clocks.filter((clock) => clock.kind === 'known')),
     ...synchronisationFaults(known, knownNew),
   ];
-  const checked = known.filter(({ address }) => !unread.some(({ host }) => host === address));
+  const complete = known.filter(({ address }) => !unread.some(({ host }) => host === address));
   const list = describeEnsemble(plan.from);
   const outdated = known.filter((one) => one.serversSpec !== list).map((one) => one.address);
   const oldUpgrades = bootstrap.kind === 'known' ? bootstrap.oldUpgrades : 0;
@@ -77,7 +77,7 @@ export async function checkHosts(preflight: Preflight): Promise<Findings> {
     inventory.trouble !== null &&
       `only agents of the cluster file and of dcos-history were checked: ${inventory.trouble}`,
     ...inventory.notes,
-    `${checked.length} masters and agents run DC/OS ${cluster.dcos.version}, and their clocks agree`,
+    `${complete.length} masters and agents run DC/OS ${cluster.dcos.version}, and their clocks agree`,
     ...ignored.map(
       ({ host, seen }) => `${host}: ${seen}; ignored: agentsRollout.failureBudget allows this agent to fail`,
     ),
@@ -91,20 +91,20 @@ export async function checkHosts(preflight: Preflight): Promise<Findings> {
     ...lineAbout(outdated, 'an older server list, with enough masters that stay until the update'),
   ]);
   const agentsLeft = [...Array.from(down, ([agent, seen]) => ({ agent, seen })), ...inventory.untouched];
-  return { faults: distinct(faults), notes, agentsLeft, knownAgents: [...agents] };
+  return { problems: distinct(faults), notes, outputs: { agentsLeft, knownAgents: [...agents] } };
 }
 
 /** A living master that the run rebuilds is checked as a master and as a new one. */
-function distinct(faults: readonly HostFault[]): readonly HostFault[] {
+function distinct(faults: readonly HostProblem[]): readonly HostProblem[] {
   return [...new Map(faults.map((fault) => [`${fault.host} ${fault.seen}`, fault])).values()];
 }
 
 /** Faults of agents, if no more agents have one than can fail in a round. */
 function ignoredFaults(
   cluster: DcosCluster,
-  faults: readonly HostFault[],
+  faults: readonly HostProblem[],
   agents: ReadonlySet<Address>,
-): readonly HostFault[] {
+): readonly HostProblem[] {
   const ofAgents = faults.filter((fault) => agents.has(fault.host));
   const failing = new Set(ofAgents.map((fault) => fault.host)).size;
   return failing <= countOf(rolloutOf(cluster).failureBudget, agents.size) ? ofAgents : [];

@@ -35,16 +35,17 @@ const check = (clusterIds: readonly string[], blockers: readonly string[]) =>
 
 test('missing certificates are a note while a dead master blocks the services', async () => {
   expect(await check([digest, digest], [dead])).toEqual({
-    faults: [],
+    problems: [],
+    outputs: {},
     notes: [expect.stringMatching(`^${first}, ${second}: /run/dcos/pki .*${dead}$`)],
   });
 });
 
 test('otherwise they are a fault, and a missing cluster id is a fault in any case', async () => {
-  const seen = (await check([digest, digest], [])).faults.map((fault) => fault.seen);
+  const seen = (await check([digest, digest], [])).problems.map((fault) => fault.seen);
   expect(seen).toContain('has no /run/dcos/pki/CA/ca-bundle.crt');
   expect(seen).toContainEqual(expect.stringContaining('/run/dcos/pki/tls/certs'));
   expect(
-    (await check([digest, ''], [dead])).faults.map(({ host, seen: what }) => `${host}: ${what}`),
+    (await check([digest, ''], [dead])).problems.map(({ host, seen: what }) => `${host}: ${what}`),
   ).toEqual([`${second}: has no /var/lib/dcos/cluster-id`]);
 });

@@ -7,7 +7,7 @@ import { sortedEnsemble } from '../../../model/ensemble.js';
 import { localTransport } from '../../../remote/local.js';
 import type { Transport } from '../../../remote/transport.js';
 import { checkNetwork } from './check-network.js';
-import { type Findings, preflightOf } from './check-subject.js';
+import { preflightOf } from './check-subject.js';
 
 const [master, added, outgoing] = ['127.92.0.1', '127.92.0.2', '127.92.0.3'] as const;
 const servers: Server[] = [];
@@ -23,7 +23,7 @@ async function listen(...ports: readonly number[]): Promise<void> {
   }
 }
 
-function check(transport: Transport = localTransport()): Promise<Findings> {
+function check(transport: Transport = localTransport()) {
   const from = sortedEnsemble([master, outgoing]);
   const ensemble = sortedEnsemble([master, added]);
   const plan = { from, down: [], stages: [{ number: 1, from, ensemble, fresh: [added] }] };
@@ -32,13 +32,14 @@ function check(transport: Transport = localTransport()): Promise<Findings> {
 
 test('a new master must reach ZooKeeper of the running ones, and needs no open port itself', async () => {
   await listen(2181, 3888);
-  expect(await check()).toEqual({ faults: [], notes: [expect.stringContaining(added)] });
+  expect(await check()).toEqual({ problems: [], outputs: {}, notes: [expect.stringContaining(added)] });
 });
 
 test('a firewall that refuses is a fault before the first change', async () => {
   await listen(2181);
-  expect((await check()).faults).toEqual([
+  expect((await check()).problems).toEqual([
     {
+      kind: 'fault',
       host: added,
       seen: expect.stringMatching(`port 3888 of ${master}`) as string,
       remedy: expect.stringContaining('3888') as string,
@@ -57,7 +58,7 @@ test('a firewall that drops packets is a fault where no server listens, too', as
       ),
     close: () => Promise.resolve(),
   };
-  expect((await check(transport)).faults).toMatchObject([
+  expect((await check(transport)).problems).toMatchObject([
     { host: master, seen: expect.stringMatching(`port 2888, 3888 of ${added}`) as string },
   ]);
 });

@@ -1,8 +1,9 @@
+import { checked, type CheckResult } from '../../../engine/contract/host-check.js';
+import { readinessOf } from '../../../engine/contract/host-problem.js';
 import { addressesIn } from '../../../model/ensemble.js';
-import { networkFault, obstacleOn, type Way } from '../../hosts/blocked-ports.js';
-import { mapConcurrent } from '../map-concurrent.js';
+import { checkConnections } from '../../hosts/check-connections.js';
 import { openMasterPorts } from '../actions/explain-failure.js';
-import { type Findings, lineAbout, type Preflight } from './check-subject.js';
+import { lineAbout, type Preflight } from './check-subject.js';
 
 /** Ports between masters. */
 const ports: readonly number[] = [2181, 2888, 3888, 5050];
@@ -13,27 +14,28 @@ const alwaysOpen: readonly number[] = [2181, 3888];
  * Checks that new masters and the running ones that stay beside them reach each other. Otherwise the install would find a
  * firewall, when the old master is down.
  */
-export async function checkNetwork(preflight: Preflight): Promise<Findings> {
+export async function checkNetwork(preflight: Preflight): Promise<CheckResult> {
   const { plan, masters, fresh, context } = preflight;
-  const ways = fresh.flatMap((added): readonly Way[] => {
+  const newMembers = fresh.map((added) => {
     const stages = plan.stages.filter((stage) => stage.fresh.includes(added));
     const beside = new Set(addressesIn(...stages.map(({ ensemble }) => ensemble)));
-    return masters
-      .filter((master) => master !== added && beside.has(master))
-      .flatMap((master) => [
-        { from: added, to: master, listening: alwaysOpen },
-        { from: master, to: added, listening: [] },
-      ]);
+    return { added, peers: masters.filter((master) => beside.has(master)) };
   });
-  const found = await mapConcurrent(ways, async (way) =>
-    networkFault(way, await obstacleOn(preflight, way, ports, context.sleep), openMasterPorts),
+  const problems = await checkConnections(
+    preflight,
+    newMembers,
+    (direction, isToNewMember) => ({
+      path: { ...direction, listening: isToNewMember ? [] : alwaysOpen },
+      ports,
+      firewallRemedy: openMasterPorts,
+    }),
+    context.sleep,
   );
-  const faults = found.flat().filter((fault) => fault.isHint !== true);
-  const hints = found.flat().filter((fault) => fault.isHint);
-  const note = 'no firewall was found between it and the running masters';
-  return {
+  if (problems.length === 0)
+    return checked([], lineAbout(fresh, 'no firewall was found between it and the running masters'));
+  const { faults, hints } = readinessOf(problems);
+  return checked(
     faults,
-    notes:
-      found.flat().length > 0 ? hints.map(({ host, seen }) => `${host} ${seen}`) : lineAbout(fresh, note),
-  };
+    hints.map(({ host, seen }) => `${host} ${seen}`),
+  );
 }

@@ -1,39 +1,30 @@
+import { checked, type CheckResult } from '../../../engine/contract/host-check.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
-import { manualLeave, removeById } from '../databases/etcd-discovery.js';
 import { type CockroachNode, leftoversOf, type StoresReading } from '../databases/leftovers.js';
 import type { Departure } from '../databases/etcd-reading.js';
 import { readStores, storesOf } from '../databases/stores.js';
-import { type Findings, nothingFound, type Preflight } from './check-subject.js';
-
-const cockroachRemedy =
-  'wait 5 minutes until CockroachDB has repaired itself, then check `cockroach node status --all` on a master: replacing a master too early can lose users and permissions';
+import { type Preflight } from './check-subject.js';
 
 /** Checks that no master has the last copy of data in CockroachDB or etcd, as the task after each stage does. */
-export async function checkStores(preflight: Preflight): Promise<Findings> {
+export async function checkStores(preflight: Preflight): Promise<CheckResult> {
   const { cluster, plan, blockers } = preflight;
   const { cockroach, etcd } = storesOf(cluster);
-  if (!cockroach && !etcd) return nothingFound;
+  if (!cockroach && !etcd) return checked();
   const departure = { left: [], masters: addressesIn(plan.from), fresh: [], down: plan.down, late: [] };
-  const asked = await readStores(preflight, departure);
+  const answers = await readStores(preflight, departure);
   const { reading, blocked } =
-    blockers.length === 0 ? { reading: asked, blocked: [] } : withoutBlocked(asked, departure);
-  const { cockroachNodes, isEtcdOff, faults, notes } = leftoversOf(reading, departure);
-  const etcdRemedy = `check \`dcos-shell dcos-etcdctl diagnostic\` on every master; remove members that are no masters with \`${manualLeave(cluster)}\`, and those that never started with \`${removeById(cluster)} ID\``;
+    blockers.length === 0 ? { reading: answers, blocked: [] } : withoutBlocked(answers, departure);
+  const { cockroachNodes, isEtcdOff, faults, notes } = leftoversOf(reading, departure, cluster);
   const healthy = [...(cockroach ? ['CockroachDB'] : []), ...(etcd && !isEtcdOff ? ['etcd'] : [])];
-  return {
-    faults: faults.map(({ store, seen }) => {
-      return { host: store, seen, remedy: store === 'etcd' ? etcdRemedy : cockroachRemedy };
-    }),
-    notes: [
-      ...(plan.down.length === 0 ? [`complete on all masters: ${healthy.join(' and ')}`] : []),
-      ...blocked.map((seen) => `${seen}; it can't start until the run replaces ${blockers.join(', ')}`),
-      ...cockroachNodes.map(
-        (id) =>
-          `CockroachDB: node ${id} is an earlier node of a master; the run removes it after the first stage`,
-      ),
-      ...notes,
-    ],
-  };
+  return checked(faults, [
+    ...(plan.down.length === 0 ? [`complete on all masters: ${healthy.join(' and ')}`] : []),
+    ...blocked.map((line) => `${line}; it can't start until the run replaces ${blockers.join(', ')}`),
+    ...cockroachNodes.map(
+      (id) =>
+        `CockroachDB: node ${id} is an earlier node of a master; the run removes it after the first stage`,
+    ),
+    ...notes,
+  ]);
 }
 
 /** Separates the databases that can't start while dead masters block the services. */

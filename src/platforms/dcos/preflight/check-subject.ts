@@ -1,7 +1,10 @@
+// What all checks of the preflight get, and helpers for their results.
+
+import { checked, type CheckResult } from '../../../engine/contract/host-check.js';
+import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
-import type { HostFault } from '../../../engine/contract/host-fault.js';
 import type { TaskContext } from '../../../engine/contract/task.js';
-import type { AgentsLeft } from '../../../engine/contract/task-data-dcos.js';
+import type { NewConfiguration } from '../../../planner/plan.js';
 import type { HostReach } from '../../hosts/ask-host.js';
 import { blockedBy, type ListedPlan } from '../agents/agent-rounds.js';
 import type { DcosHosts } from '../cluster-file.js';
@@ -17,6 +20,8 @@ export interface Preflight extends DcosHosts, HostReach {
   readonly fresh: readonly Address[];
   /** Dead masters without which no service can start (`blockedBy`). */
   readonly blockers: readonly Address[];
+  /** What the plan rolls out, if it is a restart with changes in `genconf/`. */
+  readonly newConfiguration: NewConfiguration | null;
   readonly context: TaskContext;
 }
 
@@ -25,37 +30,35 @@ export function preflightOf(
   plan: ListedPlan,
   context: TaskContext,
   access: MesosAccess = mesosAccess(hosts),
+  newConfiguration: NewConfiguration | null = null,
 ): Preflight {
-  const masters = addressesIn(plan.from).filter((one) => !plan.down.includes(one));
+  const masters = addressesIn(plan.from).filter((address) => !plan.down.includes(address));
   const fresh = [...new Set(plan.stages.flatMap((stage) => stage.fresh))];
   const blockers = blockedBy(hosts.cluster, plan.down);
-  return { ...hosts, signal: context.signal, access, plan, masters, fresh, blockers, context };
+  return {
+    ...hosts,
+    signal: context.signal,
+    access,
+    plan,
+    masters,
+    fresh,
+    blockers,
+    newConfiguration,
+    context,
+  };
 }
-
-/** Result of a check before the run. Faults block the run; notes are facts that the operator should know. */
-export interface Findings {
-  readonly faults: readonly HostFault[];
-  readonly notes: readonly string[];
-  /** Agents that are down or unreachable. */
-  readonly agentsLeft?: AgentsLeft;
-  /** All agents of the inventory. */
-  readonly knownAgents?: readonly Address[];
-}
-
-/** The result of a check without faults and notes. */
-export const nothingFound: Findings = { faults: [], notes: [] };
 
 /** The result of a check that ends at its first fault. */
-export function oneFault(host: string, seen: string, remedy: string): Findings {
-  return { faults: [{ host, seen, remedy }], notes: [] };
+export function oneFault(host: string, seen: string, remedy: string): CheckResult {
+  return checked([hostFault(host, seen, remedy)]);
 }
 
 /** The rows that fail, as faults of a host. */
 export function faultsOn(
   host: string,
   rows: readonly (readonly [fails: boolean, seen: string, remedy: string])[],
-): readonly HostFault[] {
-  return rows.filter(([fails]) => fails).map(([, seen, remedy]) => ({ host, seen, remedy }));
+): readonly HostProblem[] {
+  return rows.filter(([fails]) => fails).map(([, seen, remedy]) => hostFault(host, seen, remedy));
 }
 
 /** A line about these hosts; no line if there are none. */

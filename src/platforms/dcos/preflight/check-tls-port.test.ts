@@ -28,12 +28,13 @@ test('this machine must reach the TLS port of a master if the run will read a ne
     );
   };
   const question = preflight('1.13.10');
-  const nothing = { faults: [], notes: [] };
+  const nothing = { problems: [], outputs: {}, notes: [] };
   // The other master can be down.
   expect(await checkTlsPort(question, port)).toEqual(nothing);
   await new Promise((resolve) => server.close(resolve));
-  expect((await checkTlsPort(question, port)).faults).toEqual([
+  expect((await checkTlsPort(question, port)).problems).toEqual([
     {
+      kind: 'fault',
       host: 'this machine',
       seen: expect.stringContaining(`port ${port} of 127.87.0.1, 127.87.0.2`) as string,
       remedy: expect.stringContaining(`port ${port}`) as string,
@@ -43,7 +44,8 @@ test('this machine must reach the TLS port of a master if the run will read a ne
   expect(await checkTlsPort({ ...question, fresh: [] }, port)).toEqual(nothing);
   // Before 1.13.10 a dead master blocks the services of all others.
   expect(await checkTlsPort(preflight('1.13.9'), port)).toEqual({
-    faults: [],
+    problems: [],
+    outputs: {},
     notes: [expect.stringContaining('127.87.0.3')],
   });
 });

@@ -57,7 +57,7 @@ const replicas = { kind: 'read', count: 3, addresses: [] } as const;
 
 function found(readings: readonly MasterAnswers[], count = 3): readonly string[] {
   const mesos = judgeMesos({ members: 3, strict: false, blockers: [] }, readings, { ...replicas, count });
-  return [...ensembleFaults(healthyEnsemble, readings), ...mesos.faults].map(
+  return [...ensembleFaults(healthyEnsemble, readings), ...mesos.problems].map(
     ({ host, seen }) => `${host}: ${seen}`,
   );
 }

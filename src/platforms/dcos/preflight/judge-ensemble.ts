@@ -1,3 +1,4 @@
+import type { HostProblem } from '../../../engine/contract/host-problem.js';
 import {
   type Address,
   addressesIn,
@@ -10,7 +11,6 @@ import type { ExhibitorConfiguration, ExhibitorServer } from '../../../clients/e
 import type { HttpAnswer } from '../../../clients/http.js';
 import type { MesosMasterReading } from '../../../clients/mesos.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
-import type { HostFault } from '../../../engine/contract/host-fault.js';
 import { faultsOn } from './check-subject.js';
 
 /** Answers of one master. */
@@ -48,7 +48,7 @@ function leaderOf(answers: readonly MasterAnswers[]): Address | null {
 export function ensembleFaults(
   { ensemble, down }: { readonly ensemble: Ensemble; readonly down: readonly Address[] },
   answers: readonly MasterAnswers[],
-): readonly HostFault[] {
+): readonly HostProblem[] {
   const leader = leaderOf(answers);
   const leading = answers.filter(({ service }) => service.mode === 'leader').map((one) => one.address);
   return [
@@ -72,7 +72,7 @@ function statusFaults(
   ensemble: Ensemble,
   down: readonly Address[],
   leader: Address | null,
-): readonly HostFault[] {
+): readonly HostProblem[] {
   if (status.kind !== 'answered')
     return faultsOn(address, [[true, `Exhibitor does not report the ensemble: ${status.reason}`, remedy]]);
   const listed = status.value.map((one) => one.hostname).join(', ');
@@ -103,7 +103,7 @@ function serviceFaults(
   { address, service }: MasterAnswers,
   ensemble: Ensemble,
   others: number,
-): readonly HostFault[] {
+): readonly HostProblem[] {
   const { mode, serverId, evidence } = service;
   const id = idOf(ensemble, address);
   const isLeader = mode === 'leader';
@@ -133,7 +133,7 @@ function serviceFaults(
 function configurationFaults(
   { address, configuration }: MasterAnswers,
   ensemble: Ensemble,
-): readonly HostFault[] {
+): readonly HostProblem[] {
   if (configuration.kind === 'forbidden') return [];
   if (configuration.kind !== 'answered')
     return faultsOn(address, [

@@ -76,6 +76,7 @@ describe('a node before a run', () => {
 
 test('a wrong clock is a fault if the difference exceeds the error of the measurement', () => {
   const hosts = [0, 3, -40, 3_200, -1_400].map((offsetMs, index) => ({
+    kind: 'known' as const,
     address: `10.0.0.${index + 1}`,
     offsetMs,
     errorMs: index === 4 ? 800 : 5,
@@ -93,7 +94,7 @@ describe('on this machine, where there is no DC/OS', () => {
     if (reading.kind === 'unknown') throw new Error(reading.reason);
     expect(reading).toMatchObject({ version: '', serversSpec: '', roles: [], isInterrupted: false });
     const clock = await readClock(hosts, address);
-    if ('reason' in clock) throw new Error(clock.reason);
+    if (clock.kind === 'unknown') throw new Error(clock.reason);
     expect(Math.abs(clock.offsetMs)).toBeLessThanOrEqual(clock.errorMs + 1);
     expect(reading.space.length).toBeGreaterThan(0);
   });

@@ -18,8 +18,8 @@ function up({ elected = false, recovered = true, ensembleSize = 4 } = {}): Mesos
 
 function judge(mesos: readonly Mesos[], blockers: readonly string[] = [dead]) {
   const readings = mesos.map((one, index) => ({ address: living[index] ?? '', mesos: one }));
-  const { faults, notes } = judgeMesos({ members: 5, strict: false, blockers }, readings, null);
-  return { faults: faults.map(({ host, seen }) => `${host}: ${seen}`), notes };
+  const { problems, notes } = judgeMesos({ members: 5, strict: false, blockers }, readings, null);
+  return { faults: problems.map(({ host, seen }) => `${host}: ${seen}`), notes };
 }
 
 test('after a restart of all living masters a dead one explains all faults', () => {

@@ -1,6 +1,7 @@
+import { checked, type CheckResult } from '../../../engine/contract/host-check.js';
+import { hostFault } from '../../../engine/contract/host-problem.js';
 import { type Address, quorumOf } from '../../../model/ensemble.js';
 import type { MesosReplicas } from '../../../clients/mesos.js';
-import type { Findings } from './check-subject.js';
 import type { MasterAnswers } from './judge-ensemble.js';
 
 type MesosAnswer = Pick<MasterAnswers, 'address' | 'mesos'>;
@@ -28,7 +29,7 @@ export function judgeMesos(
   }: { readonly members: number; readonly strict: boolean; readonly blockers: readonly Address[] },
   answers: readonly MesosAnswer[],
   replicas: MesosReplicas | null,
-): Findings {
+): CheckResult {
   // A Mesos that refuses access runs.
   const waiting = answers.filter(
     ({ mesos }) => blockers.length > 0 && mesos.kind !== 'answered' && mesos.kind !== 'forbidden',
@@ -42,9 +43,9 @@ export function judgeMesos(
     ...replicaFindings(answers, strict && replicas?.kind === 'forbidden' ? null : replicas, isBlocked),
   ];
   const dead = blockers.join(', ');
-  return {
-    faults: findings.filter((one) => !one.isExplained).map(({ host, seen }) => ({ host, seen, remedy })),
-    notes: isBlocked
+  return checked(
+    findings.filter((one) => !one.isExplained).map(({ host, seen }) => hostFault(host, seen, remedy)),
+    isBlocked
       ? [
           `services that restarted after ${dead} failed can't run until the run replaces it`,
           ...findings
@@ -52,7 +53,7 @@ export function judgeMesos(
             .map(({ host, seen }) => `${host}: ${seen}; the replacement of ${dead} corrects this`),
         ]
       : ["Mesos' replicated logs have recovered on all masters, and one master is elected"],
-  };
+  );
 }
 
 function logFindings(

@@ -1,7 +1,9 @@
 import type { Task } from '../../../engine/contract/task.js';
-import { notReady } from '../../../engine/contract/host-fault.js';
+import { type Check, runChecks } from '../../../engine/contract/host-check.js';
+import { notReady, readinessOf } from '../../../engine/contract/host-problem.js';
+import type { NewConfiguration } from '../../../planner/plan.js';
 import type { ListedPlan } from '../agents/agent-rounds.js';
-import { lookForBootstrapAuthority } from '../certificates/bootstrap-authority.js';
+import { checkBootstrapAuthority } from '../certificates/bootstrap-authority.js';
 import type { DcosHosts } from '../cluster-file.js';
 import type { MesosAccess } from '../services/mesos-access.js';
 import { checkGenconf } from './check-genconf.js';
@@ -10,9 +12,9 @@ import { checkHosts } from './check-hosts.js';
 import { checkNetwork } from './check-network.js';
 import { checkStores } from './check-stores.js';
 import { checkAuthorityKey, checkIdentity, checkTlsPort } from './check-certificates.js';
-import { type Findings, type Preflight, preflightOf } from './check-subject.js';
+import { type Preflight, preflightOf } from './check-subject.js';
 
-const checks: readonly ((preflight: Preflight) => Promise<Findings>)[] = [
+const checks: readonly Check<Preflight>[] = [
   // First: the log shows the first notes, and these name the agents that are down.
   checkHosts,
   checkEnsemble,
@@ -20,30 +22,27 @@ const checks: readonly ((preflight: Preflight) => Promise<Findings>)[] = [
   checkIdentity,
   checkStores,
   checkAuthorityKey,
-  lookForBootstrapAuthority,
+  checkBootstrapAuthority,
   checkGenconf,
   checkTlsPort,
 ];
 
 /** Checks every master, agent and new member before the run, and reports all faults at once. Read-only. */
-export function preflightTask(hosts: DcosHosts, access: MesosAccess, plan: ListedPlan): Task {
+export function preflightTask(
+  hosts: DcosHosts,
+  access: MesosAccess,
+  plan: ListedPlan,
+  newConfiguration: NewConfiguration | null,
+): Task {
   return {
     id: 'preflight',
     kind: 'preflight',
     sentence: 'check every master, agent and new member',
     look: async (context) => {
-      const preflight = preflightOf(hosts, plan, context, access);
-      const findings = await Promise.all(checks.map((check) => check(preflight)));
-      const faults = findings.flatMap((one) => one.faults);
-      if (faults.length === 0) {
-        const agentsLeft = findings.flatMap((one) => one.agentsLeft ?? []);
-        const knownAgents = findings.flatMap((one) => one.knownAgents ?? []);
-        return {
-          kind: 'done',
-          evidence: findings.flatMap((one) => one.notes),
-          outputs: { agentsLeft, knownAgents },
-        };
-      }
+      const preflight = preflightOf(hosts, plan, context, access, newConfiguration);
+      const { problems, notes, outputs } = await runChecks(checks, preflight);
+      const { kind, faults } = readinessOf(problems);
+      if (kind === 'ready') return { kind: 'done', evidence: notes, outputs };
       const expected = 'every master, agent and new member is as the plan assumes';
       return { kind: 'refused', failure: notReady(faults, expected) };
     },

@@ -1,15 +1,31 @@
+// Reads what the preflight checks on each kind of host.
+
 import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
 import { parseServersSpec } from '../../../clients/exhibitor.js';
-import { quote } from '../../../remote/quote.js';
-import { dockerScript, masterListIn } from '../agents/agent-host.js';
-import { outputFunctions } from '../../hosts/shell-report.js';
+import { shellFile, type ShellPart, shellScript } from '../../../remote/shell-file.js';
+import { masterListIn } from '../agents/agent-host.js';
+import { outputLibrary } from '../../hosts/shell-report.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { readGenconfFiles } from '../configuration/genconf-files.js';
+import { dockerLibrary, ipDetectLibrary, resolversLibrary } from '../shell-libraries.js';
 import { type HostReach, type KnownHost, printed, readHost, type SilentHost } from '../../hosts/ask-host.js';
 
-/** What the scripts for all hosts print. */
-export const common = {
+const hostFacts = shellFile(new URL('../shell/lib/host-facts.sh', import.meta.url));
+const readNode = shellFile(new URL('../shell/preflight/read-node.sh', import.meta.url));
+const readNewMasterFile = shellFile(new URL('../shell/preflight/read-new-master.sh', import.meta.url), [
+  'install_url',
+]);
+const readBootstrapFile = shellFile(new URL('../shell/preflight/read-bootstrap.sh', import.meta.url), [
+  'directory',
+  'generator',
+]);
+const readClockFile = shellFile(new URL('../shell/preflight/read-clock.sh', import.meta.url));
+
+const hostFactsLibrary: ShellPart = [outputLibrary, dockerLibrary, hostFacts({})];
+
+/** What `report_host_facts` prints. */
+const common = {
   /** Whether commands run as root. */
   root: printed.flag,
   /** Empty: `docker ps` works. */
@@ -27,12 +43,6 @@ export const common = {
       }),
     ),
 };
-export const commonScript: string = `${outputFunctions}
-if [ "$(id -u)" -eq 0 ]; then say root yes; else say root no; fi
-${dockerScript}
-LC_ALL=C timeout 10 timedatectl 2>/dev/null </dev/null | sed -n 's/.*synchronized: */synchronised=/p'
-df -Pk /opt /var 2>/dev/null | awk 'NR > 1 { print "space=" $4 " " $6 }' | sort -u
-`;
 
 const nodeSchema = z.object({
   ...common,
@@ -47,15 +57,7 @@ const nodeSchema = z.object({
   /** Running units of this tool. */
   units: printed.texts,
 });
-const nodeScript = `${commonScript}
-say version "$(sed -n 's/.*"version": *"\\([^"]*\\)".*/\\1/p' /opt/mesosphere/etc/dcos-version.json 2>/dev/null)"
-say serversSpec "$(sed -n 's/^EXHIBITOR_STATICENSEMBLE=//p' /opt/mesosphere/etc/exhibitor 2>/dev/null)"
-cat /opt/mesosphere/etc/master_list 2>/dev/null | say64 masters
-for role in /etc/mesosphere/roles/*; do [ ! -e "$role" ] || say roles "$(basename "$role")"; done
-if [ -e /opt/mesosphere/install_progress ]; then say isInterrupted yes; else say isInterrupted no; fi
-systemctl list-units --no-legend --no-pager --plain --state=running 'succession-*.service' 2>/dev/null |
-  awk '{ print "units=" $1 }'
-`;
+const nodeScript = shellScript(hostFactsLibrary, readNode({}));
 
 /** A master or an agent. */
 export type NodeReading = KnownHost<z.infer<typeof nodeSchema>>;
@@ -85,13 +87,7 @@ export interface BootstrapReading extends KnownHost<z.infer<typeof bootstrapSche
 /** Asks the bootstrap node. Read-only; never throws. */
 export async function readBootstrap(hosts: DcosHosts & HostReach): Promise<BootstrapReading | SilentHost> {
   const { bootstrap } = hosts.cluster;
-  const script = `${outputFunctions}
-cd ${quote(bootstrap.directory)} || exit 20
-if [ -f ${quote(`./${bootstrap.generator}`)} ]; then say hasGenerator yes; else say hasGenerator no; fi
-timeout 30 docker version >/dev/null 2>&1 </dev/null; say docker "$?"
-say freeKib "$(df -Pk . | awk 'NR == 2 { print $4 }')"
-say oldUpgrades "$(ls genconf/serve/upgrade 2>/dev/null | grep -c .)"
-`;
+  const script = shellScript(outputLibrary, readBootstrapFile(bootstrap));
   const [reading, genconf] = await Promise.all([
     readHost(hosts, bootstrap.address, script, bootstrapSchema, { timeoutMs: 60_000 }),
     readGenconfFiles(hosts),
@@ -103,8 +99,50 @@ say oldUpgrades "$(ls genconf/serve/upgrade 2>/dev/null | grep -c .)"
   return { ...reading, url: typeof url === 'string' ? url : '', ipDetect: ipDetect ?? '' };
 }
 
+const newMasterSchema = z.object({
+  ...common,
+  /** Paths of an earlier DC/OS. */
+  installed: printed.texts,
+  /** Output of `ip-detect`. */
+  detected: printed.text,
+  /** curl's exit status for `dcos_install.sh`. */
+  curlStatus: printed.count,
+  /** Exit status and output of `dcos_install.sh --preflight-only master`. */
+  preflightStatus: printed.count,
+  preflight: printed.text,
+  /** TCP and UDP ports at which programs listen, without those of an earlier DC/OS. */
+  ports: printed.texts.transform((ports) => ports.map((port) => Number.parseInt(port, 16))),
+  /**
+   * Folders in which programs must run and can't. Exhibitor and ZooKeeper load libraries from `/var/lib/dcos`
+   * (`dcos-exhibitor.service` in dcos/dcos, since 1.9.0).
+   */
+  noexec: printed.texts,
+  /** Name servers of the host that only a running DC/OS provides. */
+  clusterResolvers: printed.texts,
+});
+
+/** A host that an install will make a master. */
+export type NewMasterReading = KnownHost<z.infer<typeof newMasterSchema>>;
+
+/** Asks a host that will become a master, with the bootstrap node's `ip-detect`. Read-only; never throws. */
+export function readNewMaster(
+  hosts: HostReach,
+  address: Address,
+  { url, ipDetect }: BootstrapReading,
+): Promise<NewMasterReading | SilentHost> {
+  const script = shellScript(
+    hostFactsLibrary,
+    ipDetectLibrary,
+    resolversLibrary,
+    readNewMasterFile({ install_url: `${url}/dcos_install.sh` }),
+  );
+  const options = { timeoutMs: 180_000, stdin: ipDetect };
+  return readHost(hosts, address, script, newMasterSchema, options);
+}
+
 /** `offsetMs`: the host's clock minus the clock of this machine. `errorMs`: half of the round trip. */
 export interface ClockReading {
+  readonly kind: 'known';
   readonly address: Address;
   readonly offsetMs: number;
   readonly errorMs: number;
@@ -112,13 +150,18 @@ export interface ClockReading {
 
 /** Reads only the time, counted from the end of the login: a short round trip gives a small error. Never throws. */
 export async function readClock(hosts: HostReach, address: Address): Promise<ClockReading | SilentHost> {
-  const script = `${outputFunctions}say now "$(date +%s%3N)"`;
-  let askedAt = Date.now();
-  const onStart = (): void => void (askedAt = Date.now());
+  const script = shellScript(outputLibrary, readClockFile({}));
+  let startedAt = Date.now();
+  const onStart = (): void => void (startedAt = Date.now());
   const clock = await readHost(hosts, address, script, clockSchema, { timeoutMs: 20_000, onStart });
   if (clock.kind === 'unknown') return clock;
-  const toldAt = Date.now();
-  return { address, offsetMs: clock.now - (askedAt + toldAt) / 2, errorMs: (toldAt - askedAt) / 2 };
+  const answeredAt = Date.now();
+  return {
+    kind: 'known',
+    address,
+    offsetMs: clock.now - (startedAt + answeredAt) / 2,
+    errorMs: (answeredAt - startedAt) / 2,
+  };
 }
 
 const clockSchema = z.object({ now: printed.count });

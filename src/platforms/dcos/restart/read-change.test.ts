@@ -60,14 +60,14 @@ function planned(...members: readonly string[]): ReturnType<typeof withNewConfig
 }
 
 async function accepted(): Promise<{ readonly plan: Plan; readonly stage: Stage }> {
-  const plan = await planned();
-  invariant('stages' in plan && plan.stages[0] !== undefined, JSON.stringify(plan));
-  return { plan, stage: plan.stages[0] };
+  const result = await planned();
+  invariant(result.kind === 'ok' && result.value.stages[0] !== undefined, JSON.stringify(result));
+  return { plan: result.value, stage: result.value.stages[0] };
 }
 
 async function refusals(...members: readonly string[]): Promise<readonly string[]> {
-  const plan = await planned(...members);
-  return 'faults' in plan ? plan.faults.map(({ host, seen }) => `${host}: ${seen}`) : [];
+  const result = await planned(...members);
+  return result.kind === 'faults' ? result.faults.map(({ host, seen }) => `${host}: ${seen}`) : [];
 }
 
 describe('the plan', () => {

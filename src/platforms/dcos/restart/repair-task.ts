@@ -1,9 +1,10 @@
 import { askMesosMaster } from '../../../clients/mesos.js';
 import { observeService } from '../../../clients/zookeeper/observe-service.js';
-import { stampOf } from '../../../engine/contract/action.js';
+import { type RestartAction, stampOf } from '../../../engine/contract/action.js';
 import type { Task, TaskContext } from '../../../engine/contract/task.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
-import type { ListedStage } from '../agents/agent-rounds.js';
+import type { Stage } from '../../../planner/plan.js';
+import { restartWorkOf } from '../../../planner/work/stage-work.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { mapConcurrent } from '../map-concurrent.js';
 import { observeMaster } from '../observe-master.js';
@@ -17,9 +18,10 @@ import { plainAccess } from '../../../clients/zookeeper/access.js';
  * The first part of a rollback: restores the one master on which ZooKeeper or Mesos fails with the new configuration. Exhibitor
  * still runs there, so the first gate would wait for this master in vain. All others serve, so its restart takes no quorum away.
  */
-export function repairTask(hosts: DcosHosts, access: MesosAccess, stage: ListedStage): Task {
+export function repairTask(hosts: DcosHosts, access: MesosAccess, stage: Stage): Task {
   const { cluster, transport } = hosts;
-  const { number, ensemble, restarts = [] } = stage;
+  const { number, ensemble } = stage;
+  const restarts = restartWorkOf(stage)?.servers ?? [];
   const masters = addressesIn(ensemble);
   const works = async (address: Address, signal: AbortSignal): Promise<boolean> => {
     const options = { timeoutMs: 9000, signal, ask: access.way(masters) };
@@ -35,8 +37,10 @@ export function repairTask(hosts: DcosHosts, access: MesosAccess, stage: ListedS
     const working = await mapConcurrent(masters, (address) => works(address, signal));
     const [broken, ...others] = masters.filter((_, index) => working[index] !== true);
     if (broken === undefined || others.length > 0 || !restarts.includes(broken)) return null;
-    const host = await observeMaster({ transport, signal }, broken);
-    return host.kind === 'observed' && host.stamp === stampOf(context.run, number) ? null : broken;
+    const observation = await observeMaster({ transport, signal }, broken);
+    return observation.kind === 'observed' && observation.stamp === stampOf(context.run, number)
+      ? null
+      : broken;
   };
   return {
     id: `${number}.repair`,
@@ -54,13 +58,17 @@ export function repairTask(hosts: DcosHosts, access: MesosAccess, stage: ListedS
     perform: async (context) => {
       const address = await brokenMaster(context);
       if (address === null) return { kind: 'done', evidence: [] };
-      const stamps = { stamp: stampOf(context.run, number), restores: stampOf(context.run, number - 1) };
+      const action: RestartAction = {
+        kind: 'restart',
+        address,
+        ensemble,
+        isInUse: false,
+        stamp: stampOf(context.run, number),
+        change: { kind: 'restore', savedBy: stampOf(context.run, number - 1) },
+        whileStopped: null,
+      };
       const say = (text: string): void => context.progress({ kind: 'note', text });
-      const outcome = await restartMaster(
-        hosts,
-        { kind: 'update', address, ensemble, ...stamps },
-        { ...context, say },
-      );
+      const outcome = await restartMaster(hosts, action, { ...context, say });
       return { ...outcome, evidence: outcome.evidence.map((line) => `${address}: ${line}`) };
     },
   };

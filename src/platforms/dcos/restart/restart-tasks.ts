@@ -1,11 +1,11 @@
 // The tasks before a stage that restarts masters with another configuration, and before its rollback.
 
-import { notReady } from '../../../engine/contract/host-fault.js';
+import { notReady } from '../../../engine/contract/host-problem.js';
 import type { Outcome } from '../../../engine/contract/platform.js';
 import type { Task, TaskReading } from '../../../engine/contract/task.js';
-import type { NewConfiguration } from '../../../planner/plan.js';
+import type { NewConfiguration, Stage } from '../../../planner/plan.js';
+import { newConfigurationOf, restartWorkOf } from '../../../planner/work/stage-work.js';
 import { failed } from '../../outcome.js';
-import type { ListedStage } from '../agents/agent-rounds.js';
 import type { DcosHosts } from '../cluster-file.js';
 import {
   askBootstrap,
@@ -26,31 +26,31 @@ import type { MesosAccess } from '../services/mesos-access.js';
 import { unplannedChange } from './read-change.js';
 import { repairTask } from './repair-task.js';
 
-/** `change`: of the plan; a restart without one needs no task. A stage without `newConfiguration` undoes the change. */
+/** `change` is what the plan rolls out. A stage that does not roll it out is the rollback of that change. */
 export function tasksBeforeRestarts(
   hosts: DcosHosts,
   access: MesosAccess,
-  stage: ListedStage,
-  change: NewConfiguration | undefined,
+  stage: Stage,
+  change: NewConfiguration | null,
 ): readonly Task[] {
-  if (change === undefined) return [];
+  if (change === null) return [];
   const { address } = hosts.cluster.bootstrap;
-  const task = (sentence: string, look: Work<TaskReading>, perform: Work<Outcome>): Task => ({
+  const task = (sentence: string, check: Work<TaskReading>, perform: Work<Outcome>): Task => ({
     id: configureId(stage.number),
     kind: 'configure',
     sentence,
-    look: (context) => look(configurationJob(hosts, stage, context), change),
+    look: (context) => check(configurationJob(hosts, stage, context), change),
     perform: (context) => perform(configurationJob(hosts, stage, context), change),
   });
-  if (stage.newConfiguration !== undefined)
-    return [task(`generate the changed configuration on ${address}`, lookAtNew, generateNew)];
-  const restore = task(`serve the former configuration on ${address} again`, lookAtFormer, restoreFormer);
-  return stage.restarts?.length === 0 ? [restore] : [restore, repairTask(hosts, access, stage)];
+  if (newConfigurationOf(stage) !== null)
+    return [task(`generate the changed configuration on ${address}`, checkNew, generateNew)];
+  const restore = task(`serve the former configuration on ${address} again`, checkFormer, restoreFormer);
+  return restartWorkOf(stage)?.servers.length === 0 ? [restore] : [restore, repairTask(hosts, access, stage)];
 }
 
 type Work<T> = (job: ConfigurationJob, change: NewConfiguration) => Promise<T>;
 
-async function lookAtNew(job: ConfigurationJob, change: NewConfiguration): Promise<TaskReading> {
+async function checkNew(job: ConfigurationJob, change: NewConfiguration): Promise<TaskReading> {
   const faults = await unplannedChange(job, job.present, change);
   if (faults.length > 0)
     return { kind: 'refused', failure: { ...notReady(faults, 'the change of the plan'), code: 'configure' } };
@@ -60,7 +60,7 @@ async function lookAtNew(job: ConfigurationJob, change: NewConfiguration): Promi
   if (state?.configSha !== sha)
     return { kind: 'to-do', evidence: [`the generator has not run with the present ${job.file}`] };
   const changes = change.changes.map(({ key, before, after }) => `${key}: ${before} → ${after}`);
-  return lookAtServed(job, state.configuration, changes);
+  return checkServed(job, state.configuration, changes);
 }
 
 async function generateNew(job: ConfigurationJob, { replaces }: NewConfiguration): Promise<Outcome> {
@@ -82,7 +82,7 @@ async function generateNew(job: ConfigurationJob, { replaces }: NewConfiguration
   };
 }
 
-async function lookAtFormer(job: ConfigurationJob, { replaces }: NewConfiguration): Promise<TaskReading> {
+async function checkFormer(job: ConfigurationJob, { replaces }: NewConfiguration): Promise<TaskReading> {
   const genconf = await readGenconf(job);
   if (genconf.kind === 'unknown') return bootstrapUnknown(genconf.reason);
   if (genconf.state === null) return { kind: 'to-do', evidence: ['the new configuration can be served'] };
@@ -99,7 +99,7 @@ async function lookAtFormer(job: ConfigurationJob, { replaces }: NewConfiguratio
   // Without a script, the run has not finished the new configuration, so no host has it.
   return configuration.upgradeUrl === ''
     ? { kind: 'done', evidence }
-    : lookAtServed(job, configuration, evidence);
+    : checkServed(job, configuration, evidence);
 }
 
 /** config.yaml stays as it is: the run has never seen the former file. */
@@ -121,7 +121,7 @@ async function restoreFormer(job: ConfigurationJob, { replaces }: NewConfigurati
   return writeState(job, '', former, [`dcos_install.sh ${verb} ${replaces}`]);
 }
 
-async function lookAtServed(
+async function checkServed(
   job: ConfigurationJob,
   configuration: GeneratedConfiguration,
   evidence: readonly string[],

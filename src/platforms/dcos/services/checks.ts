@@ -61,6 +61,7 @@ export function checksTask(
     },
     perform: async (context) => {
       const { evidence } = await waitUntilReady(context, checksLimitMs, async () => ({
+        kind: 'checked',
         missing: (await check(context.signal)).faults,
         remedy: '',
       }));

@@ -61,7 +61,7 @@ function answerOf<T>(answers: ReadonlyMap<Address, HttpAnswer<T>>, address: Addr
 }
 
 function reasonOf(asked: HttpAnswer<unknown> | undefined): string {
-  return asked !== undefined && 'reason' in asked ? asked.reason : 'not asked';
+  return asked === undefined || asked.kind === 'answered' ? 'not asked' : asked.reason;
 }
 
 /**

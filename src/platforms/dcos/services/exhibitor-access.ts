@@ -1,11 +1,17 @@
 import type { Address } from '../../../model/ensemble.js';
 import { type AskJson, type AskOptions, askOver } from '../../../clients/http.js';
-import { quote } from '../../../remote/quote.js';
+import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { readPasswordFile } from '../../secret-file.js';
 import type { DcosCluster, DcosHosts } from '../cluster-file.js';
 import { exhibitorArtifacts, mayHaveExhibitorTls } from '../enterprise-places.js';
 import { curlOnHost } from './curl-on-host.js';
 import { connectorOver } from '../../tunnels/cluster-connector.js';
+
+const requestExhibitor = shellFile(new URL('../shell/master/request-exhibitor.sh', import.meta.url), [
+  'location',
+  'limit_seconds',
+  'certificates',
+]);
 
 /** Undefined: the cluster file has no password. A text is the reason why the password can't be read. */
 export async function exhibitorLogin({ exhibitor }: DcosCluster): Promise<AskOptions['login'] | string> {
@@ -29,17 +35,13 @@ export function askExhibitor({ cluster, transport }: DcosHosts, address: Address
     const { pathname, port } = new URL(url);
     // curl reads the password from its standard input: other users of the host can read arguments.
     const stdin = login === undefined ? '' : `user = ${JSON.stringify(`${login.user}:${login.password}`)}\n`;
-    const script = curlScript(`localhost:${port}${pathname}`, Math.max(1, Math.floor(timeoutMs / 1000)));
+    const script = shellScript(
+      requestExhibitor({
+        location: `localhost:${port}${pathname}`,
+        limit_seconds: Math.max(1, Math.floor(timeoutMs / 1000)),
+        certificates: exhibitorArtifacts,
+      }),
+    );
     return curlOnHost(transport, address, script, schema, { stdin, timeoutMs, signal });
   };
-}
-
-/** Uses TLS if the host has a client certificate. Prints the answer, and its status in the last line. */
-function curlScript(place: string, seconds: number): string {
-  return `folder=${quote(exhibitorArtifacts)}
-set -- -sS -K - -m ${seconds} -w '\\n%{http_code}'
-[ -e "$folder/client-key.pem" ] || exec curl "$@" ${quote(`http://${place}`)}
-exec curl "$@" --cacert "$folder/root-cert.pem" --cert "$folder/client-cert.pem" --key "$folder/client-key.pem" \\
-  ${quote(`https://${place}`)}
-`;
 }

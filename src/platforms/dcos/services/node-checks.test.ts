@@ -4,8 +4,10 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { localTransport } from '../../../remote/local.js';
 import { askHost } from '../../hosts/ask-host.js';
-import { outputFunctions } from '../../hosts/shell-report.js';
-import { checksScript, judgeChecks } from './node-checks.js';
+import { outputLibrary } from '../../hosts/shell-report.js';
+import { shellScript } from '../../../remote/shell-file.js';
+import { nodeChecksLibrary } from '../shell-libraries.js';
+import { judgeChecks } from './node-checks.js';
 
 const report = (document: unknown): string => JSON.stringify(document);
 
@@ -71,7 +73,10 @@ test('the journal that 3dt prints below an unhealthy unit is left out', async ()
   );
   const output = units.flatMap((unit) => [unit, ...journal, '']).join('\n');
   writeFileSync(join(folder, '3dt'), `#!/bin/sh\ncat <<'EOF'\n${output}\nEOF\nexit 1\n`, { mode: 0o755 });
-  const script = outputFunctions + checksScript('3dt').replaceAll('/opt/mesosphere/bin', folder);
+  const script = shellScript(outputLibrary, nodeChecksLibrary, 'run_node_checks 3dt').replaceAll(
+    '/opt/mesosphere/bin',
+    folder,
+  );
   const hosts = { transport: localTransport(), signal: new AbortController().signal };
   const answer = await askHost(hosts, '10.0.0.1', script, { timeoutMs: 10_000 });
   const values = answer.kind === 'answered' ? answer.values : new Map<string, string>();

@@ -1,11 +1,15 @@
 import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
 import { jsonIn } from '../../json-text.js';
-import { outputFunctions } from '../../hosts/shell-report.js';
+import { outputLibrary } from '../../hosts/shell-report.js';
+import { shellFile, shellScript } from '../../../remote/shell-file.js';
+import { nodeChecksLibrary } from '../shell-libraries.js';
 import { type HostReach, printed, readHost } from '../../hosts/ask-host.js';
 import type { CheckTool } from '../versions.js';
 
-/** `3dt.go` in dcos/3dt; its successors have `check node-poststart`. */
+const runChecks = shellFile(new URL('../shell/master/run-checks.sh', import.meta.url), ['check_tool']);
+
+/** The commands of shell/lib/node-checks.sh, for messages. Source: `3dt.go` in dcos/3dt, and its successors. */
 export const checkCommands: Readonly<Record<CheckTool, string>> = {
   '3dt': '/opt/mesosphere/bin/3dt --diag',
   'dcos-diagnostics': '/opt/mesosphere/bin/dcos-diagnostics check node-poststart',
@@ -32,7 +36,7 @@ fi
 `;
 }
 
-/** Fields for the schema of a script with {@link checksScript}. */
+/** Fields for the schema of a script that calls `run_node_checks`. */
 export const checksSchema = {
   checkStatus: printed.count.optional(),
   checkOutput: printed.text.optional(),
@@ -44,7 +48,7 @@ export async function readNodeChecks(
   address: Address,
   tool: CheckTool,
 ): Promise<CheckReading> {
-  const script = `${outputFunctions}${checksScript(tool)}`;
+  const script = shellScript(outputLibrary, nodeChecksLibrary, runChecks({ check_tool: tool }));
   const options = { timeoutMs: 120_000 };
   const reading = await readHost(hosts, address, script, z.object(checksSchema), options);
   if (reading.kind === 'unknown') return only(`does not answer: ${reading.reason}`);

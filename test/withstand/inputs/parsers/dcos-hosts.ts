@@ -15,9 +15,8 @@ import {
 import { etcdView } from '../../../../src/platforms/dcos/databases/etcd-reading.js';
 import { cockroachReading } from '../../../../src/platforms/dcos/databases/leftovers.js';
 import { observeMaster } from '../../../../src/platforms/dcos/observe-master.js';
-import { newMasterFaults } from '../../../../src/platforms/dcos/preflight/judge-new-master.js';
-import { readClusterNode } from '../../../../src/platforms/dcos/preflight/read-hosts.js';
-import { readNewMaster } from '../../../../src/platforms/dcos/preflight/read-new-master.js';
+import { newMasterFaults } from '../../../../src/platforms/dcos/preflight/judge-hosts.js';
+import { readClusterNode, readNewMaster } from '../../../../src/platforms/dcos/preflight/read-hosts.js';
 import { mesosAccess } from '../../../../src/platforms/dcos/services/mesos-access.js';
 import { judgeChecks } from '../../../../src/platforms/dcos/services/node-checks.js';
 import { testCluster, testTask } from '../../../support/dcos/task-context.js';
@@ -154,7 +153,7 @@ export const dcosParsers: readonly Parser[] = [
   },
   {
     name: 'preflight of a new master',
-    files: inDcos('preflight/read-new-master', 'preflight/judge-new-master'),
+    files: inDcos('preflight/read-hosts', 'preflight/judge-hosts'),
     seeds: [
       linesOf(
         ...common,

@@ -8,8 +8,8 @@
 . ../lib/activate.sh
 . ../lib/stop-units.sh
 : "${stamp?}"     # Names the run and the stage.
-: "${activates?}" # yes or no: whether the master gets another configuration. With no, activate.sh needs only
-                  # `list`, and its other inputs are empty.
+: "${activates?}" # yes or no: whether the master gets another configuration. With no, `list` is the only
+                  # input of activate.sh that counts.
 
 # The first line is the stamp. Each further line has a unit and the name of its main process.
 record=/var/lib/dcos/succession.processes

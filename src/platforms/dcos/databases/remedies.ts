@@ -1,4 +1,16 @@
+// What an operator can do about an unhealthy database. The commands for etcd are those of
+// shell/databases/decommission.sh, in a form that a person can paste.
+
 import type { DcosCluster } from '../cluster-file.js';
+
+/** For every fault of CockroachDB. */
+export const cockroachRemedy: string =
+  'wait 5 minutes until CockroachDB has repaired itself, then check `cockroach node status --all` on a master: replacing a master too early can lose users and permissions';
+
+/** For every fault of etcd. */
+export function etcdRemedy(cluster: DcosCluster): string {
+  return `check \`dcos-shell dcos-etcdctl diagnostic\` on every master; remove members that are no masters with \`${manualLeave(cluster)}\`, and those that never started with \`${removeById(cluster)} ID\``;
+}
 
 /** Variables of the helper in the enterprise variant: its login at ZooKeeper (`packages/etcd/README.md` in dcos/dcos). */
 const login = '/run/dcos/etc/etcd/zk-creds';
@@ -25,20 +37,6 @@ function leaveCommand({ dcos }: DcosCluster): string {
   return `/opt/mesosphere/bin/dcos-shell /opt/mesosphere/active/etcd/bin/etcd_discovery.py --zk-addr 127.0.0.1:2181 ${access}leave-cluster --node-ip`;
 }
 
-/** The shell function `leave_etcd ADDRESS`. */
-export function leaveFunction(cluster: DcosCluster): string {
-  return `leave_etcd() (
-  for file in /opt/mesosphere/etc/etcd.env ${login}; do
-    [ -r "$file" ] || continue
-    while IFS='=' read -r key value; do
-      case $key in '' | *[!A-Za-z0-9_]*) ;; *) export "$key=$value" ;; esac
-    done <"$file"
-  done
-  exec ${leaveCommand(cluster)} "$1" </dev/null
-)
-`;
-}
-
 /**
  * Removes a member by the id that follows. The helper finds members by their names, and a member that never started has none
  * (`get_node_id` in `etcd_discovery.py`).
@@ -52,7 +50,7 @@ export function removeById({ dcos }: DcosCluster): string {
   return `/opt/mesosphere/bin/dcos-shell /opt/mesosphere/bin/etcdctl --endpoints="${scheme}://$(/opt/mesosphere/bin/detect_ip):2379" ${access}member remove`;
 }
 
-/** {@link leaveFunction} for an operator, as root on a master. */
+/** Removes the member at `ADDRESS`. The operator runs it as root on a master. */
 export function manualLeave(cluster: DcosCluster): string {
   const variables = cluster.dcos.variant === 'enterprise' ? `set -a; . ${login}; ` : '';
   return `${variables}${leaveCommand(cluster)} ADDRESS`;

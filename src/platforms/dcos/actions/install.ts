@@ -1,0 +1,95 @@
+import type { InstallAction } from '../../../engine/contract/action.js';
+import type { ActionContext, Outcome } from '../../../engine/contract/platform.js';
+import { describeEnsemble, idOf } from '../../../model/ensemble.js';
+import { shellFile, type ShellPart, shellScript } from '../../../remote/shell-file.js';
+import { portLibrary } from '../../hosts/blocked-ports.js';
+import { failed } from '../../outcome.js';
+import type { DcosHosts } from '../cluster-file.js';
+import { readGenconfFiles } from '../configuration/genconf-files.js';
+import { authorityKeyPath } from '../enterprise-places.js';
+import {
+  ipDetectLibrary,
+  masterLibrary,
+  resolversLibrary,
+  startLibrary,
+  stopLibrary,
+} from '../shell-libraries.js';
+import { configurationFor } from './activation.js';
+import { electingMembers } from './electing-members.js';
+import { runHostAction } from './run-action.js';
+
+const wipe = shellFile(new URL('../shell/lib/wipe.sh', import.meta.url));
+const installerPreflight = shellFile(new URL('../shell/lib/installer-preflight.sh', import.meta.url));
+const install = shellFile(new URL('../shell/actions/install.sh', import.meta.url), [
+  'own_address',
+  'list',
+  'install_url',
+  'stamp',
+  'leftovers',
+  'electing_members',
+  'authority_key',
+]);
+
+/** All shell functions that install.sh calls. */
+export const installLibraries: ShellPart = [
+  masterLibrary,
+  portLibrary,
+  startLibrary,
+  stopLibrary,
+  resolversLibrary,
+  wipe({}),
+  installerPreflight({}),
+  ipDetectLibrary,
+];
+
+const installMs = 45 * 60_000;
+
+/**
+ * Installs a master with `dcos_install.sh`. The host is changed only if the run has generated a configuration
+ * for this server list, and if enough members take part in elections to form a quorum with the new one.
+ */
+export async function installMaster(
+  hosts: DcosHosts,
+  { address, ensemble, stamp, leftovers }: InstallAction,
+  context: ActionContext,
+): Promise<Outcome> {
+  const { cluster, transport } = hosts;
+  const { bootstrap } = cluster;
+  const { signal, outputs } = context;
+  const configuration = configurationFor(outputs, ensemble);
+  const list = describeEnsemble(ensemble);
+  if (configuration === null || idOf(ensemble, address) === undefined)
+    return failed(
+      `no configuration was generated for ${list}; the newest is for ${outputs.configuration?.masters.join(', ') ?? 'no masters'}`,
+      `check that genconf/config.yaml on ${bootstrap.address} lists these masters`,
+    );
+  const genconf = await readGenconfFiles({ ...hosts, signal });
+  if (genconf.kind === 'unknown') {
+    const remedy = `check that commands reach ${bootstrap.address}, and its genconf/`;
+    return { kind: 'unknown', reason: genconf.reason, evidence: [], remedy };
+  }
+  const ipDetect = genconf.scripts.get('detect_ip') ?? '';
+  if (ipDetect.trim() === '')
+    return failed(`there is no ip-detect on ${bootstrap.address}`, 'restore the file in genconf/');
+  const electing = await electingMembers({ transport, signal }, ensemble, address);
+  if (electing.kind === 'failed') return failed(electing.reason, electing.remedy);
+  const script = shellScript(
+    installLibraries,
+    install({
+      own_address: address,
+      list,
+      install_url: configuration.installUrl,
+      stamp,
+      // `keep` is for the data of an observer, and DC/OS has no observers.
+      leftovers: leftovers === 'keep' ? 'refuse' : leftovers,
+      electing_members: electing.members,
+      authority_key: (outputs.authorityKey ?? null) === null ? '' : authorityKeyPath,
+    }),
+  );
+  const outcome = await runHostAction(
+    transport,
+    { address, unitSuffix: 'install', script, stdin: ipDetect, timeoutMs: installMs },
+    context,
+  );
+  return { ...outcome, evidence: [...electing.evidence, ...outcome.evidence] };
+}
