@@ -1,4 +1,5 @@
-// How this machine connects to a TCP port of a host. Direct connections are here; `platforms/tunnels/` adds tunnels.
+// How this machine connects to a TCP port of a host. Direct connections are here; `platforms/tunnels/` adds
+// tunnels.
 
 import { connect } from 'node:net';
 import { Duplex } from 'node:stream';
@@ -7,8 +8,8 @@ import { Duplex } from 'node:stream';
  * Why there is no connection.
  *
  * - `refused`: no program listens on the port.
- * - `unconfirmed-refusal`: the port refused a connection, but SSH could not confirm that from the host itself.
- *   A firewall can have sent the refusal. `whyUnconfirmed` says what SSH could not try.
+ * - `unconfirmed-refusal`: the port refused a connection, but SSH could not confirm that from the host
+ *   itself. A firewall can have sent the refusal. `whyUnconfirmed` says what SSH could not try.
  * - `silent`: the host or its port does not answer.
  * - `no-path`: the tunnel to the host is broken or forbidden. This says nothing about the host or its server.
  */
@@ -16,14 +17,16 @@ export type NoLink =
   | { readonly kind: 'silent'; readonly reason: string }
   | { readonly kind: 'no-path'; readonly reason: string }
   | { readonly kind: 'unconfirmed-refusal'; readonly reason: string; readonly whyUnconfirmed: string }
-  /** `noTunnel`: why the host itself could not be asked. Then the refusal can also come from a firewall. */
-  | { readonly kind: 'refused'; readonly reason: string; readonly noTunnel?: string };
+  | { readonly kind: 'refused'; readonly reason: string };
 
 /** A connection. */
 export interface Link {
   readonly kind: 'open';
   readonly stream: Duplex;
-  /** Call it if the stream ends early or stays silent. Null: the path works, so the server is the cause. Never rejects. */
+  /**
+   * Call it if the stream ends early or stays silent. Null: the path works, so the server is the cause. Never
+   * rejects.
+   */
   readonly failure: () => Promise<NoLink | null>;
 }
 
@@ -39,8 +42,8 @@ export interface Connector {
   /** Whether the port accepts a connection. */
   accepts(host: string, port: number, limits: ConnectLimits): Promise<boolean>;
   /**
-   * The latest time in which the tunnel to this port carried nothing, by `performance.now()`. `toMs` is infinite while
-   * it lasts. Null: there was none, or the port is reached directly.
+   * The latest time in which the tunnel to this port carried nothing, by `performance.now()`. `toMs` is
+   * infinite while it lasts. Null: there was none, or the port is reached directly.
    */
   lastBreak(host: string, port: number): { readonly fromMs: number; readonly toMs: number } | null;
 }

@@ -122,11 +122,16 @@ export async function askText(url: string, options: AskOptions): Promise<HttpAns
 }
 
 function unanswered(failure: NoLink): HttpAnswer<never> {
-  if (failure.kind === 'unconfirmed-refusal')
-    return { kind: 'refused', reason: `${failure.reason}, and ${failure.whyUnconfirmed}` };
-  if (failure.kind !== 'refused') return { kind: 'silent', reason: failure.reason };
-  const { reason, noTunnel } = failure;
-  return { kind: 'refused', reason: noTunnel === undefined ? reason : `${reason}, and ${noTunnel}` };
+  const { reason } = failure;
+  switch (failure.kind) {
+    case 'refused':
+      return { kind: 'refused', reason };
+    case 'unconfirmed-refusal':
+      return { kind: 'refused', reason: `${reason}, and ${failure.whyUnconfirmed}` };
+    case 'silent':
+    case 'no-path':
+      return { kind: 'silent', reason };
+  }
 }
 
 async function bodyOf(response: IncomingMessage, maxBytes: number): Promise<HttpAnswer<string>> {

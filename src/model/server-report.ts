@@ -5,14 +5,17 @@ import type { Address } from './ensemble.js';
 
 const nullableInt = z.int().nullable();
 
-/** The part that the journal and the views keep. Null: not known, and never taken for health. */
+/**
+ * The part of an answer that the journal and the views keep. Null means "not known", and never counts as
+ * health. `conditionOf` in member-condition.ts interprets `port`, `isStatusUnknown` and `mode`.
+ */
 export const serverReportSchema = z.object({
   address: z.string().min(1),
   /** How the client port took the connection: `silent` is a timeout or an unreachable host. */
   port: z.enum(['open', 'refused', 'silent']),
   /**
-   * Whether nothing tells if the server serves; absent: no. With an `open` port, its answer is of no use. With a `silent`
-   * port, the tunnel to the host is broken or forbidden, so the silence is not the server's.
+   * True if nothing tells whether the server serves. With an `open` port, its answer is of no use. With a
+   * `silent` port, the tunnel to the host is broken or forbidden, so the silence is not the server's.
    */
   isStatusUnknown: z.boolean().optional(),
   /** Set only when the server has a leader and has finished its sync (measured on 3.4.8 and 3.8.0). */
@@ -59,11 +62,17 @@ export interface ServiceObservation extends ServerReport {
   readonly dataBytes?: number | null;
   /** Requests of its clients that it has not answered yet; absent or null: not known. */
   readonly outstanding?: number | null;
-  /** False: the server allows neither `mntr` nor its admin server, so some of these figures are not known. Absent: true. */
+  /**
+   * False: the server allows neither `mntr` nor its admin server, so some of these figures are not known.
+   * Absent: true.
+   */
   readonly isMonitored?: boolean;
 }
 
-/** Whether writes through each server reach the others. `failed`: `address` did not accept a write, or does not show one. */
+/**
+ * Whether writes through each server reach the others. `failed`: `address` did not accept a write, or does
+ * not show one.
+ */
 export type RoundTrip =
   | { readonly kind: 'passed' }
   | { readonly kind: 'failed'; readonly address: Address; readonly reason: string };

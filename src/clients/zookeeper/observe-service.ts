@@ -191,8 +191,7 @@ function describeAnswers(
   monitor: MonitorAnswer | null,
   mntr: FourLetterAnswer,
 ): string {
-  if (srvr.kind === 'refused')
-    return `port ${port} refuses connections${srvr.noTunnel === undefined ? '' : `, and ${srvr.noTunnel}`}`;
+  if (srvr.kind === 'refused') return `port ${port} refuses connections`;
   if (srvr.kind === 'unconfirmed-refusal')
     return `port ${port} refuses connections, and ${srvr.whyUnconfirmed}`;
   if (srvr.kind === 'no-path') return `port ${port} can't be asked: ${srvr.reason}`;

@@ -1,33 +1,41 @@
-// What a gate must see: which servers serve, which are stopped, and their server lists.
+// The prediction that a gate compares with the servers, and the conditions that result from the comparison.
 
 import { type Address, type Ensemble, idOf } from '../../model/ensemble.js';
 import type { StageState } from '../../planner/stage-state.js';
-import type { ServerState } from '../../model/stage.js';
+import { seedOf, type ServerState } from '../../model/stage.js';
+import { isReconfigureState } from '../../proof/zookeeper/script.js';
 import type { FailureCode } from './failure.js';
 
+/** What a gate must observe. A list that is left out is empty. */
 export interface Expectation {
+  /** Servers that must serve. */
   readonly serving: readonly Address[];
-  /** Can run: those that serve, and those that are predicted to have no leader yet. */
+  /** Servers that run: those that serve, and those that are predicted to have no leader yet. */
   readonly running: readonly Address[];
-  /** Must refuse connections. */
+  /** Servers that must not accept connections. */
   readonly stopped: readonly Address[];
   /** The server list that each running server must have loaded. */
   readonly lists: ReadonlyMap<Address, Ensemble>;
-  /** Their data are known to differ, so their digest mismatches are ignored. */
+  /** Servers that the stage will start from an empty disk. Their digest mismatches are ignored. */
   readonly distrusted: readonly Address[];
-  /** Unlisted observers that must have copied the data; absent: none. */
+  /**
+   * Seeds that must have copied the data. A seed is a new member that runs as an observer in no server list.
+   */
   readonly seeds?: readonly Address[];
-  /** Those of `seeds` that are a second server beside a member. The ports of their address are the member's. Absent: none. */
+  /** Those of `seeds` that run beside a member. The client port at such an address is the member's. */
   readonly secondServers?: readonly Address[];
-  /** Observers that can run although the servers do not list them. The leader then counts them as followers. Absent: none. */
+  /** Observers that can run although no member lists them. The leader then counts them as followers. */
   readonly unlistedObservers?: readonly Address[];
-  /** Started from an empty disk in this run; absent: none. */
+  /** Members that this run has started from an empty disk. They copy all data before they serve. */
   readonly startedEmpty?: readonly Address[];
-  /** The host of the present step: it can be silent while it starts. Null outside a step. */
+  /** The host of the present step, or null between steps. Its server may be silent while it starts. */
   readonly host: Address | null;
 }
 
-/** What must be seen in `stageState`, where `serving` are predicted to serve. `others`: the other addresses of the run. */
+/**
+ * What a gate must observe in `stageState`, in which `serving` are predicted to serve. `others` are addresses
+ * from other stages of the run: no server may run there.
+ */
 export function expectationOf(
   stageState: StageState,
   serving: readonly Address[],
@@ -41,7 +49,7 @@ export function expectationOf(
     running: running.map((server) => server.address),
     stopped: [
       ...stageState.servers
-        .filter((server) => !server.running && server.seeded === undefined)
+        .filter((server) => !server.running && seedOf(server) === 'none')
         .map((server) => server.address),
       ...others.filter((address) => !known.includes(address)),
     ],
@@ -51,25 +59,30 @@ export function expectationOf(
   };
 }
 
-/** The server list that a server must have loaded. One that is in no list can have any. */
+/**
+ * The server list that a server must have loaded. With reconfiguration, a server without a vote can have any.
+ */
 function listOf(
-  { configuration, from, to }: StageState,
+  state: StageState,
   { address, holds }: ServerState,
 ): readonly (readonly [Address, Ensemble])[] {
-  if (configuration === undefined) return [[address, holds === 'to' ? to : from]];
-  return idOf(configuration, address) === undefined ? [] : [[address, configuration]];
+  if (!isReconfigureState(state)) return [[address, holds === 'to' ? state.to : state.from]];
+  return idOf(state.configuration, address) === undefined ? [] : [[address, state.configuration]];
 }
 
-/** `alarm`: stops the run if it lasts. */
+/** The result of one check of a gate, for one sample. */
 export interface Condition {
-  /** Stable, e.g. `one-leader`. Unique within a gate. A platform adds its own conditions. */
+  /** A stable name such as `one-leader`, unique within a gate. A platform can add its own conditions. */
   readonly code: string;
   readonly label: string;
+  /**
+   * `wait` keeps the gate closed until its time limit. `alarm` shows a fault, and stops the run much sooner.
+   */
   readonly state: 'pass' | 'wait' | 'alarm';
-  /** The observation in a few words. */
+  /** What was observed, in a few words. */
   readonly seen: string;
-  /** Set when `state` is `alarm`. */
+  /** The code with which an alarm stops the run. Null in the other states. */
   readonly failureCode: FailureCode | null;
-  /** The addresses that an alarm is about. */
+  /** The servers that keep the condition from passing. */
   readonly about: readonly Address[];
 }

@@ -56,7 +56,9 @@ export interface HostObservation {
   readonly syncTimeMs?: number | null;
   /** Set if the server requires Kerberos from other servers. */
   readonly quorumKerberos?: true;
-  /** The stamp `<run>/<stage>`: a run leaves it on the disk to show that it has done its work on this host. */
+  /**
+   * The stamp `<run>/<stage>`: a run leaves it on the disk to show that it has done its work on this host.
+   */
   readonly stamp: string | null;
   /** Whether the data directory has data of ZooKeeper. */
   readonly hasData: boolean;

@@ -6,30 +6,32 @@ const ms = z.number().min(0);
 
 /** All times in ms. */
 export const runSettingsSchema = z.object({
-  /** ZooKeeper's own tick, from the cluster. */
+  /** The `tickTime` of the ensemble. */
   tickMs: ms,
-  /** Between two samples of a gate. */
+  /** The time between two samples of a gate. */
   pollMs: ms,
-  /** How long a gate must hold before a server is taken down. */
+  /** The hold: how long all conditions of a gate must pass before the run takes a server down. */
   holdMs: ms,
-  /** How long a gate can take before the run stops. */
+  /** How long a gate can wait before the run stops. */
   gateLimitMs: ms,
-  /** How long two leaders, or an unexpected server, can be seen before the run stops. */
+  /** How long two servers can lead, or an unexpected server can answer, before the run stops. */
   toleranceMs: ms,
-  /** How long a member that no step works on can refuse connections before the run stops. */
+  /** How long a member can refuse connections outside its own step before the run stops. */
   downMs: ms,
-  /** Time without an acknowledged write after which the run stops before its next step. */
+  /** After so much time without an acknowledged write, the run stops before its next step. */
   unavailableBudgetMs: ms,
-  /** Quiet time after a changed member, once all services of the members run; absent: none. */
+  /** An optional quiet time after each changed member. It begins when all services of the members run. */
   settleMs: ms.optional(),
 });
 
 export type RunSettings = Readonly<z.infer<typeof runSettingsSchema>>;
 
 /**
- * For servers that Exhibitor supervises. It checks every 30 s, starts ZooKeeper at its first check, reports that at the second,
- * and restarts a server that does not serve for 40 s (`MonitorRunningInstance` in dcos/exhibitor). So a member can be down for 90
- * s without a fault, and a restart without a quorum takes as long. Mesos answers two requests per second.
+ * The limits for servers that Exhibitor supervises. Exhibitor checks every 30 s, starts ZooKeeper at its
+ * first check, reports that at the second, and restarts a server that does not serve for 40 s
+ * (`MonitorRunningInstance` in dcos/exhibitor). So a member can be down for 90 s without a fault, and a
+ * restart without a quorum takes as long. A gate polls once a second, because Mesos answers two requests per
+ * second.
  */
 export function supervisedSettings(tickMs: number, expectedUnavailableMs: number): RunSettings {
   return {
@@ -42,23 +44,30 @@ export function supervisedSettings(tickMs: number, expectedUnavailableMs: number
   };
 }
 
-/** How long servers with open ports get for an election and a sync before the run predicts which of them can join. */
+/**
+ * How long running servers get for an election and a sync. After that, a gate predicts from the servers that
+ * do serve which of the others can still join.
+ */
 export function joinGraceMs({ downMs, tickMs }: RunSettings): number {
   return Math.min(downMs, Math.max(10 * tickMs, 3000));
 }
 
-/** For servers that give a follower `syncTimeMs` to copy the data: a gate lasts longer than that and the back-off of an election. */
+/**
+ * Raises the time limit of a gate for servers that give a follower `syncTimeMs` to copy the data. The gate
+ * must not give up before ZooKeeper does, even if the follower first waits for the back-off of an election.
+ */
 export function withSyncTime(settings: RunSettings, syncTimeMs: number | null): RunSettings {
   const minMs = (syncTimeMs ?? 0) + NOTIFICATION_BACK_OFF_MS;
   return { ...settings, gateLimitMs: Math.max(settings.gateLimitMs, minMs) };
 }
 
-/** Longest interval between the notifications of an election (`FastLeaderElection.maxNotificationInterval`). */
+/** The longest pause between a server's election messages (`FastLeaderElection.maxNotificationInterval`). */
 const NOTIFICATION_BACK_OFF_MS = 60_000;
 
 /**
- * The defaults for a tick: a gate holds for three ticks, in which the leader usually drops a silent follower, and its limit is
- * longer than the back-off of an election.
+ * The default limits for an ensemble with this `tickTime`. A gate holds for three ticks, because a leader
+ * usually drops a silent follower within that time. The time limit of a gate is longer than the back-off of
+ * an election.
  */
 export function settingsFor(tickMs: number, expectedUnavailableMs: number): RunSettings {
   return {

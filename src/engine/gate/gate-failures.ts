@@ -1,14 +1,15 @@
-// Why a gate has not passed, and what to do.
+// The failures of a gate: why it has not passed, and what the operator can do.
 
 import type { Address } from '../../model/ensemble.js';
-import { isCutOff, serverReports } from '../../model/server-report.js';
+import { hasNoPath } from '../../model/member-condition.js';
+import { serverReports } from '../../model/server-report.js';
 import type { Failure, FailureCode } from '../contract/failure.js';
-import type { Services } from '../observe/cluster-snapshot.js';
+import { conditionByPort, type Services } from '../observe/cluster-snapshot.js';
 import type { Condition } from '../contract/expectation.js';
 
 const CORRECT = 'read the logs of the servers that do not serve, and correct the cause';
 
-/** Names the members that keep a gate from passing: their logs say why. */
+/** Names the members that keep a gate from passing, because their logs say why. */
 function remedyFor(open: readonly Condition[]): string {
   const members = open.flatMap((condition) => condition.about);
   if (members.length === 0) return CORRECT;
@@ -56,16 +57,17 @@ const expectedByCode: Partial<Record<FailureCode, string>> = {
   'lost-writes': 'a read finds every write that was acknowledged before it',
 };
 
-/** `what` happened to the conditions that are open. */
+/** Conditions have stayed open for too long. The message begins with `what`, and lists them. */
 export function notMet(what: string, conditions: readonly Condition[], services: Services): Failure {
   const open = conditions.filter((condition) => condition.state !== 'pass');
   const failure = gateFailure(services, {
-    message: `${what}: ${open.map((one) => `${one.label} (${one.seen})`).join('; ')}`,
-    expected: open.map((one) => one.label).join(', '),
+    message: `${what}: ${open.map(({ label, seen }) => `${label} (${seen})`).join('; ')}`,
+    expected: open.map(({ label }) => label).join(', '),
     next: [remedyFor(open)],
   });
+  // A server behind a broken tunnel can be healthy, so advice to read its log would mislead.
   const awaited = new Set(open.flatMap((condition) => condition.about));
-  const cutOff = [...awaited].filter((address) => isCutOff(services.get(address)));
+  const cutOff = [...awaited].filter((address) => hasNoPath(conditionByPort(services, address)));
   if (cutOff.length === 0) return failure;
   const remedy = `restore the SSH connection to ${cutOff.join(' and ')}: until then it is not known whether ZooKeeper serves there`;
   return { ...failure, responsible: 'operator', next: [remedy] };
@@ -76,7 +78,7 @@ export function isOnlyOpen(code: string, conditions: readonly Condition[]): bool
   return conditions.every((condition) => condition.state === 'pass' || condition.code === code);
 }
 
-/** New members have received a part of the data, and no more for the limit of the gate. */
+/** Seeds have received a part of the data, and then nothing for the whole time limit of the gate. */
 export function stalled(
   seeds: readonly Address[],
   conditions: readonly Condition[],

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
+import type { ServiceObservation } from '../../model/server-report.js';
 import type { SeedObservation } from '../contract/observation.js';
-import { hasReceived, seeded, seedFailure, trackSeed } from './seed-progress.js';
+import { hasReceived, pollSeeds, seeded, seedFailure, trackSeed } from './seed-progress.js';
 
 const copying: SeedObservation = {
   running: true,
-  connection: 'first',
+  connection: { kind: 'connected', id: 'first' },
   receivedBytes: 200e6,
   totalBytes: 1000e6,
   logs: [],
@@ -54,7 +55,7 @@ test('a server that has ended is an alarm', () => {
 });
 
 test('a server that finds no leader for 30 s is an alarm, but not while it reads its own data', () => {
-  const alone = { ...copying, connection: '', receivedBytes: null };
+  const alone: SeedObservation = { ...copying, connection: { kind: 'searching' }, receivedBytes: null };
   const stateAt = (at: number, isUp: boolean): string => {
     const before = trackSeed(undefined, alone, 0, null, isUp);
     return seeded(['b'], new Map(), new Map([['b', trackSeed(before, alone, at, null, isUp)]])).state;
@@ -64,7 +65,11 @@ test('a server that finds no leader for 30 s is an alarm, but not while it reads
     'alarm',
     'wait',
   ]);
-  const unknown = trackSeed(trackSeed(undefined, alone, 0), { ...alone, connection: null }, 60_000);
+  const unknown = trackSeed(
+    trackSeed(undefined, alone, 0),
+    { ...alone, connection: { kind: 'unknown' } },
+    60_000,
+  );
   expect(seeded(['b'], new Map(), new Map([['b', unknown]])).state).toBe('wait');
 });
 
@@ -75,10 +80,16 @@ test('a connection counts as received data only where the host does not count by
 
 test('without a count of bytes, the first connection is progress while it lasts', () => {
   const unknown = { ...copying, receivedBytes: null };
-  const begun = trackSeed(trackSeed(undefined, { ...unknown, connection: '' }, 0), unknown, 10_000);
+  const begun = trackSeed(
+    trackSeed(undefined, { ...unknown, connection: { kind: 'searching' } }, 0),
+    unknown,
+    10_000,
+  );
   const lasting = trackSeed(begun, unknown, 60_000);
   expect(lasting.movedAt).toBe(60_000);
-  expect(trackSeed(lasting, { ...unknown, connection: 'second' }, 90_000).movedAt).toBe(60_000);
+  expect(
+    trackSeed(lasting, { ...unknown, connection: { kind: 'connected', id: 'second' } }, 90_000).movedAt,
+  ).toBe(60_000);
 });
 
 test('a failure says why the members refuse the new one, and what helps', () => {
@@ -98,4 +109,44 @@ test('a failure says why the members refuse the new one, and what helps', () => 
     message: 'no leader: wrong certificate',
     next: ['replace it. No member was changed'],
   });
+});
+
+const answer: ServiceObservation = {
+  address: 'a',
+  port: 'open',
+  mode: 'leader',
+  zxid: null,
+  epoch: 1,
+  version: null,
+  serverId: 1,
+  ensemble: null,
+  syncedFollowers: null,
+  leaderUptimeMs: null,
+  digestMismatches: null,
+  evidence: '',
+};
+
+test('a slow answer of a host is judged by the time at which it was asked', async () => {
+  let [now, answerMs] = [0, 0];
+  const observeSeed = async (): Promise<SeedObservation> => {
+    now += answerMs;
+    return {
+      running: true,
+      connection: { kind: 'searching' },
+      receivedBytes: null,
+      totalBytes: null,
+      logs: [],
+      refusal: null,
+    };
+  };
+  const ports = { platform: { observeSeed }, elapsedMs: () => now };
+  const services = new Map([['b', { ...answer, address: 'b', mode: null }]]);
+  const sample = { copying: ['b'], leader: answer, services };
+  const stop = new AbortController().signal;
+  const first = await pollSeeds(ports, new Map(), sample, stop);
+  [now, answerMs] = [25_000, 10_000];
+  const second = await pollSeeds(ports, first, sample, stop);
+  expect(seeded(['b'], services, second).state).toBe('wait');
+  const third = await pollSeeds(ports, second, sample, stop);
+  expect(seeded(['b'], services, third).state).toBe('alarm');
 });

@@ -1,123 +1,203 @@
-// Watches new members that copy the data as unlisted observers.
+// Follows the progress of new members while they copy the data. Most of them are seeds: observers that are in
+// no server list. A server reports nothing on its client port until its copy is complete, so the progress
+// comes from its host.
 
-import type { Address } from '../../model/ensemble.js';
 import { duration } from '../../model/duration.js';
-import type { ServiceObservation } from '../../model/server-report.js';
-import type { Services } from '../observe/cluster-snapshot.js';
+import type { Address } from '../../model/ensemble.js';
 import { isOlder } from '../../model/family.js';
-import type { SeedObservation } from '../contract/observation.js';
-import type { Failure } from '../contract/failure.js';
+import { acceptsConnections } from '../../model/member-condition.js';
+import type { ServiceObservation } from '../../model/server-report.js';
 import type { Condition, Expectation } from '../contract/expectation.js';
+import type { Failure } from '../contract/failure.js';
+import type { LeaderConnection, SeedObservation } from '../contract/observation.js';
+import type { Platform } from '../contract/platform.js';
+import { conditionByPort, type Services } from '../observe/cluster-snapshot.js';
 
-/** A copy at the last look. `at` and `movedAt` in ms on a clock that is never set. */
-export interface SeedTrack {
+/** The progress of one copy. All times are in ms, on a clock that is never set. */
+interface SeedTrack {
+  /** When the host was last polled. */
   readonly at: number;
-  readonly seen: (SeedObservation & { readonly connection: string | null }) | null;
-  /** When the seed last had received more than ever before. */
+  /** What the host answered then. Null if it did not answer, or if the platform can't observe a copy. */
+  readonly observation: SeedObservation | null;
+  /** When the copy last made progress. */
   readonly movedAt: number;
+  /** The most bytes that any poll has shown. */
   readonly mostBytes: number;
-  /** Since the look before; null: not known. */
+  /** The rate between the last two polls. Null if no further bytes arrived between them. */
   readonly bytesPerMs: number | null;
-  /** When the seed last had a connection to the leader, or did not try yet. */
+  /** The last poll at which the seed was not searching for a leader. */
   readonly connectedAt: number;
-  /** Its first connection to the leader; null: there was none. */
+  /** The id of the seed's first connection to the leader. Null until it has had one. */
   readonly firstConnection: string | null;
 }
 
-/** Of the new members that do not serve yet. */
+/** Has a track for each new member that is copying the data. */
 export type SeedTracks = ReadonlyMap<Address, SeedTrack>;
 
-/** A serving ensemble answers a seed at once. It asks 0.2 s after its start, and then again in doubling intervals. */
-const CONNECT_LIMIT_MS = 30_000;
+/** The time between two polls of a host that copies data. */
+const POLL_MS = 2000;
 
 /**
- * The track after another look. More bytes than all data have are no progress: they are new writes, or another attempt after a
- * failed one. `dataBytes`: what the leader reports. Its newest snapshot can be much older and smaller than its data. `isUp`: whether
- * its client port is open.
+ * How long a seed can search for a leader. It asks the members 0.2 s after its start, and then at doubling
+ * intervals. An ensemble that serves answers at once.
+ */
+const CONNECT_LIMIT_MS = 30_000;
+
+/** What {@link pollSeeds} needs from the run. */
+interface SeedPorts {
+  readonly platform: Pick<Platform, 'observeSeed'>;
+  readonly elapsedMs: () => number;
+}
+
+/** What the client ports show in the present sample. */
+interface CopyingServers {
+  readonly copying: readonly Address[];
+  readonly leader: ServiceObservation | null;
+  readonly services: Services;
+}
+
+/**
+ * Polls the hosts of the copying servers, each at most every 2 s. Without a leader, all tracks are dropped.
+ */
+export async function pollSeeds(
+  { platform, elapsedMs }: SeedPorts,
+  before: SeedTracks,
+  { copying, leader, services }: CopyingServers,
+  signal: AbortSignal,
+): Promise<SeedTracks> {
+  if (leader === null || copying.length === 0) return new Map();
+  const tracks = copying.map(async (address) => {
+    const known = before.get(address);
+    // The time of the question counts. The answer can take 10 s, and shows the state before that delay.
+    const at = elapsedMs();
+    if (known !== undefined && at - known.at < POLL_MS) return [address, known] as const;
+    const observation = await platform.observeSeed?.(address, leader.address, signal);
+    const isUp = acceptsConnections(conditionByPort(services, address));
+    return [address, trackSeed(known, observation ?? null, at, leader.dataBytes, isUp)] as const;
+  });
+  return new Map(await Promise.all(tracks));
+}
+
+/**
+ * The track after one more poll.
  *
- * Where the host does not count bytes, the first connection is progress while it lasts. Further ones can be attempts that fail again
- * and again.
+ * `dataBytes` is the size of the data as the leader reports it. Its newest snapshot can be much older and
+ * smaller than that. `isUp` is whether the seed's client port is open: before that, its Java process is still
+ * starting, and the time for the search of a leader does not count.
  */
 export function trackSeed(
   before: SeedTrack | undefined,
-  observed: SeedObservation | null,
+  answer: SeedObservation | null,
   at: number,
   dataBytes: number | null = null,
   isUp = true,
 ): SeedTrack {
-  const totalBytes = Math.max(observed?.totalBytes ?? 0, dataBytes ?? 0) || null;
-  const seen = observed && { ...observed, totalBytes, connection: connectionName(observed.connection) };
-  const received = Math.min(seen?.receivedBytes ?? 0, seen?.totalBytes ?? 0);
-  const { mostBytes = 0, movedAt = at, connectedAt = at } = before ?? {};
-  const connection = seen?.connection ?? '';
-  const firstConnection = before?.firstConnection ?? (connection === '' ? null : connection);
-  const copies = seen?.receivedBytes === null && connection !== '' && connection === firstConnection;
-  const gained = received - mostBytes;
+  const observation = answer && {
+    ...answer,
+    totalBytes: largerSize(answer.totalBytes, dataBytes),
+  };
+  const last = before ?? { at, mostBytes: 0, movedAt: at, connectedAt: at, firstConnection: null };
+  const connection = connectionOf(observation);
+  const firstConnection = last.firstConnection ?? (connection.kind === 'connected' ? connection.id : null);
+  const gainedBytes = copiedBytes(observation) - last.mostBytes;
+  const hasMoved = gainedBytes > 0 || copiesUncounted(observation, firstConnection);
   return {
     at,
-    seen,
-    movedAt: gained > 0 || copies ? at : movedAt,
-    mostBytes: Math.max(received, mostBytes),
-    bytesPerMs: before === undefined || at <= before.at || gained <= 0 ? null : gained / (at - before.at),
-    connectedAt: isUp && seen?.connection === '' ? connectedAt : at,
+    observation,
+    movedAt: hasMoved ? at : last.movedAt,
+    mostBytes: last.mostBytes + Math.max(gainedBytes, 0),
+    bytesPerMs: at > last.at && gainedBytes > 0 ? gainedBytes / (at - last.at) : null,
+    connectedAt: isUp && connection.kind === 'searching' ? last.connectedAt : at,
     firstConnection,
   };
 }
 
-function connectionName(connection: SeedObservation['connection']): string | null {
-  if (connection === null || typeof connection === 'string') return connection;
-  return connection.kind === 'connected' ? connection.id : connection.kind === 'searching' ? '' : null;
+/** Null if neither size is known. */
+function largerSize(first: number | null, second: number | null): number | null {
+  return Math.max(first ?? 0, second ?? 0) || null;
 }
 
-/** Whether a copy has begun. Where the host does not count bytes, a connection to the leader counts as its begin. */
-export function hasReceived({ seen, mostBytes, firstConnection }: SeedTrack): boolean {
-  return mostBytes > 0 || (seen?.receivedBytes === null && firstConnection !== null);
+function connectionOf(observation: SeedObservation | null): LeaderConnection {
+  const connection = observation?.connection ?? { kind: 'unknown' };
+  if (typeof connection !== 'string') return connection;
+  return connection === '' ? { kind: 'searching' } : { kind: 'connected', id: connection };
 }
 
 /**
- * The seeds that do not serve yet. A server reports a mode when it has all data of its leader. A second server reports nothing: the
- * member on its host answers.
+ * Bytes beyond the size of the data are no progress. They are new writes, or a repetition of a failed copy.
+ */
+function copiedBytes(observation: SeedObservation | null): number {
+  return Math.min(observation?.receivedBytes ?? 0, observation?.totalBytes ?? 0);
+}
+
+/**
+ * On a host that does not count bytes, the first connection to the leader counts as progress while it lasts.
+ * Later connections do not count, because they can be attempts that fail again and again.
+ */
+function copiesUncounted(observation: SeedObservation | null, firstConnection: string | null): boolean {
+  if (observation?.receivedBytes !== null) return false;
+  const connection = connectionOf(observation);
+  return connection.kind === 'connected' && connection.id === firstConnection;
+}
+
+/** Whether a copy has begun. On a host that does not count bytes, a connection to the leader shows that. */
+export function hasReceived({ observation, mostBytes, firstConnection }: SeedTrack): boolean {
+  return mostBytes > 0 || (observation?.receivedBytes === null && firstConnection !== null);
+}
+
+/**
+ * The seeds whose client ports do not show a complete copy. A seed serves as soon as it has all data of its
+ * leader. A second server is always in this list, because the member on its host answers in its place:
+ * {@link hasCopied} judges it.
  */
 export function openSeeds(
   { seeds = [], secondServers = [] }: Pick<Expectation, 'seeds' | 'secondServers'>,
   services: Services,
   leader: ServiceObservation | null,
 ): readonly Address[] {
-  return seeds.filter((address) => {
-    const seed = services.get(address);
-    // Right after its sync, it can still report an older epoch.
-    return secondServers.includes(address) || seed?.mode == null || seed.epoch !== leader?.epoch;
-  });
-}
-
-/** Whether a second server follows the leader, and has the data of its epoch. */
-export function hasCopied(track: SeedTrack | undefined, leader: ServiceObservation | null): boolean {
-  const { epoch, running = false, connection = '' } = track?.seen ?? {};
-  return running && connection !== '' && epoch !== undefined && epoch === leader?.epoch;
-}
-
-/** Whether all seeds have the data. A seed whose process has ended, or that finds no leader, is an alarm. */
-export function seeded(open: readonly Address[], services: Services, tracks: SeedTracks): Condition {
-  const about = { code: 'seeded', label: 'data copied' };
-  const failures = open.flatMap((address) => {
-    const failure = failureOf(tracks.get(address));
-    return failure === null ? [] : [{ address, seen: `the server on ${address} ${failure}` }];
-  });
-  if (failures.length > 0) {
-    const seen = failures.map((one) => one.seen).join('; ');
-    const addresses = failures.map((one) => one.address);
-    return { ...about, state: 'alarm', seen, failureCode: 'seed-failed', about: addresses };
-  }
-  const seen = open.map(
-    (address) => `${address}: ${progressOf(tracks.get(address)) ?? services.get(address)?.evidence}`,
+  return seeds.filter(
+    (address) =>
+      secondServers.includes(address) ||
+      conditionByPort(services, address).kind !== 'serves' ||
+      // Right after its sync, a seed can still report an older epoch.
+      services.get(address)?.epoch !== leader?.epoch,
   );
-  const state = open.length === 0 ? 'pass' : 'wait';
-  return { ...about, state, seen: seen.join('; ') || 'all', failureCode: null, about: open };
+}
+
+/** Whether a second server follows the leader, and has the data of the leader's epoch on its disk. */
+export function hasCopied(track: SeedTrack | undefined, leader: ServiceObservation | null): boolean {
+  const observation = track?.observation ?? null;
+  if (observation === null || !observation.running || connectionOf(observation).kind === 'searching')
+    return false;
+  return observation.epoch !== undefined && observation.epoch === leader?.epoch;
 }
 
 /**
- * Whether the seeds run a ZooKeeper that is not older than that of the leader. An older one can lack functions that the data need, and
- * join by other rules than the plan expects. A newer one is an upgrade.
+ * The condition that all seeds have the data. `open` are those that lack it. A seed whose process has ended,
+ * or that finds no leader, raises an alarm.
+ */
+export function seeded(open: readonly Address[], services: Services, tracks: SeedTracks): Condition {
+  const name = { code: 'seeded', label: 'data copied' };
+  const failures = open.flatMap((address) => {
+    const failure = failureOf(tracks.get(address));
+    return failure === null ? [] : [{ address, text: `the server on ${address} ${failure}` }];
+  });
+  if (failures.length > 0) {
+    const seen = failures.map(({ text }) => text).join('; ');
+    const about = failures.map(({ address }) => address);
+    return { ...name, state: 'alarm', seen, failureCode: 'seed-failed', about };
+  }
+  const lines = open.map(
+    (address) => `${address}: ${progressOf(tracks.get(address)) ?? services.get(address)?.evidence}`,
+  );
+  const state = open.length === 0 ? 'pass' : 'wait';
+  return { ...name, state, seen: lines.join('; ') || 'all', failureCode: null, about: open };
+}
+
+/**
+ * The condition that no seed runs an older ZooKeeper than the leader. An older version can lack features that
+ * the data need, and can join by other rules than the plan assumes. A newer version is accepted as an
+ * upgrade.
  */
 export function seedVersions(
   seeds: readonly Address[],
@@ -131,30 +211,35 @@ export function seedVersions(
   });
   const about = { code: 'seed-version', label: 'no older ZooKeeper', about: older };
   if (older.length === 0) return { ...about, state: 'pass', seen: 'none', failureCode: null };
-  const seen = older.map(
+  const lines = older.map(
     (address) =>
       `${address} has ZooKeeper ${services.get(address)?.version}, and the leader ${usual}: install ${usual} there and stop its server`,
   );
-  return { ...about, state: 'alarm', seen: seen.join('; '), failureCode: 'seed-failed' };
+  return { ...about, state: 'alarm', seen: lines.join('; '), failureCode: 'seed-failed' };
 }
 
 function failureOf(track: SeedTrack | undefined): string | null {
-  if (track?.seen?.running === false) return 'has ended';
+  if (track?.observation?.running === false) return 'has ended';
   return track !== undefined && track.at - track.connectedAt >= CONNECT_LIMIT_MS
     ? `has found no leader for ${CONNECT_LIMIT_MS / 1000} s`
     : null;
 }
 
-/** Adds why the copies failed, if they can be the reason of the failure. */
+/**
+ * Adds the logs of the seeds to a failure that their copies can have caused. `open` are seeds without data.
+ */
 export function withLogs(failure: Failure, open: readonly Address[], copies: SeedTracks): Failure {
   if (open.length === 0 || !['gate-limit', 'seed-failed'].includes(failure.code)) return failure;
   return seedFailure(
     failure,
-    [...copies.values()].flatMap(({ seen }) => seen ?? []),
+    [...copies.values()].flatMap(({ observation }) => observation ?? []),
   );
 }
 
-/** Adds what the logs say about these seeds. No member was changed yet, so the failure has a code of its own. */
+/**
+ * Adds what the logs say about these seeds. The failure gets the code `seed-failed`, which tells the operator
+ * that no member has been changed yet.
+ */
 export function seedFailure(failure: Failure, seeds: readonly SeedObservation[]): Failure {
   const refusals = seeds.flatMap(({ refusal }) => refusal ?? []);
   return {
@@ -167,19 +252,22 @@ export function seedFailure(failure: Failure, seeds: readonly SeedObservation[])
   };
 }
 
-/** From this share on, a copy counts as complete. */
+/** From this share of the estimated size on, the progress shows neither a rate nor a standstill. */
 const completeShare = 0.99;
 
 function megabytes(bytes: number): string {
   return (bytes / 1e6).toFixed(bytes < 1e7 ? 1 : 0);
 }
 
-/** `212 of about 1000 MB, 4.0 MB/s, 3 min 17 s left`, or `…, nothing received for 30 s`; null: nothing is known. */
+/**
+ * `212 of about 1000 MB, 4.0 MB/s, 3 min 17 s left`, or `…, nothing received for 30 s`. Null if the host does
+ * not tell the sizes.
+ */
 function progressOf(track: SeedTrack | undefined): string | null {
-  const { receivedBytes = null, totalBytes = null } = track?.seen ?? {};
+  const { receivedBytes = null, totalBytes = null } = track?.observation ?? {};
   if (track === undefined || receivedBytes === null || totalBytes === null) return null;
   const copied = `${megabytes(track.mostBytes)} of about ${megabytes(totalBytes)} MB`;
-  // The size is an estimate. After the last byte, the server writes the data to its disk.
+  // After the last byte, the server writes the data to its disk. That is no standstill.
   if (track.mostBytes >= totalBytes * completeShare) return copied;
   const stillS = Math.round((track.at - track.movedAt) / 1000);
   if (track.bytesPerMs === null) return stillS === 0 ? copied : `${copied}, nothing received for ${stillS} s`;

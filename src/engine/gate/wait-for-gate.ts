@@ -1,261 +1,406 @@
-// Waits before a step: samples until all conditions have held, an alarm has lasted, or the limit is reached.
+// The gate: before each step, the run waits until the ensemble is as predicted, and has stayed so.
 
 import type { Address } from '../../model/ensemble.js';
-import type { WriteProbe } from '../contract/write-probe.js';
+import { type RoundTrip, serverReports, type ServiceObservation } from '../../model/server-report.js';
+import type { WriteProbeReading } from '../../model/write-probe.js';
 import type { Condition, Expectation } from '../contract/expectation.js';
-import { type DigestTracks, trackDigests } from '../observe/digest-tracks.js';
 import type { Failure } from '../contract/failure.js';
-import { alarmed, isOnlyOpen, notMet, stalled, writeRefused } from './gate-failures.js';
-import { beginWatch, watch, type GateDuration } from './gate-watch.js';
-import { commonEpoch, fewInFlight, judge, soleLeader, votersPass } from './gate.js';
+import type { Platform } from '../contract/platform.js';
+import type { RunSettings } from '../contract/settings.js';
+import type { WriteProbe } from '../contract/write-probe.js';
 import type { GateEvidence } from '../journal/events.js';
 import type { LiveGate } from '../journal/live-state.js';
-import type { Platform } from '../contract/platform.js';
-import { lookAtSeeds } from './look-at-seeds.js';
+import { conditionByPort, observeServices, type Services } from '../observe/cluster-snapshot.js';
+import { type DigestTracks, trackDigests } from '../observe/digest-tracks.js';
+import { commonEpoch, fewInFlight, judge, soleLeader, votersPass } from './conditions.js';
+import { alarmed, isOnlyOpen, notMet, stalled, writeRefused } from './gate-failures.js';
+import { beginWatch, restartHold, watch, type WatchState, type WatchVerdict } from './gate-watch.js';
 import {
   hasCopied,
   hasReceived,
   openSeeds,
+  pollSeeds,
   seeded,
-  seedVersions,
   type SeedTracks,
+  seedVersions,
   withLogs,
 } from './seed-progress.js';
-import { serverReports } from '../../model/server-report.js';
-import type { RunSettings } from '../contract/settings.js';
-import { type Services, observeServices } from '../observe/cluster-snapshot.js';
 
-/** State of a gate, for the views. Times in ms. */
+/** What a gate needs from the run. */
+export interface GatePorts {
+  readonly platform: Platform;
+  readonly writeProbe: WriteProbe;
+  readonly settings: RunSettings;
+  /** The time of day in ms, only for time stamps. This clock can be set at any moment. */
+  readonly now: () => number;
+  /** A clock that is never set, for durations. */
+  readonly elapsedMs: () => number;
+  readonly sleep: (ms: number, signal: AbortSignal) => Promise<void>;
+  readonly onProgress: (progress: GateProgress) => void;
+}
+
+/** What the views show of a gate after each sample. */
 export interface GateProgress extends Omit<LiveGate, 'conditions'> {
   readonly conditions: readonly Condition[];
   readonly services: Services;
 }
 
-/** How a gate ended. `interrupted`: the operator stopped the run at once. */
+/** How a gate ended. */
 export type GateResult =
   | {
       readonly kind: 'passed';
       readonly heldMs: number;
       readonly evidence: GateEvidence;
       readonly services: Services;
-      /** When the servers were asked, by `elapsedMs`. The slowest answer can come seconds later. */
+      /** When the last sample began, by `elapsedMs`. Its slowest answer can have come seconds later. */
       readonly askedAtMs: number;
       readonly expectation: Expectation;
-      /** In ms. */
       readonly longestBreakMs: number;
     }
-  /** `about`: the addresses that an alarm is about; `leader`: who led then. */
   | {
       readonly kind: 'failed';
       readonly failure: Failure;
+      /** The servers that an alarm is about. Empty for other failures. */
       readonly about: readonly Address[];
+      /** The leader in the last sample. */
       readonly leader: Address | null;
     }
+  /** The operator has stopped the run at once. */
   | { readonly kind: 'interrupted' };
 
-export type GateHost = GatePorts;
-
-export interface GatePorts {
-  readonly platform: Platform;
-  readonly writeProbe: WriteProbe;
-  readonly settings: RunSettings;
-  /** ms since the epoch, for time stamps. The clock can be set at any moment, so no duration is computed from it. */
-  readonly now: () => number;
-  /** ms on a clock that is never set, for durations. */
-  readonly elapsedMs: () => number;
-  readonly sleep: (ms: number, signal: AbortSignal) => Promise<void>;
-  readonly onProgress: (progress: GateProgress) => void;
-}
-
 /**
- * What a gate must see under this leader (null: none yet). Which servers can follow depends on the leader and, after some
- * waiting, on the servers that already serve.
+ * The prediction for one sample. Which servers can follow depends on who leads (null: nobody yet). After some
+ * waiting, it also depends on which servers already serve.
  */
 export type ExpectationAt = (leader: Address | null, services: Services, waitedMs: number) => Expectation;
 
-/** How long a gate must hold. */
-export interface GateWait extends Pick<GateDuration, 'holdMs'> {
-  /** In this epoch a gate has held already: the leader is stable, so `holdMs` does not apply. Null or absent: none. */
+/** How long a gate waits. */
+export interface GateWait {
+  /** The hold: how long all conditions must pass without a break, and under one leader. */
+  readonly holdMs: number;
+  /**
+   * The epoch in which an earlier gate has completed its hold. While the ensemble is still in that epoch, no
+   * election has happened since. The leader is then known to be stable, and this gate needs no hold.
+   */
   readonly heldEpoch?: number | null;
   /**
-   * The stage before has ended in this epoch, and has left its hold to this gate. That hold is about the voters, so it runs while new
-   * members start and copy the data. Null or absent: none.
+   * The epoch in which the previous stage ended without its hold, so that this stage could start its seeds at
+   * once. This gate makes up for that hold. The hold only tests the voters, so in this epoch it already
+   * counts while new members start and copy the data.
+   *
+   * Example: the hold is 6 s, and the new member zk5 copies for 10 s. If the voters were stable meanwhile,
+   * the gate passes after 10 s instead of 16 s.
    */
   readonly owedEpoch?: number | null;
-  /** The next step causes an election. The gate then also waits until few requests are in flight, for at most the time of a hold. */
+  /**
+   * Whether the next step causes an election. The gate then also waits for a moment with few requests in
+   * flight, but for at most `settings.holdMs`.
+   */
   readonly elects?: boolean;
-  /** How long a break can last after the conditions held; absent: until the limit of the gate. */
+  /** How long a break can last after all conditions have passed once. Default: `settings.gateLimitMs`. */
   readonly breakMs?: number;
-  /** All conditions held right before, so an open condition in the first sample is a break. */
+  /**
+   * Whether this gate continues one that has just passed. An open condition is then a break from the start.
+   */
   readonly hasPassed?: boolean;
 }
 
 /**
- * Waits until all conditions have held without a break, and a write went through each server. The conditions are then checked once
- * more: data that differ show only after a write.
+ * Waits until the ensemble is ready for the next step. Each round does this:
+ *
+ * 1. Take a sample: query all client ports, the platform, the hosts that copy data, and the write probe.
+ * 2. Compare the sample with the prediction. Each condition passes, waits, or raises an alarm.
+ * 3. Fail if an alarm or a break has lasted too long, or if the time limit is reached. The limit counts from
+ *    the last moment at which a new member received data, so a large copy does not reach it.
+ * 4. Sleep and begin again, until all conditions have passed for the whole hold under one leader.
+ * 5. Write a node through each server, and read it through the next one. If that fails, the hold starts
+ *    again.
+ * 6. Take one more sample, and pass if all conditions still pass. Data that differ show only after a write.
+ *
+ * {@link judgeSample} makes the decisions, and is pure.
  */
 export async function waitForGate(
-  host: GateHost,
-  predicted: ExpectationAt,
-  {
-    holdMs,
-    heldEpoch = null,
-    owedEpoch = null,
-    elects = false,
-    breakMs = host.settings.gateLimitMs,
-    hasPassed = false,
-  }: GateWait,
+  ports: GatePorts,
+  expectationAt: ExpectationAt,
+  wait: GateWait,
   signal: AbortSignal,
 ): Promise<GateResult> {
-  const { settings } = host;
-  const { running, stopped, seeds = [] } = predicted(null, new Map(), 0);
-  let state = beginWatch(host.elapsedMs(), hasPassed);
-  let digests: DigestTracks = new Map();
-  let copies: SeedTracks = new Map();
-  // When a new member last received data. The limit of the gate counts from then.
-  let movedAt = state.startedAt;
-  // Since when the conditions had passed when a write went through each server; null: not yet.
-  let writtenSince: number | null = null;
-  // When the gate could have passed first, if fewer requests had been in flight.
-  let busySince: number | undefined;
+  const { settings } = ports;
+  // Which servers to query does not depend on the leader.
+  const { running, stopped, seeds = [] } = expectationAt(null, new Map(), 0);
+  const addresses = [...running, ...stopped, ...seeds];
+  let state = beginGate(ports.elapsedMs(), wait);
   for (;;) {
-    const askedAtMs = host.elapsedMs();
-    const services = await observeServices(host.platform, [...running, ...stopped, ...seeds], signal);
-    if (signal.aborted) return { kind: 'interrupted' };
-    const leader = soleLeader(services);
-    const failed = (failure: Failure, about: readonly Address[] = []): GateResult => ({
-      kind: 'failed',
-      failure,
-      about,
-      leader: leader?.address ?? null,
-    });
-    const at = host.elapsedMs();
-    const waitedMs = at - state.startedAt;
-    const expectation = predicted(leader?.address ?? null, services, waitedMs);
-    const further = await host.platform.furtherConditions?.({ expectation, services }, signal);
-    if (signal.aborted) return { kind: 'interrupted' };
-    digests = trackDigests(digests, services);
-    const silent = openSeeds(expectation, services, leader);
-    const copying = silent.length > 0 ? silent : joiningEmpty(expectation, services);
-    copies = await lookAtSeeds(host, copies, { open: copying, leader, services }, signal);
-    const open = silent.filter((address) => !hasCopied(copies.get(address), leader));
-    const moved = [...copies.values()].filter(hasReceived);
-    movedAt = Math.max(movedAt, ...moved.map((one) => one.movedAt));
-    const writes = host.writeProbe.read();
-    const conditions = [
-      ...judge(expectation, services, writes, digests),
-      ...(expectation.seeds === undefined
-        ? []
-        : [seeded(open, services, copies), seedVersions(expectation.seeds, services, leader)]),
-      ...(further ?? []),
-    ];
-    const epoch = commonEpoch(expectation.serving, services);
-    const neededMs = epoch !== null && epoch === heldEpoch ? 0 : holdMs;
-    const step = watch(
-      state,
-      {
-        at,
-        conditions,
-        leader: leader?.address ?? null,
-        leaderUptimeMs: leader?.leaderUptimeMs ?? null,
-        movedAt,
-        isSteady:
-          owedEpoch !== null &&
-          owedEpoch === leader?.epoch &&
-          votersPass({ expectation, services, writes, digests }, further ?? []),
-      },
-      { holdMs: neededMs, breakMs },
-      settings,
-    );
-    state = step.state;
-    const { verdict } = step;
-    const moment = elects ? fewInFlight(expectation, services) : [];
-    host.onProgress({
-      conditions: [...conditions, ...moment],
-      services,
-      waitedMs,
-      limitMs: settings.gateLimitMs + movedAt - state.startedAt,
-      heldMs: 'heldMs' in verdict ? verdict.heldMs : 0,
-      holdMs: neededMs,
-    });
-    switch (verdict.kind) {
-      case 'held': {
-        if (moment.length > 0 && at - (busySince ??= at) < settings.holdMs) break;
-        if (writtenSince === state.passingSince) {
-          return {
-            kind: 'passed',
-            askedAtMs,
-            heldMs: verdict.heldMs,
-            evidence: evidenceOf(expectation, services),
-            services,
-            expectation,
-            longestBreakMs: verdict.longestBreakMs,
-          };
-        }
-        const refusal = await writeThroughEach(host, expectation, signal);
-        if (refusal === null) {
-          writtenSince = state.passingSince;
-          continue;
-        }
-        if (at - movedAt >= settings.gateLimitMs) return failed(writeRefused(refusal, services));
-        state = { ...state, passingSince: null, steadySince: null };
+    const sample = await takeSample(ports, addresses, expectationAt, state, signal);
+    if (sample === 'interrupted') return { kind: 'interrupted' };
+    const { decision, progress, next } = judgeSample(state, sample, wait, settings);
+    state = next;
+    ports.onProgress(progress);
+    switch (decision.kind) {
+      case 'end':
+        return decision.result;
+      case 'wait':
+        break;
+      case 'test-writes': {
+        const trip = await writeThroughEach(ports.platform, sample.expectation, signal);
+        state = afterWriteTest(state, trip);
+        if (trip.kind === 'passed') continue;
+        if (sample.atMs - state.movedAt >= settings.gateLimitMs)
+          return failedAt(sample, writeRefused(`${trip.address}: ${trip.reason}`, sample.services));
         break;
       }
-      case 'alarm':
-        return failed(
-          withLogs(alarmed(verdict.condition, verdict.forMs, services), open, copies),
-          verdict.condition.about,
-        );
-      case 'broken':
-        return failed(
-          notMet(
-            `the conditions held, and for ${seconds(verdict.forMs)} s some do not`,
-            conditions,
-            services,
-          ),
-        );
-      case 'limit':
-        return failed(
-          withLogs(
-            movedAt > state.startedAt && isOnlyOpen('seeded', conditions)
-              ? stalled(open, conditions, services)
-              : notMet(`conditions not met within ${seconds(waitedMs)} s`, conditions, services),
-            open,
-            copies,
-          ),
-        );
-      case 'waiting':
-        break;
     }
-    await host.sleep(settings.pollMs, signal);
+    await ports.sleep(settings.pollMs, signal);
   }
 }
 
-/** Members without a seed that copy all data before they serve. */
-function joiningEmpty({ serving, startedEmpty = [] }: Expectation, services: Services): readonly Address[] {
-  return startedEmpty.filter((one) => serving.includes(one) && services.get(one)?.mode === null);
+/** Everything that a gate has observed in one round. Times are by `elapsedMs`. */
+export interface GateSample {
+  readonly askedAtMs: number;
+  /** When the last client port had answered. */
+  readonly atMs: number;
+  readonly services: Services;
+  /** Null if no server leads, or several do. */
+  readonly leader: ServiceObservation | null;
+  readonly expectation: Expectation;
+  /** The platform's own conditions, such as those for Mesos on DC/OS. */
+  readonly platformConditions: readonly Condition[];
+  readonly copies: SeedTracks;
+  readonly writes: WriteProbeReading;
+}
+
+async function takeSample(
+  ports: GatePorts,
+  addresses: readonly Address[],
+  expectationAt: ExpectationAt,
+  state: GateState,
+  signal: AbortSignal,
+): Promise<GateSample | 'interrupted'> {
+  const askedAtMs = ports.elapsedMs();
+  const services = await observeServices(ports.platform, addresses, signal);
+  if (signal.aborted) return 'interrupted';
+  const atMs = ports.elapsedMs();
+  const leader = soleLeader(services);
+  const expectation = expectationAt(leader?.address ?? null, services, atMs - state.watch.startedAt);
+  const further = await ports.platform.furtherConditions?.({ expectation, services }, signal);
+  if (signal.aborted) return 'interrupted';
+  const copying = serversThatCopy(expectation, services, leader);
+  const copies = await pollSeeds(ports, state.copies, { copying, leader, services }, signal);
+  const writes = ports.writeProbe.read();
+  return {
+    askedAtMs,
+    atMs,
+    services,
+    leader,
+    expectation,
+    platformConditions: further ?? [],
+    copies,
+    writes,
+  };
+}
+
+/** The seeds that lack data. If there are none: the members that started empty, and do not serve yet. */
+function serversThatCopy(
+  expectation: Expectation,
+  services: Services,
+  leader: ServiceObservation | null,
+): readonly Address[] {
+  const seeds = openSeeds(expectation, services, leader);
+  if (seeds.length > 0) return seeds;
+  const { serving, startedEmpty = [] } = expectation;
+  return startedEmpty.filter(
+    (address) => serving.includes(address) && conditionByPort(services, address).kind !== 'serves',
+  );
+}
+
+async function writeThroughEach(
+  platform: Platform,
+  { serving, seeds = [], secondServers = [] }: Expectation,
+  signal: AbortSignal,
+): Promise<RoundTrip> {
+  if (serving.length === 0) return { kind: 'passed' };
+  // A second server has no client port.
+  const servers = [...serving, ...seeds.filter((address) => !secondServers.includes(address))];
+  return await platform.roundTrip(servers, signal);
+}
+
+/** What a gate remembers between two samples. Times are by `elapsedMs`. */
+export interface GateState {
+  readonly watch: WatchState;
+  readonly digests: DigestTracks;
+  readonly copies: SeedTracks;
+  /** When a new member last received data, or else when the gate began. The time limit counts from then. */
+  readonly movedAt: number;
+  /**
+   * The value of `watch.passingSince` at the last successful write test, or null before it. A break or an
+   * election changes `passingSince`, so the test is repeated after either.
+   */
+  readonly writesTestedFor: number | null;
+  /** When many requests in flight first kept the gate from passing. Null if they never have. */
+  readonly busySince: number | null;
+}
+
+/** The state before the first sample. */
+export function beginGate(startedAt: number, { hasPassed }: GateWait): GateState {
+  return {
+    watch: beginWatch(startedAt, hasPassed),
+    digests: new Map(),
+    copies: new Map(),
+    movedAt: startedAt,
+    writesTestedFor: null,
+    busySince: null,
+  };
+}
+
+/** The state after a write through each server has passed or failed. */
+export function afterWriteTest(state: GateState, trip: RoundTrip): GateState {
+  return trip.kind === 'passed'
+    ? { ...state, writesTestedFor: state.watch.passingSince }
+    : { ...state, watch: restartHold(state.watch) };
+}
+
+/** What the gate does after a sample. */
+type GateDecision =
+  | { readonly kind: 'wait' }
+  | { readonly kind: 'test-writes' }
+  | { readonly kind: 'end'; readonly result: GateResult };
+
+/** The pure core of a gate: what to do after this sample, what to show, and what to remember. */
+export function judgeSample(
+  state: GateState,
+  sample: GateSample,
+  wait: GateWait,
+  settings: RunSettings,
+): { readonly decision: GateDecision; readonly progress: GateProgress; readonly next: GateState } {
+  const { atMs, services, leader, expectation, copies } = sample;
+  const digests = trackDigests(state.digests, services);
+  const movedAt = Math.max(
+    state.movedAt,
+    ...[...copies.values()].filter(hasReceived).map((copy) => copy.movedAt),
+  );
+  const conditions = conditionsOf(sample, digests);
+  const holdMs = holdNeededMs(sample, wait);
+  const { state: watched, verdict } = watch(
+    state.watch,
+    {
+      at: atMs,
+      conditions,
+      leader: leader?.address ?? null,
+      leaderUptimeMs: leader?.leaderUptimeMs ?? null,
+      movedAt,
+      areVotersReady: countsForOwedHold(sample, digests, wait),
+    },
+    { holdMs, breakMs: wait.breakMs ?? settings.gateLimitMs },
+    settings,
+  );
+  // This condition is kept out of the watch, because a burst of requests must not restart the hold.
+  const inFlight = wait.elects === true ? fewInFlight(expectation, services) : [];
+  const isBusy = verdict.kind === 'held' && inFlight.length > 0;
+  const busySince = isBusy ? (state.busySince ?? atMs) : state.busySince;
+  const next = { ...state, watch: watched, digests, copies, movedAt, busySince };
+  const waitsForCalm = isBusy && busySince !== null && atMs - busySince < settings.holdMs;
+  return {
+    next,
+    decision: waitsForCalm ? { kind: 'wait' } : decideGate(next, sample, conditions, verdict),
+    progress: {
+      conditions: [...conditions, ...inFlight],
+      services,
+      waitedMs: atMs - watched.startedAt,
+      limitMs: settings.gateLimitMs + movedAt - watched.startedAt,
+      heldMs: 'heldMs' in verdict ? verdict.heldMs : 0,
+      holdMs,
+    },
+  };
+}
+
+function conditionsOf(sample: GateSample, digests: DigestTracks): readonly Condition[] {
+  const { expectation, services, leader, copies, writes, platformConditions } = sample;
+  const ofSeeds =
+    expectation.seeds === undefined
+      ? []
+      : [
+          seeded(seedsWithoutData(sample), services, copies),
+          seedVersions(expectation.seeds, services, leader),
+        ];
+  return [...judge(expectation, services, writes, digests), ...ofSeeds, ...platformConditions];
+}
+
+function seedsWithoutData({ expectation, services, leader, copies }: GateSample): readonly Address[] {
+  return openSeeds(expectation, services, leader).filter(
+    (address) => !hasCopied(copies.get(address), leader),
+  );
+}
+
+/** See {@link GateWait.heldEpoch}. */
+function holdNeededMs({ expectation, services }: GateSample, { holdMs, heldEpoch }: GateWait): number {
+  const epoch = commonEpoch(expectation.serving, services);
+  return epoch !== null && epoch === heldEpoch ? 0 : holdMs;
+}
+
+/** See {@link GateWait.owedEpoch}. */
+function countsForOwedHold(
+  sample: GateSample,
+  digests: DigestTracks,
+  { owedEpoch = null }: GateWait,
+): boolean {
+  const isOwed = owedEpoch !== null && owedEpoch === sample.leader?.epoch;
+  return isOwed && votersPass({ ...sample, digests }, sample.platformConditions);
+}
+
+function decideGate(
+  state: GateState,
+  sample: GateSample,
+  conditions: readonly Condition[],
+  verdict: WatchVerdict,
+): GateDecision {
+  const { services, copies } = sample;
+  const seeds = seedsWithoutData(sample);
+  const fail = (failure: Failure, about?: readonly Address[]): GateDecision => ({
+    kind: 'end',
+    result: failedAt(sample, failure, about),
+  });
+  switch (verdict.kind) {
+    case 'waiting':
+      return { kind: 'wait' };
+    case 'held':
+      return state.writesTestedFor === state.watch.passingSince
+        ? { kind: 'end', result: passedAt(sample, verdict) }
+        : { kind: 'test-writes' };
+    case 'alarm': {
+      const { condition, forMs } = verdict;
+      return fail(withLogs(alarmed(condition, forMs, services), seeds, copies), condition.about);
+    }
+    case 'broken': {
+      const what = `the conditions held, and for ${seconds(verdict.forMs)} s some do not`;
+      return fail(notMet(what, conditions, services));
+    }
+    case 'limit': {
+      const { startedAt } = state.watch;
+      const hasCopyStalled = state.movedAt > startedAt && isOnlyOpen('seeded', conditions);
+      const failure = hasCopyStalled
+        ? stalled(seeds, conditions, services)
+        : notMet(`conditions not met within ${seconds(sample.atMs - startedAt)} s`, conditions, services);
+      return fail(withLogs(failure, seeds, copies));
+    }
+  }
+}
+
+function passedAt(
+  { askedAtMs, services, leader, expectation }: GateSample,
+  { heldMs, longestBreakMs }: WatchVerdict & { readonly kind: 'held' },
+): GateResult {
+  const evidence = {
+    leader: leader?.address ?? null,
+    epoch: commonEpoch(expectation.serving, services),
+    servers: serverReports(services),
+  };
+  return { kind: 'passed', askedAtMs, heldMs, evidence, services, expectation, longestBreakMs };
+}
+
+function failedAt({ leader }: GateSample, failure: Failure, about: readonly Address[] = []): GateResult {
+  return { kind: 'failed', failure, about, leader: leader?.address ?? null };
 }
 
 function seconds(ms: number): number {
   return Math.round(ms / 1000);
-}
-
-async function writeThroughEach(
-  host: GateHost,
-  expectation: Expectation,
-  signal: AbortSignal,
-): Promise<string | null> {
-  if (expectation.serving.length === 0) return null;
-  const { serving, seeds = [], secondServers = [] } = expectation;
-  const servers = [...serving, ...seeds.filter((address) => !secondServers.includes(address))];
-  const result = await host.platform.roundTrip(servers, signal);
-  return result.kind === 'passed' ? null : `${result.address}: ${result.reason}`;
-}
-
-function evidenceOf(expectation: Expectation, services: Services): GateEvidence {
-  return {
-    leader: soleLeader(services)?.address ?? null,
-    epoch: commonEpoch(expectation.serving, services),
-    servers: serverReports(services),
-  };
 }

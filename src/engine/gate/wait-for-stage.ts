@@ -1,70 +1,95 @@
-// Waits until the observations match the prediction for the present state of a stage.
+// Connects the gate to a stage: what the gate must see in the present state of the stage, and for how long.
 
 import { missingFrom } from '../../model/change.js';
 import { type Address, addressesIn, idOf, quorumOf } from '../../model/ensemble.js';
+import { acceptsConnections } from '../../model/member-condition.js';
+import { isSeeded, seedOf } from '../../model/stage.js';
 import type { Stage } from '../../planner/plan.js';
 import { predict } from '../../planner/predict/predict.js';
+import { changesList } from '../../planner/predict/reconfigure.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import type { StageState } from '../../planner/stage-state.js';
-import type { EngineHost } from '../run/run.js';
+import { observerChangeOf } from '../../planner/work/stage-work.js';
+import { isReconfigureState } from '../../proof/zookeeper/script.js';
 import { type Expectation, expectationOf } from '../contract/expectation.js';
-import { mustSettle } from '../observe/reconfigure-state.js';
-import { observeStage } from '../observe/observe-stage.js';
-import type { WatchEnd } from '../contract/task.js';
-import { observersBefore, type RunState, stepInFlight } from '../journal/run-state.js';
 import { joinGraceMs } from '../contract/settings.js';
-import { servingOf } from '../observe/cluster-snapshot.js';
-import { type GateResult, type GateWait, type ExpectationAt, waitForGate } from './wait-for-gate.js';
+import type { WatchEnd } from '../contract/task.js';
+import { hasBegun, isRollback, observersBefore, type RunState, stepInFlight } from '../journal/run-state.js';
+import { conditionByPort, servingOf } from '../observe/cluster-snapshot.js';
+import { type ObservePorts, observeStage } from '../observe/observe-stage.js';
+import {
+  type ExpectationAt,
+  type GatePorts,
+  type GateResult,
+  type GateWait,
+  waitForGate,
+} from './wait-for-gate.js';
 
 /**
- * How long the gate before `next` must hold, in ms. A stop needs a stable ensemble; a start only adds a server. If no server is
- * predicted to serve although enough run, an unexpected election is possible.
+ * How long the gate before the step `next` must hold, in ms. `next` is undefined at the end of the stage.
+ *
+ * - A step that takes a voter down needs a stable ensemble. A step that only starts a server needs no hold.
+ * - With reconfiguration, a change of the list needs the hold, because it needs a quorum of both lists. A
+ *   server stops only after it has lost its vote, so that needs no hold.
+ * - The end of a stage needs the hold, because the next stage starts from there.
+ * - If no server is predicted to serve although enough of them run, they can still elect a leader. The gate
+ *   then watches for `downMs` that they do not.
  */
-export function holdBefore(host: EngineHost, stageState: StageState, next: PlannedStep | undefined): number {
-  if (predict(stageState).serving.length === 0) return couldElect(stageState) ? host.settings.downMs : 0;
-  const takesDown = next === undefined || ['stop', 'update', 'restart'].includes(next.kind);
-  return (stageState.configuration === undefined ? takesDown : mustSettle(next)) ? host.settings.holdMs : 0;
+export function holdBefore(
+  { settings }: Pick<GatePorts, 'settings'>,
+  stageState: StageState,
+  next: PlannedStep | undefined,
+): number {
+  if (predict(stageState).serving.length === 0) return couldElect(stageState) ? settings.downMs : 0;
+  if (next === undefined) return settings.holdMs;
+  const isByRestart = !isReconfigureState(stageState);
+  const needsHold = isByRestart ? ['stop', 'update', 'restart'].includes(next.kind) : changesList(next.kind);
+  return needsHold ? settings.holdMs : 0;
 }
 
 /**
- * Whether enough servers run for a quorum of one of the two lists. In a full stop this means nothing. With reconfiguration the
- * prediction knows the list in force.
+ * Whether enough servers run for a quorum of the old or of the new server list. A full stop does not depend
+ * on that. Nor does a stage with reconfiguration, where the prediction knows the list in force.
  */
-function couldElect({ servers, from, to, fullStop, configuration }: StageState): boolean {
+function couldElect(stageState: StageState): boolean {
+  const { servers, from, to, fullStop } = stageState;
   const running = servers.filter((server) => server.running).length;
-  if (fullStop || configuration !== undefined) return false;
+  if (fullStop || isReconfigureState(stageState)) return false;
   return running >= Math.min(quorumOf(from.length), quorumOf(to.length));
 }
 
+/** Waits until the ensemble is as predicted for `stageState`. See {@link waitForGate} for the algorithm. */
 export function waitForStage(
-  host: EngineHost,
+  ports: GatePorts & ObservePorts,
   stage: Stage,
   stageState: StageState,
-  holding: GateWait,
+  wait: GateWait,
 ): Promise<GateResult> {
-  const state = host.log.state();
+  const state = ports.log.state();
   const step = stepInFlight(state)?.step;
-  // A seed stops no member, also not the one on its own host.
+  // The server of the present step may be down. A seed stops no server, not even the member on its own host.
   const inFlight = step === undefined || step.kind === 'seed' ? null : step.host;
-  const allAddresses = addressesIn(state.plan.from, ...state.plan.stages.map((one) => one.ensemble));
+  const allAddresses = addressesIn(state.plan.from, ...state.plan.stages.map(({ ensemble }) => ensemble));
   const { observers, unlistedObservers } = observersDuring(state, stage);
-  // An observer can be a member before or after this stage.
+  // Members of other stages must be stopped, unless they run as observers during this stage.
   const others = allAddresses.filter((address) => !observers.includes(address));
-  const begun = state.plan.stages.filter(({ number }) => state.stages.some((one) => one.number === number));
-  const startedEmpty = begun.flatMap((one) => one.fresh);
-  // A rollback first stops the new members. They can be its reason, so it does not wait for them.
+  const begun = state.plan.stages.filter((planned) => hasBegun(state, planned));
+  const startedEmpty = begun.flatMap(({ fresh }) => fresh);
+  // A rollback does not wait for the new members to serve. It stops them first, and their failure can be the
+  // reason for the rollback.
   const isGivenUp = (address: Address): boolean =>
-    state.undoes !== null && idOf(stageState.to, address) === undefined;
+    isRollback(state) && idOf(stageState.to, address) === undefined;
   const seeds = seedsToAwait(state, stageState);
-  const predicted: ExpectationAt = (leader, services, waitedMs) => {
-    // After the time of a start and an election, only servers that can join by themselves are expected.
-    const alive = stageState.servers.every(
-      (one) => !one.running || services.get(one.address)?.port === 'open',
+  const expectationAt: ExpectationAt = (leader, services, waitedMs) => {
+    // A running server is not always able to join, for example after it has restarted by itself with the old
+    // list. So after the time for a start and an election, the prediction starts from those that do serve.
+    // It never does while a member is dead, because the alarm `member-down` must report that member.
+    const areAllUp = stageState.servers.every(
+      ({ running, address }) => !running || acceptsConnections(conditionByPort(services, address)),
     );
-    // A dead member has an alarm of its own.
-    const late = leader !== null && alive && waitedMs >= joinGraceMs(host.settings);
-    const now = { ...stageState, leader, ...(late ? { serving: servingOf(services) } : {}) };
-    const serving = predict(now).serving.filter((address) => !isGivenUp(address));
+    const isLate = leader !== null && areAllUp && waitedMs >= joinGraceMs(ports.settings);
+    const present = { ...stageState, leader, ...(isLate ? { serving: servingOf(services) } : {}) };
+    const serving = predict(present).serving.filter((address) => !isGivenUp(address));
     return {
       ...expectationOf(stageState, serving, inFlight, others),
       ...seeds,
@@ -72,16 +97,19 @@ export function waitForStage(
       unlistedObservers: [...unlistedObservers, ...followingSeeds(stageState)],
     };
   };
-  return waitForGate(host, predicted, holding, host.signal);
+  return waitForGate(ports, expectationAt, wait, ports.signal);
 }
 
-/** The observers that can run. A rollback begins in the middle of a change of observers. */
+/**
+ * The observers that can run during the stage. A rollback begins in the middle of a change of observers, so
+ * both the old and the new ones can run, whether the members list them or not.
+ */
 function observersDuring(
   state: RunState,
   stage: Stage,
 ): { readonly observers: readonly Address[]; readonly unlistedObservers: readonly Address[] } {
   const present = observersBefore(state, stage);
-  const { from, to } = (state.undoes === null ? undefined : stage.observers) ?? {
+  const { from, to } = (isRollback(state) ? observerChangeOf(stage) : null) ?? {
     from: present,
     to: present,
   };
@@ -91,25 +119,30 @@ function observersDuring(
   };
 }
 
-/** The seeds that the leader can count as followers. */
+/** The seeds that the leader can count as followers. It does that with `reconfigEnabled=true`. */
 function followingSeeds({ seeds = [], seedsFollow, servers }: StageState): readonly Address[] {
   const open = servers.filter(({ address, installed }) => seeds.includes(address) && !installed);
   return seedsFollow ? open.map(({ address }) => address) : [];
 }
 
-/** The seeds must have copied the data before the first member stops. After that, nothing waits for them. */
+/** Seeds must have the data before the first member stops. Later gates and rollbacks don't wait for them. */
 function seedsToAwait(
-  { stages, undoes }: RunState,
+  state: RunState,
   { servers }: StageState,
 ): Pick<Expectation, 'seeds' | 'secondServers'> {
-  const steps = stages.findLast((stage) => stage.endedAt === null)?.steps ?? [];
-  const seeds = servers.filter((one) => one.seeded === true).map((one) => one.address);
+  const steps = state.stages.findLast((stage) => stage.endedAt === null)?.steps ?? [];
+  const seeds = servers.filter(isSeeded).map((server) => server.address);
   const hasChanged = steps.some(({ step }) => step.kind !== 'seed' && step.kind !== 'start');
-  const secondServers = servers.filter((one) => one.hasSecondServer).map((one) => one.address);
-  return undoes !== null || hasChanged || seeds.length === 0 ? {} : { seeds, secondServers };
+  const secondServers = servers
+    .filter((server) => seedOf(server) === 'second-server')
+    .map((server) => server.address);
+  return isRollback(state) || hasChanged || seeds.length === 0 ? {} : { seeds, secondServers };
 }
 
-/** The state after a gate, where a member can run without being able to join. */
+/**
+ * The state of the stage with what its gate has found: the leader, and the serving members if a running
+ * member has not been able to join.
+ */
 export function observedState(
   stageState: StageState,
   gate: GateResult & { readonly kind: 'passed' },
@@ -121,37 +154,43 @@ export function observedState(
     : { ...settled, serving };
 }
 
-/** The longest time between two observations of the hosts, in ms. */
+/**
+ * A gate queries only client ports. So a long watch is cut into pieces, and observes the hosts between them.
+ */
 const WATCH_PIECE_MS = 60_000;
 
 /**
- * Waits until every condition of the gate holds, then watches for `holdMs`. A break must end within `downMs`, like the
- * failure of a member that no step works on; otherwise the watch fails.
+ * Waits until all conditions of the gate pass, and then watches the ensemble for `holdMs`. The watch fails if
+ * a break lasts longer than `downMs`. That is the time for which a member may be down outside its own step.
  */
-export async function watchEnsemble(host: EngineHost, stage: Stage, holdMs: number): Promise<WatchEnd> {
-  const { downMs } = host.settings;
+export async function watchEnsemble(
+  ports: GatePorts & ObservePorts,
+  stage: Stage,
+  holdMs: number,
+): Promise<WatchEnd> {
+  const { downMs } = ports.settings;
   let until: number | null = null;
   let firstEpoch: number | null = null;
   let lastEpoch: number | null = null;
   let longestBreakMs = 0;
   do {
-    const reading = await observeStage(host, stage);
-    if (host.signal.aborted) return { kind: 'interrupted' };
+    const reading = await observeStage(ports, stage);
+    if (ports.signal.aborted) return { kind: 'interrupted' };
     if (reading.kind === 'refused') return { kind: 'failed', failure: reading.failure };
-    const pieceMs = until === null ? 0 : Math.min(WATCH_PIECE_MS, Math.max(until - host.elapsedMs(), 0));
+    const pieceMs = until === null ? 0 : Math.min(WATCH_PIECE_MS, Math.max(until - ports.elapsedMs(), 0));
     const hasPassed = until !== null;
-    const gate = await waitForStage(host, stage, reading.stageState, {
+    const gate = await waitForStage(ports, stage, reading.stageState, {
       holdMs: pieceMs,
       breakMs: downMs,
       hasPassed,
     });
     if (gate.kind === 'failed') return { kind: 'failed', failure: gate.failure };
     if (gate.kind === 'interrupted') return gate;
-    until ??= host.elapsedMs() + holdMs;
+    until ??= ports.elapsedMs() + holdMs;
     firstEpoch ??= gate.evidence.epoch;
     lastEpoch = gate.evidence.epoch;
     longestBreakMs = Math.max(longestBreakMs, gate.longestBreakMs);
-  } while (host.elapsedMs() < until);
+  } while (ports.elapsedMs() < until);
   const elections = firstEpoch === null || lastEpoch === null ? null : lastEpoch - firstEpoch;
   return { kind: 'held', longestBreakMs, elections };
 }

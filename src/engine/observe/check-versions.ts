@@ -1,4 +1,5 @@
-// In an upgrade, compares the versions that the servers report with those of the stage.
+// Checks the ZooKeeper versions during an upgrade, and whether a rollback to the former version is still
+// safe.
 
 import { compareVersions, endsWayBack } from '../../model/change/upgrade.js';
 import { type Address, addressesIn } from '../../model/ensemble.js';
@@ -6,22 +7,28 @@ import { serverReports } from '../../model/server-report.js';
 import type { Stage } from '../../planner/plan.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import type { StageState } from '../../planner/stage-state.js';
+import { restartWorkOf, upgradeWorkOf } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
 import { otherVersionFault } from '../contract/host-problem.js';
 import { leadersOf, type Services, servingOf } from './cluster-snapshot.js';
-import type { RunState } from '../journal/run-state.js';
+import { isRollback, type RunState } from '../journal/run-state.js';
 
-/** A server that runs neither version of the stage, although no step has changed it (`changed`). Null: none. */
+/**
+ * The failure for the first server with a version that the stage does not expect, or null. A server that the
+ * stage upgrades must run the old or the new version. Any other server must run at least the new one. Servers
+ * in `changed` have had a step, and {@link wrongVersion} judges them.
+ */
 export function unplannedVersion(
-  { upgrade, restarts = [] }: Stage,
+  stage: Stage,
   services: Services,
   changed: readonly Address[] = [],
 ): Failure | null {
-  if (upgrade === undefined) return null;
-  const { from, to } = upgrade;
+  const work = upgradeWorkOf(stage);
+  if (work === null) return null;
+  const { from, to } = work.versions;
   for (const [address, { version }] of services) {
     if (version === null || changed.includes(address)) continue;
-    const restarted = restarts.includes(address);
+    const restarted = work.servers.includes(address);
     if (restarted ? version === from || version === to : compareVersions(version, to) >= 0) continue;
     return {
       code: 'wrong-version',
@@ -37,8 +44,9 @@ export function unplannedVersion(
 }
 
 /**
- * Why the run must stop after a gate; null: each server runs the version that it should. After a resume, a server that came back with
- * another version gets its step again.
+ * Checks the versions after a gate has passed. Returns why the run must stop, or null. A server that came
+ * back from its step with another version stops the run only in the process that took the step. After a
+ * resume, that server gets its step again, because the operator can have corrected the cause.
  */
 export function wrongVersion(
   state: RunState,
@@ -46,14 +54,15 @@ export function wrongVersion(
   { servers }: StageState,
   services: Services,
 ): Failure | null {
-  if (stage.upgrade === undefined) return null;
-  const { to } = stage.upgrade;
+  const work = upgradeWorkOf(stage);
+  if (work === null) return null;
+  const { to } = work.versions;
   const steps = state.stages.find(({ number }) => number === stage.number)?.steps ?? [];
   const acted = steps.filter(({ session, result }) => session === state.resumes && result === 'done');
   for (const { address, holds } of servers) {
     const version = services.get(address)?.version ?? to;
     const isDue = holds === 'to' || acted.some(({ step }) => step.host === address);
-    if (version === to || !isDue || stage.restarts?.includes(address) !== true) continue;
+    if (version === to || !isDue || !work.servers.includes(address)) continue;
     const { seen, remedy } = otherVersionFault(address, version, to);
     return {
       code: 'wrong-version',
@@ -65,25 +74,21 @@ export function wrongVersion(
       next: [remedy],
     };
   }
-  // A rollback begins with any version.
   const changed = steps.map(({ step }) => step.host);
-  return state.undoes === null ? unplannedVersion(stage, services, changed) : null;
+  // A rollback must accept any version, because a wrong one can be its reason.
+  return isRollback(state) ? null : unplannedVersion(stage, services, changed);
 }
 
-/** Why the former version can't return in the stage that `undoing` undoes; null: it can. `services`: what the members report now. */
+/**
+ * Why the rollback stage `undoing` can't bring the former version back, or null if it can. In some upgrades,
+ * a leader with the new version writes data that the former version can't read. The rollback is then safe
+ * only if no such server can have led. `services` is what the members report at present.
+ */
 export function noWayBack(state: RunState, undoing: Stage, services: Services): Failure | null {
-  const { upgrade, ensemble, number } = undoing;
+  // In a rollback stage, `from` is the new version, and `to` is the former one.
+  const upgrade = upgradeWorkOf(undoing)?.versions;
   if (upgrade === undefined || !endsWayBack({ from: upgrade.to, to: upgrade.from })) return null;
-  const { steps = [], epochBefore = null } = state.stages.find((one) => one.number === number - 1) ?? {};
-  const isOld = (address: Address): boolean => (services.get(address)?.version ?? upgrade.to) === upgrade.to;
-  const members = addressesIn(ensemble);
-  if (steps.every(({ result }) => result === 'failed') && members.every(isOld)) return null;
-  const planned = state.plan.stages.find((one) => one.number === number - 1)?.restarts ?? [];
-  const [leader] = leadersOf(services);
-  const epoch = leader !== undefined && isOld(leader) ? (services.get(leader)?.epoch ?? null) : null;
-  // After at most one election, all leaders of the stage are known: the first and the present one.
-  const areKnown = epoch !== null && epochBefore !== null && epoch <= epochBefore + 1;
-  if (areKnown && members.every((address) => planned.includes(address))) return null;
+  if (hasOnlyFormerVersionLed(state, undoing, upgrade.to, services)) return null;
   return {
     code: 'no-way-back',
     responsible: 'operator',
@@ -95,9 +100,32 @@ export function noWayBack(state: RunState, undoing: Stage, services: Services): 
   };
 }
 
+/** Whether it is certain that every leader during the undone stage had the version `former`. */
+function hasOnlyFormerVersionLed(
+  state: RunState,
+  undoing: Stage,
+  former: string,
+  services: Services,
+): boolean {
+  const isUndone = ({ number }: { readonly number: number }): boolean => number === undoing.number - 1;
+  const { steps = [], epochBefore = null } = state.stages.find(isUndone) ?? {};
+  const isFormer = (address: Address): boolean => (services.get(address)?.version ?? former) === former;
+  const members = addressesIn(undoing.ensemble);
+  if (steps.every(({ result }) => result === 'failed') && members.every(isFormer)) return true;
+  const [leader] = leadersOf(services);
+  const epoch = leader !== undefined && isFormer(leader) ? (services.get(leader)?.epoch ?? null) : null;
+  // After at most one election, the stage has had only two leaders: the first and the present one.
+  if (epoch === null || epochBefore === null || epoch > epochBefore + 1) return false;
+  // The first leader had the former version if the stage was to upgrade every member.
+  const undone = state.plan.stages.find(isUndone);
+  const upgraded = undone === undefined ? null : restartWorkOf(undone);
+  return members.every((address) => upgraded?.servers.includes(address) === true);
+}
+
 /**
- * Why a rollback that has begun must not take this member down; null: it can. The leader can change between two steps. A member that
- * is down already gets its step: that takes nothing away.
+ * Why a rollback that has begun must not take this step, or null if it can. The check is repeated before each
+ * step, because a server with the new version can have become the leader since the last one. A member that
+ * does not serve still gets its step, because the ensemble loses nothing by that.
  */
 export function lostWayBack(
   state: RunState,
@@ -110,7 +138,7 @@ export function lostWayBack(
   const commands = [
     { command: `succession runs --abandon ${state.run}`, purpose: 'end the rollback' },
     {
-      command: `succession apply --upgrade-to ${stage.upgrade?.from} --while-stopped COMMAND`,
+      command: `succession apply --upgrade-to ${upgradeWorkOf(stage)?.versions.from} --while-stopped COMMAND`,
       purpose: 'then upgrade the other members again',
     },
   ];

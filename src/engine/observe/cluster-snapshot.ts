@@ -1,14 +1,15 @@
-// What all hosts report at one moment.
+// What all servers and their hosts report at one moment.
 
 import type { Address } from '../../model/ensemble.js';
+import { conditionOf, type MemberCondition } from '../../model/member-condition.js';
+import type { ServiceObservation } from '../../model/server-report.js';
 import type { HostObservation, HostQuestions, HostUnknown } from '../contract/observation.js';
 import type { Platform } from '../contract/platform.js';
-import type { ServiceObservation } from '../../model/server-report.js';
 
-/** Answers of the servers over the network. */
+/** What the servers answer on their client ports. */
 export type Services = ReadonlyMap<Address, ServiceObservation>;
 
-/** Process and files of the servers, as their hosts report them. */
+/** What the hosts report about the processes and the files of their servers. */
 export type Hosts = ReadonlyMap<Address, HostObservation | HostUnknown>;
 
 export interface ClusterSnapshot {
@@ -16,7 +17,7 @@ export interface ClusterSnapshot {
   readonly hosts: Hosts;
 }
 
-/** Asks all servers concurrently. */
+/** Queries the client ports of all servers concurrently. */
 export async function observeServices(
   platform: Platform,
   addresses: readonly Address[],
@@ -26,7 +27,10 @@ export async function observeServices(
   return new Map(answers.map((answer) => [answer.address, answer]));
 }
 
-/** Asks all servers and hosts concurrently. Of hosts that are gone, only the server: it must be silent. */
+/**
+ * Queries all servers and hosts concurrently. It does not log in to the machines in `gone`, but still queries
+ * their client ports: an answer shows that such a machine is not gone after all.
+ */
 export async function takeSnapshot(
   platform: Platform,
   addresses: readonly Address[],
@@ -45,28 +49,49 @@ export async function takeSnapshot(
   return { services, hosts: new Map(hosts.map((host) => [host.address, host])) };
 }
 
-/** Servers that report that they lead. A standalone server leads itself. */
+/** The condition of a member by its host and its client port. `gone`: the machines that are declared gone. */
+export function conditionIn(
+  { services, hosts }: ClusterSnapshot,
+  address: Address,
+  gone: readonly Address[] = [],
+): MemberCondition {
+  const host = hosts.get(address);
+  return conditionOf({
+    report: services.get(address),
+    process: host?.kind !== 'observed' ? 'unknown' : host.running ? 'runs' : 'none',
+    isGone: gone.includes(address),
+  });
+}
+
+/** The condition of a member as far as its client port shows it. A gate knows no more than this. */
+export function conditionByPort(services: Services, address: Address): MemberCondition {
+  return conditionOf({ report: services.get(address) });
+}
+
+/** The servers that report that they lead. A standalone server leads itself. */
 export function leadersOf(services: Services): readonly Address[] {
   return [...services.values()]
     .filter((service) => service.mode === 'leader' || service.mode === 'standalone')
     .map((service) => service.address);
 }
 
-/** Servers that serve as members. */
+/** The servers that serve clients, except for observers. */
 export function servingOf(services: Services): readonly Address[] {
-  return [...services.values()]
-    .filter((service) => service.mode !== null && service.mode !== 'observer')
-    .map((service) => service.address);
+  return [...services.values()].flatMap((report) => {
+    const condition = conditionOf({ report });
+    return condition.kind === 'serves' && condition.mode !== 'observer' ? [report.address] : [];
+  });
 }
 
 /**
- * A server with `reconfigEnabled=true`, by its answer or by its files; null: there is none. Such servers give their list a
+ * The first server that runs with `reconfigEnabled=true`, or null. Such servers give their server list a
  * version above 0 as soon as they have a leader.
  */
 export function reconfigurableHost({ services, hosts }: ClusterSnapshot): Address | null {
   const observed = [...hosts.values()].filter((host) => host.kind === 'observed');
   const byFile = observed.find((host) => (host.listVersion ?? null) !== null);
-  // After reconfiguration was disabled, servers still report the version in the name of their file.
+  // A server's answer counts only if its files are unknown. After an operator has disabled reconfiguration,
+  // the server still reports the version that is in the name of its dynamic file.
   const byAnswer = [...services.values()].find(
     ({ address, listVersion }) =>
       BigInt(listVersion ?? 0) > 0n && !observed.some((host) => host.address === address),

@@ -1,36 +1,44 @@
-// Do the data of a server differ from those of the leader, or did it count mismatches only while it read its own log?
+// Decides whether the data of a server really differ from those of the leader.
 //
-// `zk_digest_mismatches_count` counts after every applied transaction since the process started (`DataTree.compareDigest` at
-// release-3.8.0). If the data differ, it grows with each write. A constant number has another cause: a follower whose sync
-// fails (a NullPointerException in Learner.syncWithLeader, ZOOKEEPER-4394, fixed in 3.9.3) syncs again in the same process,
-// and its log then has the same transactions twice. When it reads this log (`FileTxnSnapLog.fastForwardFromEdits`), it counts
-// each repeated transaction, and ends with the right data. We measured this 13 times in 76 rounds of restarts under load on
-// 3.8.0, with counts from 6 to 1451. Eleven of these servers were compared: all nodes were equal to the leader's.
+// `zk_digest_mismatches_count` rises after each applied transaction that leaves a wrong digest, from the
+// start of the process on (`DataTree.compareDigest` at release-3.8.0). So if the data differ, the count grows
+// with each write.
+//
+// A count that is above 0 but constant has a harmless cause. A follower whose sync fails syncs again in the
+// same process (a NullPointerException in `Learner.syncWithLeader`, ZOOKEEPER-4394, fixed in 3.9.3). Its log
+// then has the same transactions twice. When it reads this log (`FileTxnSnapLog.fastForwardFromEdits`), it
+// counts a mismatch for each repeated transaction, but ends with the right data.
+//
+// We measured this 13 times in 76 rounds of restarts under load on 3.8.0, with counts from 6 to 1451. We
+// compared eleven of these servers with their leader, and all nodes were equal.
 
 import type { Address } from '../../model/ensemble.js';
 import type { Services } from './cluster-snapshot.js';
 
-/** The count of one server during a gate. */
+/** How the mismatch count of one server has developed during a gate. */
 export interface DigestTrack {
   readonly count: number;
   readonly zxid: bigint;
-  /** How often the zxid has risen since the count last rose. */
+  /** In how many samples the zxid has risen since the count last grew. */
   readonly rises: number;
-  /** How often the count has risen since it was last constant. */
+  /** In how many samples the count has grown since the verdict was last `agrees`. */
   readonly growths: number;
   readonly verdict: 'unknown' | 'agrees' | 'differs';
 }
 
-/** Servers that serve and have counted mismatches. */
+/** Has a track for each server that serves and has counted a mismatch. */
 export type DigestTracks = ReadonlyMap<Address, DigestTrack>;
 
-/** With so many rises of the zxid and a constant count, the data agree. Count and zxid of a sample are not simultaneous. */
+/**
+ * The data agree if the count stays constant after so many rises of the zxid. One rise is not enough: the
+ * count comes from `mntr` and the zxid from `srvr`, so they are not from the same moment.
+ */
 const enoughRises = 2;
 
-/** After so many rises of the count the data differ. A second sync in one process can cause one or two. */
+/** The data differ if the count grows so often. A repeated sync can make it grow once or twice. */
 const enoughGrowths = 3;
 
-/** The tracks after one more sample. A server that does not serve, or restarted its count, begins again. */
+/** The tracks after one more sample. A track begins again if its server stops serving or its count falls. */
 export function trackDigests(tracks: DigestTracks, services: Services): DigestTracks {
   const next = new Map<Address, DigestTrack>();
   for (const service of services.values()) {
@@ -49,7 +57,7 @@ function nextTrack(before: DigestTrack | undefined, count: number, zxid: bigint)
     const growths = before.growths + 1;
     return { count, zxid, rises: 0, growths, verdict: growths >= enoughGrowths ? 'differs' : 'unknown' };
   }
-  // A new epoch is no applied transaction.
+  // An election raises the zxid too (its upper 32 bits), but applies no transaction.
   const rose = zxid > before.zxid && zxid >> 32n === before.zxid >> 32n;
   const rises = before.rises + (rose ? 1 : 0);
   if (before.rises >= enoughRises) return { count, zxid, rises, growths: 0, verdict: 'agrees' };

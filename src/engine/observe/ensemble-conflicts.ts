@@ -5,13 +5,13 @@ import type { ServerReport } from '../../model/server-report.js';
 import { type EnsembleHealth, reportedList } from './ensemble-health.js';
 
 /**
- * - `two-leaders`: more than one server leads; a standalone server leads itself.
- * - `same-id`: they run with the same server id.
- * - `other-leader`: they follow another leader than the one that answers.
- * - `uncounted-followers`: more servers report that they follow than the leader counts (`mntr`).
- * - `unlisted-leader`: the leader is no member.
- * - `server-list`: they hold another server list.
- * - `epoch`: their last transaction is of another epoch than the leader's.
+ * - `two-leaders`: more than one server leads. A standalone server leads itself.
+ * - `same-id`: several servers run with the same server id.
+ * - `other-leader`: a follower follows another leader than the one that answers.
+ * - `uncounted-followers`: more servers report that they follow than the leader counts in `mntr`.
+ * - `unlisted-leader`: the leader is not on the expected server list.
+ * - `server-list`: a server has loaded another server list than the expected one.
+ * - `epoch`: the last transaction of a follower is from another epoch than the leader's.
  */
 export const conflictKinds = [
   'two-leaders',
@@ -23,15 +23,20 @@ export const conflictKinds = [
   'epoch',
 ] as const;
 
-/** One contradiction. Some disappear within seconds, so observe twice. */
+/**
+ * One contradiction. Some last only for seconds after an election, so observe twice before you report one.
+ */
 export interface EnsembleConflict {
   readonly kind: (typeof conflictKinds)[number];
   readonly about: readonly Address[];
-  /** The list, epoch or number that was found; null: there is none. */
+  /** The server list, epoch or number that was found. Null for kinds that have no such value. */
   readonly found: string | null;
 }
 
-/** All contradictions, the worst first. `expected`: the server list that all must hold; null while a run changes it. */
+/**
+ * All contradictions, the worst first. `expected` is the server list that every server must have loaded. Pass
+ * null while a run changes that list.
+ */
 export function ensembleConflicts(
   reports: readonly ServerReport[],
   { leaders, serving, otherFollowers }: EnsembleHealth,
@@ -49,7 +54,7 @@ export function ensembleConflicts(
   if (counted !== null && counted < followers.length)
     conflicts.push({
       kind: 'uncounted-followers',
-      about: followers.map((one) => one.address),
+      about: followers.map(({ address }) => address),
       found: String(counted),
     });
   if (leader !== undefined && expected !== null && idOf(expected, leader.address) === undefined)
@@ -57,13 +62,13 @@ export function ensembleConflicts(
   return [...conflicts, ...lists, ...otherEpochs(followers, leader?.epoch ?? null)];
 }
 
-/** A standalone server calls itself 0, whatever its `myid`. */
+/** Leaves out standalone servers, because each of them reports the id 0, whatever its `myid` is. */
 function sharedIds(reports: readonly ServerReport[]): readonly EnsembleConflict[] {
-  const holders = new Map<number, Address[]>();
+  const addressesById = new Map<number, Address[]>();
   for (const { address, mode, serverId } of reports)
     if (serverId !== null && mode !== null && mode !== 'standalone')
-      holders.set(serverId, [...(holders.get(serverId) ?? []), address]);
-  return [...holders].flatMap(([id, about]) =>
+      addressesById.set(serverId, [...(addressesById.get(serverId) ?? []), address]);
+  return [...addressesById].flatMap(([id, about]) =>
     about.length > 1 ? [{ kind: 'same-id', about, found: String(id) }] : [],
   );
 }

@@ -1,6 +1,7 @@
-// The health of an ensemble, from the reports of its servers: leader, serving members, writes, failure tolerance.
+// Judges an ensemble by the reports of its servers: who leads, who serves, whether clients can write, and
+// how many further failures it tolerates.
 //
-// Facts about ZooKeeper: docs/reference/joining-rules.md.
+// Marks such as (M.5) refer to facts about ZooKeeper in docs/reference/joining-rules.md.
 
 import {
   type Address,
@@ -12,6 +13,7 @@ import {
 } from '../../model/ensemble.js';
 import { isQuorumOf, type QuorumGroups, toleranceOf } from '../../model/quorum-groups.js';
 import type { ZooKeeperFamily } from '../../model/family.js';
+import { acceptsConnections, conditionOf, type MemberCondition } from '../../model/member-condition.js';
 import type { ServerReport } from '../../model/server-report.js';
 import { failureToleranceOf } from '../../planner/predict/failure-tolerance.js';
 import { topologyOf } from '../../proof/zookeeper/topology.js';
@@ -20,11 +22,11 @@ export interface EnsembleRules {
   readonly family: ZooKeeperFamily;
   /** The server list that counts while no server reports one. */
   readonly expected: Ensemble;
-  /** The server list after the present change; without a change the same as `expected`. */
+  /** The server list after the present change. Without a change, it equals `expected`. */
   readonly next: Ensemble;
   /** Whether the running ensemble changes its server list itself (`reconfigEnabled=true`). */
   readonly reconfigures: boolean;
-  /** Absent: every majority of the voters is a quorum. */
+  /** The `group.N` and `weight.N` lines. Without them, every majority of the voters is a quorum. */
   readonly groups?: QuorumGroups | undefined;
 }
 
@@ -33,29 +35,45 @@ export type Writes = 'yes' | 'no' | 'unknown';
 
 /** The state of an ensemble at one moment. */
 export interface EnsembleHealth {
-  /** All servers that report that they lead; more than one is a fault. A standalone server leads itself. */
+  /** All servers that report that they lead. More than one is a fault. A standalone server leads itself. */
   readonly leaders: readonly Address[];
-  /** The leader and its synced followers, some without a vote yet. Not a removed member that still follows. */
+  /**
+   * The leader and its synced followers. This includes a new member that has no vote yet, but not a removed
+   * member that still follows.
+   */
   readonly serving: readonly Address[];
-  /** Followers that can't follow this leader: they belong to another one. */
+  /** Followers whose reports show that they follow another leader. */
   readonly otherFollowers: readonly Address[];
-  /** The server list in force: the leader's. */
+  /** The server list in force, which is the leader's. */
   readonly list: Ensemble;
-  /** How many members of that list serve. Ids count, not addresses: a new member under an inherited id has its vote. */
+  /**
+   * How many members of that list serve. ZooKeeper counts ids, not addresses: if zk4 replaces zk2 under the
+   * id 2, it has the vote of zk2 even while the leader still lists zk2.
+   */
   readonly votes: number;
   /** How many votes a write needs. */
   readonly quorum: number;
   readonly writes: Writes;
-  /** How many servers can fail, in any combination, before clients can't write; null: they can't now. */
+  /**
+   * How many servers can fail, in any combination, while clients can write. Null unless `writes` is `yes`.
+   */
   readonly failureTolerance: number | null;
 }
 
-/** Judges reports of one moment. Observers never count. `ensemble` can also come from the files of a server. */
-export function ensembleHealth(reports: readonly ServerReport[], rules: EnsembleRules): EnsembleHealth {
+/**
+ * Judges the reports of one moment. Observers never count. The `ensemble` of a report can also come from the
+ * files of that server. `running` are the servers whose hosts report a process, if the caller knows that.
+ */
+export function ensembleHealth(
+  reports: readonly ServerReport[],
+  rules: EnsembleRules,
+  running: readonly Address[] = [],
+): EnsembleHealth {
   const servers = reports.map((report): Server => {
-    // A server list has at least the server itself.
+    // An empty list means an unknown one, because a real list has at least the server itself.
     const ensemble = report.ensemble?.length === 0 ? null : report.ensemble;
-    return { ...report, ensemble, id: claimedId(report, rules) };
+    const condition = conditionOf({ report, process: running.includes(report.address) ? 'runs' : 'unknown' });
+    return { ...report, ensemble, id: claimedId(report, rules), condition };
   });
   const leaders = servers.filter(({ mode }) => mode === 'leader' || mode === 'standalone');
   const followers = servers.filter(({ mode }) => mode === 'follower');
@@ -63,21 +81,27 @@ export function ensembleHealth(reports: readonly ServerReport[], rules: Ensemble
   const list = listInForce(leader, servers, rules.expected);
   const quorum = quorumOf(list.length);
   const otherFollowers =
-    leader === undefined ? [] : followers.filter((one) => !canFollow(one, leader, servers));
-  const attached = [...leaders, ...followers].filter((one) => !otherFollowers.includes(one));
+    leader === undefined ? [] : followers.filter((follower) => !canFollow(follower, leader, servers));
+  const attached = [...leaders, ...followers].filter((server) => !otherFollowers.includes(server));
   const hasVote = (id: number | undefined): boolean => list.some((member) => member.id === id);
   const serving = attached.filter(
     ({ id, address }) => hasVote(id) || idOf(rules.next, address) !== undefined,
   );
   const votes = idsOf(attached).filter(hasVote).length;
-  // Two servers with one id have one vote, but `failureToleranceOfLists` counts addresses.
-  const isIdShared = idsOf(attached).length < attached.filter(({ id }) => id !== undefined).length;
-  // Up to 3.4.14 any id counts when a write is committed, later only members' (M.5).
+  // Up to 3.4.14, the leader counts the acknowledgement of any id. Later it counts only members (M.5).
   const isQuorum: IsQuorum = (ids) =>
     rules.groups === undefined
       ? new Set(ids.filter((id) => rules.family !== '3.5.4' || hasVote(id))).size >= quorum
       : isQuorumOf(rules.groups, ids);
   const writes = writesOf({ leader, otherFollowers, attached, servers, list }, isQuorum);
+  const failureTolerance = (): number | null => {
+    if (writes !== 'yes' || leader === undefined) return null;
+    if (rules.groups !== undefined) return toleranceOf(rules.groups, idsOf(attached));
+    if (rules.reconfigures) return Math.max(0, votes - quorum);
+    // Two servers with the same id have one vote, but `failureToleranceOfLists` would count both.
+    const isIdShared = idsOf(attached).length < attached.filter(({ id }) => id !== undefined).length;
+    return isIdShared ? 0 : failureToleranceOfLists(leader, serving, servers, list, rules.family);
+  };
   return {
     leaders: leaders.map(({ address }) => address),
     serving: serving.map(({ address }) => address),
@@ -86,28 +110,23 @@ export function ensembleHealth(reports: readonly ServerReport[], rules: Ensemble
     votes,
     quorum,
     writes,
-    failureTolerance:
-      writes !== 'yes' || leader === undefined
-        ? null
-        : rules.groups !== undefined
-          ? toleranceOf(rules.groups, idsOf(attached))
-          : rules.reconfigures
-            ? Math.max(0, votes - quorum)
-            : isIdShared
-              ? 0
-              : failureToleranceOfLists(leader, serving, servers, list, rules.family),
+    failureTolerance: failureTolerance(),
   };
 }
 
-/** A report with the id of the server, if it is known. */
+/** A report, with what follows from it. */
 interface Server extends ServerReport {
+  /** Undefined if neither the server nor any server list tells its id. */
   readonly id: number | undefined;
+  readonly condition: MemberCondition;
 }
 
 /** Whether the servers with these ids can commit a write. */
 type IsQuorum = (ids: readonly number[]) => boolean;
 
-/** A standalone server calls itself 0, whatever its `myid` (seen on 3.4.8 and 3.8.0). */
+/**
+ * The id of a server. A standalone server reports 0, whatever its `myid` is (measured on 3.4.8 and 3.8.0).
+ */
 function claimedId(
   { address, mode, serverId, ensemble }: ServerReport,
   { expected, next }: EnsembleRules,
@@ -126,7 +145,7 @@ export function reportedList({ mode, address, ensemble }: ServerReport, expected
   return [{ id: idOf(ensemble ?? expected, address) ?? 1, address }];
 }
 
-/** The leader's list. Without a leader, the list that most servers hold. */
+/** The leader's list. Without a leader, the list that most servers have loaded. */
 function listInForce(leader: Server | undefined, servers: readonly Server[], expected: Ensemble): Ensemble {
   if (leader !== undefined) return reportedList(leader, expected) ?? expected;
   const counts = new Map<string, { readonly list: Ensemble; readonly count: number }>();
@@ -140,8 +159,10 @@ function listInForce(leader: Server | undefined, servers: readonly Server[], exp
 }
 
 /**
- * A follower connects to the address that its own list has for the leader's id (M.3), and never has a newer epoch. A host
- * name can stand for an address, so a different text alone proves nothing.
+ * Whether this leader can be the one that the follower follows. A follower never has a newer epoch than its
+ * leader, and connects to the address that its own list has for the leader's id (M.3). If that address is
+ * spelled differently, it can still be a name of the leader's host. It is certainly another host only if both
+ * are IP addresses, or if another server has reported under that address.
  */
 function canFollow(follower: Server, leader: Server, servers: readonly Server[]): boolean {
   if (leader.mode === 'standalone') return false;
@@ -157,48 +178,68 @@ function isIpv4(address: Address): boolean {
   return /^[\d.]+$/.test(address);
 }
 
-interface Groups {
+/** The servers of an ensemble, sorted by their relation to the leader. */
+interface Roles {
   readonly leader: Server | undefined;
   readonly otherFollowers: readonly Server[];
+  /** All leaders, and the followers that are not in `otherFollowers`. */
   readonly attached: readonly Server[];
   readonly servers: readonly Server[];
   readonly list: Ensemble;
 }
 
-/** `no` only if the answers prove it: without members that refuse connections or look for a leader, there is no quorum. */
-function writesOf({ leader, otherFollowers, attached, servers, list }: Groups, isQuorum: IsQuorum): Writes {
+/**
+ * Whether clients can write. The answer is `no` only if the reports prove it. Example: zk1 has no leader and
+ * zk2 is stopped, so the answer is `no`. If zk2 and zk3 are unreachable instead, they can have a quorum that
+ * this machine does not see, so the answer is `unknown`.
+ */
+function writesOf({ leader, otherFollowers, attached, servers, list }: Roles, isQuorum: IsQuorum): Writes {
   if (leader?.mode === 'leader' && isQuorum(idsOf(attached))) return 'yes';
   if (leader?.mode === 'standalone' && otherFollowers.length === 0) return 'yes';
-  // The leader's list is only assumed.
+  // The leader has not reported its list, so its quorum can be smaller than the expected one.
   if (leader !== undefined && leader.ensemble === null) return 'unknown';
-  // A follower has a leader, even if that leader does not answer us.
+  // A server follows only while it has a leader, even if that leader does not answer this machine.
   if (otherFollowers.length > 0 || (leader === undefined && attached.length > 0)) return 'unknown';
-  const looks = ({ port, isStatusUnknown }: Server): boolean =>
-    leader === undefined && port === 'open' && isStatusUnknown !== true;
   const possible = servers.filter(
-    (one) => attached.includes(one) || (one.mode === null && one.port !== 'refused' && !looks(one)),
+    (server) => attached.includes(server) || mayBeInQuorum(server.condition, leader !== undefined),
   );
-  const unasked = list.filter(({ address }) => servers.every((one) => one.address !== address));
+  const unasked = list.filter(({ address }) => servers.every((server) => server.address !== address));
   return isQuorum([...idsOf(possible), ...unasked.map(({ id }) => id)]) ? 'unknown' : 'no';
 }
 
-/** The limit of `topologyOf`. A member can report any list. */
+/** Whether a server that has not reported as a leader or a follower can still be a part of a quorum. */
+function mayBeInQuorum(condition: MemberCondition, hasLeader: boolean): boolean {
+  switch (condition.kind) {
+    case 'unreachable':
+      return true;
+    case 'runs-without-serving':
+      // The reports are not from exactly the same moment, so it can have joined that leader since.
+      return hasLeader;
+    case 'serves': // As an observer, which has no vote.
+    case 'stopped':
+    case 'gone':
+      return false;
+  }
+}
+
+/** `topologyOf` accepts no more servers, but a member can report a list of any length. */
 const MAX_SERVERS = 30;
 
 /**
- * The same calculation as for a plan: the remaining servers must be able to elect a leader. While two lists are in use, that
- * depends on more than their number. 0: there is a third list, and the result is unknown.
+ * The failure tolerance, calculated as for a plan: the remaining servers must be able to elect a leader.
+ * While two server lists are in use, that depends on who has which list, and not only on the number of
+ * servers. With a third list the calculation is impossible, so the result is 0.
  */
 function failureToleranceOfLists(
   leader: ServerReport,
   serving: readonly ServerReport[],
-  reports: readonly ServerReport[],
+  all: readonly Server[],
   list: Ensemble,
   family: ZooKeeperFamily,
 ): number {
-  const running = reports.filter(({ port, mode }) => port === 'open' && mode !== 'observer');
-  const heldBy = (one: ServerReport): Ensemble => one.ensemble ?? list;
-  const lists = new Map([list, ...running.map(heldBy)].map((one) => [describeEnsemble(one), one]));
+  const running = all.filter(({ condition, mode }) => acceptsConnections(condition) && mode !== 'observer');
+  const loadedBy = (server: ServerReport): Ensemble => server.ensemble ?? list;
+  const lists = new Map([list, ...running.map(loadedBy)].map((loaded) => [describeEnsemble(loaded), loaded]));
   const [from = list, to = from, ...others] = lists.values();
   if (others.length > 0 || addressesIn(from, to).length > MAX_SERVERS) return 0;
   const topology = topologyOf({ from, to, fresh: [], family });
@@ -207,12 +248,13 @@ function failureToleranceOfLists(
       const index = topology.addresses.indexOf(address);
       return index < 0 ? set : set | (1 << index);
     }, 0);
-  const holding = (held: Ensemble, members: number): number =>
-    members & setOf(running.filter((one) => describeEnsemble(heldBy(one)) === describeEnsemble(held)));
+  const withList = (loaded: Ensemble, members: number): number =>
+    members &
+    setOf(running.filter((server) => describeEnsemble(loadedBy(server)) === describeEnsemble(loaded)));
   const current = setOf(serving);
   const holders = {
-    from: to === from ? 0 : holding(from, topology.views.from.members),
-    to: holding(to, topology.views.to.members),
+    from: to === from ? 0 : withList(from, topology.views.from.members),
+    to: withList(to, topology.views.to.members),
   };
   const service = { leader: topology.addresses.indexOf(leader.address), serving: current };
   return Math.max(0, failureToleranceOf(topology, { holders, current, filled: current }, service, 'exact'));

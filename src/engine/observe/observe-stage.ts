@@ -1,4 +1,4 @@
-// The present state of a stage, from observations and the journal.
+// Finds the present state of a stage from the hosts, the servers and the journal.
 
 import { missingFrom } from '../../model/change.js';
 import { type Address, addressesIn } from '../../model/ensemble.js';
@@ -7,32 +7,69 @@ import { invariant } from '../../model/invariant.js';
 import type { Stage } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { schedule } from '../../planner/schedule/schedule.js';
-import type { EngineHost } from '../run/run.js';
+import { goneIn, rulesOf, startedBy } from '../../planner/stage-state.js';
+import { isByReconfiguration, observerChangeOf } from '../../planner/work/stage-work.js';
 import { stampOf } from '../contract/action.js';
+import type { Platform } from '../contract/platform.js';
+import type { RunSettings } from '../contract/settings.js';
 import {
   acceptsOutage,
+  hasBegun,
+  hostsOfOpenSteps,
+  isRollback,
   reseedsOf,
   type RunState,
-  hostsOfOpenSteps,
   stoppedHosts,
 } from '../journal/run-state.js';
-import { readState } from './reconfigure-state.js';
 import { type ClusterSnapshot, takeSnapshot } from './cluster-snapshot.js';
-import type { StateReading } from './stage-state.js';
+import { readReconfigureState } from './reconfigure-state.js';
+import { readRestartState } from './restart-state.js';
 import { seedContext } from './seed-state.js';
-import { goneIn, rulesOf, startedBy } from '../../planner/stage-state.js';
+import type { StageContext, StateReading } from './stage-state.js';
+
+/** What {@link observeStage} needs from the run. */
+export interface ObservePorts {
+  readonly platform: Platform;
+  readonly settings: RunSettings;
+  /** `state` is the run as the journal describes it. */
+  readonly log: { readonly state: () => RunState };
+  /** A clock that is never set, for durations. */
+  readonly elapsedMs: () => number;
+  readonly sleep: (ms: number, signal: AbortSignal) => Promise<void>;
+  /** Aborts when the operator stops the run at once. */
+  readonly signal: AbortSignal;
+}
 
 /**
- * Observes the state of a stage. Some states end by themselves, and are observed again: two leaders while leadership changes
- * (one tick), an election, and an action that outlived the process that started it.
+ * Observes all hosts of a stage, and returns the state that they are in. Changes nothing. If that state can
+ * end by itself, as an election does, it observes again for a limited time: see {@link transientLimitMs}.
  */
-export async function observeStage(host: Observer, stage: Stage): Promise<StateReading> {
-  const state = host.log.state();
-  const family = familyOf(state.plan.zookeeper);
-  invariant(family !== undefined, `the plan's ZooKeeper version is known: ${state.plan.zookeeper}`);
-  const gone = goneIn(state.plan, stage).filter((address) => !stage.fresh.includes(address));
-  const started = state.stages.flatMap(({ steps }) => steps).filter(({ done }) => done !== null);
-  const context = {
+export async function observeStage(ports: ObservePorts, stage: Stage): Promise<StateReading> {
+  const context = stageContext(ports.log.state(), stage);
+  const addresses = addressesIn(stage.from, stage.ensemble);
+  const startedAtMs = ports.elapsedMs();
+  for (;;) {
+    const snapshot = await takeSnapshot(ports.platform, addresses, ports.signal, context.gone);
+    const reading = readState(context, snapshot);
+    const limitMs = transientLimitMs(ports.settings, context.openHosts, reading, snapshot);
+    if (ports.elapsedMs() - startedAtMs >= limitMs || ports.signal.aborted) return reading;
+    await ports.sleep(ports.settings.pollMs, ports.signal);
+  }
+}
+
+/** Finds the state of a stage in one snapshot, and refuses a snapshot that matches no state. Pure. */
+export function readState(context: StageContext, snapshot: ClusterSnapshot): StateReading {
+  return isByReconfiguration(context.stage)
+    ? readReconfigureState(context, snapshot)
+    : readRestartState(context, snapshot);
+}
+
+function stageContext(state: RunState, stage: Stage): StageContext {
+  const { plan } = state;
+  const family = familyOf(plan.zookeeper);
+  invariant(family !== undefined, `the plan's ZooKeeper version is known: ${plan.zookeeper}`);
+  const doneSteps = state.stages.flatMap(({ steps }) => steps).filter(({ done }) => done !== null);
+  return {
     stage,
     family,
     stamp: stampOf(state.run, stage.number),
@@ -40,60 +77,51 @@ export async function observeStage(host: Observer, stage: Stage): Promise<StateR
     stopped: stoppedHosts(state),
     reseeds: reseedsOf(state, stage),
     seeds: seedContext(state, stage),
-    gone,
-    down: startedBy(state.plan).filter((address) => !started.some(({ step }) => step.host === address)),
+    gone: goneIn(plan, stage).filter((address) => !stage.fresh.includes(address)),
+    down: startedBy(plan).filter((address) => !doneSteps.some(({ step }) => step.host === address)),
     rules: {
-      ...rulesOf(state.plan, stage),
+      ...rulesOf(plan, stage),
       ...(isNewListFinal(state, stage) ? ({ isNewListFinal: true } as const) : {}),
     },
-    // A start that fails would block a stage that can continue without it.
+    // The run starts a failed outgoing member only to avoid an outage. Where the operator has accepted one,
+    // a start that fails would block a stage that can continue without that member.
     startable: acceptsOutage(state, stage)
       ? []
-      : missingFrom(stage.ensemble, stage.from).filter((address) => !state.plan.down.includes(address)),
+      : missingFrom(stage.ensemble, stage.from).filter((address) => !plan.down.includes(address)),
     loaded: state.loaded,
     // A rollback starts in the middle of the stage that it undoes.
-    begun: hasBegun(state, stage) || state.undoes !== null,
+    begun: hasBegun(state, stage) || isRollback(state),
   };
-  const addresses = addressesIn(stage.from, stage.ensemble);
-  const since = host.elapsedMs();
-  for (;;) {
-    const snapshot = await takeSnapshot(host.platform, addresses, host.signal, gone);
-    const reading = readState(context, snapshot);
-    const patience = patienceMs(host, context.openHosts, reading, snapshot);
-    if (host.elapsedMs() - since >= patience || host.signal.aborted) return reading;
-    await host.sleep(host.settings.pollMs, host.signal);
-  }
 }
 
-/** A platform installs only its newest configuration. An update can remove the lines of observers, and of hosts that Kerberos admits. */
-function isNewListFinal({ plan }: RunState, { observers }: Stage): boolean {
-  return traitsOf(plan.platform).supervised || plan.quorumKerberos === true || observers !== undefined;
+/**
+ * Whether a member that has the new server list can't get the old one back in this stage. DC/OS installs only
+ * its newest configuration. Elsewhere, an update can have removed the lines of observers, or those of hosts
+ * that Kerberos admits.
+ */
+function isNewListFinal({ plan }: RunState, stage: Stage): boolean {
+  const { revertServerList } = traitsOf(plan.platform).capabilities;
+  return !revertServerList || plan.quorumKerberos === true || observerChangeOf(stage) !== null;
 }
 
-/** How long to wait for the end of a state that can end by itself. */
-function patienceMs(
-  { settings }: Observer,
+/** How long to observe again before this reading counts. 0 for a state that does not end by itself. */
+function transientLimitMs(
+  settings: RunSettings,
   openHosts: readonly Address[],
   reading: StateReading,
   { hosts }: ClusterSnapshot,
 ): number {
-  if (reading.kind === 'refused') {
-    if (reading.failure.code === 'host-unknown') {
-      const unknown = [...hosts.values()].filter((one) => one.kind === 'unknown');
-      if (unknown.some((one) => one.obstacle === 'busy' || one.busy === true)) return settings.gateLimitMs;
-      // The host can reboot during its step.
-      return unknown.every(({ address }) => openHosts.includes(address)) ? settings.downMs : 0;
-    }
-    return reading.failure.code === 'two-leaders' ? settings.toleranceMs : 0;
+  if (reading.kind === 'state') {
+    // During an election, no order of steps may be safe until the leader is known.
+    const { stageState } = reading;
+    return stageState.leader === null && schedule(stageState) === null ? settings.downMs : 0;
   }
-  return reading.stageState.leader === null && schedule(reading.stageState) === null ? settings.downMs : 0;
+  // While the leadership changes, the old and the new leader both report for one tick that they lead.
+  if (reading.failure.code === 'two-leaders') return settings.toleranceMs;
+  if (reading.failure.code !== 'host-unknown') return 0;
+  const unknown = [...hosts.values()].filter((host) => host.kind === 'unknown');
+  // An action keeps running on its host after the process that started it has been killed.
+  if (unknown.some((host) => host.obstacle === 'busy' || host.busy === true)) return settings.gateLimitMs;
+  // A host can reboot during its own step.
+  return unknown.every(({ address }) => openHosts.includes(address)) ? settings.downMs : 0;
 }
-
-/** Whether the first gate of a stage has passed. */
-export function hasBegun(state: RunState, stage: Stage): boolean {
-  return state.stages.some((begun) => begun.number === stage.number);
-}
-
-type Observer = Pick<EngineHost, 'platform' | 'settings' | 'elapsedMs' | 'sleep' | 'signal'> & {
-  readonly log: Pick<EngineHost['log'], 'state'>;
-};

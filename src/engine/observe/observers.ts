@@ -1,13 +1,17 @@
-// The observers of an ensemble.
+// Finds the observers of an ensemble, and compares them with a plan.
 
 import { type Address, type Ensemble, idOf, sameEnsemble, noObservers } from '../../model/ensemble.js';
 import type { Plan } from '../../planner/plan.js';
 import { observerListWords } from '../../planner/wording.js';
+import { observerChangeOf } from '../../planner/work/stage-work.js';
 import type { KnownObserver } from '../contract/observer.js';
 import type { HostObservation } from '../contract/observation.js';
 import type { ClusterSnapshot } from './cluster-snapshot.js';
 
-/** Observers in the server lists of the members, and observers that serve without being there. Sorted by id. */
+/**
+ * The observers, sorted by id: those on the server list of any member, and those that serve although only
+ * their own list names them.
+ */
 export function observersIn(
   { hosts, services }: ClusterSnapshot,
   members: Ensemble,
@@ -25,14 +29,14 @@ export function observersIn(
     .sort((a, b) => a.id - b.id);
 }
 
-/** Conflicts of a plan with the observers that were found, a sentence each. */
+/** One sentence for each conflict between a plan and the observers that the ensemble really has. */
 export function observerConflicts(
   { stages, observers: planned = noObservers }: Pick<Plan, 'stages' | 'observers'>,
   observers: readonly KnownObserver[],
 ): readonly string[] {
   const members = stages.flatMap((stage) => stage.ensemble);
   const found = observers.map(({ id, address }) => ({ id, address }));
-  if (stages.some((stage) => stage.observers !== undefined) && !sameEnsemble(found, planned.from)) {
+  if (stages.some((stage) => observerChangeOf(stage) !== null) && !sameEnsemble(found, planned.from)) {
     return [
       `The plan starts with ${observerListWords(planned.from)}, but the ensemble has ${observerListWords(found)}.`,
     ];

@@ -1,26 +1,34 @@
-// Recognises a host that is named as a new member, but is in use. A typing error is the usual cause, so no advice may stop or empty it.
+// Recognises a host that the operator names as a new member, but that is in use elsewhere.
+//
+// The usual cause is a typing error. So the advice must never be simply to stop that server or to delete its
+// data: that would damage another ensemble.
 
 import { addressesIn, type Ensemble, idOf } from '../../model/ensemble.js';
+import { conditionOf } from '../../model/member-condition.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import type { HostObservation } from '../contract/observation.js';
+import { isFenced } from './stage-state.js';
 
-/** `seen` follows the address in a sentence: `zk6 serves in another ensemble (zk5, zk6, zk7)`. */
 export interface OtherUse {
+  /** Follows the address in a sentence: `zk6` + `serves in another ensemble (zk5, zk6, zk7)`. */
   readonly seen: string;
   readonly remedy: string;
 }
 
 const checkName = 'check the name';
 
-/** Null: nothing shows that the host belongs to others than `ours`. `host`: undefined if it can't be observed. */
+/**
+ * How the host is in use outside the ensemble `ours`, or null if nothing shows such a use. `host` is
+ * undefined if only the client port has answered.
+ */
 export function otherUse(
   ours: Ensemble,
   host: HostObservation | undefined,
   service: ServiceObservation | undefined,
 ): OtherUse | null {
-  const mode = service?.mode ?? null;
-  // The packages of Debian start such a server when they are installed.
-  if (mode === 'standalone')
+  const condition = conditionOf({ report: service });
+  // Debian's package starts a standalone server as soon as it is installed.
+  if (condition.kind === 'serves' && condition.mode === 'standalone')
     return {
       seen: 'serves as a standalone server',
       remedy: `${checkName}. Only if no client uses that server, as after the installation of a package: stop it, and move its data away`,
@@ -29,17 +37,12 @@ export function otherUse(
   const isOurs = list.some(({ address }) => idOf(ours, address) !== undefined);
   if (isOurs) return null;
   const named = `another ensemble (${addressesIn(list).join(', ')})`;
-  if (mode !== null)
+  if (condition.kind === 'serves')
     return {
       seen: `serves in ${list.length > 0 ? named : 'an ensemble that it does not name'}`,
       remedy: checkName,
     };
-  // A member that a run has removed can't start again.
-  const canReturn =
-    host?.running === true ||
-    host?.enabled === true ||
-    host?.start === 'allowed' ||
-    host?.isStartable === true;
-  if (host === undefined || !host.hasData || !canReturn || list.length < 2) return null;
+  // A run has removed a fenced member from its ensemble, so that ensemble no longer needs it.
+  if (host === undefined || !host.hasData || isFenced(host) || list.length < 2) return null;
   return { seen: `is a ${host.running ? '' : 'stopped '}member of ${named}`, remedy: checkName };
 }

@@ -8,27 +8,43 @@ import {
   idOf,
   sameEnsemble,
 } from '../../model/ensemble.js';
-import { familyOf, hasRollingChangeBug } from '../../model/family.js';
-import type { HostObservation } from '../contract/observation.js';
-import type { Plan } from '../../planner/plan.js';
-import { changesRunningList } from '../../planner/verify/check-plan.js';
+import { familyOf, hasRollingChangeBug, type ZooKeeperFamily } from '../../model/family.js';
+import { acceptsConnections } from '../../model/member-condition.js';
+import { serverReports } from '../../model/server-report.js';
+import type { Plan, Stage } from '../../planner/plan.js';
 import { rulesOf, startedBy } from '../../planner/stage-state.js';
+import { changesRunningList } from '../../planner/verify/check-plan.js';
+import { isByReconfiguration, observerChangeOf, upgradeWorkOf } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
 import { notReady, readinessOf } from '../contract/host-problem.js';
+import type { HostObservation } from '../contract/observation.js';
 import type { Platform } from '../contract/platform.js';
-import { serverReports } from '../../model/server-report.js';
-import { readState } from './reconfigure-state.js';
-import { reconfigurableHost, takeSnapshot, type ClusterSnapshot } from './cluster-snapshot.js';
 import { unplannedVersion } from './check-versions.js';
+import {
+  type ClusterSnapshot,
+  conditionByPort,
+  conditionIn,
+  reconfigurableHost,
+  takeSnapshot,
+} from './cluster-snapshot.js';
+import { readState } from './observe-stage.js';
 import { inOtherEnsemble, remarksOf } from './state-failures.js';
 
-/** `stopped`: only new members are not ready, so the run can begin after their correction. `refused`: the cluster is not as planned. */
+/**
+ * Why a run can't begin.
+ *
+ * - `stopped`: only new members are not ready. The operator can correct them and resume the run.
+ * - `refused`: the cluster is not as the plan assumes.
+ */
 export interface PreflightEnd {
   readonly kind: 'stopped' | 'refused';
   readonly failure: Failure;
 }
 
-/** The first difference from the plan, or null. `areReady`: the hosts have just been checked. Read-only. */
+/**
+ * Returns the first difference between the cluster and the plan, or null. Changes nothing. With `areReady`,
+ * the caller has just run the platform's checks of the hosts, so they are not repeated.
+ */
 export async function preflight(
   platform: Platform,
   plan: Plan,
@@ -45,13 +61,13 @@ export async function preflight(
     ...addressesIn(plan.from, ...plan.stages.map((stage) => stage.ensemble)),
     ...newObservers(plan),
   ];
-  // A new machine can have the address of one that is gone. It is observed like any other.
+  // A new machine can have the address of one that is gone. That host is observed like any other.
   const gone = plan.gone.filter((address) => !plan.stages.some((stage) => stage.fresh.includes(address)));
   const failure = checkSnapshot(plan, await takeSnapshot(platform, addresses, signal, gone));
   return failure && { kind: 'refused', failure };
 }
 
-/** Observers that were neither members nor observers, and never become members. */
+/** Hosts that the plan adds as observers, and that have no other role before or during the run. */
 function newObservers({ from, stages, observers }: Plan): readonly Address[] {
   const known = [from, observers?.from ?? [], ...stages.map((stage) => stage.ensemble)];
   return addressesIn(observers?.to ?? []).filter((address) =>
@@ -64,18 +80,37 @@ export function checkSnapshot(plan: Plan, snapshot: ClusterSnapshot): Failure | 
   const [stage] = plan.stages;
   const family = familyOf(plan.zookeeper);
   if (stage === undefined || family === undefined) return null;
-  const added = [...plan.stages.flatMap((one) => one.fresh), ...newObservers(plan)].filter((address) =>
+  const added = [...plan.stages.flatMap(({ fresh }) => fresh), ...newObservers(plan)].filter((address) =>
     [plan.from, plan.observers?.from ?? []].every((servers) => idOf(servers, address) === undefined),
   );
-  // This comes first: the version and the settings of such a host would be taken for those of the members.
-  const [inUse] = added.flatMap((address) => inOtherEnsemble(address, plan.from, snapshot) ?? []);
-  if (inUse !== undefined) return inUse;
-  const versions = [...snapshot.services.values()].flatMap((service) =>
-    service.version === null ? [] : [service.version],
+  const firstOfAdded = (check: (address: Address) => Failure | null): Failure | null =>
+    added.map(check).find((failure) => failure !== null) ?? null;
+  return (
+    // This check comes first. The later ones would take the version and the settings of a server in another
+    // ensemble for those of the members.
+    firstOfAdded((address) => inOtherEnsemble(address, plan.from, snapshot)) ??
+    unplannedVersion(stage, snapshot.services) ??
+    unfitVersion({ plan, stage, family }, snapshot) ??
+    goneButAnswering(plan, snapshot) ??
+    unfitMethod(plan, snapshot) ??
+    listUnknown(plan.from, snapshot) ??
+    notAtStart({ plan, stage, family }, snapshot) ??
+    firstOfAdded((address) => uncleanNewMember(address, snapshot))
   );
-  const unplanned = unplannedVersion(stage, snapshot.services);
-  if (unplanned !== null) return unplanned;
-  const foreign = stage.upgrade ? undefined : versions.find((version) => familyOf(version) !== family);
+}
+
+/** A plan, its first stage, and the family of its ZooKeeper version. */
+interface PlanStart {
+  readonly plan: Plan;
+  readonly stage: Stage;
+  readonly family: ZooKeeperFamily;
+}
+
+/** Refuses servers with a version for which the proof of the plan is not valid. */
+function unfitVersion({ plan, stage, family }: PlanStart, snapshot: ClusterSnapshot): Failure | null {
+  const versions = [...snapshot.services.values()].flatMap(({ version }) => version ?? []);
+  const isUpgrade = upgradeWorkOf(stage) !== null;
+  const foreign = isUpgrade ? undefined : versions.find((version) => familyOf(version) !== family);
   if (foreign !== undefined) {
     return notAsPlanned(
       `the servers run ZooKeeper ${foreign}. The plan is for ${plan.zookeeper}, which has other joining rules`,
@@ -85,39 +120,48 @@ export function checkSnapshot(plan: Plan, snapshot: ClusterSnapshot): Failure | 
     );
   }
   const faulty = changesRunningList(plan) ? versions.find(hasRollingChangeBug) : undefined;
-  if (faulty !== undefined) {
-    return notAsPlanned(
-      `the servers run ZooKeeper ${faulty}, which can elect a leader that can't commit (ZOOKEEPER-3829)`,
-      snapshot,
-      'ZooKeeper 3.5.9, 3.6.2 or later',
-      ['update ZooKeeper on every member to a later patch version, then make the plan again'],
-    );
-  }
-  const back = plan.gone.find((address) => snapshot.services.get(address)?.port === 'open');
-  if (back !== undefined) {
-    return notAsPlanned(
-      `by the plan the machine of ${back} is gone, but it answers`,
-      snapshot,
-      'no connection to a member that is gone',
-      ['make the plan again without --gone: the run then stops and fences this member'],
-    );
-  }
-  const dynamic = reconfigurableHost(snapshot);
-  const rolling = plan.stages.some(
-    (one) => one.method === 'restart' && !sameEnsemble(one.from, one.ensemble),
+  if (faulty === undefined) return null;
+  return notAsPlanned(
+    `the servers run ZooKeeper ${faulty}, which can elect a leader that can't commit (ZOOKEEPER-3829)`,
+    snapshot,
+    'ZooKeeper 3.5.9, 3.6.2 or later',
+    ['update ZooKeeper on every member to a later patch version, then make the plan again'],
   );
-  if (rolling && dynamic !== null) {
-    return notAsPlanned(
-      `the servers run with reconfigEnabled=true (seen on ${dynamic}). They exchange their server list, so restarts can't change it one by one`,
-      snapshot,
-      'servers with reconfigEnabled=false for a plan by restarts',
-      ['make the plan again with --reconfig'],
-    );
-  }
-  const unsure = listUnknown(plan.from, snapshot);
-  if (unsure !== null) return unsure;
-  // They run until the stage begins.
-  const openHosts = (stage.observers?.from ?? []).map((observer) => observer.address);
+}
+
+/**
+ * The plan neither stops nor fences a member that is gone. So a server that answers there would keep voting.
+ */
+function goneButAnswering({ gone }: Plan, snapshot: ClusterSnapshot): Failure | null {
+  const back = gone.find((address) => acceptsConnections(conditionByPort(snapshot.services, address)));
+  if (back === undefined) return null;
+  return notAsPlanned(
+    `by the plan the machine of ${back} is gone, but it answers`,
+    snapshot,
+    'no connection to a member that is gone',
+    ['make the plan again without --gone: the run then stops and fences this member'],
+  );
+}
+
+/** Refuses a plan that changes the server list by restarts, if the servers exchange that list themselves. */
+function unfitMethod({ stages }: Plan, snapshot: ClusterSnapshot): Failure | null {
+  const dynamic = reconfigurableHost(snapshot);
+  const isRolling = stages.some(
+    (stage) => !isByReconfiguration(stage) && !sameEnsemble(stage.from, stage.ensemble),
+  );
+  if (!isRolling || dynamic === null) return null;
+  return notAsPlanned(
+    `the servers run with reconfigEnabled=true (seen on ${dynamic}). They exchange their server list, so restarts can't change it one by one`,
+    snapshot,
+    'servers with reconfigEnabled=false for a plan by restarts',
+    ['make the plan again with --reconfig'],
+  );
+}
+
+/** Refuses a cluster that is in no state of the first stage, or in a later state than its start. */
+function notAtStart({ plan, stage, family }: PlanStart, snapshot: ClusterSnapshot): Failure | null {
+  // An observer that becomes a member runs until the stage begins, so a server on its host is no surprise.
+  const openHosts = (observerChangeOf(stage)?.from ?? []).map((observer) => observer.address);
   const planned = { rules: rulesOf(plan, stage), gone: plan.gone, down: startedBy(plan) };
   const reading = readState(
     { stage, family, stamp: '', openHosts, reseeds: [], loaded: [], begun: false, ...planned },
@@ -128,34 +172,34 @@ export function checkSnapshot(plan: Plan, snapshot: ClusterSnapshot): Failure | 
   const moved = reading.stageState.servers.find(
     (server) => changes && server.holds === 'to' && idOf(plan.from, server.address) !== undefined,
   );
-  if (moved) {
-    return notAsPlanned(
-      `${moved.address} already has the server list of stage 1`,
-      snapshot,
-      `${describeEnsemble(plan.from)} on every member`,
-      [
-        'resume the run that began this change (`succession runs`), or make a new plan from the present ensemble',
-      ],
-    );
-  }
-  for (const address of added) {
-    const failure = newMemberIsClean(address, snapshot);
-    if (failure) return failure;
-  }
-  return null;
+  if (moved === undefined) return null;
+  return notAsPlanned(
+    `${moved.address} already has the server list of stage 1`,
+    snapshot,
+    `${describeEnsemble(plan.from)} on every member`,
+    [
+      'resume the run that began this change (`succession runs`), or make a new plan from the present ensemble',
+    ],
+  );
 }
 
-/** A container can write its files when it starts, before the server replaces the script in the same process. */
+/**
+ * A file may be this much newer than its process. The entry script of a container can write the configuration
+ * first, and then become the server in the same process.
+ */
 const startSeconds = 60;
 
 /**
- * A member that serves with a server list that can't be known: it does not report it, and its file is newer. Null: none. If all members
- * serve, and none has started since the first change of a file, no change of the ensemble has begun: a setting or a comment changed.
+ * The failure for a serving member whose server list can't be known, or null. That is a member that does not
+ * report its list (3.4 never does), and whose file has changed since its start.
+ *
+ * Such files are accepted if all members serve, and all have run since before the first file changed. Then no
+ * change of the ensemble has begun, and the edit is taken for that of a setting or a comment.
  */
 export function listUnknown(members: Ensemble, snapshot: ClusterSnapshot): Failure | null {
   const agesOf = ({ address }: Ensemble[number]): HostObservation['ages'] => {
     const host = snapshot.hosts.get(address);
-    const serves = snapshot.services.get(address)?.mode != null;
+    const serves = conditionByPort(snapshot.services, address).kind === 'serves';
     return host?.kind === 'observed' && serves ? host.ages : undefined;
   };
   const edited = members.flatMap((member) => {
@@ -175,7 +219,8 @@ export function listUnknown(members: Ensemble, snapshot: ClusterSnapshot): Failu
   );
 }
 
-function newMemberIsClean(address: Address, snapshot: ClusterSnapshot): Failure | null {
+/** Refuses a new member that can't be observed, that runs a server, or that has data. */
+function uncleanNewMember(address: Address, snapshot: ClusterSnapshot): Failure | null {
   const host = snapshot.hosts.get(address);
   if (host === undefined || host.kind === 'unknown') {
     return notAsPlanned(
@@ -185,8 +230,9 @@ function newMemberIsClean(address: Address, snapshot: ClusterSnapshot): Failure 
       [`correct the connection to ${address}`],
     );
   }
-  if (!host.running && !host.hasData) return null;
-  const what = host.running ? 'already runs ZooKeeper' : 'has data of an earlier server';
+  const isStopped = conditionIn(snapshot, address).kind === 'stopped';
+  if (isStopped && !host.hasData) return null;
+  const what = isStopped ? 'has data of an earlier server' : 'already runs ZooKeeper';
   return {
     ...notAsPlanned(
       `the new member ${address} ${what}`,

@@ -1,4 +1,4 @@
-// Finds the state of a stage that matches the observations, where the running ensemble changes its server list.
+// Reads the state of a stage in which the running ensemble changes its own server list (`reconfig`).
 
 import {
   type Address,
@@ -8,47 +8,41 @@ import {
   idOf,
   sameEnsemble,
 } from '../../model/ensemble.js';
-import { changesList } from '../../planner/predict/reconfigure.js';
-import type { PlannedStep } from '../../planner/schedule/planned-step.js';
+import type { ListInUse, ServerState } from '../../model/stage.js';
+import { observerChangeOf } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
 import type { HostObservation } from '../contract/observation.js';
-import { leadersOf, type ClusterSnapshot } from './cluster-snapshot.js';
+import { type ClusterSnapshot, conditionIn, leadersOf } from './cluster-snapshot.js';
 import {
   awaitsStart,
   isFenced,
-  readStageState,
-  reseedStamp,
+  isInstalled,
+  type RefusedState,
+  refusedState,
+  type ServerReading,
   type StageContext,
   type StateReading,
 } from './stage-state.js';
 import { hostUnknown, memberDown, twoLeaders, unexpectedServer } from './state-failures.js';
-import type { ListInUse, ServerState } from '../../model/stage.js';
 
-/**
- * Whether the gate before this step must hold for a while: a change of the list needs a quorum of both lists, and the end of a
- * stage is the start of the next. A server without a vote can stop at any time.
- */
-export function mustSettle(next: PlannedStep | undefined): boolean {
-  return next === undefined || changesList(next.kind);
-}
-
-/** The leader reports the list in force. Without a leader, the newest list on a disk counts. */
+/** Finds the state of the stage, or refuses with the first observation that matches no state. */
 export function readReconfigureState(context: StageContext, snapshot: ClusterSnapshot): StateReading {
   const { stage } = context;
   const addresses = addressesIn(stage.from, stage.ensemble);
   const leaders = leadersOf(snapshot.services).filter((address) => addresses.includes(address));
-  if (leaders.length > 1) return refused(twoLeaders(leaders, snapshot));
+  if (leaders.length > 1) return refusedState(twoLeaders(leaders, snapshot));
   const leader = leaders[0] ?? null;
-  const configuration = listInForce(context, snapshot, leader);
-  if ('code' in configuration) return refused(configuration);
+  const inForce = readListInForce(context, snapshot, leader);
+  if (inForce.kind === 'refused') return inForce;
+  const configuration = inForce.list;
   const servers: ServerState[] = [];
   for (const address of addresses) {
-    const server = toServerState(context, snapshot, address, configuration);
-    if ('code' in server) return refused(server);
-    servers.push(server);
+    const reading = readServer(context, snapshot, address, configuration);
+    if (reading.kind === 'refused') return reading;
+    servers.push(reading.server);
   }
   const { from, ensemble: to, fullStop } = stage;
-  // A leader that has just removed itself reports for a moment that it leads.
+  // A leader that has just removed itself from the list still reports for a moment that it leads.
   const listedLeader = leader !== null && idOf(configuration, leader) !== undefined ? leader : null;
   const stageState = {
     from,
@@ -65,32 +59,32 @@ export function readReconfigureState(context: StageContext, snapshot: ClusterSna
   return { kind: 'state', unwritten: [], loaded: [], stageState };
 }
 
-function refused(failure: Failure): StateReading {
-  return { kind: 'refused', failure };
-}
-
-function listInForce(
+/** The leader reports the server list in force. Without its report, the newest list on a disk counts. */
+function readListInForce(
   context: StageContext,
   snapshot: ClusterSnapshot,
   leader: Address | null,
-): Ensemble | Failure {
-  const { stage, begun } = context;
+): { readonly kind: 'list'; readonly list: Ensemble } | RefusedState {
   const service = leader === null ? undefined : snapshot.services.get(leader);
-  // A leader that has just removed itself can answer `srvr` but not `conf`. Then the newest list on a disk counts.
-  if (service?.ensemble === null && !begun)
-    return notReconfigurable(service.address, 'it does not report its list (`conf`)');
+  // During the stage this is no fault: a leader that has just removed itself answers `srvr`, but not `conf`.
+  if (service?.ensemble === null && !context.begun)
+    return refusedState(notReconfigurable(service.address, 'it does not report its list (`conf`)'));
   if (service?.listVersion === '0x0')
-    return notReconfigurable(service.address, 'it runs with reconfigEnabled=false');
-  const list = service?.ensemble ?? newestOnDisk(snapshot) ?? stage.from;
-  const unknown = list.filter(
-    (member) =>
-      idOf(stage.from, member.address) !== member.id && idOf(stage.ensemble, member.address) !== member.id,
+    return refusedState(notReconfigurable(service.address, 'it runs with reconfigEnabled=false'));
+  const list = service?.ensemble ?? newestOnDisk(snapshot) ?? context.stage.from;
+  return belongsToStage(context, list)
+    ? { kind: 'list', list }
+    : refusedState(foreignList(list, context, leader));
+}
+
+/** Whether the steps of the stage can lead to this list: it has all members that stay, and no foreign one. */
+function belongsToStage({ stage, begun }: StageContext, list: Ensemble): boolean {
+  const areKnown = list.every(
+    ({ id, address }) => idOf(stage.from, address) === id || idOf(stage.ensemble, address) === id,
   );
-  const stays = stage.from.filter((member) => idOf(stage.ensemble, member.address) === member.id);
-  const missing = stays.filter((member) => idOf(list, member.address) === undefined);
-  if (unknown.length > 0 || missing.length > 0 || (!begun && !sameEnsemble(list, stage.from)))
-    return foreignList(list, context, leader);
-  return list;
+  const staying = stage.from.filter(({ id, address }) => idOf(stage.ensemble, address) === id);
+  const isComplete = staying.every(({ address }) => idOf(list, address) !== undefined);
+  return areKnown && isComplete && (begun || sameEnsemble(list, stage.from));
 }
 
 function newestOnDisk({ hosts }: ClusterSnapshot): Ensemble | null {
@@ -103,38 +97,54 @@ function newestOnDisk({ hosts }: ClusterSnapshot): Ensemble | null {
   return newest[0]?.ensemble ?? null;
 }
 
-function toServerState(
+function readServer(
   context: StageContext,
   snapshot: ClusterSnapshot,
   address: Address,
   configuration: Ensemble,
-): ServerState | Failure {
+): ServerReading {
   const host = snapshot.hosts.get(address);
-  if (host === undefined || host.kind === 'unknown')
-    return hostUnknown(address, host?.reason ?? 'it was not asked');
-  const { stage, openHosts } = context;
-  const installed = isInstalled(context, host);
-  const isMember = idOf(configuration, address) !== undefined;
-  const holds: ListInUse = !isMember ? 'nothing' : idOf(stage.from, address) === undefined ? 'to' : 'from';
-  const server = { address, holds, running: host.running, fenced: isFenced(host), installed };
-  const stays = idOf(stage.from, address) !== undefined && idOf(stage.ensemble, address) !== undefined;
-  // The step of a new member without a vote is repeated. Started by hand, it would have a list without itself.
-  const mustRun = installed && isMember && (stays || stage.fresh.includes(address));
-  if (mustRun && !host.running && !openHosts.includes(address) && !awaitsStart(context, host))
-    return memberDown(host, snapshot);
-  const isUnexpected = idOf(stage.from, address) === undefined && host.running && !installed;
-  return isUnexpected && !isMember && !openHosts.includes(address) && !context.reseeds.includes(address)
-    ? unexpectedServer(host, stage.from, snapshot)
-    : server;
+  if (host?.kind !== 'observed')
+    return refusedState(hostUnknown(address, host?.reason ?? 'it was not asked'));
+  const server = serverOf(context, host, configuration);
+  // An interrupted step explains both a missing process and an unexpected one.
+  if (context.openHosts.includes(address)) return { kind: 'server', server };
+  const isStopped = conditionIn(snapshot, address).kind === 'stopped';
+  if (isStopped && mustRun(context, server) && !awaitsStart(context, host))
+    return refusedState(memberDown(host, snapshot));
+  if (!isStopped && mustBeStopped(context, server))
+    return refusedState(unexpectedServer(host, context.stage.from, snapshot));
+  return { kind: 'server', server };
 }
 
-/** A disk that must start empty in this stage has done so if it has the stamp of the stage. */
-function isInstalled({ stage, stamp, reseeds }: StageContext, host: HostObservation): boolean {
-  const reseed = reseeds.includes(host.address);
-  const wasObserver = idOf(stage.observers?.from ?? [], host.address) !== undefined;
-  if (!reseed && (wasObserver || !stage.fresh.includes(host.address))) return true;
-  const stamped = host.stamp === (reseed ? reseedStamp(stamp) : stamp);
-  return stamped && (host.running || host.hasData);
+function serverOf(context: StageContext, host: HostObservation, configuration: Ensemble): ServerState {
+  const { stage, reseeds } = context;
+  const { address, running } = host;
+  const isMember = idOf(configuration, address) !== undefined;
+  const holds: ListInUse = !isMember ? 'nothing' : idOf(stage.from, address) === undefined ? 'to' : 'from';
+  // An observer that becomes a voter keeps its data, so it needs no install.
+  const wasObserver = idOf(observerChangeOf(stage)?.from ?? [], address) !== undefined;
+  const installed = (wasObserver && !reseeds.includes(address)) || isInstalled(context, host);
+  return { address, holds, running, fenced: isFenced(host), installed };
+}
+
+/**
+ * Whether a stop of this server is a failure: it has a vote, and it stays or is new. If a new member stops
+ * before it has a vote, the run repeats its `join` instead. The operator could not start that server by hand,
+ * because the server list in its file lacks the server itself.
+ */
+function mustRun({ stage }: StageContext, { address, holds, installed }: ServerState): boolean {
+  const stays = idOf(stage.from, address) !== undefined && idOf(stage.ensemble, address) !== undefined;
+  return installed && holds !== 'nothing' && (stays || stage.fresh.includes(address));
+}
+
+/** Whether this is a new member that the run has not started yet. A server there belongs to somebody else. */
+function mustBeStopped(
+  { stage, reseeds }: StageContext,
+  { address, holds, installed }: ServerState,
+): boolean {
+  const isNew = idOf(stage.from, address) === undefined;
+  return isNew && !installed && holds === 'nothing' && !reseeds.includes(address);
 }
 
 function notReconfigurable(address: Address, what: string): Failure {
@@ -159,11 +169,4 @@ function foreignList(list: Ensemble, { stage }: StageContext, leader: Address | 
     expected: `${describeEnsemble(stage.from)} before the stage, ${describeEnsemble(stage.ensemble)} after it`,
     next: ['find out what changed the list, and make a new plan from the present ensemble'],
   };
-}
-
-/** Finds the state of a stage, by either method. Observations that match no state of the stage are refused. */
-export function readState(context: StageContext, snapshot: ClusterSnapshot): StateReading {
-  return context.stage.method === 'reconfigure'
-    ? readReconfigureState(context, snapshot)
-    : readStageState(context, snapshot);
 }

@@ -1,21 +1,29 @@
-// Recognises a server that copies the data as an unlisted observer.
+// Recognises seeds on the hosts of a stage.
+//
+// A seed is a new member that copies the data before any member stops. It runs as an observer whose id is in
+// no server list, so it can't vote. If the stage rebuilds a member, the seed runs beside that member as a
+// second server, with other ports and folders.
 
 import { type Address, idOf } from '../../model/ensemble.js';
-import type { ServerState } from '../../model/stage.js';
+import type { MemberCondition } from '../../model/member-condition.js';
+import { seedOf, type ServerState, withSeed } from '../../model/stage.js';
 import type { Stage } from '../../planner/plan.js';
 import type { StageState } from '../../planner/stage-state.js';
-import { type HostObservation } from '../contract/observation.js';
+import type { HostObservation } from '../contract/observation.js';
 import { stampOf } from '../contract/action.js';
 import type { RunState } from '../journal/run-state.js';
 import type { ClusterSnapshot } from './cluster-snapshot.js';
 
 /** What the journal says about the seeds of a stage. */
 export interface SeedContext {
-  /** Hosts that the stage seeds before it installs them. */
+  /** The hosts that get a seed before their install. */
   readonly planned: readonly Address[];
-  /** The stamp on their disks. */
+  /** The stamp that marks the disk of a seed. */
   readonly stamp: string;
-  /** Started since the run was started or resumed. Another one that does not serve is started again, with new files. */
+  /**
+   * The seeds that this process of the run has started. If a seed from before a resume does not serve, the
+   * run starts it again with new files.
+   */
   readonly started: readonly Address[];
 }
 
@@ -34,40 +42,43 @@ export function seedContext(state: RunState, stage: Stage): SeedContext {
 }
 
 /**
- * The state of a host with the disk of a seed; null: it has no such disk. Its `myid` is in neither server list. A seed that does
- * not run, or that another process of the run has started and that does not serve, must be started again.
+ * The state of a host that has the disk of a seed, or null for any other host. Such a disk has the stamp of
+ * the stage, and a `myid` that is in neither server list. The seed is `interrupted`, and starts
+ * again, if it has stopped, or it is from before a resume and does not serve.
  */
 export function seedState(
   { seeds, stage }: { readonly seeds?: SeedContext; readonly stage: Stage },
-  { services }: Pick<ClusterSnapshot, 'services'>,
   { address, stamp, serverId, running }: HostObservation,
+  condition: MemberCondition,
 ): ServerState | null {
   const ids = [stage.from, stage.ensemble].map((ensemble) => idOf(ensemble, address));
   if (stamp !== seeds?.stamp || serverId === null || ids.includes(serverId)) return null;
   const leaves = ids[1] === undefined;
-  const copies = running && (seeds.started.includes(address) || services.get(address)?.mode != null);
-  return {
-    address,
-    holds: ids[0] === undefined || leaves ? 'nothing' : 'from',
-    running: false,
-    fenced: false,
-    installed: false,
-    seeded: copies || leaves,
-  };
+  const copies = condition.kind === 'serves' || (running && seeds.started.includes(address));
+  const holds = ids[0] === undefined || leaves ? 'nothing' : 'from';
+  return withSeed(
+    { address, holds, running: false, fenced: false, installed: false },
+    copies || leaves ? 'started' : 'interrupted',
+  );
 }
 
 /**
- * The stamp of a second server beside the leader. It copies the data that the rebuild must remove, so it only tests the host. An
- * install deletes a copy that has another stamp than its own, whatever has happened in between.
+ * The stamp of a second server beside the leader. That server copies the leader's own data, which the rebuild
+ * must remove, so it only tests the host. An install deletes a copy that has another stamp than the install
+ * itself. So this copy is never used, whoever leads by then.
  */
 export function leaderCopyStamp(stamp: string): string {
   return `${stamp}/leader`;
 }
 
 /**
- * Whether a second server copies the data for a member that the stage rebuilds. One that another process of the run has started must have
- * all data. In a container it ends with the member, so a complete copy also counts after the run has stopped that. If the
- * member gains or loses the leadership, its second server starts again.
+ * Whether a member that the stage rebuilds has a usable second server. If not, the run starts one again.
+ *
+ * - A second server from before a resume counts only if its copy is complete.
+ * - Its stamp must fit the member's present role, so it starts again if the member gains or loses the
+ *   leadership.
+ * - After the run has stopped the member, a complete copy is enough. In a container, the second server ends
+ *   together with the member.
  */
 export function hasSecondServer(
   { seeds, stopped = [] }: { readonly seeds?: SeedContext; readonly stopped?: readonly Address[] },
@@ -82,10 +93,15 @@ export function hasSecondServer(
   return secondServer.running && (isComplete || seeds.started.includes(address));
 }
 
-/** Whether a member with a second server has gained or lost the leadership since `stageState` was observed. */
+/**
+ * Whether a member with a second server has gained or lost the leadership since the state was observed. The
+ * copy then has the wrong stamp (see {@link leaderCopyStamp}), and the run must observe the stage again.
+ */
 export function isCopyOutdated({ servers, leader }: StageState, leaderNow: Address | null): boolean {
   return servers.some(
-    (one) =>
-      one.hasSecondServer === true && one.running && (one.address === leader) !== (one.address === leaderNow),
+    (server) =>
+      seedOf(server) === 'second-server' &&
+      server.running &&
+      (server.address === leader) !== (server.address === leaderNow),
   );
 }

@@ -9,7 +9,7 @@ import type { HostObservation } from '../contract/observation.js';
 import type { ClusterSnapshot } from './cluster-snapshot.js';
 import { otherUse } from './other-ensemble.js';
 
-/** A host of the stage does not report its server. */
+/** A host of the stage does not report the state of its server. */
 export function hostUnknown(address: Address, reason: string): Failure {
   return {
     code: 'host-unknown',
@@ -21,7 +21,7 @@ export function hostUnknown(address: Address, reason: string): Failure {
   };
 }
 
-/** The host of a new member belongs to another ensemble than `ours`; null: nothing shows that. */
+/** The failure for a new member that is in use outside the ensemble `ours`, or null if nothing shows that. */
 export function inOtherEnsemble(address: Address, ours: Ensemble, snapshot: ClusterSnapshot): Failure | null {
   const found = snapshot.hosts.get(address);
   const host = found?.kind === 'observed' ? found : undefined;
@@ -38,7 +38,7 @@ export function inOtherEnsemble(address: Address, ours: Ensemble, snapshot: Clus
   };
 }
 
-/** A new member runs a server that the run has not started. `ours`: the ensemble before the stage. */
+/** A new member runs a server that the run has not started. `ours` is the ensemble before the stage. */
 export function unexpectedServer(host: HostObservation, ours: Ensemble, snapshot: ClusterSnapshot): Failure {
   return (
     inOtherEnsemble(host.address, ours, snapshot) ?? {
@@ -57,7 +57,7 @@ export function unexpectedServer(host: HostObservation, ours: Ensemble, snapshot
   );
 }
 
-/** A member has no process, and no step explains that. */
+/** A member is stopped, and no step of the run has stopped it. */
 export function memberDown(host: HostObservation, snapshot: ClusterSnapshot): Failure {
   return {
     code: 'member-down',
@@ -75,7 +75,7 @@ export function memberDown(host: HostObservation, snapshot: ClusterSnapshot): Fa
   };
 }
 
-/** The files of a server fit no point of the stage. `what`: how they differ. */
+/** The files of a server are neither those before its step nor those after it. `what` says how. */
 export function unexpectedConfiguration(host: HostObservation, what: string, stage?: Stage): Failure {
   return {
     code: 'unexpected-configuration',
@@ -92,7 +92,7 @@ export function unexpectedConfiguration(host: HostObservation, what: string, sta
   };
 }
 
-/** Two servers report at once that they lead. */
+/** Two servers report at the same moment that they lead. */
 export function twoLeaders(
   leaders: readonly Address[],
   snapshot: Pick<ClusterSnapshot, 'services'>,
@@ -117,7 +117,7 @@ export function twoLeaders(
   };
 }
 
-/** What the host reports for people, one line each. */
+/** The remarks of a host, as lines of a failure. */
 export function remarksOf({ address, remarks }: HostObservation): readonly string[] {
   return (remarks ?? []).map((remark) => `${address}: ${remark}`);
 }

@@ -55,20 +55,20 @@ export function tolerates(failures: number): string {
 }
 
 /**
- * Whether clients can write, and how many further failures the ensemble tolerates while they can. `unseen`: members that run, but it is
- * not known whether they serve. They do not count.
+ * Whether clients can write, and how many further failures the ensemble tolerates. `unreachable` are members
+ * that run, but that are not known to serve. They do not count.
  */
 export function failureToleranceWords(
   writes: Writes,
   failureTolerance: number | null,
-  unseen: readonly string[] = [],
+  unreachable: readonly string[] = [],
 ): HealthWords {
   if (writes === 'no') return { tone: 'bad', text: 'No quorum: clients cannot write.' };
   if (writes === 'unknown') return { tone: 'warn', text: 'It is unknown whether clients can write.' };
-  if (unseen.length > 0)
+  if (unreachable.length > 0)
     return {
       tone: 'warn',
-      text: `Tolerates at least ${countWords(Math.max(0, failureTolerance ?? 0), 'failure')}: it is unknown whether ${formatList(unseen)} ${unseen.length === 1 ? 'serves' : 'serve'}.`,
+      text: `Tolerates at least ${countWords(Math.max(0, failureTolerance ?? 0), 'failure')}: it is unknown whether ${formatList(unreachable)} ${unreachable.length === 1 ? 'serves' : 'serve'}.`,
     };
   if (failureTolerance === null || failureTolerance <= 0)
     return { tone: 'warn', text: 'Tolerates no failure: the next one can stop all writes.' };

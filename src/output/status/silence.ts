@@ -1,7 +1,8 @@
 // What hosts and servers do not tell, in few sentences.
 
-import type { ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
-import { isCutOff, type ServiceObservation } from '../../model/server-report.js';
+import { type ClusterSnapshot, conditionIn } from '../../engine/observe/cluster-snapshot.js';
+import { acceptsConnections, hasNoPath } from '../../model/member-condition.js';
+import type { ServiceObservation } from '../../model/server-report.js';
 import { formatList } from '../../model/wording.js';
 
 /** A host that does not answer, and why. */
@@ -14,13 +15,19 @@ export interface Silence {
   readonly serves: boolean;
 }
 
-/** A server that runs, and whose client port this machine does not reach. So it can serve others. Null: another case. */
-export function closedPort(service: ServiceObservation, { hosts }: ClusterSnapshot): Silence | null {
-  const { address, port, evidence } = service;
-  const host = hosts.get(address);
-  if (port === 'open' || host?.kind !== 'observed' || !host.running) return null;
+/**
+ * Explains a server that runs, but whose client port this machine does not reach. It can still serve other
+ * clients. Null for a server in any other condition.
+ */
+export function closedPort(
+  { address, evidence }: ServiceObservation,
+  snapshot: ClusterSnapshot,
+): Silence | null {
+  const condition = conditionIn(snapshot, address);
+  if (condition.kind !== 'unreachable' || condition.process !== 'runs' || acceptsConnections(condition))
+    return null;
   const remedy = 'let this machine reach the port, directly or by forwarding over SSH';
-  const reason = isCutOff(service)
+  const reason = hasNoPath(condition)
     ? `ZooKeeper runs, but ${evidence}. To see its role, ${remedy}`
     : `ZooKeeper runs, but ${evidence}. If it has not just started, ${remedy}`;
   return { address, reason, cause: 'client-port', serves: false };
@@ -30,8 +37,8 @@ export function closedPort(service: ServiceObservation, { hosts }: ClusterSnapsh
 export function silenceWords(silent: readonly Silence[]): readonly string[] {
   const groups = new Map<string, readonly Silence[]>();
   for (const host of silent) {
-    const way = host.cause ?? host.reason;
-    groups.set(way, [...(groups.get(way) ?? []), host]);
+    const cause = host.cause ?? host.reason;
+    groups.set(cause, [...(groups.get(cause) ?? []), host]);
   }
   return [...groups.values()].map((hosts) => {
     const isMany = hosts.length > 1;
@@ -44,7 +51,10 @@ export function silenceWords(silent: readonly Silence[]): readonly string[] {
   });
 }
 
-/** A sentence about servers that tell neither `mntr` nor their admin server's figures. Checks continue without them. */
+/**
+ * A sentence about servers that tell neither `mntr` nor their admin server's figures. Checks continue without
+ * them.
+ */
 export function unmonitoredWords(
   services: readonly {
     readonly address: string;

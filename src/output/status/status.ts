@@ -3,6 +3,7 @@
 import * as z from 'zod';
 import { type Ensemble, idOf } from '../../model/ensemble.js';
 import { familyOf } from '../../model/family.js';
+import { conditionOf } from '../../model/member-condition.js';
 import { conflictKinds, ensembleConflicts } from '../../engine/observe/ensemble-conflicts.js';
 import { ensembleHealth } from '../../engine/observe/ensemble-health.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
@@ -45,7 +46,10 @@ export const statusSchema = z.object({
   cluster: z.string(),
   /** Null: no leader, or several. */
   leader: z.string().nullable(),
-  /** How many further servers can fail, at least: members that do not answer do not count. -1: no quorum, or unknown. */
+  /**
+   * How many further servers can fail, at least: members that do not answer do not count. -1: no quorum, or
+   * unknown.
+   */
   failureTolerance: z.int().min(-1),
   /** Whether clients can write. */
   writes: z.enum(['yes', 'no', 'unknown']),
@@ -62,7 +66,9 @@ export const statusSchema = z.object({
   members: z.array(memberSchema).readonly(),
   /** The run that holds the lock of the cluster. */
   run: z.string().nullable(),
-  /** Why no run can take the lock, and the remedy. Absent: the lock was read, or the cluster did not answer. */
+  /**
+   * Why no run can take the lock, and the remedy. Absent: the lock was read, or the cluster did not answer.
+   */
   lockRefusal: z.string().optional(),
   /** The services of the platform beside ZooKeeper; absent for a plain ensemble. */
   services: serviceStatusSchema.optional(),
@@ -80,16 +86,21 @@ export function clusterStatus(
 ): ClusterStatus {
   const reports = [...snapshot.services.values()].map((service) => reportOf(service, snapshot));
   const version = [...snapshot.services.values()].find((service) => service.version !== null)?.version;
-  const groups = [...snapshot.hosts.values()].flatMap((host) =>
-    host.kind === 'observed' && host.running && host.groups !== undefined ? [host.groups] : [],
-  )[0];
-  const health = ensembleHealth(reports, {
-    groups,
+  const running = [...snapshot.hosts.values()].flatMap((host) =>
+    host.kind === 'observed' && host.running ? [host] : [],
+  );
+  const rules = {
+    groups: running.find(({ groups }) => groups !== undefined)?.groups,
     family: familyOf(version ?? '') ?? '3.5.4',
     expected,
     next: expected,
     reconfigures: reconfigurableHost(snapshot) !== null,
-  });
+  };
+  const health = ensembleHealth(
+    reports,
+    rules,
+    running.map(({ address }) => address),
+  );
   const [leader = null, ...others] = health.leaders;
   const isAlone = snapshot.services.get(leader ?? '')?.mode === 'standalone';
   const ensemble = isAlone || others.length > 0 ? expected : health.list;
@@ -110,20 +121,22 @@ export function clusterStatus(
   };
 }
 
-/** ZooKeeper 3.4 does not report its server list: take it from the file, unless that changed after the start. */
+/**
+ * ZooKeeper 3.4 does not report its server list: take it from the file, unless that changed after the start.
+ */
 function reportOf(service: ServiceObservation, snapshot: ClusterSnapshot): ServerReport {
   const host = snapshot.hosts.get(service.address);
   const onDisk = host?.kind === 'observed' && host.running && host.isBehind !== true ? host.ensemble : null;
-  const held = service.ensemble ?? onDisk;
+  const loaded = service.ensemble ?? onDisk;
   const own = service.serverId ?? (host?.kind === 'observed' ? host.serverId : null);
   // Many members have a wildcard as their own address.
   const ensemble =
-    held?.map((member) =>
+    loaded?.map((member) =>
       member.id === own && wildcards.includes(member.address)
         ? { ...member, address: service.address }
         : member,
     ) ?? null;
-  return { ...service, ensemble, ...(closedPort(service, snapshot) === null ? {} : { port: 'silent' }) };
+  return { ...service, ensemble };
 }
 
 const wildcards = ['0.0.0.0', '::'];
@@ -136,13 +149,13 @@ function memberStatus(
 ): MemberStatus {
   const observer = observers.find(({ address }) => address === service.address);
   const host = snapshot.hosts.get(service.address);
-  const seen = host?.kind === 'observed' ? host : null;
+  const observed = host?.kind === 'observed' ? host : null;
   return {
     // The server list of the leader can lack a new member: take the id that the member reports.
     id:
       idOf(ensemble, service.address) ??
       observer?.id ??
-      (service.mode === null ? null : (seen?.serverId ?? service.serverId)),
+      (service.mode === null ? null : (observed?.serverId ?? service.serverId)),
     address: service.address,
     mode: service.mode,
     ...(service.speaksTls === true ? { speaksTls: true } : {}),
@@ -151,8 +164,8 @@ function memberStatus(
     epoch: service.epoch,
     zxid: service.zxid,
     version: service.version,
-    running: seen?.running ?? null,
-    enabled: seen?.enabled ?? null,
+    running: observed?.running ?? null,
+    enabled: observed?.enabled ?? null,
     ...silenceOf(service, snapshot),
   };
 }
@@ -164,8 +177,11 @@ function silenceOf(
   const host = snapshot.hosts.get(service.address);
   if (host?.kind === 'unknown') return { noAnswer: host.reason, noAnswerCause: host.cause };
   const closed = closedPort(service, snapshot);
-  if (closed === null) return { noAnswer: service.isStatusUnknown === true ? service.evidence : null };
-  return { noAnswer: closed.reason, noAnswerCause: closed.cause };
+  if (closed !== null) return { noAnswer: closed.reason, noAnswerCause: closed.cause };
+  // A port that times out needs no note here: its host has answered that no server runs.
+  const condition = conditionOf({ report: service });
+  const needsNote = condition.kind === 'unreachable' && condition.obstacle !== 'silent';
+  return { noAnswer: needsNote ? service.evidence : null };
 }
 
 function roleWithoutMode({ running, observer, speaksTls, noAnswer }: MemberStatus): string {
@@ -194,12 +210,12 @@ function statusTitle({ cluster, members, writes }: ClusterStatus): string {
   if (leaders.length === 0) return `${cluster}: ${writes === 'no' ? 'no leader' : 'the leader is unknown'}`;
   if (leaders.length === 1 && leaders[0]?.mode === 'standalone')
     return `${cluster}: ${leaders[0].address} runs standalone`;
-  return `${cluster}: ${leaders.map((one) => one.address).join(' and ')} ${leaders.length === 1 ? 'leads' : 'lead'}`;
+  return `${cluster}: ${leaders.map(({ address }) => address).join(' and ')} ${leaders.length === 1 ? 'leads' : 'lead'}`;
 }
 
 function statusRows({ members, services }: ClusterStatus): readonly (readonly (string | number)[])[] {
   const names = serviceNames(services);
-  const states = new Map(services?.members.map((one) => [one.address, one.states]));
+  const states = new Map(services?.members.map((member) => [member.address, member.states]));
   return members.map((member) => [
     member.id ?? '-',
     member.address,
@@ -220,14 +236,14 @@ function healthNotes({
   run,
   lockRefusal,
 }: ClusterStatus): readonly Span[] {
-  const unseen = members.filter(
+  const unreachable = members.filter(
     ({ id, observer, running, mode, noAnswer }) =>
       id !== null && observer !== true && running === true && mode === null && noAnswer !== null,
   );
   const { tone, text } = failureToleranceWords(
     writes,
     failureTolerance,
-    unseen.map(({ address }) => address),
+    unreachable.map(({ address }) => address),
   );
   return [
     span(tone, text),

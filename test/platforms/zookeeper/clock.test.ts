@@ -5,7 +5,8 @@ import type { Ensemble } from '../../../src/model/ensemble.js';
 import type { Stage } from '../../../src/planner/plan.js';
 import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../../src/remote/local.js';
-import { readStageState, type StageContext } from '../../../src/engine/observe/stage-state.js';
+import { readRestartState } from '../../../src/engine/observe/restart-state.js';
+import type { StageContext } from '../../../src/engine/observe/stage-state.js';
 import { actionContext } from '../../support/zookeeper/action-context.js';
 import { fakeCluster, put } from '../../support/zookeeper/fake-host.js';
 
@@ -69,7 +70,7 @@ test('a new member whose clock was set back by an hour at its start counts as st
       loaded: [],
       begun: true,
     };
-    const reading = readStageState(context as StageContext, {
+    const reading = readRestartState(context as StageContext, {
       services: new Map(),
       hosts: new Map(hosts.map((host) => [host.address, host])),
     });

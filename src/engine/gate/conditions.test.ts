@@ -3,7 +3,7 @@ import { type Ensemble, sortedEnsemble } from '../../model/ensemble.js';
 import type { WriteProbeReading } from '../../model/write-probe.js';
 import { type DigestTrack, type DigestTracks, trackDigests } from '../observe/digest-tracks.js';
 import type { Expectation } from '../contract/expectation.js';
-import { judge } from './gate.js';
+import { judge } from './conditions.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import type { Services } from '../observe/cluster-snapshot.js';
 import { notMet } from './gate-failures.js';

@@ -1,4 +1,4 @@
-// Compares observations with the prediction, one named condition at a time.
+// The conditions of a gate. Each compares one aspect of a sample with the prediction.
 
 import { type Address, describeEnsemble, idOf, sameEnsemble } from '../../model/ensemble.js';
 import { duration } from '../../model/duration.js';
@@ -6,13 +6,17 @@ import type { WriteProbeReading } from '../../model/write-probe.js';
 import type { Condition, Expectation } from '../contract/expectation.js';
 import type { DigestTrack, DigestTracks } from '../observe/digest-tracks.js';
 import type { FailureCode } from '../contract/failure.js';
-import { isCutOff, type ServiceObservation } from '../../model/server-report.js';
-import { leadersOf, type Services, servingOf } from '../observe/cluster-snapshot.js';
+import { acceptsConnections, hasNoPath } from '../../model/member-condition.js';
+import type { ServiceObservation } from '../../model/server-report.js';
+import { conditionByPort, leadersOf, type Services, servingOf } from '../observe/cluster-snapshot.js';
 
-/** Age of the newest acknowledged write from which on writes count as interrupted, in ms. */
-export const FRESH_WRITE_MS = 1000;
+/** Writes count as interrupted if the newest acknowledged write is older than this. */
+const FRESH_WRITE_MS = 1000;
 
-/** Every condition of a gate. Pure: all observations are of the same moment. */
+/**
+ * The conditions about ZooKeeper, for one sample. Pure. If no server is predicted to serve, as in a full
+ * stop, the conditions that need a leader are left out.
+ */
 export function judge(
   expectation: Expectation,
   services: Services,
@@ -42,7 +46,10 @@ interface Observed {
   readonly digests: DigestTracks;
 }
 
-/** Whether all conditions pass, except those that wait for seeds or for members that join without a vote. `further`: of the platform. */
+/**
+ * Whether the voters are ready. This ignores the conditions that only wait for seeds, or for new members that
+ * have no vote yet. `further` are the platform's own conditions.
+ */
 export function votersPass(
   { expectation, services, writes, digests }: Observed,
   further: readonly Condition[],
@@ -54,22 +61,25 @@ export function votersPass(
   ].every(({ state }) => state === 'pass');
 }
 
-/** A tenth of the requests at which a server stops to read new ones (`globalOutstandingLimit`). */
+/** A tenth of the default `globalOutstandingLimit`, at which a server stops reading new requests. */
 const MAX_IN_FLIGHT = 100;
 
-/** An open condition if many requests are in flight, or none. An election fails all of them, and their clients do not learn the outcome. */
+/**
+ * An open condition while many requests are in flight, and otherwise no condition. An election fails all of
+ * these requests, and their clients do not learn whether they were applied.
+ */
 export function fewInFlight({ serving }: Expectation, services: Services): readonly Condition[] {
   const count = serving.reduce((sum, address) => sum + (services.get(address)?.outstanding ?? 0), 0);
   return count > MAX_IN_FLIGHT ? [condition('few-in-flight', 'wait', `${count}`)] : [];
 }
 
-/** The only server that leads, or null. */
+/** The leader, or null if no server leads or several do. */
 export function soleLeader(services: Services): ServiceObservation | null {
   const leaders = leadersOf(services);
   return leaders.length === 1 ? (services.get(leaders[0] ?? '') ?? null) : null;
 }
 
-/** The epoch that all of `addresses` report, or null when they differ or say none. */
+/** The epoch that all of `addresses` report, or null if they differ or one reports none. */
 export function commonEpoch(addresses: readonly Address[], services: Services): number | null {
   const epochs = new Set(addresses.map((address) => services.get(address)?.epoch ?? null));
   const [epoch] = epochs;
@@ -91,35 +101,36 @@ const labels = {
 } as const;
 type GateConditionCode = keyof typeof labels;
 
-function condition(code: GateConditionCode, state: 'pass' | 'wait', seen: string): Condition {
-  return { code, label: labels[code], state, seen, failureCode: null, about: [] };
+function condition(code: GateConditionCode, state: 'pass' | 'wait', found: string): Condition {
+  return { code, label: labels[code], state, seen: found, failureCode: null, about: [] };
 }
 
 function alarm(
   code: GateConditionCode,
   failureCode: FailureCode,
-  seen: string,
+  found: string,
   about: readonly Address[],
 ): Condition {
-  return { code, label: labels[code], state: 'alarm', seen, failureCode, about };
+  return { code, label: labels[code], state: 'alarm', seen: found, failureCode, about };
 }
 
 function allServe(expectation: Expectation, services: Services): Condition {
   const serving = servingOf(services);
   const missing = expectation.serving.filter((address) => !serving.includes(address));
-  // More members can serve than must. In an election, a new member can vote for a leader that does not list it, and follow it.
-  // A member that a reconfiguration has removed can still follow. It has no list and does not count.
+  // More servers can serve than predicted: in an election, a new member can vote for a leader that does not
+  // list it, and then follow that leader. Such a server is counted. A member that a reconfiguration has
+  // removed can still follow too, but it has no entry in `lists` and is not counted.
   const counts = (address: Address): boolean =>
     expectation.serving.includes(address) || expectation.lists.has(address);
   const active = expectation.running.filter((address) => serving.includes(address) && counts(address)).length;
-  const unknown = missing.filter((address) => isCutOff(services.get(address)));
+  const unknown = missing.filter((address) => hasNoPath(conditionByPort(services, address)));
   const absent = missing.filter((address) => !unknown.includes(address));
   const notes = [
     ...(absent.length > 0 ? [`${absent.join(', ')} missing`] : []),
     ...(unknown.length > 0 ? [`${unknown.join(', ')} not known`] : []),
   ];
-  const seen = `${active} of ${active + missing.length}${notes.length > 0 ? ` (${notes.join('; ')})` : ''}`;
-  return { ...condition('all-serving', missing.length === 0 ? 'pass' : 'wait', seen), about: missing };
+  const found = `${active} of ${active + missing.length}${notes.length > 0 ? ` (${notes.join('; ')})` : ''}`;
+  return { ...condition('all-serving', missing.length === 0 ? 'pass' : 'wait', found), about: missing };
 }
 
 function noneServes(expectation: Expectation, services: Services): Condition {
@@ -135,12 +146,15 @@ function oneLeader(services: Services): Condition {
   return condition('one-leader', leaders.length === 1 ? 'pass' : 'wait', leaders[0] ?? 'none');
 }
 
+/** Finds a server that answers although it must be stopped, or that follows although the stage lacks it. */
 function noUnexpectedServer(
   expectation: Expectation,
   services: Services,
   leader: ServiceObservation | null,
 ): Condition {
-  const unexpected = expectation.stopped.filter((address) => services.get(address)?.port === 'open');
+  const unexpected = expectation.stopped.filter((address) =>
+    acceptsConnections(conditionByPort(services, address)),
+  );
   if (unexpected.length > 0)
     return alarm('no-unexpected-server', 'unexpected-server', `${unexpected.join(', ')} answers`, unexpected);
   const followers = leader?.syncedFollowers ?? 0;
@@ -156,16 +170,21 @@ function noUnexpectedServer(
   return condition('no-unexpected-server', 'pass', 'none');
 }
 
+/**
+ * Raises an alarm for a member that should serve, but accepts no connections. The host of the present step is
+ * exempt, because its server can still be starting. A member behind a broken tunnel is not known to be down,
+ * so the gate only waits for it.
+ */
 function noMemberDown(expectation: Expectation, services: Services): Condition {
   const missing = expectation.serving.filter(
-    (address) => address !== expectation.host && services.get(address)?.port !== 'open',
+    (address) => address !== expectation.host && !acceptsConnections(conditionByPort(services, address)),
   );
-  const down = missing.filter((address) => !isCutOff(services.get(address)));
+  const down = missing.filter((address) => !hasNoPath(conditionByPort(services, address)));
   if (down.length > 0) return alarm('members-up', 'member-down', `no connection to ${down.join(', ')}`, down);
   const [first] = missing;
   if (first !== undefined) {
-    const seen = `not known for ${missing.join(', ')}: ${services.get(first)?.evidence}`;
-    return { ...condition('members-up', 'wait', seen), about: missing };
+    const found = `not known for ${missing.join(', ')}: ${services.get(first)?.evidence}`;
+    return { ...condition('members-up', 'wait', found), about: missing };
   }
   return condition('members-up', 'pass', 'all');
 }
@@ -174,7 +193,7 @@ function synced(expectation: Expectation, leader: ServiceObservation | null): Co
   const needed = expectation.serving.length - 1;
   const followers = leader?.mode === 'standalone' ? 0 : (leader?.syncedFollowers ?? null);
   if (leader === null) return condition('synced-followers', 'wait', 'no leader to ask');
-  // `mntr` is not allowed everywhere. The mode of each member, checked above, is the primary sign.
+  // Some servers do not allow `mntr`. The gate then relies on `all-serving`, which checks each member's mode.
   if (followers === null) return condition('synced-followers', 'pass', 'not reported by the leader');
   return condition(
     'synced-followers',
@@ -190,12 +209,12 @@ function sameEpoch(expectation: Expectation, services: Services): Condition {
     (address) => [address, services.get(address)?.epoch ?? null] as const,
   );
   const newest = Math.max(0, ...reports.map(([, reported]) => reported ?? 0));
-  const seen = reports
+  const found = reports
     .filter(([, reported]) => reported !== newest)
     .map(([address, reported]) =>
       reported === null ? `${address} reports none` : `${address} has ${reported}, not ${newest}`,
     );
-  return condition('same-epoch', 'wait', seen.join('; '));
+  return condition('same-epoch', 'wait', found.join('; '));
 }
 
 function configured(expectation: Expectation, services: Services): Condition {
@@ -203,8 +222,8 @@ function configured(expectation: Expectation, services: Services): Condition {
     const service = services.get(address);
     if (service === undefined) continue;
     const id = idOf(list, address);
-    // A standalone server calls itself 0, whatever its myid (seen on 3.4.8 and 3.8.0).
-    const wrong = (seen: string): Condition => alarm('configuration', 'wrong-member', seen, [address]);
+    const wrong = (found: string): Condition => alarm('configuration', 'wrong-member', found, [address]);
+    // A standalone server reports the id 0, whatever its `myid` is (measured on 3.4.8 and 3.8.0).
     if (service.serverId !== null && service.serverId !== id && service.mode !== 'standalone')
       return wrong(`${address} reports id ${service.serverId}, not ${id ?? 'none'}`);
     if (service.ensemble !== null && !sameEnsemble(service.ensemble, list))
@@ -213,11 +232,14 @@ function configured(expectation: Expectation, services: Services): Condition {
   return condition('configuration', 'pass', 'as planned');
 }
 
-/** A server that differs is reported only when the verdict on every other one is known: two must not be taken for one. */
+/**
+ * Raises an alarm for servers whose data differ from the leader's, but only when the verdict on every server
+ * is known. The run repairs a single such server by itself, so it must not take two of them for one.
+ */
 function digestsAgree(expectation: Expectation, services: Services, digests: DigestTracks): Condition {
   const counting = [...digests].filter(([address]) => !expectation.distrusted.includes(address));
   if (counting.length === 0) {
-    // Only 3.6 and later count mismatches, and `mntr` is not allowed everywhere.
+    // Only 3.6 and later count mismatches, and some servers do not allow `mntr`.
     const isReported = expectation.serving.some((address) => services.get(address)?.digestMismatches != null);
     return condition('digests', 'pass', isReported ? 'no mismatch' : 'not reported');
   }

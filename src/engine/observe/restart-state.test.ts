@@ -3,7 +3,8 @@ import { type Ensemble, sortedEnsemble } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
 import type { HostObservation } from '../contract/observation.js';
 import type { ServiceObservation } from '../../model/server-report.js';
-import { readStageState, type StageContext } from './stage-state.js';
+import { readRestartState } from './restart-state.js';
+import type { StageContext } from './stage-state.js';
 
 const from: Ensemble = sortedEnsemble(['10.0.0.1', '10.0.0.2', '10.0.0.3']);
 const to: Ensemble = sortedEnsemble(['10.0.0.1', '10.0.0.25', '10.0.0.3']);
@@ -36,6 +37,7 @@ function host(address: string, extra: Partial<HostObservation> = {}): HostObserv
     running: true,
     process: 'b/1/2000',
     enabled: true,
+    start: 'unsupported',
     serverId: from.find((member) => member.address === address)?.id ?? null,
     ensemble: from,
     stamp: null,
@@ -73,7 +75,7 @@ function read(
   changes: Partial<StageContext> = {},
 ): unknown {
   const addresses = ['10.0.0.1', '10.0.0.2', '10.0.0.3', '10.0.0.25'];
-  const reading = readStageState(
+  const reading = readRestartState(
     { ...context, ...changes },
     {
       hosts: new Map(
@@ -109,7 +111,7 @@ const members = {
   '10.0.0.3': 'from running installed',
 };
 
-describe('readStageState', () => {
+describe('readRestartState', () => {
   test('reads the start of a stage', () => {
     expect(read()).toEqual({ ...members, '10.0.0.25': 'nothing down fenced bare' });
   });
@@ -150,10 +152,13 @@ describe('readStageState', () => {
   });
 
   test('a member that runs, but could not start again, gets its files again, unless it leaves', () => {
-    const hosts = new Map(from.map(({ address }) => [address, host(address, { isStartable: false })]));
+    const hosts = new Map(from.map(({ address }) => [address, host(address, { start: 'blocked' })]));
     hosts.set('10.0.0.25', host('10.0.0.25', bare));
     const services = new Map([...hosts.keys()].map((one) => [one, service(one)]));
-    const reading = readStageState({ ...context, openHosts: ['10.0.0.1', '10.0.0.2'] }, { hosts, services });
+    const reading = readRestartState(
+      { ...context, openHosts: ['10.0.0.1', '10.0.0.2'] },
+      { hosts, services },
+    );
     expect(reading).toMatchObject({ unwritten: ['10.0.0.1'] });
   });
 
