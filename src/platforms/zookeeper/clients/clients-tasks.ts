@@ -7,7 +7,7 @@ import {
 import type { RunTasks, Task } from '../../../engine/contract/task.js';
 import { type Ensemble, idOf } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
-import type { Plan } from '../../../planner/plan.js';
+import type { Plan, Stage } from '../../../planner/plan.js';
 import { observerChangeOf } from '../../../planner/work/stage-work.js';
 import type { Transport } from '../../../remote/transport.js';
 import type { Cluster, ClusterHosts } from '../cluster-file.js';
@@ -24,8 +24,6 @@ export function clientsTasks(
 ): RunTasks {
   const outgoing = outgoingMembers(plan);
   const what = `the clients of ${formatList(outgoing)}`;
-  let voters: Ensemble = plan.from;
-  let observers: Ensemble = plan.observers?.from ?? [];
   const hosts = (signal: AbortSignal): ClusterHosts => ({ cluster, transport, signal });
   const first: Task = {
     id: 'clients',
@@ -43,12 +41,11 @@ export function clientsTasks(
     },
     perform: nothing,
   };
-  const last: Task = {
+  const last = (reached: Ensemble): Task => ({
     id: 'end.clients',
     kind: 'server-list',
     sentence: `look where ${what} are connected now`,
     look: async ({ signal, outputs: { formerClients = [] } }) => {
-      const reached = [...voters, ...observers];
       // After a rollback, the members have returned.
       const gone = formerClients.filter(({ member }) => idOf(reached, member) === undefined);
       const readings = await Promise.all(
@@ -70,17 +67,20 @@ export function clientsTasks(
       };
     },
     perform: nothing,
-  };
+  });
   return {
     beforeRun: () => (outgoing.length === 0 ? [] : [first]),
     beforeStage: () => [],
-    afterStage: (stage) => {
-      voters = stage.ensemble;
-      observers = observerChangeOf(stage)?.to ?? observers;
-      return [];
-    },
-    afterRun: () => (outgoing.length === 0 ? [] : [last]),
+    afterStage: () => [],
+    afterRun: (stages = []) => (outgoing.length === 0 ? [] : [last(serversAfter(plan, stages))]),
   };
+}
+
+/** The voters and the observers after these stages. */
+function serversAfter(plan: Pick<Plan, 'from' | 'observers'>, stages: readonly Stage[]): Ensemble {
+  const voters = stages.at(-1)?.ensemble ?? plan.from;
+  const lastChange = stages.flatMap((stage) => observerChangeOf(stage) ?? []).at(-1);
+  return [...voters, ...(lastChange?.to ?? plan.observers?.from ?? [])];
 }
 
 const nothing: Task['perform'] = () => Promise.resolve({ kind: 'done', evidence: [] });

@@ -121,10 +121,10 @@ test('of a thousand clients, those are named that have not moved to another memb
   const tasks = clientsTasks(cluster, transport, plan);
   const method = { kind: 'shrink', method: 'restart', fullStop: false } as const;
   const rest = { number: 1, renumbered: [], fresh: [], reason: '', steps: [] };
-  tasks.afterStage({ ...method, ...rest, from: plan.from, ensemble: plan.to }, null);
+  const stage = { ...method, ...rest, from: plan.from, ensemble: plan.to };
   expect(staying?.address).toBe('10.0.0.2');
   const { context } = testTask({ formerClients: [clientsByAddress(leaving?.address ?? '', many)] });
-  const seen = await tasks.afterRun()[0]?.look(context);
+  const seen = await tasks.afterRun([stage])[0]?.look(context);
   expect(seen).toMatchObject({ outputs: { formerClients: [{ lost: many.slice(0, 3) }] } });
 });
 
