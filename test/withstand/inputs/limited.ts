@@ -37,7 +37,7 @@ export async function limitedThread(entry: string): Promise<LimitedThread> {
     jsx: 'automatic',
     jsxImportSource: 'preact',
   } as const;
-  // src/cli/version.ts would look for package.json beside the bundle.
+  // src/operations/version.ts would look for package.json beside the bundle.
   const define = { builtVersion: '"0.0.0"' };
   await build({
     ...format,
