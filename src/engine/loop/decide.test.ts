@@ -68,12 +68,12 @@ const usual: Situation = {
 const taken = { kind: 'take-step' };
 const refused = (code: string, message = '') => ({
   kind: 'refuse-step',
-  failure: { code, message: expect.stringContaining(message) },
+  failure: { code, message: expect.stringContaining(message) as string },
 });
 const stopped = (code: string) => ({ kind: 'end', end: { kind: 'stopped', failure: { code } } });
 const paused = (reason: string) => ({
   kind: 'end',
-  end: { kind: 'paused', reason: expect.stringContaining(reason) },
+  end: { kind: 'paused', reason: expect.stringContaining(reason) as string },
 });
 
 const differs = { kind: 'data-differ', host: host(1), failure: { ...failure, code: 'diverged' } } as const;
