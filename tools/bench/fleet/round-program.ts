@@ -8,12 +8,12 @@ import { applyRecord, foldJournal } from '../../../src/engine/journal/fold-journ
 import { Journal } from '../../../src/engine/journal/journal.js';
 import { readJournal } from '../../../src/engine/journal/read-journal.js';
 import { doTasks } from '../../../src/engine/tasks/run-tasks.js';
+import { withConnections } from '../../../src/platforms/connections.js';
 import { agentsTask } from '../../../src/platforms/dcos/agents/agents.js';
 import { parseDcosClusterFile } from '../../../src/platforms/dcos/cluster-file.js';
 import { mesosAccess } from '../../../src/platforms/dcos/services/mesos-access.js';
 import '../../../src/platforms/registry.js';
 import { transportFor } from '../../../src/platforms/transport-for.js';
-import { closeAll } from '../../../src/remote/at-end.js';
 import { pause } from '../../../src/remote/pause.js';
 
 const [clusterFile = '', file = ''] = process.argv.slice(2);
@@ -26,29 +26,33 @@ const journal = await Journal.continue(file, {
   now: Date.now,
   onRecord: (record) => void (state = applyRecord(state, record)),
 });
-const hosts = { cluster: parsed.value, transport: transportFor({ transport: 'ssh', ssh: parsed.value.ssh }) };
 const { signal } = new AbortController();
 setMaxListeners(0, signal);
-const end = await doTasks(
-  {
-    log: { state: () => state, append: async (event) => void (await journal.append(event)) },
-    lock: {
-      confirm: () => Promise.resolve({ kind: 'held' }),
-      confirmQuickly: () => Promise.resolve({ kind: 'held' }),
-      guard: (work) => work({ signal, check: () => false }),
+const end = await withConnections(() => {
+  const hosts = {
+    cluster: parsed.value,
+    transport: transportFor({ transport: 'ssh', ssh: parsed.value.ssh }),
+  };
+  return doTasks(
+    {
+      log: { state: () => state, append: async (event) => void (await journal.append(event)) },
+      lock: {
+        confirm: () => Promise.resolve({ kind: 'held' }),
+        confirmQuickly: () => Promise.resolve({ kind: 'held' }),
+        guard: (work) => work({ signal, check: () => false }),
+      },
+      signal,
+      pauseRequested: () => false,
+      now: Date.now,
+      elapsedMs: () => performance.now(),
+      sleep: pause,
+      by: 'bench',
     },
-    signal,
-    pauseRequested: () => false,
-    now: Date.now,
-    elapsedMs: () => performance.now(),
-    sleep: pause,
-    by: 'bench',
-  },
-  { when: 'after-stage', stage: 1 },
-  [agentsTask(hosts, mesosAccess(hosts), 1)],
-  () => Promise.resolve({ kind: 'interrupted' }),
-);
+    { when: 'after-stage', stage: 1 },
+    [agentsTask(hosts, mesosAccess(hosts), 1)],
+    () => Promise.resolve({ kind: 'interrupted' }),
+  );
+});
 await journal.close();
-await closeAll();
 if (end.kind === 'failed') process.stdout.write(`${[end.failure.message, ...end.failure.seen].join('\n')}\n`);
 process.exitCode = end.kind === 'done' ? 0 : 4;
