@@ -21,17 +21,21 @@ export function resolveName(
       resolver.cancel();
       return { kind: 'unknown', name, reason: timedOut() ? `no answer within ${timeoutMs} ms` : 'stopped' };
     });
-    return Promise.race([late, ask(resolver, name, server)]);
+    return Promise.race([late, queryResolver(resolver, name, server)]);
   });
 }
 
-async function ask(resolver: Resolver, name: string, server: string | undefined): Promise<NameReading> {
+async function queryResolver(
+  resolver: Resolver,
+  name: string,
+  server: string | undefined,
+): Promise<NameReading> {
   try {
     if (server === undefined) {
       const found = await lookup(name, { all: true, family: 4 });
       return resolved(
         name,
-        found.map((one) => one.address),
+        found.map((record) => record.address),
       );
     }
     resolver.setServers([server]);

@@ -78,9 +78,10 @@ export function parseServersSpec(text: string): Ensemble | null {
     const [, id, address] = /^\s*(?:[A-Z]:)?(\d{1,3}):([^\s:,]+)\s*$/.exec(item) ?? [];
     return { id: Number(id ?? 0), address: address ?? '' };
   });
-  const areUnique = [new Set(members.map((one) => one.id)), new Set(members.map((one) => one.address))].every(
-    (set) => set.size === members.length,
-  );
+  const areUnique = [
+    new Set(members.map((member) => member.id)),
+    new Set(members.map((member) => member.address)),
+  ].every((set) => set.size === members.length);
   const areGood = members.every(({ id }) => id >= 1 && id <= 255);
   return areUnique && areGood ? members.sort((a, b) => a.id - b.id) : null;
 }

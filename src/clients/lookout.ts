@@ -9,33 +9,34 @@ import { withLimit } from '../time/limit.js';
 export interface Lookout {
   /** Aborts when the host is unreachable, and at the end of the work. `port`: its client port. */
   readonly signalFor: (host: string, port: number) => AbortSignal;
-  /** The host has answered another way, such as through a jump host. It is not given up. */
+  /** The host has answered on another path, such as through a jump host. It is not given up. */
   readonly answered: (host: string) => void;
   /** Why the host was given up; null: it was not. */
   readonly reasonOf: (host: string) => string | null;
 }
 
 /** Most hosts have answered by then, and get no further connection. */
-const calmMs = 200;
+const firstTryMs = 200;
 /** Linux repeats a lost SYN after one second. */
 const silentMs = 1300;
 const sshPort = 22;
 
 /**
- * Runs `work` with a lookout. A host is unreachable when neither its client port nor its SSH port accepts or refuses a connection,
- * while the client port of another host does. Without such a host, this machine can have another way to all of them.
+ * Runs `work` with a monitor. A host is unreachable when neither its client port nor its SSH port accepts or
+ * refuses a connection, while the client port of another host does. Without such a host, this machine can
+ * have another path to all of them.
  */
-export function withLookout<T>(stop: AbortSignal, work: (lookout: Lookout) => Promise<T>): Promise<T> {
+export function withLookout<T>(stop: AbortSignal, work: (monitor: Lookout) => Promise<T>): Promise<T> {
   return withLimit({ stop }, async ({ signal, abort }) => {
     const watched = new Map<string, AbortController>();
     const reasons = new Map<string, string>();
     const answering = new Set<string>();
     let isAnyReached = false;
     const watch = async (host: string, port: number, own: AbortController): Promise<void> => {
-      await wait(calmMs, undefined, { signal });
-      const client = knock(host, port, silentMs, signal);
-      const early = await Promise.race([client, wait(calmMs, 'silent', { signal })]);
-      const ssh = early === 'silent' ? knock(host, sshPort, silentMs - calmMs, signal) : early;
+      await wait(firstTryMs, undefined, { signal });
+      const client = tryPort(host, port, silentMs, signal);
+      const early = await Promise.race([client, wait(firstTryMs, 'silent', { signal })]);
+      const ssh = early === 'silent' ? tryPort(host, sshPort, silentMs - firstTryMs, signal) : early;
       if ((await client) === 'answers') isAnyReached = true;
       const isSilent = (await client) === 'silent' && (await ssh) === 'silent' && !answering.has(host);
       if (isSilent && isAnyReached && !signal.aborted) {
@@ -68,15 +69,15 @@ export function withLookout<T>(stop: AbortSignal, work: (lookout: Lookout) => Pr
 }
 
 /**
- * `answers`: the port accepts or refuses a connection. `silent`: no answer, or no route. `unknown`: another error. For
- * example, a name without an address can be an alias of `ssh_config`.
+ * `answers`: the port accepts or refuses a connection. `silent`: no answer, or no route. `unknown`: another
+ * error. For example, a name without an address can be an alias of `ssh_config`.
  */
-type Knock = 'answers' | 'silent' | 'unknown';
+type PortAnswer = 'answers' | 'silent' | 'unknown';
 
-function knock(host: string, port: number, limitMs: number, stop: AbortSignal): Promise<Knock> {
+function tryPort(host: string, port: number, limitMs: number, stop: AbortSignal): Promise<PortAnswer> {
   return withLimit({ limitMs, stop }, async ({ ended }) => {
     const socket = connect({ host, port });
-    const answer = new Promise<Knock>((resolve) => {
+    const answer = new Promise<PortAnswer>((resolve) => {
       // ZooKeeper logs a warning for a connection without a request.
       socket.once('connect', () => socket.end(port === sshPort ? '' : 'srvr', () => resolve('answers')));
       socket.on('error', ({ code }: NodeJS.ErrnoException) => {
@@ -85,7 +86,7 @@ function knock(host: string, port: number, limitMs: number, stop: AbortSignal): 
       });
     });
     try {
-      return await Promise.race([answer, ended.then((): Knock => 'silent')]);
+      return await Promise.race([answer, ended.then((): PortAnswer => 'silent')]);
     } finally {
       socket.destroy();
     }

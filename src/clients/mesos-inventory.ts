@@ -65,13 +65,13 @@ export async function findMesosLeader(
   const reasons: string[] = [];
   const schema = z.record(z.string(), z.number());
   for (const address of masters) {
-    const asked = await askService(address, masterPort, 'metrics/snapshot', schema, options);
-    if (asked.kind === 'answered' && asked.value['master/elected'] === 1) {
+    const response = await askService(address, masterPort, 'metrics/snapshot', schema, options);
+    if (response.kind === 'answered' && response.value['master/elected'] === 1) {
       // A removal is scheduled after 20 missed pings, and canceled if the agent answers before the rate limit lets it pass.
-      const count = (name: string): number => asked.value[`master/slave_unreachable_${name}`] ?? 0;
+      const count = (name: string): number => response.value[`master/slave_unreachable_${name}`] ?? 0;
       return { address, removals: count('scheduled') - count('canceled') };
     }
-    reasons.push(`${address}: ${asked.kind === 'answered' ? 'does not lead' : asked.reason}`);
+    reasons.push(`${address}: ${response.kind === 'answered' ? 'does not lead' : response.reason}`);
   }
   return { reason: `no Mesos master leads (${reasons.join('; ')})` };
 }

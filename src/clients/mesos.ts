@@ -35,9 +35,9 @@ export async function askMesosMaster(
   options: ServiceOptions,
 ): Promise<HttpAnswer<MesosMasterReading>> {
   const metricsSchema = z.record(z.string(), z.number());
-  const asked = await askService(address, 5050, 'metrics/snapshot', metricsSchema, options);
-  if (asked.kind !== 'answered') return asked;
-  const metrics = asked.value;
+  const response = await askService(address, 5050, 'metrics/snapshot', metricsSchema, options);
+  if (response.kind !== 'answered') return response;
+  const metrics = response.value;
   const registrar = logOf(metrics, 'registrar/log/recovered');
   const elected = metrics['master/elected'];
   if (registrar === null || elected === undefined)

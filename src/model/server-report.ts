@@ -38,11 +38,6 @@ export const serverReportSchema = z.object({
 
 export type ServerReport = Readonly<z.infer<typeof serverReportSchema>>;
 
-/** Whether this machine has no path to the server. Such a server is not known to be down. */
-export function isCutOff(report: ServerReport | undefined): boolean {
-  return report?.port === 'silent' && report.isStatusUnknown === true;
-}
-
 /** The whole answer of a server. */
 export interface ServiceObservation extends ServerReport {
   /** Whether the client port speaks only TLS, so that the server can't be observed; absent: no. */

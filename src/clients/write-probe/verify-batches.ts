@@ -60,8 +60,8 @@ export async function verifyBatches(host: VerifyHost, addresses: readonly string
   const members = opened.filter((member) => member !== null);
   try {
     const due = members.length === addresses.length ? closed : overdue(closed);
-    const answers = await Promise.all(members.map((member) => ask(member, due)));
-    const lost = new Map(answers.flatMap((answer) => answer ?? []).map((one) => [one.write.path, one]));
+    const answers = await Promise.all(members.map((member) => findLostOn(member, due)));
+    const lost = new Map(answers.flatMap((answer) => answer ?? []).map((loss) => [loss.write.path, loss]));
     for (const { write, via } of lost.values())
       record({ kind: 'missing', at: now(), client: write.client, number: write.number, via, czxid: null });
     const having = members.filter((_, index) => answers[index] !== null).map(({ address }) => address);
@@ -82,13 +82,13 @@ function overdue(closed: readonly WriteBatch[]): readonly WriteBatch[] {
 }
 
 /** The writes that the member lacks; null when it stopped answering. */
-async function ask(
+async function findLostOn(
   member: VerifyingMember,
   batches: readonly WriteBatch[],
 ): Promise<readonly (MissingWrite & { readonly via: string })[] | null> {
   try {
     const lost = await member.lostOf(batches);
-    return lost.map((one) => ({ ...one, via: member.address }));
+    return lost.map((loss) => ({ ...loss, via: member.address }));
   } catch (error) {
     if (!(error instanceof ZooKeeperError)) throw error;
     return null;

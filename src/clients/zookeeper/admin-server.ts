@@ -115,20 +115,20 @@ export async function askAdminServer(
     readonly ask?: AskJson;
   },
 ): Promise<AdminAnswers> {
-  const ask = async <T>(command: string, schema: z.ZodType<T>): Promise<Parsed<T> | null> => {
+  const runCommand = async <T>(command: string, schema: z.ZodType<T>): Promise<Parsed<T> | null> => {
     const parsed = schema.transform((value) => ({ kind: 'parsed', value }) as const);
     const url = `${isSecure ? 'https' : 'http'}://${bracketed(address)}:${port}/commands/${command}`;
     const limits = { ...options, authority: options.tls, maxBytes: 4 * 1024 * 1024 };
     const answer = await (options.ask ?? askJson)(url, z.union([notServing, parsed]), limits);
     return answer.kind === 'answered' ? answer.value : null;
   };
-  const first = ask('configuration', configurationSchema);
+  const first = runCommand('configuration', configurationSchema);
   // The others continue its TLS session. Three full handshakes took a server of 3.8.0 0.4 s.
   if (isSecure) await first;
   const [monitor, own, list] = await Promise.all([
-    ask('monitor', monitorSchema),
+    runCommand('monitor', monitorSchema),
     first,
-    ask('voting_view', listSchema),
+    runCommand('voting_view', listSchema),
   ]);
   if (own?.kind !== 'parsed') return { monitor, configuration: own };
   const { server_id: serverId, client_port: answering } = own.value;

@@ -53,7 +53,7 @@ export async function logIn(
 async function logInWithSasl(connection: Requests, { first, reply }: SaslLogin): Promise<void> {
   const { address } = connection;
   for (let next: Uint8Array | null = first; next !== null;) {
-    const answer = await ask(connection, next);
+    const answer = await sendToken(connection, next);
     if (next === first && answer.length === 0)
       throw refusal(address, 'the server has no `Server` section in its JAAS file');
     next = await reply(answer).catch((error: unknown) => {
@@ -62,7 +62,7 @@ async function logInWithSasl(connection: Requests, { first, reply }: SaslLogin):
   }
 }
 
-async function ask(connection: Requests, message: Uint8Array): Promise<Buffer> {
+async function sendToken(connection: Requests, message: Uint8Array): Promise<Buffer> {
   try {
     const body = [encodeBytes(message)];
     return (await connection.request(operations.sasl, body, subject, (answer) => answer.readBytes())).value;

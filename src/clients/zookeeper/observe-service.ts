@@ -50,26 +50,26 @@ export async function observeService(
   options: ObserveOptions,
 ): Promise<ServiceObservation> {
   const limits = { ...options, timeoutMs: options.timeoutMs ?? 2000 };
-  const ask = (word: FourLetterWord, further = {}): Promise<FourLetterAnswer> =>
+  const send = (word: FourLetterWord, further = {}): Promise<FourLetterAnswer> =>
     askFourLetterWord(address, clientPort, word, { ...limits, ...further });
   const { refusals = new Map<FourLetterWord, FourLetterAnswer>() } = options;
-  const askAgain = (word: 'mntr' | 'conf', further = {}): Promise<FourLetterAnswer> => {
+  const sendUnlessRefused = (word: 'mntr' | 'conf', further = {}): Promise<FourLetterAnswer> => {
     const refusal = refusals.get(word);
-    return refusal === undefined ? ask(word, further) : Promise.resolve(refusal);
+    return refusal === undefined ? send(word, further) : Promise.resolve(refusal);
   };
   const access = await loadAccess(options.access).catch(() => null);
   // Files that can't be read are those for TLS, or credentials.
   const isSecured = access?.tls !== null;
-  const asked = ask('srvr');
+  const pendingSrvr = send('srvr');
   // A server that has just started needs seconds for a handshake. The others wait for the first, and continue its session.
-  const first = isSecured ? await asked : null;
+  const first = isSecured ? await pendingSrvr : null;
   const isSilent = first !== null && first.kind !== 'answered';
   const [srvr, isTls, mntr, conf] = await Promise.all([
-    asked,
+    pendingSrvr,
     access?.tls === null &&
-      speaksTlsInstead(asked, access.connector, address, clientPort, limits.timeoutMs / 2),
-    isSilent ? first : askAgain('mntr', { keeps: isMonitorLine }),
-    isSilent ? first : askAgain('conf'),
+      speaksTlsInstead(pendingSrvr, access.connector, address, clientPort, limits.timeoutMs / 2),
+    isSilent ? first : sendUnlessRefused('mntr', { keeps: isMonitorLine }),
+    isSilent ? first : sendUnlessRefused('conf'),
   ]);
   const words = {
     server: read(srvr, parseServerAnswer),

@@ -58,7 +58,7 @@ export async function readLoadedList(
 function sessionServer(session: bigint, list: string): number | null {
   const byte = Number(BigInt.asUintN(64, session) >> 56n);
   const ids = [...list.matchAll(/^server\.(\d+)=/gm)].map(([, id]) => Number(id));
-  const [id = null, other] = ids.filter((one) => one % 256 === byte);
+  const [id = null, other] = ids.filter((candidate) => candidate % 256 === byte);
   return other === undefined ? id : null;
 }
 
