@@ -3,7 +3,7 @@
 import type { ClusterLock, LockHolder } from '../contract/cluster-lock.js';
 import { Journal } from '../journal/journal.js';
 import { type LockHost, readHolder } from '../lock/living-holder.js';
-import { takeProcessLock } from '../lock/process-lock.js';
+import { lockFolder } from '../lock/process-lock.js';
 import { listRuns, readableRun, readMark, type RunFolder, runFolder } from '../journal/run-folder.js';
 import type { RunState } from '../journal/run-state.js';
 
@@ -49,8 +49,8 @@ async function endRun(
   }: { readonly run: string; readonly folder: RunFolder | null; readonly holder: LockHolder | null },
   reason: string,
 ): Promise<AbandonEnd> {
-  const releaseFolder = folder === null ? null : await takeProcessLock(folder.path);
-  const isBusy = folder !== null && releaseFolder === null;
+  const folderLock = folder === null ? null : await lockFolder(folder.path);
+  const isBusy = folderLock?.kind === 'in-use';
   if (isBusy && !ports.force)
     return { kind: 'busy', reason: `A process works on run ${run}. Stop it first.` };
   try {
@@ -64,7 +64,7 @@ async function endRun(
       was: folder === null ? 'open' : await recordAbandoned(ports, folder, reason),
     };
   } finally {
-    await releaseFolder?.();
+    if (folderLock?.kind === 'locked') await folderLock.release();
   }
 }
 

@@ -17,7 +17,7 @@ import {
   trialsFolder,
 } from '../../../test/support/run-model/model-run.js';
 import { holderOf } from '../../../test/support/zookeeper/lock-holder.js';
-import { takeProcessLock } from '../lock/process-lock.js';
+import { lockFolder } from '../lock/process-lock.js';
 
 const trials = trialsFolder();
 
@@ -109,9 +109,9 @@ describe('the journal', () => {
     const trial = await replacement();
     dieAfter(trial, 6);
     await trial.start();
-    const release = await takeProcessLock(trial.folder.path);
+    const lock = await lockFolder(trial.folder.path);
     expect(await trial.resume()).toEqual({ kind: 'busy' });
-    await release?.();
+    if (lock.kind === 'locked') await lock.release();
     expect(await trial.resume()).toEqual({ kind: 'finished' });
   });
 

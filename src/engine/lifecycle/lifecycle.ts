@@ -17,15 +17,15 @@ import type { TaskPlace } from '../contract/task-data.js';
 import { type EngineHost, recordEnd, type RunEnd, type RunLog } from '../run/run.js';
 import { execute, areWritesVerified } from '../loop/run-plan.js';
 import type { Failure } from '../contract/failure.js';
-import { heldLock, released, unanswered, objectionWithoutQuorum } from '../lock/held-lock.js';
+import { heldLock, released, resumeWithoutQuorum, unanswered } from '../lock/held-lock.js';
 import type { JournalRecord, Purpose, RunEvent, RunOptions, SimulationFacts } from '../journal/events.js';
 import { Journal, type JournalOptions, writing } from '../journal/journal.js';
 import { type JournalFault, readJournal } from '../journal/read-journal.js';
 import { takeLock, pidSpace } from '../lock/living-holder.js';
 import type { KnownObserver } from '../contract/observer.js';
 import { preflight } from '../observe/preflight.js';
-import { markOriginal, readMark, type RunFolder } from '../journal/run-folder.js';
-import { type ReleaseProcessLock, takeProcessLock } from '../lock/process-lock.js';
+import { type FolderMark, markOriginal, readMark, type RunFolder } from '../journal/run-folder.js';
+import { lockFolder } from '../lock/process-lock.js';
 import { applyRecord, foldJournal } from '../journal/fold-journal.js';
 import { isRollback, type RunState } from '../journal/run-state.js';
 import type { RunSettings } from '../contract/settings.js';
@@ -284,7 +284,7 @@ interface StoredRun {
   readonly folder: RunFolder;
   readonly before: RunState;
   /** Whether this folder is the one that took the cluster's lock, or a copy of it. */
-  readonly mark: Awaited<ReturnType<typeof readMark>>;
+  readonly mark: FolderMark;
 }
 
 /**
@@ -304,8 +304,8 @@ async function retakeLock(
   if (taken.kind === 'held') return { kind: 'locked', by: taken.by };
   if (taken.kind === 'free') return { kind: 'refused', failure: released(before.run) };
   if (taken.kind === 'unknown') {
-    const failure = objectionWithoutQuorum(isForced, mark, before, taken);
-    if (failure !== null) return { kind: 'refused', failure };
+    const verdict = resumeWithoutQuorum(isForced, mark, before, taken);
+    if (verdict.kind === 'refused') return verdict;
   }
   // Another process can have gone on with this run and deleted the probe's nodes, so the ledger in this folder would report
   // lost writes. After a verification the ledger stays: writes that are known to be lost must not be forgotten.
@@ -330,12 +330,12 @@ async function withProcessLock(
   folder: RunFolder,
   work: () => Promise<SessionEnd>,
 ): Promise<SessionEnd> {
-  const release: ReleaseProcessLock | null = await takeProcessLock(folder.path);
-  if (release === null) return { kind: 'busy' };
+  const folderLock = await lockFolder(folder.path);
+  if (folderLock.kind === 'in-use') return { kind: 'busy' };
   try {
     return await work();
   } finally {
     await lock.disconnect();
-    await release();
+    await folderLock.release();
   }
 }

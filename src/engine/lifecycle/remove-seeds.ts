@@ -17,7 +17,10 @@ export async function removeSeeds(run: EngineHost, copies: readonly Address[]): 
   if (hosts.length === 0) return null;
   await log.append({ kind: 'seeds-given-up', by, hosts });
   // If this process is suspended, another one can take over and make a seed a member. The guard then aborts the removal.
-  const failure = await lock.guard(async (watch) => (await lock.loss()) ?? remove(run, copies, watch));
+  const failure = await lock.guard(async (watch) => {
+    const standing = await lock.confirmQuickly();
+    return standing.kind === 'lost' ? standing.failure : remove(run, copies, watch);
+  });
   return failure === null ? null : recordEnd(run, { kind: 'stopped', failure });
 }
 

@@ -142,7 +142,7 @@ async function leaveCluster(run: EngineHost): Promise<RunEnd> {
 
 /** Ends the run unless this process still holds the cluster's lock. */
 async function confirmLock(run: EngineHost): Promise<RunEnd> {
-  const failure = await run.lock.objection();
+  const standing = await run.lock.confirm();
   if (run.signal.aborted) return pausedBy('abort');
-  return failure === null ? finished : { kind: 'stopped', failure };
+  return standing.kind === 'held' ? finished : { kind: 'stopped', failure: standing.failure };
 }

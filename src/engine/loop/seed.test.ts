@@ -64,7 +64,14 @@ test('a long copy is not cut off; one that stops ends the run when the limit of 
   Object.assign(platform, {
     observeSeed: async () => {
       const share = Math.min(1, (servers.now - startMs) / copyMs);
-      return { running: true, receivedBytes: share * 350e6, totalBytes: 1000e6, logs: [], refusal: null };
+      return {
+        running: true,
+        receivedBytes: share * 350e6,
+        totalBytes: 1000e6,
+        logs: [],
+        refusal: null,
+        connection: { kind: 'unknown' },
+      };
     },
   });
   const end = await trial.start();
@@ -90,7 +97,14 @@ function slowDown({ cluster: { servers, platform } }: Trial, copyMs: number): vo
     observeSeed: async () => {
       begunMs ??= servers.now;
       const receivedBytes = ((servers.now - begunMs) / copyMs) * 1000e6;
-      return { running: true, receivedBytes, totalBytes: 1000e6, logs: [], refusal: null };
+      return {
+        running: true,
+        receivedBytes,
+        totalBytes: 1000e6,
+        logs: [],
+        refusal: null,
+        connection: { kind: 'unknown' },
+      };
     },
   });
 }

@@ -7,6 +7,7 @@ import type { Failure } from '../contract/failure.js';
 import { outputsOf } from '../contract/task.js';
 import type { RunEvent } from '../journal/events.js';
 import { nextStepId, type RunState } from '../journal/run-state.js';
+import type { LockStanding } from '../lock/held-lock.js';
 import { observeServices, servingOf } from '../observe/cluster-snapshot.js';
 import type { EngineHost } from '../run/run.js';
 import { evidenceOf } from '../tasks/run-tasks.js';
@@ -30,10 +31,10 @@ export function takeStep(
 ): Promise<StepResult> {
   return run.lock.guard(async (watch): Promise<StepResult> => {
     // The lock is a node in the ensemble. While no member leads, no other process can have taken it.
-    const lockFailure = round.stageState.leader === null ? null : await run.lock.objection();
-    const isOutdated = lockFailure === null && !(await isGateStillTrue(run, round.gate));
+    const lock: LockStanding = round.stageState.leader === null ? { kind: 'held' } : await run.lock.confirm();
+    const isOutdated = lock.kind === 'held' && !(await isGateStillTrue(run, round.gate));
     if (run.signal.aborted || isOutdated) return { kind: 'not-begun' };
-    if (lockFailure !== null) return { kind: 'failed', failure: lockFailure };
+    if (lock.kind !== 'held') return { kind: 'failed', failure: lock.failure };
     return performStep(run, stage, step, round, watch);
   });
 }
@@ -73,8 +74,8 @@ async function performStep(
     signal,
     say: (text) => run.onTaskProgress?.({ kind: 'note', text }),
   });
-  const lockFailure = check() ? await run.lock.loss() : null;
-  if (lockFailure !== null) return { kind: 'failed', failure: lockFailure };
+  const lock = check() ? await run.lock.confirmQuickly() : null;
+  if (lock?.kind === 'lost') return { kind: 'failed', failure: lock.failure };
   // An aborted action reports a failure, but its script can still have run to its end on the host.
   const result = outcome.kind === 'failed' && signal.aborted ? 'unknown' : outcome.kind;
   await run.log.append({ kind: 'step-acted', id, result, evidence: evidenceOf(outcome) });

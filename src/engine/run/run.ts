@@ -81,8 +81,9 @@ export async function recordEnd(
   }
   // The cause of the failure can be another process that has taken over the run. On a shared state folder it appends to
   // the same journal, so this process must not write to it any more.
-  const loss = end.failure.code === 'lock-lost' ? end.failure : await lock.loss();
-  if (loss !== null) return { kind: 'lock-lost', failure: loss };
+  if (end.failure.code === 'lock-lost') return { kind: 'lock-lost', failure: end.failure };
+  const standing = await lock.confirmQuickly();
+  if (standing.kind === 'lost') return { kind: 'lock-lost', failure: standing.failure };
   await log.append({ kind: 'run-stopped', failure: end.failure });
   return end;
 }
@@ -92,7 +93,7 @@ export async function recordEnd(
  * was taken over, which is a regular end. Any other error is thrown again.
  */
 export async function endOfTakeover({ lock }: Pick<EngineHost, 'lock'>, error: unknown): Promise<RunEnd> {
-  const loss = error instanceof JournalUnwritableError ? await lock.loss() : null;
-  if (loss === null) throw error;
-  return { kind: 'lock-lost', failure: loss };
+  const standing = error instanceof JournalUnwritableError ? await lock.confirmQuickly() : null;
+  if (standing?.kind !== 'lost') throw error;
+  return { kind: 'lock-lost', failure: standing.failure };
 }
