@@ -2,6 +2,7 @@
 
 import { execFileSync, spawnSync } from 'node:child_process';
 import {
+  copyFileSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -13,7 +14,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import * as z from 'zod';
 import { reportSchema } from '../src/output/report/report.js';
 import { allCases } from './support/all-cases.js';
@@ -66,6 +67,7 @@ function execute(cwd: string, program: string, ...args: readonly string[]): stri
     ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !added.test(name))),
     PATH: process.env['PATH']?.replaceAll(/[^:]*node_modules[^:]*:/g, ''),
     SUCCESSION_HOME: join(folder, 'home'),
+    XDG_STATE_HOME: join(folder, 'state'),
     npm_config_cache: join(folder, 'cache'),
     npm_config_prefer_offline: 'true',
     npm_config_audit: 'false',
@@ -139,10 +141,15 @@ test('a package without dist/ says so', () => {
 test('has the program, its documents and examples; no tests or tools', () => {
   const paths = packed.files.map(({ path }) => path);
   const expected =
-    /^(?:bin\/succession|dist\/[\w-]+\.(?:js|css)|dist\/(?:licenses\.txt|sbom\.cdx\.json)|dist\/types\/.+\.d\.ts|dist\/web\/.+|(?:examples|man|schemas)\/[^/]+|[A-Z]+(?:\.md)?|package\.json)$/;
+    /^(?:bin\/succession|dist\/[\w-]+\.(?:js|css)|dist\/(?:licenses\.txt|sbom\.cdx\.json)|dist\/types\/.+\.d\.ts|dist\/web\/.+|src\/.+\.sh|(?:examples|man|schemas)\/[^/]+|[A-Z]+(?:\.md)?|package\.json)$/;
   expect(paths.filter((path) => !expected.test(path) || path.includes('.test.'))).toEqual([]);
   expect(paths).toEqual(
-    expect.arrayContaining(['dist/web/page.js', 'examples/succession.yaml', 'man/succession.1']),
+    expect.arrayContaining([
+      'dist/web/page.js',
+      'examples/succession.yaml',
+      'man/succession.1',
+      'src/remote/shell/detached-run.sh',
+    ]),
   );
   expect(packed.unpackedSize).toBeLessThan(4_200_000);
 });
@@ -167,6 +174,53 @@ test('can be imported', () => {
     encoding: 'utf8',
   });
   expect(out).toContain('10.0.0.1');
+});
+
+describe('the examples of docs/reference/library.md', { timeout: limitMs }, () => {
+  const page = readFileSync(join(root, 'docs/reference/library.md'), 'utf8');
+  const examples = [...page.matchAll(/^```js\n(.*?)^```$/gms)].map(([, source = ''], index) => ({
+    file: `example-${index + 1}.mjs`,
+    source,
+    // The comment after a `console.log` is what it prints.
+    output: [...source.matchAll(/console\.log\(.*\/\/ (.*)$/gm)].map(([, line]) => `${line}\n`).join(''),
+  }));
+  let project: string;
+
+  beforeAll(() => {
+    project = newFolder('library');
+    writeFileSync(join(project, 'package.json'), '{}');
+    execute(project, 'npm', 'install', join(folder, packed.filename));
+    for (const { file, source } of examples) writeFileSync(join(project, file), source);
+  }, limitMs);
+
+  test('compile with the declarations of the package, which have no errors', () => {
+    const options = '--noEmit --strict --allowJs --checkJs --module nodenext --target es2023 --types node';
+    const args = [...options.split(' '), '--typeRoots', join(root, 'node_modules/@types')];
+    const tsc = join(root, 'node_modules/.bin/tsc');
+    const end = spawnSync(tsc, [...args, ...examples.map(({ file }) => file)], {
+      cwd: project,
+      encoding: 'utf8',
+    });
+    expect(end).toMatchObject({ status: 0, stdout: '' });
+  });
+
+  test('apply, pause and resume a replacement on real servers, and each program ends by itself', () => {
+    const lab = ['--lab', join(folder, 'lab')];
+    onTestFinished(() => void succession('lab', 'down', ...lab));
+    const members = '--platform zookeeper --ensemble 1:zk1,2:zk2,3:zk3 --spare zk4 --tick 500';
+    const started = z
+      .object({ lab: z.object({ clusterFile: z.string() }) })
+      .parse(JSON.parse(succession('lab', 'up', ...members.split(' '), ...lab, '-o', 'json')));
+    const clusterFile = join(project, 'succession.yaml');
+    copyFileSync(started.lab.clusterFile, clusterFile);
+    const listed = () => /^ensemble:\n(?: .*\n)+/m.exec(readFileSync(clusterFile, 'utf8'))?.[0];
+    expect(listed()).toContain('zk2');
+    expect(examples.map(({ output }) => output).join('')).toContain('declined\npaused\nfinished\n');
+    for (const { file, source, output } of examples)
+      expect(execute(project, process.execPath, file), source).toBe(output);
+    expect(listed()).toContain('zk4');
+    expect(listed()).not.toContain('zk2');
+  });
 });
 
 test('has each file of types that another one imports', () => {

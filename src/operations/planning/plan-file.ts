@@ -17,7 +17,9 @@ export const inputSchema: z.ZodType<Input, Input> = z.union([
 ]);
 
 /** A plan as a file or as an object. An object is copied and checked like a file: nothing in it is trusted. */
-export const planInputSchema: z.ZodType<Input, Input | Plan> = z.union([
+export type PlanInput = Input | Plan;
+
+export const planInputSchema: z.ZodType<Input, PlanInput> = z.union([
   inputSchema,
   z
     .custom<Plan>((value) => typeof value === 'object' && value !== null)

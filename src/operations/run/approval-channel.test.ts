@@ -1,0 +1,42 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { runFolder } from '../../engine/journal/run-folder.js';
+import type { Operator } from '../operator.js';
+import { approvalChannel, saveDecision } from './approval-channel.js';
+
+const id = 'stage-1';
+
+function opened(approve: NonNullable<Operator['approve']>) {
+  const home = mkdtempSync(join(tmpdir(), 'succession-approval-'));
+  onTestFinished(() => rmSync(home, { recursive: true }));
+  const folder = runFolder(home, 'run');
+  const channel = approvalChannel({ operator: { approve }, by: 'deploy@ops' }, folder);
+  channel.open({ id, subject: { kind: 'stage', stage: 1 }, question: 'begin stage 1?', about: [] });
+  return { channel, folder };
+}
+
+test.each([true, false])('the answer %s is a decision in the name of the operator', async (approved) => {
+  const { channel } = opened(async () => approved);
+  await expect.poll(() => channel.look(id)).toMatchObject({ approved, by: 'deploy@ops', via: 'command' });
+});
+
+test('another process can decide while the operator has not, and the operator learns of the end', async () => {
+  let isClosed = false;
+  const { channel, folder } = opened(
+    (_, closed) => new Promise(() => closed.addEventListener('abort', () => (isClosed = true))),
+  );
+  expect(await channel.look(id)).toBeNull();
+  const decision = { approved: true, by: 'bo@bastion', via: 'dashboard', from: 'bastion' } as const;
+  await saveDecision(folder, id, decision);
+  expect(await channel.look(id)).toEqual(decision);
+  expect(isClosed).toBe(false);
+  channel.close(id);
+  expect(isClosed).toBe(true);
+});
+
+test('an answer that is no decision approves nothing', async () => {
+  const { channel } = opened(() => 'no' as unknown as boolean);
+  await expect.poll(() => channel.look(id).catch(() => 'thrown')).toBe('thrown');
+});
