@@ -30,8 +30,6 @@ export interface HeldLock {
    * about a failure or an aborted change: if the lock is `lost`, the journal belongs to another process.
    */
   readonly confirmQuickly: () => Promise<LockStanding>;
-  readonly objection: () => Promise<Failure | null>;
-  readonly loss: () => Promise<Failure | null>;
   /**
    * Does `work`, which confirms the lock and then changes the cluster. The signal of `work` aborts if this
    * process was suspended for so long that another one could have taken the lock.
@@ -77,14 +75,6 @@ export function heldLock(access: LockHost, holder: LockHolder, taken: boolean): 
   return {
     confirm: () => confirm(access.signal),
     confirmQuickly,
-    objection: async () => {
-      const standing = await confirm(access.signal);
-      return standing.kind === 'held' ? null : standing.failure;
-    },
-    loss: async () => {
-      const standing = await confirmQuickly();
-      return standing.kind === 'lost' ? standing.failure : null;
-    },
     guard: (work) => watchForPause({ pauseMs: PAUSE_MS, stop: access.signal }, work),
     release: () => access.lock.release(holder.token, access.signal),
   };
@@ -196,9 +186,4 @@ export function resumeWithoutQuorum(
       ],
     },
   };
-}
-
-export function objectionWithoutQuorum(...given: Parameters<typeof resumeWithoutQuorum>): Failure | null {
-  const verdict = resumeWithoutQuorum(...given);
-  return verdict.kind === 'allowed' ? null : verdict.failure;
 }

@@ -10,8 +10,6 @@ import { isEarlierProcessAtWork } from '../../compat/stored/locks.js';
 import { writing } from '../journal/journal.js';
 import { processExists } from './living-holder.js';
 
-export type ReleaseProcessLock = () => Promise<void>;
-
 /** The result of {@link lockFolder}. `in-use` means that another process has the lock. */
 export type FolderLock =
   { readonly kind: 'locked'; readonly release: () => Promise<void> } | { readonly kind: 'in-use' };
@@ -28,14 +26,6 @@ export async function lockFolder(
   // file. Earlier releases use the same name, so it must not change.
   const listener = await listen({ path: `\0succession-run-${name}` });
   return listener.kind === 'in-use' ? listener : { kind: 'locked', release: listener.close };
-}
-
-export async function takeProcessLock(
-  folder: string,
-  platform: NodeJS.Platform = process.platform,
-): Promise<ReleaseProcessLock | null> {
-  const lock = await lockFolder(folder, platform);
-  return lock.kind === 'locked' ? lock.release : null;
 }
 
 /** Whether a process works on the run in this folder. Writes nothing. */
