@@ -172,7 +172,7 @@ function timeTile(state: RunState, isAlive: boolean, now: number): Tile {
 function stepsTile({ stages, plan, undoes }: RunState): Tile {
   const steps = stages.flatMap((begun) => begun.steps).filter((step) => step.done !== null).length;
   const planned = plan.stages
-    .filter((planned) => planned.number !== undoes)
-    .reduce((sum, planned) => sum + planned.steps.length, 0);
+    .filter(({ number }) => number !== undoes)
+    .reduce((sum, next) => sum + next.steps.length, 0);
   return [`${steps} of ${Math.max(planned, steps)}`, 'steps done'];
 }

@@ -4,8 +4,6 @@ import { editDistance } from './edit-distance.js';
 import type { Address } from './ensemble.js';
 import { refuse, type Checked, type Fault } from './fault.js';
 
-export { editDistance };
-
 /**
  * Accepted kinds of addresses. DC/OS' static master list allows only IPv4, plain ZooKeeper also IPv6 and host
  * names.

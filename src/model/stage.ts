@@ -75,14 +75,12 @@ export interface ServerState {
   readonly fenced: boolean;
   /** False for a host that must still start from an empty disk in this stage. */
   readonly installed: boolean;
-  readonly seeded?: boolean;
-  readonly hasSecondServer?: true;
+  /** Read it with `seedOf`. Most servers have no seed and lack this field. */
+  readonly seed?: Exclude<SeedState, 'none'>;
 }
 
-export function seedOf({ seeded, hasSecondServer }: ServerState): SeedState {
-  if (hasSecondServer === true) return 'second-server';
-  if (seeded === undefined) return 'none';
-  return seeded ? 'started' : 'interrupted';
+export function seedOf(server: ServerState): SeedState {
+  return server.seed ?? 'none';
 }
 
 /** Whether a seed copies the data for this host, or has copied them. */
@@ -92,7 +90,6 @@ export function isSeeded(server: ServerState): boolean {
 }
 
 export function withSeed(server: ServerState, seed: SeedState): ServerState {
-  const { seeded: _seeded, hasSecondServer: _second, ...plain } = server;
-  if (seed === 'second-server') return { ...plain, seeded: true, hasSecondServer: true };
-  return seed === 'none' ? plain : { ...plain, seeded: seed === 'started' };
+  const { seed: _former, ...plain } = server;
+  return seed === 'none' ? plain : { ...plain, seed };
 }

@@ -66,11 +66,6 @@ export interface PlatformTraits {
   readonly replicated: readonly Replicated[];
   /** The ZooKeeper version to assume when none is known. */
   readonly zookeeper: string;
-  /**
-   * Whether software of the platform configures ZooKeeper and restarts it. Then limits are longer, no
-   * observers and no seeds exist, and rehearsals on plain servers do not show how long a step takes.
-   */
-  readonly supervised: boolean;
   readonly capabilities: Capabilities;
   /** How long a step takes with its gate, in ms, if no earlier run measured it. */
   readonly stepMs: Readonly<Record<StepKind, number>>;

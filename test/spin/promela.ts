@@ -89,8 +89,8 @@ function start(script: Script, servers: readonly Address[]): readonly string[] {
   const leader = script.leader === null ? -1 : servers.indexOf(script.leader);
   const running = those((server) => server.running);
   const blank = those(
-    ({ address, installed, seeded }) =>
-      (!installed && seeded !== true && claimOf(script.from, address) === undefined) ||
+    ({ address, installed, seed }) =>
+      (!installed && seed !== 'started' && claimOf(script.from, address) === undefined) ||
       (script.fresh.includes(address) && installed && !script.serving.includes(address)),
   );
   return [
@@ -162,7 +162,7 @@ function stepOptions(script: Script, servers: readonly Address[]): string {
   const options: string[] = [];
   const seeded = bitsOf(
     servers,
-    script.servers.filter((one) => one.seeded === true).map(({ address }) => address),
+    script.servers.filter((one) => one.seed === 'started').map(({ address }) => address),
   );
   for (const step of script.steps) {
     options.push(`    /* ${step.kind} ${step.host} */`);

@@ -76,7 +76,7 @@ function randomState(chance: Chance, kind: (typeof kinds)[number]): StageState {
   const seeds = chance.in(3) ? fresh : [];
   const servers = start.servers.map((server) => ({
     ...server,
-    ...(seeds.includes(server.address) ? ({ seeded: true } as const) : {}),
+    ...(seeds.includes(server.address) ? ({ seed: 'started' } as const) : {}),
     running: server.running && !down.some(({ address }) => address === server.address),
   }));
   return { ...start, servers };

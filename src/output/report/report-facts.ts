@@ -163,7 +163,7 @@ function formerClientsWords(tasks: RunReport['tasks']): string {
   const former = tasks.findLast(({ outputs }) => outputs.formerClients !== undefined)?.outputs.formerClients;
   return (former ?? [])
     .filter(({ clients }) => clients.length > 0)
-    .map((former) => ` ${capital(formerWords(former))}.`)
+    .map((server) => ` ${capital(formerWords(server))}.`)
     .join('');
 }
 

@@ -48,9 +48,9 @@ function inlineMarkdown(text: Inline): string {
 
 function piecesOf(part: string | Span): readonly Piece[] {
   const parts = typeof part === 'string' ? withCodeSpans(part) : [part];
-  return parts.map((part) => ({
-    style: styleOf(part),
-    text: oneLine(visible(typeof part === 'string' ? part : part.text)),
+  return parts.map((piece) => ({
+    style: styleOf(piece),
+    text: oneLine(visible(typeof piece === 'string' ? piece : piece.text)),
   }));
 }
 

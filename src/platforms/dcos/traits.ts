@@ -14,7 +14,7 @@ export const dcosTraits: PlatformTraits = {
   replicated: ['zookeeper', 'mesos-log'],
   // DC/OS 1.9.
   zookeeper: '3.4.8',
-  supervised: true,
+  // Exhibitor configures ZooKeeper and restarts it.
   capabilities: {
     seeds: false,
     observers: false,

@@ -10,7 +10,6 @@ export const zookeeperTraits: PlatformTraits = {
   sizes: [1, 2, 3, 4, 5, 6, 7, 8, 9],
   replicated: ['zookeeper'],
   zookeeper: '3.8',
-  supervised: false,
   capabilities: {
     seeds: true,
     observers: true,

@@ -109,7 +109,7 @@ function lossOf(compiled: CompiledSchedule, broken: BrokenRule, last: EnsembleTr
   const { holders, view } = lostWriteOf(compiled, last);
   const { from, to } = topology.views;
   const leaderView = has(at(points, before.point).to, event.server) ? to : from;
-  const quorum = (view: View): string => `a quorum of ${listName(compiled, view)} (${view.size} members)`;
+  const quorum = (list: View): string => `a quorum of ${listName(compiled, list)} (${list.size} members)`;
   const leader = at(topology.addresses, event.server);
   const isSplit = broken === 'split-brain';
   return [

@@ -136,7 +136,7 @@ function modelOf({ transition, topology, to, seeded }: Setting, step: UnderWay |
       running: false,
       fenced: false,
       installed: true,
-      seeded: (seeded & (1 << server)) !== 0,
+      ...((seeded & (1 << server)) === 0 ? {} : { seed: 'started' as const }),
     })),
     steps:
       step === null

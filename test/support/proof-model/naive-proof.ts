@@ -88,10 +88,10 @@ function firstState(script: Script): State {
     list: holdsTo ? 'to' : 'from',
     blank: serversOf(
       servers
-        .filter(({ address, installed, seeded }) =>
+        .filter(({ address, installed, seed }) =>
           installed
             ? fresh.includes(address) && !group.includes(address)
-            : seeded !== true && idOf(from, address) === undefined,
+            : seed !== 'started' && idOf(from, address) === undefined,
         )
         .map((one) => one.address),
     ),
@@ -211,7 +211,7 @@ function scriptEvents(script: Script, facts: Facts, state: State): readonly Stat
     case 'start':
       return [settled(script, { ...begun, up: alive })];
     case 'install': {
-      const isSeeded = script.servers.some((one) => one.address === host && one.seeded === true);
+      const isSeeded = script.servers.some((one) => one.address === host && one.seed === 'started');
       const blank = isSeeded ? state.blank : serversOf([...state.blank, host]);
       return [settled(script, { ...begun, up: alive, group: without(group, [host]), blank })];
     }

@@ -55,7 +55,7 @@ export function randomScripts({ members, servers, steps }: Bounds): fc.Arbitrary
         family: drawn.family,
         rebuilt: rebuilt.join(' '),
         servers: Object.fromEntries(
-          (drawn.seeds ? newMembers : []).map((one) => [one, { seeded: true }] as const),
+          (drawn.seeds ? newMembers : []).map((one) => [one, { seed: 'started' }] as const),
         ),
       };
       const chains = [
