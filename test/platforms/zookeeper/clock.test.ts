@@ -53,6 +53,7 @@ test('a new member whose clock was set back by an hour at its start counts as st
     }
     const install = {
       kind: 'install',
+      observers: 'unchanged',
       address: '10.0.0.3',
       ensemble,
       stamp: 'run/1',
