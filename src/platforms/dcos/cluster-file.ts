@@ -23,14 +23,20 @@ const selectors = z
   .array(z.union([address, attribute], 'must be an IPv4 address, or a Mesos attribute such as rack:a'))
   .readonly();
 
-/** How a round goes through the agents. A percentage is rounded down, so less than 100 agents allow no failure. */
+/**
+ * How a round goes through the agents. A percentage is rounded down, so less than 100 agents allow no
+ * failure.
+ */
 export const rolloutSchema = z.strictObject({
   concurrency: amount(1).default(64),
   canary: whole.default(1),
   failureBudget: amount(0).default('1%'),
   /** The limit for agents with the same value of a Mesos attribute. */
   perZone: z.strictObject({ attribute: z.string().min(1), concurrency: amount(1) }).optional(),
-  /** The share of tasks that an agent can lose during its update, 0 to 1. Some tasks end by themselves meanwhile. */
+  /**
+   * The share of tasks that an agent can lose during its update, 0 to 1. Some tasks end by themselves
+   * meanwhile.
+   */
   taskLoss: z.number().min(0).max(1).default(0.1),
   /** Whether another program runs the exported script. A run then only looks at the agents. */
   external: z.boolean().default(false),
@@ -107,15 +113,15 @@ const clusterSchema = z
   })
   .superRefine(({ masters, agents, dcos, customCaKeyFile, superuser }, context) => {
     const listed = [
-      ...masters.map((one, index) => [one, ['masters', index]] as const),
-      ...agents.private.map((one, index) => [one, ['agents', 'private', index]] as const),
-      ...agents.public.map((one, index) => [one, ['agents', 'public', index]] as const),
+      ...masters.map((address, index) => [address, ['masters', index]] as const),
+      ...agents.private.map((address, index) => [address, ['agents', 'private', index]] as const),
+      ...agents.public.map((address, index) => [address, ['agents', 'public', index]] as const),
     ];
-    const seen = new Set<string>();
-    for (const [one, path] of listed) {
-      if (seen.has(one))
-        context.addIssue({ code: 'custom', path: [...path], message: `has ${one} a second time` });
-      seen.add(one);
+    const visited = new Set<string>();
+    for (const [address, path] of listed) {
+      if (visited.has(address))
+        context.addIssue({ code: 'custom', path: [...path], message: `has ${address} a second time` });
+      visited.add(address);
     }
     if (dcos.variant === 'enterprise') return;
     const message = 'is only possible with the enterprise variant';

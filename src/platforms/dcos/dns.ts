@@ -7,7 +7,10 @@ import type { DcosCluster } from './cluster-file.js';
 import { durationText, waitUntilReady } from './wait-until-ready.js';
 import { failed } from '../outcome.js';
 
-/** DNS records are cached for minutes. An operator who changes them by hand can need longer, and resumes the run. */
+/**
+ * DNS records are cached for minutes. An operator who changes them by hand can need longer, and resumes the
+ * run.
+ */
 const limitMs = 600_000;
 const timeoutMs = 5_000;
 const hookMs = 300_000;

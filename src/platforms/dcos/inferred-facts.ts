@@ -1,4 +1,5 @@
-// Facts about DC/OS Enterprise that its manual does not state. They are inferred from dcos/dcos, on which it is based.
+// Facts about DC/OS Enterprise that its manual does not state. They are inferred from dcos/dcos, on which it
+// is based.
 //
 // The list has only facts that a run can't check itself before its first change.
 

@@ -53,11 +53,13 @@ export async function observeMaster(
 /**
  * Interprets the answer. Pure.
  *
- * Exhibitor restarts ZooKeeper by itself, so a master runs while Exhibitor runs. Its server list is the one that ZooKeeper
- * last started with, if the configuration on disk agrees. If they differ, an upgrade was interrupted:
- * - Exhibitor has loaded the new list: it will restart ZooKeeper, so the host is `busy`.
- * - Exhibitor has the old list: the master is behind its configuration.
- * - The master is down: its next start uses the list on disk.
+ * Exhibitor restarts ZooKeeper by itself, so a master counts as running while Exhibitor runs. The master's
+ * server list is the one in zoo.cfg, with which ZooKeeper last started. If the configuration on disk has
+ * another list, `dcos_node_upgrade.sh` has run, but ZooKeeper has not restarted yet:
+ * - If Exhibitor has loaded the new list, it will restart ZooKeeper at its next check. The host is `busy`.
+ * - If Exhibitor still has the former list, nothing happens by itself. The master is behind its
+ *   configuration.
+ * - If the master is down, its next start uses the list on disk, so that list counts.
  */
 export function masterObservation(address: Address, answer: MasterAnswer): HostObservation | HostUnknown {
   const busy = (reason: string): HostUnknown => ({ kind: 'unknown', address, obstacle: 'busy', reason });

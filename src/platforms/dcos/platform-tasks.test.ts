@@ -71,7 +71,7 @@ describe('the tasks around restarts', () => {
     const tasks = dcosTasks({ cluster, transport: nowhere }, { ...plan, stages: [first] });
     expect(ids(tasks.beforeRun())).toEqual(['preflight', 'checks', 'backup']);
     expect(ids([...tasks.beforeStage(stage), ...tasks.afterStage(stage, null)])).toEqual(around);
-    expect(ids(tasks.afterRun())).toEqual(['soak.1', 'soak.2', 'end.checks']);
+    expect(ids(tasks.afterRun([stage]))).toEqual(['soak.1', 'soak.2', 'end.checks']);
   });
 });
 
@@ -93,7 +93,7 @@ describe('the tasks around the stages', () => {
       '2.decommission',
       '2.agents',
     ]);
-    expect(ids(plannedTasks.afterRun())).toEqual(['dns', 'soak.1', 'soak.2', 'end.checks']);
+    expect(ids(plannedTasks.afterRun(stages))).toEqual(['dns', 'soak.1', 'soak.2', 'end.checks']);
   });
 
   test('a rebuild without a change of the server list has the same tasks, and none for agents', () => {
@@ -114,7 +114,7 @@ describe('the tasks around the stages', () => {
     const undo = stageOf(2, half, start, []);
     expect(ids(undone.beforeStage(undo))).toEqual(['2.configure']);
     expect(ids(undone.afterStage(undo, null))).toEqual(['2.certificates', '2.checks', '2.decommission']);
-    const dns = undone.afterRun().find((task) => task.kind === 'dns');
+    const dns = undone.afterRun([undo]).find((task) => task.kind === 'dns');
     expect(dns?.sentence).toContain('master.example');
   });
 });
@@ -257,7 +257,7 @@ describe('the databases and checks', () => {
       const tasks = [
         ...around4.beforeStage(undoes),
         ...around4.afterStage(undoes, null),
-        ...around4.afterRun(),
+        ...around4.afterRun([undoes]),
       ];
       return tasks.map((task) => `${task.id}: ${task.sentence}`);
     };
@@ -284,9 +284,8 @@ describe('the databases and checks', () => {
         stages: [first, second, third],
       },
     );
-    around5.afterStage(undoes, null);
     await around5
-      .afterRun()
+      .afterRun([undoes])
       .find((task) => task.id === 'end.checks')
       ?.look(testTask().context);
     expect(checked).toEqual(['10.0.0.1', '10.0.0.2', '10.0.0.3']);

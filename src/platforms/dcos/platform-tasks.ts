@@ -34,8 +34,8 @@ import { compact } from '../compact.js';
 const defaultSoakMs = 3_600_000;
 
 /**
- * The tasks around the stages of `plan`. A stage that undoes another need not be in the plan. The run ends with the ensemble
- * of the last stage that `afterStage` got.
+ * The tasks around the stages of `plan`. A stage that undoes another need not be in the plan, so the run can
+ * end with another ensemble than the plan.
  */
 export function dcosTasks(hosts: DcosHosts, plan: Pick<Plan, 'from' | 'down' | 'stages'>): RunTasks {
   const { cluster } = hosts;
@@ -46,8 +46,6 @@ export function dcosTasks(hosts: DcosHosts, plan: Pick<Plan, 'from' | 'down' | '
   const isRestart = plan.stages.some((stage) => restartWorkOf(stage) !== null);
   const [first] = plan.stages;
   const change = first === undefined ? null : newConfigurationOf(first);
-  let reached: Ensemble = last;
-  const finished: ListedStage[] = [];
   const notIn = (ensemble: Ensemble): readonly Address[] =>
     without(addressesIn(plan.from, ...plan.stages.map((stage) => stage.ensemble)), ensemble);
   return {
@@ -69,16 +67,15 @@ export function dcosTasks(hosts: DcosHosts, plan: Pick<Plan, 'from' | 'down' | '
             ...authorityTasks(hosts, stage),
           ],
     afterStage: (stage, next) => {
-      reached = stage.ensemble;
-      finished.push(stage);
       const after = tasksAfter(hosts, access, plan, stage, next);
       // If a rollback has no master to restore, no agent was changed either.
       if (change === null || restartWorkOf(stage)?.servers.length === 0 || !hasAgents(cluster)) return after;
       const what = `the ${newConfigurationOf(stage) === null ? 'former' : 'new'} configuration`;
       return [...after, agentsTask(hosts, access, stage.number, what)];
     },
-    afterRun: () =>
-      compact([
+    afterRun: (finished: readonly Stage[]) => {
+      const reached = finished.at(-1)?.ensemble ?? last;
+      return compact([
         cluster.dns !== undefined &&
           !isRestart &&
           dnsTask(cluster.dns, { masters: addressesIn(reached), left: notIn(reached) }),
@@ -91,7 +88,8 @@ export function dcosTasks(hosts: DcosHosts, plan: Pick<Plan, 'from' | 'down' | '
           ),
           waits: true,
         }),
-      ]),
+      ]);
+    },
   };
 }
 
@@ -106,7 +104,10 @@ function stayingFirst({ stages }: ListedPlan, members: readonly Address[]): read
   return [...members.filter(stays), ...members.filter((address) => !stays(address))];
 }
 
-/** A master that is down downloads in its own step. A rollback has no planned steps, and its masters have the packages. */
+/**
+ * A master that is down downloads in its own step. A rollback has no planned steps, and its masters have the
+ * packages.
+ */
 function downloadTasks(
   { transport }: DcosHosts,
   { down }: ListedPlan,
@@ -141,40 +142,47 @@ function tasksAfter(
   const { cluster } = hosts;
   const { number, from, ensemble, fresh } = stage;
   const masters = addressesIn(ensemble);
-  const newMembers = masters.filter((one) => idOf(from, one) === undefined || fresh.includes(one));
+  const newMembers = masters.filter(
+    (address) => idOf(from, address) === undefined || fresh.includes(address),
+  );
   const left = without(addressesIn(from), ensemble);
   const { cockroach, etcd } = storesOf(cluster);
   const down = downAfter(plan, stage);
   const renewed = [...new Set([...renewedBy(plan, stage), ...newMembers])];
-  // While members are down, renewed members have perhaps not joined every database.
-  const late = down.length > 0 ? renewed.filter((one) => !down.includes(one)) : [];
-  // If dead masters block the services, a later stage does the work of this one too.
+  // While other members are down, a new or rebuilt member may be unable to join every database.
+  const late = down.length > 0 ? renewed.filter((address) => !down.includes(address)) : [];
+  // While dead masters keep the services from starting, the databases and the checks can't answer. The first
+  // stage after which they can start does these tasks for the earlier stages too.
   const isBlocked = blockedBy(cluster, down).length > 0;
   const postponed = postponedTo(cluster, plan, stage);
   const allLeft = new Set([
-    ...postponed.flatMap((one) => without(addressesIn(one.from), one.ensemble)),
+    ...postponed.flatMap((earlier) => without(addressesIn(earlier.from), earlier.ensemble)),
     ...left,
   ]);
   const order = {
     stage: number,
     masters,
-    left: [...allLeft].filter((one) => !masters.includes(one)),
+    left: [...allLeft].filter((address) => !masters.includes(address)),
     fresh: postponed.length > 0 ? renewed : newMembers,
     down,
     late,
   };
-  const present = masters.filter((one) => !down.includes(one));
+  const present = masters.filter((address) => !down.includes(address));
   const databases = order.left.length > 0 || cockroach || etcd ? [decommissionTask(hosts, order)] : [];
-  // etcd of a new member starts after the outgoing member has left etcd's list. The node checks fail until then.
-  const checked = present.filter((one) => !(etcd && late.includes(one)));
+  // etcd of a new member starts after the outgoing member has left etcd's list. The node checks fail until
+  // then.
+  const checked = present.filter((address) => !(etcd && late.includes(address)));
   const checks = checksTask(hosts, { id: `${number}.checks`, masters: checked, waits: true });
-  const withCertificates = (down.length > 0 ? newMembers : renewed).filter((one) => !down.includes(one));
+  const withCertificates = (down.length > 0 ? newMembers : renewed).filter(
+    (address) => !down.includes(address),
+  );
   const services = compact([
     withCertificates.length > 0 &&
       certificatesTask(hosts, { stage: number, masters: present, newMembers: withCertificates }),
     ...(etcd ? [...databases, checks] : [checks, ...databases]),
   ]);
-  // Hosts that joined in this run and left again must not keep the key. The disk of an old master stays as it is.
+  // Hosts that joined in this run and left again must not keep the key. The disk of an old master stays as it
+  // is.
   const temporary = without(left, plan.from);
   return compact([
     ...(isBlocked ? [] : services),

@@ -5,20 +5,25 @@ interface VersionFacts {
   /** Version of ZooKeeper (`packages/exhibitor/buildinfo.json`). */
   readonly zookeeper: string;
   /**
-   * When the services of a master can start (`packages/bootstrap`; pull requests 7441, 7437 and 7432 of dcos/dcos).
-   * `all`: every server of the master's list serves, and one leads. `majority`: a majority serves, and one leads. `own`: the
-   * master's own ZooKeeper serves.
+   * When the services of a master can start (`packages/bootstrap`; pull requests 7441, 7437 and 7432 of
+   * dcos/dcos). `all`: every server of the master's list serves, and one leads. `majority`: a majority
+   * serves, and one leads. `own`: the master's own ZooKeeper serves.
    */
   readonly bootstrapGate: 'all' | 'majority' | 'own';
   /** Program that runs the node checks. */
   readonly checkTool: '3dt' | 'dcos-diagnostics' | 'dcos-check-runner';
   /** Effect of a positional argument on `dcos_node_upgrade.sh`: from 1.13.0 on its loop never ends. */
   readonly upgradeArgument: 'ignored' | 'hangs';
-  /** What `dcos_node_upgrade.sh` checks at its end: Exhibitor's answer, the node checks, or nothing that can fail. */
+  /**
+   * What `dcos_node_upgrade.sh` checks at its end: Exhibitor's answer, the node checks, or nothing that can
+   * fail.
+   */
   readonly upgradeChecks: 'exhibitor' | 'real' | 'void';
   /** Whether `dcos_node_upgrade.sh` has the option `--skip-checks`. */
   readonly skipsChecks: boolean;
-  /** What Exhibitor does on a host outside its server list (`packages/exhibitor/extra/start_exhibitor.py`). */
+  /**
+   * What Exhibitor does on a host outside its server list (`packages/exhibitor/extra/start_exhibitor.py`).
+   */
   readonly unlistedHost: 'standalone' | 'refuses';
   /** File or variable in `/etc/mesosphere/setup-flags` that names the packages. */
   readonly packageList: 'cluster-packages.json' | 'cluster-package-list';
@@ -29,13 +34,21 @@ interface VersionFacts {
   /** Variants that keep their IAM in CockroachDB. */
   readonly cockroach: 'none' | 'enterprise' | 'both';
   readonly etcd: boolean;
-  /** Whether the open variant has `dcos-oauth`. All masters share its secret. Later versions keep the file, but do not use it. */
+  /**
+   * Whether the open variant has `dcos-oauth`. All masters share its secret. Later versions keep the file,
+   * but do not use it.
+   */
   readonly oauth: boolean;
-  /** Whether the enterprise variant accepts a certificate authority of the operator (`ca_certificate_path`). */
+  /**
+   * Whether the enterprise variant accepts a certificate authority of the operator (`ca_certificate_path`).
+   */
   readonly customAuthority: boolean;
   /** Whether Exhibitor of the enterprise variant can require a client certificate (`start_exhibitor.py`). */
   readonly exhibitorTls: boolean;
-  /** Whether the bootstrap node signs these certificates (`exhibitor_tls_enabled`). Before, operators copy them to the masters. */
+  /**
+   * Whether the bootstrap node signs these certificates (`exhibitor_tls_enabled`). Before, operators copy
+   * them to the masters.
+   */
   readonly bootstrapCa: boolean;
   /** Whether `dcos-zk backup` exists. */
   readonly zookeeperBackup: boolean;

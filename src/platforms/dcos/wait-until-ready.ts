@@ -12,8 +12,8 @@ interface Missing {
 }
 
 /**
- * Calls `check` every 10 s until nothing is missing, or until it returns an outcome. After `limitMs` the outcome is `failed`,
- * with the last `remedy`; after a stop by the operator it is `unknown`.
+ * Calls `check` every 10 s until nothing is missing, or until it returns an outcome. After `limitMs` the
+ * outcome is `failed`, with the last `remedy`; after a stop by the operator it is `unknown`.
  */
 export async function waitUntilReady(
   { signal, elapsedMs, sleep, progress }: Pick<TaskContext, 'signal' | 'elapsedMs' | 'sleep' | 'progress'>,

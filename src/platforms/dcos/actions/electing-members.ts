@@ -12,7 +12,9 @@ const readElection = shellFile(new URL('../shell/master/read-election.sh', impor
   'ports',
 ]);
 
-/** Exhibitor restarts a ZooKeeper that does not serve every minute. Its port is closed for some seconds then. */
+/**
+ * Exhibitor restarts a ZooKeeper that does not serve every minute. Its port is closed for some seconds then.
+ */
 const startingMs = 90_000;
 const pollMs = 1000;
 const timeoutMs = 40_000;
@@ -21,7 +23,9 @@ const tries = 2;
 /** ZooKeeper: followers, elections. */
 const peerPorts: readonly number[] = [2888, 3888];
 
-/** `failed`: too few members take part, so the new member would wait for a quorum, or one does not reach it. */
+/**
+ * `failed`: too few members take part, so the new member would wait for a quorum, or one does not reach it.
+ */
 export type Electing =
   | { readonly kind: 'found'; readonly members: readonly Address[]; readonly evidence: readonly string[] }
   | { readonly kind: 'failed'; readonly reason: string; readonly remedy: string };
@@ -36,8 +40,9 @@ interface Member {
 }
 
 /**
- * Finds the members whose ZooKeeper takes part in elections, and checks that they reach the new one. Each host reports its own
- * state: a firewall between it and this machine does not matter. Read-only; never throws.
+ * Finds the members whose ZooKeeper takes part in elections, and checks that they reach the new one. Each
+ * host reports its own state: a firewall between it and this machine does not matter. Read-only; never
+ * throws.
  */
 export async function electingMembers(
   hosts: HostReach,

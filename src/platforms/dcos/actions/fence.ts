@@ -59,7 +59,10 @@ export interface FenceProof extends HostReach {
   readonly others: readonly Address[];
 }
 
-/** Proves that a fenced master is unreachable, and that Mesos no longer lists it. `evidence`: what the fence did. */
+/**
+ * Proves that a fenced master is unreachable, and that Mesos no longer lists it. `evidence`: what the fence
+ * did.
+ */
 export async function proveFence(proof: FenceProof, evidence: readonly string[]): Promise<Outcome> {
   const { address, others, signal } = proof;
   const stopped: Outcome = {
@@ -74,7 +77,8 @@ export async function proveFence(proof: FenceProof, evidence: readonly string[])
       `find the program that listens on ${address}, and stop it`,
       evidence,
     );
-  // No tunnel is used: it would only show what the fenced master reaches of itself. Another master tries below.
+  // No tunnel is used: it would only show what the fenced master reaches of itself. Another master tries
+  // below.
   const open = await openPorts(directConnector, address, masterPorts, signal);
   if (open.length > 0) return reachable('this machine', open);
   const witness = await findWitness(proof);
@@ -86,7 +90,8 @@ export async function proveFence(proof: FenceProof, evidence: readonly string[])
   }
   const { from } = witness;
   if (witness.open.length > 0) return reachable(from, witness.open);
-  // If this machine does not reach a running master either, a firewall can be the cause, and its own attempt proves nothing.
+  // If this machine does not reach a running master either, a firewall can be the cause, and its own attempt
+  // proves nothing.
   const compared = await openPorts(directConnector, from, masterPorts, signal);
   if (signal.aborted) return stopped;
   const proved = [
@@ -105,7 +110,10 @@ export async function proveFence(proof: FenceProof, evidence: readonly string[])
   return failed(replica.evidence, 'find the Mesos master that keeps this node alive, and stop it', proved);
 }
 
-/** `open`: ports of the fenced master that accepted a connection. `runs`: whether the witness is a running member. */
+/**
+ * `open`: ports of the fenced master that accepted a connection. `runs`: whether the witness is a running
+ * member.
+ */
 interface Witness {
   readonly from: Address;
   readonly open: readonly number[];
@@ -113,7 +121,8 @@ interface Witness {
 }
 
 /**
- * Lets the first running master try the ports of the fenced one. If all masters are stopped, a stopped one is the witness. A host without DC/OS proves nothing. Null: no master could try.
+ * Lets the first running master try the ports of the fenced one. If all masters are stopped, a stopped one is
+ * the witness. A host without DC/OS proves nothing. Null: no master could try.
  */
 async function findWitness(proof: FenceProof): Promise<Witness | null> {
   const { address, others, signal } = proof;
@@ -140,7 +149,8 @@ export function witnessScript(fenced: Address): string {
 }
 
 /**
- * Waits until /mesos/log_replicas no longer names the master. If no ZooKeeper answers, or its ACLs refuse access, the fence counts all the same: fence.sh has confirmed that the Mesos master is down.
+ * Waits until /mesos/log_replicas no longer names the master. If no ZooKeeper answers, or its ACLs refuse
+ * access, the fence counts all the same: fence.sh has confirmed that the Mesos master is down.
  */
 async function awaitForgotten({
   address,

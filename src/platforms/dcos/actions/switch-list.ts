@@ -17,8 +17,8 @@ const loadList = shellFile(new URL('../shell/actions/load-list.sh', import.meta.
 ]);
 
 /**
- * Restarts a master with another server list. In DC/OS the list is a part of the configuration package, so the
- * master activates the package that the task `configure` has generated for this list.
+ * Restarts a master with another server list. In DC/OS the list is a part of the configuration package, so
+ * the master activates the package that the task `configure` has generated for this list.
  *
  * If the newest package is for another list, the action asks for an older one, which the master has on disk
  * already. Then only Exhibitor restarts. The script fails if the list on disk is not the wanted one.

@@ -7,8 +7,8 @@ import { mapConcurrent } from '../map-concurrent.js';
 import {
   configuredAuthority,
   findKey,
-  type HeldKey,
-  heldKey,
+  type KeyOnHost,
+  readKeyOnHost,
   keyFault,
   keyRemedy,
   putKey,
@@ -22,7 +22,10 @@ export interface AuthorityOrder {
   readonly holders: readonly Address[];
 }
 
-/** Copies the key to new members before their install. The output `authorityKey` tells the install which key to expect. */
+/**
+ * Copies the key to new members before their install. The output `authorityKey` tells the install which key
+ * to expect.
+ */
 export function authorityTask(hosts: DcosHosts, { stage, newMembers, holders }: AuthorityOrder): Task {
   const names = newMembers.join(', ');
   return {
@@ -50,7 +53,7 @@ export function authorityTask(hosts: DcosHosts, { stage, newMembers, holders }: 
           },
         };
       const faults = await mapConcurrent(newMembers, async (host) => {
-        const fault = keyFault(await heldKey({ ...hosts, signal }, host), configured.publicKey);
+        const fault = keyFault(await readKeyOnHost({ ...hosts, signal }, host), configured.publicKey);
         return fault === null ? [] : [`${host} ${fault}`];
       });
       if (faults.flat().length > 0) return { kind: 'to-do', evidence: faults.flat() };
@@ -74,9 +77,9 @@ export function authorityTask(hosts: DcosHosts, { stage, newMembers, holders }: 
       }
       const evidence: string[] = [];
       for (const host of newMembers) {
-        const held = await heldKey({ ...hosts, signal }, host);
-        if (keyFault(held, publicKey) === null) continue;
-        if (held.kind === 'held' && held.publicKey !== publicKey)
+        const onHost = await readKeyOnHost({ ...hosts, signal }, host);
+        if (keyFault(onHost, publicKey) === null) continue;
+        if (onHost.kind === 'present' && onHost.publicKey !== publicKey)
           return failed(
             `${host} has another key in ${authorityKeyPath}`,
             'find out where that key is used, and move it to another folder',
@@ -99,8 +102,8 @@ export function authorityTask(hosts: DcosHosts, { stage, newMembers, holders }: 
 export function removeAuthorityTask(hosts: DcosHosts, stage: number, former: readonly Address[]): Task {
   /** A dead host does not stop the run. The evidence names it. */
   const unreachable = new Set<Address>();
-  const keysOn = (signal: AbortSignal): Promise<readonly (readonly [Address, HeldKey])[]> =>
-    mapConcurrent(former, async (host) => [host, await heldKey({ ...hosts, signal }, host)] as const);
+  const keysOn = (signal: AbortSignal): Promise<readonly (readonly [Address, KeyOnHost])[]> =>
+    mapConcurrent(former, async (host) => [host, await readKeyOnHost({ ...hosts, signal }, host)] as const);
   return {
     id: `${stage}.authority-gone`,
     kind: 'authority',
@@ -137,18 +140,18 @@ export function removeAuthorityTask(hosts: DcosHosts, stage: number, former: rea
 }
 
 /**
- * Whether a key on a host can be from this run; null: the run copied none. If the task before the stage did not end, it left
- * no output, and can have copied the configured key to some hosts.
+ * Whether a key on a host can be from this run; null: the run copied none. If the task before the stage did
+ * not end, it left no output, and can have copied the configured key to some hosts.
  */
 async function keysOfRun(
   hosts: DcosHosts,
   { outputs, signal }: TaskContext,
-): Promise<((held: HeldKey) => boolean) | null> {
+): Promise<((onHost: KeyOnHost) => boolean) | null> {
   const { authorityKey } = outputs;
-  if (authorityKey !== undefined) return authorityKey === null ? null : (held) => held.kind !== 'none';
+  if (authorityKey !== undefined) return authorityKey === null ? null : (onHost) => onHost.kind !== 'none';
   const configured = await configuredAuthority({ ...hosts, signal });
   if (configured.kind === 'none') return null;
-  return (held) =>
+  return (onHost) =>
     configured.kind === 'custom' &&
-    (held.kind === 'unknown' || (held.kind === 'held' && held.publicKey === configured.publicKey));
+    (onHost.kind === 'unknown' || (onHost.kind === 'present' && onHost.publicKey === configured.publicKey));
 }

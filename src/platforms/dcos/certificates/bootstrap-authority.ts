@@ -1,8 +1,9 @@
-// Checks before the run that Exhibitor on each new master will get a certificate if the present masters use TLS.
+// Checks before the run that Exhibitor on each new master will get a certificate if the present masters use
+// TLS.
 //
-// From 2.0 on, Exhibitor requests a certificate from the bootstrap CA at its first start: `https://<host of bootstrap_url>:443` or
-// `exhibitor_bootstrap_ca_url`. Without an answer it ends, or runs without TLS (`packages/exhibitor/extra` of dcos/dcos 2.0).
-// Before, it uses TLS where an operator put certificates.
+// From 2.0 on, Exhibitor requests a certificate from the bootstrap CA at its first start: `https://<host of
+// bootstrap_url>:443` or `exhibitor_bootstrap_ca_url`. Without an answer it ends, or runs without TLS
+// (`packages/exhibitor/extra` of dcos/dcos 2.0). Before, it uses TLS where an operator put certificates.
 
 import * as z from 'zod';
 import { checked, type CheckResult } from '../../../engine/contract/host-check.js';
@@ -45,12 +46,12 @@ export async function checkBootstrapAuthority(hosts: Preflight): Promise<CheckRe
   ): Promise<readonly ExhibitorTls[]> => {
     const all = await mapConcurrent(addresses, (address) => readExhibitorTls(hosts, address, caUrl));
     // Other checks report silent hosts. A dead host that will be rebuilt does not have to respond.
-    return all.filter((one) => one.kind === 'known');
+    return all.filter((reading) => reading.kind === 'known');
   };
   const [present, added] = await Promise.all([readAll(masters, null), readAll(fresh, url)]);
   // A rebuilt master loses its certificates with its disk.
-  const wiped = added.map((one) =>
-    masters.includes(one.address) ? { ...one, hasCertificates: false } : one,
+  const wiped = added.map((host) =>
+    masters.includes(host.address) ? { ...host, hasCertificates: false } : host,
   );
   return judgeExhibitorTls(present, wiped, url);
 }
@@ -79,8 +80,8 @@ export function judgeExhibitorTls(
   url: string | null,
 ): CheckResult {
   const names = (hosts: readonly ExhibitorTls[]): string => hosts.map(({ address }) => address).join(', ');
-  const secured = masters.filter((one) => one.hasCertificates);
-  const others = masters.filter((one) => !one.hasCertificates);
+  const secured = masters.filter((host) => host.hasCertificates);
+  const others = masters.filter((host) => !host.hasCertificates);
   if (secured.length > 0 && others.length > 0) {
     const seen = `Exhibitor has certificates on ${names(secured)}, but not on ${names(others)}`;
     const remedy = `copy the certificates to ${exhibitorArtifacts} on ${names(others)}, and restart dcos-exhibitor there`;
@@ -88,7 +89,7 @@ export function judgeExhibitorTls(
   }
   if (secured.length > 0) {
     const faults = fresh
-      .filter((one) => !one.hasCertificates && one.curlStatus !== 0)
+      .filter((host) => !host.hasCertificates && host.curlStatus !== 0)
       .map(({ address, curlStatus }) =>
         url === null
           ? hostFault(
@@ -105,8 +106,8 @@ export function judgeExhibitorTls(
     const note = `Exhibitor uses TLS, and ${names(fresh)} can get certificates`;
     return checked(faults, faults.length > 0 ? [] : [note]);
   }
-  const differing = masters.some((one) => one.isEnabled)
-    ? fresh.filter((one) => one.hasCertificates || one.curlStatus === 0)
+  const differing = masters.some((host) => host.isEnabled)
+    ? fresh.filter((host) => host.hasCertificates || host.curlStatus === 0)
     : [];
   const remedy =
     'give the present masters certificates first (the manual, security/ent/tls-ssl/exhibitor), or set exhibitor_tls_enabled: false in config.yaml';

@@ -125,7 +125,7 @@ describe('the identity of all masters', () => {
   });
 
   test('reports a master that does not answer', () => {
-    const silent = { kind: 'unknown', address: host, reason: 'no route' } as const;
+    const silent = { kind: 'unknown', address: host, obstacle: 'no-answer', reason: 'no route' } as const;
     expect(identityFaults(testCluster, [one, silent])).toMatchObject([
       { host, seen: expect.stringContaining('no route') as string },
     ]);

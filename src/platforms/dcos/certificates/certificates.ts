@@ -22,7 +22,10 @@ export interface CertificatesOrder {
   readonly newMembers: readonly Address[];
 }
 
-/** The task after a stage: waits until all masters have one identity, and the certificates of new members verify. */
+/**
+ * The task after a stage: waits until all masters have one identity, and the certificates of new members
+ * verify.
+ */
 export function certificatesTask(hosts: DcosHosts, order: CertificatesOrder): Task {
   const { cluster } = hosts;
   const { stage, masters, newMembers } = order;
@@ -62,7 +65,7 @@ async function allFaults(
   const identities = await Promise.all(masters.map((address) => readIdentity(hosts, address)));
   const faults = identityFaults(cluster, identities);
   if (!hasAuthority(cluster) || faults.length > 0) return faults;
-  const authority = identities.find((one) => one.kind === 'known')?.authority ?? '';
+  const authority = identities.find((identity) => identity.kind === 'known')?.authority ?? '';
   const options = { timeoutMs, signal, connector: connectorOver(hosts.transport) };
   // The text is compared with a trusted value, so the server needs no verification.
   const unverified = { ...options, authority: null, maxBytes: 1024 * 1024 };
@@ -107,11 +110,11 @@ export function servedFaults(
   };
   if (reading.kind !== 'answered') return [fault(`no /ca/dcos-ca.crt: ${reading.reason}`)];
   const [known, served] = [authority, reading.value].map((pem) =>
-    certificatesIn(pem).map((one) => one.fingerprint256),
+    certificatesIn(pem).map((certificate) => certificate.fingerprint256),
   );
   if (served === undefined || served.length === 0)
     return [fault('its /ca/dcos-ca.crt contains no certificate')];
-  return served.every((one) => known?.includes(one))
+  return served.every((fingerprint) => known?.includes(fingerprint))
     ? []
     : [fault('its /ca/dcos-ca.crt is from another authority')];
 }

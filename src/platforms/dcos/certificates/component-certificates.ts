@@ -33,7 +33,10 @@ export function readCertificates(hosts: HostReach, address: Address): Promise<Ce
   return readHost(hosts, address, script, certificatesSchema, { timeoutMs: 20_000 });
 }
 
-/** Each certificate must be from the cluster's authority, for this host, and valid long enough. `now`: ms since the epoch. */
+/**
+ * Each certificate must be from the cluster's authority, for this host, and valid long enough. `now`: ms
+ * since the epoch.
+ */
 export function certificateFaults(reading: CertificatesReading, now: number): readonly HostProblem[] {
   const { address: host } = reading;
   const fault = (seen: string): HostProblem =>
@@ -47,8 +50,8 @@ export function certificateFaults(reading: CertificatesReading, now: number): re
     if (own === undefined) return [fault(`${path} contains no certificate`)];
     const chain = chainOf(own, others, authority);
     if (chain === null) return [fault(`${path} is not signed by the cluster's authority`)];
-    const ending = chain.find((one) => !(Date.parse(one.validTo) - now > minValidMs));
-    const early = chain.find((one) => Date.parse(one.validFrom) > now);
+    const ending = chain.find((certificate) => !(Date.parse(certificate.validTo) - now > minValidMs));
+    const early = chain.find((certificate) => Date.parse(certificate.validFrom) > now);
     // The other certificates are for clients, or for host names.
     const isForAddress = /^(?:adminrouter|mesos)/.test(name);
     return [
@@ -71,7 +74,7 @@ function chainOf(
   if (root !== undefined) return [own, root];
   const next = others.find(signs);
   if (next === undefined) return null;
-  const remaining = others.filter((one) => one !== next);
+  const remaining = others.filter((certificate) => certificate !== next);
   const rest = chainOf(next, remaining, authority);
   return rest === null ? null : [own, ...rest];
 }

@@ -1,8 +1,8 @@
-// The operator's own certificate authority. DC/OS never copies its private key: it must be on every master before the install
-// (the manual, security/ent/tls-ssl/ca-custom).
+// The operator's own certificate authority. DC/OS never copies its private key: it must be on every master
+// before the install (the manual, security/ent/tls-ssl/ca-custom).
 //
-// The key passes from a file or a master through the memory of this process to the standard input of a command. It is never in
-// an argument, a file of ours, the journal or an error.
+// The key passes from a file or a master through the memory of this process to the standard input of a
+// command. It is never in an argument, a file of ours, the journal or an error.
 
 import { createHash, createPrivateKey, createPublicKey, type KeyObject, X509Certificate } from 'node:crypto';
 import type { Address } from '../../../model/ensemble.js';
@@ -24,16 +24,19 @@ const removeKey = shellFile(new URL('../shell/certificates/remove-authority-key.
   'key_file',
 ]);
 
-/** The authority in config.yaml. `publicKey`: SHA-256 of its DER form (SubjectPublicKeyInfo), in hexadecimal digits. */
+/**
+ * The authority in config.yaml. `publicKey`: SHA-256 of its DER form (SubjectPublicKeyInfo), in hexadecimal
+ * digits.
+ */
 export type ConfiguredAuthority =
   | { readonly kind: 'none' }
   | { readonly kind: 'custom'; readonly certificatePath: string; readonly publicKey: string }
   | { readonly kind: 'unknown'; readonly reason: string };
 
 /** The key on a host. `publicKey` is null when OpenSSL can't read the file. */
-export type HeldKey =
+export type KeyOnHost =
   | { readonly kind: 'none' }
-  | { readonly kind: 'held'; readonly publicKey: string | null; readonly isForRootOnly: boolean }
+  | { readonly kind: 'present'; readonly publicKey: string | null; readonly isForRootOnly: boolean }
   | { readonly kind: 'unknown'; readonly reason: string };
 
 const timeoutMs = 30_000;
@@ -57,26 +60,26 @@ export async function configuredAuthority(hosts: DcosHosts & HostReach): Promise
 const readScript = shellScript(outputLibrary, readKey({ key_file: authorityKeyPath }));
 
 /** Reads the public half of the key on a host. The private key stays there. Never throws. */
-export async function heldKey(hosts: HostReach, address: Address): Promise<HeldKey> {
+export async function readKeyOnHost(hosts: HostReach, address: Address): Promise<KeyOnHost> {
   const answer = await askHost(hosts, address, readScript, { timeoutMs });
   if (answer.kind === 'unknown') return { kind: 'unknown', reason: answer.reason };
   const mode = answer.values.get('mode');
   if (mode === undefined) return { kind: 'none' };
   const publicKey = digestOf(() => createPublicKey(answer.values.get('publicKey') ?? ''));
-  return { kind: 'held', publicKey, isForRootOnly: mode === '600 0' };
+  return { kind: 'present', publicKey, isForRootOnly: mode === '600 0' };
 }
 
 /** Why the key on a host is not the wanted one; null: it is, and only root can read it. */
-export function keyFault(held: HeldKey, wanted: string): string | null {
-  switch (held.kind) {
+export function keyFault(onHost: KeyOnHost, wanted: string): string | null {
+  switch (onHost.kind) {
     case 'none':
       return `has no ${authorityKeyPath}`;
     case 'unknown':
-      return `did not report its key: ${held.reason}`;
-    case 'held':
-      if (held.publicKey === null) return `OpenSSL can't read its ${authorityKeyPath}`;
-      if (held.publicKey !== wanted) return `its ${authorityKeyPath} does not belong to the certificate`;
-      return held.isForRootOnly ? null : `users other than root can read its ${authorityKeyPath}`;
+      return `did not report its key: ${onHost.reason}`;
+    case 'present':
+      if (onHost.publicKey === null) return `OpenSSL can't read its ${authorityKeyPath}`;
+      if (onHost.publicKey !== wanted) return `its ${authorityKeyPath} does not belong to the certificate`;
+      return onHost.isForRootOnly ? null : `users other than root can read its ${authorityKeyPath}`;
   }
 }
 
@@ -88,7 +91,10 @@ export type FoundKey =
 /** The remedy when no source has the key. */
 export const keyRemedy: string = `name a file with the key in the cluster file (customCaKeyFile, mode 600), or copy the key to ${authorityKeyPath} on a master (owner root, mode 600)`;
 
-/** Reads the key from the file that the cluster file names. Without one it asks the masters, one after the other. */
+/**
+ * Reads the key from the file that the cluster file names. Without one it asks the masters, one after the
+ * other.
+ */
 export async function findKey(
   hosts: DcosHosts & HostReach,
   masters: readonly Address[],
@@ -111,12 +117,12 @@ export async function findKey(
   }
   const reasons: string[] = [];
   for (const master of masters) {
-    const held = await heldKey(hosts, master);
-    const isWanted = held.kind === 'held' && held.publicKey === wanted;
+    const onHost = await readKeyOnHost(hosts, master);
+    const isWanted = onHost.kind === 'present' && onHost.publicKey === wanted;
     const key = isWanted ? await textAt(hosts, master, authorityKeyPath) : null;
     if (key?.kind === 'text' && privateKeyDigest(key.text) === wanted)
       return { kind: 'found', from: master, pem: key.text };
-    reasons.push(`${master} ${isWanted ? 'did not send its key' : (keyFault(held, wanted) ?? '')}`);
+    reasons.push(`${master} ${isWanted ? 'did not send its key' : (keyFault(onHost, wanted) ?? '')}`);
   }
   return { kind: 'missing', reasons: reasons.length === 0 ? ['there is no master to ask'] : reasons };
 }

@@ -21,7 +21,10 @@ const files = {
 } as const;
 
 const digest = printed.text.pipe(z.string().regex(/^(?:[0-9a-f]{64})?$/));
-/** SHA-256 of each file, because secrets stay on the hosts; empty: no file. `authority`: the certificates in the bundle. */
+/**
+ * SHA-256 of each file, because secrets stay on the hosts; empty: no file. `authority`: the certificates in
+ * the bundle.
+ */
 const identitySchema = z.object({
   clusterId: digest,
   secret: digest,
@@ -47,22 +50,28 @@ export function hasAuthority({ dcos }: DcosCluster): boolean {
   return dcos.variant === 'enterprise' && dcos.security !== 'disabled';
 }
 
-/** Whether the masters share the secret of `dcos-oauth`. After an upgrade to 1.13 only old masters still have its file. */
+/**
+ * Whether the masters share the secret of `dcos-oauth`. After an upgrade to 1.13 only old masters still have
+ * its file.
+ */
 export function hasSharedSecret(cluster: DcosCluster): boolean {
   return cluster.dcos.variant === 'open' && clusterVersion(cluster).oauth;
 }
 
-/** The differences between the masters. `mayLackBundle`: masters on which no service has started since their boot. */
+/**
+ * The differences between the masters. `mayLackBundle`: masters on which no service has started since their
+ * boot.
+ */
 export function identityFaults(
   cluster: DcosCluster,
   readings: readonly (Identity | SilentHost)[],
   mayLackBundle: readonly Address[] = [],
 ): readonly HostProblem[] {
-  const known = readings.filter((one) => one.kind === 'known');
-  const silent = readings.filter((one) => one.kind === 'unknown');
+  const known = readings.filter((reading) => reading.kind === 'known');
+  const silent = readings.filter((reading) => reading.kind === 'unknown');
   // Without any secret there is no difference.
   const hasSecret = hasSharedSecret(cluster) && known.some(({ secret }) => secret !== '');
-  const bundled = known.filter((one) => one.bundle !== '' || !mayLackBundle.includes(one.address));
+  const bundled = known.filter((master) => master.bundle !== '' || !mayLackBundle.includes(master.address));
   return [
     ...silent.map(({ address: host, reason }) =>
       hostFault(host, `did not answer: ${reason}`, 'check that the host responds over SSH'),
@@ -75,15 +84,15 @@ export function identityFaults(
 
 /** The masters that have no such file, or another one than most. */
 function differences(masters: readonly Identity[], key: keyof typeof files): readonly HostProblem[] {
-  const digests = masters.map((one) => one[key]).filter((one) => one !== '');
-  const count = (wanted: string): number => digests.filter((one) => one === wanted).length;
-  const usual = digests.reduce((best, one) => (count(one) > count(best) ? one : best), digests[0] ?? '');
+  const digests = masters.map((master) => master[key]).filter((sha) => sha !== '');
+  const count = (wanted: string): number => digests.filter((sha) => sha === wanted).length;
+  const usual = digests.reduce((best, sha) => (count(sha) > count(best) ? sha : best), digests[0] ?? '');
   return masters
-    .filter((one) => one[key] === '' || one[key] !== usual)
-    .map((one) =>
+    .filter((master) => master[key] === '' || master[key] !== usual)
+    .map((master) =>
       hostFault(
-        one.address,
-        one[key] === '' ? `has no ${files[key]}` : `its ${files[key]} differs from the other masters`,
+        master.address,
+        master[key] === '' ? `has no ${files[key]}` : `its ${files[key]} differs from the other masters`,
         'read the logs of dcos-exhibitor and dcos-adminrouter there',
       ),
     );

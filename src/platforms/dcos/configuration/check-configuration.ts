@@ -15,8 +15,8 @@ interface ConfiguredList {
 }
 
 /**
- * Compares the key, each address, missing members and the order with the running ensemble. Empty when file and cluster
- * agree.
+ * Compares the key, each address, missing members and the order with the running ensemble. Empty when file
+ * and cluster agree.
  */
 export function* checkConfiguration({ key, addresses }: ConfiguredList, live: Ensemble): Iterable<Finding> {
   const members = live.map((member) => member.address);

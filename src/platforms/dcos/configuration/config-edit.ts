@@ -7,8 +7,8 @@ import { type ConfigDocument, readConfig, sameAddresses } from './config-yaml.js
 import { editableList, masterListKey, unexpectedList } from './master-list.js';
 
 /**
- * The text of config.yaml with the master list `target`. Every other byte stays. The file must list `present` or `target`. A new
- * address takes the line of the address that it replaces.
+ * The text of config.yaml with the master list `target`. Every other byte stays. The file must list `present`
+ * or `target`. A new address takes the line of the address that it replaces.
  */
 export function withMasterList(
   text: string,
@@ -38,8 +38,8 @@ export function withMasterList(
 }
 
 /**
- * `earlier` if it has the same master list and content as `text`, otherwise `text`. The generator makes the same package
- * again only from the same bytes.
+ * `earlier` if it has the same master list and content as `text`, otherwise `text`. The generator makes the
+ * same package again only from the same bytes.
  */
 export function preferEarlier(text: string, earlier: string | null, fileName: string): string {
   const [before, now] = [readConfig(earlier ?? '', fileName), readConfig(text, fileName)];

@@ -105,8 +105,8 @@ export function generatorFaults(config: ConfigDocument): readonly Fault[] {
 }
 
 /**
- * The first character that the generator can't read. Its container has no locale, so Python opens the file as ASCII
- * (`installer_internal_wrapper.in` and `pkgpanda/util.py` in dcos/dcos, 1.9.10 to 2.1.2).
+ * The first character that the generator can't read. Its container has no locale, so Python opens the file as
+ * ASCII (`installer_internal_wrapper.in` and `pkgpanda/util.py` in dcos/dcos, 1.9.10 to 2.1.2).
  */
 function characterFaults({ text, fileName }: ConfigDocument): readonly Fault[] {
   const found = /[^\t\n\r -~]/u.exec(text);
@@ -133,7 +133,10 @@ function characterFaults({ text, fileName }: ConfigDocument): readonly Fault[] {
   ];
 }
 
-/** PyYAML 3.12 of the generator refuses `[8.8.8.8:53]` and accepts `["8.8.8.8:53"]` (`scan_plain` in `scanner.py`). */
+/**
+ * PyYAML 3.12 of the generator refuses `[8.8.8.8:53]` and accepts `["8.8.8.8:53"]` (`scan_plain` in
+ * `scanner.py`).
+ */
 function colonFaults(config: ConfigDocument): readonly Fault[] {
   const refused: Scalar[] = [];
   visit(config.document, {
@@ -150,7 +153,10 @@ function colonFaults(config: ConfigDocument): readonly Fault[] {
   }));
 }
 
-/** The generator accepts lists, mappings, booleans, integers and texts (`stringify_configuration` in `gen/__init__.py`). */
+/**
+ * The generator accepts lists, mappings, booleans, integers and texts (`stringify_configuration` in
+ * `gen/__init__.py`).
+ */
 function valueFaults(config: ConfigDocument, pair: Pair): readonly Fault[] {
   const { value } = pair;
   const content = isScalar(value) ? value.value : value;

@@ -103,7 +103,10 @@ export async function writeState(
   return answer.kind === 'unknown' ? unknown(answer.reason, evidence) : { kind: 'done', evidence };
 }
 
-/** Runs a script on the bootstrap node. `input` is sent as one line of base64. A failure's reason names the node. */
+/**
+ * Runs a script on the bootstrap node. `input` is sent as one line of base64. A failure's reason names the
+ * node.
+ */
 export async function askBootstrap(
   hosts: DcosHosts & HostReach,
   script: string,

@@ -36,8 +36,8 @@ import { failed } from '../../outcome.js';
 import { compact } from '../../compact.js';
 
 /**
- * The task before each stage: config.yaml lists the target, the generator has run, and every master can download the result. A
- * rollback runs the same task with both lists exchanged.
+ * The task before each stage: config.yaml lists the target, the generator has run, and every master can
+ * download the result. A rollback runs the same task with both lists exchanged.
  */
 export function configureTask(hosts: DcosHosts, stage: ConfiguredStage): Task {
   const { number, from, ensemble } = stage;
@@ -73,7 +73,10 @@ async function checkConfigured(job: ConfigurationJob): Promise<TaskReading> {
   return { kind: 'done', evidence, outputs: { configuration } };
 }
 
-/** There is no upgrade script when no master needs one: for a rebuild, and after a rollback before any master was changed. */
+/**
+ * There is no upgrade script when no master needs one: for a rebuild, and after a rollback before any master
+ * was changed.
+ */
 async function checkMasters(
   job: ConfigurationJob,
   { package: name }: GeneratedConfiguration,
@@ -180,8 +183,8 @@ function isRebuild({ present, target }: ConfigurationJob): boolean {
 }
 
 /**
- * The package with the target's master list, if it exists: from the outputs of earlier stages, or from masters that run it.
- * Null: the generator must make it.
+ * The package with the target's master list, if it exists: from the outputs of earlier stages, or from
+ * masters that run it. Null: the generator must make it.
  */
 function existingPackage(
   job: ConfigurationJob,
@@ -203,7 +206,10 @@ function existingPackage(
   return new Set(running).size === 1 ? (running[0] ?? null) : null;
 }
 
-/** Whether every master runs the package. At a rebuild, the lost master does not have to answer or to have one. */
+/**
+ * Whether every master runs the package. At a rebuild, the lost master does not have to answer or to have
+ * one.
+ */
 function noneNeedsUpgrade(
   job: ConfigurationJob,
   masters: readonly (MasterConfiguration | SilentHost)[],
@@ -222,8 +228,8 @@ interface RestoreOptions extends Omit<GenerateOptions, 'expected'> {
 }
 
 /**
- * Finds the served upgrade script of the package, and restores its `dcos_install.sh`. The generator deletes no script. Null:
- * a host needs a script that is not served, so the generator must run.
+ * Finds the served upgrade script of the package, and restores its `dcos_install.sh`. The generator deletes
+ * no script. Null: a host needs a script that is not served, so the generator must run.
  */
 async function restoreConfiguration(
   job: ConfigurationJob,

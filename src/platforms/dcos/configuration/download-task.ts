@@ -29,8 +29,8 @@ type Packages = Readonly<Record<'config_package' | 'metadata_package', string>>;
 const answerSchema = z.object({ missing: printed.texts });
 
 /**
- * The task after `configure`. `dcos_node_upgrade.sh` begins with the same `pkgpanda fetch`, and skips packages that a master has. A
- * package changes nothing until it is activated.
+ * The task after `configure`. `dcos_node_upgrade.sh` begins with the same `pkgpanda fetch`, and skips
+ * packages that a master has. A package changes nothing until it is activated.
  */
 export function downloadTask(transport: Transport, stage: number, masters: readonly Address[]): Task {
   return {
@@ -58,8 +58,8 @@ export function downloadTask(transport: Transport, stage: number, masters: reado
 }
 
 /**
- * Configurations of one DC/OS build differ only in these packages (`gen/cloud-config.yaml` in dcos/dcos). Null without an upgrade script:
- * then the masters run the configuration already.
+ * Configurations of one DC/OS build differ only in these packages (`gen/cloud-config.yaml` in dcos/dcos).
+ * Null without an upgrade script: then the masters run the configuration already.
  */
 function packagesIn({ outputs: { configuration } }: TaskContext): Packages | null {
   if (configuration === undefined || configuration.upgradeUrl === '') return null;

@@ -37,8 +37,8 @@ export async function readBootstrapConfig(
 }
 
 /**
- * The path of a file that config.yaml names, relative to the folder of the generator. That folder is `/` in its container. Null:
- * no file is named.
+ * The path of a file that config.yaml names, relative to the folder of the generator. That folder is `/` in
+ * its container. Null: no file is named.
  */
 export function pathInFolder(named: unknown): string | null {
   const path = typeof named === 'string' ? named.replace(/^(?:\.?\/)+/, '') : '';
@@ -46,8 +46,9 @@ export function pathInFolder(named: unknown): string | null {
 }
 
 /**
- * The scripts of `genconf/`. `name`: in `/opt/mesosphere/bin` of each node. `key`: begins the keys `…_filename` and `…_contents`
- * of config.yaml (`gen/calc.py` and `gen/build_deploy/bash.py` in dcos/dcos, 1.9.10 to 2.1.2).
+ * The scripts of `genconf/`. `name`: in `/opt/mesosphere/bin` of each node. `key`: begins the keys
+ * `…_filename` and `…_contents` of config.yaml (`gen/calc.py` and `gen/build_deploy/bash.py` in dcos/dcos,
+ * 1.9.10 to 2.1.2).
  */
 export const detectScripts = [
   { name: 'detect_ip', key: 'ip_detect', usual: 'genconf/ip-detect' },

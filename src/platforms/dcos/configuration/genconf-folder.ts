@@ -143,7 +143,10 @@ function unreadable(place: string, reason: string): Checked<never> {
 
 const versionSchema = z.object({ version: z.string() });
 
-/** The version that a master reports: over HTTP if Admin Router allows it, otherwise over SSH. Null: none does. */
+/**
+ * The version that a master reports: over HTTP if Admin Router allows it, otherwise over SSH. Null: none
+ * does.
+ */
 export async function runningVersion(hosts: HostReach, masters: readonly Address[]): Promise<string | null> {
   const answers = await Promise.all(
     masters.map((master) =>

@@ -28,7 +28,10 @@ import { failed } from '../../outcome.js';
 const generatorMs = 20 * 60_000;
 const repeatRemedy = 'no change is needed: the next attempt runs the generator again';
 
-/** Checks that the generator makes the DC/OS of the cluster: by the name of its image, otherwise by its `--version`. */
+/**
+ * Checks that the generator makes the DC/OS of the cluster: by the name of its image, otherwise by its
+ * `--version`.
+ */
 export async function checkBuild(
   job: ConfigurationJob,
   masters: readonly MasterConfiguration[],
@@ -60,11 +63,14 @@ export interface GenerateOptions {
   readonly sha: string;
   readonly evidence: readonly string[];
   /**
-   * The package that hosts must get; null: the generated one. Up to DC/OS 1.10 the generator gives the same settings another id
-   * at each run if config.yaml has a mapping: Python 3.5 writes its keys in random order.
+   * The package that hosts must get; null: the generated one. Up to DC/OS 1.10 the generator gives the same
+   * settings another id at each run if config.yaml has a mapping: Python 3.5 writes its keys in random order.
    */
   readonly expected: string | null;
-  /** The package of the masters, if config.yaml can't make it again. Its upgrade script is then made from the new one. */
+  /**
+   * The package of the masters, if config.yaml can't make it again. Its upgrade script is then made from the
+   * new one.
+   */
   readonly replaces?: string;
 }
 
@@ -89,7 +95,10 @@ function generatorUnit(taskId: string): string {
   return `succession-${taskId}-generate`;
 }
 
-/** Waits for a generator that the previous stage left running, because it would overwrite restored files. Null: none runs. */
+/**
+ * Waits for a generator that the previous stage left running, because it would overwrite restored files.
+ * Null: none runs.
+ */
 export async function awaitEarlierGenerator(job: ConfigurationJob): Promise<Outcome | null> {
   const { cluster, context, signal, transport } = job;
   const { address } = cluster.bootstrap;
@@ -207,7 +216,10 @@ async function previousOf(
   };
 }
 
-/** Serves an upgrade script for the package `wanted`, so that a rollback is possible before the first master stops. */
+/**
+ * Serves an upgrade script for the package `wanted`, so that a rollback is possible before the first master
+ * stops.
+ */
 async function serveRollbackTo(
   job: ConfigurationJob,
   wanted: string,

@@ -146,7 +146,8 @@ function lastLines(text: string): readonly string[] {
     .map((line) => (line.length > 300 ? `${line.slice(0, 300)}…` : line));
 }
 
-// Checks that the generator makes the DC/OS version of the cluster. Another version would upgrade the masters.
+// Checks that the generator makes the DC/OS version of the cluster. Another version would upgrade the
+// masters.
 
 const buildSchema = z.object({
   version: z.string(),
@@ -154,7 +155,10 @@ const buildSchema = z.object({
   'bootstrap-id': z.string(),
 });
 
-/** Whether the generator's image `tag` has the same build as every master. False when no master names its build. */
+/**
+ * Whether the generator's image `tag` has the same build as every master. False when no master names its
+ * build.
+ */
 export function isBuildOfMasters(tag: string, masters: readonly MasterConfiguration[]): boolean {
   const files = masters.flatMap(({ versionFile }) => (versionFile === '' ? [] : [versionFile]));
   return files.length > 0 && files.every((file) => isBuildOf(tag, file));

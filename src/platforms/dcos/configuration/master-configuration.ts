@@ -56,7 +56,8 @@ export async function readMasterConfiguration(
     readConfiguration({ detect_files: detectFiles, upgrade_url: upgradeUrl ?? '' }),
   );
   const answer = await askHost(hosts, address, script, { timeoutMs });
-  if (answer.kind === 'unknown') return { kind: 'unknown', address, reason: answer.reason };
+  if (answer.kind === 'unknown')
+    return { kind: 'unknown', address, obstacle: 'no-answer', reason: answer.reason };
   const { values } = answer;
   return {
     kind: 'known',
@@ -96,7 +97,9 @@ export const restoreGenconf: string =
 
 /** The generator writes this instead of a secret (`gen/__init__.py` in dcos/dcos 1.9.10). */
 export const hiddenValue = '**HIDDEN**';
-/** Only the SSH installer reads these keys (`ssh/validate.py`), so they can list hosts that were added later. */
+/**
+ * Only the SSH installer reads these keys (`ssh/validate.py`), so they can list hosts that were added later.
+ */
 export const installerKeys: readonly string[] = [
   'agent_list',
   'public_agent_list',
@@ -107,7 +110,9 @@ export const installerKeys: readonly string[] = [
   'process_timeout',
 ];
 
-/** The masters whose configuration differs in more than the master list, as `address: key, key`, and remarks. */
+/**
+ * The masters whose configuration differs in more than the master list, as `address: key, key`, and remarks.
+ */
 export function differencesFrom(
   wanted: ComparedConfiguration,
   masters: readonly MasterConfiguration[],

@@ -106,7 +106,7 @@ function checkedList(config: ConfigDocument): Checked<EditableList> {
       message: `The generator ignores the key '${keyOf(pair)}'. It reads '${masterListKey}'.`,
       remedy: `Write '${masterListKey}:'.`,
     });
-  if (pairsOf(config).filter((one) => keyOf(one) === masterListKey).length > 1)
+  if (pairsOf(config).filter((other) => keyOf(other) === masterListKey).length > 1)
     return refuse({
       rule: 'malformed-list',
       place,

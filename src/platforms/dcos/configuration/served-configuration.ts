@@ -16,9 +16,12 @@ import {
 import { compact } from '../../compact.js';
 
 /**
- * Whether the bootstrap node serves the configuration of the stage, and every master reaches it. `to-do`: the generator must run
- * again. `refused`: another run of the generator would not help. `isOnlyUpgraded`: whether no host is installed from the
- * package, and its settings can differ from those of the masters: in a rollback, and for a planned change of them. `served`: the values of `servedScript`.
+ * Whether the bootstrap node serves the configuration of the stage, and every master can download it. The
+ * result is `to-do` if another run of the generator would correct what is wrong, and otherwise `refused`.
+ *
+ * @param isOnlyUpgraded true in a rollback and for a planned change of settings. No host is installed from
+ * the package then, and its settings may differ from those that the masters run.
+ * @param served the values that read-served.sh has printed.
  */
 export function judgeServed(
   { target, cluster }: ConfigurationJob,

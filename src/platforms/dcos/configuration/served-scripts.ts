@@ -1,4 +1,5 @@
-// The scripts for `genconf/serve`, from which the hosts install and upgrade DC/OS. Each `.sh` file says what it prints.
+// The scripts for `genconf/serve`, from which the hosts install and upgrade DC/OS. Each `.sh` file says what
+// it prints.
 
 import { shellFile, type ShellPart, shellScript } from '../../../remote/shell-file.js';
 import { httpStatusLibrary } from '../shell-libraries.js';

@@ -24,8 +24,8 @@ const findDump = shellFile(new URL('../shell/databases/find-dump.sh', import.met
 const dumpMs = 600_000;
 
 /**
- * Copies config.yaml, and dumps the IAM's database to the bootstrap node: a master can leave or lose its disk. Does not copy
- * ZooKeeper's data, because that would stop a member (docs/decisions/0012).
+ * Copies config.yaml, and dumps the IAM's database to the bootstrap node: a master can leave or lose its
+ * disk. Does not copy ZooKeeper's data, because that would stop a member (docs/decisions/0012).
  */
 export function backupTask({ cluster, transport }: DcosHosts, masters: readonly Address[]): Task {
   const { bootstrap } = cluster;
@@ -50,12 +50,12 @@ export function backupTask({ cluster, transport }: DcosHosts, masters: readonly 
     for (const master of masters) {
       context.progress({ kind: 'note', text: `dumping the IAM database on ${master}` });
       const dump = await runOn(master, dumpScript, context);
-      const kept =
+      const stored =
         dump.kind === 'unknown'
           ? dump
           : await runOn(bootstrap.address, storeDumpScript(context.id), context, dump.values.get('dump'));
-      if (kept.kind === 'answered') return null;
-      reasons.push(kept.reason);
+      if (stored.kind === 'answered') return null;
+      reasons.push(stored.reason);
     }
     return `no dump of the IAM database: ${reasons.join('; ')}`;
   };
@@ -107,7 +107,9 @@ function findDumpScript(taskId: string): string {
   return shellScript(outputLibrary, findDump({ dump_file: dumpPath(taskId) }));
 }
 
-/** Commands from the manual of 1.11, "replacing a master node", and `packages/etcd/README.md` in dcos/dcos. */
+/**
+ * Commands from the manual of 1.11, "replacing a master node", and `packages/etcd/README.md` in dcos/dcos.
+ */
 function notCopied(cluster: DcosCluster): readonly string[] {
   const { zookeeperBackup, etcd } = clusterVersion(cluster);
   const zookeeper = zookeeperBackup

@@ -19,7 +19,10 @@ const decommission = shellFile(new URL('../shell/databases/decommission.sh', imp
   'etcd_uses_tls',
 ]);
 
-/** CockroachDB takes 5 min to declare a node dead and 10 min to change the number of replicas. Then it copies ranges. */
+/**
+ * CockroachDB takes 5 min to declare a node dead and 10 min to change the number of replicas. Then it copies
+ * ranges.
+ */
 const limitMs = 2_700_000;
 const commandMs = 1_200_000;
 const remedy =
@@ -30,7 +33,10 @@ export interface DecommissionOrder extends Departure {
   readonly stage: number;
 }
 
-/** The task after a stage: removes masters that left from CockroachDB and etcd, and waits until both are healthy. */
+/**
+ * The task after a stage: removes masters that left from CockroachDB and etcd, and waits until both are
+ * healthy.
+ */
 export function decommissionTask(hosts: DcosHosts, order: DecommissionOrder): Task {
   const { left, stage } = order;
   const readLeftovers = async (signal: AbortSignal): Promise<Leftovers> =>

@@ -1,7 +1,8 @@
 // Reads the members of etcd, and compares them with the masters.
 //
-// `dcos-etcdctl` has only the commands `backup`, `restore` and `diagnostic` (`packages/etcd/extra/etcdctl/dcos_etcdctl.py` in
-// dcos/dcos). `diagnostic` asks the master's own etcd for its health and for the list of members.
+// `dcos-etcdctl` has only the commands `backup`, `restore` and `diagnostic`
+// (`packages/etcd/extra/etcdctl/dcos_etcdctl.py` in dcos/dcos). `diagnostic` asks the master's own etcd for
+// its health and for the list of members.
 
 import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
@@ -24,7 +25,10 @@ export type EtcdView =
       readonly members: readonly EtcdMember[];
     }
   | { readonly kind: 'unknown'; readonly address: Address; readonly reason: string }
-  /** Its unit requires the file `lacks`, which does not exist. Since 2.1.3 only Calico uses etcd, and Calico can be disabled. */
+  /**
+   * Its unit requires the file `lacks`, which does not exist. Since 2.1.3 only Calico uses etcd, and Calico
+   * can be disabled.
+   */
   | { readonly kind: 'off'; readonly address: Address; readonly lacks: string };
 
 const listSchema = z.object({
@@ -59,7 +63,8 @@ export function etcdView(address: Address, status: number, text: string): EtcdVi
 
 /** The JSON after `stdout: ` in the line of the command `member list -w json`. Takes linear time. */
 function memberList(text: string): string {
-  const line = text.split('\n').find((one) => one.startsWith('cmd `member list -w json`, ')) ?? '';
+  const line =
+    text.split('\n').find((candidate) => candidate.startsWith('cmd `member list -w json`, ')) ?? '';
   const start = line.indexOf('stdout: `{');
   return start === -1 ? '' : line.slice(start + 'stdout: `'.length, line.lastIndexOf('`, stderr: '));
 }
@@ -110,7 +115,7 @@ export function etcdFindings(
         .filter((address) => membersAt(address).length > 1)
         .map((address) => `${membersAt(address).length} members at ${address}`),
       ...first.members
-        .filter(({ name, addresses }) => name === '' && !addresses.some((one) => unexpected.has(one)))
+        .filter(({ name, addresses }) => name === '' && !addresses.some((address) => unexpected.has(address)))
         .map(
           ({ id, addresses }) => `the member at ${addresses.join(', ')} has never started, its id is ${id}`,
         ),
@@ -145,8 +150,8 @@ export interface Departure {
   /** Masters that are down until a later stage replaces them. */
   readonly down: readonly Address[];
   /**
-   * Masters that can't join yet because of those that are down. etcd 3.4 adds a member only when all others are connected,
-   * and until DC/OS 1.13.9 no service starts.
+   * Masters that can't join yet because of those that are down. etcd 3.4 adds a member only when all others
+   * are connected, and until DC/OS 1.13.9 no service starts.
    */
   readonly late: readonly Address[];
 }

@@ -13,7 +13,10 @@ const count = z
   .transform((text) => (text === 'NULL' ? null : Number(text)));
 const flag = z.enum(['true', 'false']).transform((text) => text === 'true');
 
-/** Columns of `cockroach node status --all` (CockroachDB 1.1 to 2.1). Null: the node or the version does not report it. */
+/**
+ * Columns of `cockroach node status --all` (CockroachDB 1.1 to 2.1). Null: the node or the version does not
+ * report it.
+ */
 const nodeSchema = z
   .object({
     id: z.string().regex(/^\d+$/).transform(Number),

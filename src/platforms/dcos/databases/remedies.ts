@@ -12,12 +12,15 @@ export function etcdRemedy(cluster: DcosCluster): string {
   return `check \`dcos-shell dcos-etcdctl diagnostic\` on every master; remove members that are no masters with \`${manualLeave(cluster)}\`, and those that never started with \`${removeById(cluster)} ID\``;
 }
 
-/** Variables of the helper in the enterprise variant: its login at ZooKeeper (`packages/etcd/README.md` in dcos/dcos). */
+/**
+ * Variables of the helper in the enterprise variant: its login at ZooKeeper (`packages/etcd/README.md` in
+ * dcos/dcos).
+ */
 const login = '/run/dcos/etc/etcd/zk-creds';
 
 /**
- * Etcd of the enterprise variant accepts only TLS with a client certificate. `dcos-etcdctl` of both variants names the files
- * (`EtcdExecutorSecure` in `packages/etcd/extra/etcdctl/dcos_etcdctl.py`).
+ * Etcd of the enterprise variant accepts only TLS with a client certificate. `dcos-etcdctl` of both variants
+ * names the files (`EtcdExecutorSecure` in `packages/etcd/extra/etcdctl/dcos_etcdctl.py`).
  */
 const rootFiles = {
   authority: '/run/dcos/pki/CA/ca-bundle.crt',
@@ -29,8 +32,8 @@ const rootAccess = `--secure --ca-cert ${rootFiles.authority} \
 --etcd-client-tls-key ${rootFiles.key} `;
 
 /**
- * The helper of `dcos-etcd.service`, without the address of the member to remove. Its first change is the list in ZooKeeper
- * that new members read, also when etcd then refuses the removal.
+ * The helper of `dcos-etcd.service`, without the address of the member to remove. Its first change is the
+ * list in ZooKeeper that new members read, also when etcd then refuses the removal.
  */
 function leaveCommand({ dcos }: DcosCluster): string {
   const access = dcos.variant === 'enterprise' ? rootAccess : '';
@@ -38,8 +41,8 @@ function leaveCommand({ dcos }: DcosCluster): string {
 }
 
 /**
- * Removes a member by the id that follows. The helper finds members by their names, and a member that never started has none
- * (`get_node_id` in `etcd_discovery.py`).
+ * Removes a member by the id that follows. The helper finds members by their names, and a member that never
+ * started has none (`get_node_id` in `etcd_discovery.py`).
  */
 export function removeById({ dcos }: DcosCluster): string {
   const { authority, certificate, key } = rootFiles;

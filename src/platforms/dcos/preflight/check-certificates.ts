@@ -8,7 +8,7 @@ import { mapConcurrent } from '../map-concurrent.js';
 import {
   configuredAuthority,
   findKey,
-  heldKey,
+  readKeyOnHost,
   keyFault,
   keyRemedy,
 } from '../certificates/custom-authority.js';
@@ -21,8 +21,9 @@ const tries = 3;
 const pollMs = 2000;
 
 /**
- * Checks that this machine reaches the TLS port of a master. After a replacement the run reads the certificate of the new
- * member there, when the old member is gone already. One open port proves that no firewall blocks all of them.
+ * Checks that this machine reaches the TLS port of a master. After a replacement the run reads the
+ * certificate of the new member there, when the old member is gone already. One open port proves that no
+ * firewall blocks all of them.
  */
 export async function checkTlsPort(preflight: Preflight, port = 443): Promise<CheckResult> {
   const { cluster, masters, fresh, blockers, signal, context } = preflight;
@@ -41,25 +42,30 @@ export async function checkTlsPort(preflight: Preflight, port = 443): Promise<Ch
 }
 
 /**
- * Checks that all masters have the same cluster id and secrets, and valid certificates. `/run/dcos/pki` is empty after a
- * boot until the services have started: with `blockers` that is a note, not a fault.
+ * Checks that all masters have the same cluster id and secrets, and valid certificates. `/run/dcos/pki` is
+ * empty after a boot until the services have started: with `blockers` that is a note, not a fault.
  */
 export async function checkIdentity(preflight: Preflight): Promise<CheckResult> {
   const { cluster, masters, blockers } = preflight;
-  const identities = await mapConcurrent(masters, (one) => readIdentity(preflight, one));
+  const identities = await mapConcurrent(masters, (address) => readIdentity(preflight, address));
   // `checkHosts` reports silent hosts.
-  const known = identities.filter((one) => one.kind === 'known');
+  const known = identities.filter((identity) => identity.kind === 'known');
   const isBlocked = blockers.length > 0;
-  const differences = identityFaults(cluster, known, isBlocked ? known.map((one) => one.address) : []);
+  const differences = identityFaults(
+    cluster,
+    known,
+    isBlocked ? known.map((identity) => identity.address) : [],
+  );
   if (!hasAuthority(cluster)) return checked(differences, ['all masters have the same cluster id']);
   const read = await mapConcurrent(known, ({ address }) => readCertificates(preflight, address));
   const missing = read.filter(
-    (one) => isBlocked && one.kind === 'known' && (one.files.length === 0 || one.authority === ''),
+    (reading) =>
+      isBlocked && reading.kind === 'known' && (reading.files.length === 0 || reading.authority === ''),
   );
-  const present = read.filter((one) => !missing.includes(one));
-  const addresses = (all: typeof read): readonly string[] => all.map((one) => one.address);
+  const present = read.filter((reading) => !missing.includes(reading));
+  const addresses = (all: typeof read): readonly string[] => all.map((reading) => reading.address);
   return checked(
-    [...differences, ...present.flatMap((one) => certificateFaults(one, Date.now()))],
+    [...differences, ...present.flatMap((reading) => certificateFaults(reading, Date.now()))],
     [
       ...lineAbout(addresses(present), 'the same certificate authority, which signed all certificates'),
       ...lineAbout(
@@ -81,11 +87,11 @@ export async function checkAuthorityKey(preflight: Preflight): Promise<CheckResu
   const { publicKey, certificatePath } = configured;
   const keys = await mapConcurrent([...new Set([...masters, ...fresh])], async (host) => ({
     host,
-    key: await heldKey(preflight, host),
+    key: await readKeyOnHost(preflight, host),
   }));
   const found = await findKey(preflight, masters, publicKey);
   const without = keys.filter(({ host, key }) => key.kind === 'none' && masters.includes(host));
-  const foreign = keys.filter(({ key }) => key.kind === 'held' && key.publicKey !== publicKey);
+  const foreign = keys.filter(({ key }) => key.kind === 'present' && key.publicKey !== publicKey);
   return checked(
     compact([
       ...foreign.map(({ host, key }) =>

@@ -31,7 +31,8 @@ export async function checkEnsemble(preflight: Preflight): Promise<CheckResult> 
   const login = await exhibitorLogin(cluster);
   if (typeof login === 'string') return oneFault('this machine', login, 'correct exhibitor.passwordFile');
   const trouble = await access.trouble(masters, signal);
-  // While dead masters block the services, no master can issue a token. A refused password is a fault in any case.
+  // While dead masters block the services, no master can issue a token. A refused password is a fault in any
+  // case.
   if (trouble !== null && (trouble.kind === 'refused' || blockers.length === 0)) {
     const remedy =
       'correct superuser in the cluster file: uid is a user that can read Mesos, and passwordFile is a file that only its owner can read';

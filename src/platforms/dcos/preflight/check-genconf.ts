@@ -23,8 +23,8 @@ import { faultsOn, oneFault, type Preflight } from './check-subject.js';
 const versionMs = 120_000;
 
 /**
- * Checks that `genconf/` can be edited for this plan, that it differs from what the masters run only as planned, and that the
- * generator has the version of the cluster.
+ * Checks that `genconf/` can be edited for this plan, that it differs from what the masters run only as
+ * planned, and that the generator has the version of the cluster.
  */
 export async function checkGenconf(preflight: Preflight): Promise<CheckResult> {
   const { cluster, plan, newConfiguration: change } = preflight;
@@ -38,13 +38,13 @@ export async function checkGenconf(preflight: Preflight): Promise<CheckResult> {
     // `checkHosts` reports a silent host.
     return genconf.ran ? oneFault(address, genconf.reason, remedy) : checked();
   }
-  const masters = readings.filter((one) => one.kind === 'known');
-  const packages = new Set(masters.flatMap((one) => one.package ?? []));
-  const different = masters.flatMap((one) =>
-    faultsOn(one.address, [
+  const masters = readings.filter((reading) => reading.kind === 'known');
+  const packages = new Set(masters.flatMap((master) => master.package ?? []));
+  const different = masters.flatMap((master) =>
+    faultsOn(master.address, [
       [
         packages.size > 1,
-        `runs the configuration ${one.package ?? 'none'}, and other masters run another one`,
+        `runs the configuration ${master.package ?? 'none'}, and other masters run another one`,
         'finish that change first: run the same dcos_node_upgrade.sh on every master',
       ],
     ]),

@@ -42,7 +42,9 @@ export async function checkHosts(preflight: Preflight): Promise<CheckResult> {
   const answering = new Set([...known, ...knownNew].map(({ address }) => address));
   const clocks = await mapConcurrent([...answering], (address) => readClock(reachOf(address), address));
   const silent = [...nodes.map(({ reading }) => reading), ...clocks].flatMap((reading) =>
-    reading.kind === 'unknown' && reading.isReached !== true && agents.has(reading.address) ? [reading] : [],
+    reading.kind === 'unknown' && reading.obstacle !== 'script-failed' && agents.has(reading.address)
+      ? [reading]
+      : [],
   );
   const dead = await deadAmong(
     preflight,
@@ -61,13 +63,15 @@ export async function checkHosts(preflight: Preflight): Promise<CheckResult> {
   const faults = [
     ...bootstrapFaults(bootstrap),
     ...nodeErrors.filter((fault) => !ignored.includes(fault)),
-    ...newMasters.flatMap((one) => newMasterFaults(one, members.includes(one.address) ? 'wiped' : 'refused')),
+    ...newMasters.flatMap((reading) =>
+      newMasterFaults(reading, members.includes(reading.address) ? 'wiped' : 'refused'),
+    ),
     ...clockFaults(clocks.filter((clock) => clock.kind === 'known')),
     ...synchronisationFaults(known, knownNew),
   ];
   const complete = known.filter(({ address }) => !unread.some(({ host }) => host === address));
   const list = describeEnsemble(plan.from);
-  const outdated = known.filter((one) => one.serversSpec !== list).map((one) => one.address);
+  const outdated = known.filter((node) => node.serversSpec !== list).map((node) => node.address);
   const oldUpgrades = bootstrap.kind === 'known' ? bootstrap.oldUpgrades : 0;
   const notes = compact([
     ...lineAbout(
@@ -127,8 +131,11 @@ function expectedNodes(
   const accepts = (listed: readonly Address[]): boolean => livesUntilRound(plan, listed);
   return new Map<Address, ExpectedNode>([
     ...masters.map(
-      (one) =>
-        [one, { ...common, role: 'master', accepts: () => false, isUpdated: later.includes(one) }] as const,
+      (address) =>
+        [
+          address,
+          { ...common, role: 'master', accepts: () => false, isUpdated: later.includes(address) },
+        ] as const,
     ),
     ...agents.map(({ address, role }) => [address, { ...common, role: role ?? 'agent', accepts }] as const),
   ]);

@@ -11,8 +11,8 @@ const ports: readonly number[] = [2181, 2888, 3888, 5050];
 const alwaysOpen: readonly number[] = [2181, 3888];
 
 /**
- * Checks that new masters and the running ones that stay beside them reach each other. Otherwise the install would find a
- * firewall, when the old master is down.
+ * Checks that each new master and the running masters that stay beside it reach each other. Without this
+ * check, only the install would find a firewall, and the outgoing master is down by then.
  */
 export async function checkNetwork(preflight: Preflight): Promise<CheckResult> {
   const { plan, masters, fresh, context } = preflight;

@@ -5,7 +5,9 @@ import type { Departure } from '../databases/etcd-reading.js';
 import { readStores, storesOf } from '../databases/stores.js';
 import { type Preflight } from './check-subject.js';
 
-/** Checks that no master has the last copy of data in CockroachDB or etcd, as the task after each stage does. */
+/**
+ * Checks that no master has the last copy of data in CockroachDB or etcd, as the task after each stage does.
+ */
 export async function checkStores(preflight: Preflight): Promise<CheckResult> {
   const { cluster, plan, blockers } = preflight;
   const { cockroach, etcd } = storesOf(cluster);
@@ -32,24 +34,24 @@ function withoutBlocked(
   { cockroach, etcd }: StoresReading,
   { masters, down }: Departure,
 ): { readonly reading: StoresReading; readonly blocked: readonly string[] } {
-  const views = etcd?.filter((one) => one.kind !== 'unknown') ?? [];
+  const views = etcd?.filter((view) => view.kind !== 'unknown') ?? [];
   const nodes = cockroach?.kind === 'known' ? cockroach.nodes : [];
-  const dead = masters.filter((one) => !down.includes(one) && latestIsDead(nodes, one));
+  const dead = masters.filter((address) => !down.includes(address) && latestIsDead(nodes, address));
   // The ranges of blocked nodes are available again when these have started.
   const ranges = dead.length === 0 ? {} : { underReplicated: 0, unavailable: 0 };
   return {
     reading: {
       cockroach:
         cockroach?.kind === 'known'
-          ? { kind: 'known', nodes: nodes.map((one) => ({ ...one, ...ranges })) }
+          ? { kind: 'known', nodes: nodes.map((node) => ({ ...node, ...ranges })) }
           : null,
       etcd: views.length === 0 ? null : views,
     },
     blocked: [
       ...(cockroach?.kind === 'unknown' ? [`CockroachDB: ${cockroach.reason}`] : []),
       ...dead.map((address) => `CockroachDB: the node of ${address} is dead`),
-      ...(etcd ?? []).flatMap((one) =>
-        one.kind === 'unknown' ? [`etcd on ${one.address}: ${one.reason}`] : [],
+      ...(etcd ?? []).flatMap((view) =>
+        view.kind === 'unknown' ? [`etcd on ${view.address}: ${view.reason}`] : [],
       ),
     ],
   };
@@ -57,6 +59,6 @@ function withoutBlocked(
 
 /** A master can have nodes of earlier installs. The highest id is the present one. */
 function latestIsDead(nodes: readonly CockroachNode[], address: Address): boolean {
-  const own = nodes.filter((one) => one.address === address).sort((a, b) => b.id - a.id);
+  const own = nodes.filter((node) => node.address === address).sort((a, b) => b.id - a.id);
   return own[0]?.live === false;
 }

@@ -32,9 +32,12 @@ export function disagrees(answers: readonly MasterAnswers[]): boolean {
     ({ status }) =>
       status.kind === 'answered' &&
       answers.some(({ address, service }) => {
-        const seen = status.value.find((one) => one.hostname === address);
-        if (seen === undefined) return false;
-        return (seen.code === serving) !== (service.mode !== null) || seen.isLeader !== (address === leader);
+        const reported = status.value.find((server) => server.hostname === address);
+        if (reported === undefined) return false;
+        return (
+          (reported.code === serving) !== (service.mode !== null) ||
+          reported.isLeader !== (address === leader)
+        );
       }),
   );
 }
@@ -50,12 +53,12 @@ export function ensembleFaults(
   answers: readonly MasterAnswers[],
 ): readonly HostProblem[] {
   const leader = leaderOf(answers);
-  const leading = answers.filter(({ service }) => service.mode === 'leader').map((one) => one.address);
+  const leading = answers.filter(({ service }) => service.mode === 'leader').map((answer) => answer.address);
   return [
-    ...answers.flatMap((one) => [
-      ...statusFaults(one, ensemble, down, leader),
-      ...serviceFaults(one, ensemble, answers.length - 1),
-      ...configurationFaults(one, ensemble),
+    ...answers.flatMap((answer) => [
+      ...statusFaults(answer, ensemble, down, leader),
+      ...serviceFaults(answer, ensemble, answers.length - 1),
+      ...configurationFaults(answer, ensemble),
     ]),
     ...faultsOn('the ensemble', [
       [
@@ -75,7 +78,7 @@ function statusFaults(
 ): readonly HostProblem[] {
   if (status.kind !== 'answered')
     return faultsOn(address, [[true, `Exhibitor does not report the ensemble: ${status.reason}`, remedy]]);
-  const listed = status.value.map((one) => one.hostname).join(', ');
+  const listed = status.value.map((server) => server.hostname).join(', ');
   const expected = addressesIn(ensemble).join(', ');
   if (listed !== expected)
     return faultsOn(address, [
@@ -85,11 +88,13 @@ function statusFaults(
         'run the newest dcos_node_upgrade.sh on the host: all masters need the same list',
       ],
     ]);
-  const leaders = status.value.filter((one) => one.isLeader).map((one) => one.hostname);
+  const leaders = status.value.filter((server) => server.isLeader).map((server) => server.hostname);
   return faultsOn(address, [
     ...status.value
-      .filter((one) => one.code !== serving && !down.includes(one.hostname))
-      .map((one) => [true, `Exhibitor reports ${one.hostname} as ${one.description}`, remedy] as const),
+      .filter((server) => server.code !== serving && !down.includes(server.hostname))
+      .map(
+        (server) => [true, `Exhibitor reports ${server.hostname} as ${server.description}`, remedy] as const,
+      ),
     [
       leaders.length !== 1 || (leader !== null && leaders[0] !== leader),
       `Exhibitor reports ${leaders.join(' and ') || 'no server'} as leader${leader === null ? '' : `, expected ${leader}`}`,

@@ -67,7 +67,7 @@ describe('a node before a run', () => {
   });
 
   test('has a fault when it does not answer', () => {
-    const unknown = { kind: 'unknown', address, reason: 'no route' } as const;
+    const unknown = { kind: 'unknown', address, obstacle: 'no-answer', reason: 'no route' } as const;
     expect(nodeFaults(expectedNode, unknown)).toMatchObject([
       { host: address, seen: expect.stringContaining('no route') as string },
     ]);

@@ -12,7 +12,9 @@ const clockLimitMs = 1_000;
 const MiB = 1024 ** 2;
 /** An upgrade downloads some hundred MiB of packages, and keeps the old ones. */
 const upgradeBytes = 1024 * MiB;
-/** An install downloads and unpacks all packages. The generator unpacks itself and its image: several GB too. */
+/**
+ * An install downloads and unpacks all packages. The generator unpacks itself and its image: several GB too.
+ */
 const installBytes = 4096 * MiB;
 
 /** What a master or an agent must report. */
@@ -23,7 +25,10 @@ export interface ExpectedNode {
   readonly serversSpec: string;
   /** Whether another server list with these masters will do. */
   readonly accepts: (masters: readonly Address[]) => boolean;
-  /** Whether the run updates the host. An outgoing master needs no space: it can be replaced because its disk is full. */
+  /**
+   * Whether the run updates the host. An outgoing master needs no space: it can be replaced because its disk
+   * is full.
+   */
   readonly isUpdated: boolean;
 }
 
@@ -90,7 +95,10 @@ function mebibytes(bytes: number): string {
 }
 
 /** The fault of a host that gave no answer. */
-export function silentFault({ address, reason }: SilentHost): readonly HostProblem[] {
+export function silentFault({
+  address,
+  reason,
+}: Pick<SilentHost, 'address' | 'reason'>): readonly HostProblem[] {
   return faultsOn(address, [[true, `does not answer: ${reason}`, 'check that the host answers over SSH']]);
 }
 
@@ -109,8 +117,8 @@ export function clockFaults(clocks: readonly (ClockReading | SilentHost)[]): rea
 }
 
 /**
- * New masters without time synchronisation, if any host of the cluster has it. `check-time` of DC/OS then prevents the start of
- * Exhibitor (since 1.12) and of navstar (`packages/` in dcos/dcos).
+ * New masters without time synchronisation, if any host of the cluster has it. `check-time` of DC/OS then
+ * prevents the start of Exhibitor (since 1.12) and of navstar (`packages/` in dcos/dcos).
  */
 export function synchronisationFaults(
   nodes: readonly NodeReading[],
@@ -161,7 +169,9 @@ const curlFailures: Readonly<Record<number, string>> = {
 /** Ports of ZooKeeper that `dcos_install.sh` does not check. */
 const peerPorts = [2888, 3888];
 
-/** Remedies for the checks of `dcos_install.sh` (`gen/build_deploy/bash.py` in dcos/dcos, 1.9.10 to 2.1.2). */
+/**
+ * Remedies for the checks of `dcos_install.sh` (`gen/build_deploy/bash.py` in dcos/dcos, 1.9.10 to 2.1.2).
+ */
 const remedies: readonly (readonly [check: RegExp, remedy: string])[] = [
   [
     /^Checking docker version/,
@@ -178,8 +188,8 @@ const remedies: readonly (readonly [check: RegExp, remedy: string])[] = [
 ];
 
 /**
- * Faults of a host that an install will make a master. `earlier`: what the run does with an earlier DC/OS there. The earlier
- * DC/OS uses space itself, and its name servers end with it.
+ * Faults of a host that an install will make a master. `earlier`: what the run does with an earlier DC/OS
+ * there. The earlier DC/OS uses space itself, and its name servers end with it.
  */
 export function newMasterFaults(
   reading: NewMasterReading | SilentHost,
@@ -232,9 +242,9 @@ export function newMasterFaults(
 const portCheck = /^Checking if port (\d+) /;
 
 /**
- * The script names the ports of its version, but its own check is no use here. It misses most ports: it searches
- * `/proc/net/tcp` for hexadecimal numbers in lower case, and Linux writes upper case. It also finds closed connections in
- * TIME_WAIT; the install waits for their end.
+ * The script names the ports of its version, but its own check is no use here. It misses most ports: it
+ * searches `/proc/net/tcp` for hexadecimal numbers in lower case, and Linux writes upper case. It also finds
+ * closed connections in TIME_WAIT; the install waits for their end.
  */
 function usedPorts({ preflight, ports }: NewMasterReading): readonly number[] {
   const named = preflight.split('\n').flatMap((line) => portCheck.exec(line)?.[1] ?? []);

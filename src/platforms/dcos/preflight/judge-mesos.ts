@@ -18,8 +18,9 @@ const remedy =
 const allMasters = 'the masters';
 
 /**
- * Judges the Mesos masters. `answers`: of the members that are not down. `members`: number of all members. `blockers`: dead
- * masters without which no service can start. `strict`: under strict security, ACLs hide Mesos' replicas from other clients.
+ * Judges the Mesos masters. `answers`: of the members that are not down. `members`: number of all members.
+ * `blockers`: dead masters without which no service can start. `strict`: under strict security, ACLs hide
+ * Mesos' replicas from other clients.
  */
 export function judgeMesos(
   {
@@ -38,18 +39,18 @@ export function judgeMesos(
   // Without a quorum no log recovers, and every elected master gives up.
   const lacksQuorum = isBlocked && answers.length - waiting.length < quorumOf(members);
   const findings = [
-    ...answers.flatMap((one) => logFindings(one, waiting.includes(one), lacksQuorum)),
+    ...answers.flatMap((answer) => logFindings(answer, waiting.includes(answer), lacksQuorum)),
     ...electionFindings(answers, lacksQuorum),
     ...replicaFindings(answers, strict && replicas?.kind === 'forbidden' ? null : replicas, isBlocked),
   ];
   const dead = blockers.join(', ');
   return checked(
-    findings.filter((one) => !one.isExplained).map(({ host, seen }) => hostFault(host, seen, remedy)),
+    findings.filter((finding) => !finding.isExplained).map(({ host, seen }) => hostFault(host, seen, remedy)),
     isBlocked
       ? [
           `services that restarted after ${dead} failed can't run until the run replaces it`,
           ...findings
-            .filter((one) => one.isExplained)
+            .filter((finding) => finding.isExplained)
             .map(({ host, seen }) => `${host}: ${seen}; the replacement of ${dead} corrects this`),
         ]
       : ["Mesos' replicated logs have recovered on all masters, and one master is elected"],
@@ -76,7 +77,7 @@ function electionFindings(answers: readonly MesosAnswer[], lacksQuorum: boolean)
   const seen =
     elected.length === 0
       ? 'no Mesos master is elected'
-      : `several Mesos masters are elected: ${elected.map((one) => one.address).join(', ')}`;
+      : `several Mesos masters are elected: ${elected.map((answer) => answer.address).join(', ')}`;
   return [{ host: allMasters, seen, isExplained: lacksQuorum && elected.length === 0 }];
 }
 

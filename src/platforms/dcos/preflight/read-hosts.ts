@@ -48,7 +48,10 @@ const nodeSchema = z.object({
   ...common,
   /** Of DC/OS; empty: not installed. */
   version: printed.text,
-  /** `EXHIBITOR_STATICENSEMBLE` in `/opt/mesosphere/etc/exhibitor`, such as `1:10.0.0.1,2:10.0.0.2`; empty: none. */
+  /**
+   * `EXHIBITOR_STATICENSEMBLE` in `/opt/mesosphere/etc/exhibitor`, such as `1:10.0.0.1,2:10.0.0.2`; empty:
+   * none.
+   */
   serversSpec: printed.text.transform((text) => (parseServersSpec(text) === null ? '' : text)),
   masters: printed.text.transform(masterListIn),
   roles: printed.texts,
@@ -148,7 +151,10 @@ export interface ClockReading {
   readonly errorMs: number;
 }
 
-/** Reads only the time, counted from the end of the login: a short round trip gives a small error. Never throws. */
+/**
+ * Reads only the time, counted from the end of the login: a short round trip gives a small error. Never
+ * throws.
+ */
 export async function readClock(hosts: HostReach, address: Address): Promise<ClockReading | SilentHost> {
   const script = shellScript(outputLibrary, readClockFile({}));
   let startedAt = Date.now();

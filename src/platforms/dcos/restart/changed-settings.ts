@@ -1,4 +1,5 @@
-// Compares `genconf/` with what a master runs, and decides whether an upgrade can roll the difference out. Pure.
+// Compares `genconf/` with what a master runs, and decides whether an upgrade can roll the difference out.
+// Pure.
 
 import { ownProperty } from '../../own-property.js';
 import { formatList } from '../../../model/wording.js';
@@ -37,7 +38,10 @@ const modifiable: readonly string[] = [
   'use_proxy',
 ];
 
-/** Settings that masters must share while only some of them have restarted, or that DC/OS has stored elsewhere. */
+/**
+ * Settings that masters must share while only some of them have restarted, or that DC/OS has stored
+ * elsewhere.
+ */
 const fixed: readonly (readonly [keys: RegExp, reason: string])[] = [
   [/^exhibitor_/, 'all Exhibitors must have the same storage, password and certificates to reach each other'],
   [/^zk_\w+_credentials$/, 'the access lists in ZooKeeper have the present credentials'],
@@ -46,7 +50,9 @@ const fixed: readonly (readonly [keys: RegExp, reason: string])[] = [
   [/^dcos_overlay_(?:enable|network)$/, 'the overlay log of Mesos has the present networks'],
 ];
 
-/** The differences, without the master list and without keys that no host reads. The result has no secrets. */
+/**
+ * The differences, without the master list and without keys that no host reads. The result has no secrets.
+ */
 export function changedSettings(running: GenconfSettings, wanted: GenconfSettings): Changes {
   const keys = differentKeys(running.keys, wanted.keys).filter((key) => !installerKeys.includes(key));
   return [
@@ -66,8 +72,8 @@ export function changedSettings(running: GenconfSettings, wanted: GenconfSetting
 }
 
 /**
- * Any unknown key can hold a secret, so its value is shown only if it is a switch. The address of a proxy can begin with a
- * password.
+ * Any unknown key can hold a secret, so its value is shown only if it is a switch. The address of a proxy can
+ * begin with a password.
  */
 function shown(key: string, value: string | undefined): string {
   if (value === undefined) return '(not set)';

@@ -37,7 +37,9 @@ interface Faults {
   readonly faults: readonly HostProblem[];
 }
 
-/** The plan with the change that its restarts roll out. Other plans stay as they are. Read-only; never throws. */
+/**
+ * The plan with the change that its restarts roll out. Other plans stay as they are. Read-only; never throws.
+ */
 export async function withNewConfiguration(hosts: Hosts, plan: Plan): Promise<OrFaults<Plan>> {
   const [stage] = plan.stages;
   const work = stage === undefined ? null : restartWorkOf(stage);
@@ -57,7 +59,9 @@ export async function withNewConfiguration(hosts: Hosts, plan: Plan): Promise<Or
   return { kind: 'ok', value: { ...plan, stages, findings: [...changeFindings(changes), ...plan.findings] } };
 }
 
-/** Faults if `genconf/` or the masters are not as the operator saw them in the plan. Read-only; never throws. */
+/**
+ * Faults if `genconf/` or the masters are not as the operator saw them in the plan. Read-only; never throws.
+ */
 export async function unplannedChange(
   hosts: Hosts,
   masters: readonly Address[],
@@ -130,17 +134,17 @@ async function readRunning(
   masters: readonly Address[],
 ): Promise<OrFaults<GenconfSettings & { readonly package: string }>> {
   const readings = await mapConcurrent(masters, (address) => readMasterConfiguration(hosts, address, null));
-  const silent = readings.flatMap((one) => (one.kind === 'unknown' ? silentFault(one) : []));
-  const known = readings.filter((one) => one.kind === 'known');
+  const silent = readings.flatMap((reading) => (reading.kind === 'unknown' ? silentFault(reading) : []));
+  const known = readings.filter((reading) => reading.kind === 'known');
   const [first] = known;
   if (first === undefined || silent.length > 0) return { kind: 'faults', faults: silent };
-  if (first.package === null || known.some((one) => one.package !== first.package))
+  if (first.package === null || known.some((master) => master.package !== first.package))
     return {
       kind: 'faults',
-      faults: known.map((one) =>
+      faults: known.map((master) =>
         hostFault(
-          one.address,
-          `runs the configuration ${one.package ?? 'none'}; all masters must run the same one`,
+          master.address,
+          `runs the configuration ${master.package ?? 'none'}; all masters must run the same one`,
           'resume or roll back the run that changed it, or run the same dcos_node_upgrade.sh on every master',
         ),
       ),
@@ -153,7 +157,10 @@ async function readRunning(
     : { kind: 'ok', value: { keys, scripts: first.scripts, package: first.package } };
 }
 
-/** Hosts on which a new `ip-detect` does not print their address. A master would lose its server id, an agent its tasks. */
+/**
+ * Hosts on which a new `ip-detect` does not print their address. A master would lose its server id, an agent
+ * its tasks.
+ */
 async function otherAddresses(
   hosts: Hosts,
   masters: readonly Address[],
@@ -168,7 +175,7 @@ async function otherAddresses(
     const reach = isAgent ? agentReach(hosts) : hosts;
     const answer = await askHost(reach, address, script, { stdin: ipDetect, timeoutMs: 60_000 });
     if (isAgent && answer.kind === 'unknown' && !answer.ran) silent.push(address);
-    if (answer.kind === 'unknown') return silentFault({ ...answer, address });
+    if (answer.kind === 'unknown') return silentFault({ address, reason: answer.reason });
     const detected = answer.values.get('detected') ?? '';
     if (detected === address) return [];
     const seen =

@@ -15,8 +15,10 @@ import { connectorOver } from '../../tunnels/cluster-connector.js';
 import { plainAccess } from '../../../clients/zookeeper/access.js';
 
 /**
- * The first part of a rollback: restores the one master on which ZooKeeper or Mesos fails with the new configuration. Exhibitor
- * still runs there, so the first gate would wait for this master in vain. All others serve, so its restart takes no quorum away.
+ * The first task of a rollback: gives the former configuration back to the one master on which ZooKeeper or
+ * Mesos fails with the new one. Exhibitor still runs there, so the engine counts that master as running, and
+ * the first gate would wait for it in vain. The task acts only if all other masters work, so the restart
+ * can't cost the quorum.
  */
 export function repairTask(hosts: DcosHosts, access: MesosAccess, stage: Stage): Task {
   const { cluster, transport } = hosts;

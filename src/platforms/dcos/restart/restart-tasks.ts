@@ -90,13 +90,14 @@ async function checkFormer(job: ConfigurationJob, { replaces }: NewConfiguration
   const evidence = [`${job.file} still has your changes. Correct or undo them before the next run`];
   const answer = await askBootstrap(job, installsScript(job.cluster.bootstrap, replaces));
   if (answer.kind === 'unknown') return bootstrapUnknown(answer.reason);
-  // No failure: masters and agents go back with the upgrade script, and must not wait for this one.
+  // Only a warning: masters and agents go back with the upgrade script, and do not need dcos_install.sh.
   if (answer.values.get('install') !== 'yes') {
     const text = `Warning: dcos_install.sh does not install ${replaces}, so a new host would get another configuration. Restore ${job.file} and run the generator before you install a host`;
     job.context.progress({ kind: 'note', text });
     evidence.unshift(text);
   }
-  // Without a script, the run has not finished the new configuration, so no host has it.
+  // If there is no upgrade script for the rollback, the run stopped while it generated the new configuration.
+  // No host has that configuration then.
   return configuration.upgradeUrl === ''
     ? { kind: 'done', evidence }
     : checkServed(job, configuration, evidence);

@@ -49,8 +49,8 @@ async function loadedList(
   address: Address,
   options: ServiceOptions,
 ): Promise<HttpAnswer<Pick<ExhibitorConfiguration, 'ensemble' | 'serverId'>>> {
-  const asked = await askConfiguration(address, options);
-  if (asked.kind !== 'forbidden') return asked;
+  const answer = await askConfiguration(address, options);
+  if (answer.kind !== 'forbidden') return answer;
   const status = await askClusterStatus(address, options);
   if (status.kind !== 'answered') return status;
   const ensemble = status.value.map(({ hostname }, place) => ({ id: place + 1, address: hostname }));

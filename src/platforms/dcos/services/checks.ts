@@ -6,7 +6,9 @@ import { clusterVersion } from '../versions.js';
 import { waitUntilReady } from '../wait-until-ready.js';
 import { checkCommands, readNodeChecks } from './node-checks.js';
 
-/** `dcos_installer/upgrade.py` gives the checks five minutes. A new master starts all of its services first. */
+/**
+ * `dcos_installer/upgrade.py` gives the checks five minutes. A new master starts all of its services first.
+ */
 export const checksLimitMs = 900_000;
 
 /** Runs DC/OS' own health checks on the masters. */

@@ -33,12 +33,12 @@ export function judgeMasters(
   readings: MasterReadings,
 ): readonly Condition[] {
   const open = openGates(version, moment);
-  const able = withQuorumOfLogs(moment, readings, open);
+  const canRecover = withQuorumOfLogs(moment, readings, open);
   const { running } = moment.expectation;
   return [
     exhibitorLists(moment, readings),
-    ...(running.length === 0 ? [] : [logsRecovered(running, readings, able)]),
-    ...(able.length === 0 ? [] : [oneElected(running, readings)]),
+    ...(running.length === 0 ? [] : [logsRecovered(running, readings, canRecover)]),
+    ...(canRecover.length === 0 ? [] : [oneElected(running, readings)]),
     ...(open.length < running.length ? [] : [replicaCount(running, readings)]),
   ];
 }
@@ -56,17 +56,21 @@ function condition(code: MasterConditionCode, state: 'pass' | 'wait', seen: stri
 }
 
 function answerOf<T>(answers: ReadonlyMap<Address, HttpAnswer<T>>, address: Address): T | undefined {
-  const asked = answers.get(address);
-  return asked?.kind === 'answered' ? asked.value : undefined;
+  const answer = answers.get(address);
+  return answer?.kind === 'answered' ? answer.value : undefined;
 }
 
-function reasonOf(asked: HttpAnswer<unknown> | undefined): string {
-  return asked === undefined || asked.kind === 'answered' ? 'not asked' : asked.reason;
+function reasonOf(answer: HttpAnswer<unknown> | undefined): string {
+  return answer === undefined || answer.kind === 'answered' ? 'not asked' : answer.reason;
 }
 
 /**
- * Running members whose services can start. Each member judges by its own server list (`packages/bootstrap` in dcos/dcos).
- * Services that started earlier can run on other members too; the conditions do not require them.
+ * The running members on which DC/OS lets the services start.
+ *
+ * Before each service, `bootstrap` waits for the ZooKeeper servers of that member's own server list
+ * (`packages/bootstrap` in dcos/dcos). By DC/OS version it needs all of them, a quorum, or only the member's
+ * own server. Example for `all`: zk1 still lists the stopped zk3, so no service can start on zk1 until it has
+ * the new list. Services that started earlier can still run there, but no condition requires them.
  */
 export function openGates(version: DcosVersion, { expectation, services }: GateMoment): readonly Address[] {
   const modeOf = (address: Address): string | null => services.get(address)?.mode ?? null;
@@ -82,8 +86,9 @@ export function openGates(version: DcosVersion, { expectation, services }: GateM
 }
 
 /**
- * Members of `open` whose replicated log can recover: a quorum of voting replicas must answer (`src/log/recover.cpp` in
- * Mesos). A replica that started empty votes after its recovery. A replica whose service waits does not answer.
+ * The members of `open` whose replicated log of Mesos can recover now. A recovery needs answers from a quorum
+ * of voting replicas (`src/log/recover.cpp` in Mesos). A replica that started empty votes only after its own
+ * recovery, and a replica whose Mesos master still waits for `bootstrap` does not answer at all.
  */
 function withQuorumOfLogs(
   { expectation: { running, lists, startedEmpty = [] } }: GateMoment,
@@ -103,14 +108,14 @@ function exhibitorLists({ expectation }: GateMoment, { exhibitors }: MasterReadi
   const code = 'exhibitor-lists';
   const silent: string[] = [];
   for (const [address, expected] of expectation.lists) {
-    const asked = exhibitors.get(address);
-    if (asked?.kind !== 'answered') {
-      silent.push(`${address}: ${reasonOf(asked)}`);
+    const answer = exhibitors.get(address);
+    if (answer?.kind !== 'answered') {
+      silent.push(`${address}: ${reasonOf(answer)}`);
       continue;
     }
-    const seen = difference(address, asked.value, expected);
+    const seen = difference(address, answer.value, expected);
     if (seen === null) continue;
-    // The step changes the list of its own host.
+    // The present step is changing the list of this host, so a difference is expected for a while.
     if (address === expectation.host) return condition(code, 'wait', seen);
     return {
       ...condition(code, 'wait', seen),
@@ -133,11 +138,11 @@ function difference(
   return serverId === (idOf(expected, address) ?? null) ? null : `${address} has id ${serverId ?? 'none'}`;
 }
 
-/** Waits only for members in `able`. */
+/** Waits only for the members in `canRecover`. The logs of the others need a later step first. */
 function logsRecovered(
   running: readonly Address[],
   { masters }: MasterReadings,
-  able: readonly Address[],
+  canRecover: readonly Address[],
 ): Condition {
   // Without an overlay network no master has its log.
   const hasOverlay = running.some((address) => (answerOf(masters, address)?.overlay ?? null) !== null);
@@ -151,8 +156,8 @@ function logsRecovered(
     const fault = faultOf(address);
     return fault === null ? [] : [{ address, fault }];
   });
-  const missing = behind.filter(({ address }) => able.includes(address));
-  const later = behind.filter((one) => !missing.includes(one)).map(({ address }) => address);
+  const missing = behind.filter(({ address }) => canRecover.includes(address));
+  const later = behind.filter((member) => !missing.includes(member)).map(({ address }) => address);
   const seen = compact([
     `${running.length - behind.length} of ${running.length} recovered`,
     ...missing.map(({ address, fault }) => `${address}: ${fault}`),
@@ -166,7 +171,11 @@ function oneElected(running: readonly Address[], { masters }: MasterReadings): C
   return condition('mesos-leader', elected.length === 1 ? 'pass' : 'wait', elected.join(' and ') || 'none');
 }
 
-/** With one replica too many, two disjoint quorums are possible. Checked when all masters can have their services. */
+/**
+ * Each running master must have exactly one replica of Mesos' log. With one replica too many, two quorums
+ * without a common replica are possible: 2 and 2 of 4, when Mesos expects 3. The caller checks this only when
+ * the services can start on all masters.
+ */
 function replicaCount(running: readonly Address[], { masters, replicas }: MasterReadings): Condition {
   const code = 'mesos-replicas';
   const expected = running.length;

@@ -4,8 +4,8 @@ import type { Address } from '../../../model/ensemble.js';
 import type { Transport } from '../../../remote/transport.js';
 
 /**
- * Runs a script on a host that sends one request with curl. The script prints the answer, and its HTTP status in the last line
- * (`-w '\n%{http_code}'`). Never rejects.
+ * Runs a script on a host that sends one request with curl. The script prints the answer, and its HTTP status
+ * in the last line (`-w '\n%{http_code}'`). Never rejects.
  */
 export async function curlOnHost<T>(
   transport: Transport,

@@ -25,9 +25,9 @@ export async function exhibitorLogin({ exhibitor }: DcosCluster): Promise<AskOpt
 }
 
 /**
- * Sends requests to the Exhibitor of a master. From 1.11 on, the enterprise variant can require a client certificate
- * (the manual, security/ent/tls-ssl/exhibitor). Each master has one, and its key must stay there, so
- * curl runs on the master.
+ * Sends requests to the Exhibitor of a master. From 1.11 on, the enterprise variant can require a client
+ * certificate (the manual, security/ent/tls-ssl/exhibitor). Each master has one, and its key must stay there,
+ * so curl runs on the master.
  */
 export function askExhibitor({ cluster, transport }: DcosHosts, address: Address): AskJson {
   if (!mayHaveExhibitorTls(cluster)) return askOver(connectorOver(transport));

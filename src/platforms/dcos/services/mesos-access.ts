@@ -1,8 +1,8 @@
 // Access to Mesos. Under strict security it requires TLS and a token.
 //
-// Admin Router issues the token (`POST /acs/api/v1/auth/login`); each request sends it as `Authorization: token=…` (the
-// manual, security/ent/iam-api). Servers must have a certificate of the cluster's own authority. Its certificate is read over
-// SSH, which has checked the key of the host.
+// Admin Router issues the token (`POST /acs/api/v1/auth/login`); each request sends it as `Authorization:
+// token=…` (the manual, security/ent/iam-api). Servers must have a certificate of the cluster's own
+// authority. Its certificate is read over SSH, which has checked the key of the host.
 
 import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
@@ -28,7 +28,10 @@ export interface NoToken {
 
 /** Access to all Mesos masters and agents of a cluster. */
 export interface MesosAccess {
-  /** Sends requests. `through`: masters that can issue a token and forward a connection, in the order of the attempts. */
+  /**
+   * Sends requests. `through`: masters that can issue a token and forward a connection, in the order of the
+   * attempts.
+   */
   way(through: readonly Address[]): AskJson;
   /** Why there is no token. Null: there is one, or none is necessary. */
   trouble(through: readonly Address[], signal: AbortSignal): Promise<NoToken | null>;
@@ -77,8 +80,8 @@ export function mesosAccess(hosts: DcosHosts, loginPort = 443): MesosAccess {
         if (given.kind !== 'given') return { kind: 'forbidden', reason: given.reason };
         const { authority, token } = given;
         const question = { authority, authorization: `token=${token}`, timeoutMs, signal };
-        const asked = await askThrough(through)(url.replace(/^http:/, 'https:'), schema, question);
-        if (isRetry || asked.kind !== 'forbidden' || asked.status !== 401) return asked;
+        const answer = await askThrough(through)(url.replace(/^http:/, 'https:'), schema, question);
+        if (isRetry || answer.kind !== 'forbidden' || answer.status !== 401) return answer;
         await forget(given);
       }
     },
@@ -112,10 +115,11 @@ async function login(
     }
     const authority = bundle.stdout;
     const question = { connector: connectorOver(transport), authority, body, timeoutMs: loginMs, signal };
-    const asked = await askJson(`https://${master}:${port}/acs/api/v1/auth/login`, loginSchema, question);
-    if (asked.kind === 'answered') return { kind: 'given', authority, token: asked.value.token };
-    if (asked.kind === 'forbidden') return refused(`${master} refuses the login of ${uid}: ${asked.reason}`);
-    reasons.push(`can't log in at ${master}: ${asked.reason}`);
+    const answer = await askJson(`https://${master}:${port}/acs/api/v1/auth/login`, loginSchema, question);
+    if (answer.kind === 'answered') return { kind: 'given', authority, token: answer.value.token };
+    if (answer.kind === 'forbidden')
+      return refused(`${master} refuses the login of ${uid}: ${answer.reason}`);
+    reasons.push(`can't log in at ${master}: ${answer.reason}`);
   }
   return { kind: 'failed', reason: reasons.join('; ') || 'no master can issue a token' };
 }

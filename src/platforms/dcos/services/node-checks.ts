@@ -9,7 +9,9 @@ import type { CheckTool } from '../versions.js';
 
 const runChecks = shellFile(new URL('../shell/master/run-checks.sh', import.meta.url), ['check_tool']);
 
-/** The commands of shell/lib/node-checks.sh, for messages. Source: `3dt.go` in dcos/3dt, and its successors. */
+/**
+ * The commands of shell/lib/node-checks.sh, for messages. Source: `3dt.go` in dcos/3dt, and its successors.
+ */
 export const checkCommands: Readonly<Record<CheckTool, string>> = {
   '3dt': '/opt/mesosphere/bin/3dt --diag',
   'dcos-diagnostics': '/opt/mesosphere/bin/dcos-diagnostics check node-poststart',
@@ -20,20 +22,6 @@ export const checkCommands: Readonly<Record<CheckTool, string>> = {
 export interface CheckReading {
   readonly faults: readonly string[];
   readonly warnings: readonly string[];
-}
-
-/**
- * Prints the values of {@link checksSchema}; nothing if the program is missing. Sets `text` and `checked`. `3dt` appends 50 lines of the journal to each
- * unhealthy unit (`normalizeProperty` in dcos/3dt), which are left out.
- */
-export function checksScript(tool: CheckTool): string {
-  const command = checkCommands[tool];
-  const shorten = tool === '3dt' ? "grep -a '^\\[[^]]*\\]: '" : 'tail -c 20000';
-  return `if [ -x ${command.split(' ')[0]} ]; then
-  text=$(timeout 90 ${command} 2>/dev/null </dev/null); checked=$?; say checkStatus "$checked"
-  printf '%s\\n' "$text" | ${shorten} | say64 checkOutput
-fi
-`;
 }
 
 /** Fields for the schema of a script that calls `run_node_checks`. */
@@ -59,8 +47,8 @@ export async function readNodeChecks(
 }
 
 /**
- * The databases report missing replicas for some minutes after a master has left. The `decommission` task waits for them, so
- * this check is ignored.
+ * The databases report missing replicas for some minutes after a master has left. The `decommission` task
+ * waits for them, so this check is ignored.
  */
 const databaseCheck = 'cockroachdb_replication';
 const resultsSchema = z.record(z.string(), z.object({ output: z.string(), status: z.int() }));
@@ -70,10 +58,10 @@ const reportSchema = z.union([
 ]);
 
 /**
- * Interprets exit status and output. `3dt` prints a line for each unhealthy unit and ends with 1. Its successors print JSON
- * (`runner/runner.go` in dcos/dcos-check-runner). If they can't run a check, the report has only `error` and lines `NAME:
- * REASON`: the results of the other checks are missing, and from 1.12 on the exit status can be 0. A timeout is such a case in
- * 1.10 and 1.11.
+ * Interprets exit status and output. `3dt` prints a line for each unhealthy unit and ends with 1. Its
+ * successors print JSON (`runner/runner.go` in dcos/dcos-check-runner). If they can't run a check, the report
+ * has only `error` and lines `NAME: REASON`: the results of the other checks are missing, and from 1.12 on
+ * the exit status can be 0. A timeout is such a case in 1.10 and 1.11.
  */
 export function judgeChecks(tool: CheckTool, exitStatus: number, output: string): CheckReading {
   const failed = `${checkCommands[tool]} ends with status ${exitStatus}`;

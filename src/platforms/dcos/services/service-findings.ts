@@ -28,8 +28,8 @@ export const waitReasons: Readonly<Record<BootstrapGate, string>> = {
 };
 
 /**
- * The steps after which Mesos cannot write, although it could at the start. All stages are followed together, because
- * services can wait from one stage into the next.
+ * The steps after which Mesos cannot write, although it could at the start. All stages are followed together,
+ * because services can wait from one stage into the next.
  */
 function stepsWithoutQuorum(stages: readonly Stage[], gate: BootstrapGate): readonly Step[] {
   const [first] = stages;
@@ -53,7 +53,10 @@ function stepsWithoutQuorum(stages: readonly Stage[], gate: BootstrapGate): read
   );
 }
 
-/** Effect of a step on the services of its host. They stop with the server and start when their condition holds. */
+/**
+ * Effect of a step on the services of its host. They stop with the server and start when their condition
+ * holds.
+ */
 function applyStep(step: Step, stage: Stage, lists: Map<Address, Ensemble>, up: Set<Address>): void {
   switch (step.kind) {
     case 'stop':
@@ -91,7 +94,10 @@ function canStart(gate: BootstrapGate, list: Ensemble, serving: readonly Address
   }
 }
 
-/** The smallest quorum in the configuration of a running master. If none runs, the quorum of the stage's first list. */
+/**
+ * The smallest quorum in the configuration of a running master. If none runs, the quorum of the stage's first
+ * list.
+ */
 function quorumNow(lists: ReadonlyMap<Address, Ensemble>, up: ReadonlySet<Address>, { from }: Stage): number {
   const quorums = [...up].map((address) => quorumOf((lists.get(address) ?? from).length));
   return Math.min(...(quorums.length === 0 ? [quorumOf(from.length)] : quorums));

@@ -59,7 +59,10 @@ export async function serviceStatus(
   };
 }
 
-/** The agents of the cluster file and of Mesos, and whether each is registered. Only agents of the file are asked themselves. */
+/**
+ * The agents of the cluster file and of Mesos, and whether each is registered. Only agents of the file are
+ * asked themselves.
+ */
 async function registrations(
   { cluster, signal }: DcosHosts & HostReach,
   access: MesosAccess,
@@ -67,8 +70,8 @@ async function registrations(
 ) {
   const { masters } = cluster;
   const options = { timeoutMs, signal, ask: access.way(masters) };
-  const ask: AskJson = (url, schema, asked) =>
-    options.ask(url, schema, { ...asked, signal: signalFor(new URL(url).hostname) });
+  const ask: AskJson = (url, schema, request) =>
+    options.ask(url, schema, { ...request, signal: signalFor(new URL(url).hostname) });
   const sources = { access: { ...access, way: () => ask }, masters, signal };
   const ofLeader = hasAgents(cluster) ? await agentsOfLeader(sources, timeoutMs) : [];
   const inMesos = (typeof ofLeader === 'string' ? [] : ofLeader).flatMap(({ address, ...rest }) =>
@@ -76,17 +79,17 @@ async function registrations(
   );
   const inFile = new Set([...cluster.agents.private, ...cluster.agents.public]);
   const all = new Map(
-    [...[...inFile].map((address) => ({ address, attributes: {} })), ...inMesos].map((one) => [
-      one.address,
-      one,
+    [...[...inFile].map((address) => ({ address, attributes: {} })), ...inMesos].map((agent) => [
+      agent.address,
+      agent,
     ]),
   );
   const agents = select([...all.values()], cluster).map(({ address }) => address);
   const active = new Set(inMesos.filter(({ isActive }) => isActive).map(({ address }) => address));
   const isRegistered = async (agent: Address): Promise<boolean> => {
     if (!inFile.has(agent)) return active.has(agent);
-    const asked = await askMesosAgent(agent, options);
-    return asked.kind === 'answered' && asked.value.registered;
+    const answer = await askMesosAgent(agent, options);
+    return answer.kind === 'answered' && answer.value.registered;
   };
   return { agents, registered: await mapConcurrent(agents, isRegistered, agentsAtOnce) };
 }
@@ -97,7 +100,9 @@ function mesosState({ elected, registrar, overlay }: MesosMasterReading): string
   return `${elected ? 'elected, ' : ''}${isRecovered ? 'recovered' : 'not recovered'}`;
 }
 
-/** The state of a server as Exhibitor names it, at most 30 s old: `latent`, `down`, `not serving`, `serving`. */
+/**
+ * The state of a server as Exhibitor names it, at most 30 s old: `latent`, `down`, `not serving`, `serving`.
+ */
 
 async function serverState(address: Address, options: ServiceOptions): Promise<string | null> {
   const own = await askOwnState(address, options);

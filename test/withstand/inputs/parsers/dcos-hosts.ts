@@ -1,5 +1,6 @@
 // What the scripts and programs on DC/OS hosts print.
 
+import { agentLogOfTask } from '../../../../src/platforms/dcos/agents/agent-log.js';
 import { deadAmong, readInventory } from '../../../../src/platforms/dcos/agents/inventory.js';
 import { lookAtAgent, type Round, updateAgent } from '../../../../src/platforms/dcos/agents/update-agent.js';
 import { askMarathon } from '../../../../src/platforms/dcos/audit/ask-marathon.js';
@@ -31,7 +32,10 @@ function roundWith(text: string): Round {
     access: { way: () => ask, trouble: () => Promise.resolve(null) },
     masters: ['a'],
     target: { masters: ['a'], package: 'p', upgradeUrl: '' },
-    context: testTask().context,
+    context: {
+      ...testTask().context,
+      agentLog: agentLogOfTask('1.agents', { tasks: () => [], append: () => Promise.resolve() }, () => false),
+    },
   };
 }
 
