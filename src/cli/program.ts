@@ -51,7 +51,8 @@ const loaders: Readonly<Record<string, LoadCommand>> = {
 } satisfies Record<keyof typeof summaries, LoadCommand>;
 
 /**
- * The program. Commands that `argv` does not contain have only their name and summary: loading all takes a second.
+ * The program. Commands that `argv` does not contain have only their name and summary: loading all takes a
+ * second.
  *
  * @param argv null loads every command
  * @param end receives the exit status of the command that ran, unless it is 0

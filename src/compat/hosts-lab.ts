@@ -1,5 +1,5 @@
-// In release db89dd94, `succession lab` also ran the lab of DC/OS hosts. That lab is now tools/dcos-lab, which only a checkout has.
-// The former commands lead to it. Help does not list them.
+// In release db89dd94, `succession lab` also ran the lab of DC/OS hosts. That lab is now tools/dcos-lab,
+// which only a checkout has. The former commands lead to it. Help does not list them.
 
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -54,7 +54,10 @@ export function withHostsLab(lab: Command, callOf: (command: Command) => HostsLa
   return lab;
 }
 
-/** For a subcommand that both labs have: runs it in the lab of hosts if that is meant. False: the lab of servers is meant. */
+/**
+ * For a subcommand that both labs have: runs it in the lab of hosts if that is meant. False: the lab of
+ * servers is meant.
+ */
 export async function leadToHostsLab(call: HostsLabCall): Promise<boolean> {
   const { command, folder, terminal, end } = call;
   const hasHosts = existsSync(join(folder, 'hosts.json'));
@@ -90,12 +93,16 @@ async function forward({ command, folder, isJson, terminal, end }: HostsLabCall)
   const up = name === 'up' ? await runNode([...lab, ...wordsOf(command)], 'pipe') : null;
   if (up !== null && up.status !== 0) return end(up.status);
   const { status, out } = await runNode([...lab, 'status', '--json'], 'pipe');
-  const seen: unknown = out === '' ? null : JSON.parse(out);
-  if (isObject(seen)) terminal.out(`${JSON.stringify({ schema: 'succession.hosts/1', ...seen }, null, 2)}\n`);
+  const printed: unknown = out === '' ? null : JSON.parse(out);
+  if (isObject(printed))
+    terminal.out(`${JSON.stringify({ schema: 'succession.hosts/1', ...printed }, null, 2)}\n`);
   end(status);
 }
 
-/** The same command for tools/dcos-lab. Options can come from environment variables, which the tool does not read. */
+/**
+ * The same command for tools/dcos-lab. Options can come from environment variables, which the tool does not
+ * read.
+ */
 function wordsOf(command: Command): readonly string[] {
   const name = command.name();
   const options = command.options
@@ -120,7 +127,8 @@ async function runNode(
   output: 'inherit' | 'pipe',
 ): Promise<{ readonly status: number; readonly out: string }> {
   const child = spawn(process.execPath, args, { stdio: ['inherit', output, 'inherit'] });
-  // Ctrl-C reaches the child through the terminal, and the child decides whether it ends. A SIGTERM reaches only this process.
+  // Ctrl-C reaches the child through the terminal, and the child decides whether it ends. A SIGTERM reaches
+  // only this process.
   const [wait, pass] = [(): void => undefined, (): void => void child.kill('SIGTERM')];
   process.on('SIGINT', wait).on('SIGTERM', pass);
   try {

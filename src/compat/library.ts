@@ -1,6 +1,8 @@
-// The functions of the library whose arguments or results differed in release db89dd94. Each accepts both forms.
+// The functions of the library whose arguments or results differed in release db89dd94. Each accepts both
+// forms.
 //
-// Plans and journal records are JSON documents. They are accepted with the former names, and always returned with today's.
+// Plans and journal records are JSON documents. They are accepted with the former names, and always returned
+// with today's.
 
 import { open } from 'node:fs/promises';
 import { eventMessage } from '../engine/journal/event-registry.js';
@@ -23,7 +25,10 @@ import { currentPlan, isEarlierPlan } from './stored/plan.js';
 // oxlint-disable-next-line typescript/no-explicit-any -- with any other type, programs that read this consent as a boolean would not compile
 type OtherName = any;
 
-/** What the operator allows. `allowCascade` is the former name of `allowRebuild`, and counts if both are given. */
+/**
+ * What the operator allows. `allowCascade` is the former name of `allowRebuild`, and counts if both are
+ * given.
+ */
 export type Consents =
   | (Plan['consents'] & { readonly allowCascade?: OtherName })
   | (Omit<Plan['consents'], 'allowRebuild'> & {
@@ -78,7 +83,10 @@ function currentTimes(measured: MeasuredTimes | FormerTimes | null): MeasuredTim
   return { steps: { ...steps, ...update }, tasks: measured.duties, source: measured.source };
 }
 
-/** The whole plan as text for a terminal. Instead of `about`, the durations of earlier runs can be given alone. */
+/**
+ * The whole plan as text for a terminal. Instead of `about`, the durations of earlier runs can be given
+ * alone.
+ */
 export function planText(
   given: Plan,
   palette?: Palette,
@@ -99,8 +107,8 @@ type LibraryReading =
   | Exclude<JournalReading, { readonly kind: 'read' }>;
 
 /**
- * Reads the journal of any release. Before its last 4 MB, `gate.servers` of a `step-done` can be left empty. Throws only for
- * errors of the file system.
+ * Reads the journal of any release. Before its last 4 MB, `gate.servers` of a `step-done` can be left empty.
+ * Throws only for errors of the file system.
  */
 export async function readJournal(file: string): Promise<LibraryReading> {
   const reading = await read(file);
@@ -145,7 +153,10 @@ export interface RunState extends EngineState {
   readonly deviations: readonly (EngineState['deviations'][number] & { readonly message: string })[];
 }
 
-/** The state after all records, which follow the state `before`; null: there is none. Throws unless a run begins with `run-started`. */
+/**
+ * The state after all records, which follow the state `before`; null: there is none. Throws unless a run
+ * begins with `run-started`.
+ */
 export function foldJournal(
   records: readonly JournalRecord[],
   before: (EngineState & { readonly sessionAt?: number }) | null = null,

@@ -3,7 +3,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as z from 'zod';
-import type { HostFault } from '../engine/contract/host-fault.js';
+import type { HostProblem } from '../engine/contract/host-problem.js';
 import type { AgentResult, AgentsLeft } from '../engine/contract/task-data-dcos.js';
 import { addressesIn } from '../model/ensemble.js';
 import { invariant } from '../model/invariant.js';
@@ -65,7 +65,9 @@ interface AgentsOperator extends Operator {
   readonly showReport: (report: AgentsReport, clusterFile: string) => void;
 }
 
-/** `left-unchanged`: agents are not done, and nothing was changed. `left`: they are not done after an update. */
+/**
+ * `left-unchanged`: agents are not done, and nothing was changed. `left`: they are not done after an update.
+ */
 type AgentsOutcome = { readonly kind: 'done' | 'left-unchanged' | 'left' | 'exported' | 'declined' };
 
 /** What one round works with. `file`: the cluster file. */
@@ -95,8 +97,10 @@ export function workOnAgents(
       if (work.kind !== 'check') await refuseDuringRun(context, cluster, earlier);
       operator.beforeRound();
       return withTransport(cluster, async (transport) => {
-        const agents = await openAgents(transport, earlier, context.signal);
-        if ('remedy' in agents) throw notReadyError(agents);
+        const opened = await openAgents(transport, earlier, context.signal);
+        if ('remedy' in opened) throw notReadyError(opened);
+        if ('problem' in opened) throw notReadyError(opened.problem);
+        const agents = 'value' in opened ? opened.value : opened;
         if (work.kind === 'export') return exportTo(context, work.folder, agents);
         const remembered = [...earlier.known, ...earlier.left];
         const start = {
@@ -136,7 +140,7 @@ async function refuseDuringRun(
   if (holder.kind === 'unknown') context.warn(`It is not known whether a run is active: ${holder.reason}`);
 }
 
-function notReadyError({ host, seen, remedy }: HostFault): ProblemError {
+function notReadyError({ host, seen, remedy }: Omit<HostProblem, 'kind'>): ProblemError {
   return notAsExpected(`${host}: ${seen}`, `  ${remedy}`, 'Nothing was changed.');
 }
 
@@ -149,12 +153,12 @@ async function exportTo(
   folder: string,
   agents: ClusterAgents,
 ): Promise<AgentsOutcome> {
-  const { script, addresses, down, notes } = agents;
-  if (typeof script !== 'string') throw notReadyError(script);
+  const { updateScript, addresses, down, notes } = agents;
+  if (updateScript.kind === 'problem') throw notReadyError(updateScript.problem);
   const [scriptFile, hostsFile] = [join(folder, 'update-agent.sh'), join(folder, 'hosts')];
   try {
     await mkdir(folder, { recursive: true });
-    await writeFile(scriptFile, script, { mode: 0o755 });
+    await writeFile(scriptFile, updateScript.value, { mode: 0o755 });
     await writeFile(hostsFile, addresses.map((address) => `${address}\n`).join(''));
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
@@ -172,7 +176,7 @@ async function exportTo(
 /** Checks all agents. For `update`, it then updates those that are not done. */
 async function doRound(round: Round, work: 'check' | 'update'): Promise<AgentsOutcome> {
   const { context, operator, cluster, agents, journal } = round;
-  const { addresses, script } = agents;
+  const { addresses, updateScript } = agents;
   const ports = agentsContext(round);
   const checked: AgentResult[] = [];
   await agents.look(ports, async (result) => void checked.push(result));
@@ -189,7 +193,7 @@ async function doRound(round: Round, work: 'check' | 'update'): Promise<AgentsOu
     await journal.reported('done');
     return report(round, asFound, 'left-unchanged');
   }
-  if (typeof script !== 'string') throw notReadyError(script);
+  if (updateScript.kind === 'problem') throw notReadyError(updateScript.problem);
   if (agents.down.length > 0) context.warn('Down in Mesos:', ...linesOf(agents.down));
   if (silent.length > 0) context.warn('Unreachable:', ...linesOf(silent));
   const { isContinued } = journal;

@@ -89,7 +89,10 @@ async function consentOf({ operator, signal }: OperationContext, review: Review)
   return consent ?? false;
 }
 
-/** Whether the answer is a consent that covers each risk. In JavaScript an answer can be anything, such as `'no'`. */
+/**
+ * Whether the answer is a consent that covers each risk. In JavaScript an answer can be anything, such as
+ * `'no'`.
+ */
 function includesRisks(consent: Consent, { risks }: Review): boolean {
   const accepted = consent === true ? [] : consent === false ? null : consent.acceptedRisks;
   return Array.isArray(accepted) && risks.every(({ kind }) => accepted.includes(kind));

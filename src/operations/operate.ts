@@ -36,7 +36,10 @@ export interface OperationContext {
   readonly warn: (...lines: readonly string[]) => void;
 }
 
-/** Does the `work` of one operation. Rejects only for a bug, or with the error of one of the operator's functions. */
+/**
+ * Does the `work` of one operation. Rejects only for a bug, or with the error of one of the operator's
+ * functions.
+ */
 export async function operate<Request extends z.output<z.ZodObject<typeof commonFields>>, Result>(
   schema: z.ZodType<Request>,
   given: unknown,

@@ -11,7 +11,9 @@ import type { WriteProbeReading } from '../model/write-probe.js';
 import type { ConfirmedRisk } from '../planner/confirmed-risks.js';
 import type { Finding, Plan } from '../planner/plan.js';
 
-/** Every member is optional. An operator without `confirm` consents to nothing, so `apply` changes nothing. */
+/**
+ * Every member is optional. An operator without `confirm` consents to nothing, so `apply` changes nothing.
+ */
 export interface Operator {
   /** Who the journal and the cluster's lock name. Default: `user@host` of this process. */
   readonly name?: string;

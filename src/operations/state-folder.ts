@@ -52,8 +52,8 @@ function userName(): string {
 }
 
 /**
- * Creates the state folder and tests it with a file: a run needs its journal. Throws bad input when it is not the operator's own.
- * `refusal`: the error for a folder that can't be written.
+ * Creates the state folder and tests it with a file: a run needs its journal. Throws bad input when it is not
+ * the operator's own. `refusal`: the error for a folder that can't be written.
  */
 export function makeStateFolder(
   home: string,

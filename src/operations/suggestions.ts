@@ -2,7 +2,9 @@
 
 import { editDistance } from '../model/edit-distance.js';
 
-/** The nearest names: at most three edits, and less than half of the word. None when `text` is a known name. */
+/**
+ * The nearest names: at most three edits, and less than half of the word. None when `text` is a known name.
+ */
 function nearNames(text: string, known: readonly string[]): readonly string[] {
   const slips = known.map((name) => editDistance(text, name));
   const least = Math.min(...slips);

@@ -1,11 +1,15 @@
-// A cluster file has commands, which run as the operator and as root on the hosts. So another account must not be able to plant one.
+// A cluster file has commands, which run as the operator and as root on the hosts. So another account must
+// not be able to plant one.
 
 import { lstatSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { RunFolder } from '../engine/journal/run-folder.js';
 import { badInput } from './problem.js';
 
-/** Why another account can change this file or folder; null: none can, or it does not exist. A group that can write counts as trusted. */
+/**
+ * Why another account can change this file or folder; null: none can, or it does not exist. A group that can
+ * write counts as trusted.
+ */
 export function foreignAccess(path: string): string | null {
   const options = { throwIfNoEntry: false } as const;
   const [link, target] = [lstatSync(path, options), statSync(path, options)];

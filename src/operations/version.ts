@@ -10,8 +10,8 @@ declare const builtCommit: string | undefined;
 export const version: string = typeof builtVersion === 'string' ? builtVersion : versionOfSources();
 
 /**
- * A text for people: `c547619d0a1b`, `c547619d0a1b with uncommitted changes`, or `unknown` if the build found no commit or
- * the sources run without a build.
+ * A text for people: `c547619d0a1b`, `c547619d0a1b with uncommitted changes`, or `unknown` if the build found
+ * no commit or the sources run without a build.
  */
 export const commit: string = typeof builtCommit === 'string' ? builtCommit : 'unknown';
 

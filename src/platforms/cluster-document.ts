@@ -99,8 +99,8 @@ export async function editDocument(
 }
 
 /**
- * Writes `items` as the list of members, one a line. Every other byte stays. Parses the result: it can differ from the old
- * document only by `value` under `key`.
+ * Writes `items` as the list of members, one a line. Every other byte stays. Parses the result: it can differ
+ * from the old document only by `value` under `key`.
  */
 export function replaceMembers<Cluster extends object>(
   text: string,
@@ -128,8 +128,9 @@ function cannotEdit(place: string, reason: string): Checked<string> {
 }
 
 /**
- * Replaces the text `before` of a file by `after`, completely or not at all. Keeps the mode and the owner. Follows a symbolic
- * link. Rejects, and changes nothing, when the text is no longer `before` or the owner can't be kept.
+ * Replaces the text `before` of a file by `after`, completely or not at all. Keeps the mode and the owner.
+ * Follows a symbolic link. Rejects, and changes nothing, when the text is no longer `before` or the owner
+ * can't be kept.
  */
 export async function replaceFile(path: string, before: string, after: string): Promise<void> {
   const target = await realpath(path);

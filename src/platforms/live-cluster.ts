@@ -2,7 +2,7 @@ import type { Lookout } from '../clients/lookout.js';
 import type { ClientReach } from '../clients/zookeeper/access.js';
 import type { Address, Ensemble, IdPolicy } from '../model/ensemble.js';
 import type { Checked } from '../model/fault.js';
-import type { HostFault } from '../engine/contract/host-fault.js';
+import type { HostProblem, OrProblem } from '../engine/contract/host-problem.js';
 import type { ClientsReading } from '../engine/contract/connected-clients.js';
 import type { KnownObserver } from '../engine/contract/observer.js';
 import type { ServiceStatus } from '../engine/contract/service-status.js';
@@ -44,7 +44,9 @@ export interface LiveCluster {
    * list. The platform then reads from that host what differs there, such as the paths of its files.
    */
   withHosts(hosts: readonly PlannedHost[], transport: Transport): Promise<LiveCluster>;
-  /** The text of a complete cluster file. A run keeps it: later, members that tell something now can be down. */
+  /**
+   * The text of a complete cluster file. A run keeps it: later, members that tell something now can be down.
+   */
   readonly completeFile: string;
   /** The key of the file that names the members. */
   readonly membersKey: string;
@@ -57,7 +59,10 @@ export interface LiveCluster {
   platformOver(transport: Transport, observers: readonly KnownObserver[]): Platform;
   /** The tasks around the stages of a plan; null where there are none. */
   runTasks(transport: Transport, plan: Plan, observers: readonly KnownObserver[]): RunTasks | null;
-  /** The state of the services beside ZooKeeper; null: the platform has none. `signalFor` ends the questions to one member. */
+  /**
+   * The state of the services beside ZooKeeper; null: the platform has none. `signalFor` ends the questions
+   * to one member.
+   */
   readonly serviceStatus:
     | ((
         transport: Transport,
@@ -77,18 +82,21 @@ export interface LiveCluster {
         signal: AbortSignal,
       ) => Promise<readonly ClientsReading[]>)
     | null;
-  /** Adds the changed configuration that the restarts of a plan roll out. Read-only. Absent: the platform has none. */
+  /**
+   * Adds the changed configuration that the restarts of a plan roll out. Read-only. Absent: the platform has
+   * none.
+   */
   readonly withNewConfiguration?: (
     transport: Transport,
     plan: Plan,
     signal: AbortSignal,
-  ) => Promise<Plan | { readonly faults: readonly HostFault[] }>;
+  ) => Promise<Plan | { readonly faults: readonly HostProblem[] }>;
   /** Reads the agents. Read-only. Absent: the platform has none. */
   readonly openAgents?: (
     transport: Transport,
     earlier: EarlierRuns,
     signal: AbortSignal,
-  ) => Promise<ClusterAgents | HostFault>;
+  ) => Promise<OrProblem<ClusterAgents> | ClusterAgents | Omit<HostProblem, 'kind'>>;
   settingsFor(plan: Plan): RunSettings;
 }
 
@@ -100,7 +108,10 @@ export interface ClusterFile {
   updateMembers(path: string, ensemble: Ensemble): Promise<Checked<string>>;
   /** Writes the version of ZooKeeper in the same way. Absent: the file names none. */
   updateVersion?(path: string, version: string): Promise<Checked<string>>;
-  /** The cluster. Asks live members for what the file does not say. With `monitor`, it does not wait for unreachable ones. */
+  /**
+   * The cluster. Asks live members for what the file does not say. With `monitor`, it does not wait for
+   * unreachable ones.
+   */
   open(signal: AbortSignal, monitor?: Lookout): Promise<Checked<LiveCluster>>;
 }
 

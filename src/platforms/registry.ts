@@ -1,5 +1,5 @@
-// Every platform, one line each. Importing this file makes their traits known to the planner and the views. The code that
-// reaches a cluster loads only when a command reads a cluster file.
+// Every platform, one line each. Importing this file makes their traits known to the planner and the views.
+// The code that reaches a cluster loads only when a command reads a cluster file.
 
 import { type PlatformTraits, registerPlatforms } from '../planner/platform-traits.js';
 import { dcosTraits } from './dcos/traits.js';
@@ -16,7 +16,10 @@ const platforms: readonly { readonly traits: PlatformTraits; load(): Promise<Par
 
 registerPlatforms(platforms.map(({ traits }) => traits));
 
-/** Loads the parser for cluster files of a platform. An unknown name gets the parser of plain ensembles, which reports it. */
+/**
+ * Loads the parser for cluster files of a platform. An unknown name gets the parser of plain ensembles, which
+ * reports it.
+ */
 export function loadParser(name: unknown): Promise<ParseFile> {
   return platforms.find(({ traits }) => traits.name === name)?.load() ?? loadZookeeper();
 }

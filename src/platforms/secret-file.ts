@@ -1,6 +1,9 @@
 import { open } from 'node:fs/promises';
 
-/** Reads a file with a secret. Rejects when other accounts can read it. The error contains nothing of the text. */
+/**
+ * Reads a file with a secret. Rejects when other accounts can read it. The error contains nothing of the
+ * text.
+ */
 export async function readSecretFile(path: string): Promise<string> {
   const file = await open(path, 'r');
   try {

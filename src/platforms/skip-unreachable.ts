@@ -4,7 +4,10 @@ import type { Lookout } from '../clients/lookout.js';
 import type { Transport } from '../remote/transport.js';
 import type { LiveCluster } from './live-cluster.js';
 
-/** Ends commands when the monitor gives up their host, or ends itself. `portOf`: the client port of a host; undefined: it has none. */
+/**
+ * Ends commands when the monitor gives up their host, or ends itself. `portOf`: the client port of a host;
+ * undefined: it has none.
+ */
 export function skippingTransport(
   transport: Transport,
   monitor: Lookout,

@@ -1,6 +1,9 @@
 import { CST, Lexer } from 'yaml';
 
-/** Far more than a configuration has. Each place costs two passes over the text, and each line gets these spaces. */
+/**
+ * Far more than a configuration has. Each place costs two passes over the text, and each line gets these
+ * spaces.
+ */
 const maxPlaces = 50;
 const maxSpaces = 200;
 const documentMark = /^(?:---|\.\.\.)(?:\s|$)/;
@@ -12,8 +15,9 @@ interface IndentedText {
 }
 
 /**
- * Indents the lines that continue a list in brackets or a text in quotes. PyYAML ignores their indentation, and the library
- * refuses those in column 0. The lines keep their numbers. No other line begins with as many spaces as are added.
+ * Indents the lines that continue a list in brackets or a text in quotes. PyYAML ignores their indentation,
+ * and the library refuses those in column 0. The lines keep their numbers. No other line begins with as many
+ * spaces as are added.
  */
 export function indentContinuedLines(text: string): IndentedText {
   const longest = Math.max(0, ...Array.from(text.matchAll(/^ +/gm), ([spaces]) => spaces.length));

@@ -11,16 +11,16 @@ interface CstItem extends CST.CollectionItem {
 }
 
 /**
- * The text after the edit of the list under this key of the top level. The list can also be a text with JSON. Comments and the other items stay. A new item gets the
- * quotes and the layout of the item that it replaces, or of the last one. Null when the list does not hold the item, or when a
- * comment inside `[…]` would be lost. The caller must parse the result and compare it with what was meant: this function ignores
- * aliases.
+ * The text after the edit of the list under this key of the top level. The list can also be a text with JSON.
+ * Comments and the other items stay. A new item gets the quotes and the layout of the item that it replaces,
+ * or of the last one. Null when the list does not hold the item, or when a comment inside `[…]` would be
+ * lost. The caller must parse the result and compare it with what was meant: this function ignores aliases.
  */
 export function editList(text: string, key: string, edit: ListEdit): string | null {
   const lineBreak = /\r?\n/.exec(text)?.[0] ?? '\n';
   const isOpen = !text.endsWith('\n');
   const tokens = [...new Parser().parse(isOpen ? text + lineBreak : text)];
-  const pair = tokens.flatMap(pairsOf).find((one) => textOf(one.key) === key);
+  const pair = tokens.flatMap(pairsOf).find((entry) => textOf(entry.key) === key);
   const list = pair?.value;
   if (CST.isScalar(list)) {
     const source = editJson(list.source, edit);
@@ -72,8 +72,9 @@ function editJson(source: string, edit: ListEdit): string | null {
 }
 
 /**
- * The text with a new list of these items, one a line, under the key. The list's own layout and comments are lost. The library's
- * writer would also indent other lists anew and move comments (measured with yaml 2.9.1). Null when there is no such key.
+ * The text with a new list of these items, one a line, under the key. The list's own layout and comments are
+ * lost. The library's writer would also indent other lists anew and move comments (measured with yaml 2.9.1).
+ * Null when there is no such key.
  */
 export function replaceList(text: string, key: string, items: readonly string[]): string | null {
   const node = parseDocument(text).get(key, true);
@@ -120,7 +121,10 @@ function cutBelow({ end = [] }: CST.FlowScalar): readonly CST.SourceToken[] {
   return end.splice(end.findIndex(({ type }) => type === 'newline') + 1);
 }
 
-/** Removes an item with the comma before it, or behind it when it is the first. False when a comment would be lost. */
+/**
+ * Removes an item with the comma before it, or behind it when it is the first. False when a comment would be
+ * lost.
+ */
 function removeInBrackets(items: CstItem[], at: number, value: CST.FlowScalar): boolean {
   const [previous, next] = [items[at - 1]?.value, items[at + 1]];
   const start = items[at]?.start ?? [];

@@ -20,8 +20,8 @@ export type YamlReading =
 const maxErrors = 10;
 
 /**
- * Texts of YAML 1.1 that PyYAML 3.12 leaves as they are, and the library does not: `n`, `08`, `12e3`, `1.2e3`, `-.5`, `00:30`,
- * `2001-1-1` (`resolver.py`).
+ * Texts of YAML 1.1 that PyYAML 3.12 leaves as they are, and the library does not: `n`, `08`, `12e3`,
+ * `1.2e3`, `-.5`, `00:30`, `2001-1-1` (`resolver.py`).
  */
 const pythonTexts =
   /^(?:[ynYN]|[-+]?0[0-7_]*[89][\d_]*|[-+]?[\d_]+[eE][-+]?\d+|[-+]?[\d_]*\.[\d_]*[eE]\d+|[-+]\.[\d_]+|[-+]?0[\d_]*(?::\d\d?)+|\d{4}-(?:\d-\d\d?|\d\d-\d))$/;
@@ -57,7 +57,9 @@ function asPythonReads(text: string): string {
   return indentContinuedLines(text).text.replace(/^%YAML 1\.\d/m, '%YAML 1.1');
 }
 
-/** The last reading. A cluster file is read for its platform, and then again by the parser of this platform. */
+/**
+ * The last reading. A cluster file is read for its platform, and then again by the parser of this platform.
+ */
 let last: { readonly text: string; readonly version: '1.1' | '1.2'; readonly reading: YamlReading } | null =
   null;
 
@@ -117,8 +119,8 @@ export function yamlIn(text: string, version: '1.1' | '1.2' = '1.2'): unknown {
 }
 
 /**
- * The first line with a tab between words; null: there is none. PyYAML accepts tabs only in quotes, comments and text blocks. The
- * lexer announces a text without quotes by a control character.
+ * The first line with a tab between words; null: there is none. PyYAML accepts tabs only in quotes, comments
+ * and text blocks. The lexer announces a text without quotes by a control character.
  */
 export function lineWithTab(text: string): number | null {
   let [line, isBlock, isContent] = [1, false, false];
@@ -143,9 +145,10 @@ const maxAliases = 1000;
 const maxKeys = 5000;
 
 /**
- * The first line at which a text exceeds a limit, and why; null when it exceeds none. The library parses levels by recursion:
- * 20,000 of them end the whole process of Node 20 ("RegExpCompiler Allocation failed"), and no handler is called. It compares
- * each key with all keys before it, and searches the whole text for each alias: 20,000 aliases took 70 s. Its lexer does neither.
+ * The first line at which a text exceeds a limit, and why; null when it exceeds none. The library parses
+ * levels by recursion: 20,000 of them end the whole process of Node 20 ("RegExpCompiler Allocation failed"),
+ * and no handler is called. It compares each key with all keys before it, and searches the whole text for
+ * each alias: 20,000 aliases took 70 s. Its lexer does neither.
  */
 function excessIn(text: string): { readonly line: number; readonly reason: string } | null {
   let [line, brackets, items, aliases, keys] = [1, 0, 0, 0, 0];

@@ -65,13 +65,13 @@ function readWords(program: Command, words: readonly string[]): CursorPlace {
   let position = 0;
   let home: string | undefined;
   for (const word of words) {
-    const child = command.commands.find((one) => one.name() === word);
+    const child = command.commands.find((sub) => sub.name() === word);
     if (option !== undefined) {
       if (option.long === '--home') home = word;
       option = undefined;
     } else if (word.startsWith('-'))
       option = [...command.options, ...program.options].find(
-        (one) => [one.long, one.short].includes(word) && (one.required || one.optional),
+        ({ long, short, required, optional }) => [long, short].includes(word) && (required || optional),
       );
     else if (child !== undefined) command = child;
     else position += 1;

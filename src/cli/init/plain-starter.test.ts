@@ -1,4 +1,5 @@
-// Reads a real process over a real sshd. The "server" is a Node process with the arguments of a ZooKeeper server.
+// Reads a real process over a real sshd. The "server" is a Node process with the arguments of a ZooKeeper
+// server.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -45,13 +45,14 @@ interface Starter {
 
 /** Throws with exit status 5 when no member tells anything. */
 export async function plainStarter(hosts: readonly string[], options: PlainOptions): Promise<Starter> {
-  const asked = addresses(hosts, 'ip-or-host-name', 'HOST');
+  const named = addresses(hosts, 'ip-or-host-name', 'HOST');
   const signal = deadline(limitMs);
-  const local = asked.every(isLoopback) ? await find(asked, { transport: 'local' }, options, signal) : null;
-  // `localhost` is one member of several hosts: its server list has their addresses. Or all run in containers on this machine.
+  const local = named.every(isLoopback) ? await find(named, { transport: 'local' }, options, signal) : null;
+  // `localhost` is one member of several hosts: its server list has their addresses. Or all run in containers
+  // on this machine.
   const remote =
     local === null
-      ? asked
+      ? named
       : hasSeveralServers(local.found)
         ? []
         : addressesOf(local.found).filter((address) => !isLoopback(address));

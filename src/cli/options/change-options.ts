@@ -105,7 +105,10 @@ export function withEditOptions<C extends Command>(command: C): C {
     .option('--faults <n>', 'faults that each stage must tolerate', integer(0, 7), 1);
 }
 
-/** Whether the command line names a change. A script can export SUCCESSION_REPLACE for `plan`, and then run the plan file. */
+/**
+ * Whether the command line names a change. A script can export SUCCESSION_REPLACE for `plan`, and then run
+ * the plan file.
+ */
 export function typesChange(command: Command): boolean {
   return ['target', 'restart', 'upgradeTo', ...editFields].some(
     (name) => command.getOptionValueSource(name) === 'cli',

@@ -28,8 +28,8 @@ export class EnvironmentCommand extends Command {
   }
 
   /**
-   * Names the options that `--help` lists, so that it fits a screen. `--help --details` lists all of them, with every example
-   * and note.
+   * Names the options that `--help` lists, so that it fits a screen. `--help --details` lists all of them,
+   * with every example and note.
    */
   common(...options: readonly string[]): this {
     this.#common = options;

@@ -24,7 +24,8 @@ const others = {
   'changes only what one command shows': '--output --no-color --quiet --verbose --details --watch',
 };
 
-// Each environment variable of a command is one of its options. A hidden option is an earlier name of another one.
+// Each environment variable of a command is one of its options. A hidden option is an earlier name of another
+// one.
 test('each option of a command that drives a run is in the journal, or has a reason not to be', async () => {
   const program = await buildProgram(processTerminal(), () => undefined, null);
   const commands = program.commands.filter((one) =>

@@ -56,7 +56,7 @@ function wordsOf(flag: string, value: unknown): readonly string[] {
     : flag === '--set'
       ? value
       : [value.join()];
-  return values.flatMap((one) => (one === '' ? [flag] : [flag, String(one)]));
+  return values.flatMap((item) => (item === '' ? [flag] : [flag, String(item)]));
 }
 
 /** A word for a shell. */

@@ -118,7 +118,8 @@ function frames(
     warn: (text) => terminal.err(`${palette.warn(oneLine(text))}\n`),
     end: () => {
       clearInterval(timer);
-      // After such a run its report follows. The last frame has no limits: the terminal can wrap and scroll it.
+      // After such a run its report follows. The last frame has no limits: the terminal can wrap and scroll
+      // it.
       const isReported = state?.status === 'finished' || state?.status === 'stopped';
       terminal.area.end(isReported ? [] : frame({ columns: Infinity, rows: Infinity }));
     },

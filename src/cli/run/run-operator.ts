@@ -52,7 +52,10 @@ function displayOf(
   return runDisplay({ ...context, terminal }, { read: readWrites }, isPausing);
 }
 
-/** Shows a request, and waits for `y` or `n` on the terminal. Without a terminal, only other processes can answer. */
+/**
+ * Shows a request, and waits for `y` or `n` on the terminal. Without a terminal, only other processes can
+ * answer.
+ */
 function typedApproval({
   terminal,
   quiet,
@@ -63,7 +66,8 @@ function typedApproval({
   return ({ run, question, about }, closed) =>
     new Promise((decide) => {
       const here = terminal.asks ? 'Type y or n and Enter here, or' : 'Approve it';
-      // Also with `--quiet`, so that no run waits unnoticed. The repainted frame shows the question by itself.
+      // Also with `--quiet`, so that no run waits unnoticed. The repainted frame shows the question by
+      // itself.
       if (quiet || !terminal.repaints || verbose)
         warn(
           question,

@@ -1,5 +1,5 @@
-// Schemas of the documents of `lab` and of the dashboard's API. The program only writes these documents, so nothing but schemas/
-// is made from this file. Tests compare real documents with them.
+// Schemas of the documents of `lab` and of the dashboard's API. The program only writes these documents, so
+// nothing but schemas/ is made from this file. Tests compare real documents with them.
 
 import * as z from 'zod';
 import { journalRecordSchema } from '../../engine/journal/events.js';

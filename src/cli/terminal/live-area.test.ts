@@ -40,8 +40,8 @@ const event: fc.Arbitrary<Event> = fc.oneof(
 );
 
 /**
- * What was printed and the frame below it, and nothing else. A window that became lower than the frame has moved the
- * frame's first lines into the scrollback, where no program can erase them.
+ * What was printed and the frame below it, and nothing else. A window that became lower than the frame has
+ * moved the frame's first lines into the scrollback, where no program can erase them.
  */
 async function expectOnly(
   window: Screen,

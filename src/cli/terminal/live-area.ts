@@ -10,7 +10,10 @@ export interface WindowSize {
 
 /** An area that is repainted, and the text above it. */
 export interface LiveArea {
-  /** Paints these lines in place of the former ones. Lines that do not fit into the window are left out at the end. */
+  /**
+   * Paints these lines in place of the former ones. Lines that do not fit into the window are left out at the
+   * end.
+   */
   readonly show: (lines: readonly string[]) => void;
   /** Prints text that stays, above the area where one is shown. */
   readonly print: (text: string) => void;
@@ -46,8 +49,8 @@ interface Painted extends WindowSize {
 }
 
 /**
- * The libraries for Node 20 fail here: log-update 7 miscounts its lines, ink 6 erases the scrollback when a frame fills the
- * window, and listr2 9 must run the tasks itself.
+ * The libraries for Node 20 fail here: log-update 7 miscounts its lines, ink 6 erases the scrollback when a
+ * frame fills the window, and listr2 9 must run the tasks itself.
  */
 export function liveArea(write: (bytes: string) => void, size: () => WindowSize): LiveArea {
   let painted: Painted | null = null;
@@ -132,7 +135,10 @@ function backToTop(
   return { bytes: `\r${up(height)}`, height: inWindow, pushedOut: height - inWindow };
 }
 
-/** Leaves the cursor at the top. Line by line, because tmux saves a whole screen that is erased at once to its scrollback. */
+/**
+ * Leaves the cursor at the top. Line by line, because tmux saves a whole screen that is erased at once to its
+ * scrollback.
+ */
 function erase(painted: Painted, size: WindowSize): string {
   const { bytes, height } = backToTop(painted, size);
   return `${bytes}${`${eraseLine}\n`.repeat(height)}${eraseBelow}${up(height)}`;

@@ -3,7 +3,10 @@
 import type { OnStage } from '../../planner/request.js';
 import type { CommandContext } from './terminal.js';
 
-/** Shorter calculations show nothing. With the start of the process and the rest of a stage, the first line takes less than a second. */
+/**
+ * Shorter calculations show nothing. With the start of the process and the rest of a stage, the first line
+ * takes less than a second.
+ */
 const silentMs = 400;
 
 /** The line that shows a calculation. */

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { askOnce } from './streams.js';
+import { promptOnce } from './streams.js';
 
 const bin = fileURLToPath(new URL('../../../bin/succession', import.meta.url));
 const change = ['--current', '10.0.0.1,10.0.0.2,10.0.0.3', '--replace', '10.0.0.2=10.0.0.25'];
@@ -66,7 +66,7 @@ describe('a question', () => {
   test('without an answer ends the command with status 4', async () => {
     const stdin = new PassThrough();
     const stderr = new PassThrough();
-    const asked = askOnce({ stdin, stderr }, 'Carry it out? [y/N] ');
+    const asked = promptOnce({ stdin, stderr }, 'Carry it out? [y/N] ');
     stdin.end();
     await expect(asked).rejects.toMatchObject({ status: 4 });
     expect(String(stderr.read())).toContain('Carry it out?');
@@ -74,7 +74,7 @@ describe('a question', () => {
 
   test('is answered by one line', async () => {
     const stdin = new PassThrough();
-    const asked = askOnce({ stdin, stderr: new PassThrough() }, 'Well? ');
+    const asked = promptOnce({ stdin, stderr: new PassThrough() }, 'Well? ');
     stdin.write('yes\nno\n');
     expect(await asked).toBe('yes');
   });

@@ -15,8 +15,8 @@ export interface Streams {
 }
 
 /**
- * A run must finish its step when a reader or the terminal closes. Only other write errors, such as a full disk, make the
- * command fail.
+ * A run must finish its step when a reader or the terminal closes. Only other write errors, such as a full
+ * disk, make the command fail.
  */
 export function ignoreClosedStreams({ stdin, stdout, stderr }: Streams): void {
   for (const stream of [stdin, stderr])
@@ -33,7 +33,9 @@ function readerGone(error: Error): boolean {
   return goneCodes.includes(code);
 }
 
-/** At its end Node restores the terminal, and aborts when that fails. It skips closed streams (`ResetStdio`). */
+/**
+ * At its end Node restores the terminal, and aborts when that fails. It skips closed streams (`ResetStdio`).
+ */
 function closeTerminal(): void {
   for (const fd of [0, 1, 2]) {
     try {
@@ -53,7 +55,7 @@ function resultLost(error: Error, stderr: NodeJS.WritableStream): void {
 }
 
 /** Asks once. Throws with exit status 4 after Ctrl-C, Ctrl-D or a closed terminal. */
-export function askOnce({ stdin, stderr }: Omit<Streams, 'stdout'>, question: string): Promise<string> {
+export function promptOnce({ stdin, stderr }: Omit<Streams, 'stdout'>, question: string): Promise<string> {
   return new Promise((resolve, reject) => {
     const prompt = createInterface({ input: stdin, output: stderr });
     prompt.once('close', () =>

@@ -59,7 +59,9 @@ export function withCommandConnections<T>({ say }: CommandContext, work: () => P
   return withConnections(work, (notice) => say(tunnelWords(notice)));
 }
 
-/** The outcome of an operation. If it has failed, this ends the command with the problem and its exit status. */
+/**
+ * The outcome of an operation. If it has failed, this ends the command with the problem and its exit status.
+ */
 export function unlessFailed<Outcome extends { readonly kind: string }>(
   { palette }: CommandContext,
   outcome: Outcome | Failed,

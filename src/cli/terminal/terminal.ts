@@ -5,7 +5,7 @@ import type { JournalRecord } from '../../engine/journal/events.js';
 import { callable } from '../options/program-name.js';
 import { defaultHome, defaultOperatorName } from '../../operations/state-folder.js';
 import { type LiveArea, liveArea, type WindowSize } from './live-area.js';
-import { askOnce, ignoreClosedStreams } from './streams.js';
+import { promptOnce, ignoreClosedStreams } from './streams.js';
 import { colourPalette, type Palette, plainPalette, terminalText } from '../../output/text/palette.js';
 import { textColumns } from '../../output/text/wrapped.js';
 import { joinLines, oneLine } from '../../model/visible.js';
@@ -58,7 +58,7 @@ export function processTerminal(): Terminal {
     env,
     asks: stdin.isTTY && stderr.isTTY,
     repaints: stderr.isTTY && env['TERM'] !== 'dumb' && env['CI'] === undefined,
-    ask: (question) => askOnce({ stdin, stderr }, forPerson(question)),
+    ask: (question) => promptOnce({ stdin, stderr }, forPerson(question)),
     now: () => Date.now(),
     onRecord: () => undefined,
   };

@@ -9,8 +9,8 @@ import { watchRun } from './run-source.js';
 import { openDashboard } from './serve-dashboard.js';
 
 /**
- * Does `work`, which can call `serve` once to show its run. On a terminal the dashboard of a finished rehearsal
- * stays until Ctrl-C, and keeps the process alive until then.
+ * Does `work`, which can call `serve` once to show its run. On a terminal the dashboard of a finished
+ * rehearsal stays until Ctrl-C, and keeps the process alive until then.
  */
 export async function withDashboard(
   context: CommandContext,
@@ -52,7 +52,10 @@ function hasDesktop({ env }: Terminal): boolean {
   return process.platform === 'darwin' || Boolean(env['DISPLAY'] || env['WAYLAND_DISPLAY']);
 }
 
-/** Other users of this machine can see the URL in the list of processes: it is read-only. A failure does not matter. */
+/**
+ * Other users of this machine can see the URL in the list of processes: it is read-only. A failure does not
+ * matter.
+ */
 function openBrowser(url: string): void {
   const program = process.platform === 'darwin' ? 'open' : 'xdg-open';
   spawn(program, [url], { detached: true, stdio: 'ignore' })

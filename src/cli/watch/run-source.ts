@@ -10,7 +10,7 @@ import { foldJournal } from '../../engine/journal/fold-journal.js';
 import type { RunState } from '../../engine/journal/run-state.js';
 import type { PageMoment, PageSource } from '../../output/dashboard/page-source.js';
 import { ledgerTail } from './ledger-tail.js';
-import { askByClusterFile, type AskMembers, watchMembers } from './members-seen.js';
+import { observeByClusterFile, type ObserveMembers, watchMembers } from './watch-members.js';
 
 /** A source that must be closed. */
 export interface WatchedRun extends PageSource {
@@ -25,8 +25,11 @@ const STALE_MS = 30_000;
 const WANTED_MS = 20_000;
 
 /** Starts to watch a run. All open pages share one source. */
-export async function watchRun(folder: RunFolder, ask: AskMembers = askByClusterFile): Promise<WatchedRun> {
-  const members = watchMembers((run) => ask(run, folder), Date.now);
+export async function watchRun(
+  folder: RunFolder,
+  observe: ObserveMembers = observeByClusterFile,
+): Promise<WatchedRun> {
+  const members = watchMembers((run) => observe(run, folder), Date.now);
   let state: RunState | null = null;
   let requestedAt = Date.now();
   let moment: PageMoment = { generation: 0, records: [], live: null, damage: null };
@@ -39,7 +42,7 @@ export async function watchRun(folder: RunFolder, ask: AskMembers = askByCluster
     for (const resolve of waiting) resolve();
     waiting.clear();
   };
-  const look = async (): Promise<void> => {
+  const refresh = async (): Promise<void> => {
     const before = moment;
     const stamp = await fileStamp(folder.journal);
     if (stamp !== null && stamp !== journalStamp) {
@@ -48,9 +51,9 @@ export async function watchRun(folder: RunFolder, ask: AskMembers = askByCluster
       state = foldJournal(moment.records);
       if (moment.generation !== before.generation) ledger = ledgerTail(folder.ledger);
     }
-    const seen = await fileStamp(folder.live);
-    if (seen !== liveStamp) {
-      liveStamp = seen ?? '';
+    const newLiveStamp = await fileStamp(folder.live);
+    if (newLiveStamp !== liveStamp) {
+      liveStamp = newLiveStamp ?? '';
       moment = { ...moment, live: await readLive(folder.live) };
     } else if (moment.live !== null && !(await isAlive(folder.live, moment.live.pid))) {
       moment = { ...moment, live: null };
@@ -64,9 +67,9 @@ export async function watchRun(folder: RunFolder, ask: AskMembers = askByCluster
     if (moment === before) return;
     wake();
   };
-  await look();
+  await refresh();
   const go = async (): Promise<void> => {
-    await look().catch(() => undefined);
+    await refresh().catch(() => undefined);
     if (!closed) timer = setTimeout(() => void go(), POLL_MS);
   };
   let timer: NodeJS.Timeout = setTimeout(() => void go(), POLL_MS);

@@ -19,7 +19,10 @@ export function cameFrom(request: Request): string {
   return addresses.get(request) ?? 'unknown';
 }
 
-/** Listens on `host` and `port`; 0 is a free port. Null when the port is in use. Throws other errors of the system. */
+/**
+ * Listens on `host` and `port`; 0 is a free port. Null when the port is in use. Throws other errors of the
+ * system.
+ */
 export async function servePage(app: Hono, host: string, port: number): Promise<ServedPage | null> {
   const listener = getRequestListener((request, { incoming }) => {
     addresses.set(request, incoming.socket.remoteAddress ?? 'unknown');

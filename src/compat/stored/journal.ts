@@ -1,6 +1,6 @@
-// Journal records of release db89dd94. The file is never rewritten: each line is converted when it is read, and a resumed run
-// appends today's records to it. That release kept some facts only in sentences and ids. Their wording can't change any more, so
-// this file reads them.
+// Journal records of release db89dd94. The file is never rewritten: each line is converted when it is read,
+// and a resumed run appends today's records to it. That release kept some facts only in sentences and ids.
+// Their wording can't change any more, so this file reads them.
 
 import * as z from 'zod';
 import { type Edit, isObject, type JsonObject, object, textOf, word } from './json-edits.js';
@@ -8,7 +8,9 @@ import { currentPlan, stage, step, stepKind } from './plan.js';
 
 const strings = z.array(z.string());
 
-/** A server in a gate was one line: `10.0.0.1: leader, 2 synced followers, zxid 0x100000002, version 3.8.0`. */
+/**
+ * A server in a gate was one line: `10.0.0.1: leader, 2 synced followers, zxid 0x100000002, version 3.8.0`.
+ */
 function serverReport(line: string): JsonObject {
   const [, address = line, evidence = ''] = /^(\S+): (.*)$/s.exec(line) ?? [];
   const mode = /^(?:leader|follower|observer|standalone)\b/.exec(evidence)?.[0] ?? null;
@@ -158,7 +160,10 @@ const conversions = new Map<unknown, (record: JsonObject) => unknown>([
   ['audited', renamedKind('writes-verified')],
 ]);
 
-/** A parsed line that today's schema refuses, as today's record if an earlier release wrote it. It is not validated. */
+/**
+ * A parsed line that today's schema refuses, as today's record if an earlier release wrote it. It is not
+ * validated.
+ */
 export function currentRecord(value: unknown): unknown {
   if (!isObject(value)) return value;
   return conversions.get(value['kind'])?.(value) ?? value;

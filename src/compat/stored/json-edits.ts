@@ -1,4 +1,5 @@
-// Small edits of parsed JSON. A value of an unexpected shape stays as it is, so that today's schema reports it with its place.
+// Small edits of parsed JSON. A value of an unexpected shape stays as it is, so that today's schema reports
+// it with its place.
 
 export type JsonObject = Readonly<Record<string, unknown>>;
 export type Edit = (value: unknown) => unknown;

@@ -6,8 +6,8 @@ import { connect } from 'node:net';
 import { isObject } from './json-edits.js';
 
 /**
- * The parsed content of the cluster's lock of any release, with today's fields. It is not validated. Release db89dd94 named only
- * the run, so its process counts as one of another machine that has no session.
+ * The parsed content of the cluster's lock of any release, with today's fields. It is not validated. Release
+ * db89dd94 named only the run, so its process counts as one of another machine that has no session.
  */
 export function currentLockHolder(value: unknown): unknown {
   if (!isObject(value) || typeof value['run'] !== 'string' || 'token' in value) return value;
@@ -15,9 +15,9 @@ export function currentLockHolder(value: unknown): unknown {
 }
 
 /**
- * Whether a process of release db89dd94 works on the run in this folder. It listens on an abstract Unix socket that is named after
- * the path of the folder. It never reads the cluster's lock again, so it would not notice a second process. Only Linux has such
- * sockets: elsewhere the answer is no.
+ * Whether a process of release db89dd94 works on the run in this folder. It listens on an abstract Unix
+ * socket that is named after the path of the folder. It never reads the cluster's lock again, so it would not
+ * notice a second process. Only Linux has such sockets: elsewhere the answer is no.
  */
 export async function isEarlierProcessAtWork(folder: string): Promise<boolean> {
   if (process.platform !== 'linux') return false;

@@ -27,7 +27,10 @@ const plan = object(
   },
 );
 
-/** Whether release db89dd94 wrote this plan. Each of its plans has `consents.allowCascade`, and no later one does. */
+/**
+ * Whether release db89dd94 wrote this plan. Each of its plans has `consents.allowCascade`, and no later one
+ * does.
+ */
 export function isEarlierPlan(value: unknown): boolean {
   return isObject(value) && isObject(value['consents']) && 'allowCascade' in value['consents'];
 }

@@ -6,8 +6,8 @@ import { firstLine } from './first-line.js';
 import { daemonAddress, daemonPort, readDaemonAccess } from './lab-files.js';
 
 /**
- * Answer of the daemon. `down`: the server does not run. `gone`: no daemon, and therefore no server of this lab, is
- * running.
+ * Answer of the daemon. `down`: the server does not run. `gone`: no daemon, and therefore no server of this
+ * lab, is running.
  */
 export type DaemonAnswer =
   | { readonly kind: 'ok'; readonly text: string }
@@ -42,27 +42,27 @@ export interface LabOwnership {
 
 /** Sends one order, such as `kill 10.10.0.149`. Rejects when the daemon is running but does not answer. */
 export async function orderDaemon(directory: string, order: string): Promise<DaemonAnswer> {
-  const asked = await ask(directory, order);
-  asked.socket?.destroy();
-  return asked.answer;
+  const reply = await send(directory, order);
+  reply.socket?.destroy();
+  return reply.answer;
 }
 
 /** Ends the lab. Afterwards no server and no daemon is left. */
 export async function endDaemon(directory: string): Promise<DaemonAnswer> {
-  const { answer, socket } = await ask(directory, 'end');
+  const { answer, socket } = await send(directory, 'end');
   if (answer.kind === 'ok' && socket?.closed === false) await once(socket, 'close');
   return answer;
 }
 
 /** Owns the lab from now on. Null when no daemon is running. */
 export async function ownLab(directory: string): Promise<LabOwnership | null> {
-  const { answer, socket } = await ask(directory, 'own');
+  const { answer, socket } = await send(directory, 'own');
   if (answer.kind !== 'ok' || socket === undefined) return null;
   socket.unref();
   return { release: () => void socket.destroy() };
 }
 
-interface Asked {
+interface Reply {
   readonly answer: DaemonAnswer;
   readonly socket?: Socket;
 }
@@ -71,10 +71,10 @@ interface Asked {
 const maxTries = 20;
 const pollMs = 50;
 
-async function ask(directory: string, order: string): Promise<Asked> {
+async function send(directory: string, order: string): Promise<Reply> {
   for (let tries = 1; ; tries += 1) {
-    const asked = await askDaemonOnce(directory, order);
-    if (asked !== null) return asked;
+    const reply = await sendOnce(directory, order);
+    if (reply !== null) return reply;
     if (tries === maxTries)
       throw new Error(`the daemon of ${directory} closed the connection without an answer`);
     await new Promise((wake) => setTimeout(wake, pollMs));
@@ -82,7 +82,7 @@ async function ask(directory: string, order: string): Promise<Asked> {
 }
 
 /** Null when the connection was accepted and closed without an answer. */
-async function askDaemonOnce(directory: string, order: string): Promise<Asked | null> {
+async function sendOnce(directory: string, order: string): Promise<Reply | null> {
   const daemon = await readDaemonAccess(directory);
   if (daemon === null) return { answer: { kind: 'gone' } };
   const socket = connect({ host: daemonAddress(daemon.subnet), port: daemonPort });

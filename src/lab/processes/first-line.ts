@@ -3,7 +3,8 @@ import type { Readable } from 'node:stream';
 const longest = 4096;
 
 /**
- * The first line without its line end. Null when the stream ends, fails or exceeds the limit before a line is complete.
+ * The first line without its line end. Null when the stream ends, fails or exceeds the limit before a line is
+ * complete.
  */
 export function firstLine(stream: Readable): Promise<string | null> {
   return new Promise((resolve) => {

@@ -63,8 +63,8 @@ function control(verb: string): string {
 }
 
 /**
- * As DC/OS' Exhibitor writes them. One difference: each server listens on its own address only, because all share one
- * machine.
+ * As DC/OS' Exhibitor writes them. One difference: each server listens on its own address only, because all
+ * share one machine.
  */
 function settings({ tickMs, initLimit = 10 }: LabClusterOptions): Readonly<Record<string, SettingValue>> {
   return {
@@ -81,7 +81,9 @@ function settings({ tickMs, initLimit = 10 }: LabClusterOptions): Readonly<Recor
   };
 }
 
-/** Servers know only a digest of the password: `DigestAuthenticationProvider.generateDigest`, SHA-1 in base64. */
+/**
+ * Servers know only a digest of the password: `DigestAuthenticationProvider.generateDigest`, SHA-1 in base64.
+ */
 function reconfigurable(credentials: string): Readonly<Record<string, SettingValue>> {
   const digest = createHash('sha1').update(credentials).digest('base64');
   return {

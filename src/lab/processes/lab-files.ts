@@ -29,8 +29,8 @@ export const daemonSchema = z.object({
 export type DaemonAccess = z.infer<typeof daemonSchema>;
 
 /**
- * Port of the daemon on {@link daemonAddress}. It is also a port of the servers, so the daemon proves that they can
- * bind it.
+ * Port of the daemon on {@link daemonAddress}. It is also a port of the servers, so the daemon proves that
+ * they can bind it.
  */
 export const daemonPort = 2181;
 

@@ -28,7 +28,10 @@ import {
 import type { Distribution } from './zookeeper-distribution.js';
 import { withoutSecrets } from '../../remote/run-program.js';
 
-/** `directory` is created if it does not exist. It must not contain a lab. The members of `ensemble` are started. */
+/**
+ * `directory` is created if it does not exist. It must not contain a lab. The members of `ensemble` are
+ * started.
+ */
 export interface LabOptions extends Omit<
   LabClusterOptions,
   'subnet' | 'addresses' | 'version' | 'credentials'
@@ -40,7 +43,10 @@ export interface LabOptions extends Omit<
   readonly distribution: Distribution;
   /** Null: the lab stays until `stopLab`. Otherwise it ends after this time without an owner. */
   readonly lingerMs: number | null;
-  /** Whether the servers accept reconfiguration (`reconfigEnabled=true`). Without it, their server lists are static. */
+  /**
+   * Whether the servers accept reconfiguration (`reconfigEnabled=true`). Without it, their server lists are
+   * static.
+   */
   readonly reconfig?: boolean;
 }
 
@@ -60,8 +66,8 @@ export interface Lab {
 }
 
 /**
- * Result of `startLab`. The servers are started, but can need a moment until they serve. `ownership` is null for a lab
- * without a linger time.
+ * Result of `startLab`. The servers are started, but can need a moment until they serve. `ownership` is null
+ * for a lab without a linger time.
  */
 export type LabStart =
   | { readonly kind: 'up'; readonly lab: Lab; readonly ownership: LabOwnership | null }
@@ -77,8 +83,8 @@ export interface LabHostStatus extends LabHost {
 }
 
 /**
- * `none`: the folder contains no lab. `stale`: the daemon is dead, and with it every server. `stopLab` removes the
- * rest.
+ * `none`: the folder contains no lab. `stale`: the daemon is dead, and with it every server. `stopLab`
+ * removes the rest.
  */
 export type LabStatus =
   | { readonly kind: 'none' }
@@ -206,9 +212,9 @@ export async function labStatus(directory: string, signal: AbortSignal): Promise
   const hosts = await Promise.all(
     lab.hosts.map(async (host): Promise<LabHostStatus> => {
       const service = await platform.observeService(host.address, signal);
-      const seen = await platform.observeHost(host.address, signal);
-      const running = seen.kind === 'observed' && seen.running;
-      const serverId = seen.kind === 'observed' ? seen.serverId : null;
+      const observed = await platform.observeHost(host.address, signal);
+      const running = observed.kind === 'observed' && observed.running;
+      const serverId = observed.kind === 'observed' ? observed.serverId : null;
       return { ...host, running, serverId, mode: service.mode, evidence: service.evidence };
     }),
   );
@@ -216,8 +222,8 @@ export async function labStatus(directory: string, signal: AbortSignal): Promise
 }
 
 /**
- * Waits until each address serves: it has a leader and has finished its sync. Returns the addresses that do not serve
- * after `limitMs`.
+ * Waits until each address serves: it has a leader and has finished its sync. Returns the addresses that do
+ * not serve after `limitMs`.
  */
 export async function waitServing(
   cluster: Cluster,
@@ -230,14 +236,17 @@ export async function waitServing(
   // Node reports a possible leak from the eleventh listener on.
   setMaxListeners(0, signal);
   for (;;) {
-    const seen = await Promise.all(addresses.map((address) => platform.observeService(address, signal)));
-    const missing = seen.filter((service) => service.mode === null).map((service) => service.address);
+    const services = await Promise.all(addresses.map((address) => platform.observeService(address, signal)));
+    const missing = services.filter((service) => service.mode === null).map((service) => service.address);
     if (missing.length === 0 || Date.now() > until) return missing;
     await new Promise((wake) => setTimeout(wake, 100));
   }
 }
 
-/** Ends the lab. With `remove`, its folder is deleted too. Does nothing when the lab is down or does not exist. */
+/**
+ * Ends the lab. With `remove`, its folder is deleted too. Does nothing when the lab is down or does not
+ * exist.
+ */
 export async function stopLab(directory: string, folder: 'remove' | 'keep'): Promise<void> {
   const answer = await endDaemon(directory);
   if (answer.kind === 'refused')
@@ -247,8 +256,9 @@ export async function stopLab(directory: string, folder: 'remove' | 'keep'): Pro
 }
 
 /**
- * What a lab can do with one server. `kill`: send SIGKILL and wait for its end. `start`: start it with its present data.
- * `pause`: stop its threads; its sockets stay open. `continue`: end a pause. `wipe`: kill it and delete its disk.
+ * What a lab can do with one server. `kill`: send SIGKILL and wait for its end. `start`: start it with its
+ * present data. `pause`: stop its threads; its sockets stay open. `continue`: end a pause. `wipe`: kill it
+ * and delete its disk.
  */
 export const serverOrders = ['kill', 'start', 'pause', 'continue', 'wipe'] as const;
 export type ServerOrder = (typeof serverOrders)[number];

@@ -66,9 +66,9 @@ export class ServerProcesses {
 }
 
 /**
- * The kernel kills the server when the thread that started it ends (PR_SET_PDEATHSIG, set by setpriv). This needs no
- * watcher and cannot confuse process ids. If the daemon ended before the setting took effect, the changed parent shows
- * it.
+ * The kernel kills the server when the thread that started it ends (PR_SET_PDEATHSIG, set by setpriv). This
+ * needs no watcher and cannot confuse process ids. If the daemon ended before the setting took effect, the
+ * changed parent shows it.
  */
 function launch(directory: string, plan: LabPlan, host: string): ChildProcess {
   const home = hostDirectory(directory, host);

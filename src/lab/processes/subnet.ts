@@ -13,9 +13,9 @@ export interface HeldSubnet {
 }
 
 /**
- * Reserves a free subnet by listening on one of its addresses. The kernel lets only one process do so, and releases the
- * address when that process ends. All three ports of a server are tried, because a program that listens on 0.0.0.0
- * would block every lab. Undefined when no subnet is free.
+ * Reserves a free subnet by listening on one of its addresses. The kernel lets only one process do so, and
+ * releases the address when that process ends. All three ports of a server are tried, because a program that
+ * listens on 0.0.0.0 would block every lab. Undefined when no subnet is free.
  */
 export async function holdSubnet(): Promise<HeldSubnet | undefined> {
   const count = last - first + 1;

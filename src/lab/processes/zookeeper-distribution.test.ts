@@ -53,7 +53,9 @@ function debian(version: string): void {
   symlinkSync('zookeeper-it.jar', join(root, 'java/zookeeper-it-9.9.9.jar'));
 }
 
-/** Writes the jars that the project requires, slowly enough for two callers to overlap, and records the call. */
+/**
+ * Writes the jars that the project requires, slowly enough for two callers to overlap, and records the call.
+ */
 const maven = `echo called >>../../../calls
 version=$(sed -n 's:.*<artifactId>zookeeper</artifactId><version>\\([^<]*\\)</version>.*:\\1:p' pom.xml)
 mkdir jars; : >jars/netty.jar; sleep 0.2; : >"jars/zookeeper-$version.jar"`;

@@ -38,8 +38,8 @@ const thisMachine: Machine = { environment: process.env, debianJars: '/usr/share
 const newestOf: Readonly<Record<string, string>> = { '3.4': '3.4.14', '3.8': '3.8.4', '3.9': '3.9.5' };
 
 /**
- * Jars that a server needs but the project's own dependencies omit. `since`: the first minor version that needs the
- * jar.
+ * Jars that a server needs but the project's own dependencies omit. `since`: the first minor version that
+ * needs the jar.
  */
 const unnamed = [
   { since: 6, group: 'io.dropwizard.metrics', artifact: 'metrics-core', version: '4.1.12.1' },
@@ -48,8 +48,9 @@ const unnamed = [
 ] as const;
 
 /**
- * Finds a ZooKeeper, or fetches it with Maven into the cache (`$XDG_CACHE_HOME/succession/zookeeper/<version>`).
- * `version` is `3.8`, `3.4.8` or similar. Null: `ZOOKEEPER_HOME`, otherwise Debian's package.
+ * Finds a ZooKeeper, or fetches it with Maven into the cache
+ * (`$XDG_CACHE_HOME/succession/zookeeper/<version>`). `version` is `3.8`, `3.4.8` or similar. Null:
+ * `ZOOKEEPER_HOME`, otherwise Debian's package.
  */
 export async function findDistribution(
   version: string | null,
@@ -60,10 +61,11 @@ export async function findDistribution(
   const java = findJava(machine.environment);
   if (java === undefined) return missing('no Java was found', 'apt-get install default-jre-headless');
   const local = [await inHome(machine, java), await inDebian(machine, java)].filter(
-    (one) => one !== undefined,
+    (candidate) => candidate !== undefined,
   );
   const distribution = local.find(
-    (one) => version === null || one.version === version || one.version.startsWith(`${version}.`),
+    (candidate) =>
+      version === null || candidate.version === version || candidate.version.startsWith(`${version}.`),
   );
   if (distribution !== undefined) return { kind: 'found', distribution };
   if (version !== null) return fromMaven(newestOf[version] ?? version, machine, java);
@@ -98,7 +100,10 @@ async function inHome({ environment }: Machine, java: string): Promise<Distribut
   return version === undefined ? undefined : { version, origin: 'home', classPath: jars.join(':'), java };
 }
 
-/** The manifest of Debian's jar names its dependencies, except a log writer, a part of Netty, and what the admin server needs. */
+/**
+ * The manifest of Debian's jar names its dependencies, except a log writer, a part of Netty, and what the
+ * admin server needs.
+ */
 async function inDebian({ debianJars }: Machine, java: string): Promise<Distribution | undefined> {
   const jar = join(debianJars, 'zookeeper.jar');
   if (!existsSync(jar)) return undefined;
@@ -142,8 +147,8 @@ async function fromMaven(
 }
 
 /**
- * Fetches into a folder beside the final one, then renames it. A second caller finds the complete folder. Returns the
- * error, if any.
+ * Fetches into a folder beside the final one, then renames it. A second caller finds the complete folder.
+ * Returns the error, if any.
  */
 async function fetchJars(
   maven: string,
@@ -175,7 +180,7 @@ function projectFor(version: string): string {
     dependency('org.apache.zookeeper', 'zookeeper', version),
     ...unnamed
       .filter(({ since }) => minor >= since)
-      .map((one) => dependency(one.group, one.artifact, one.version)),
+      .map((jar) => dependency(jar.group, jar.artifact, jar.version)),
   ];
   return `<project xmlns="http://maven.apache.org/POM/4.0.0"><modelVersion>4.0.0</modelVersion>
 <groupId>succession</groupId><artifactId>lab</artifactId><version>1</version><packaging>pom</packaging>

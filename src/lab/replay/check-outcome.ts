@@ -76,9 +76,9 @@ export async function findLostWrites(lab: StageLab, state: ReplayState): Promise
   for (const path of state.acknowledged) {
     const found = await Promise.all(members.map((host) => lab.has(host, path)));
     const lacking = members.filter((_, index) => found[index] === false);
-    const asked = found.filter((answer) => answer !== null).length;
+    const answered = found.filter((answer) => answer !== null).length;
     if (lacking.length > 0) state.lost += 1;
-    lines.push(`${path} is missing on ${lacking.length} of ${asked} members`);
+    lines.push(`${path} is missing on ${lacking.length} of ${answered} members`);
   }
   state.reproduced = state.lost > 0;
   const figures = `${state.lost} of ${state.acknowledged.length} acknowledged writes lost`;

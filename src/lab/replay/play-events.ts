@@ -104,7 +104,7 @@ async function playAction(
 /** Marks the first open step of this kind on this host as done. */
 function note(script: Script, state: ReplayState, kind: string, host: Address, isDone: boolean): void {
   const step = script.steps.findIndex(
-    (one, index) => one.kind === kind && one.host === host && !state.done.has(index),
+    (step, index) => step.kind === kind && step.host === host && !state.done.has(index),
   );
   if (isDone && step >= 0) state.done.add(step);
 }
@@ -117,14 +117,14 @@ async function cutOff(lab: StageLab, hosts: readonly Address[]): Promise<string>
 }
 
 function leaderCountsOnTheRest(services: Services): boolean {
-  const leader = [...services.values()].find((one) => one.mode === 'leader');
+  const leader = [...services.values()].find((server) => server.mode === 'leader');
   return leader !== undefined && leader.syncedFollowers === servingOf(services).length - 1;
 }
 
 async function stall(lab: StageLab, host: Address): Promise<string> {
   await lab.halt([host]);
   const alone = await lab.until(
-    (services) => [...services.values()].every((one) => one.mode === null),
+    (services) => [...services.values()].every((server) => server.mode === null),
     (syncLimit + 6) * lab.tickMs + 3000,
   );
   return `${host} halted${alone ? ' until the other servers dropped it' : `: ${await roles(lab)}`}`;
@@ -143,7 +143,7 @@ async function writeFor(
   const followers = [...services.values()].filter(
     ({ address, mode, epoch: own }) => mode === 'follower' && own === epoch && !holders.includes(address),
   );
-  const excluded = new Set([...others, ...followers.map((one) => one.address)]);
+  const excluded = new Set([...others, ...followers.map((server) => server.address)]);
   const apart = [...excluded].filter((address) => !lab.halted.has(address));
   const kept = apart.length === 0 ? '' : `${await cutOff(lab, apart)}; `;
   const path = `/succession-replay-${state.acknowledged.length + 1}`;
@@ -153,8 +153,8 @@ async function writeFor(
 }
 
 /**
- * Makes `host` the leader. Returns whether it leads and all members serve. Elections prefer the newest data, and the id
- * decides only between equal data. So only this member and a bare quorum get a new write.
+ * Makes `host` the leader. Returns whether it leads and all members serve. Elections prefer the newest data,
+ * and the id decides only between equal data. So only this member and a bare quorum get a new write.
  */
 async function leadFirst(lab: StageLab, host: Address): Promise<boolean> {
   const members = lab.stage.from.map((member) => member.address);

@@ -226,9 +226,9 @@ function endingOf(
 }
 
 /**
- * Index of the event before which the write must be made, so that only its holders receive it. Null when there is none.
- * At that moment there is a leader, the holders follow it, and no voter of the last election syncs with it later. If
- * possible, only the holders follow.
+ * Index of the event before which the write must be made, so that only its holders receive it. Null when
+ * there is none. At that moment there is a leader, the holders follow it, and no voter of the last election
+ * syncs with it later. If possible, only the holders follow.
  */
 function writeMoment(trace: readonly EnsembleTraceStep[], holders: ServerSet): number | null {
   const last = trace.at(-1);

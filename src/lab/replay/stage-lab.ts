@@ -152,7 +152,9 @@ export function rolesLine(services: Services): string {
   return `${lead}; ${formatList(followers)} ${followers.length === 1 ? 'follows' : 'follow'}`;
 }
 
-/** Whether these serve, and a server leads. A halted server reports its old role until it misses its leader. */
+/**
+ * Whether these serve, and a server leads. A halted server reports its old role until it misses its leader.
+ */
 export function areServing(services: Services, hosts: readonly Address[]): boolean {
   const serving = servingOf(services);
   return leadersOf(services).length > 0 && hosts.every((address) => serving.includes(address));

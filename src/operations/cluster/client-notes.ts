@@ -6,7 +6,10 @@ import type { Plan } from '../../planner/plan.js';
 import type { LiveCluster } from '../../platforms/live-cluster.js';
 import { within, withTransport } from './cluster.js';
 
-/** A line for each member that the plan removes and that has clients: they must change their connection strings. */
+/**
+ * A line for each member that the plan removes and that has clients: they must change their connection
+ * strings.
+ */
 export async function clientNotes(
   cluster: LiveCluster,
   plan: Plan,

@@ -11,7 +11,10 @@ import { within } from './cluster.js';
 /** The name that `init` gives it. */
 export const usualClusterFile = 'succession.yaml';
 
-/** The usual file, after a line that names it; undefined when there is none. Throws bad input when another account can have written it. */
+/**
+ * The usual file, after a line that names it; undefined when there is none. Throws bad input when another
+ * account can have written it.
+ */
 export function foundClusterFile({ say }: OperationContext): string | undefined {
   if (!existsSync(usualClusterFile)) return undefined;
   const reason = foreignAccess(usualClusterFile);
@@ -34,7 +37,10 @@ export function clusterFile(context: OperationContext, named: string | undefined
   );
 }
 
-/** Reads a cluster file, and asks members for what it does not say. Throws bad input with the place of the fault. */
+/**
+ * Reads a cluster file, and asks members for what it does not say. Throws bad input with the place of the
+ * fault.
+ */
 export async function readCluster(file: string, stop?: AbortSignal, monitor?: Lookout): Promise<LiveCluster> {
   // `plan` without a cluster starts faster without the YAML parser.
   const { loadClusterFile } = await import('../../platforms/read-cluster.js');

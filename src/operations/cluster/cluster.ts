@@ -28,8 +28,8 @@ export async function withTransport<T>(
 }
 
 /**
- * A signal that aborts after `ms`, or with `stop`. Any number of connections can listen to it. It does not keep
- * the process alive.
+ * A signal that aborts after `ms`, or with `stop`. Any number of connections can listen to it. It does not
+ * keep the process alive.
  */
 export function deadline(ms: number, stop?: AbortSignal): AbortSignal {
   // Not `AbortSignal.timeout`: see src/time/limit.ts.

@@ -72,8 +72,8 @@ export function observeCluster(cluster: LiveCluster, stop?: AbortSignal): Promis
 }
 
 /**
- * In ms, before conflicts are observed again. After an election, two members can report that they lead for one tick, and
- * a follower reports the old epoch until the next transaction.
+ * In ms, before conflicts are observed again. After an election, two members can report that they lead for
+ * one tick, and a follower reports the old epoch until the next transaction.
  */
 export const conflictRecheckMs = 2500;
 
@@ -97,7 +97,10 @@ async function withOneLeader(cluster: LiveCluster, stop: AbortSignal): Promise<C
   );
 }
 
-/** What the operator must do if one of several members runs standalone; otherwise empty. On DC/OS, Exhibitor writes the server list. */
+/**
+ * What the operator must do if one of several members runs standalone; otherwise empty. On DC/OS, Exhibitor
+ * writes the server list.
+ */
 function halfGrown({ ensemble, platform }: LiveCluster, snapshot: ClusterSnapshot): readonly string[] {
   if (!traitsOf(platform).capabilities.editableServerList) return [];
   return halfGrownLines(
@@ -139,7 +142,8 @@ export async function planningFacts(
   const unobserved = addressesIn(cluster.ensemble).flatMap((address) => {
     const host = snapshot.hosts.get(address);
     if (host?.kind !== 'unknown') return [];
-    const answers = host.isReached === true || (snapshot.services.get(address)?.mode ?? null) !== null;
+    const answers =
+      host.obstacle === 'script-failed' || (snapshot.services.get(address)?.mode ?? null) !== null;
     return [{ address, reason: host.reason, cause: host.cause, answers }];
   });
   const observers = observersIn(snapshot, cluster.ensemble);
@@ -177,7 +181,10 @@ export async function planningFacts(
   };
 }
 
-/** The lines of two members that name one server in different ways, if they do. `other`: the member with another list. */
+/**
+ * The lines of two members that name one server in different ways, if they do. `other`: the member with
+ * another list.
+ */
 function nameLines(
   { hosts }: ClusterSnapshot,
   ensemble: Ensemble,

@@ -30,8 +30,8 @@ export async function chooseRun(
 }
 
 /**
- * The named run, or the newest unfinished run that is no simulation, or the newest run. Throws bad input when there is
- * none.
+ * The named run, or the newest unfinished run that is no simulation, or the newest run. Throws bad input when
+ * there is none.
  */
 export async function chooseOpenRun(
   context: Pick<OperationContext, 'home' | 'say'>,

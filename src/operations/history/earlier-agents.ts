@@ -1,4 +1,5 @@
-// What the state folder knows about the agents of a cluster, and the access to the journal of `succession agents`.
+// What the state folder knows about the agents of a cluster, and the access to the journal of `succession
+// agents`.
 
 import { existsSync, mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -20,7 +21,10 @@ import { makeStateFolder } from '../state-folder.js';
 import { refuseForeign } from '../trusted-files.js';
 import { readRecords } from './run-report.js';
 
-/** Reads the journal of `succession agents`. Throws bad input when it is damaged, or when another user can change it. */
+/**
+ * Reads the journal of `succession agents`. Throws bad input when it is damaged, or when another user can
+ * change it.
+ */
 export async function earlierRounds(home: string, cluster: string): Promise<EarlierRounds> {
   const without = '  Without a backup, move the file away. The command then forgets its earlier rounds.';
   const file = agentsJournalFile(home, cluster);
@@ -48,7 +52,10 @@ export async function earlierRuns(
   return { ...afterRounds(agents, rounds, fromMs, Infinity), masters };
 }
 
-/** Applies the records of `succession agents` between two times. Only an open round keeps its agents selected, as a run does. */
+/**
+ * Applies the records of `succession agents` between two times. Only an open round keeps its agents selected,
+ * as a run does.
+ */
 function afterRounds(
   { known, left }: UnfinishedAgents,
   { agents, open }: EarlierRounds,
@@ -66,8 +73,8 @@ function afterRounds(
 export type AppendRecord = (event: RunEvent) => Promise<unknown>;
 
 /**
- * Runs `work` as the only writer of the journal of these agents. Two rounds at once would double the concurrency and the budget.
- * Throws if another process writes it, or if it can't be written.
+ * Runs `work` as the only writer of the journal of these agents. Two rounds at once would double the
+ * concurrency and the budget. Throws if another process writes it, or if it can't be written.
  */
 export async function withAgentsJournal<T>(
   home: string,

@@ -17,8 +17,8 @@ const maxRuns = 5;
 const fewestStages = 3;
 
 /**
- * The median for servers of the same version family; undefined below `fewestStages`. Simulations and stages without a
- * quorum do not count.
+ * The median for servers of the same version family; undefined below `fewestStages`. Simulations and stages
+ * without a quorum do not count.
  */
 export async function measuredElections(
   home: string,
@@ -74,8 +74,8 @@ function electionsOf({ plan, deviations }: RunState, stages: RunReport['stages']
 }
 
 /**
- * Medians of runs on the same platform and version family. Rehearsals count for plain ensembles only: they do not run
- * the scripts of DC/OS.
+ * Medians of runs on the same platform and version family. Rehearsals count for plain ensembles only: they do
+ * not run the scripts of DC/OS.
  */
 export async function measuredTimes(home: string, plan: Plan): Promise<MeasuredTimes | null> {
   const runs = (await recentRuns(home)).filter(

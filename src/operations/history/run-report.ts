@@ -104,7 +104,10 @@ async function injectedIn(folder: RunFolder, state: RunState): Promise<readonly 
   return text.split('\n').filter((line) => line !== '');
 }
 
-/** Keeps the report of a finished run for later plans, which use its durations. Without it they lose only an estimate. */
+/**
+ * Keeps the report of a finished run for later plans, which use its durations. Without it they lose only an
+ * estimate.
+ */
 export async function keepReport(folder: RunFolder, report: RunReport): Promise<void> {
   if (report.status !== 'finished') return;
   await writeFile(folder.report, `${JSON.stringify(report)}\n`).catch(() => undefined);

@@ -40,7 +40,10 @@ export function namedStageFindings(
   return version === undefined ? undefined : (stages) => serviceFindings(stages, version.bootstrapGate);
 }
 
-/** Throws bad input when `--dcos` and the cluster file differ. `version`: in the file; null for a plain ensemble. */
+/**
+ * Throws bad input when `--dcos` and the cluster file differ. `version`: in the file; null for a plain
+ * ensemble.
+ */
 export function checkAgrees(request: ChangeRequest, version: string | null, file: string): void {
   if (request.dcos === undefined || request.dcos === version) return;
   throw badInput(

@@ -40,7 +40,9 @@ export interface LivePlan {
   readonly planned: Planned;
   /** Of the cluster, right before the plan was made; null: none. */
   readonly snapshot: ClusterSnapshot | null;
-  /** When all hosts were ready for the plan, by `performance.now()`; null: they are not, or that is unknown. */
+  /**
+   * When all hosts were ready for the plan, by `performance.now()`; null: they are not, or that is unknown.
+   */
   readonly readyAtMs: number | null;
 }
 
@@ -98,7 +100,10 @@ export async function planLive(
   return { planned, snapshot, readyAtMs: areReady ? performance.now() : null };
 }
 
-/** The ZooKeeper version for a plan: from the request, the cluster, or the default of the platform. An upgrade begins with the oldest one that runs. */
+/**
+ * The ZooKeeper version for a plan: from the request, the cluster, or the default of the platform. An upgrade
+ * begins with the oldest one that runs.
+ */
 function versionFor(request: ChangeRequest, live: PlanningFacts): string {
   const [oldest] = [...(live.versions?.values() ?? [])].sort(compareVersions);
   return (
@@ -111,8 +116,8 @@ function versionFor(request: ChangeRequest, live: PlanningFacts): string {
 }
 
 /**
- * Plans the requested change. Throws when it is invalid. `listed`: the members in the order of a configuration
- * file.
+ * Plans the requested change. Throws when it is invalid. `listed`: the members in the order of a
+ * configuration file.
  */
 export function planRequested(
   context: OperationContext,
@@ -178,7 +183,10 @@ export function unlistedHosts(plan: Plan, { hosts }: LiveCluster): readonly Addr
     .filter((address) => !hosts.listed.includes(address));
 }
 
-/** The members of all stages, and the new observers. Outgoing and new members are paired in the order of their ids. */
+/**
+ * The members of all stages, and the new observers. Outgoing and new members are paired in the order of their
+ * ids.
+ */
 function hostsOf({ from, to, stages, observers = noObservers }: Plan): readonly PlannedHost[] {
   const newObservers = observers.to.filter(({ address }) => idOf(observers.from, address) === undefined);
   const outgoing = from.filter(({ address }) => idOf(to, address) === undefined);
@@ -215,8 +223,8 @@ function silenceNotes(
 }
 
 /**
- * A line for each hint, and for each fault of a new member, which the operator can correct before `apply`. Throws
- * for other faults.
+ * A line for each hint, and for each fault of a new member, which the operator can correct before `apply`.
+ * Throws for other faults.
  */
 async function checkReadiness(
   cluster: LiveCluster,

@@ -16,7 +16,9 @@ export const inputSchema: z.ZodType<Input, Input> = z.union([
   z.strictObject({ name: lineSchema, text: z.string() }),
 ]);
 
-/** A plan as a file or as an object. An object is copied and checked like a file: nothing in it is trusted. */
+/**
+ * A plan as a file or as an object. An object is copied and checked like a file: nothing in it is trusted.
+ */
 export type PlanInput = Input | Plan;
 
 export const planInputSchema: z.ZodType<Input, PlanInput> = z.union([

@@ -8,9 +8,9 @@ import { ProblemError } from '../problem.js';
 import { verifyPlan } from '../proof/verify-plan-file.js';
 
 /**
- * Proves a plan and returns it with newly derived values: failure tolerances, elections, times and verdict. The values of
- * the file are not used; an event names each difference. Throws when the plan breaks a rule or misses
- * its target.
+ * Proves a plan and returns it with newly derived values: failure tolerances, elections, times and verdict.
+ * The values of the file are not used; an event names each difference. Throws when the plan breaks a rule or
+ * misses its target.
  */
 export function planToRun(
   context: OperationContext,

@@ -14,7 +14,10 @@ import { provingThread } from './proving-thread.js';
 
 const trials = trialsFolder();
 
-/** Runs a replacement, and checks each proof against one of the observed state. Returns the number of proofs that the run waited for. */
+/**
+ * Runs a replacement, and checks each proof against one of the observed state. Returns the number of proofs
+ * that the run waited for.
+ */
 async function proofsWaitedFor(newThread: () => Worker, disturb?: (trial: Trial) => void): Promise<number> {
   const change = edits({ replace: [{ old: host(2), new: host(25) }] });
   const plan = planFrom({ ...zookeeperRequest, current: ensemble(3), leader: host(3), change });

@@ -9,8 +9,8 @@ import { proveWhileClientsWrite, provingThread } from './proving-thread.js';
 export type Prover = Required<Pick<EngineHost, 'proveRest' | 'proveAhead'>>;
 
 /**
- * Gives `work` a prover, and ends its thread afterwards. A proof from the thread counts only for exactly the state that the run then
- * observes. For any other state, and if the thread fails, `proveNow` makes the proof.
+ * Gives `work` a prover, and ends its thread afterwards. A proof from the thread counts only for exactly the
+ * state that the run then observes. For any other state, and if the thread fails, `proveNow` makes the proof.
  */
 export async function withProver<T>(
   work: (prover: Prover) => Promise<T>,

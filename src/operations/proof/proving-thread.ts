@@ -14,7 +14,9 @@ export function provingThread(): Worker {
   return new Worker(fileURLToPath(new URL(program, import.meta.url)));
 }
 
-/** Proves the rest of a stage during a run: in a thread when the ensemble is large, so that clients can write. */
+/**
+ * Proves the rest of a stage during a run: in a thread when the ensemble is large, so that clients can write.
+ */
 export async function proveWhileClientsWrite(
   rest: RestToProve,
   newThread = provingThread,

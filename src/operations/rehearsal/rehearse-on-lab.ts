@@ -18,7 +18,9 @@ import type { Rehearsed } from './rehearsed.js';
 
 type ServerSetting = Pick<LabOptions, 'distribution' | 'tickMs' | 'reconfig'>;
 
-/** Runs the plan on a new lab. The lab ends with the run, or waits for `resume` if the run has not finished. */
+/**
+ * Runs the plan on a new lab. The lab ends with the run, or waits for `resume` if the run has not finished.
+ */
 export async function rehearseOnLab(
   context: OperationContext,
   given: Plan,

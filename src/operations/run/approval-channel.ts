@@ -24,7 +24,7 @@ export function approvalChannel(
   folder: RunFolder,
 ): ApprovalChannel {
   const questions = new Map<string, Question>();
-  const askOperator = async (request: ApprovalRequest, question: Question): Promise<void> => {
+  const awaitAnswer = async (request: ApprovalRequest, question: Question): Promise<void> => {
     if (operator.approve === undefined) return;
     try {
       const answer = await operator.approve({ ...request, run: folder.run }, question.closed.signal);
@@ -44,7 +44,7 @@ export function approvalChannel(
       if (questions.has(request.id)) return;
       const question = { closed: new AbortController(), answer: () => null };
       questions.set(request.id, question);
-      void askOperator(request, question);
+      void awaitAnswer(request, question);
     },
     look: async (id) => questions.get(id)?.answer() ?? (await readDecision(folder, id)),
     close: (id) => {

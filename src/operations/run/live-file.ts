@@ -18,7 +18,10 @@ export interface LiveFile {
   readonly close: () => Promise<void>;
 }
 
-/** Starts to write `file`. Readers never see half a file. Errors of the disk are ignored: the run does not need the file. */
+/**
+ * Starts to write `file`. Readers never see half a file. Errors of the disk are ignored: the run does not
+ * need the file.
+ */
 export function liveFile(
   file: string,
   { writeProbe, now }: Pick<SessionHost, 'writeProbe' | 'now'>,

@@ -20,7 +20,9 @@ export function isWebAddress(text: string): boolean {
   return URL.canParse(text) && /^https?:$/.test(new URL(text).protocol);
 }
 
-/** The fields of a request that name recipients of notifications. Each overrides its key of the cluster file. */
+/**
+ * The fields of a request that name recipients of notifications. Each overrides its key of the cluster file.
+ */
 export const notifyFields = {
   /** A shell command that gets each notification as JSON on standard input. */
   notifyCommand: z.string().optional(),
@@ -71,7 +73,10 @@ export interface FurtherChoices extends NotifyOptions {
 /** About ten writes a second, for production ensembles. */
 export const productionLoad: RunOptions['load'] = { clients: 1, pauseMs: 100 };
 
-/** The choices as the journal has them. A command or a URL can contain a secret, so the journal only names its kind. */
+/**
+ * The choices as the journal has them. A command or a URL can contain a secret, so the journal only names its
+ * kind.
+ */
 export function journalOptions({ notify, ...options }: RunChoices): RunOptions {
   return {
     ...options,
@@ -90,8 +95,8 @@ export const recipientsSchema = z.object({
 });
 
 /**
- * Saves the recipients that options have named, in a file that only the operator can read. They replace saved recipients of the same
- * kind. Throws `JournalUnwritableError`.
+ * Saves the recipients that options have named, in a file that only the operator can read. They replace saved
+ * recipients of the same kind. Throws `JournalUnwritableError`.
  */
 export async function saveRecipients(folder: RunFolder, given: NotifyOptions): Promise<void> {
   if (given.notifyCommand === undefined && given.notifyUrl === undefined) return;
@@ -129,8 +134,9 @@ async function savedRecipients({ notify: file }: RunFolder): Promise<NotifyOptio
 }
 
 /**
- * The choices of the run so far, together with the further ones. Tells the operator which earlier options still hold.
- * `--ignore` does not: whoever continues a run must decide to ignore a check, and the report names that person.
+ * The choices of the run so far, together with the further ones. Tells the operator which earlier options
+ * still hold. `--ignore` does not: whoever continues a run must decide to ignore a check, and the report
+ * names that person.
  */
 export async function continuedChoices(
   context: Pick<OperationContext, 'say' | 'warn'>,

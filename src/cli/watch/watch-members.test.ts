@@ -10,7 +10,7 @@ import type { ServerReport } from '../../model/server-report.js';
 import { runFolder } from '../../engine/journal/run-folder.js';
 import { pictureNow } from '../../output/dashboard/ensemble-picture.js';
 import { foldJournal } from '../../engine/journal/fold-journal.js';
-import { watchMembers } from './members-seen.js';
+import { watchMembers } from './watch-members.js';
 import { type WatchedRun, watchRun } from './run-source.js';
 
 const cleanUps: (() => unknown)[] = [];

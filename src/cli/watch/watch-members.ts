@@ -12,7 +12,7 @@ import { readCluster } from '../../operations/cluster/cluster-file.js';
 import { clusterFileOfRun } from '../../operations/trusted-files.js';
 
 /** Observes the members of the run; null when that is impossible. */
-export type AskMembers = (state: RunState, folder: RunFolder) => Promise<readonly ServerReport[] | null>;
+export type ObserveMembers = (state: RunState, folder: RunFolder) => Promise<readonly ServerReport[] | null>;
 
 /** In ms, between two observations. */
 const POLL_MS = 2000;
@@ -25,31 +25,33 @@ export interface MembersWatch {
   readonly follow: (state: RunState | null, process: 'alive' | 'none') => void;
 }
 
-/** `now` dates the observations. The pause uses a monotonic clock, because operators can change the other one. */
+/**
+ * `now` dates the observations. The pause uses a monotonic clock, because operators can change the other one.
+ */
 export function watchMembers(
-  ask: (state: RunState) => ReturnType<AskMembers>,
+  observe: (state: RunState) => ReturnType<ObserveMembers>,
   now: () => number,
 ): MembersWatch {
-  let seen: MembersSeen | null = null;
+  let newest: MembersSeen | null = null;
   let nextAt = 0;
-  const look = async (state: RunState): Promise<void> => {
+  const refresh = async (state: RunState): Promise<void> => {
     nextAt = Number.POSITIVE_INFINITY;
-    const services = await ask(state).catch(() => null);
-    seen = services && { at: now(), services };
+    const services = await observe(state).catch(() => null);
+    newest = services && { at: now(), services };
     nextAt = performance.now() + POLL_MS;
   };
   return {
-    read: () => seen,
+    read: () => newest,
     follow: (state, process) => {
       const isOver = state?.status === 'finished' || state?.status === 'abandoned';
-      if (state === null || isOver || process === 'alive') seen = null;
-      else if (performance.now() >= nextAt) void look(state);
+      if (state === null || isOver || process === 'alive') newest = null;
+      else if (performance.now() >= nextAt) void refresh(state);
     },
   };
 }
 
 /** Uses the copy of the cluster file in the folder of the run. A simulation has none. */
-export const askByClusterFile: AskMembers = async (state, folder) => {
+export const observeByClusterFile: ObserveMembers = async (state, folder) => {
   const stage = stageAt(state);
   if (state.clusterFile === '' || stage === undefined) return null;
   const cluster = await readCluster(clusterFileOfRun(folder));
