@@ -26,9 +26,9 @@ export type StatusOutcome =
 /** Observes a cluster. It changes nothing, and does not wait long for hosts that are unreachable. */
 export function status(options: StatusOptions = {}, operator: Operator = {}): Promise<StatusOutcome> {
   return operate(requestSchema, options, operator, (context, request) =>
-    withLookout(deadline(60_000, context.signal), async (lookout) => {
-      const cluster = await readCluster(clusterFile(context, request.cluster), context.signal, lookout);
-      const found = await readStatus(skippingCluster(cluster, lookout), context.signal);
+    withLookout(deadline(60_000, context.signal), async (monitor) => {
+      const cluster = await readCluster(clusterFile(context, request.cluster), context.signal, monitor);
+      const found = await readStatus(skippingCluster(cluster, monitor), context.signal);
       return { kind: isHealthy(found) ? 'healthy' : 'unhealthy', status: found } as const;
     }),
   );

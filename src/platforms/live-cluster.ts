@@ -90,7 +90,11 @@ export interface LiveCluster {
     transport: Transport,
     plan: Plan,
     signal: AbortSignal,
-  ) => Promise<Plan | { readonly faults: readonly HostProblem[] }>;
+  ) => Promise<
+    | Plan
+    | { readonly kind: 'ok'; readonly value: Plan }
+    | { readonly kind?: 'faults'; readonly faults: readonly HostProblem[] }
+  >;
   /** Reads the agents. Read-only. Absent: the platform has none. */
   readonly openAgents?: (
     transport: Transport,

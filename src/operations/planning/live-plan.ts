@@ -258,7 +258,7 @@ async function withNewConfiguration(cluster: LiveCluster, plan: Plan, stop: Abor
       async (signal) => (await cluster.withNewConfiguration?.(transport, plan, signal)) ?? plan,
     ),
   );
-  if (!('faults' in found)) return found;
+  if (!('faults' in found)) return 'value' in found ? found.value : found;
   const failure = notReady(found.faults, 'a configuration that restarts can give to all hosts');
   throw new ProblemError({ kind: 'not-ready', failure });
 }
