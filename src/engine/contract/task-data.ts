@@ -4,8 +4,6 @@ import * as z from 'zod';
 import { formerClientsSchema } from './connected-clients.js';
 import { agentsProgressSchema, dcosOutputsSchema } from './task-data-dcos.js';
 
-export { type AgentResult, type AgentsLeft } from './task-data-dcos.js';
-
 const address = z.string().min(1);
 const count = z.int().min(0);
 const ms = z.number().min(0);

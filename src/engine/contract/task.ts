@@ -3,12 +3,12 @@
 // The platform says which tasks a run has. The engine checks each task, performs it if it is not done, and
 // checks it again (tasks/run-tasks.ts). A process can die at any moment, so a task must be safe to repeat.
 
-import type { Address, Ensemble } from '../../model/ensemble.js';
+import type { Ensemble } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
 import type { Failure } from './failure.js';
 import type { Outcome } from './platform.js';
 import type { TaskOutputs, TaskPart, TaskProgress } from './task-data.js';
-import type { AgentResult, AgentsLeft, AgentEvent, AgentRecords } from './task-data-dcos.js';
+import type { AgentEvent, AgentRecords } from './task-data-dcos.js';
 import type { TaskKind } from './task-kinds.js';
 
 /** What the check of a task found. */
@@ -29,15 +29,6 @@ export type WatchEnd =
     }
   | { readonly kind: 'failed'; readonly failure: Failure }
   | { readonly kind: 'interrupted' };
-
-export interface AgentLog {
-  results(): readonly AgentResult[];
-  known(): readonly Address[];
-  listed(agents: readonly Address[], down: AgentsLeft): Promise<void>;
-  ended(result: AgentResult): Promise<void>;
-  hasStopped(): boolean;
-  isPausing(): boolean;
-}
 
 /** What the journal says about a task that has begun. */
 export interface RecordedTask extends AgentRecords {
@@ -73,7 +64,9 @@ export interface TaskContext {
   readonly id: string;
   /** See {@link outputsOf}. */
   readonly outputs: TaskOutputs;
-  readonly agentLog: AgentLog;
+  readonly journal: TaskJournal;
+  /** Whether the operator has requested a pause. A long task should then end soon, with an unknown outcome. */
+  readonly pauseRequested: () => boolean;
   /** Aborts when the task must end at once. */
   readonly signal: AbortSignal;
   /** The time in ms since 1970. The clock can be set at any moment, so compute no duration from it. */

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { Crash } from '../../../test/support/run-model/model-platform.js';
 import { exampleTrial, planFor } from '../../../test/support/run-model/model-plans.js';
 import { type Trial, trialsFolder } from '../../../test/support/run-model/model-run.js';
+import { agentLogOfTask } from '../../platforms/dcos/agents/agent-log.js';
 import type { Task, TaskReading, RunTasks, WatchEnd } from '../contract/task.js';
 import type { TaskKind } from '../contract/task-kinds.js';
 import type { Outcome } from '../contract/platform.js';
@@ -154,7 +155,8 @@ describe('tasks', () => {
   test('after a death, a round knows the agents that it has only listed', async () => {
     const known: (readonly string[])[] = [];
     const trial = await trialWith((work) => {
-      const perform: Task['perform'] = async ({ agentLog }) => {
+      const perform: Task['perform'] = async ({ journal, pauseRequested }) => {
+        const agentLog = agentLogOfTask('agents', journal, pauseRequested);
         known.push(agentLog.known());
         await agentLog.listed(known.length === 1 ? ['a', 'b'] : ['b', 'c'], []);
         work.done.add('agents');
@@ -177,7 +179,8 @@ describe('tasks', () => {
   test('a round knows whether the run has stopped since its last result', async () => {
     const stops: boolean[] = [];
     const rest = { seen: '', remedy: '', isReached: true, tasks: 0, lostTasks: 0 };
-    const perform: Task['perform'] = async ({ agentLog }) => {
+    const perform: Task['perform'] = async ({ journal, pauseRequested }) => {
+      const agentLog = agentLogOfTask('agents', journal, pauseRequested);
       stops.push(agentLog.hasStopped());
       await agentLog.ended({ agent: 'a', result: 'failed', ...rest });
       if (stops.length === 2) throw new Crash();

@@ -5,7 +5,6 @@
 // 3. Unless it has failed, go back to 1. Only a check shows that a task is done, so an unknown outcome, such
 //    as a lost connection, needs no rule of its own.
 
-import type { Address } from '../../model/ensemble.js';
 import type { Failure } from '../contract/failure.js';
 import type { Outcome } from '../contract/platform.js';
 import { outputsOf, type Task, type TaskContext, type TaskReading } from '../contract/task.js';
@@ -46,40 +45,6 @@ export async function doTasks(
   return { kind: 'done' };
 }
 
-export { outputsOf };
-
-/** The agents of the preflight and of all rounds, also of those that failed. */
-export function knownAgents(state: Pick<RunState, 'tasks'>): readonly Address[] {
-  const ofRounds = state.tasks.flatMap(({ addedAgents = [], agentResults }) =>
-    addedAgents.concat(agentResults.map(({ agent }) => agent)),
-  );
-  return [...new Set([...(outputsOf(state).knownAgents ?? []), ...ofRounds])];
-}
-
-/**
- * Agents that runs have not finished. `known`: a run has selected them. `left`: a run has reported them, also
- * untouched ones.
- */
-export interface UnfinishedAgents {
-  readonly known: readonly Address[];
-  readonly left: readonly Address[];
-}
-
-/** The unfinished agents after one more run. Only its last round can finish an agent. */
-export function unfinishedAfter(
-  before: UnfinishedAgents,
-  state: Pick<RunState, 'tasks' | 'stages'>,
-): UnfinishedAgents {
-  const round = state.tasks.findLast(({ kind }) => kind === 'agents');
-  const results = new Map(round?.agentResults.map(({ agent, result }) => [agent, result]));
-  const open = (agents: readonly Address[]): readonly Address[] =>
-    [...new Set(agents)].filter((agent) => results.get(agent) !== 'done');
-  return {
-    known: open([...before.known, ...(state.stages.length === 0 ? [] : knownAgents(state))]),
-    left: open([...before.left, ...(outputsOf(state).agentsLeft ?? []).map(({ agent }) => agent)]),
-  };
-}
-
 /** The evidence of an outcome for the journal. An unknown outcome has its reason as the first line. */
 export function evidenceOf(outcome: Outcome): readonly string[] {
   return outcome.kind === 'unknown' ? [outcome.reason, ...outcome.evidence] : outcome.evidence;
@@ -87,9 +52,8 @@ export function evidenceOf(outcome: Outcome): readonly string[] {
 
 /** The part of a task's context that does not depend on when and how the engine calls the task. */
 export function contextOf(run: RunOfTasks, { id }: Task): Omit<TaskContext, 'progress' | 'watchEnsemble'> {
-  const { signal, now, elapsedMs, sleep } = run;
+  const { signal, now, elapsedMs, sleep, pauseRequested } = run;
   const state = run.log.state();
-  const own = () => run.log.state().tasks.find((known) => known.id === id);
   return {
     run: state.run,
     clusterFile: state.clusterFile,
@@ -99,18 +63,8 @@ export function contextOf(run: RunOfTasks, { id }: Task): Omit<TaskContext, 'pro
     now,
     elapsedMs,
     sleep,
-    agentLog: {
-      results: () => own()?.agentResults ?? [],
-      known: () => knownAgents(run.log.state()),
-      listed: (agents, down) => {
-        const known = new Set(knownAgents(run.log.state()));
-        const added = agents.filter((agent) => !known.has(agent));
-        return run.log.append({ kind: 'agents-listed', id, total: agents.length, down, added });
-      },
-      ended: (result) => run.log.append({ kind: 'agent-ended', id, ...result }),
-      hasStopped: () => own()?.hasFailed === true,
-      isPausing: () => run.pauseRequested(),
-    },
+    pauseRequested,
+    journal: { tasks: () => run.log.state().tasks, append: (event) => run.log.append(event) },
   };
 }
 

@@ -3,13 +3,13 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type AskJson, type HttpAnswer, parseBody } from '../../../src/clients/http.js';
 import type { TaskProgress } from '../../../src/engine/contract/task-data.js';
-import type { AgentResult, AgentsLeft } from '../../../src/engine/contract/task-data-dcos.js';
+import type { AgentEvent, AgentResult, AgentsLeft } from '../../../src/engine/contract/task-data-dcos.js';
 import type { TaskContext } from '../../../src/engine/contract/task.js';
 import { priorityQueue } from '../../../src/planner/search/priority-queue.js';
 import { agentsTask } from '../../../src/platforms/dcos/agents/agents.js';
 import { type DcosCluster, rolloutSchema } from '../../../src/platforms/dcos/cluster-file.js';
 import type { CommandOptions, CommandResult } from '../../../src/remote/transport.js';
-import { memoryLog, testCluster, testTask } from './task-context.js';
+import { testCluster, testTask } from './task-context.js';
 
 const { masters } = testCluster;
 const target = { masters, package: 'dcos-config--setup_b', upgradeUrl: 'http://10.0.0.100/upgrade.sh' };
@@ -104,20 +104,20 @@ export class SimulatedAgents {
       elapsedMs: () => this.nowMs,
       sleep: this.#sleep,
       progress: (progress) => this.onProgress?.(progress),
-      agentLog: {
-        ...memoryLog(this.results),
-        known: () => this.known,
-        listed: async (listed, down) => {
-          this.known = [...new Set([...this.known, ...listed])];
-          this.down = [...this.down, ...down];
-        },
-        ended: async (result) => {
-          this.results.push(result);
-          this.#hasStopped = false;
-          this.onResult?.(result);
-        },
-        hasStopped: () => this.#hasStopped,
-        isPausing: () => this.isPausing,
+      pauseRequested: () => this.isPausing,
+      journal: {
+        tasks: () => [
+          {
+            id: task.id,
+            kind: task.kind,
+            done: null,
+            agents: null,
+            agentResults: this.results,
+            addedAgents: this.known,
+            hasFailed: this.#hasStopped,
+          },
+        ],
+        append: async (event) => this.#record(event),
       },
     };
     const state = { hasEnded: false };
@@ -139,6 +139,18 @@ export class SimulatedAgents {
     this.#due = this.#newQueue();
     this.atWork.clear();
     return null;
+  }
+
+  #record(event: AgentEvent): void {
+    if (event.kind === 'agents-listed') {
+      this.known = [...this.known, ...(event.added ?? [])];
+      this.down = [...this.down, ...event.down];
+      return;
+    }
+    const { kind: _kind, id: _id, ...result } = event;
+    this.results.push(result);
+    this.#hasStopped = false;
+    this.onResult?.(result);
   }
 
   #newQueue() {

@@ -1,7 +1,6 @@
 import type { DcosCluster } from '../../../src/platforms/dcos/cluster-file.js';
-import type { AgentLog, TaskContext } from '../../../src/engine/contract/task.js';
+import type { TaskContext } from '../../../src/engine/contract/task.js';
 import type { TaskOutputs, TaskProgress } from '../../../src/engine/contract/task-data.js';
-import type { AgentResult } from '../../../src/engine/contract/task-data-dcos.js';
 
 /** A DC/OS cluster with three masters of 1.9.10 and no agents. */
 export const testCluster: DcosCluster = {
@@ -14,18 +13,6 @@ export const testCluster: DcosCluster = {
   agents: { private: [], public: [], only: [] },
   ssh: { sudo: 'none' },
 };
-
-/** Keeps the results of agents in `results`. */
-export function memoryLog(results: AgentResult[] = []): AgentLog {
-  return {
-    known: () => [],
-    results: () => results,
-    listed: () => Promise.resolve(),
-    ended: async (result) => void results.push(result),
-    hasStopped: () => false,
-    isPausing: () => false,
-  };
-}
 
 /** The context of a task. Its clock advances with each wait, and it records the reported progress. */
 export function testTask(outputs: TaskOutputs = {}): {
@@ -46,7 +33,8 @@ export function testTask(outputs: TaskOutputs = {}): {
       elapsedMs += ms;
     },
     progress: (progress) => said.push(progress),
-    agentLog: memoryLog(),
+    journal: { tasks: () => [], append: () => Promise.resolve() },
+    pauseRequested: () => false,
     watchEnsemble: () => Promise.resolve({ kind: 'interrupted' }),
   };
   return { context, said };

@@ -5,6 +5,7 @@ import { invariant } from '../../../model/invariant.js';
 import type { RoundEnd } from './cluster-agents.js';
 import type { DcosHosts } from '../cluster-file.js';
 import type { MesosAccess } from '../services/mesos-access.js';
+import { agentLogOfTask } from './agent-log.js';
 import { runRound } from './round.js';
 
 /**
@@ -18,8 +19,9 @@ export function agentsTask(
   what = 'the new list of masters',
 ): Task {
   let last: RoundEnd | null = null;
+  const id = `${stage}.agents`;
   return {
-    id: `${stage}.agents`,
+    id,
     kind: 'agents',
     sentence: `give ${what} to the agents`,
     // The update script inspects its agent before and after the upgrade. To do that from here would take two
@@ -34,7 +36,8 @@ export function agentsTask(
       invariant(target !== undefined, noConfiguration.message);
       const left = context.outputs.agentsLeft?.map(({ agent }) => agent) ?? [];
       const sources = { ...hosts, signal: context.signal, access, masters: target.masters, left };
-      last = await runRound({ ...sources, target, context }, context.agentLog.known());
+      const agentLog = agentLogOfTask(id, context.journal, context.pauseRequested);
+      last = await runRound({ ...sources, target, context: { ...context, agentLog } }, agentLog.known());
       return last.outcome;
     },
   };
