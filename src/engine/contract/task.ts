@@ -118,7 +118,7 @@ export interface RunTasks {
    */
   afterStage(stage: Stage, next: Ensemble | null): readonly Task[];
   /** After the last stage. `stages` are those that `afterStage` was called for: all but an undone one. */
-  afterRun(stages?: readonly Stage[]): readonly Task[];
+  afterRun(stages: readonly Stage[]): readonly Task[];
   /** Set if the run must wait and only watch after each changed member (tasks/quiet-time.ts). */
   readonly settleMs?: number | undefined;
 }

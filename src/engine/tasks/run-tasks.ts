@@ -9,9 +9,10 @@ import type { Failure } from '../contract/failure.js';
 import type { Outcome } from '../contract/platform.js';
 import { outputsOf, type Task, type TaskContext, type TaskReading } from '../contract/task.js';
 import type { TaskPlace } from '../contract/task-data.js';
+import type { AgentsProgress } from '../contract/task-data-dcos.js';
 import { taskTraits } from '../contract/task-kinds.js';
 import { seenLines } from '../journal/event-wording.js';
-import type { RunState, TaskState } from '../journal/run-state.js';
+import type { RunState } from '../journal/run-state.js';
 import type { EngineHost } from '../run/run.js';
 
 /** How a list of tasks ended. `interrupted` means that the operator has paused or stopped the run. */
@@ -68,8 +69,6 @@ export function contextOf(run: RunOfTasks, { id }: Task): Omit<TaskContext, 'pro
   };
 }
 
-type KeptProgress = NonNullable<TaskState['agents']> | undefined;
-
 function isDone({ tasks }: RunState, { id }: Task): boolean {
   return tasks.some((known) => known.id === id && known.done !== null);
 }
@@ -82,7 +81,7 @@ async function doTask(
 ): Promise<TasksEnd> {
   const { id, kind, sentence, part } = task;
   // Progress is only shown, with one exception: the records of a task keep its last progress over agents.
-  let agents: KeptProgress;
+  let agents: AgentsProgress | undefined;
   const context: TaskContext = {
     ...contextOf(run, task),
     progress: (progress) => {
@@ -176,7 +175,7 @@ async function recordDone(
   { id }: Task,
   startedAt: number,
   { evidence, outputs = {} }: TaskReading & { readonly kind: 'done' },
-  end: { readonly agents: KeptProgress; readonly ignoredBy: string | null },
+  end: { readonly agents: AgentsProgress | undefined; readonly ignoredBy: string | null },
 ): Promise<TasksEnd> {
   const tookMs = run.elapsedMs() - startedAt;
   await run.log.append({ kind: 'task-done', id, tookMs, evidence, outputs, ...end });

@@ -19,11 +19,6 @@ export interface AgentTarget {
   readonly clusterId?: string;
 }
 
-/** Prints `dockerFault`: why `docker ps` fails, or nothing. DC/OS' own libraries can break docker. */
-export const dockerScript = `text=$(env -u LD_LIBRARY_PATH timeout 30 docker ps 2>&1 >/dev/null </dev/null)
-dockerStatus=$?; [ "$dockerStatus" -eq 0 ] && text= || text="docker ps ends with status $dockerStatus: $(printf %s "$text" | tail -c 300)"
-say dockerFault "$text"`;
-
 const masterListSchema = z.array(z.string());
 const hostSchema = z.object({
   dockerFault: printed.text,

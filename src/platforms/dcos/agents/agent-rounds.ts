@@ -6,10 +6,7 @@ import type { Plan, Stage } from '../../../planner/plan.js';
 import { clusterVersion } from '../versions.js';
 
 /** The part of a stage that matters here. */
-export type ListedStage = Pick<
-  Stage,
-  'number' | 'from' | 'ensemble' | 'fresh' | 'restarts' | 'newConfiguration'
->;
+export type ListedStage = Pick<Stage, 'number' | 'from' | 'ensemble' | 'fresh'>;
 
 /** The part of a plan that matters here. The agents start with the list `from`. */
 export type ListedPlan = Pick<Plan, 'from' | 'down'> & { readonly stages: readonly ListedStage[] };
