@@ -1,6 +1,5 @@
 // What the command `succession agents` and the task of a run need to know about a round over the agents.
 
-import type { HostFault } from '../../../engine/contract/host-fault.js';
 import type { OrProblem } from '../../../engine/contract/host-problem.js';
 import type { Outcome } from '../../../engine/contract/platform.js';
 import type { TaskContext } from '../../../engine/contract/task.js';
@@ -42,7 +41,6 @@ export interface ClusterAgents {
   readonly notes: readonly string[];
   /** The script that updates an agent, or why no agent can be updated. */
   readonly updateScript: OrProblem<string>;
-  readonly script: string | HostFault;
   /** Finds out for each agent whether it is done. Changes nothing. */
   look(context: AgentsContext, onResult: (result: AgentResult) => Promise<void>): Promise<void>;
   update(context: AgentsContext): Promise<RoundEnd>;

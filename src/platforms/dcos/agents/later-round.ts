@@ -3,8 +3,7 @@
 
 import { isIPv4 } from 'node:net';
 import { findMesosLeader } from '../../../clients/mesos-inventory.js';
-import type { HostFault } from '../../../engine/contract/host-fault.js';
-import { hostFault, notOk, ok, type OrProblem } from '../../../engine/contract/host-problem.js';
+import { notOk, ok, type OrProblem } from '../../../engine/contract/host-problem.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { HostReach } from '../../hosts/ask-host.js';
 import type { ClusterAgents, EarlierRuns } from './cluster-agents.js';
@@ -23,13 +22,13 @@ import { inspectAgents, runRound } from './round.js';
 type Hosts = DcosHosts & HostReach;
 
 /** Reads the configuration of the masters and the inventory. Read-only. */
-export async function openAgents(hosts: Hosts, earlier: EarlierRuns): Promise<ClusterAgents | HostFault> {
+export async function openAgents(hosts: Hosts, earlier: EarlierRuns): Promise<OrProblem<ClusterAgents>> {
   const { cluster } = hosts;
   const access = mesosAccess(hosts);
   const found = await runningConfiguration(hosts, access, [
     ...new Set([...cluster.masters, ...earlier.masters]),
   ]);
-  if (found.kind === 'problem') return found.problem;
+  if (found.kind === 'problem') return found;
   const running = found.value;
   // A run also reports agents that Mesos listed without an address. Such a name could never become done.
   const left = earlier.left.filter((agent) => isIPv4(agent));
@@ -38,26 +37,20 @@ export async function openAgents(hosts: Hosts, earlier: EarlierRuns): Promise<Cl
     readInventory(sources, earlier.known),
     upgradeUrlOf(hosts, running.package),
   ]);
-  if (inventory.trouble !== null)
-    return hostFault(
-      'the masters',
-      inventory.trouble,
-      '`succession status` shows the state of Mesos on each master',
-    );
+  if (inventory.trouble !== null) return noLeader(inventory.trouble);
   const target = {
     ...running,
     clusterId: inventory.clusterId,
     upgradeUrl: upgradeUrl.kind === 'ok' ? upgradeUrl.value : '',
   };
   const addresses = addressesOf(inventory);
-  return {
+  return ok({
     ...running,
     addresses,
     down: downIn(inventory),
     untouched: inventory.untouched,
     notes: inventory.notes,
     updateScript: upgradeUrl.kind === 'ok' ? ok(exported(hosts, target)) : upgradeUrl,
-    script: upgradeUrl.kind === 'ok' ? exported(hosts, target) : upgradeUrl.problem,
     look: (context, onResult) => inspectAgents({ ...sources, target, context }, inventory.agents, onResult),
     update: (context) => {
       // With `external: true`, runs leave the agents to another program. This command updates them anyway.
@@ -67,7 +60,7 @@ export async function openAgents(hosts: Hosts, earlier: EarlierRuns): Promise<Cl
       };
       return runRound({ ...sources, cluster: own, target, context }, addresses);
     },
-  };
+  });
 }
 
 function exported({ cluster }: Hosts, target: AgentTarget): string {
