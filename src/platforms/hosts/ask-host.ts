@@ -71,10 +71,7 @@ export function byKey(lines: ReturnType<typeof hostLines>): Readonly<Record<stri
 export type KnownHost<Values> = Values & { readonly kind: 'known'; readonly address: Address };
 
 /** A host that gave no answer, or an unreadable one. */
-export type SilentHost = Pick<
-  HostUnknown,
-  'kind' | 'address' | 'reason' | 'cause' | 'obstacle' | 'isReached'
->;
+export type SilentHost = HostUnknown;
 
 /** Runs a read-only script. `schema` has a schema of {@link printed} for each key. Never throws. */
 export async function readHost<Values extends object>(
@@ -91,7 +88,6 @@ export async function readHost<Values extends object>(
       ...unknown,
       address,
       obstacle: ran ? 'script-failed' : 'no-answer',
-      ...(ran ? { isReached: true } : {}),
     };
   }
   return parseLines(address, answer.lines, schema);

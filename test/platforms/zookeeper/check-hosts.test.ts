@@ -9,7 +9,6 @@ import type { Cluster } from '../../../src/platforms/zookeeper/cluster-file.js';
 import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../../src/remote/local.js';
 import type { Transport } from '../../../src/remote/transport.js';
-import type { HostFault } from '../../../src/engine/contract/host-fault.js';
 import { edits, planFrom, zookeeperRequest } from '../../support/run-model/plan-request.js';
 import { fakeCluster, type FakeCluster, put } from '../../support/zookeeper/fake-host.js';
 
@@ -46,7 +45,7 @@ function observedMember(cluster: Cluster): Promise<object> {
   return zookeeperPlatform(cluster, localTransport()).observeHost('10.0.0.1', never);
 }
 
-function check(cluster: Cluster, transport = localTransport()): Promise<readonly HostFault[]> {
+function check(cluster: Cluster, transport = localTransport()) {
   const plan = planFrom({
     ...zookeeperRequest,
     current: cluster.ensemble,

@@ -15,7 +15,7 @@ import { commandsFor, serviceOf } from '../../../../src/platforms/zookeeper/mana
 import { hostView } from '../../../../src/platforms/zookeeper/host/host-view.js';
 import { javaOptions, lackingOptions } from '../../../../src/platforms/zookeeper/host/java-options.js';
 import { observeHost } from '../../../../src/platforms/zookeeper/host/observe-host.js';
-import { owners, ownershipOn } from '../../../../src/platforms/zookeeper/host/ownership.js';
+import { ownershipOn } from '../../../../src/platforms/zookeeper/host/ownership.js';
 import { hostFaults, readResources } from '../../../../src/platforms/zookeeper/preflight/read-resources.js';
 import { withSettings } from '../../../../src/platforms/zookeeper/server-list/edit-settings.js';
 import { rewriteList } from '../../../../src/platforms/zookeeper/server-list/rewrite-list.js';
@@ -201,7 +201,7 @@ export const zookeeperParsers: readonly Parser[] = [
     name: 'owners of files',
     files: inZookeeper('host/ownership'),
     seeds: [linesOf('configurationFolder=a:b 755', 'configuration=a:b 644', 'data=a:b 700', 'log=')],
-    parse: async (text) => owners(await ownershipOn(hostsWith(text), ['a'])),
+    parse: async (text) => quote(...Object.values(await ownershipOn(hostsWith(text), ['a']))),
   },
   {
     name: 'options and version of Java',
