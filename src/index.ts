@@ -22,6 +22,6 @@ export { rehearse, type RehearseOptions, type RehearseOutcome } from './operatio
 export { resume, type ResumeOptions, type ResumeOutcome, rollback } from './operations/resume.js';
 export { status, type StatusOptions, type StatusOutcome } from './operations/status.js';
 export { verify, type VerifyOptions, type VerifyOutcome } from './operations/verify.js';
-export type { Consent, OperationEvent, Operator, Review } from './operations/operator.js';
+export type { Confirmation, OperationEvent, Operator, Review } from './operations/operator.js';
 export type { Failed, Problem } from './operations/problem.js';
 export type { RunOutcome } from './operations/run/conclude-run.js';

@@ -7,7 +7,7 @@ import { withSyncTime } from '../engine/contract/settings.js';
 import { newRunName, runFolder } from '../engine/journal/run-folder.js';
 import type { ClusterSnapshot } from '../engine/observe/cluster-snapshot.js';
 import { commonFields, lineSchema, operate, type OperationContext } from './operate.js';
-import type { Consent, Operator, Planned, Review } from './operator.js';
+import type { Confirmation, Operator, Planned, Review } from './operator.js';
 import { changeFields } from './planning/change-request.js';
 import { planInputSchema } from './planning/plan-file.js';
 import { reviewChange } from './planning/review-change.js';
@@ -79,7 +79,7 @@ export function apply(options: ApplyOptions, operator: Operator = {}): Promise<A
 }
 
 /** The operator's answer. An abort ends the wait for it. */
-async function consentOf({ operator, signal }: OperationContext, review: Review): Promise<Consent> {
+async function consentOf({ operator, signal }: OperationContext, review: Review): Promise<Confirmation> {
   refuseIfAborted(signal);
   const aborted = new Promise<false>((settle) => {
     signal.addEventListener('abort', () => settle(false), { once: true });
@@ -93,7 +93,7 @@ async function consentOf({ operator, signal }: OperationContext, review: Review)
  * Whether the answer is a consent that covers each risk. In JavaScript an answer can be anything, such as
  * `'no'`.
  */
-function includesRisks(consent: Consent, { risks }: Review): boolean {
+function includesRisks(consent: Confirmation, { risks }: Review): boolean {
   const accepted = consent === true ? [] : consent === false ? null : consent.acceptedRisks;
   return Array.isArray(accepted) && risks.every(({ kind }) => accepted.includes(kind));
 }

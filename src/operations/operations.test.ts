@@ -9,7 +9,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import {
   apply,
   checkPlan,
-  type Consent,
+  type Confirmation,
   type Operator,
   type Plan,
   plan,
@@ -131,7 +131,7 @@ describe('apply', { timeout: 60_000 }, () => {
     const started = new Error('the run would begin');
     const starts = (request: typeof plain, answer: unknown) =>
       apply(request, {
-        confirm: () => answer as Consent,
+        confirm: () => answer as Confirmation,
         beforeRun: () => Promise.reject(started),
       }).then(
         ({ kind }) => kind,
@@ -152,7 +152,7 @@ describe('apply', { timeout: 60_000 }, () => {
   test('an abort ends the wait for a consent', async () => {
     const request = await restartRequest(1);
     const stop = new AbortController();
-    const confirm = () => new Promise<Consent>(() => stop.abort());
+    const confirm = () => new Promise<Confirmation>(() => stop.abort());
     expect(await apply({ ...request, signal: stop.signal }, { confirm })).toMatchObject({
       kind: 'failed',
       problem: { kind: 'aborted' },

@@ -18,7 +18,7 @@ export interface Operator {
   /** Who the journal and the cluster's lock name. Default: `user@host` of this process. */
   readonly name?: string;
   /** Decides whether `apply` starts its run. Nothing has been changed before the answer. */
-  readonly confirm?: (review: Review) => Consent | Promise<Consent>;
+  readonly confirm?: (review: Review) => Confirmation | Promise<Confirmation>;
   /**
    * Decides about a stage, a step, or the early end of a quiet time. `false` pauses the run. Meanwhile
    * `succession approve` and the dashboard can decide too, and without this function only they can.
@@ -59,7 +59,7 @@ export interface Review extends AnnotatedPlan {
 }
 
 /** `true` starts a plan without risks. A plan with risks starts only if `acceptedRisks` names all of them. */
-export type Consent = boolean | { readonly acceptedRisks: readonly ConfirmedRisk['kind'][] };
+export type Confirmation = boolean | { readonly acceptedRisks: readonly ConfirmedRisk['kind'][] };
 
 /** What an operation reports while it works. Later releases can add kinds. */
 export type OperationEvent =

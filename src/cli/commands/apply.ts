@@ -1,7 +1,7 @@
 import { type Command, Option } from 'commander';
 import { type ApprovalScope, approvalScopes } from '../../engine/contract/approvals.js';
 import { apply } from '../../operations/apply.js';
-import type { Consent, Review } from '../../operations/operator.js';
+import type { Confirmation, Review } from '../../operations/operator.js';
 import type { NotifyOptions } from '../../operations/run/run-choices.js';
 import { exitStatus } from '../exit-status.js';
 import {
@@ -72,7 +72,7 @@ export function applyCommand(program: Program): Command {
     .action(async (file: string | undefined, options: ApplyCommandOptions, self: Command) => {
       const context = program.context(self);
       const { operator, signal } = runOperator(context);
-      const confirm = async (review: Review): Promise<Consent> => {
+      const confirm = async (review: Review): Promise<Confirmation> => {
         await showPlan(context, review.plan, { notes: review.notes, assumesHealth: review.assumesHealth });
         return promptForConsent(context.terminal, review, options, confirmedCommand(self, review.cluster));
       };

@@ -1,6 +1,6 @@
 // Questions that the operator must answer before a run starts.
 
-import type { Consent, Review } from '../../operations/operator.js';
+import type { Confirmation, Review } from '../../operations/operator.js';
 import { badInput } from '../../operations/problem.js';
 import { confirmedRiskText } from '../../output/plan/confirmed-risk-text.js';
 import { CommandError, exitStatus } from '../exit-status.js';
@@ -22,7 +22,7 @@ export async function promptForConsent(
   { cluster, risks }: Review,
   { yes, confirm }: ConsentOptions,
   confirmed: string,
-): Promise<Consent> {
+): Promise<Confirmation> {
   for (const risk of risks.map(confirmedRiskText)) {
     if (confirm === undefined && !terminal.asks)
       throw badInput(

@@ -38,7 +38,7 @@ function shownIn(window: Screen): RunDisplay {
   const terminal = { err: area.print, area, size: window.size, repaints: true, now };
   const context = { terminal, palette: plainPalette, quiet: false, verbose: false, output: 'text' };
   const writeProbe: Pick<WriteProbe, 'read'> = { read: () => reading };
-  display = runDisplay(context as unknown as CommandContext, writeProbe as WriteProbe, () => false);
+  display = runDisplay(context as unknown as CommandContext, writeProbe, () => false);
   return display;
 }
 

@@ -65,11 +65,11 @@ export function withCommandConnections<T>({ say }: CommandContext, work: () => P
 export function unlessFailed<Outcome extends { readonly kind: string }>(
   { palette }: CommandContext,
   outcome: Outcome | Failed,
-): Exclude<Outcome, Failed>;
-export function unlessFailed(
-  { palette }: CommandContext,
-  outcome: { readonly kind: string } | Failed,
-): object {
-  if (!('problem' in outcome)) return outcome;
+): Outcome {
+  if (!isFailed(outcome)) return outcome;
   throw new CommandError(exitStatusOf(outcome.problem), problemLines(outcome.problem, palette));
+}
+
+function isFailed(outcome: { readonly kind: string }): outcome is Failed {
+  return outcome.kind === 'failed';
 }

@@ -104,7 +104,7 @@ async function playAction(
 /** Marks the first open step of this kind on this host as done. */
 function note(script: Script, state: ReplayState, kind: string, host: Address, isDone: boolean): void {
   const step = script.steps.findIndex(
-    (step, index) => step.kind === kind && step.host === host && !state.done.has(index),
+    (planned, index) => planned.kind === kind && planned.host === host && !state.done.has(index),
   );
   if (isDone && step >= 0) state.done.add(step);
 }
