@@ -7,7 +7,7 @@ import { clientReach } from '../../src/platforms/zookeeper/host/host-view.js';
 import { zookeeperLock } from '../../src/platforms/zookeeper/cluster-lock.js';
 import { zookeeperPlatform } from '../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../src/remote/local.js';
-import type { FormerAction } from '../../src/engine/contract/former-action.js';
+import type { Action } from '../../src/engine/contract/action.js';
 import type { Platform } from '../../src/engine/contract/platform.js';
 import { never, temporaryLab } from '../support/zookeeper/temporary-lab.js';
 import { actionContext } from '../support/zookeeper/action-context.js';
@@ -29,7 +29,7 @@ describe.each(['3.4.8', '3.8'])('a real ensemble of %s', (version) => {
   });
   afterAll(() => stopLab(lab.directory, 'remove'));
 
-  async function done(action: FormerAction): Promise<void> {
+  async function done(action: Action): Promise<void> {
     expect(await platform.perform(action, actionContext(never))).toMatchObject({ kind: 'done' });
   }
 
@@ -71,12 +71,26 @@ describe.each(['3.4.8', '3.8'])('a real ensemble of %s', (version) => {
   });
 
   test('a member is replaced: stopped, fenced, the new member installed, the others updated', async () => {
-    await done({ kind: 'stop', address: '10.0.0.3' });
+    await done({ kind: 'stop', address: '10.0.0.3', isInUse: false });
     await done({ kind: 'fence', address: '10.0.0.3' });
-    await done({ kind: 'install', address: newMember, ensemble: to, stamp: 'run-1/1', leftovers: 'refuse' });
+    await done({
+      kind: 'install',
+      observers: 'unchanged',
+      address: newMember,
+      ensemble: to,
+      stamp: 'run-1/1',
+      leftovers: 'refuse',
+    });
     expect(await waitServing(lab.cluster, [newMember], 90_000)).toEqual([]);
     for (const address of ['10.0.0.1', '10.0.0.2']) {
-      await done({ kind: 'update', address, ensemble: to });
+      await done({
+        kind: 'switch-list',
+        address,
+        ensemble: to,
+        observers: 'unchanged',
+        isInUse: false,
+        replicas: 'keep',
+      });
       expect(await waitServing(lab.cluster, addressesOf(to), 90_000)).toEqual([]);
     }
     expect(await platform.roundTrip(addressesOf(to), never)).toMatchObject({ kind: 'passed' });
@@ -93,8 +107,9 @@ describe.each(['3.4.8', '3.8'])('a real ensemble of %s', (version) => {
   });
 
   test('an install refuses a host with data of an earlier member', async () => {
-    const again: FormerAction = {
+    const again: Action = {
       kind: 'install',
+      observers: 'unchanged',
       address: '10.0.0.3',
       ensemble: from,
       stamp: 'run-1/2',

@@ -80,7 +80,8 @@ const clusterKeys = z.strictObject({
 });
 
 /**
- * A cluster file in which only `schema`, `name`, `platform` and the addresses of members are required. Live members tell the rest.
+ * A cluster file in which only `schema`, `name`, `platform` and the addresses of the members are required.
+ * Discovery reads the rest from the running members.
  */
 export const givenSchema = clusterKeys
   .partial({ idPolicy: true, transport: true, commands: true })
@@ -151,8 +152,8 @@ export function renderClusterFile(cluster: Cluster): string {
 }
 
 /**
- * The servers' limit for a follower that copies the leader's data: `initLimit` × `tickTime` in ms (`Learner.syncWithLeader`).
- * Null: a setting is missing or is not a number.
+ * The servers' limit for a follower that copies the leader's data: `initLimit` × `tickTime` in ms
+ * (`Learner.syncWithLeader`). Null: a setting is missing or is not a number.
  */
 export function syncTimeMs(setting: (key: string) => SettingValue | undefined): number | null {
   const ms = Number(setting('initLimit') ?? Number.NaN) * Number(setting('tickTime') ?? Number.NaN);

@@ -46,7 +46,8 @@ type Released = Awaited<ReturnType<ClusterLock['release']>>;
 /** The lock of the ensemble with these members. Each operation tries them in turn, for 20 s. */
 export function zookeeperLock(reach: ClientReach, addresses: readonly Address[]): ClusterLock {
   let live: LiveNode | null = null;
-  // The last member that answered comes first: a host that drops packets costs 3 s, and each step reads the lock.
+  // The last member that answered comes first: a host that drops packets costs 3 s, and each step reads the
+  // lock.
   const members = [...addresses];
   return {
     acquire: (holder, from, signal) =>
@@ -84,8 +85,8 @@ export function zookeeperLock(reach: ClientReach, addresses: readonly Address[])
 }
 
 /**
- * Replaces only the version that it has read, so one of two processes fails. If the answer to a write was lost, the next attempt
- * finds this token.
+ * Replaces only the version that it has read, so one of two processes fails. If the answer to a write was
+ * lost, the next attempt finds this token.
  */
 async function acquire(
   reach: ClientReach,
@@ -175,7 +176,10 @@ interface LiveNode {
   readonly end: () => Promise<void>;
 }
 
-/** How long the node outlives a dead process, in ms, but at least two ticks. Must be longer than an election, about 3 s. */
+/**
+ * How long the node outlives a dead process, in ms, but at least two ticks. Must be longer than an election,
+ * about 3 s.
+ */
 const sessionTimeoutMs = 6000;
 
 /** Creates the ephemeral `node`, and keeps its session on any member that serves, until `end`. */

@@ -98,12 +98,18 @@ export function membersWithoutHost({
     }));
 }
 
-/** Whether a plan can name further hosts. Not if one machine runs all servers: only the file knows their addresses and folders. */
+/**
+ * Whether a plan can name further hosts. Not if one machine runs all servers: only the file knows their
+ * addresses and folders.
+ */
 export function acceptsHosts({ hosts: [first], transport }: KnownHosts): boolean {
   return first !== undefined && first.standIn === undefined && transport === 'ssh';
 }
 
-/** The cluster with these hosts. A further host has the values of the member that it replaces, or else those of the first host. */
+/**
+ * The cluster with these hosts. A further host has the values of the member that it replaces, or else those
+ * of the first host.
+ */
 export function withHosts<Part extends KnownHosts>(cluster: Part, planned: readonly PlannedHost[]): Part {
   const [first] = cluster.hosts;
   if (first === undefined || !acceptsHosts(cluster)) return cluster;

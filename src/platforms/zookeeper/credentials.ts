@@ -1,5 +1,5 @@
-// The credentials of the scheme `digest`: for reconfigurations, and for nodes that others must not change. Secret: no argument,
-// journal or message contains them.
+// The credentials of the scheme `digest`: for reconfigurations, and for nodes that others must not change.
+// Secret: no argument, journal or message contains them.
 
 import { hasCode } from '../../clients/zookeeper/error.js';
 import type { Cluster } from './cluster-file.js';
@@ -33,7 +33,10 @@ export async function credentialsFor(
   }
 }
 
-/** What this client lacks for its own nodes, below `node`; null: the error has another cause. Other members refuse it too. */
+/**
+ * What this client lacks to write its own nodes below `node`, or null if the error has another cause. The
+ * other members would refuse the client too.
+ */
 export function accessRemedy(error: unknown, node: string): string | null {
   if (hasCode(error, 'NOAUTH'))
     return `Name a file with NAME:PASSWORD in zookeeper.credentialsFile, or create ${node} with the ACL world:anyone:cdrwa, or name a node with this ACL in security.node`;

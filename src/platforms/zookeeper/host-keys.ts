@@ -10,7 +10,10 @@ export const address = addressSchema('ip-or-host-name');
 /** What `isLine` requires. */
 export const lineRule = 'must be one line, without control characters and without a backslash at its end';
 
-/** A second line, or a line that continues on the next one, would change other settings of a new member's zoo.cfg. */
+/**
+ * A second line, or a line that continues on the next one, would change other settings of a new member's
+ * zoo.cfg.
+ */
 export function isLine(text: string): boolean {
   return !/\p{Cc}|\\$/u.test(text);
 }
@@ -47,7 +50,10 @@ export const commandsSchema = z
     disable: template,
     /** Exit status 0: the server starts after a reboot. 1: it does not. */
     enabled: template,
-    /** Exit status 0: the host has the service. Otherwise it prints what is missing, `|`, and how to install it. */
+    /**
+     * Exit status 0: the host has the service. Otherwise it prints what is missing, `|`, and how to install
+     * it.
+     */
     ready: template.optional(),
     /** No service manager starts the server, so `enable` does not make a new member start after a reboot. */
     isByHand: z.literal(true).optional(),

@@ -15,10 +15,11 @@ import { observeHost } from './host/observe-host.js';
 import { observeSeed } from './host/observe-seed.js';
 import { watchStart } from './host/server-ended.js';
 import { namesFor } from './server-list/named-list.js';
-import { perform, removeSecondServer } from './perform.js';
+import { removeSecondServer } from './actions/seed-beside.js';
+import { perform } from './perform.js';
 import { checkPlannedHosts } from './preflight/check-hosts.js';
 import { newMembersReached } from './preflight/new-members-reached.js';
-import { formerAction } from '../../engine/contract/former-action.js';
+import type { Action } from '../../engine/contract/action.js';
 
 /** The engine's port for a plain ensemble. `observers`: the server lists of new members contain them. */
 export function zookeeperPlatform(
@@ -50,18 +51,18 @@ export function zookeeperPlatform(
     },
     observeHost: async (address, signal, questions) => {
       const reading = observeHost({ cluster, transport, signal }, address, questions);
-      const found = reading.then((host) =>
-        host.kind === 'observed' && host.files !== null ? host.settings : usualSettings,
+      const found = reading.then((answer) =>
+        answer.kind === 'observed' && answer.files !== null ? answer.settings : usualSettings,
       );
       // A snapshot asks the servers at the same time: they wait for the first reading.
       if (!settings.has(address)) settings.set(address, found);
-      const seen = await reading;
-      if (seen.kind === 'unknown') return seen;
-      const { files, settings: _, ...observation } = seen;
+      const host = await reading;
+      if (host.kind === 'unknown') return host;
+      const { files, settings: _, ...observation } = host;
       if (files !== null) settings.set(address, found);
       return observation;
     },
-    perform: (action, { signal }) => perform({ cluster, transport, signal }, formerAction(action), observers),
+    perform: (action: Action, { signal }) => perform({ cluster, transport, signal }, action, observers),
     checkHosts: (plan, signal) =>
       checkPlannedHosts({ cluster, transport, signal }, plan, observers, (address) =>
         platform.observeService(address, signal),
@@ -78,8 +79,8 @@ export function zookeeperPlatform(
 }
 
 /**
- * The parent of all nodes of the write probe. Only the run that holds the lock writes here, so it can delete all of them at its
- * end, also those of an abandoned run.
+ * The parent of all nodes of the write probe. Only the run that holds the lock writes here, so it can delete
+ * all of them at its end, also those of an abandoned run.
  */
 const writesNode = (reach: ClientReach): string => `${ownNode(reach)}/writes`;
 
@@ -111,8 +112,8 @@ export function zookeeperWriteProbe(reach: ClientReach, place: WriteProbePlace):
 }
 
 /**
- * Deletes the nodes of the write probe through the first member that answers. Only the holder of the cluster's lock passes
- * `every run`. Never throws: the next run deletes what is left.
+ * Deletes the nodes of the write probe through the first member that answers. Only the holder of the
+ * cluster's lock passes `every run`. Never throws: the next run deletes what is left.
  */
 export async function clearWrites(
   reach: ClientReach,

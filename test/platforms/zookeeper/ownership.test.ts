@@ -23,6 +23,7 @@ const install = (): Promise<unknown> =>
   zookeeperPlatform(fake.cluster, localTransport()).perform(
     {
       kind: 'install',
+      observers: 'unchanged',
       address: '10.0.0.3',
       ensemble: [
         { id: 1, address: '10.0.0.1' },

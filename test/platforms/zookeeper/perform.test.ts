@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Ensemble } from '../../../src/model/ensemble.js';
-import type { FormerAction } from '../../../src/engine/contract/former-action.js';
+import type { Action } from '../../../src/engine/contract/action.js';
 import type { Platform } from '../../../src/engine/contract/platform.js';
 import { fakePlatform, observed, put, runningMember } from '../../support/zookeeper/fake-host.js';
 import { actionContext } from '../../support/zookeeper/action-context.js';
@@ -14,14 +14,22 @@ const target: Ensemble = [
   { id: 1, address: '10.0.0.1' },
   { id: 2, address: newMember },
 ];
-const install: FormerAction = {
+const install: Action = {
   kind: 'install',
+  observers: 'unchanged',
   address: newMember,
   ensemble: target,
   stamp: 'run-1/2',
   leftovers: 'refuse',
 };
-const update: FormerAction = { kind: 'update', address: '10.0.0.1', ensemble: target };
+const update: Action = {
+  kind: 'switch-list',
+  address: '10.0.0.1',
+  ensemble: target,
+  observers: 'unchanged',
+  isInUse: false,
+  replicas: 'keep',
+};
 
 test('a start that fails without a message shows the end of the server’s log', async () => {
   const start = 'mkdir -p {directory}/logs; echo "Unable to access datadir" >{directory}/logs/zk.log; exit 1';
@@ -33,7 +41,7 @@ test('a start that fails without a message shows the end of the server’s log',
 
 describe('an outgoing member', () => {
   const address = '10.0.0.2';
-  const stop: FormerAction = { kind: 'stop', address, isLeaving: true };
+  const stop: Action = { kind: 'retire', address, isInUse: false };
   const idOnDisk = (fake: ReturnType<typeof fakePlatform>): string =>
     readFileSync(join(fake.home(address), 'data/myid'), 'utf8');
 
@@ -44,7 +52,7 @@ describe('an outgoing member', () => {
     expect(await fake.platform.perform(stop, actionContext(never))).toMatchObject({ kind: 'done' });
     expect(idOnDisk(fake)).toBe('2 (removed from the ensemble by succession)\n');
     expect(await observed(fake.platform, address)).toMatchObject({ running: false, serverId: 2 });
-    const start: FormerAction = { kind: 'start', address };
+    const start: Action = { kind: 'start', address, replicas: 'keep' };
     expect(await fake.platform.perform(start, actionContext(never))).toMatchObject({ kind: 'done' });
     expect(idOnDisk(fake)).toBe('2\n');
   });
@@ -65,7 +73,7 @@ describe('an outgoing member', () => {
     put(join(fake.home(address), 'run'), `${process.pid}\n`);
     expect(await observed(fake.platform, address)).toMatchObject({
       running: true,
-      isStartable: false,
+      start: 'blocked',
       serverId: 2,
     });
   });
@@ -164,7 +172,7 @@ describe('update', () => {
     while (!existsSync(join(home, 'held'))) await new Promise((wake) => setTimeout(wake, 10));
     let started = false;
     const second = fake.platform
-      .perform({ kind: 'start', address: '10.0.0.1' }, actionContext(never))
+      .perform({ kind: 'start', address: '10.0.0.1', replicas: 'keep' }, actionContext(never))
       .then((outcome) => {
         started = true;
         return outcome;
@@ -246,11 +254,7 @@ describe('update', () => {
 });
 
 /** Kills the action after each of these delays, then lets it finish. */
-async function killAndRepeat(
-  platform: Platform,
-  action: FormerAction,
-  killsMs: readonly number[],
-): Promise<void> {
+async function killAndRepeat(platform: Platform, action: Action, killsMs: readonly number[]): Promise<void> {
   for (const ms of killsMs) await platform.perform(action, actionContext(AbortSignal.timeout(ms)));
   expect(await platform.perform(action, actionContext(never))).toMatchObject({ kind: 'done' });
 }

@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { liveReadingSchema } from '../../../src/engine/journal/live-state.js';
 import { daemonSchema } from '../../../src/lab/processes/lab-files.js';
-import { hostFunctions, hostView } from '../../../src/platforms/zookeeper/host/host-view.js';
+import { hostScript } from '../../../src/platforms/zookeeper/host/host-script.js';
+import { hostView } from '../../../src/platforms/zookeeper/host/host-view.js';
 import { actionContext } from '../../support/zookeeper/action-context.js';
 import { fakePlatform, observed, runningMember } from '../../support/zookeeper/fake-host.js';
 
@@ -17,7 +18,7 @@ const member = '10.0.0.1';
 function aliveWith(answer: string): string {
   const host = hostView(fakePlatform({ commands: { running: `printf -- '${answer}'` } }).cluster, member);
   if (host === undefined) throw new Error(`no host ${member}`);
-  const script = `${hostFunctions(host)}if alive; then echo "process $pid"; else echo "none$pid"; fi`;
+  const script = hostScript(host, 'if alive; then echo "process $pid"; else echo "none$pid"; fi');
   return spawnSync('sh', ['-c', script], { encoding: 'utf8' }).stdout.trim();
 }
 
@@ -55,10 +56,16 @@ test('a warning beside an empty answer is no running server', async () => {
 test('a member is stopped and started again although its command prints 0 for a stopped server', async () => {
   const fake = fakePlatform({ commands: { running: 'cat {directory}/run 2>/dev/null || echo 0' } });
   runningMember(fake, member);
-  const stop = await fake.platform.perform({ kind: 'stop', address: member }, actionContext(never));
+  const stop = await fake.platform.perform(
+    { kind: 'stop', address: member, isInUse: false },
+    actionContext(never),
+  );
   expect(stop).toMatchObject({ kind: 'done' });
   expect(await observed(fake.platform, member)).toMatchObject({ running: false });
-  const start = await fake.platform.perform({ kind: 'start', address: member }, actionContext(never));
+  const start = await fake.platform.perform(
+    { kind: 'start', address: member, replicas: 'keep' },
+    actionContext(never),
+  );
   expect(start).toMatchObject({ kind: 'done' });
   expect(readFileSync(join(fake.home(member), 'run'), 'utf8')).toBe(`${process.pid}\n`);
 });

@@ -9,15 +9,16 @@ import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js'
 import { withStaticList } from '../../../src/platforms/zookeeper/server-list/new-member-files.js';
 import { localTransport } from '../../../src/remote/local.js';
 import type { HostObservation } from '../../../src/engine/contract/observation.js';
-import type { FormerJoin } from '../../../src/engine/contract/former-action.js';
+import type { JoinAction } from '../../../src/engine/contract/action.js';
 import type { Platform } from '../../../src/engine/contract/platform.js';
 import { type FakeCluster, fakeCluster, put } from '../../support/zookeeper/fake-host.js';
 import { actionContext } from '../../support/zookeeper/action-context.js';
 
 const never = new AbortController().signal;
 const host = '10.0.0.3';
-const action: FormerJoin = {
+const action: JoinAction = {
   kind: 'join',
+  observers: 'unchanged',
   address: host,
   ensemble: [
     { id: 1, address: '10.0.0.1' },
@@ -87,7 +88,7 @@ test('a join does not change the files of a running server, and gives a stopped 
   keepDynamically(at, listed);
   await platform.perform(action, actionContext(never));
   expect((await seen(platform)).ensemble).toHaveLength(2);
-  await platform.perform({ kind: 'stop', address: host }, actionContext(never));
+  await platform.perform({ kind: 'stop', address: host, isInUse: false }, actionContext(never));
   await platform.perform(action, actionContext(never));
   // A server that is missing in its own list would exit.
   expect(await seen(platform)).toMatchObject({ running: true, ensemble: action.ensemble, listVersion: null });

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { FormerAction } from '../../../src/engine/contract/former-action.js';
+import type { Action, RestartAction } from '../../../src/engine/contract/action.js';
 import { fakePlatform, observed, put, runningMember } from '../../support/zookeeper/fake-host.js';
 import { actionContext } from '../../support/zookeeper/action-context.js';
 
@@ -11,7 +11,15 @@ const ensemble = [
   { id: 1, address },
   { id: 2, address: '10.0.0.2' },
 ];
-const restart: FormerAction = { kind: 'update', address, ensemble, stamp: 'run-1/1' };
+const restart: RestartAction = {
+  kind: 'restart',
+  address,
+  ensemble,
+  stamp: 'run-1/1',
+  isInUse: false,
+  change: { kind: 'none' },
+  whileStopped: null,
+};
 
 test('a restart leaves its stamp, and changes no file of the server and not whether it starts after a reboot', async () => {
   const fake = fakePlatform();
@@ -68,7 +76,7 @@ test('a setting changes one line, and a rollback restores the file', async () =>
   const fake = fakePlatform();
   const zooCfg = runningMember(fake, address);
   const path = join(fake.home(address), 'conf/zoo.cfg');
-  const change = { ...restart, settings: { tickTime: '3000' } };
+  const change: RestartAction = { ...restart, change: { kind: 'set', settings: { tickTime: '3000' } } };
   // The repetition finds the changed file.
   for (const [whileStopped, kind] of [
     ['exit 1', 'failed'],
@@ -78,7 +86,7 @@ test('a setting changes one line, and a rollback restores the file', async () =>
     expect(outcome).toMatchObject({ kind });
     expect(readFileSync(path, 'latin1')).toBe(zooCfg.replace('2000', '3000'));
   }
-  const back: FormerAction = { ...restart, stamp: 'run-1/2', restores: 'run-1/1' };
+  const back: Action = { ...restart, stamp: 'run-1/2', change: { kind: 'restore', savedBy: 'run-1/1' } };
   expect(await fake.platform.perform(back, actionContext(never))).toMatchObject({ kind: 'done' });
   expect(readFileSync(path, 'latin1')).toBe(zooCfg);
 });

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { FormerAction } from '../../../src/engine/contract/former-action.js';
+import type { Action } from '../../../src/engine/contract/action.js';
 import type { Ensemble } from '../../../src/model/ensemble.js';
 import { actionContext } from '../../support/zookeeper/action-context.js';
 import {
@@ -23,7 +23,7 @@ const target: Ensemble = [
   { id: 2, address },
 ];
 const disk = { address, stamp: 'run-1/2', leftovers: 'refuse' } as const;
-const seed: FormerAction = { kind: 'seed', id: 200, ensemble, target, ...disk };
+const seed: Action = { kind: 'seed', id: 200, ensemble, target, ...disk };
 
 function configuration({ home }: Pick<FakeCluster, 'home'>): string {
   return readFileSync(join(home(address), 'conf/zoo.cfg'), 'utf8');
@@ -42,7 +42,7 @@ test('a seed is an observer with the settings of a member; install makes it a vo
   // An operator can correct the file before the run is resumed.
   put(join(home(address), 'conf/zoo.cfg'), configuration(fake).replace('mystery = 1', 'mystery = 2'));
   put(join(home(address), 'data/version-2/log.1'), 'copied');
-  const install: FormerAction = { kind: 'install', ensemble: target, ...disk };
+  const install: Action = { kind: 'install', observers: 'unchanged', ensemble: target, ...disk };
   expect(await platform.perform(install, context)).toMatchObject({ kind: 'done' });
   expect(await observed(platform, address)).toMatchObject({ serverId: 2, ensemble: target, hasData: true });
   expect(configuration(fake)).not.toContain('observer');
@@ -67,7 +67,7 @@ test('a fence removes the data of a seed', async () => {
   const fake = fakePlatform();
   await fake.platform.perform(seed, context);
   put(join(fake.home(address), 'data/version-2/log.1'), 'copied');
-  expect(await fake.platform.perform({ kind: 'fence', address, isSeed: true }, context)).toMatchObject({
+  expect(await fake.platform.perform({ kind: 'discard-seed', address }, context)).toMatchObject({
     kind: 'done',
   });
   expect(await observed(fake.platform, address)).toMatchObject({

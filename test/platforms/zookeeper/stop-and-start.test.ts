@@ -3,7 +3,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { listening } from '../../support/network/local-servers.js';
-import type { FormerAction } from '../../../src/engine/contract/former-action.js';
+import type { Action } from '../../../src/engine/contract/action.js';
 import { fakePlatform, observed, put, runningMember } from '../../support/zookeeper/fake-host.js';
 import { actionContext } from '../../support/zookeeper/action-context.js';
 
@@ -33,7 +33,10 @@ describe('stop, start and fence', () => {
   test('a stop command that leaves the server running has failed', async () => {
     const fake = fakePlatform({ commands: { stop: 'true' } });
     runningMember(fake, '10.0.0.1');
-    const outcome = await fake.platform.perform({ kind: 'stop', address: '10.0.0.1' }, actionContext(never));
+    const outcome = await fake.platform.perform(
+      { kind: 'stop', address: '10.0.0.1', isInUse: false },
+      actionContext(never),
+    );
     expect(outcome).toMatchObject({
       kind: 'failed',
       reason: expect.stringContaining('still runs') as string,
@@ -42,7 +45,10 @@ describe('stop, start and fence', () => {
 
   test('a start command that fails is reported with its own message', async () => {
     const fake = fakePlatform({ commands: { start: 'echo no such unit >&2; exit 5' } });
-    const outcome = await fake.platform.perform({ kind: 'start', address: '10.0.0.1' }, actionContext(never));
+    const outcome = await fake.platform.perform(
+      { kind: 'start', address: '10.0.0.1', replicas: 'keep' },
+      actionContext(never),
+    );
     expect(outcome).toMatchObject({
       kind: 'failed',
       reason: expect.stringMatching(/'start' .*10\.0\.0\.1: status 5: no such unit/) as string,
@@ -53,16 +59,16 @@ describe('stop, start and fence', () => {
   test('fence fails while the server runs, and succeeds once it is stopped', async () => {
     const fake = fakePlatform();
     runningMember(fake, '10.0.0.1');
-    const fence: FormerAction = { kind: 'fence', address: '10.0.0.1' };
+    const fence: Action = { kind: 'fence', address: '10.0.0.1' };
     expect(await fake.platform.perform(fence, actionContext(never))).toMatchObject({ kind: 'failed' });
-    await fake.platform.perform({ kind: 'stop', address: '10.0.0.1' }, actionContext(never));
+    await fake.platform.perform({ kind: 'stop', address: '10.0.0.1', isInUse: false }, actionContext(never));
     expect(await fake.platform.perform(fence, actionContext(never))).toMatchObject({ kind: 'done' });
   });
 
   test('fence ends the restart of a crashed server', async () => {
     const { platform, home } = fakePlatform({ commands: { stop: 'rm -f {directory}/restart' } });
     put(join(home('10.0.0.1'), 'restart'), '');
-    const fence: FormerAction = { kind: 'fence', address: '10.0.0.1' };
+    const fence: Action = { kind: 'fence', address: '10.0.0.1' };
     expect(await platform.perform(fence, actionContext(never))).toMatchObject({ kind: 'done' });
     expect(existsSync(join(home('10.0.0.1'), 'restart'))).toBe(false);
   });
@@ -84,7 +90,10 @@ describe('an unclear request or outcome', () => {
   test('an interrupted action has an unknown outcome, as has a host that does not respond', async () => {
     const { platform } = fakePlatform({ commands: { running: 'echo the bus is down; exit 4' } });
     expect(
-      await platform.perform({ kind: 'stop', address: '10.0.0.3' }, actionContext(AbortSignal.abort())),
+      await platform.perform(
+        { kind: 'stop', address: '10.0.0.3', isInUse: false },
+        actionContext(AbortSignal.abort()),
+      ),
     ).toMatchObject({ kind: 'unknown' });
     expect(await platform.observeHost('10.0.0.3', never)).toMatchObject({
       kind: 'unknown',
@@ -94,7 +103,10 @@ describe('an unclear request or outcome', () => {
 
   test('an address that the cluster file does not know is refused with a remedy', async () => {
     const { platform } = fakePlatform();
-    const outcome = await platform.perform({ kind: 'start', address: '10.9.9.9' }, actionContext(never));
+    const outcome = await platform.perform(
+      { kind: 'start', address: '10.9.9.9', replicas: 'keep' },
+      actionContext(never),
+    );
     expect(outcome).toMatchObject({ kind: 'failed', reason: expect.stringContaining('10.9.9.9') as string });
   });
 });

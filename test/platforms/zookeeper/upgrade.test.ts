@@ -3,7 +3,8 @@ import { createServer } from 'node:net';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import type { FormerAction } from '../../../src/engine/contract/former-action.js';
+import type { UpgradeAction } from '../../../src/engine/contract/action.js';
+import { readinessOf } from '../../../src/engine/contract/host-problem.js';
 import { javaFaults } from '../../../src/platforms/zookeeper/upgrade/upgrade-faults.js';
 import { actionContext } from '../../support/zookeeper/action-context.js';
 import { fakePlatform, put, runningMember } from '../../support/zookeeper/fake-host.js';
@@ -16,14 +17,23 @@ const ensemble = [
   { id: 2, address: '10.0.0.2' },
 ];
 const whileStopped = 'version=own; echo "zookeeper-{version} ${version}" >>{directory}/calls';
-const upgrade = { from: '3.4.14', to: '3.5.10' };
-const action: FormerAction = { kind: 'update', address, ensemble, stamp: 'run-1/1', whileStopped, upgrade };
+const action: UpgradeAction = {
+  kind: 'upgrade',
+  address,
+  ensemble,
+  stamp: 'run-1/1',
+  isInUse: false,
+  change: { kind: 'none' },
+  whileStopped,
+  versions: { from: '3.4.14', to: '3.5.10' },
+  isRepeated: false,
+};
 
 test('an upgrade keeps the former defaults, can be repeated, and goes back with the same command', async () => {
   const fake = fakePlatform();
   const zooCfg = runningMember(fake, address);
   const read = (name: string): string => readFileSync(join(fake.home(address), name), 'latin1');
-  const perform = async (further: object): Promise<void> =>
+  const perform = async (further: Partial<UpgradeAction>): Promise<void> =>
     expect(await fake.platform.perform({ ...action, ...further }, actionContext(never))).toMatchObject({
       kind: 'done',
     });
@@ -31,7 +41,11 @@ test('an upgrade keeps the former defaults, can be repeated, and goes back with 
   expect(read('conf/zoo.cfg').replace(zooCfg, '')).toMatch(
     /^\r\nadmin\.enableServer=false\r\n4lw\.commands\.whitelist=[a-z,]+\r\n$/,
   );
-  await perform({ stamp: 'run-1/2', restores: 'run-1/1', upgrade: { from: '3.5.10', to: '3.4.14' } });
+  await perform({
+    stamp: 'run-1/2',
+    change: { kind: 'restore', savedBy: 'run-1/1' },
+    versions: { from: '3.5.10', to: '3.4.14' },
+  });
   expect(read('conf/zoo.cfg')).toBe(zooCfg);
   expect(read('calls')).toBe('zookeeper-3.5.10 own\nzookeeper-3.5.10 own\nzookeeper-3.4.14 own\n');
 });
@@ -39,7 +53,10 @@ test('an upgrade keeps the former defaults, can be repeated, and goes back with 
 test('a server without a snapshot is not stopped if it would need one', async () => {
   const fake = fakePlatform();
   runningMember(fake, address);
-  const strict = { ...action, settings: { 'snapshot.trust.empty': 'false' } };
+  const strict: UpgradeAction = {
+    ...action,
+    change: { kind: 'set', settings: { 'snapshot.trust.empty': 'false' } },
+  };
   expect(await fake.platform.perform(strict, actionContext(never))).toMatchObject({ kind: 'failed' });
   expect(existsSync(join(fake.home(address), 'run'))).toBe(true);
   put(join(fake.home(address), 'data/version-2/snapshot.1'), '');
@@ -54,7 +71,7 @@ async function faultsOf(from: string, lines: string): Promise<readonly string[]>
   put(join(fake.home(address), 'conf/zoo.cfg'), `${runningMember(fake, address)}\n${lines}`);
   const plan = planFrom({ ...upgradeRequest(from, '3.9.5'), current: ensemble, leader: address });
   const faults = (await fake.platform.checkHosts?.(plan, never)) ?? [];
-  return faults.filter(({ isHint }) => isHint !== true).map(({ seen }) => seen);
+  return readinessOf(faults).faults.map(({ seen }) => seen);
 }
 
 test.each([
@@ -87,5 +104,5 @@ test.each([
   ['/usr/lib/jvm/java-1.8.0-openjdk-1.8.0.412/jre/bin/java', []],
   ['/opt/own/bin/java', [true]],
 ])('Java %s gives faults or hints: %j', (java, hints) => {
-  expect(javaFaults(address, java).map(({ isHint }) => isHint === true)).toEqual(hints);
+  expect(javaFaults(address, java).map(({ kind }) => kind === 'hint')).toEqual(hints);
 });

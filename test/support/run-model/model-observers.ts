@@ -19,7 +19,7 @@ export interface ModelObservers {
   readonly known: readonly KnownObserver[];
   readonly servers: ReadonlyMap<Address, ModelObserver>;
   readonly platform: Platform;
-  /** Every `update`, in order. */
+  /** Each observer that got a server list, in order. */
   readonly updates: string[];
   /** The highest number of observers without a process at one time. */
   readonly maxDown: () => number;
@@ -69,6 +69,7 @@ export function modelObservers(
           process: process === null ? null : 'b/1/1',
           ...(isStale ? { isBehind: true } : {}),
           enabled: true,
+          start: 'allowed',
           serverId: 100,
           ensemble: file,
           stamp: null,
@@ -79,13 +80,14 @@ export function modelObservers(
         return observerService(address, find(address).process !== null && model.joins(address));
       },
       perform: async (action) => {
-        if (action.kind !== 'update') throw new Error(`an observer gets no ${action.kind}`);
+        if (action.kind !== 'switch-list' && action.kind !== 'write-list')
+          throw new Error(`an observer gets no ${action.kind}`);
         const { address, ensemble: list } = action;
         const server = find(address);
         model.updates.push(address);
         model.atBreak('before the file', address);
         server.file = list;
-        if (action.noRestart === true) return { kind: 'done', evidence: [] };
+        if (action.kind === 'write-list') return { kind: 'done', evidence: [] };
         model.atBreak('before the stop', address);
         server.process = null;
         maxDown = Math.max(maxDown, [...servers.values()].filter((one) => one.process === null).length);

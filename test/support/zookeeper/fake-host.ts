@@ -7,6 +7,7 @@ import { onTestFinished } from 'vitest';
 import type { HostObservation } from '../../../src/engine/contract/observation.js';
 import type { Platform } from '../../../src/engine/contract/platform.js';
 import type { Cluster } from '../../../src/platforms/zookeeper/cluster-file.js';
+import { type HostView, hostView } from '../../../src/platforms/zookeeper/host/host-view.js';
 import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../../src/remote/local.js';
 
@@ -80,6 +81,13 @@ export function fakePlatform(
   const fake = fakeCluster(changes);
   onTestFinished(fake.remove);
   return { ...fake, platform: zookeeperPlatform(fake.cluster, localTransport()) };
+}
+
+/** The host 10.0.0.1 of a cluster that is removed at the end of the test. */
+export function fakeHostView(changes: Parameters<typeof fakeCluster>[0] = {}): HostView {
+  const host = hostView(fakePlatform(changes).cluster, '10.0.0.1');
+  if (host === undefined) throw new Error('the cluster has no host 10.0.0.1');
+  return host;
 }
 
 /** What the platform observes on a host. Throws if that is unknown. */

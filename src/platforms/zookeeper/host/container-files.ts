@@ -3,7 +3,10 @@
 import { quote } from '../../../remote/quote.js';
 import type { ContainerName } from '../host-keys.js';
 
-/** The start of a command that runs in the container. `account`: as a word of a shell. The command then also gets the standard input. */
+/**
+ * The start of a command that runs in the container. `account`: as a word of a shell. The command then also
+ * gets the standard input.
+ */
 export function execIn({ program, name }: ContainerName, account?: string): string {
   return account === undefined
     ? `${program} exec ${quote(name)}`
@@ -24,11 +27,13 @@ write_copy() { :; }
 `;
 
 /**
- * {@link hostFiles} for a server in a container. The official image has no volume for `zoo.cfg`. Copies also work for a stopped
- * container. A file in a mounted folder is changed on the host, because that can be done atomically.
+ * {@link hostFiles} for a server in a container. The official image has no volume for `zoo.cfg`. Copies also
+ * work for a stopped container. A file in a mounted folder is changed on the host, because that can be done
+ * atomically.
  *
- * `container_root` prints the folder of a running container. A file is read there in a fraction of the time of `docker cp`. Status 1: a
- * link in the path would lead to a file of the host, or the host has other numbers for the accounts.
+ * `container_root` prints the folder of a running container. A file is read there in a fraction of the time
+ * of `docker cp`. Status 1: a link in the path would lead to a file of the host, or the host has other
+ * numbers for the accounts.
  */
 export function containerFiles({ program, name, mounts }: ContainerName): string {
   const format = '{{.State.Pid}}{{range .Mounts}}{{println}}{{.Destination}}={{.Source}}{{end}}';

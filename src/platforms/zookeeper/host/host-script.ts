@@ -2,7 +2,8 @@
 
 import { shellFile, type ShellPart, shellScript } from '../../../remote/shell-file.js';
 import { serverLibrary } from '../../hosts/shell-report.js';
-import { type HostView, systemdUnit } from './host-view.js';
+import { systemdUnit } from '../managers/systemd.js';
+import type { HostView } from './host-view.js';
 
 const hostFile = shellFile(new URL('../shell/host.sh', import.meta.url), [
   'configuration',

@@ -15,8 +15,8 @@ import { serverFunctions } from '../../hosts/shell-report.js';
 import { containerFiles, hostFiles } from './container-files.js';
 
 /**
- * A host, with all templates filled in. Paths are plain text, commands are shell text. The paths of a server in a container are those
- * in the container: {@link hostFunctions} finds them on the host.
+ * A host, with all templates filled in. Paths are plain text, commands are shell text. The paths of a server
+ * in a container are those in the container: shell/host.sh finds them on the host.
  */
 export interface HostView {
   /** The address in plans. */
@@ -90,14 +90,14 @@ export function filled(
 }
 
 /**
- * Whether two hosts have the same places for their files. In an ensemble of containers and other servers, a new member gets the settings
- * and the account of those that are like it.
+ * Whether two hosts have the same paths for their files, apart from `{directory}`. If only some members run
+ * in containers, a new member gets the settings and the account of a member that is set up like it.
  */
-export function haveSamePlaces(cluster: Cluster, one: Address, other: Address): boolean {
-  return isDeepStrictEqual(placesOn(cluster, one), placesOn(cluster, other));
+export function haveSamePlaces(cluster: Cluster, first: Address, second: Address): boolean {
+  return isDeepStrictEqual(placesOn(cluster, first), placesOn(cluster, second));
 }
 
-/** Without the folder of the host's own. */
+/** The templates of the paths, in which `{directory}` is not filled in. */
 function placesOn(cluster: Cluster, address: Address): readonly unknown[] {
   const { container, configuration, dataDirectory, dataLogDirectory } =
     cluster.hosts.find((host) => host.address === address)?.paths ?? cluster.paths;
@@ -139,8 +139,8 @@ export function clientReach(cluster: Cluster): ClientReach {
 }
 
 /**
- * The host of a server line; undefined when the cluster file has none. Servers can share the loopback address of their machine. Then
- * the port tells which one it is.
+ * The host of a server line, or undefined if the cluster file has none. Several servers can share the
+ * loopback address of one machine. Then the quorum port tells them apart.
  */
 export function hostListed(
   cluster: Cluster,
@@ -149,7 +149,7 @@ export function hostListed(
   const dialled = canonicalHost(host);
   const [own, ...others] = isLoopback(dialled)
     ? cluster.hosts.filter(
-        (one) => isLoopback(dialOf(one)) && portsOf(cluster, one).quorumPort === quorumPort,
+        (candidate) => isLoopback(dialOf(candidate)) && portsOf(cluster, candidate).quorumPort === quorumPort,
       )
     : [];
   return own !== undefined && others.length === 0 ? own : hostWith(cluster, dialled);
@@ -180,29 +180,23 @@ function dialOf(host: ClusterHost): string {
 
 // The shell functions that all scripts for a host of a plain ensemble share.
 
-/** The unit that a command gives to systemd; undefined when it gives none. */
-export function systemdUnit(command: string): string | undefined {
-  return /\bsystemctl\s+(?:-\S+\s+)*[a-z-]+\s+(?:-\S+\s+)*([\w@.:-]+)/.exec(command)?.[1];
-}
-
-/** The file in the data directory that names the install which wrote the data. Goes when the disk is wiped. */
-export const stampName = 'succession.stamp';
-
 /**
- * Follows the id in `myid` of a server that must stay down. ZooKeeper ends with "serverid 2 (removed …) is not a number"
- * (`QuorumPeerConfig.setupMyId`), whatever starts it: monit, cron, or a tool that manages the configuration.
+ * Follows the id in `myid` of a server that must stay down. ZooKeeper ends with "serverid 2 (removed …) is
+ * not a number" (`QuorumPeerConfig.setupMyId`), whatever starts it: monit, cron, or a tool that manages the
+ * configuration.
  */
-export const removedMark = ' (removed from the ensemble by succession)';
+const removedMark = ' (removed from the ensemble by succession)';
 
 /** The file in the data directory that names the process which runs on older files than those on the disk. */
-export const outdatedName = 'succession.outdated';
+const outdatedName = 'succession.outdated';
 
 /**
- * The start of every script: {@link serverFunctions}, the variables `configuration`, `data` and `log`, and `alive`, which sets
- * `pid`. `alive` is true when the server's process runs, and ends the script when that can't be told. {@link hostFiles} has more.
+ * The start of every script: {@link serverFunctions}, the variables `configuration`, `data` and `log`, and
+ * `alive`, which sets `pid`. `alive` is true when the server's process runs, and ends the script when that
+ * can't be told. {@link hostFiles} has more.
  *
- * Status 0 of `commands.running` does not show that a server runs. For a stopped server, `docker inspect -f '{{.State.Pid}}'` and
- * `supervisorctl pid` print 0, and a pid file can name a process that has ended.
+ * Status 0 of `commands.running` does not show that a server runs. For a stopped server, `docker inspect -f
+ * '{{.State.Pid}}'` and `supervisorctl pid` print 0, and a pid file can name a process that has ended.
  */
 export function hostFunctions(host: HostView): string {
   return `${serverFunctions}configuration=${quote(host.configurationPath)}

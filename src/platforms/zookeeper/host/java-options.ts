@@ -1,11 +1,16 @@
-// The system properties of running servers. The service on each host sets them, so a new member can lack those that the others have.
+// The system properties of running servers. They come from the service on each host, and not from `zoo.cfg`.
+// So a new member can lack properties that all other members have.
 
 import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
+import { shellFile } from '../../../remote/shell-file.js';
 import { printed, readServer } from '../../hosts/ask-host.js';
 import type { ClusterHosts } from '../cluster-file.js';
-import { type HostView, hostFunctions } from './host-view.js';
+import { hostScript } from './host-script.js';
+import type { HostView } from './host-view.js';
+
+const readOptionsFile = shellFile(new URL('../shell/read-java-options.sh', import.meta.url));
 
 /** By name, as in `-DNAME=VALUE`. */
 type JavaOptions = ReadonlyMap<string, string>;
@@ -14,14 +19,7 @@ const optionsSchema = z.object({ options: printed.text });
 
 /** The options of a running server; null: it does not run, or they are not known. Read-only, at most 10 s. */
 export async function javaOptions(hosts: ClusterHosts, host: HostView): Promise<JavaOptions | null> {
-  const script = `${hostFunctions(host)}alive || fail 'it does not run'
-{
-  tr '\\0' '\\n' <"/proc/$pid/cmdline"
-  # Java reads these variables too.
-  tr '\\0' '\\n' <"/proc/$pid/environ" | sed -n 's/^\\(JAVA_TOOL\\|JDK_JAVA\\)_OPTIONS=//p' | tr ' ' '\\n'
-} 2>/dev/null | sed -n 's/^-D//p' | say64 options
-`;
-  const answer = await readServer(hosts, host, script, optionsSchema);
+  const answer = await readServer(hosts, host, hostScript(host, readOptionsFile({})), optionsSchema);
   if (answer.kind === 'unknown') return null;
   return new Map(
     answer.options.split('\n').flatMap((option) => {
@@ -31,29 +29,49 @@ export async function javaOptions(hosts: ClusterHosts, host: HostView): Promise<
   );
 }
 
-/** They decide what a server stores, accepts and allows. */
+/**
+ * The settings that a running server will have after a restart with the `further` lines in its `zooCfg`.
+ * A key `X` of `zoo.cfg` overrides the Java option `zookeeper.X`. Null: the server does not run, or its
+ * options are not known.
+ */
+export async function settingsOfServer(
+  hosts: ClusterHosts,
+  host: HostView,
+  zooCfg: ReadonlyMap<string, string>,
+  further: Readonly<Record<string, string>>,
+): Promise<ReadonlyMap<string, string> | null> {
+  const options = await javaOptions(hosts, host);
+  if (options === null) return null;
+  const asKeys = [...options].flatMap(([name, value]) =>
+    name.startsWith('zookeeper.') ? [[name.slice('zookeeper.'.length), value] as const] : [],
+  );
+  return new Map([...asKeys, ...zooCfg, ...Object.entries(further)]);
+}
+
+/** These options decide what a server stores, accepts and allows, so all members need them. */
 const shared = /^(?:zookeeper\.|jute\.|java\.security\.auth\.login\.config$)/;
 /** Logs, folders and ports can differ from host to host. */
 const local = /^zookeeper\.(?:admin\.|clientPort|console\.|datadir\.|jmx\.|log\.|myid|root\.|tracelog\.)/;
 const secret = /digest|password/i;
 
 /**
- * The longest record that a server accepts, in bytes (`BinaryInputArchive`, 3.4 to 3.9). A leader with a lower limit refuses writes
- * that the others accept.
+ * The longest record that a server accepts, in bytes (`BinaryInputArchive`, 3.4 to 3.9). A leader with a
+ * lower limit refuses writes that the other members accept.
  */
 const longestRecord = { name: 'jute.maxbuffer', usual: 0xf_ff_ff };
 
 /** Options of all members that a new member lacks. */
 interface LackingOptions {
   /** Such as `no zookeeper.extendedTypesEnabled`. */
-  readonly seen: string;
+  readonly found: string;
   /** As on the command line, without secrets. */
   readonly wanted: string;
 }
 
 /**
- * What a new member must get; null: nothing. Another value than that of the members can be intended. `settings`: its `zoo.cfg`, whose
- * key `X` sets `zookeeper.X`.
+ * The options that a new member must get, or null if it lacks none. Only a missing option counts, because
+ * another value than the members have can be intended. `settings` is the new member's `zoo.cfg`, whose key
+ * `X` sets `zookeeper.X`.
  */
 export function lackingOptions(
   own: JavaOptions,
@@ -77,7 +95,7 @@ export function lackingOptions(
   const short = limit < needed;
   if (missing.length === 0 && !short) return null;
   return {
-    seen: formatList([
+    found: formatList([
       ...missing.map(([name]) => `no ${name}`),
       ...(short ? [`${longestRecord.name}=${limit}`] : []),
     ]),
@@ -88,7 +106,10 @@ export function lackingOptions(
   };
 }
 
-/** Compares a new member that runs with those of `members` that run. Null: it lacks nothing, or that is not known. */
+/**
+ * Compares the options of a running new member with those of the running `members`. Null: the new member
+ * lacks no option, or the options can't be read.
+ */
 export async function optionsLackingOn(
   hosts: ClusterHosts,
   host: HostView,

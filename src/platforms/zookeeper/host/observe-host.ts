@@ -1,18 +1,29 @@
 import * as z from 'zod';
 import { serverIdIn } from '../../../clients/zookeeper/server-lines.js';
-import type { Address } from '../../../model/ensemble.js';
+import type { Address, Member } from '../../../model/ensemble.js';
 import type { HostObservation, HostQuestions, HostUnknown } from '../../../engine/contract/observation.js';
-import { quote } from '../../../remote/quote.js';
+import { shellFile } from '../../../remote/shell-file.js';
 import { printed, readServer } from '../../hosts/ask-host.js';
 import { type Cluster, type ClusterHosts, syncTimeMs } from '../cluster-file.js';
 import { observersOf } from '../server-list/named-list.js';
 import { settingsIn } from '../server-list/properties.js';
 import { listFileOf, listOf, type ServerFiles, writesItsList } from '../server-list/server-files.js';
 import { standaloneMember } from '../server-list/standalone.js';
-import { hostFunctions, hostView, type HostView, outdatedName, removedMark, stampName } from './host-view.js';
-import { secondFunctions } from './second-server.js';
+import { hostScript, removedMark, secondServerLibrary } from './host-script.js';
+import { hostView, type HostView } from './host-view.js';
 
-/** A file in base64. Java reads a character for each byte, and a file that we write again must keep its bytes. */
+const readHostFile = shellFile(new URL('../shell/read-host.sh', import.meta.url), [
+  'enabled_command',
+  'always_read_boot',
+  'working_folder',
+  'has_dynamic_name',
+  'dynamic_name',
+]);
+
+/**
+ * A file in base64. It becomes Latin-1, as Java reads it, so that it keeps its bytes when it is written
+ * again.
+ */
 const bytes = printed.text.transform((text) => Buffer.from(text, 'base64').toString('latin1'));
 
 /** The values that the script prints. An empty one means that there is no such file or process. */
@@ -43,8 +54,11 @@ const answerSchema = z.object({
   listSeconds: printed.text.transform(Number),
 });
 
-/** The observation with the files of the server; null: there is no `zoo.cfg`. */
+type Answer = z.infer<typeof answerSchema>;
+
+/** The observation of a host, with what only this platform reads. */
 export interface SeenHost extends HostObservation {
+  /** Null if the host has no `zoo.cfg`. */
   readonly files: ServerFiles | null;
   /** Of `zoo.cfg` and of the running process. */
   readonly settings: ReadonlyMap<string, string>;
@@ -60,45 +74,38 @@ export async function observeHost(
   const host = hostView(cluster, address);
   if (host === undefined) {
     const reason = `the cluster file has no host ${address}`;
-    return { kind: 'unknown', address, reason };
+    return { kind: 'unknown', address, reason, obstacle: 'no-answer' };
   }
-  const read = (list: string | null) =>
-    readServer(hosts, host, observeScript(host, list, questions), answerSchema);
+  const read = (dynamicName: string | null) =>
+    readServer(hosts, host, observeScript(host, dynamicName, questions), answerSchema);
   let answer = await read(null);
   if (answer.kind === 'unknown') return answer;
-  const list = settingsIn(answer.configuration).get('dynamicConfigFile') ?? '';
-  if (list !== answer.dynamicName) answer = await read(list);
+  // The script reads `zoo.cfg` with sed. If Java would read another name there, the script runs again.
+  const named = settingsIn(answer.configuration).get('dynamicConfigFile') ?? '';
+  if (named !== answer.dynamicName) answer = await read(named);
   return answer.kind === 'unknown' ? answer : observationOf(cluster, host, answer);
 }
 
-function observationOf(cluster: Cluster, host: HostView, answer: z.infer<typeof answerSchema>): SeenHost {
+function observationOf(cluster: Cluster, host: HostView, answer: Answer): SeenHost {
   const { address } = host;
   const found = filesOf(host, answer);
-  const file = found && listFileOf(cluster, address, found);
-  const standalone = file === null || 'kind' in file ? null : standaloneMember(cluster, address, file);
+  const standalone = standaloneIn(cluster, address, found);
   const files = found && standalone ? { ...found, serverId: standalone.id } : found;
-  // `zoo.cfg` has priority: a server sets its other keys as Java options (`QuorumPeerConfig.parseProperties`).
+  // `zoo.cfg` overrides the Java options, because a server sets each further key of the file as a Java option
+  // (`QuorumPeerConfig.parseProperties`).
   const settings = settingsIn([...answer.option, answer.configuration].join('\n'));
-  const list = files === null ? null : listOf(cluster, address, files);
+  const list = serverListIn(cluster, address, files);
   return {
     kind: 'observed',
     address,
-    running: answer.process !== '',
-    process: answer.process === '' ? null : answer.process,
-    ...(answer.process !== '' && answer.process === answer.outdated ? { isBehind: true } : {}),
+    ...processIn(answer),
     ...(settings.get('reconfigEnabled')?.toLowerCase() === 'true' ? {} : agesIn(answer)),
     enabled: answer.enabled === '' ? null : answer.enabled === 'yes',
-    ...(answer.process === '' && serverIdIn(answer.myid) !== null ? { isStartable: true } : {}),
-    ...(answer.process !== '' && answer.myid.includes(removedMark) ? { isStartable: false } : {}),
+    start: startIn(answer),
     serverId: standalone?.id ?? idIn(answer),
-    ensemble: standalone !== null ? [standalone] : list?.kind === 'list' ? list.ensemble : null,
-    observers: list?.kind === 'list' ? observersOf(list.servers) : [],
-    ...(list?.kind === 'list' && list.groups !== undefined ? { groups: list.groups } : {}),
-    ...(list?.kind === 'list'
-      ? { listPlaces: new Map(list.servers.map(({ id, line }) => [id, `${list.path}:${line}`])) }
-      : {}),
-    listVersion:
-      files?.dynamic != null && writesItsList(cluster, files) ? versionInName(files.dynamic.path) : null,
+    ...list,
+    ensemble: standalone === null ? list.ensemble : [standalone],
+    listVersion: listVersionIn(cluster, files),
     syncTimeMs: syncTimeMs((key) => settings.get(key)),
     ...(acceptsListedHostsOnly(settings) ? { quorumKerberos: true } : {}),
     stamp: answer.stamp === '' ? null : answer.stamp,
@@ -109,27 +116,59 @@ function observationOf(cluster: Cluster, host: HostView, answer: z.infer<typeof 
   };
 }
 
+/** The host's server as a member, if it is the standalone server of the cluster. */
+function standaloneIn(cluster: Cluster, address: Address, files: ServerFiles | null): Member | null {
+  const file = files && listFileOf(cluster, address, files);
+  return file === null || 'kind' in file ? null : standaloneMember(cluster, address, file);
+}
+
+function processIn({ process, outdated }: Answer): Pick<HostObservation, 'running' | 'process' | 'isBehind'> {
+  if (process === '') return { running: false, process: null };
+  return { running: true, process, ...(process === outdated ? { isBehind: true } : {}) };
+}
+
+function serverListIn(
+  cluster: Cluster,
+  address: Address,
+  files: ServerFiles | null,
+): Pick<HostObservation, 'ensemble' | 'observers' | 'groups' | 'listPlaces'> {
+  const list = files && listOf(cluster, address, files);
+  if (list?.kind !== 'list') return { ensemble: null, observers: [] };
+  return {
+    ensemble: list.ensemble,
+    observers: observersOf(list.servers),
+    ...(list.groups === undefined ? {} : { groups: list.groups }),
+    listPlaces: new Map(list.servers.map(({ id, line }) => [id, `${list.path}:${line}`])),
+  };
+}
+
+/**
+ * A stopped server can start if its `myid` has a number. A running server without `myid` is standalone and
+ * can start again, so there only the mark counts.
+ */
+function startIn({ process, myid }: Answer): 'allowed' | 'blocked' {
+  const isBlocked = process === '' ? serverIdIn(myid) === null : myid.includes(removedMark);
+  return isBlocked ? 'blocked' : 'allowed';
+}
+
 function secondServerIn({
   secondStamp: stamp = '',
   secondRuns: running = false,
   secondEpoch,
-}: z.infer<typeof answerSchema>): Pick<HostObservation, 'secondServer'> {
+}: Answer): Pick<HostObservation, 'secondServer'> {
   return stamp === '' ? {} : { secondServer: { stamp, running, isComplete: Number(secondEpoch) > 0 } };
 }
 
-/** The name of a process ends with its start, in ticks of 10 ms since the boot. */
-function agesIn({
-  process,
-  upSeconds,
-  listSeconds,
-}: z.infer<typeof answerSchema>): Pick<HostObservation, 'ages'> {
+/** The name of a process ends with the time of its start, in ticks of 10 ms since the boot. */
+function agesIn({ process, upSeconds, listSeconds }: Answer): Pick<HostObservation, 'ages'> {
   const ticks = process.slice(process.lastIndexOf('/') + 1);
   return ticks === '' ? {} : { ages: { processSeconds: upSeconds - Number(ticks) / 100, listSeconds } };
 }
 
 /**
- * Whether a server refuses hosts that are not on the list that it started with (`SaslQuorumServerCallbackHandler` in 3.4.10 to 3.9).
- * Only Kerberos has a principal for each host. If SASL is not required, the server keeps the connection (`SaslQuorumAuthServer`).
+ * Whether a server refuses hosts that are not on the list that it started with
+ * (`SaslQuorumServerCallbackHandler`, 3.4.10 to 3.9). Only Kerberos has a principal for each host. If SASL is
+ * not required, the server keeps the connection of such a host (`SaslQuorumAuthServer`).
  */
 export function acceptsListedHostsOnly(settings: ReadonlyMap<string, string>): boolean {
   const isOn = (key: string): boolean => settings.get(`quorum.auth.${key}`)?.toLowerCase() === 'true';
@@ -138,15 +177,16 @@ export function acceptsListedHostsOnly(settings: ReadonlyMap<string, string>): b
   );
 }
 
-/** Also of a server that must stay down. */
-function idIn({ myid }: z.infer<typeof answerSchema>): number | null {
+/** The server id in `myid`, also if it has the mark of a server that must stay down. */
+function idIn({ myid }: Answer): number | null {
   return serverIdIn(myid.replace(removedMark, ''));
 }
 
-function filesOf(host: HostView, answer: z.infer<typeof answerSchema>): ServerFiles | null {
+function filesOf(host: HostView, answer: Answer): ServerFiles | null {
   const { configuration: text, dynamicName, dynamicPath: path, dynamic } = answer;
   if (text === '') return null;
-  // The line can change between two readings.
+  // `dynamicConfigFile` can have changed between the two runs of the script. Then the text is of another
+  // file.
   const isNamed = dynamicName === settingsIn(text).get('dynamicConfigFile');
   return {
     zooCfg: { path: host.configurationPath, text },
@@ -155,59 +195,21 @@ function filesOf(host: HostView, answer: z.infer<typeof answerSchema>): ServerFi
   };
 }
 
-/** The servers name the file by the zxid of its list: `zoo.cfg.dynamic.100000003`. */
-function versionInName(name: string): string | null {
-  const version = /\.dynamic\.([0-9a-f]{1,16})$/.exec(name)?.[1];
+/** A server that writes its list names the file by the zxid of that list: `zoo.cfg.dynamic.100000003`. */
+function listVersionIn(cluster: Cluster, files: ServerFiles | null): string | null {
+  if (files?.dynamic == null || !writesItsList(cluster, files)) return null;
+  const version = /\.dynamic\.([0-9a-f]{1,16})$/.exec(files.dynamic.path)?.[1];
   return version === undefined ? null : `0x${version}`;
 }
 
-/** `list`: the value of `dynamicConfigFile`. Null: the script reads it, but not from a continued line or with all escapes. */
-function observeScript(host: HostView, list: string | null, questions?: HostQuestions): string {
-  const { workingDirectory: folder } = host;
-  const name =
-    list === null
-      ? `$(sed -n '/^[[:space:]]*dynamicConfigFile/{s///; s/^[[:space:]]*[=:]*[[:space:]]*//; s/\\\\//g; s/[[:space:]]*$//; h;}
-\${x; p;}' "$configuration" 2>/dev/null)`
-      : quote(list);
-  return `${hostFunctions(host)}bytes() {
-  text=
-  if [ -e "$2" ]; then text=$(base64 "$2" 2>&1) || fail "$1" "$text"; fi
-  # Without quotes, so that the lines are joined.
-  printf '%s=' "$1"; printf %s $text; echo
-}
-# Each command of docker takes as long as the rest of this script.
-case $found_pid in '') ;; 0) running='exit 1' ;; *) running="echo $found_pid" ;; esac
-if alive; then
-  say process "$(process_name "$pid")"
-  tr '\\0' '\\n' 2>/dev/null <"/proc/$pid/cmdline" | sed -n 's/^-Dzookeeper\\.admin\\./option=admin./p'
-else say process ''
-fi
-${questions?.boot === true ? '' : '[ -n "$pid" ] && say enabled \'\' || '}{
-  answer=$(sh -c ${quote(host.commands.enabled)} 2>&1 </dev/null)
-  case $? in
-    0) say enabled yes ;;
-    1) say enabled no ;;
-    *) fail enabled "$answer" ;;
-  esac
-}
-show myid "$data/myid"
-show outdated "$data/${outdatedName}"
-show stamp "$data/${stampName}"
-bytes configuration "$configuration"
-dynamic=${name}
-say dynamicName "$dynamic"
-case $dynamic in /*) ;; ?*) dynamic=${folder === null ? '' : `${quote(folder)}/"$dynamic"`} ;; esac
-say dynamicPath "$dynamic"
-${list === null ? '[ ! -d "$dynamic" ] || dynamic=\n' : ''}bytes dynamic "$dynamic"
-if has_data; then say data yes; else say data no; fi
-${secondFunctions}if [ -d "$second" ]; then
-  if second_alive; then say secondRuns yes; else say secondRuns no; fi
-  say secondEpoch "$(second_epoch)"
-  say secondStamp "$(second_stamp)"
-fi
-say upSeconds "$(cut -d . -f 1 /proc/uptime)"
-[ -f "$dynamic" ] || dynamic=$configuration
-changed=$(stat -L -c %Y "$dynamic" 2>/dev/null) || changed=0
-say listSeconds "$(($(date +%s) - changed))"
-`;
+/** `dynamicName`: the value of `dynamicConfigFile`, or null if the script must find it in `zoo.cfg`. */
+function observeScript(host: HostView, dynamicName: string | null, questions?: HostQuestions): string {
+  const script = readHostFile({
+    enabled_command: host.commands.enabled,
+    always_read_boot: questions?.boot === true,
+    working_folder: host.workingDirectory ?? '',
+    has_dynamic_name: dynamicName !== null,
+    dynamic_name: dynamicName ?? '',
+  });
+  return hostScript(host, secondServerLibrary, script);
 }

@@ -1,21 +1,27 @@
 import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
-import type { SeedObservation } from '../../../engine/contract/observation.js';
-import { quote } from '../../../remote/quote.js';
+import type { LeaderConnection, SeedObservation } from '../../../engine/contract/observation.js';
+import { shellFile } from '../../../remote/shell-file.js';
 import { compact } from '../../compact.js';
 import { printed, readServer } from '../../hosts/ask-host.js';
 import type { ClusterHosts } from '../cluster-file.js';
-import { type HostView, hostFunctions, hostView } from './host-view.js';
-import { secondFunctions } from './second-server.js';
-import { leaderConnection, receivedBytes, serverLog } from './server-log.js';
+import { connectionsLibrary, hostScript, secondServerLibrary, serverLogLibrary } from './host-script.js';
+import { type HostView, hostView } from './host-view.js';
 
-/** Empty: not known. */
+const readSeedFile = shellFile(new URL('../shell/read-seed.sh', import.meta.url), [
+  'quorum_port',
+  'election_port',
+]);
+const readRefusalsFile = shellFile(new URL('../shell/read-refusals.sh', import.meta.url), ['seed_address']);
+const readSnapshotSizeFile = shellFile(new URL('../shell/read-snapshot-size.sh', import.meta.url));
+
+/** A number. The script prints nothing if it does not know the number. */
 const count = printed.text
   .pipe(z.string().regex(/^\d*$/))
   .transform((text) => (text === '' ? null : Number(text)));
 const seedSchema = z.object({
   running: printed.flag,
-  connection: printed.text.transform((text) => (text === 'unknown' ? null : text)),
+  connection: printed.text.transform(connectionIn),
   received: count,
   epoch: count,
   log: printed.text,
@@ -29,14 +35,14 @@ export async function observeSeed(
   address: Address,
   source: Address,
 ): Promise<SeedObservation | null> {
-  const [seed, member] = [address, source].map((one) => hostView(hosts.cluster, one));
+  const [seed, member] = [hostView(hosts.cluster, address), hostView(hosts.cluster, source)];
   if (seed === undefined || member === undefined) return null;
   const [copy, original] = await Promise.all([
     readServer(hosts, seed, seedScript(seed, member), seedSchema),
-    readServer(hosts, member, sourceScript(member), sourceSchema),
+    readServer(hosts, member, hostScript(member, readSnapshotSizeFile({})), sourceSchema),
   ]);
   if (copy.kind === 'unknown') return null;
-  const isSearching = copy.running && copy.connection === '';
+  const isSearching = copy.running && copy.connection.kind === 'searching';
   const answer = isSearching
     ? await readServer(hosts, member, refusalScript(member, seed), refusalSchema)
     : null;
@@ -51,6 +57,12 @@ export async function observeSeed(
     logs,
     refusal: isSearching ? refusalIn(logs.join('; '), address, source) : null,
   };
+}
+
+/** Parses what `leader_connection` of connections.sh prints. */
+function connectionIn(text: string): LeaderConnection {
+  if (text === 'unknown') return { kind: 'unknown' };
+  return text === '' ? { kind: 'searching' } : { kind: 'connected', id: text };
 }
 
 /** Why a member does not accept a server, by the words of Java and ZooKeeper in the logs of both. */
@@ -68,37 +80,17 @@ export function refusalIn(log: string, address: Address, member: Address): SeedO
   return null;
 }
 
-/** A learner writes a snapshot to its disk only after the transfer (`Learner.syncWithLeader`), so the disk shows no progress. */
-function seedScript(host: HostView, { ports: { quorumPort } }: HostView): string {
-  const { electionPort } = host.ports;
-  return `${hostFunctions(host)}${receivedBytes}${leaderConnection({ quorumPort, electionPort })}${serverLog(host)}${secondFunctions}
-if [ -n "$(second_stamp)" ]; then
-  if second_alive; then say running yes; else say running no; fi
-  pid=$second_pid
-  say connection "$(connection own)"
-  say epoch "$(second_epoch)"
-  say log "$(log_end "$second/server.log" <"$second/server.log")"
-else
-  if alive; then say running yes; else say running no; fi
-  say connection "$(connection)"
-  say epoch ''
-  say log "$(server_log)"
-fi
-say received "$(received)"
-`;
+function seedScript(seed: HostView, member: HostView): string {
+  const ports = { quorum_port: member.ports.quorumPort, election_port: seed.ports.electionPort };
+  return hostScript(
+    seed,
+    serverLogLibrary(seed),
+    connectionsLibrary,
+    secondServerLibrary,
+    readSeedFile(ports),
+  );
 }
 
-function refusalScript(host: HostView, seed: HostView): string {
-  return `${hostFunctions(host)}${serverLog(host)}say refusals "$(refusals ${quote(seed.dial)})"
-`;
-}
-
-/** A transferred snapshot has about the size of the newest one on a disk. */
-function sourceScript(host: HostView): string {
-  return `${hostFunctions(host)}newest=
-for file in "$data"/version-2/snapshot.*; do
-  if [ -z "$newest" ] || [ "$file" -nt "$newest" ]; then newest=$file; fi
-done
-say size "$(stat -c %s "$newest" 2>/dev/null)"
-`;
+function refusalScript(member: HostView, seed: HostView): string {
+  return hostScript(member, serverLogLibrary(member), readRefusalsFile({ seed_address: seed.dial }));
 }

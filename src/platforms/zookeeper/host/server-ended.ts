@@ -7,8 +7,8 @@ import type { ClusterHosts } from '../cluster-file.js';
 import { observeHost } from './observe-host.js';
 import { observeSeed } from './observe-seed.js';
 
-/** Before the first look at the host, and between two, in ms. Most servers serve before the first one. */
-const lookMs = 2000;
+/** The wait before the first poll of the host, and between two polls. Most servers serve before the first. */
+const pollMs = 2000;
 
 /** A supervisor can repair one crash. A server with this many processes ends at each start. */
 const maxProcesses = 3;
@@ -17,14 +17,15 @@ const maxProcesses = 3;
 interface Starting {
   readonly address: Address;
   readonly processes: Set<string>;
-  lookedAt: number;
+  polledAt: number;
   /** What is wrong; null: nothing is known to be wrong. */
   fault: string | null;
 }
 
 /**
- * Returns a function for each sample of a gate. It gives an alarm while the server of the present step has no process, or ends again
- * and again, and otherwise no condition. A server that loads many data, or whose host does not answer, has the whole limit of the gate.
+ * Returns the function that a gate calls for each sample. It gives an alarm while the server of the present
+ * step has no process, or ends again and again. Otherwise it gives no condition. So a server that loads many
+ * data, or whose host does not answer, has the whole limit of the gate.
  */
 export function watchStart(): (hosts: ClusterHosts, moment: GateMoment) => Promise<readonly Condition[]> {
   let starting: Starting | null = null;
@@ -34,11 +35,11 @@ export function watchStart(): (hosts: ClusterHosts, moment: GateMoment) => Promi
       return [];
     }
     if (starting?.address !== address)
-      starting = { address, processes: new Set(), lookedAt: performance.now(), fault: null };
+      starting = { address, processes: new Set(), polledAt: performance.now(), fault: null };
     const server = starting;
-    if (performance.now() - server.lookedAt >= lookMs) {
+    if (performance.now() - server.polledAt >= pollMs) {
       server.fault = await faultOf(hosts, server);
-      server.lookedAt = performance.now();
+      server.polledAt = performance.now();
     }
     if (server.fault === null) return [];
     const about = { code: 'server-runs', label: 'server runs', about: [address] };
@@ -47,11 +48,11 @@ export function watchStart(): (hosts: ClusterHosts, moment: GateMoment) => Promi
 }
 
 async function faultOf(hosts: ClusterHosts, { address, processes }: Starting): Promise<string | null> {
-  const seen = await observeHost(hosts, address);
-  if (seen.kind === 'unknown') return null;
-  if (seen.process !== null) processes.add(seen.process);
+  const host = await observeHost(hosts, address);
+  if (host.kind === 'unknown') return null;
+  if (host.process !== null) processes.add(host.process);
   const isRepeated = processes.size >= maxProcesses;
-  if (seen.running && !isRepeated) return null;
+  if (host.running && !isRepeated) return null;
   const logs = (await observeSeed(hosts, address, address))?.logs ?? [];
   return [
     `the server on ${address} ${isRepeated ? 'ends at each start' : 'has ended after its start'}`,

@@ -7,8 +7,8 @@ import { edits, planFrom, zookeeperRequest } from '../../../../test/support/run-
 import type { Edits } from '../../../model/change/edits.js';
 import { type Address, describeEnsemble, type Member } from '../../../model/ensemble.js';
 import type { Platform } from '../../../engine/contract/platform.js';
-import { changesObservers, tasksAfterStage, tasksBeforeStage } from './change-observers.js';
-import { formerAction } from '../../../engine/contract/former-action.js';
+import { tasksAfterStage, tasksBeforeStage } from './change-observers.js';
+import type { Action } from '../../../engine/contract/action.js';
 
 const trials = trialsFolder();
 const [first, second] = ['10.0.9.1', '10.0.9.2'];
@@ -31,20 +31,19 @@ function modelHosts(servers: Map<Address, Server>, actions: string[]): Platform 
       const { running, enabled, id, observers, stamp } = at(address);
       const process = running ? 'b/1/1' : null;
       const common = { stamp, hasData: id !== null, ensemble: voters, observers, serverId: id };
-      return { kind: 'observed', address, running, enabled, process, ...common };
+      return { kind: 'observed', address, running, enabled, process, start: 'unsupported', ...common };
     },
     observeService: async (address) => observerService(address, at(address).running),
-    perform: async (intent) => {
-      const action = formerAction(intent);
+    perform: async (action: Action) => {
       const { kind, address } = action;
       actions.push(`${kind} ${address}`);
       const server = at(address);
-      if (kind === 'stop') servers.set(address, { ...server, running: false });
+      if (kind === 'stop' || kind === 'retire') servers.set(address, { ...server, running: false });
       else if (kind === 'fence') servers.set(address, { ...server, enabled: false });
-      else if (kind === 'update' && action.noRestart === true)
-        servers.set(address, { ...server, observers: action.observers ?? [] });
-      else if (kind === 'install' || kind === 'join') {
-        const { observers = [], leftovers, stamp } = action;
+      else if (kind === 'write-list' && action.observers !== 'unchanged')
+        servers.set(address, { ...server, observers: action.observers });
+      else if ((kind === 'install' || kind === 'join') && action.observers !== 'unchanged') {
+        const { observers, leftovers, stamp } = action;
         if (leftovers === 'wipe' && server.running && server.stamp !== stamp)
           throw new Error(`${address} runs`);
         const id = observers.find((one) => one.address === address)?.id ?? null;
@@ -87,8 +86,8 @@ async function trialOf(change: Partial<Edits>): Promise<ObserverTrial> {
   });
   trial.runTasks = {
     beforeRun: () => [],
-    beforeStage: (stage) => (changesObservers(stage) ? tasksBeforeStage(work, stage) : []),
-    afterStage: (stage) => (changesObservers(stage) ? tasksAfterStage(work, stage) : []),
+    beforeStage: (stage) => tasksBeforeStage(work, stage),
+    afterStage: (stage) => tasksAfterStage(work, stage),
     afterRun: () => [],
   };
   return Object.assign(trial, { servers, actions });
@@ -136,8 +135,8 @@ test('the new observer serves before the old one stops', async () => {
   await start();
   expect(actions).toEqual([
     `install ${second}`,
-    ...[...voters.map((member) => member.address), second].map((address) => `update ${address}`),
-    `stop ${first}`,
+    ...[...voters.map((member) => member.address), second].map((address) => `write-list ${address}`),
+    `retire ${first}`,
     `fence ${first}`,
   ]);
 });

@@ -3,10 +3,11 @@
 import { missingFrom } from '../../../model/change.js';
 import { type Address, idOf, sameEnsemble } from '../../../model/ensemble.js';
 import { isFenced } from '../../../engine/observe/stage-state.js';
-import { type Outcome } from '../../../engine/contract/platform.js';
+import type { Outcome } from '../../../engine/contract/platform.js';
 import { stampOf } from '../../../engine/contract/action.js';
 import type { Task, TaskContext, TaskReading } from '../../../engine/contract/task.js';
 import type { Stage } from '../../../planner/plan.js';
+import { isByReconfiguration, observerChangeOf } from '../../../planner/work/stage-work.js';
 import {
   isAbsent,
   listTask,
@@ -16,52 +17,63 @@ import {
 } from './observer-lists.js';
 import { readObserver, waitUntilServes } from './read-observer.js';
 
-/** Whether this stage changes observers. */
-export function changesObservers(stage: Stage): stage is ObserverStage {
-  return stage.observers !== undefined;
-}
-
-/** An observer that becomes a voting member stops first: its server must not have two roles. */
-export function tasksBeforeStage(work: ObserverWork, stage: ObserverStage): readonly Task[] {
-  const { from, to } = stage.observers;
+/**
+ * An observer that becomes a voter in this stage stops before it, because its server must not have two
+ * roles. Empty for a stage without such an observer.
+ */
+export function tasksBeforeStage(work: ObserverWork, planned: Stage): readonly Task[] {
+  const stage = observerStageOf(planned);
+  if (stage === null) return [];
+  const { from, to } = stage.change;
   const promoted = missingFrom(to, from).filter((address) => idOf(stage.ensemble, address) !== undefined);
   if (promoted.length === 0) return [];
   return [
-    // Otherwise the leader still takes it for an observer when it returns.
-    ...(stage.method === 'reconfigure' ? [reconfigureTask(work, stage)] : []),
+    // If the observer stayed on the list, the leader would still take it for an observer when it returns.
+    ...(stage.isReconfigured ? [reconfigureTask(work, stage)] : []),
     ...promoted.map((address) => stopTask(work, stage, address)),
   ];
 }
 
-/** Rebuilt observers start first, one after the other, then new ones. When they serve, the files of all servers get the new list, and the outgoing observers stop. */
-export function tasksAfterStage(work: ObserverWork, stage: ObserverStage): readonly Task[] {
-  const { from, to, rebuilt = [] } = stage.observers;
+/**
+ * First the rebuilt observers start, one after the other, and then the new ones. When they serve, the files
+ * of all servers get the new list. Last, the outgoing observers stop. Empty if no observer changes.
+ */
+export function tasksAfterStage(work: ObserverWork, planned: Stage): readonly Task[] {
+  const stage = observerStageOf(planned);
+  if (stage === null) return [];
+  const { from, to, rebuilt = [] } = stage.change;
   const outgoing = missingFrom(to, from).filter((address) => idOf(stage.ensemble, address) === undefined);
+  const newList = stage.isReconfigured ? reconfigureTask(work, stage) : listTask(work, stage);
   return [
     ...[...rebuilt, ...missingFrom(from, to)].map((address) => startTask(work, stage, address)),
-    ...(sameEnsemble(from, to)
-      ? []
-      : [stage.method === 'restart' ? listTask(work, stage) : reconfigureTask(work, stage)]),
+    ...(sameEnsemble(from, to) ? [] : [newList]),
     ...outgoing.map((address) => stopTask(work, stage, address)),
   ];
 }
 
+function observerStageOf(stage: Stage): ObserverStage | null {
+  const { number, from, ensemble } = stage;
+  const change = observerChangeOf(stage);
+  return change && { number, from, ensemble, change, isReconfigured: isByReconfiguration(stage) };
+}
+
 function startTask(
   { platform, plan, limitMs }: ObserverWork,
-  { number, method, ensemble, observers: { from, to, rebuilt = [] } }: ObserverStage,
+  { number, isReconfigured, ensemble, change: { from, to, rebuilt = [] } }: ObserverStage,
   address: Address,
 ): Task {
   const isRebuilt = rebuilt.includes(address);
-  const isUnlisted = method === 'reconfigure' && !isRebuilt;
+  const isUnlisted = isReconfigured && !isRebuilt;
   const id = idOf(to, address) ?? 0;
-  // Its disk holds an older state of the same history. An observer has no vote, so its data can't win an election.
-  const isKnown = [plan.from, plan.observers?.from ?? []].some(
+  // A host that was a member or an observer at the start keeps its data. They are an older state of the same
+  // history, and they can't win an election, because an observer has no vote.
+  const hadData = [plan.from, plan.observers?.from ?? []].some(
     (servers) => idOf(servers, address) !== undefined,
   );
-  // Until the old observers stop, the list has both.
-  const observers = [...from.filter((one) => idOf(to, one.address) === undefined), ...to].sort(
-    (a, b) => a.id - b.id,
-  );
+  const leftovers = isRebuilt ? 'wipe' : hadData ? 'keep' : 'refuse';
+  // The outgoing observers stay on the list until they stop.
+  const outgoing = from.filter((observer) => idOf(to, observer.address) === undefined);
+  const observers = [...outgoing, ...to].sort((a, b) => a.id - b.id);
   return {
     id: `${number}.observers.start.${address}`,
     kind: 'observers',
@@ -71,7 +83,7 @@ function startTask(
     look: async ({ run, signal }) => {
       const reading = await readObserver(platform, address, ensemble, signal);
       const isDone =
-        reading.kind === 'seen' &&
+        reading.kind === 'observed' &&
         (reading.serves || (isUnlisted && reading.follows)) &&
         reading.hasList &&
         reading.id === id &&
@@ -79,21 +91,18 @@ function startTask(
       return { kind: isDone ? 'done' : 'to-do', evidence: [reading.evidence] };
     },
     perform: async (context) => {
-      const { id: name, run, outputs, signal } = context;
+      const { run, outputs, signal } = context;
+      const actionContext = { id: context.id, outputs, signal };
       const stamp = stampOf(run, number);
-      const common = { address, ensemble, observers, stamp };
-      const leftovers = isRebuilt ? 'wipe' : isKnown ? 'keep' : 'refuse';
-      const seen = isRebuilt ? await readObserver(platform, address, ensemble, signal) : null;
-      // A wipe refuses to stop a server that it did not start.
-      if (seen?.kind === 'seen' && seen.stamp !== stamp) {
-        const stopped = await platform.perform({ kind: 'stop', address }, { id: name, outputs, signal });
+      const before = isRebuilt ? await readObserver(platform, address, ensemble, signal) : null;
+      // `install` and `join` refuse to wipe the disk of a running server that they did not start.
+      if (before?.kind === 'observed' && before.stamp !== stamp) {
+        const stopped = await platform.perform({ kind: 'stop', address, isInUse: false }, actionContext);
         if (stopped.kind !== 'done') return stopped;
       }
-      const joins = method === 'reconfigure' || leftovers === 'keep';
-      const outcome = await platform.perform(
-        joins ? { kind: 'join', leftovers, ...common } : { kind: 'install', leftovers, ...common },
-        { id: name, outputs, signal },
-      );
+      const kind = isReconfigured || leftovers === 'keep' ? 'join' : 'install';
+      const action = { kind, address, ensemble, observers, stamp, leftovers } as const;
+      const outcome = await platform.perform(action, actionContext);
       if (outcome.kind !== 'done') return outcome;
       return waitUntilServes(platform, { address, ensemble, limitMs, isUnlisted }, context, outcome.evidence);
     },
@@ -102,7 +111,7 @@ function startTask(
 
 function stopTask(work: ObserverWork, { number }: ObserverStage, address: Address): Task {
   const { platform } = work;
-  const look = async ({ signal }: TaskContext): Promise<TaskReading> => {
+  const check = async ({ signal }: TaskContext): Promise<TaskReading> => {
     const host = await platform.observeHost(address, signal);
     if (host.kind === 'unknown')
       return {
@@ -119,10 +128,10 @@ function stopTask(work: ObserverWork, { number }: ObserverStage, address: Addres
     id: `${number}.observers.stop.${address}`,
     kind: 'observers',
     sentence: `stop the observer ${address}, and keep it from starting after a reboot`,
-    look,
+    look: check,
     perform: async ({ id, outputs, signal }): Promise<Outcome> => {
       const context = { id, outputs, signal };
-      const stopped = await platform.perform({ kind: 'stop', address, isLeaving: true }, context);
+      const stopped = await platform.perform({ kind: 'retire', address, isInUse: false }, context);
       if (stopped.kind !== 'done') return stopped;
       return platform.perform({ kind: 'fence', address }, context);
     },

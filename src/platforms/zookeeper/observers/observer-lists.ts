@@ -10,23 +10,29 @@ import { observerListWords, observerWords } from '../../../planner/wording.js';
 import { readObserver } from './read-observer.js';
 
 /** A stage that changes observers. */
-export type ObserverStage = Stage & { readonly observers: ObserverChange };
+export interface ObserverStage extends Pick<Stage, 'number' | 'from' | 'ensemble'> {
+  readonly change: ObserverChange;
+  readonly isReconfigured: boolean;
+}
 
-/** What the tasks need. */
+/** What the tasks that change observers need. */
 export interface ObserverWork {
   readonly platform: Platform;
   readonly plan: Pick<Plan, 'from' | 'observers'>;
-  /** The observers at the start of the run. One that did not serve never stops it. */
+  /** The observers at the start of the run. One that did not serve then never stops the run. */
   readonly known: readonly KnownObserver[];
   /** Limit for the start of an observer until it serves, in ms. */
   readonly limitMs: number;
 }
 
-/** Members and observers that stay read the new lines at their next restart: an observer has no vote. */
+/**
+ * Writes the new observers into the files of all servers. None restarts: observers have no vote, so it is
+ * enough that each server reads the new lines at its next start.
+ */
 export function listTask(work: ObserverWork, stage: ObserverStage): Task {
   const { platform } = work;
   const { number, ensemble } = stage;
-  const { to } = stage.observers;
+  const { to } = stage.change;
   const servers = [...ensemble, ...to].map((server) => server.address);
   return {
     id: `${number}.observers.list`,
@@ -41,7 +47,7 @@ export function listTask(work: ObserverWork, stage: ObserverStage): Task {
       const evidence: string[] = [];
       for (const address of servers) {
         if ((await readList(work, address, to, signal)).isRight) continue;
-        const action = { kind: 'update', address, ensemble, observers: to, noRestart: true } as const;
+        const action = { kind: 'write-list', address, ensemble, observers: to } as const;
         const outcome = await platform.perform(action, { id, outputs, signal });
         if (outcome.kind !== 'done') return outcome;
         evidence.push(...outcome.evidence.map((line) => `${address}: ${line}`));
@@ -51,41 +57,45 @@ export function listTask(work: ObserverWork, stage: ObserverStage): Task {
   };
 }
 
-/** The running ensemble changes its list, and every server writes it. */
+/** Lets the running ensemble change its observers. Each server then writes the new list itself. */
 export function reconfigureTask(work: ObserverWork, stage: ObserverStage): Task {
   const { platform, limitMs } = work;
   const { number, ensemble } = stage;
-  const { from, to } = stage.observers;
+  const { from, to } = stage.change;
   const through = ensemble
     .map((member) => member.address)
     .filter((address) => idOf(stage.from, address) !== undefined);
-  const look = async ({ signal }: TaskContext): Promise<TaskReading> => {
+  const check = async ({ signal }: TaskContext): Promise<TaskReading> => {
     const lists = await Promise.all(through.map((address) => readList(work, address, to, signal)));
     const added = await Promise.all(
       missingFrom(from, to).map((address) => readObserver(platform, address, ensemble, signal)),
     );
     const isDone =
-      lists.every((list) => list.isRight) && added.every((one) => one.kind === 'seen' && one.serves);
-    return { kind: isDone ? 'done' : 'to-do', evidence: [...lists, ...added].map((one) => one.evidence) };
+      lists.every((list) => list.isRight) &&
+      added.every((reading) => reading.kind === 'observed' && reading.serves);
+    return {
+      kind: isDone ? 'done' : 'to-do',
+      evidence: [...lists, ...added].map(({ evidence }) => evidence),
+    };
   };
   return {
     id: `${number}.observers.reconfigure`,
     kind: 'observers',
-    sentence: `let the ensemble change its list: ${observerWords(stage.observers).join(' and ')}`,
-    look,
+    sentence: `let the ensemble change its list: ${observerWords(stage.change).join(' and ')}`,
+    look: check,
     perform: async (context) => {
       const { id, outputs, signal, elapsedMs, sleep } = context;
       const evidence: string[] = [];
       let present = (await listInForce(work, through, signal)) ?? from;
-      for (const { kind, address, next } of singleChanges(present, to)) {
-        const action = { kind, role: 'observer', address, from: present, ensemble: next, through } as const;
+      for (const { address, next } of singleChanges(present, to)) {
+        const action = { kind: 'change-observers', address, from: present, ensemble: next, through } as const;
         const outcome = await platform.perform(action, { id, outputs, signal });
         if (outcome.kind !== 'done') return outcome;
         evidence.push(...outcome.evidence);
         present = next;
       }
       const until = elapsedMs() + limitMs;
-      while (!signal.aborted && elapsedMs() < until && (await look(context)).kind !== 'done')
+      while (!signal.aborted && elapsedMs() < until && (await check(context)).kind !== 'done')
         await sleep(pollMs, signal);
       return { kind: 'done', evidence };
     },
@@ -107,24 +117,17 @@ async function listInForce(
   return null;
 }
 
-/** From one list of observers to another, one server at a time. New ones come first. */
+/** The steps from one list of observers to another, one server at a time. New observers come first. */
 function singleChanges(
   from: readonly ListedObserver[],
   to: readonly ListedObserver[],
-): readonly {
-  readonly kind: 'add' | 'remove';
-  readonly address: Address;
-  readonly next: readonly ListedObserver[];
-}[] {
+): readonly { readonly address: Address; readonly next: readonly ListedObserver[] }[] {
   let present = from;
-  return [
-    ...missingFrom(from, to).map((address) => ({ kind: 'add' as const, address })),
-    ...missingFrom(to, from).map((address) => ({ kind: 'remove' as const, address })),
-  ].map(({ kind, address }) => {
+  return [...missingFrom(from, to), ...missingFrom(to, from)].map((address) => {
     const others = present.filter((observer) => observer.address !== address);
-    const added = kind === 'add' ? to.filter((observer) => observer.address === address) : [];
+    const added = to.filter((observer) => observer.address === address);
     present = [...others, ...added].sort((a, b) => a.id - b.id);
-    return { kind, address, next: present };
+    return { address, next: present };
   });
 }
 

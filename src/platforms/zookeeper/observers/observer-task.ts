@@ -3,18 +3,19 @@ import type { Transport } from '../../../remote/transport.js';
 import type { RunTasks, Task } from '../../../engine/contract/task.js';
 import type { KnownObserver } from '../../../engine/contract/observer.js';
 import type { Plan, Stage } from '../../../planner/plan.js';
+import { observerChangeOf, restartWorkOf, upgradeWorkOf } from '../../../planner/work/stage-work.js';
 import type { Cluster } from '../cluster-file.js';
 import { hostView } from '../host/host-view.js';
 import { zookeeperPlatform } from '../platform.js';
-import { changesObservers, tasksAfterStage, tasksBeforeStage } from './change-observers.js';
+import { tasksAfterStage, tasksBeforeStage } from './change-observers.js';
 import { restartObserverTask } from './restart-observer.js';
 import { updateObserverTask } from './update-observer.js';
-import type { HostFault } from '../../../engine/contract/host-fault.js';
+import { notOk, ok, type OrProblem } from '../../../engine/contract/host-problem.js';
 import type { Platform } from '../../../engine/contract/platform.js';
 
 /**
- * The tasks of an ensemble with observers. After each stage that changes the server list, the observers get it one after the
- * other, each within `limitMs`.
+ * The tasks of an ensemble with observers. After each stage that changes the server list, the observers get
+ * the new list one after the other, each within `limitMs`.
  */
 export function observerTasks(
   cluster: Cluster,
@@ -24,21 +25,19 @@ export function observerTasks(
   limitMs: number,
 ): RunTasks {
   const platform = zookeeperPlatform(cluster, transport, observers);
-  // The check before the run reports the others.
+  // `checkObserversTask` reports the observers whose hosts the cluster file lacks.
   const updated = observers.filter(({ address }) => hostView(cluster, address) !== undefined);
   const changes = plan.stages.filter(
     (stage) => !sameEnsemble(stage.from, stage.ensemble) || restartedIn(stage, observers).length > 0,
   );
-  const upgraded = plan.stages.flatMap(({ upgrade, restarts = [] }) =>
-    upgrade === undefined ? [] : restarts,
-  );
+  const upgraded = plan.stages.flatMap((stage) => upgradeWorkOf(stage)?.servers ?? []);
   const work = { platform, plan, known: observers, limitMs };
   return {
     beforeRun: () =>
       changes.length + upgraded.length === 0 || observers.length === 0
         ? []
         : [checkObserversTask(cluster, platform, observers, upgraded)],
-    beforeStage: (stage) => (changesObservers(stage) ? tasksBeforeStage(work, stage) : []),
+    beforeStage: (stage) => tasksBeforeStage(work, stage),
     afterStage: (stage) => {
       const stay = updated.filter((observer) => staysObserver(stage, observer));
       const updates = sameEnsemble(stage.from, stage.ensemble)
@@ -51,27 +50,31 @@ export function observerTasks(
         ...restartedIn(stage, updated).map((observer) =>
           restartObserverTask(platform, stage, observer, limitMs),
         ),
-        ...(changesObservers(stage) ? tasksAfterStage(work, stage) : []),
+        ...tasksAfterStage(work, stage),
       ];
     },
     afterRun: () => [],
   };
 }
 
-/** An observer that did not serve when the run began stays as it is. */
-function restartedIn(
-  { restarts = [] }: Stage,
-  observers: readonly KnownObserver[],
-): readonly KnownObserver[] {
-  return observers.filter(({ address, served }) => served && restarts.includes(address));
+/** The observers that restart in this stage. One that did not serve when the run began stays as it is. */
+function restartedIn(stage: Stage, observers: readonly KnownObserver[]): readonly KnownObserver[] {
+  const restarted = restartWorkOf(stage)?.servers ?? [];
+  return observers.filter(({ address, served }) => served && restarted.includes(address));
 }
 
-function staysObserver({ ensemble, observers }: Stage, { address }: KnownObserver): boolean {
-  const lists = observers === undefined ? [] : [observers.from, observers.to];
-  return idOf(ensemble, address) === undefined && lists.every((list) => idOf(list, address) !== undefined);
+function staysObserver(stage: Stage, { address }: KnownObserver): boolean {
+  const change = observerChangeOf(stage);
+  const lists = change === null ? [] : [change.from, change.to];
+  return (
+    idOf(stage.ensemble, address) === undefined && lists.every((list) => idOf(list, address) !== undefined)
+  );
 }
 
-/** Read-only. An observer that does not serve now stops the run only if it is among the `upgraded`. `checkPlannedHosts` checks their files. */
+/**
+ * Checks that the run can reach each observer. One that does not serve stops the run only if it is among the
+ * `upgraded`. `checkPlannedHosts` checks the files of the observers. Read-only.
+ */
 export function checkObserversTask(
   cluster: Cluster,
   platform: Platform,
@@ -85,11 +88,14 @@ export function checkObserversTask(
     sentence: `check that the ${observers.length === 1 ? 'observer' : 'observers'} ${names} can be changed`,
     look: async ({ signal }) => {
       const found = await Promise.all(
-        observers.map((observer) => check(cluster, platform, observer, upgraded, signal)),
+        observers.map((observer) => checkObserver(cluster, platform, observer, upgraded, signal)),
       );
-      const faults = found.filter((one) => typeof one !== 'string');
+      const faults = found.flatMap((result) => (result.kind === 'problem' ? [result.problem] : []));
       if (faults.length === 0)
-        return { kind: 'done', evidence: found.filter((one) => typeof one === 'string') };
+        return {
+          kind: 'done',
+          evidence: found.flatMap((result) => (result.kind === 'ok' ? [result.value] : [])),
+        };
       return {
         kind: 'refused',
         failure: {
@@ -109,34 +115,36 @@ export function checkObserversTask(
   };
 }
 
-/** Returns the fault that prevents an update, or the state of the observer as evidence. */
-async function check(
+/** The state of the observer as a line of evidence, or the problem that prevents its update. */
+async function checkObserver(
   cluster: Cluster,
   platform: Platform,
   { id, address: host, served }: KnownObserver,
   upgraded: readonly Address[],
   signal: AbortSignal,
-): Promise<HostFault | string> {
+): Promise<OrProblem<string>> {
   if (hostView(cluster, host) === undefined)
-    return {
+    return notOk(
       host,
-      seen: `${host} is an observer (server.${id}), and the cluster file has no host ${host}`,
-      remedy: `add ${host} to \`hosts\` in the cluster file, or remove server.${id} from every zoo.cfg if ${host} is lost`,
-    };
+      `${host} is an observer (server.${id}), and the cluster file has no host ${host}`,
+      `add ${host} to \`hosts\` in the cluster file, or remove server.${id} from every zoo.cfg if ${host} is lost`,
+    );
   if (!served && upgraded.includes(host))
-    return {
+    return notOk(
       host,
-      seen: `the observer ${host} does not serve, so it would keep its version of ZooKeeper`,
-      remedy: `start the service on ${host}, or remove the observer: succession apply --remove ${host}`,
-    };
-  const seen = await platform.observeHost(host, signal);
-  const reason = seen.kind === 'unknown' ? seen.reason : null;
+      `the observer ${host} does not serve, so it would keep its version of ZooKeeper`,
+      `start the service on ${host}, or remove the observer: succession apply --remove ${host}`,
+    );
+  const observation = await platform.observeHost(host, signal);
+  const reason = observation.kind === 'unknown' ? observation.reason : null;
   if (!served)
-    return `the observer ${host} does not serve now${reason === null ? '' : ` (${reason})`}; the run does not wait for it`;
-  if (reason === null) return `${host} serves as observer`;
-  return {
+    return ok(
+      `the observer ${host} does not serve now${reason === null ? '' : ` (${reason})`}; the run does not wait for it`,
+    );
+  if (reason === null) return ok(`${host} serves as observer`);
+  return notOk(
     host,
-    seen: `the observer ${host} serves, but its host does not answer: ${reason}`,
-    remedy: `make ${host} reachable`,
-  };
+    `the observer ${host} serves, but its host does not answer: ${reason}`,
+    `make ${host} reachable`,
+  );
 }

@@ -9,11 +9,12 @@ import { failed } from '../../outcome.js';
 
 const pollMs = 500;
 
-/** The observer to wait for, and the members in its list. `isUnlisted`: the ensemble does not list it yet. */
+/** The observer to wait for, and the voters that its server list must have. */
 interface Awaited {
   readonly address: Address;
   readonly ensemble: Ensemble;
   readonly limitMs: number;
+  /** The ensemble does not list the observer yet, so it is enough that it follows. */
   readonly isUnlisted?: boolean;
 }
 
@@ -27,7 +28,7 @@ export async function waitUntilServes(
   const until = elapsedMs() + limitMs;
   for (;;) {
     const reading = await readObserver(platform, address, ensemble, signal);
-    if (reading.kind === 'seen' && reading.hasList && (reading.serves || (isUnlisted && reading.follows)))
+    if (reading.kind === 'observed' && reading.hasList && (reading.serves || (isUnlisted && reading.follows)))
       return { kind: 'done', evidence: [...before, reading.evidence] };
     if (signal.aborted || elapsedMs() >= until) {
       return failed(
@@ -44,12 +45,15 @@ export async function waitUntilServes(
 /** The state of an observer. `unknown`: its host did not answer. `evidence`: the state in one line. */
 export type ObserverReading =
   | {
-      readonly kind: 'seen';
+      readonly kind: 'observed';
       readonly runs: boolean;
       /** Whether its file and its process have the new server list. */
       readonly hasList: boolean;
       readonly serves: boolean;
-      /** Whether it follows as a member would. With `reconfigEnabled=true` an unlisted server does, without a vote (seen on 3.8.0). */
+      /**
+       * Whether it reports the mode `follower`. With `reconfigEnabled=true`, a server that the ensemble does
+       * not list yet reports that mode, although it has no vote (seen on 3.8.0).
+       */
       readonly follows: boolean;
       /** `myid`. */
       readonly id: number | null;
@@ -73,7 +77,7 @@ export async function readObserver(
   const list = service?.ensemble ?? host.ensemble;
   const state = service === null ? 'no process' : service.evidence;
   return {
-    kind: 'seen',
+    kind: 'observed',
     runs: host.running,
     hasList: listsEnsemble(host, service, ensemble),
     serves: service?.mode === 'observer',
@@ -84,7 +88,10 @@ export async function readObserver(
   };
 }
 
-/** ZooKeeper 3.4 does not report the list of its process. */
+/**
+ * Whether the file and the running process have this list. ZooKeeper 3.4 does not report the list of its
+ * process. There the process counts as having it, unless a script has recorded it as outdated.
+ */
 function listsEnsemble(
   host: HostObservation,
   service: ServiceObservation | null,

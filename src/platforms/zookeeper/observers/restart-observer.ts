@@ -1,25 +1,30 @@
-import { type HostFault, otherVersionFault } from '../../../engine/contract/host-fault.js';
+import { type HostProblem, otherVersionFault } from '../../../engine/contract/host-problem.js';
 import type { KnownObserver } from '../../../engine/contract/observer.js';
-import { type Platform } from '../../../engine/contract/platform.js';
-import { stampOf } from '../../../engine/contract/action.js';
+import type { Platform } from '../../../engine/contract/platform.js';
+import { stampedRestart, stampOf } from '../../../engine/contract/action.js';
 import type { Task } from '../../../engine/contract/task.js';
 import type { Stage } from '../../../planner/plan.js';
+import { upgradeWorkOf } from '../../../planner/work/stage-work.js';
 import { failed } from '../../outcome.js';
 import { readObserver, waitUntilServes } from './read-observer.js';
 
-/** Restarts one observer like the members of the stage, and waits until it serves. Its restart leaves the same stamp. */
+/**
+ * Restarts one observer as the stage restarts the members, with the same stamp, and waits until it serves.
+ */
 export function restartObserverTask(
   platform: Platform,
-  { number, ensemble, whileStopped, settings, restores, upgrade }: Stage,
+  stage: Stage,
   { address }: KnownObserver,
   limitMs: number,
 ): Task {
-  const wrongVersion = async (signal: AbortSignal): Promise<HostFault | null> => {
-    if (upgrade === undefined) return null;
+  const { number, ensemble } = stage;
+  const versions = upgradeWorkOf(stage)?.versions;
+  const wrongVersion = async (signal: AbortSignal): Promise<HostProblem | null> => {
+    if (versions === undefined) return null;
     const { version } = await platform.observeService(address, signal);
-    return version === null || version === upgrade.to
+    return version === null || version === versions.to
       ? null
-      : otherVersionFault(address, version, upgrade.to);
+      : otherVersionFault(address, version, versions.to);
   };
   return {
     id: `${number}.observers.restart.${address}`,
@@ -27,7 +32,7 @@ export function restartObserverTask(
     sentence: `restart the observer ${address}, and wait until it serves`,
     look: async ({ run, signal }) => {
       const reading = await readObserver(platform, address, ensemble, signal);
-      const isDone = reading.kind === 'seen' && reading.serves && reading.stamp === stampOf(run, number);
+      const isDone = reading.kind === 'observed' && reading.serves && reading.stamp === stampOf(run, number);
       return {
         kind: isDone && (await wrongVersion(signal)) === null ? 'done' : 'to-do',
         evidence: [reading.evidence],
@@ -36,11 +41,12 @@ export function restartObserverTask(
     perform: async (context) => {
       const { id, run, outputs, signal } = context;
       const isRepeated = (await wrongVersion(signal)) !== null;
-      const work = { stamp: stampOf(run, number), whileStopped, settings, restores, upgrade, isRepeated };
-      const outcome = await platform.perform(
-        { kind: 'update', address, ensemble, ...work },
-        { id, outputs, signal },
-      );
+      const server = { address, ensemble, stamp: stampOf(run, number), isInUse: false };
+      const outcome = await platform.perform(stampedRestart(stage, server, isRepeated), {
+        id,
+        outputs,
+        signal,
+      });
       if (outcome.kind !== 'done') return outcome;
       const served = await waitUntilServes(
         platform,

@@ -133,6 +133,7 @@ test('an observer that was down when the run began never stops it', async () => 
     address,
     at: 0,
     reason: 'no route',
+    obstacle: 'no-answer',
   });
   expect(await trial.start()).toMatchObject({
     kind: 'stopped',

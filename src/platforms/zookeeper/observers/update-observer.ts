@@ -1,15 +1,15 @@
+import type { Address } from '../../../model/ensemble.js';
 import type { Stage } from '../../../planner/plan.js';
+import type { Action } from '../../../engine/contract/action.js';
 import type { Task, TaskContext, TaskReading } from '../../../engine/contract/task.js';
 import type { KnownObserver } from '../../../engine/contract/observer.js';
 import type { Outcome, Platform } from '../../../engine/contract/platform.js';
+import { isByReconfiguration } from '../../../planner/work/stage-work.js';
 import { type ObserverReading, readObserver, waitUntilServes } from './read-observer.js';
-
-/** The part of a stage that observers need. */
-export type ListChange = Pick<Stage, 'number' | 'method' | 'from' | 'ensemble'>;
 
 /** One observer after one stage. */
 export interface ObserverUpdate {
-  readonly stage: ListChange;
+  readonly stage: Stage;
   readonly observer: KnownObserver;
   /** Its place among the observers, from 1, and their number. */
   readonly part: number;
@@ -19,19 +19,20 @@ export interface ObserverUpdate {
 }
 
 /**
- * Gives one observer the new server list after a stage, and waits until it serves. A stage by restarts: writes the list and
- * restarts the observer. A stage by reconfiguration: the leader tells observers the new list, so the task only waits. An observer
- * that did not serve when the run began is not waited for. If it is down, it gets the list and stays down.
+ * Gives one observer the new server list after a stage, and waits until it serves.
+ *
+ * - After a stage by restarts, the task writes the list and restarts the observer.
+ * - After a stage by reconfiguration, the leader has sent the list to the observer, so the task only waits.
+ *
+ * The task does not wait for an observer that did not serve when the run began. If that observer is down, it
+ * gets the list and stays down.
  */
 export function updateObserverTask(platform: Platform, update: ObserverUpdate): Task {
   const { stage, observer, part, parts } = update;
   const { address } = observer;
-  // The next look reports a failure of `perform`, because the operator can ignore it there.
-  let trouble: string | null = null;
-  const what =
-    stage.method === 'restart'
-      ? `give ${parts === 1 ? `the observer ${address}` : `${parts} observers`} the new server list`
-      : `wait until ${parts === 1 ? `the observer ${address} has` : `${parts} observers have`} the new server list`;
+  const what = !isByReconfiguration(stage)
+    ? `give ${parts === 1 ? `the observer ${address}` : `${parts} observers`} the new server list`
+    : `wait until ${parts === 1 ? `the observer ${address} has` : `${parts} observers have`} the new server list`;
   return {
     id: `${stage.number}.observers.${address}`,
     kind: 'observers',
@@ -39,46 +40,52 @@ export function updateObserverTask(platform: Platform, update: ObserverUpdate): 
     ...(parts === 1 ? {} : { part: { number: part, count: parts } }),
     look: async ({ signal }) => {
       const reading = await readObserver(platform, address, stage.ensemble, signal);
-      return judge(reading, update, trouble);
+      return doneReading(reading, update) ?? { kind: 'to-do', evidence: [reading.evidence] };
     },
-    perform: async (context) => {
-      const outcome = await perform(platform, update, context);
-      trouble = outcome.kind === 'failed' ? outcome.reason : null;
-      return outcome.kind === 'failed' ? { ...outcome, kind: 'unknown' } : outcome;
+    perform: (context) => giveList(platform, update, context),
+    checkAfterFailure: async ({ signal }, reason) => {
+      const reading = await readObserver(platform, address, stage.ensemble, signal);
+      const otherwise = observer.served
+        ? refusal(address, reading, reason)
+        : leftToOperator(address, reading);
+      return doneReading(reading, update) ?? otherwise;
     },
   };
 }
 
-function judge(
-  reading: ObserverReading,
-  { stage, observer }: ObserverUpdate,
-  trouble: string | null,
-): TaskReading {
+/** Null if the run can still do something for this observer. */
+function doneReading(reading: ObserverReading, { stage, observer }: ObserverUpdate): TaskReading | null {
   const { address, served } = observer;
-  const evidence = [reading.evidence];
-  const hasList = reading.kind === 'seen' && reading.hasList;
-  if (hasList && (reading.serves || !served)) return { kind: 'done', evidence };
-  // It did not serve when the run began, so it never stops the run.
-  if (!served && (reading.kind === 'unknown' || trouble !== null || stage.method === 'reconfigure'))
-    return {
-      kind: 'done',
-      evidence: [...evidence, `write the new server list on ${address} before you start it`],
-    };
-  if (trouble === null) return { kind: 'to-do', evidence };
+  if (reading.kind === 'observed' && reading.hasList && (reading.serves || !served))
+    return { kind: 'done', evidence: [reading.evidence] };
+  const isOutOfReach = reading.kind === 'unknown' || isByReconfiguration(stage);
+  return !served && isOutOfReach ? leftToOperator(address, reading) : null;
+}
+
+/** An observer that did not serve when the run began never stops the run. */
+function leftToOperator(address: Address, { evidence }: ObserverReading): TaskReading {
+  return {
+    kind: 'done',
+    evidence: [evidence, `write the new server list on ${address} before you start it`],
+  };
+}
+
+/** The operator can go on with `--ignore observers`. */
+function refusal(address: Address, { evidence }: ObserverReading, reason: string): TaskReading {
   return {
     kind: 'refused',
     failure: {
       code: 'observers',
       responsible: 'cluster',
-      message: `the observer ${address} does not serve with the new server list: ${trouble}`,
-      seen: evidence,
+      message: `the observer ${address} does not serve with the new server list: ${reason}`,
+      seen: [evidence],
       expected: 'every observer that served when the run began serves again',
       next: [`read the log of ZooKeeper on ${address} and correct what it reports`],
     },
   };
 }
 
-async function perform(
+async function giveList(
   platform: Platform,
   { stage, observer, limitMs }: ObserverUpdate,
   context: TaskContext,
@@ -87,10 +94,13 @@ async function perform(
   const { id, outputs, signal } = context;
   let evidence: readonly string[] = [];
   const first = await readObserver(platform, address, stage.ensemble, signal);
-  const runs = first.kind === 'seen' && first.runs;
-  if (stage.method === 'restart' && !(runs && first.hasList)) {
-    const noRestart = served || runs ? {} : ({ noRestart: true } as const);
-    const action = { kind: 'update', address, ensemble: stage.ensemble, ...noRestart } as const;
+  const runs = first.kind === 'observed' && first.runs;
+  if (!isByReconfiguration(stage) && !(runs && first.hasList)) {
+    const list = { address, ensemble: stage.ensemble, observers: 'unchanged' } as const;
+    const action: Action =
+      served || runs
+        ? { kind: 'switch-list', ...list, isInUse: false, replicas: 'keep' }
+        : { kind: 'write-list', ...list };
     const outcome = await platform.perform(action, { id, outputs, signal });
     if (outcome.kind !== 'done' || !served) return outcome;
     ({ evidence } = outcome);

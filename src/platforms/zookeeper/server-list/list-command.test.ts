@@ -1,11 +1,12 @@
-// The operator's own tool writes the server list. Here it is a shell command; test/zookeeper-runs has Ansible.
+// The operator's own tool writes the server list. Here it is a shell command; test/zookeeper-runs has
+// Ansible.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { actionContext } from '../../../../test/support/zookeeper/action-context.js';
 import { fakeCluster, observed, put, runningMember } from '../../../../test/support/zookeeper/fake-host.js';
-import type { FormerAction } from '../../../engine/contract/former-action.js';
+import type { Action } from '../../../engine/contract/action.js';
 import type { Outcome, Platform } from '../../../engine/contract/platform.js';
 import { localTransport } from '../../../remote/local.js';
 import { zookeeperPlatform } from '../platform.js';
@@ -36,7 +37,14 @@ async function updateWith(
   );
   const cluster = { ...fake.cluster, hosts: named, serverListCommand: environment + command };
   const platform = zookeeperPlatform(cluster, localTransport());
-  const action = { kind: 'update', address: '10.0.0.1', ensemble: target } as const;
+  const action = {
+    kind: 'switch-list',
+    address: '10.0.0.1',
+    ensemble: target,
+    observers: 'unchanged',
+    isInUse: false,
+    replicas: 'keep',
+  } as const;
   const { signal } = new AbortController();
   const update = (): Promise<Outcome> => platform.perform(action, actionContext(signal));
   const outcome = await update();
@@ -110,7 +118,10 @@ test('the process that still runs with the former list is known after a failure'
 const newMember = '10.0.0.3';
 const disk = { address: newMember, stamp: 'run-1/1', leftovers: 'refuse' } as const;
 
-/** Takes steps on the new member 10.0.0.3, which replaces 10.0.0.2. `CONF` in the command is the folder of its `zoo.cfg`. */
+/**
+ * Takes steps on the new member 10.0.0.3, which replaces 10.0.0.2. `CONF` in the command is the folder of its
+ * `zoo.cfg`.
+ */
 function newHost(
   command: string,
   furtherLine = '',
@@ -132,8 +143,8 @@ function newHost(
     localTransport(),
   );
   const context = actionContext(new AbortController().signal);
-  const seed: FormerAction = { kind: 'seed', id: 200, ensemble: fake.cluster.ensemble, target, ...disk };
-  const install: FormerAction = { kind: 'install', ensemble: target, ...disk };
+  const seed: Action = { kind: 'seed', id: 200, ensemble: fake.cluster.ensemble, target, ...disk };
+  const install: Action = { kind: 'install', observers: 'unchanged', ensemble: target, ...disk };
   return {
     platform,
     seed: () => platform.perform(seed, context),

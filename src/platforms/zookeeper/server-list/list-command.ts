@@ -2,21 +2,26 @@ import { type Address, describeEnsemble, sameEnsemble } from '../../../model/ens
 import type { Outcome } from '../../../engine/contract/platform.js';
 import { bracketed } from '../../../clients/zookeeper/server-value.js';
 import { runProgram } from '../../../remote/run-program.js';
+import { shellFile } from '../../../remote/shell-file.js';
 import { askHost } from '../../hosts/ask-host.js';
 import { failed } from '../../outcome.js';
 import type { ClusterHosts } from '../cluster-file.js';
-import { hostFunctions, type HostView, outdatedName } from '../host/host-view.js';
+import { hostScript } from '../host/host-script.js';
+import type { HostView } from '../host/host-view.js';
 import { observeHost } from '../host/observe-host.js';
 import type { NamedServer } from './named-list.js';
 import { listOf, type ServerFiles, writesItsList } from './server-files.js';
+
+const markOutdatedFile = shellFile(new URL('../shell/mark-outdated.sh', import.meta.url));
 
 /** A run of a configuration management tool on one host can take minutes. */
 const limitMs = 600_000;
 const remedy = 'correct `serverListCommand` in the cluster file, or what it runs';
 
 /**
- * Lets the operator's own tool write the server list of `planned`, and compares the file of the host afterwards. Null: the host has
- * exactly this list, or the cluster file names no tool. The tool does not run if the host has the list already.
+ * Lets the operator's own tool write the server list of `planned`, and then compares the file on the host
+ * with that list. The tool does not run if the host has the list already. Returns null if the action can go
+ * on: the host has exactly this list, or the cluster file names no tool.
  */
 export async function runListCommand(
   hosts: ClusterHosts,
@@ -29,7 +34,9 @@ export async function runListCommand(
   const list = listOf(cluster, host.address, planned);
   if (list.kind !== 'list') return failed(list.reason, 'correct the file');
   if ((await faultOnHost(hosts, host, planned.serverId, list.servers)) === null) return null;
-  const marked = await askHost(hosts, host.dial, markScript(host), { timeoutMs: 10_000 });
+  const marked = await askHost(hosts, host.dial, hostScript(host, markOutdatedFile({})), {
+    timeoutMs: 10_000,
+  });
   if (marked.kind === 'unknown') return failed(marked.reason, `check that commands reach ${host.address}`);
   const { stdin, variables } = inputOf(host, planned.serverId, list.servers);
   const end = await runProgram({
@@ -84,7 +91,10 @@ function inputOf(
   };
 }
 
-/** What differs in the server list of the host; null: nothing. `serverId`: the planned one, which `myid` gets later. */
+/**
+ * How the server list on the host differs from `planned`, or null if it does not. `serverId` is the planned
+ * id of the host's server. `myid` gets it only later.
+ */
 async function faultOnHost(
   hosts: ClusterHosts,
   host: HostView,
@@ -92,10 +102,10 @@ async function faultOnHost(
   planned: readonly NamedServer[],
 ): Promise<string | null> {
   const { address } = host;
-  const seen = await observeHost(hosts, address);
-  if (seen.kind === 'unknown') return `${address} does not answer: ${seen.reason}`;
-  if (seen.files === null) return `${address} has no zoo.cfg`;
-  return differenceIn(hosts, host, { ...seen.files, serverId }, planned);
+  const server = await observeHost(hosts, address);
+  if (server.kind === 'unknown') return `${address} does not answer: ${server.reason}`;
+  if (server.files === null) return `${address} has no zoo.cfg`;
+  return differenceIn(hosts, host, { ...server.files, serverId }, planned);
 }
 
 function differenceIn(
@@ -111,7 +121,7 @@ function differenceIn(
     return `${address} has the server list ${describeEnsemble(list.servers)}, not ${describeEnsemble(planned)}`;
   for (const server of list.servers) {
     const wanted = planned.find(({ id }) => id === server.id);
-    const [found, right] = [server, wanted].map((one) => portsOf(one, address));
+    const [found, right] = [server, wanted].map((listed) => portsOf(listed, address));
     if (wanted === undefined || found === right) continue;
     const [own, all] = [server.addresses.length, wanted.addresses.length];
     return `${address} has server.${server.id} with ${own === all ? `the ports ${found}, not ${right}` : `${own} of ${all} addresses`}`;
@@ -119,23 +129,22 @@ function differenceIn(
   return null;
 }
 
-/** `2888:3888` for each address. On its own line, a server can have a wildcard instead of several addresses. */
+/**
+ * `2888:3888` for each address. On its own line, a server can have a wildcard instead of several addresses.
+ */
 function portsOf(server: NamedServer | undefined, owner: Address): string {
   const all = server?.addresses.map(({ quorumPort, electionPort }) => `${quorumPort}:${electionPort}`) ?? [];
   return (server?.address === owner ? [...new Set(all)] : all).sort().join(' and ');
-}
-
-/** A running server has the list that it was started with. Without this mark, an interrupted run could take the new file for it. */
-function markScript(host: HostView): string {
-  return `${hostFunctions(host)}if alive; then process_name "$pid" >"$data/${outdatedName}" || fail write "$data"; fi
-`;
 }
 
 function withRole(servers: readonly NamedServer[], role: NamedServer['role']): readonly NamedServer[] {
   return servers.filter((server) => server.role === role);
 }
 
-/** Fails if the host has another server list than the one that was written before its server started. Null: it has this list. */
+/**
+ * Fails if the start of the server has replaced the server list that the action had `written`. Returns null
+ * if the host still has that list.
+ */
 export async function checkListAfterStart(
   hosts: ClusterHosts,
   host: HostView,
@@ -144,10 +153,10 @@ export async function checkListAfterStart(
 ): Promise<Outcome | null> {
   const list = listOf(hosts.cluster, host.address, written);
   if (list.kind !== 'list' || writesItsList(hosts.cluster, written)) return null;
-  const seen = await observeHost(hosts, host.address);
+  const server = await observeHost(hosts, host.address);
   // The next observation of the run reports a host that does not answer.
-  if (seen.kind === 'unknown' || seen.files === null) return null;
-  const fault = differenceIn(hosts, host, { ...seen.files, serverId: written.serverId }, list.servers);
+  if (server.kind === 'unknown' || server.files === null) return null;
+  const fault = differenceIn(hosts, host, { ...server.files, serverId: written.serverId }, list.servers);
   return fault === null
     ? null
     : failed(

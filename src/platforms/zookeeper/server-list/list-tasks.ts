@@ -15,8 +15,9 @@ import { observeHost } from '../host/observe-host.js';
 import { listOf } from './server-files.js';
 
 /**
- * At the end of a run that changes the server list, compares the list in the files of all members. A configuration management
- * can have written the former one meanwhile. The output is what its operators must commit. Read-only.
+ * At the end of a run that changes the server list, compares the list in the files of all members. A
+ * configuration management can have written the former one meanwhile. The output is what its operators must
+ * commit. Read-only.
  */
 export function serverListTasks(
   cluster: Cluster,
@@ -95,8 +96,10 @@ async function newWithoutBoot(
 ): Promise<readonly Address[]> {
   const isNew = (address: Address): boolean => idOf(from, address) === undefined;
   if (!reached.some(({ address }) => isNew(address))) return [];
-  const seen = await Promise.all(reached.map(({ address }) => observeHost(hosts, address, { boot: true })));
-  const known = seen.filter((host) => host.kind === 'observed');
+  const observations = await Promise.all(
+    reached.map(({ address }) => observeHost(hosts, address, { boot: true })),
+  );
+  const known = observations.filter((host) => host.kind === 'observed');
   if (!known.some(({ enabled }) => enabled === true)) return [];
   return known
     .filter(({ address, enabled }) => enabled === false && isNew(address))

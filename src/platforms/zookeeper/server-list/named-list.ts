@@ -23,8 +23,9 @@ export type NamedList =
   | UnsupportedList;
 
 /**
- * Names the servers of the list that the server `self` has. Its own line can hold a wildcard, or an address that only it uses, such
- * as that of a network card behind a translated one. Other lines must hold an address that leads to the server.
+ * Names the servers of the list that the server `self` has. Its own line can hold a wildcard, or an address
+ * that only it uses, such as that of a network card behind a translated one. Other lines must hold an address
+ * that leads to the server.
  */
 export function namesFor(cluster: Cluster, self: Address): NameServer {
   return (addresses, isOwn) => {

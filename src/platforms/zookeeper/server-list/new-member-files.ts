@@ -28,16 +28,22 @@ import {
 } from './server-files.js';
 
 /**
- * Copies the files of the first of these members that lists voters, if possible of one with the same places. `settings` of the cluster
- * file overrule a copy for another host. A host that has files with exactly this server list keeps them: it is rebuilt, or the operator
- * has prepared or corrected it. So does an observer, which is tried with them. `keeps`: it also keeps files with another list.
+ * The files of a new member on `host`. They are a copy of the files of the first member in `present` that
+ * lists voters, if possible of one whose files are in the same places. In such a copy, `settings` of the
+ * cluster file override the member's values.
+ *
+ * A host keeps its own files in three cases:
+ * - They have exactly this server list: the member is rebuilt, or the operator has prepared or corrected
+ *   them.
+ * - They are those of an observer, such as the seed, which has tested them.
+ * - `keepsOwnFiles` is set, whatever server list they have.
  */
 export function newMemberFiles(
   cluster: Cluster,
   host: HostView,
   ensemble: Ensemble,
   present: readonly MemberFiles[],
-  keeps = false,
+  keepsOwnFiles = false,
 ): NewMemberFiles {
   const observed = present.find((member) => member.host.address === host.address);
   const voter = observed === undefined ? null : asVoter(cluster, host.address, observed.files);
@@ -50,8 +56,9 @@ export function newMemberFiles(
   }));
   const own = lists.find(({ member }) => member.host.address === host.address);
   const isReady =
-    own?.list.kind === 'list' && (keeps || voter !== null || sameEnsemble(own.list.ensemble, ensemble));
-  const others = lists.filter((one) => one !== own);
+    own?.list.kind === 'list' &&
+    (keepsOwnFiles || voter !== null || sameEnsemble(own.list.ensemble, ensemble));
+  const others = lists.filter((entry) => entry !== own);
   const alike = others.filter(({ member }) => haveSamePlaces(cluster, host.address, member.host.address));
   const candidates = [...alike, ...others];
   const source =
@@ -65,7 +72,8 @@ export function newMemberFiles(
     cluster,
     list.servers.find(({ address }) => address === member.host.address),
     others.every(
-      (one) => one.list.kind === 'list' && one.list.servers.some(({ address }) => address === host.address),
+      (entry) =>
+        entry.list.kind === 'list' && entry.list.servers.some(({ address }) => address === host.address),
     ),
   );
   const copy = withOwnValues(member, host, members, isNamed ? [['quorumListenOnAllIPs', 'true']] : []);
@@ -77,18 +85,18 @@ export function newMemberFiles(
     const zooCfg = { ...copy.zooCfg, text: withStaticList(copy.zooCfg.text, textOf(known)) };
     return { kind: 'files', files: { ...copy, zooCfg, dynamic: null } };
   }
-  const listed = lists.flatMap((one) =>
-    one.list.kind === 'list'
-      ? one.list.servers.filter(
-          ({ address, role }) => address !== one.member.host.address && role === 'participant',
+  const listed = lists.flatMap((entry) =>
+    entry.list.kind === 'list'
+      ? entry.list.servers.filter(
+          ({ address, role }) => address !== entry.member.host.address && role === 'participant',
         )
       : [],
   );
   const isUsual = ({ address, addresses }: NamedServer): boolean =>
-    addresses.some((one) => canonicalHost(one.host) === hostView(cluster, address)?.dial);
+    addresses.some(({ host: name }) => canonicalHost(name) === hostView(cluster, address)?.dial);
   // Members can have different names for a server. The last one counts.
   const values = new Map(
-    [...listed.filter((one) => !isUsual(one)), ...listed.filter(isUsual)].map(
+    [...listed.filter((server) => !isUsual(server)), ...listed.filter(isUsual)].map(
       ({ address, value }) => [address, value] as const,
     ),
   );
@@ -96,9 +104,10 @@ export function newMemberFiles(
 }
 
 /**
- * Whether the line of a new member can't have the wildcard of `own`. From 3.5 on, a server with a higher id connects back to the address
- * on that line. For a wildcard it takes the address in its own list, which lacks a new member (`QuorumCnxManager.handleConnection`).
- * With `quorumListenOnAllIPs`, a server that has a name on its line still listens at all its addresses.
+ * Whether a new member needs its name on its own line, although its model `own` has a wildcard there. From
+ * 3.5 on, when zk4 connects to a server with a higher id, that server connects back to the address on zk4's
+ * own line. For a wildcard it takes the address in its own list, which lacks zk4
+ * (`QuorumCnxManager.handleConnection`). With `quorumListenOnAllIPs`, zk4 still listens at all its addresses.
  */
 function needsItsName(cluster: Cluster, own: NamedServer | undefined, isListed: boolean): boolean {
   const isModern = syntaxOf(cluster.zookeeper.version) !== '3.4';
@@ -130,8 +139,9 @@ function listSettings(cluster: Cluster, ensemble: Ensemble): readonly Setting[] 
 }
 
 /**
- * Where a new member accepts clients without TLS, if it does. `settings`: its `zoo.cfg`, a copy of the one of `source`. A server with
- * reconfiguration enabled can have moved the port to its line in `servers`.
+ * The settings for the new member's client port without TLS, if it has such a port. `settings` is its
+ * `zoo.cfg`, a copy of that of `source`. With reconfiguration enabled, `source` can have moved the port from
+ * `zoo.cfg` to its line in `servers`.
  */
 function clientSettings(
   cluster: Cluster,
@@ -170,8 +180,9 @@ function ownSettings({ settings, dataDirectory, dataLogDirectory }: HostView): r
 }
 
 /**
- * The files of `source` for `host`. All other lines stay byte for byte. A value that only `source` has, and that contains its address,
- * its host name or its folder, gets those of `host`: `clientPortAddress`, or a key store for each server.
+ * The files of `source` for `host`. All other lines stay byte for byte. A value that only `source` has, and
+ * that contains its address, its host name or its folder, gets those of `host`: `clientPortAddress`, or a key
+ * store for each server.
  */
 function withOwnValues(
   source: MemberFiles,
@@ -185,7 +196,8 @@ function withOwnValues(
   if (source.host.address !== host.address && settingsIn(zooCfg.text).has('dataLogDir'))
     own.set('dataLogDir', latin1(host.dataLogDirectory));
   const isRelative = settingsIn(zooCfg.text).get('dynamicConfigFile')?.startsWith('/') === false;
-  // The server of the new member can start in another folder. ZooKeeper writes an absolute path too (`editStaticConfig`).
+  // The server of the new member can start in another folder. ZooKeeper writes an absolute path too
+  // (`editStaticConfig`).
   if (isRelative && dynamic !== null && source.host.address !== host.address)
     own.set('dynamicConfigFile', ownValue(dynamic.path, source.host, host));
   const others = members
@@ -219,8 +231,9 @@ function withOwnValues(
 const moved = /^(?:dynamicConfigFile|server\.\d+|clientPort|clientPortAddress)$/;
 
 /**
- * Gives a `zoo.cfg` the server list and the client port of `known`, a new file. All other lines stay. A server with
- * reconfiguration enabled removes its server lines from `zoo.cfg`, and the client port if the list names it (measured on 3.8.0).
+ * Gives a `zoo.cfg` the server list and the client port of `known`, a new file. All other lines stay. A
+ * server with reconfiguration enabled removes its server lines from `zoo.cfg`, and the client port if the
+ * list names it (measured on 3.8.0).
  */
 export function withStaticList(text: string, known: string): string {
   const kept = propertyLines(text).filter((line) => !isMoved(line));

@@ -10,8 +10,12 @@ export interface HostValue {
 }
 
 /**
- * The value of a setting of `from` for `to`: with its folder and its address. `others`: what the other members have. If each has its own
- * short host name there, such as `zk1` of `zk1.example.com`, `to` gets its own too.
+ * Translates the value of a setting from the member `from` to the new member `to`: the folder and the address
+ * of `from` become those of `to`.
+ *
+ * A short host name is translated only if `others`, the values of the other members, show that each member
+ * has its own name there. For example, if zk1.example.com has `/keys/zk1.jks` and zk2.example.com has
+ * `/keys/zk2.jks`, then zk4.example.com gets `/keys/zk4.jks`.
  */
 export function ownValue(
   value: string,

@@ -1,5 +1,5 @@
-// Reads a file as `java.util.Properties.load` does, without losing a byte. Every function takes linear time. Texts are Latin-1,
-// as that class reads them: one character for each byte.
+// Reads a file as `java.util.Properties.load` does, without losing a byte. Every function takes linear time.
+// Texts are Latin-1, as that class reads them: one character for each byte.
 
 import { withoutNul } from '../../../model/visible.js';
 
@@ -13,7 +13,10 @@ export interface PropertyLine {
   readonly property: Property | undefined;
 }
 
-/** A key and its value, with escapes replaced. `isMalformed`: Java refuses the whole file, because of `\u` without 4 digits. */
+/**
+ * A key and its value, with escapes replaced. `isMalformed`: Java refuses the whole file, because of `\u`
+ * without 4 digits.
+ */
 export interface Property {
   readonly key: string;
   readonly value: string;
@@ -43,7 +46,9 @@ export function propertyLines(text: string): readonly PropertyLine[] {
   return lines;
 }
 
-/** The settings of a `zoo.cfg`. As ZooKeeper does, takes the last line of a key, and trims keys and values. */
+/**
+ * The settings of a `zoo.cfg`. As ZooKeeper does, takes the last line of a key, and trims keys and values.
+ */
 export function settingsIn(text: string): ReadonlyMap<string, string> {
   return new Map(
     propertyLines(text).flatMap(({ property }) =>

@@ -52,8 +52,8 @@ export interface NewList {
 type WantedServer = Member & Pick<NamedServer, 'role'>;
 
 /**
- * The same file with exactly `ensemble` as its voters. The line of a server that keeps its id, address and role stays byte for byte. A
- * new line has the form of the others.
+ * The same file with exactly `ensemble` as its voters. The line of a server that keeps its id, address and
+ * role stays byte for byte. A new line has the form of the others.
  */
 export function rewriteList(file: ListFile, list: NewList): RewrittenFile {
   const { cluster, ensemble, reader } = list;
@@ -79,7 +79,7 @@ export function rewriteList(file: ListFile, list: NewList): RewrittenFile {
   const ends = { participant: -1, observer: -1 };
   for (const line of lines) {
     const server = serverAt(line);
-    const next = server === undefined ? undefined : wanted.find((one) => isSame(one, server));
+    const next = server === undefined ? undefined : wanted.find((candidate) => isSame(candidate, server));
     // The cluster file can lack the host of an observer that stays.
     const stays = next?.role === 'observer' && next.address === server?.address && next.address !== owner;
     if (server === undefined || stays) output.push(line.text);
@@ -90,13 +90,13 @@ export function rewriteList(file: ListFile, list: NewList): RewrittenFile {
   }
   const linesOf = (role: WantedServer['role']): readonly string[] =>
     wanted
-      .filter((one) => one.role === role && !before.servers.some((server) => isSame(one, server)))
-      .map((one) => `server.${one.id}=${valueOf(one)}${lineEnd}`);
+      .filter((added) => added.role === role && !before.servers.some((server) => isSame(added, server)))
+      .map((added) => `server.${added.id}=${valueOf(added)}${lineEnd}`);
   const lastVoter = ends.participant === -1 ? output.length : ends.participant;
-  const added = linesOf('participant');
-  output.splice(lastVoter, 0, ...added);
+  const newVoters = linesOf('participant');
+  output.splice(lastVoter, 0, ...newVoters);
   const lastObserver = ends.observer === -1 ? lastVoter : ends.observer;
-  output.splice(lastObserver + (lastObserver >= lastVoter ? added.length : 0), 0, ...linesOf('observer'));
+  output.splice(lastObserver + (lastObserver >= lastVoter ? newVoters.length : 0), 0, ...linesOf('observer'));
   const written = output
     .map((line, index) => (index === output.length - 1 || /[\r\n]$/.test(line) ? line : line + lineEnd))
     .join('');
@@ -165,7 +165,10 @@ function valuesFor(
   };
 }
 
-/** The same server with another role, which follows the ports, before the client address. Null: no role is written. */
+/**
+ * The value of a server line with another role, or with none if `role` is null. The role stands between the
+ * ports and the client address: `zk1:2888:3888:observer;2181`.
+ */
 export function valueWithRole(value: string, role: WantedServer['role'] | null): string {
   const [, servers = '', client = ''] = /^([^;]*)(;.*)?$/.exec(value) ?? [];
   const bare = servers.trimEnd().replace(/:(?:observer|participant)(?=\||$)/gi, '');
@@ -173,8 +176,8 @@ export function valueWithRole(value: string, role: WantedServer['role'] | null):
 }
 
 /**
- * The value of `model` for another server: its own addresses and ports in the form of the model. `listens`: a wildcard instead of its
- * addresses.
+ * The value of `model` for another server: its own addresses and ports in the form of the model. `listens`: a
+ * wildcard instead of its addresses.
  */
 export function valueLike(
   cluster: Cluster,

@@ -27,8 +27,9 @@ export function seedFiles(
 }
 
 /**
- * ZooKeeper refuses an observer beside a single voter, so the server that tests a second host has the line of a voter. It is no quorum
- * of two by itself, and no other server counts its id. ZooKeeper takes the role from the line; `peerType` only marks the files as ours.
+ * ZooKeeper refuses an observer beside a single voter. So the server that tests the second host of an
+ * ensemble has the line of a voter. That is safe: alone it is no quorum of two, and no other server counts
+ * its id. ZooKeeper takes the role from the line. `peerType` stays only to mark the files as those of a seed.
  */
 function withVotingLine({ zooCfg, dynamic, serverId }: ServerFiles): ServerFiles {
   return {

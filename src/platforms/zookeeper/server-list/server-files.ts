@@ -125,8 +125,8 @@ export function withList(owner: Address, files: ServerFiles, list: NewList): New
 }
 
 /**
- * Whether the servers write their server list themselves. From 3.5.3 on only with `reconfigEnabled=true`. They move the list from
- * `zoo.cfg` to a dynamic file.
+ * Whether the servers write their server list themselves. From 3.5.3 on only with `reconfigEnabled=true`.
+ * They move the list from `zoo.cfg` to a dynamic file.
  */
 export function writesItsList(cluster: VersionOf, { zooCfg }: Pick<ServerFiles, 'zooCfg'>): boolean {
   const enabled = settingsIn(zooCfg.text).get('reconfigEnabled')?.toLowerCase() === 'true';

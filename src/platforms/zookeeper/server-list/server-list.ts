@@ -25,13 +25,19 @@ export interface UnsupportedList {
   readonly line: number;
 }
 
-/** Groups and weights whose quorums are not the majorities of the voters. Status works with them, plans do not. */
+/**
+ * Groups and weights whose quorums are not the majorities of the voters. Status works with them, plans do
+ * not.
+ */
 export interface ListedGroups extends QuorumGroups {
   /** Their first line. */
   readonly line: number;
 }
 
-/** The servers of a file, ascending by id. `groups`: absent if every set of more than half of the voters is a quorum. */
+/**
+ * The servers of a file, ascending by id. `groups`: absent if every set of more than half of the voters is a
+ * quorum.
+ */
 export type ServerList =
   | { readonly kind: 'list'; readonly servers: readonly ListedServer[]; readonly groups?: ListedGroups }
   | UnsupportedList;
@@ -39,7 +45,9 @@ export type ServerList =
 /** How ZooKeeper reads a file with a server list. */
 export interface ListFormat {
   readonly syntax: ServerSyntax;
-  /** `static`: a `zoo.cfg`. `dynamic`: the file that `dynamicConfigFile` names, which has no other settings. */
+  /**
+   * `static`: a `zoo.cfg`. `dynamic`: the file that `dynamicConfigFile` names, which has no other settings.
+   */
   readonly file: 'static' | 'dynamic';
   /** `standaloneEnabled=false`: a single voter is an ensemble too. By default it can have no observers. */
   readonly isNeverStandalone?: boolean;
@@ -82,7 +90,7 @@ export function readServerList(
       line: malformed.line,
     };
   // The last line of a key counts.
-  const last = new Map(lines.map((one) => [one.property?.key, one]));
+  const last = new Map(lines.map((line) => [line.property?.key, line]));
   for (const { property, line } of last.values()) {
     if (property === undefined) continue;
     const unsupported = (reason: string): UnsupportedList => ({ kind: 'unsupported', reason, line });
@@ -90,7 +98,8 @@ export function readServerList(
     const [key, value] =
       syntax === '3.4' ? [javaTrim(property.key), javaTrim(property.value)] : [property.key, property.value];
     const name = listKey(key);
-    // With an escaped blank before it, a later version ignores the line, but `group` or `weight` still requires complete groups.
+    // With an escaped blank before it, a later version ignores the line, but `group` or `weight` still
+    // requires complete groups.
     const padded = name === undefined ? listKey(javaTrim(key)) : undefined;
     if (padded === 'group' || padded === 'weight') ruleLine ||= line;
     if (padded !== undefined) continue;
@@ -112,7 +121,7 @@ export function readServerList(
     } else {
       ruleLine ||= line;
       const ids = name === 'group' ? value.split(':').map((text_) => idIn(text_)) : [idIn(value)];
-      const numbers = ids.filter((one) => one !== null);
+      const numbers = ids.filter((member) => member !== null);
       if (numbers.length < ids.length) return unsupported(`ZooKeeper can’t read ${key}=${value}`);
       if (name === 'group') groups.set(id, numbers);
       else weights.set(id, numbers[0] ?? 0);

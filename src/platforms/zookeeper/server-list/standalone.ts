@@ -8,8 +8,8 @@ import type { ListFile } from './rewrite-list.js';
 import { type ListedServer, readServerList } from './server-list.js';
 
 /**
- * The server lines with which a server starts standalone: none, or one. Null: it starts as a member of an ensemble, or not at all.
- * With `standaloneEnabled=false`, one line is an ensemble.
+ * The server lines with which a server starts standalone: none, or one. Null: it starts as a member of an
+ * ensemble, or not at all. With `standaloneEnabled=false`, one line is an ensemble.
  */
 export function standaloneLines({ text, format }: ListFile): readonly ListedServer[] | null {
   const list = readServerList(text, format);
@@ -18,9 +18,10 @@ export function standaloneLines({ text, format }: ListFile): readonly ListedServ
 }
 
 /**
- * The standalone server of a cluster with one member. It ignores `myid`, so its id is that of its line, or else that of the cluster
- * file. Null: the host is not that member, or its file is that of an ensemble. A new member can have a file without server lines too,
- * from its package.
+ * The standalone server of a cluster with one member. Such a server ignores `myid`, so its id is that of its
+ * server line, or else that in the cluster file. Null: the host is not that member, or its file is that of an
+ * ensemble. The address matters because a new member can have a file without server lines too, from its
+ * package.
  */
 export function standaloneMember({ ensemble }: Cluster, address: Address, file: ListFile): Member | null {
   const [only, ...others] = ensemble;
@@ -31,7 +32,10 @@ export function standaloneMember({ ensemble }: Cluster, address: Address, file: 
 /** In ticks, as in ZooKeeper's `zoo_sample.cfg`. A member of an ensemble does not start without them. */
 const usualLimits = { initLimit: 10, syncLimit: 5 };
 
-/** The `zoo.cfg` with the limits that it lacks. `tickTime` stays as it is, because the timeouts of sessions depend on it. */
+/**
+ * The `zoo.cfg` with the limits that it lacks. `tickTime` stays as it is, because the timeouts of sessions
+ * depend on it.
+ */
 export function withEnsembleLimits({ zookeeper }: Cluster, zooCfg: string): string {
   const present = settingsIn(zooCfg);
   const lacking = Object.entries(usualLimits)

@@ -1,4 +1,4 @@
-# The action `seed`: starts a new member as an observer that no other server lists, so that it copies the data.
+# The action `seed`: starts a new member as an observer that no other server lists, to copy the data.
 # Standard input: see `read_new_files`.
 
 . ./service.sh

@@ -1,15 +1,17 @@
-// What would keep a standalone server from coming back as a member. As it runs, it proves nothing about its ports for other servers.
+// Finds what would keep a standalone server from coming back as a member. That it runs proves little, because
+// a standalone server opens neither its quorum port nor its election port.
 
 import * as z from 'zod';
 import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
-import type { HostFault } from '../../../engine/contract/host-fault.js';
+import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import type { PlannedSteps } from '../../../engine/contract/platform.js';
 import { isLoopback } from '../../../model/address.js';
-import { quote } from '../../../remote/quote.js';
+import { observerChangeOf } from '../../../planner/work/stage-work.js';
+import { shellFile } from '../../../remote/shell-file.js';
 import { printed, readServer } from '../../hosts/ask-host.js';
 import type { Cluster, ClusterHosts } from '../cluster-file.js';
-import { execIn } from '../host/container-files.js';
-import { hostFunctions, type HostView, hostView } from '../host/host-view.js';
+import { hostScript } from '../host/host-script.js';
+import { type HostView, hostView } from '../host/host-view.js';
 import type { SeenHost } from '../host/observe-host.js';
 import { isWildcard } from '../server-list/named-list.js';
 import { settingsIn } from '../server-list/properties.js';
@@ -21,6 +23,10 @@ import {
   writesItsList,
 } from '../server-list/server-files.js';
 import { standaloneLines } from '../server-list/standalone.js';
+
+const readStandaloneFile = shellFile(new URL('../shell/read-standalone.sh', import.meta.url), [
+  'listen_name',
+]);
 
 const answerSchema = z.object({
   /** Whether the process has the main class that is always standalone. */
@@ -36,47 +42,50 @@ const answerSchema = z.object({
 /** What the host of a standalone server tells. */
 export type GrowthReading = Readonly<z.infer<typeof answerSchema>>;
 
-/** The faults of a running standalone server that the plan gives further servers. Empty for all other plans. Read-only. */
+/**
+ * The faults of a running standalone server that the plan gives further servers. Empty for all other plans.
+ * Read-only.
+ */
 export async function growthFaults(
   hosts: ClusterHosts,
   { from, stages }: PlannedSteps,
-  seen: readonly SeenHost[],
-): Promise<readonly HostFault[]> {
+  servers: readonly SeenHost[],
+): Promise<readonly HostProblem[]> {
   const { cluster } = hosts;
   const ensemble = stages.find((stage) => stage.ensemble.length > 1)?.ensemble;
-  const server = from.length === 1 ? seen.find(({ address }) => address === from[0]?.address) : undefined;
+  const server = from.length === 1 ? servers.find(({ address }) => address === from[0]?.address) : undefined;
   const host = server && hostView(cluster, server.address);
   if (host === undefined || server?.files == null || !server.running) return [];
   const { address } = host;
   const file = listFileOf(cluster, address, server.files);
   if ('kind' in file || standaloneLines(file) === null) return [];
   if (ensemble === undefined)
-    return stages.some(({ observers }) => (observers?.to.length ?? 0) > 0) ? [observerFault(host)] : [];
+    return stages.some((stage) => (observerChangeOf(stage)?.to.length ?? 0) > 0) ? [observerFault(host)] : [];
   if (writesItsList(cluster, server.files)) return [reconfigurationFault(host)];
   const made = withList(address, server.files, { cluster, ensemble, reader: address });
   // `listFaults` reports a file that can't be written.
   if (made.kind !== 'files') return [];
   const listensAt = listenAddress(cluster, host, made.files);
-  const answer = await readServer(hosts, host, script(host, listensAt), answerSchema);
-  if (answer.kind === 'unknown') return [{ host: address, seen: answer.reason, remedy: `check ${address}` }];
+  const script = hostScript(host, readStandaloneFile({ listen_name: listensAt ?? '' }));
+  const answer = await readServer(hosts, host, script, answerSchema);
+  if (answer.kind === 'unknown') return [hostFault(address, answer.reason, `check ${address}`)];
   return judgeGrowth(host, listensAt, answer);
 }
 
-function observerFault({ address }: HostView): HostFault {
-  return {
-    host: address,
-    seen: 'its server is standalone, and a standalone server accepts no observers',
-    remedy: 'add voting members first: succession apply --add HOST --add HOST',
-  };
+function observerFault({ address }: HostView): HostProblem {
+  return hostFault(
+    address,
+    'its server is standalone, and a standalone server accepts no observers',
+    'add voting members first: succession apply --add HOST --add HOST',
+  );
 }
 
-function reconfigurationFault({ address, configurationPath }: HostView): HostFault {
-  return {
-    host: address,
-    seen: `${configurationPath} has reconfigEnabled=true, but a standalone server can't be reconfigured`,
-    remedy:
-      'remove that line; the server needs no restart for it. When the ensemble runs, set it again: succession apply --restart --set reconfigEnabled=true',
-  };
+function reconfigurationFault({ address, configurationPath }: HostView): HostProblem {
+  return hostFault(
+    address,
+    `${configurationPath} has reconfigEnabled=true, but a standalone server can't be reconfigured`,
+    'remove that line; the server needs no restart for it. When the ensemble runs, set it again: succession apply --restart --set reconfigEnabled=true',
+  );
 }
 
 /** The name at which the server will wait for other servers. Null: at all its addresses. */
@@ -88,34 +97,21 @@ function listenAddress(cluster: Cluster, { address, dial }: HostView, files: Ser
   return isEverywhere || isWildcard(name) ? null : canonicalHost(name);
 }
 
-function script(host: HostView, name: string | null): string {
-  const inContainer = host.container === null ? '' : `${execIn(host.container)} `;
-  const lookUp = `${inContainer}getent ahosts ${quote(name ?? '')} 2>/dev/null </dev/null | awk '{ print "resolved=" $1 }'`;
-  return `${hostFunctions(host)}alive || fail 'the server has ended'
-if tr '\\0' '\\n' <"/proc/$pid/cmdline" | grep -qx 'org\\.apache\\.zookeeper\\.server\\.ZooKeeperServerMain'; then say ignoresList yes
-else say ignoresList no
-fi
-${name === null ? '' : lookUp}
-awk '/32 host LOCAL/ { print "own=" last } { last = $2 }' "/proc/$pid/net/fib_trie" 2>/dev/null
-cat "/proc/$pid/net/tcp" "/proc/$pid/net/tcp6" 2>/dev/null | awk '$4 == "0A" { print "listening=" $2 }'
-`;
-}
-
 /** `name`: where the server will wait for other servers; null: at all its addresses. Pure. */
 export function judgeGrowth(
   { address: host, dial, configurationPath, ports }: HostView,
   name: string | null,
   { ignoresList, resolved, own, listening }: GrowthReading,
-): readonly HostFault[] {
-  const faults: HostFault[] = [];
-  const add = (seen: string, remedy: string): void => void faults.push({ host, seen, remedy });
+): readonly HostProblem[] {
+  const faults: HostProblem[] = [];
+  const add = (found: string, remedy: string): void => void faults.push(hostFault(host, found, remedy));
   if (ignoresList)
     add(
       'its server runs with the main class ZooKeeperServerMain, which ignores a server list',
       'let its service start org.apache.zookeeper.server.quorum.QuorumPeerMain with the same file, and restart it',
     );
   // Java prefers an IPv4 address.
-  const bound = resolved.find((one) => !one.includes(':')) ?? null;
+  const bound = resolved.find((address) => !address.includes(':')) ?? null;
   const everywhere = `add quorumListenOnAllIPs=true to ${configurationPath}; the server needs no restart for it`;
   if (bound !== null && isLoopback(bound) && !isLoopback(dial))
     add(

@@ -5,7 +5,7 @@ import { clusterOf } from '../../../../test/support/zookeeper/plain-cluster.js';
 import { foundEnsemble, serverProcess } from '../../../../test/support/zookeeper/server-process.js';
 import { emptyQuorumDanger } from '../../../model/empty-servers.js';
 import { aloneOrNone, memberOn, membersIn, preferRunning, serversOf } from '../discover/found-member.js';
-import type { ServerProcess } from '../discover/read-servers.js';
+import type { ServerProcess } from '../managers/server-process.js';
 import { openQuestions } from '../discover/starter-text.js';
 import { hostView } from '../host/host-view.js';
 import { withList } from '../server-list/server-files.js';

@@ -1,19 +1,24 @@
-// Tests the hosts of new members while a single server still serves. A standalone server accepts no observer, so no seed can do that.
+// Tests the hosts of new members while a single server still serves. Elsewhere a seed does this test, but a
+// standalone server accepts no observer.
 //
-// Each new host starts its server as a seed would, with its own service and files, and under an id that no server list contains. The
-// server finds no leader and copies nothing. It is stopped again, and its files stay: if a reboot starts it, it has no vote. So files
-// that were prepared by hand can't make a quorum of empty servers either. `install` takes the files over, and a rollback removes them.
+// Each new host starts its server as a seed would: with its own service and files, and with an id that no
+// server list contains. The server finds no leader and copies nothing. It is stopped again, and its files
+// stay, so it has no vote if a reboot starts it. This also keeps files that the operator has prepared from
+// forming a quorum of empty servers. `install` takes the files over, and a rollback removes them.
 
 import { hostUnknown } from '../../../engine/observe/state-failures.js';
-import { type Outcome, type Platform } from '../../../engine/contract/platform.js';
+import type { Outcome, Platform } from '../../../engine/contract/platform.js';
 import { stampOf } from '../../../engine/contract/action.js';
 import type { RunTasks, Task, TaskContext, TaskReading } from '../../../engine/contract/task.js';
 import { seedIdOf } from '../../../engine/contract/action.js';
 import { type Address, addressesIn, idOf, noObservers, sameEnsemble } from '../../../model/ensemble.js';
+import { conditionOf } from '../../../model/member-condition.js';
 import { formatList } from '../../../model/wording.js';
 import type { Plan, Stage } from '../../../planner/plan.js';
+import { isByReconfiguration } from '../../../planner/work/stage-work.js';
 import type { Transport } from '../../../remote/transport.js';
-import { networkFault, obstacleOn } from '../../hosts/blocked-ports.js';
+import { obstacleOn } from '../../hosts/blocked-ports.js';
+import { connectionProblems } from '../../hosts/check-connections.js';
 import { failed } from '../../outcome.js';
 import type { Cluster, ClusterHosts } from '../cluster-file.js';
 import { portsAt } from '../host/host-view.js';
@@ -32,7 +37,7 @@ export function trialTasks(cluster: Cluster, transport: Transport, plan: Plan): 
   // An observer that becomes a voter has tested its host.
   const fresh = first?.fresh.filter((address) => idOf(observers, address) === undefined) ?? [];
   const tasks =
-    first?.method === 'restart' && fresh.length > 0
+    first !== undefined && !isByReconfiguration(first) && fresh.length > 0
       ? [trialTask(cluster, transport, plan, first, fresh)]
       : [];
   return {
@@ -59,10 +64,10 @@ function trialTask(
     kind: 'preflight',
     sentence: `test ${formatList(fresh)} with a server that has no vote, while ${formatList(addressesIn(stage.from))} still serves`,
     look: async ({ signal }) =>
-      tested.size === fresh.length ? { kind: 'done', evidence } : lookBeforeTest(platform, stage, signal),
+      tested.size === fresh.length ? { kind: 'done', evidence } : checkBeforeTest(platform, stage, signal),
     perform: async (context) => {
       const hosts = { cluster, transport, signal: context.signal };
-      for (const address of fresh.filter((one) => !tested.has(one))) {
+      for (const address of fresh.filter((candidate) => !tested.has(candidate))) {
         context.progress({ kind: 'note', text: `starting a server without a vote on ${address}` });
         const outcome = await testHost({ hosts, platform, context, stage, address }, plan);
         if (outcome.kind !== 'done') return outcome;
@@ -75,10 +80,11 @@ function trialTask(
 }
 
 /**
- * A run that an earlier release began has no record of this task, and can be in the middle of the stage. A test would then take the
- * vote from a new member. The first step of the stage gives the single server its new list.
+ * Skips the test if the stage has begun, because a test would then take the vote from a new member. This
+ * happens in a run of an earlier release, which has no record of this task. The stage has begun if the single
+ * server has another list: the first step gives it the new one.
  */
-async function lookBeforeTest(
+async function checkBeforeTest(
   platform: Platform,
   { from }: Stage,
   signal: AbortSignal,
@@ -117,22 +123,25 @@ async function testHost(trial: Trial, plan: Plan): Promise<Outcome> {
   if (started.kind !== 'done') return started;
   const fault = (await startFault(trial)) ?? (await reachFault(trial));
   // Also after a fault, so that a supervisor does not start the server again and again.
-  const stopped = await platform.perform({ kind: 'stop', address }, context);
+  const stopped = await platform.perform({ kind: 'stop', address, isInUse: false }, context);
   return fault ?? stopped;
 }
 
-/** Null: the server answers at its client port. It has read its files and written to its folders by then. */
+/**
+ * Null when the server answers at its client port. By then it has read its files and written to its folders.
+ */
 async function startFault({ hosts, platform, context, address }: Trial): Promise<Outcome | null> {
   const { signal } = context;
   const until = context.elapsedMs() + startLimitMs;
   for (;;) {
-    const { port, isStatusUnknown, evidence } = await platform.observeService(address, signal);
-    if (port === 'open' && isStatusUnknown !== true) return null;
+    const report = await platform.observeService(address, signal);
+    const { kind } = conditionOf({ report });
+    if (kind === 'serves' || kind === 'runs-without-serving') return null;
     const host = await platform.observeHost(address, signal);
     const hasEnded = host.kind === 'observed' && !host.running;
     if (hasEnded || signal.aborted || context.elapsedMs() > until)
       return failed(
-        `the server on ${address} ${hasEnded ? 'has ended after its start' : `does not answer: ${evidence}`}`,
+        `the server on ${address} ${hasEnded ? 'has ended after its start' : `does not answer: ${report.evidence}`}`,
         `read the log of the server on ${address} and correct what it reports`,
         (await observeSeed(hosts, address, address))?.logs ?? [],
       );
@@ -140,16 +149,19 @@ async function startFault({ hosts, platform, context, address }: Trial): Promise
   }
 }
 
-/** Null: the other hosts reach its election port. Only a port that listens shows a firewall that refuses connections. */
+/**
+ * Null if the other hosts reach the election port of the new server. Only while a server listens there does a
+ * refused connection prove that a firewall is in the way.
+ */
 async function reachFault({ hosts, context, stage, address: to }: Trial): Promise<Outcome | null> {
   const { quorumPort, electionPort } = portsAt(hosts.cluster, to);
   const ports = [quorumPort, electionPort];
   for (const from of addressesIn(stage.ensemble).filter((address) => address !== to)) {
-    const way = wayBetween(hosts.cluster, from, to, [electionPort]);
-    const obstacle = await obstacleOn(hosts, way, ports, context.sleep);
+    const path = wayBetween(hosts.cluster, from, to, [electionPort]);
+    const obstacle = await obstacleOn(hosts, path, ports, context.sleep);
     const remedy = `${openPeerPorts(ports)}, and check that ${to} does not resolve its own name to a loopback address`;
-    const [fault] = networkFault({ from, to }, obstacle, remedy);
-    if (fault !== undefined && fault.isHint !== true) return failed(`${from} ${fault.seen}`, fault.remedy);
+    const [fault] = connectionProblems({ from, to }, obstacle, remedy);
+    if (fault !== undefined && fault.kind !== 'hint') return failed(`${from} ${fault.seen}`, fault.remedy);
   }
   return null;
 }

@@ -1,8 +1,31 @@
-import { spawn, spawnSync } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
 import { createInterface } from 'node:readline';
 import { expect, onTestFinished, test } from 'vitest';
-import { connectionFunctions } from './close-connections.js';
+import { hostScript, connectionsLibrary } from '../host/host-script.js';
+import { fakeHostView } from '../../../../test/support/zookeeper/fake-host.js';
+
+test('a server searches for a leader as soon as its election port is open', async () => {
+  const server = createServer();
+  const open = async (port: number): Promise<number> => {
+    server.listen(port, '127.0.0.1');
+    await once(server, 'listening');
+    return (server.address() as AddressInfo).port;
+  };
+  const electionPort = await open(0);
+  onTestFinished(() => void server.close());
+  const script = hostScript(
+    fakeHostView(),
+    connectionsLibrary,
+    `leader_connection ${process.pid} network 1 ${electionPort}`,
+  );
+  const connection = (): string => execFileSync('sh', ['-c', script], { encoding: 'utf8' }).trim();
+  expect(connection()).toBe('');
+  server.close();
+  await once(server, 'close');
+  expect(connection()).toBe('unknown');
+});
 
 const quorumPort = 28_881;
 
@@ -30,7 +53,8 @@ async function startLeader(host: string, prefix: readonly string[] = []) {
 
 /** The script continues until its input ends. */
 async function watchLeader(pid: number | undefined): Promise<void> {
-  const text = `say() { :; }; alive() { pid=${pid}; }\n${connectionFunctions([2181, quorumPort])}close_at_end; echo; read -r line`;
+  const host = fakeHostView({ commands: { running: `echo ${pid}` } });
+  const text = hostScript(host, connectionsLibrary, `close_at_end 2181 ${quorumPort}; echo; read -r line`);
   // Other tests of scripts have the old `ss` of CentOS 7, which closes no connection.
   const script = spawn('sh', ['-c', text], { env: { PATH: '/usr/sbin:/usr/bin:/sbin:/bin' } });
   onTestFinished(() => void script.stdin.end());

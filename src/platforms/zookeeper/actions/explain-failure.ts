@@ -1,7 +1,10 @@
-import type { HostView } from './host-view.js';
+import type { HostView } from '../host/host-view.js';
 
-/** The meaning of a failure code of the scripts. `detail`: what the script found. */
-export function explain(
+/**
+ * Explains `fail CODE DETAIL` of a script to the operator. Each code that is not listed here names a command
+ * of the cluster file. `code` is undefined if the script ended without `fail`.
+ */
+export function explainScriptFailure(
   { address }: HostView,
   code: string | undefined,
   detail: string,

@@ -1,3 +1,5 @@
+// The actions that change the server list of a running ensemble with ZooKeeper's `reconfig`.
+
 import {
   type Address,
   describeEnsemble,
@@ -16,36 +18,69 @@ import { parseServerValue, type ServerValue } from '../../../clients/zookeeper/s
 import { type Connection, withConnection } from '../../../clients/zookeeper/connection.js';
 import { pause } from '../../../remote/pause.js';
 import { ZooKeeperError } from '../../../clients/zookeeper/error.js';
-import type { FormerAction, FormerList } from '../../../engine/contract/former-action.js';
+import type { ReconfigureAction, RemoveVoterAction } from '../../../engine/contract/action.js';
 import type { Outcome } from '../../../engine/contract/platform.js';
+import { shellFile } from '../../../remote/shell-file.js';
+import { actionReport } from '../../hosts/shell-report.js';
+import { connectionsLibrary, hostScript } from '../host/host-script.js';
 import { withLimit } from '../../../time/limit.js';
-import type { Cluster } from '../cluster-file.js';
+import type { Cluster, ClusterHosts } from '../cluster-file.js';
 import { credentialsFor, credentialsVariable } from '../credentials.js';
 import { clientReach, hostListed, hostView, plannedEnsemble, portsAt } from '../host/host-view.js';
 import { failed } from '../../outcome.js';
 import { invariant } from '../../../model/invariant.js';
-import { valueLike } from './rewrite-list.js';
+import { valueLike } from '../server-list/rewrite-list.js';
 
-/** More than an election and a change of the leader take on a slow machine. */
+const releaseClientsFile = shellFile(new URL('../shell/release-clients.sh', import.meta.url), [
+  'client_port',
+]);
+
+/** Longer than an election and a change of the leader take on a slow machine. */
 const limitMs = 20_000;
 const pollMs = 200;
-/** The clients of a former leader wait until its successor is seen to serve. That takes about 150 ms, so the first attempts are quick. */
+/**
+ * The clients of a removed leader are released only when its successor has answered. The handover takes about
+ * 150 ms, so the first attempts follow each other quickly.
+ */
 const quick = { attempts: 20, pollMs: 25 };
+const releaseLimitMs = 5000;
 
-/** Whether the ensemble performs this action, not a host. */
-export function isListAction(action: FormerAction): action is FormerList {
-  return action.kind === 'add' || action.kind === 'remove';
+/** Takes a voter out of the server list. If it was the leader, its clients are disconnected afterwards. */
+export async function removeVoter(hosts: ClusterHosts, action: RemoveVoterAction): Promise<Outcome> {
+  const outcome = await changeList(hosts, action);
+  if (outcome.kind !== 'done' || !action.handsOver) return outcome;
+  return { ...outcome, evidence: [...outcome.evidence, ...(await releaseClients(hosts, action.address))] };
 }
 
 /**
- * Adds a server to the list of the running ensemble, or removes one. Tries the members in turn, for 20 s, until one shows the new
- * list. Reads the list before each attempt, because an answer can be lost: a leader that removes itself closes its connections
- * first (measured on 3.8.0). Never throws.
+ * Disconnects the clients of a removed leader, and returns the evidence. That server commits nothing more,
+ * but it accepts clients until it next counts its followers, up to a tick later (`Leader.lead`). While the
+ * other members change their leader, all clients move to it, and would wait there. Never throws.
+ */
+async function releaseClients(
+  { cluster, transport, signal }: ClusterHosts,
+  address: Address,
+): Promise<readonly string[]> {
+  const host = hostView(cluster, address);
+  if (host === undefined) return [];
+  const script = hostScript(
+    host,
+    connectionsLibrary,
+    releaseClientsFile({ client_port: host.ports.clientPort }),
+  );
+  const result = await transport.run(host.dial, script, { timeoutMs: releaseLimitMs, signal });
+  return result.kind === 'unknown' ? [] : actionReport(result).evidence;
+}
+
+/**
+ * Adds a server to the list of the running ensemble, or removes one. Tries the members in turn, for 20 s,
+ * until one shows the new list. Each attempt first reads the list, because the answer to an earlier attempt
+ * can be lost: a leader that removes itself closes its connections before it answers (measured on 3.8.0).
+ * Never throws.
  */
 export async function changeList(
-  cluster: Cluster,
-  action: FormerList,
-  signal: AbortSignal,
+  { cluster, signal }: ClusterHosts,
+  action: ReconfigureAction,
 ): Promise<Outcome> {
   const credentials = await credentialsFor(cluster);
   if (credentials.kind === 'unreadable')
@@ -67,52 +102,59 @@ export async function changeList(
         const refusal = error instanceof ZooKeeperError ? accessRefusal(error, secret) : null;
         if (refusal !== null) return refusal;
       }
-      await pause(action.handsOver === true && turn < quick.attempts ? quick.pollMs : pollMs, limit);
+      await pause(handsOver(action) && turn < quick.attempts ? quick.pollMs : pollMs, limit);
     }
     return { kind: 'unknown', reason, evidence: [], remedy: 'run `succession status`' };
   });
 }
 
-/** One attempt. Null: read the list again. */
+function handsOver(action: ReconfigureAction): boolean {
+  return action.kind === 'remove-voter' && action.handsOver;
+}
+
+/** One attempt through one member. Null: the result is open, and the next attempt must read the list. */
 async function attempt(
   cluster: Cluster,
-  action: FormerList,
+  action: ReconfigureAction,
   connection: Connection,
 ): Promise<Outcome | null> {
   const serversIn = ({ ensemble, observers }: CommittedConfiguration): Ensemble =>
-    plannedEnsemble(cluster, action.role === 'observer' ? observers : ensemble);
+    plannedEnsemble(cluster, action.kind === 'change-observers' ? observers : ensemble);
   const before = await readConfiguration(connection);
-  const seen = serversIn(before);
-  if (sameEnsemble(seen, action.ensemble)) return done(before, seen);
-  if (!sameEnsemble(seen, action.from)) {
-    const reason = `the ensemble's list is ${describeEnsemble(seen)}, which is not the list before or after this step`;
+  const present = serversIn(before);
+  if (sameEnsemble(present, action.ensemble)) return done(before, present);
+  if (!sameEnsemble(present, action.from)) {
+    const reason = `the ensemble's list is ${describeEnsemble(present)}, which is not the list before or after this step`;
     return failed(reason, 'find out who changed it, then make a new plan');
   }
   const after = await reconfigure(connection, before.version, changedLines(cluster, action, before));
-  // Only the next answer shows that the successor serves.
-  if (action.handsOver === true) return null;
-  const now = serversIn(after);
-  return sameEnsemble(now, action.ensemble) ? done(after, now) : null;
+  // The old leader has given this answer. Only the next answer shows that its successor serves.
+  if (handsOver(action)) return null;
+  const committed = serversIn(after);
+  return sameEnsemble(committed, action.ensemble) ? done(after, committed) : null;
 }
 
 function changedLines(
   cluster: Cluster,
-  { from, ensemble, role }: FormerList,
+  { kind, from, ensemble }: ReconfigureAction,
   { lines: present, observers }: CommittedConfiguration,
 ): CommittedConfiguration['lines'] {
   const lines = new Map(present);
   for (const { id, address } of from) if (idOf(ensemble, address) === undefined) lines.delete(id);
   for (const { id, address } of ensemble) {
     if (idOf(from, address) !== undefined) continue;
-    // With Kerberos, a new voter is on the list before, as an observer with another id.
+    // With Kerberos, an earlier stage has listed the new voter as an observer with another id.
     const earlier = idOf(plannedEnsemble(cluster, observers), address);
     if (earlier !== undefined) lines.delete(earlier);
-    lines.set(id, newLine(cluster, address, role ?? 'participant', present));
+    lines.set(
+      id,
+      newLine(cluster, address, kind === 'change-observers' ? 'observer' : 'participant', present),
+    );
   }
   return lines;
 }
 
-/** A line in the form of the others. */
+/** The value of a new server line, in the form that the line of a voter has. */
 function newLine(
   cluster: Cluster,
   address: Address,
@@ -142,7 +184,10 @@ function done({ version }: CommittedConfiguration, ensemble: Ensemble): Outcome 
   };
 }
 
-/** The outcome of a permanent error. Null for others: a lost connection, another change, a quorum that is not in sync. */
+/**
+ * The outcome of an error that another attempt would meet again. Null for the other errors: a lost
+ * connection, another change in progress, or a quorum that is not in sync.
+ */
 function accessRefusal({ code, message }: ZooKeeperError, secret: string | null): Outcome | null {
   if (code === 'NOAUTH' || code === 'AUTHFAILED') {
     const without = secret === null ? ', and no credentials were given' : '';

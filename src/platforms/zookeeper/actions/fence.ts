@@ -1,0 +1,32 @@
+import type { Outcome } from '../../../engine/contract/platform.js';
+import { shellFile } from '../../../remote/shell-file.js';
+import { openPorts } from '../../hosts/open-ports.js';
+import { failed } from '../../outcome.js';
+import { connectorOver } from '../../tunnels/cluster-connector.js';
+import { type ActionTarget, runScript } from './run-script.js';
+
+const fenceFile = shellFile(new URL('../shell/fence.sh', import.meta.url));
+
+/** Makes sure that a stopped server stays down, also after a reboot. */
+export async function fenceServer(target: ActionTarget): Promise<Outcome> {
+  const outcome = await runScript(target, fenceFile({}));
+  return outcome.kind === 'done' ? checkPortsClosed(target, outcome.evidence) : outcome;
+}
+
+/** Fails if a port of a fenced server accepts a connection. `commands.running` can overlook a process. */
+export async function checkPortsClosed(
+  { hosts: { transport, signal }, host }: ActionTarget,
+  evidence: readonly string[],
+): Promise<Outcome> {
+  const { dial } = host;
+  const ports = [host.ports.clientPort, host.ports.quorumPort, host.ports.electionPort];
+  const open = await openPorts(connectorOver(transport), dial, ports, signal);
+  if (signal.aborted) {
+    const reason = `stopped before the ports of ${dial} were checked`;
+    return { kind: 'unknown', reason, evidence, remedy: 'repeat the step' };
+  }
+  if (open.length === 0)
+    return { kind: 'done', evidence: [...evidence, `no connection to ${ports.join(', ')}`] };
+  const reason = `${dial} still accepts connections at ${open.join(', ')}`;
+  return failed(reason, 'stop the program that listens there', evidence);
+}

@@ -1,0 +1,67 @@
+import type { RestartAction, UpgradeAction } from '../../../engine/contract/action.js';
+import type { Outcome } from '../../../engine/contract/platform.js';
+import { trustsEmptyKey } from '../../../model/change/release-notes.js';
+import { settingsOf } from '../../../planner/work/stage-work.js';
+import { shellFile } from '../../../remote/shell-file.js';
+import { filled } from '../host/host-view.js';
+import { type ChooseSettings, editedFiles, prepareFiles } from './prepare-files.js';
+import { type ActionTarget, runAndCheckList } from './run-script.js';
+
+const restartFile = shellFile(new URL('../shell/restart.sh', import.meta.url), [
+  'is_repeated',
+  'needs_snapshot',
+  'save_as',
+  'restore_from',
+  'while_stopped',
+]);
+
+/** The command of `--while-stopped` can install packages. */
+const operatorCommandLimitMs = 3_600_000;
+
+/** Restarts a server with the server list that it has. */
+export function restartServer(target: ActionTarget, action: RestartAction): Promise<Outcome> {
+  const { change, whileStopped } = action;
+  return runRestart(target, action, {
+    chooseSettings: async () => settingsOf(change),
+    savesConfiguration: change.kind === 'set',
+    command: filled(target.host, whileStopped ?? ''),
+    isRepeated: false,
+  });
+}
+
+/** The parts in which a restart and an upgrade differ. */
+interface RestartDetails {
+  readonly chooseSettings: ChooseSettings;
+  /** Whether the present `zoo.cfg` is saved for a rollback. */
+  readonly savesConfiguration: boolean;
+  /** The operator's command for this host. Empty if there is none. */
+  readonly command: string;
+  /** Whether the script does its work although the disk has the stamp. */
+  readonly isRepeated: boolean;
+}
+
+/** Runs restart.sh. */
+export async function runRestart(
+  target: ActionTarget,
+  { address, ensemble, stamp, change, isInUse }: RestartAction | UpgradeAction,
+  { chooseSettings, savesConfiguration, command, isRepeated }: RestartDetails,
+): Promise<Outcome> {
+  const list = { address, ensemble, observers: 'unchanged' } as const;
+  const prepared = await prepareFiles(target, list, editedFiles(target, list, chooseSettings));
+  if (prepared.kind !== 'files') return prepared;
+  const script = restartFile({
+    is_repeated: isRepeated,
+    needs_snapshot: settingsOf(change)[trustsEmptyKey] === 'false',
+    save_as: savesConfiguration ? savedFileName(stamp) : '',
+    restore_from: change.kind === 'restore' ? savedFileName(change.savedBy) : '',
+    while_stopped: command,
+  });
+  const options = { newFiles: { ...prepared, stamp }, isInUse };
+  const limited = command === '' ? options : { ...options, limitMs: operatorCommandLimitMs };
+  return runAndCheckList(target, script, limited);
+}
+
+/** The file in the data folder that keeps `zoo.cfg` as it was before the action with this stamp. */
+function savedFileName(stamp: string): string {
+  return `succession.zoo.cfg.${stamp.replaceAll('/', '-')}`;
+}
