@@ -11,8 +11,6 @@ import type { ServerAddress } from '../../../clients/zookeeper/server-value.js';
 import type { Cluster, SettingValue } from '../cluster-file.js';
 import type { ClusterHost, ContainerName, Ports } from '../host-keys.js';
 import { clientAccess } from '../security/client-access.js';
-import { serverFunctions } from '../../hosts/shell-report.js';
-import { containerFiles, hostFiles } from './container-files.js';
 
 /**
  * A host, with all templates filled in. Paths are plain text, commands are shell text. The paths of a server
@@ -176,66 +174,4 @@ export function plannedEnsemble(cluster: Cluster, ensemble: Ensemble): Ensemble 
 
 function dialOf(host: ClusterHost): string {
   return host.standIn ?? host.address;
-}
-
-// The shell functions that all scripts for a host of a plain ensemble share.
-
-/**
- * Follows the id in `myid` of a server that must stay down. ZooKeeper ends with "serverid 2 (removed …) is
- * not a number" (`QuorumPeerConfig.setupMyId`), whatever starts it: monit, cron, or a tool that manages the
- * configuration.
- */
-const removedMark = ' (removed from the ensemble by succession)';
-
-/** The file in the data directory that names the process which runs on older files than those on the disk. */
-const outdatedName = 'succession.outdated';
-
-/**
- * The start of every script: {@link serverFunctions}, the variables `configuration`, `data` and `log`, and
- * `alive`, which sets `pid`. `alive` is true when the server's process runs, and ends the script when that
- * can't be told. {@link hostFiles} has more.
- *
- * Status 0 of `commands.running` does not show that a server runs. For a stopped server, `docker inspect -f
- * '{{.State.Pid}}'` and `supervisorctl pid` print 0, and a pid file can name a process that has ended.
- */
-export function hostFunctions(host: HostView): string {
-  return `${serverFunctions}configuration=${quote(host.configurationPath)}
-data=${quote(host.dataDirectory)}
-log=${quote(host.dataLogDirectory)}
-running=${quote(host.commands.running)}
-mark=${quote(removedMark)}
-read_id() { id=; [ ! -e "$data/myid" ] || read -r id <"$data/myid" || [ -n "$id" ]; id=\${id%"$(printf '\\r')"}; }
-# A supervisor starts a server again that must stay down. That process ends as soon as it reads myid.
-doomed() {
-  read_id
-  case $id in *"$mark") [ "$(cat "$data/${outdatedName}" 2>/dev/null)" != "$(process_name "$pid")" ] ;; *) false ;; esac
-}
-# Sets pid to the first existing process among the lines of numbers in $1. Other lines can be warnings of the command.
-find_process() {
-  case $1 in *[!0-9]*) set -- $(printf '%s\\n' "$1" | tr -d '\\r' | grep -x '[0-9[:blank:]]*') ;; esac
-  for pid do
-    case $pid in '' | 0*) continue ;; esac
-    [ ! -d "/proc/$pid" ] || return 0
-    # With hidepid, /proc lacks the processes of other accounts.
-    case $(export LC_ALL=C; kill -0 "$pid" 2>&1) in *permitted*) return 0 ;; esac
-  done
-  return 1
-}
-# Words instead of a number, such as "active", don't show that the server is stopped. Warnings on the standard error don't count.
-refuse_words() {
-  case $1 in *[!0-9[:space:]-]*) ;; *) return 0 ;; esac
-  words=$(sh -c "$running" 2>/dev/null </dev/null)
-  case $words in *[!0-9[:space:]-]*) fail running "commands.running must print the process id, but printed: $words" ;; esac
-}
-alive() {
-  pid=$(sh -c "$running" 2>&1 </dev/null)
-  case $? in
-    0) running_said=$pid
-      find_process "$running_said" || { refuse_words "$running_said"; pid=; return 1; }
-      if doomed; then pid=; return 1; fi ;;
-    1) pid=; return 1 ;;
-    *) fail running "$pid" ;;
-  esac
-}
-${host.container === null ? hostFiles : containerFiles(host.container)}`;
 }

@@ -132,7 +132,7 @@ test('a new member gets its own ports and folders, where the members differ', ()
   const files = new Map(members.map((member) => [member.host.address, member.files]));
   expect(members.flatMap((member) => contradictions(cluster, plan, member))).toEqual([]);
   const [hint, ...others] = listFaults(cluster, plan, files, []);
-  expect(hint).toMatchObject({ host: 'd', isHint: true });
+  expect(hint).toMatchObject({ host: 'd', kind: 'hint' });
   expect(hint?.seen).toContain('/srv/zk and the client port 2182');
   expect(others).toEqual([]);
 });
@@ -243,16 +243,16 @@ test('a plan names the settings in which a new member differs from the others, w
   });
   const files = new Map(members.map((member) => [member.host.address, member.files]));
   const hints = listFaults(cluster, plan, files, []);
-  expect(hints.map(({ host, seen, isHint }) => ({ host, seen, isHint }))).toEqual([
+  expect(hints.map(({ host, seen, kind }) => ({ host, seen, kind }))).toEqual([
     {
       host: 'd',
-      isHint: true,
+      kind: 'hint',
       seen: `gets ssl.keyStore.password, but ${c} has another ssl.keyStore.password`,
     },
-    { host: 'd', isHint: true, seen: `gets syncLimit=5, but ${c} has syncLimit=9` },
+    { host: 'd', kind: 'hint', seen: `gets syncLimit=5, but ${c} has syncLimit=9` },
     {
       host: 'd',
-      isHint: true,
+      kind: 'hint',
       seen: `gets tickTime=500, but ${a} has tickTime=2000 and ${c} has tickTime=2000`,
     },
   ]);
@@ -272,7 +272,7 @@ test('a plan names an address of the copied member, where the server lines have 
   });
   const files = new Map(members.map((member) => [member.host.address, member.files]));
   const faultsFor = (one: Cluster): readonly string[] =>
-    listFaults(one, plan, files, []).flatMap(({ seen, isHint }) => (isHint ? [] : [seen]));
+    listFaults(one, plan, files, []).flatMap(({ seen, kind }) => (kind === 'hint' ? [] : [seen]));
   expect(faultsFor(cluster)).toEqual([`gets clientPortAddress=${a}, which is the address of zk1`]);
   for (const clientPortAddress of ['10.0.0.4', '{address}']) {
     const zookeeper = { ...cluster.zookeeper, settings: { clientPortAddress } };
