@@ -76,10 +76,8 @@ function liveDcos(cluster: DcosCluster, completeFile: string): LiveCluster {
     transport: openTransport,
     platformOver: (transport) => dcosPlatform({ cluster, transport }),
     runTasks: (transport, plan) => dcosTasks({ cluster, transport }, plan),
-    withNewConfiguration: async (transport, plan, signal) => {
-      const result = await withNewConfiguration({ cluster, transport, signal }, plan);
-      return result.kind === 'ok' ? result.value : result;
-    },
+    withNewConfiguration: (transport, plan, signal) =>
+      withNewConfiguration({ cluster, transport, signal }, plan),
     serviceStatus: (transport, signal, signalFor) => serviceStatus({ cluster, transport, signal }, signalFor),
     openAgents: (transport, earlier, signal) => openAgents({ cluster, transport, signal }, earlier),
     clientsOf: null,

@@ -67,45 +67,92 @@ export function masterObservation(address: Address, answer: MasterAnswer): HostO
   if (units.trim() !== '')
     return busy(`an earlier action still runs: ${units.trim()}${progress && ', which activates packages'}`);
   const running = !['inactive', 'failed'].includes(exhibitor) || process !== '';
-  const [written, onDisk, loaded] = [
-    writtenList(answer.zooCfg),
-    parseServersSpec(answer.onDisk),
-    parseServersSpec(answer.loaded),
-  ];
-  const next = (running ? loaded : null) ?? onDisk;
-  const halfWay = written !== null && onDisk !== null && !sameEnsemble(written, onDisk);
-  if (running && halfWay && (loaded === null || !sameEnsemble(loaded, written)))
+  const lists = listsIn(answer);
+  const change = unfinishedChange(lists);
+  if (running && change !== null && (lists.loaded === null || !sameEnsemble(lists.loaded, change.from)))
     return busy(
-      `Exhibitor will restart ZooKeeper with the server list ${describeEnsemble(onDisk)}; it last ran with ${describeEnsemble(written)}`,
+      `Exhibitor will restart ZooKeeper with the server list ${describeEnsemble(change.to)}; it last ran with ${describeEnsemble(change.from)}`,
     );
-  const ensemble = running ? (written ?? next) : (next ?? written);
-  const isWritten = ensemble !== null && written !== null && sameEnsemble(ensemble, written);
-  const myid = serverIdIn(answer.myid);
+  const ensemble = effectiveList(lists, running);
   return {
     kind: 'observed',
     address,
     running,
     process: process === '' ? null : process,
-    ...(running && halfWay ? { isBehind: true } : {}),
+    ...(running && change !== null ? { isBehind: true } : {}),
     enabled: answer.enabled,
     start: 'unsupported',
-    // Exhibitor writes `myid` before each start.
-    serverId: isWritten || ensemble === null ? myid : (idOf(ensemble, address) ?? null),
+    serverId: serverIdOf(address, answer.myid, ensemble, lists),
     ensemble,
     stamp: stamp === '' ? null : stamp,
-    // A DC/OS that this tool did not install makes the host unclean too.
-    hasData: answer.data || (stamp === '' && answer.dcos),
-    remarks: compact([
-      !running &&
-        !answer.data &&
-        stamp === '' &&
-        answer.dcos &&
-        'has files of an earlier DC/OS in /opt/mesosphere or /etc/mesosphere',
-      progress !== '' && `a package activation was interrupted: ${progress}`,
-      halfWay &&
-        `its configuration has the server list ${describeEnsemble(onDisk)}; ZooKeeper last started with ${describeEnsemble(written)}`,
-    ]),
+    hasData: answer.data || hasForeignDcos(answer),
+    remarks: remarksOn(answer, running, change),
   };
+}
+
+/** The three server lists of a master (shell/lib/master.sh). Null: the master does not have that one. */
+interface ServerLists {
+  /** In zoo.cfg: ZooKeeper last started with it. */
+  readonly written: Ensemble | null;
+  /** In the active configuration. */
+  readonly onDisk: Ensemble | null;
+  /** In the environment of the running Exhibitor. */
+  readonly loaded: Ensemble | null;
+}
+
+function listsIn({ zooCfg, onDisk, loaded }: MasterAnswer): ServerLists {
+  return { written: writtenList(zooCfg), onDisk: parseServersSpec(onDisk), loaded: parseServersSpec(loaded) };
+}
+
+/** The list with which ZooKeeper runs, or with which it will start. */
+function effectiveList({ written, onDisk, loaded }: ServerLists, running: boolean): Ensemble | null {
+  return running ? (written ?? loaded ?? onDisk) : (onDisk ?? written);
+}
+
+/** The configuration has the list `to`, but ZooKeeper last started with `from`. */
+interface UnfinishedChange {
+  readonly from: Ensemble;
+  readonly to: Ensemble;
+}
+
+function unfinishedChange({ written, onDisk }: ServerLists): UnfinishedChange | null {
+  if (written === null || onDisk === null || sameEnsemble(written, onDisk)) return null;
+  return { from: written, to: onDisk };
+}
+
+/**
+ * Exhibitor writes `myid` before each start of ZooKeeper. So the file counts only if ZooKeeper last started
+ * with `ensemble`. Otherwise the master will get the id that `ensemble` has for it.
+ */
+function serverIdOf(
+  address: Address,
+  myid: string,
+  ensemble: Ensemble | null,
+  { written }: ServerLists,
+): number | null {
+  if (ensemble === null || (written !== null && sameEnsemble(ensemble, written))) return serverIdIn(myid);
+  return idOf(ensemble, address) ?? null;
+}
+
+/** A DC/OS that Succession did not install makes the host unclean, also without data of ZooKeeper. */
+function hasForeignDcos({ stamp, dcos }: MasterAnswer): boolean {
+  return stamp === '' && dcos;
+}
+
+function remarksOn(
+  answer: MasterAnswer,
+  running: boolean,
+  change: UnfinishedChange | null,
+): readonly string[] {
+  return compact([
+    !running &&
+      !answer.data &&
+      hasForeignDcos(answer) &&
+      'has files of an earlier DC/OS in /opt/mesosphere or /etc/mesosphere',
+    answer.progress !== '' && `a package activation was interrupted: ${answer.progress}`,
+    change !== null &&
+      `its configuration has the server list ${describeEnsemble(change.to)}; ZooKeeper last started with ${describeEnsemble(change.from)}`,
+  ]);
 }
 
 /** The list that Exhibitor wrote. DC/OS has ZooKeeper 3.4. */

@@ -119,8 +119,7 @@ async function checkServed(
 }
 
 async function configure(job: ConfigurationJob): Promise<Outcome> {
-  const { cluster, context, file, present, target } = job;
-  const { bootstrap } = cluster;
+  const { bootstrap } = job.cluster;
   if (/\s/.test(bootstrap.directory))
     return failed(
       `the path of the generator's folder contains a space: ${bootstrap.directory}`,
@@ -133,6 +132,35 @@ async function configure(job: ConfigurationJob): Promise<Outcome> {
   const known = masters.filter((master) => master.kind === 'known');
   const build = expected === null ? await checkBuild(job, known) : null;
   if (build !== null && build.kind !== 'done') return build;
+  const edit = await writeMasterList(job, expected);
+  if (edit.kind !== 'written') return edit;
+  const { text, sha } = edit;
+  const evidence = [...(build?.evidence ?? []), ...edit.evidence];
+  if (expected === null) return generate(job, { sha, evidence, expected });
+  const restored = await restoreConfiguration(job, expected, { text, sha, masters, evidence });
+  if (restored !== null) return restored;
+  const checked = await checkBuild(job, known);
+  return checked.kind === 'done'
+    ? generate(job, { sha, evidence: [...evidence, ...checked.evidence], expected })
+    : checked;
+}
+
+/** config.yaml with the masters of the stage, as it is on the bootstrap node. */
+interface WrittenConfig {
+  readonly kind: 'written';
+  readonly text: string;
+  readonly sha: string;
+  readonly evidence: readonly string[];
+}
+
+/**
+ * Writes the masters of the stage into config.yaml. `expected`: the package for them, if it exists already.
+ */
+async function writeMasterList(
+  job: ConfigurationJob,
+  expected: string | null,
+): Promise<WrittenConfig | Outcome> {
+  const { cluster, context, file, present, target } = job;
   const genconf = await readGenconf(job);
   if (genconf.kind === 'unknown') return unknown(genconf.reason);
   const edited = withMasterList(genconf.text, file, present, addressesIn(target));
@@ -142,14 +170,13 @@ async function configure(job: ConfigurationJob): Promise<Outcome> {
   }
   const text = preferEarlier(edited.value, genconf.earlier, file);
   const sha = sha256(text);
-  const script = writeConfigScript(bootstrap, context.id, genconf.sha, sha);
+  const script = writeConfigScript(cluster.bootstrap, context.id, genconf.sha, sha);
   const written = await askBootstrap(job, script, text);
   if (written.kind === 'unknown')
     return written.ran
       ? failed(written.reason, 'check the file on the bootstrap node')
       : unknown(written.reason);
   const evidence = compact([
-    ...(build?.evidence ?? []),
     `${file}: ${written.values.get('did') ?? ''}`,
     `sha256 ${genconf.sha} → ${sha}`,
     expected !== null &&
@@ -157,13 +184,7 @@ async function configure(job: ConfigurationJob): Promise<Outcome> {
       genconf.earlier !== text &&
       'the file has later changes. They stay in it, and the masters do not get them',
   ]);
-  if (expected === null) return generate(job, { sha, evidence, expected });
-  const restored = await restoreConfiguration(job, expected, { text, sha, masters, evidence });
-  if (restored !== null) return restored;
-  const checked = await checkBuild(job, known);
-  return checked.kind === 'done'
-    ? generate(job, { sha, evidence: [...evidence, ...checked.evidence], expected })
-    : checked;
+  return { kind: 'written', text, sha, evidence };
 }
 
 function describeFaults(
