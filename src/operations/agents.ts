@@ -98,9 +98,8 @@ export function workOnAgents(
       operator.beforeRound();
       return withTransport(cluster, async (transport) => {
         const opened = await openAgents(transport, earlier, context.signal);
-        if ('remedy' in opened) throw notReadyError(opened);
-        if ('problem' in opened) throw notReadyError(opened.problem);
-        const agents = 'value' in opened ? opened.value : opened;
+        if (opened.kind === 'problem') throw notReadyError(opened.problem);
+        const agents = opened.value;
         if (work.kind === 'export') return exportTo(context, work.folder, agents);
         const remembered = [...earlier.known, ...earlier.left];
         const start = {
@@ -140,7 +139,7 @@ async function refuseDuringRun(
   if (holder.kind === 'unknown') context.warn(`It is not known whether a run is active: ${holder.reason}`);
 }
 
-function notReadyError({ host, seen, remedy }: Omit<HostProblem, 'kind'>): ProblemError {
+function notReadyError({ host, seen, remedy }: HostProblem): ProblemError {
   return notAsExpected(`${host}: ${seen}`, `  ${remedy}`, 'Nothing was changed.');
 }
 

@@ -91,16 +91,15 @@ export interface LiveCluster {
     plan: Plan,
     signal: AbortSignal,
   ) => Promise<
-    | Plan
     | { readonly kind: 'ok'; readonly value: Plan }
-    | { readonly kind?: 'faults'; readonly faults: readonly HostProblem[] }
+    | { readonly kind: 'faults'; readonly faults: readonly HostProblem[] }
   >;
   /** Reads the agents. Read-only. Absent: the platform has none. */
   readonly openAgents?: (
     transport: Transport,
     earlier: EarlierRuns,
     signal: AbortSignal,
-  ) => Promise<OrProblem<ClusterAgents> | ClusterAgents | Omit<HostProblem, 'kind'>>;
+  ) => Promise<OrProblem<ClusterAgents>>;
   settingsFor(plan: Plan): RunSettings;
 }
 

@@ -251,14 +251,12 @@ async function checkReadiness(
 
 /** Throws when the changed configuration of the platform can't be rolled out. */
 async function withNewConfiguration(cluster: LiveCluster, plan: Plan, stop: AbortSignal): Promise<Plan> {
+  const { withNewConfiguration: read } = cluster;
+  if (read === undefined) return plan;
   const found = await withTransport(cluster, (transport) =>
-    within(
-      180_000,
-      stop,
-      async (signal) => (await cluster.withNewConfiguration?.(transport, plan, signal)) ?? plan,
-    ),
+    within(180_000, stop, (signal) => read(transport, plan, signal)),
   );
-  if (!('faults' in found)) return 'value' in found ? found.value : found;
+  if (found.kind === 'ok') return found.value;
   const failure = notReady(found.faults, 'a configuration that restarts can give to all hosts');
   throw new ProblemError({ kind: 'not-ready', failure });
 }
