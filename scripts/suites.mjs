@@ -55,6 +55,7 @@ export const leftToAll = [
   },
   { file: 'test/existing-ensembles/failed-inputs.test.ts' },
   { file: 'test/existing-ensembles/one-host.test.ts' },
+  { file: 'test/existing-ensembles/openrc.test.ts' },
   { file: 'test/zookeeper-runs/ansible.test.ts' },
   { file: 'test/zookeeper-runs/change-observers.test.ts' },
   { file: 'test/zookeeper-runs/counterexample.test.ts' },

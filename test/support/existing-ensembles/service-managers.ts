@@ -18,6 +18,8 @@ const rareManagers = [
   'Kafka',
   'runit',
   '/etc/init.d',
+  'OpenRC',
+  'OpenRC with supervise-daemon',
   'podman',
   'docker run in a unit',
   'docker-compose',
@@ -59,6 +61,37 @@ const loginOption = /-Djava\.security\.auth\.login\.config=\S+/;
 const replaceSystemd = `mv /usr/lib/systemd/systemd /usr/lib/systemd/systemd.unused
 printf '%s\\n' id:2:initdefault: 'l2:2:wait:/etc/init.d/rc 2' >/etc/inittab
 rm -f /etc/rc2.d/S*docker /etc/rc2.d/S*nginx /etc/rc2.d/S*dbus`;
+
+/** Debian's OpenRC, below the `init` of System V. `supervision`: the lines that decide how it runs the server. */
+function openrc(supervision: string): Service {
+  return {
+    packages: ['openrc', 'librc1', 'libeinfo1', 'sysvinit-core'],
+    define: (server) => `cat >/etc/init.d/zookeeper <<'END'
+#!/sbin/openrc-run
+command=${java}
+command_args="${commandLine(server).slice(java.length + 1)}"
+command_user=zookeeper
+${supervision}
+END
+cat >/etc/init.d/kafka <<'END'
+#!/sbin/openrc-run
+command=/bin/sleep
+command_args=infinity
+supervisor=supervise-daemon
+depend() { need zookeeper; }
+END
+chmod +x /etc/init.d/zookeeper /etc/init.d/kafka
+mkdir -p /etc/runlevels/sysinit /etc/runlevels/boot /etc/runlevels/default
+mv /usr/lib/systemd/systemd /usr/lib/systemd/systemd.unused
+printf '%s\\n' id:2:initdefault: si::sysinit:/etc/init.d/rcS 'l2:2:wait:/etc/init.d/rc 2' \\
+  'ss:2:wait:/etc/init.d/ssh start' 'up:2:wait:/bin/touch /run/booted' >/etc/inittab`,
+    needsReboot: true,
+    start: `until [ -e /run/booted ]; do sleep 0.2; done
+rc-update add zookeeper default
+rc-service kafka start`,
+    stop: 'rc-service zookeeper stop || true',
+  };
+}
 
 /** The user is `zookeeper`, as in the packages of Debian and Bigtop. */
 export const services: Readonly<Record<ServiceManager, Service>> = {
@@ -187,6 +220,8 @@ until [ -e /etc/sv/zookeeper/supervise/ok ]; do sleep 0.1; done`,
     start: 'rm /etc/sv/zookeeper/down; sv start zookeeper',
     stop: 'sv stop zookeeper || true',
   },
+  OpenRC: openrc('command_background=yes\npidfile=/run/zookeeper.pid'),
+  'OpenRC with supervise-daemon': openrc('supervisor=supervise-daemon\nrespawn_delay=600'),
   // The script of Debian's package zookeeperd.
   '/etc/init.d': {
     packages: ['zookeeper', 'zookeeperd', 'sysvinit-core', 'sysv-rc'],

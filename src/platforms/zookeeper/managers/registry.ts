@@ -4,6 +4,7 @@ import { byHand } from './by-hand.js';
 import { findServer } from './commands.js';
 import { containerCommands, containers } from './container.js';
 import { initScript } from './init-script.js';
+import { openrc } from './openrc.js';
 import { runit } from './runit.js';
 import type { ServerProcess } from './server-process.js';
 import type { Service, ServiceCommands, ServiceManager } from './service-manager.js';
@@ -19,6 +20,7 @@ export const serviceManagers: readonly ServiceManager[] = [
   containers,
   supervisord,
   runit,
+  openrc,
   systemd,
   initScript,
 ];
