@@ -113,15 +113,15 @@ const clusterSchema = z
   })
   .superRefine(({ masters, agents, dcos, customCaKeyFile, superuser }, context) => {
     const listed = [
-      ...masters.map((address, index) => [address, ['masters', index]] as const),
-      ...agents.private.map((address, index) => [address, ['agents', 'private', index]] as const),
-      ...agents.public.map((address, index) => [address, ['agents', 'public', index]] as const),
+      ...masters.map((host, index) => [host, ['masters', index]] as const),
+      ...agents.private.map((host, index) => [host, ['agents', 'private', index]] as const),
+      ...agents.public.map((host, index) => [host, ['agents', 'public', index]] as const),
     ];
     const visited = new Set<string>();
-    for (const [address, path] of listed) {
-      if (visited.has(address))
-        context.addIssue({ code: 'custom', path: [...path], message: `has ${address} a second time` });
-      visited.add(address);
+    for (const [host, path] of listed) {
+      if (visited.has(host))
+        context.addIssue({ code: 'custom', path: [...path], message: `has ${host} a second time` });
+      visited.add(host);
     }
     if (dcos.variant === 'enterprise') return;
     const message = 'is only possible with the enterprise variant';

@@ -7,7 +7,7 @@ import type { DcosCluster, DcosHosts } from '../cluster-file.js';
 import { waitUntilReady } from '../wait-until-ready.js';
 import { cockroachLibrary } from '../shell-libraries.js';
 import { type Departure, survivorsOf } from './etcd-reading.js';
-import { type Leftovers, leftoversOf } from './leftovers.js';
+import { type DatabaseLeftovers, leftoversOf } from './leftovers.js';
 import { readStores, storesOf } from './stores.js';
 import { failed } from '../../outcome.js';
 import { compact } from '../../compact.js';
@@ -39,7 +39,7 @@ export interface DecommissionOrder extends Departure {
  */
 export function decommissionTask(hosts: DcosHosts, order: DecommissionOrder): Task {
   const { left, stage } = order;
-  const readLeftovers = async (signal: AbortSignal): Promise<Leftovers> =>
+  const readLeftovers = async (signal: AbortSignal): Promise<DatabaseLeftovers> =>
     leftoversOf(await readStores({ ...hosts, signal }, order), order, hosts.cluster);
   return {
     id: `${stage}.decommission`,
@@ -72,7 +72,7 @@ export function decommissionTask(hosts: DcosHosts, order: DecommissionOrder): Ta
   };
 }
 
-function inLines({ cockroachNodes, etcdOutgoingMembers, faults }: Leftovers): readonly string[] {
+function inLines({ cockroachNodes, etcdOutgoingMembers, faults }: DatabaseLeftovers): readonly string[] {
   return [
     ...cockroachNodes.map((id) => `CockroachDB: node ${id} is not decommissioned yet`),
     ...etcdOutgoingMembers.map((address) => `etcd: ${address} is still a member`),
@@ -83,7 +83,7 @@ function inLines({ cockroachNodes, etcdOutgoingMembers, faults }: Leftovers): re
 function evidenceOf(
   cluster: DcosCluster,
   { left, down, late, masters }: DecommissionOrder,
-  { notes, isEtcdOff }: Leftovers,
+  { notes, isEtcdOff }: DatabaseLeftovers,
 ): readonly string[] {
   const { cockroach, etcd } = storesOf(cluster);
   const healthy = masters.filter((address) => !down.includes(address) && !late.includes(address));
@@ -101,7 +101,7 @@ function evidenceOf(
 async function remove(
   { cluster, transport }: DcosHosts,
   through: Address,
-  leftovers: Leftovers,
+  leftovers: DatabaseLeftovers,
   { id, signal, progress }: TaskContext,
 ): Promise<Outcome> {
   const unit = detachedUnit(id, through, 'decommission');
@@ -131,7 +131,7 @@ async function remove(
 /** Removes these nodes and members from the databases. */
 export function removeScript(
   { dcos }: DcosCluster,
-  leftovers: Pick<Leftovers, 'cockroachNodes' | 'etcdOutgoingMembers' | 'etcdUnstarted'>,
+  leftovers: Pick<DatabaseLeftovers, 'cockroachNodes' | 'etcdOutgoingMembers' | 'etcdUnstarted'>,
 ): string {
   return shellScript(
     cockroachLibrary,

@@ -53,7 +53,7 @@ export type CockroachReading =
   | { readonly kind: 'unknown'; readonly reason: string };
 
 /** What must be removed, and what must be repaired before another master can leave. */
-export interface Leftovers {
+export interface DatabaseLeftovers {
   /** Node ids. */
   readonly cockroachNodes: readonly number[];
   readonly etcdOutgoingMembers: readonly Address[];
@@ -72,7 +72,7 @@ export function leftoversOf(
   { cockroach, etcd }: StoresReading,
   departure: Departure,
   cluster: DcosCluster,
-): Leftovers {
+): DatabaseLeftovers {
   const { down, late } = departure;
   const ranges = cockroach === null ? noFindings : cockroachFindings(cockroach, departure);
   const off = etcd?.filter((view) => view.kind === 'off') ?? [];
