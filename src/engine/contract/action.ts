@@ -151,7 +151,7 @@ interface WritesList {
 /** The stamp marks the disk. A repeated action finds the stamp, and keeps the data that its first attempt copied. */
 interface FirstStart extends WritesList {
   readonly stamp: string;
-  readonly leftovers: Leftovers;
+  readonly leftovers: LeftoverPolicy;
 }
 
 interface Seeding {
@@ -163,7 +163,7 @@ interface Seeding {
   /** The ensemble with the new member. A configuration that the operator has prepared must have exactly this server list. */
   readonly target: Ensemble;
   readonly stamp: string;
-  readonly leftovers: Exclude<Leftovers, 'keep'>;
+  readonly leftovers: Exclude<LeftoverPolicy, 'keep'>;
 }
 
 /** The stamp is written last, after `whileStopped` has succeeded. A repeated action that finds it only starts the server. */
@@ -188,7 +188,7 @@ interface Reconfiguration {
  * What to do with data on the disk that do not have this run's stamp. `keep` is for an older state of the same history: an
  * observer that becomes a voter, or a member that returns in a rollback.
  */
-export type Leftovers = 'refuse' | 'wipe' | 'keep';
+export type LeftoverPolicy = 'refuse' | 'wipe' | 'keep';
 
 /**
  * What a starting member does with its replicas other than ZooKeeper. A member that returns in a rollback must `empty` them:

@@ -5,11 +5,10 @@ import type { RoundTrip, ServiceObservation } from '../../model/server-report.js
 import type { Plan } from '../../planner/plan.js';
 import type { Action } from './action.js';
 import type { Condition, Expectation } from './expectation.js';
-import type { HostFault } from './host-fault.js';
+import type { HostProblem } from './host-problem.js';
 import type { HostObservation, HostQuestions, HostUnknown, SeedObservation } from './observation.js';
 import type { TaskOutputs } from './task-data.js';
 import type { TaskKind } from './task-kinds.js';
-import type { FormerAction } from './former-action.js';
 
 /**
  * `unknown` is neither success nor failure. After a broken SSH connection, for example, the script can have done nothing, a
@@ -58,12 +57,12 @@ export interface Platform {
     signal: AbortSignal,
     questions?: HostQuestions,
   ): Promise<HostObservation | HostUnknown>;
-  perform(action: Action | FormerAction, context: ActionContext): Promise<Outcome>;
+  perform(action: Action, context: ActionContext): Promise<Outcome>;
   /**
    * What the steps of `plan` need and the hosts lack, apart from hosts that do not answer: `observeHost` reports those.
    * Read-only, and takes at most 30 s. A platform without this method runs its checks in a preflight task.
    */
-  checkHosts?(plan: PlannedSteps, signal: AbortSignal): Promise<readonly HostFault[]>;
+  checkHosts?(plan: PlannedSteps, signal: AbortSignal): Promise<readonly HostProblem[]>;
   /**
    * The platform's own conditions for a gate, such as a recovered Mesos registrar. Changes no file and no server, and takes at
    * most 30 s.

@@ -26,10 +26,10 @@ export async function rollbackObstacle(run: EngineHost, stage: Stage): Promise<F
   const addresses = stageState.servers.map((server) => server.address);
   const services = await observeServices(run.platform, addresses, run.signal);
   const versionFailure = noWayBack(state, stage, services);
-  if (versionFailure !== null) return { ...versionFailure, commands: [resumeCommand(state)] };
+  if (versionFailure !== null) return { ...versionFailure, commands: [commandToResume(state)] };
   const observed = stageState.leader === null ? stageState : { ...stageState, serving: servingOf(services) };
   if (schedule(observed) !== null) return null;
-  return { ...noSchedule(stage, stageState), next: [], commands: [resumeCommand(state)] };
+  return { ...noSchedule(stage, stageState), next: [], commands: [commandToResume(state)] };
 }
 
 /** A machine that is gone can't return. A rollback would stop the new member and get nothing in its place. */
@@ -41,11 +41,11 @@ function membersAreGone(state: RunState, lost: readonly Address[]): Failure {
     seen: lost.map((address) => `${address} is gone`),
     expected: 'all members of the ensemble before the stage can serve again',
     next: [],
-    commands: [resumeCommand(state)],
+    commands: [commandToResume(state)],
   };
 }
 
 /** The command that leads on from a run that can't be rolled back. */
-export function resumeCommand({ run }: RunState): NonNullable<Failure['commands']>[number] {
+export function commandToResume({ run }: RunState): NonNullable<Failure['commands']>[number] {
   return { command: `succession resume ${run}`, purpose: 'continue towards the target' };
 }

@@ -28,7 +28,7 @@ import {
 } from '../journal/run-state.js';
 import { observeServices, type Services, servingOf } from '../observe/cluster-snapshot.js';
 import type { EngineHost } from '../run/run.js';
-import { resumeCommand } from './rollback-obstacle.js';
+import { commandToResume } from './rollback-obstacle.js';
 
 export type RollbackPlan =
   /** `copies`: new members of the following stage that only copy data so far. The rollback removes them first. */
@@ -110,7 +110,7 @@ function onlyForward(state: RunState, missing: readonly Address[], services: Ser
     expected: 'every member serves',
     next: [`read the log of the server on ${names} and correct what it reports`],
     commands: [
-      resumeCommand(state),
+      commandToResume(state),
       {
         command: `succession runs --abandon ${state.run}`,
         purpose: `end the run if ${names} can't be repaired; then plan a replacement`,

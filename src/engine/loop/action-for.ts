@@ -10,7 +10,7 @@ import type { StageState } from '../../planner/stage-state.js';
 import { observerChangeOf, workOf } from '../../planner/work/stage-work.js';
 import {
   type Action,
-  type Leftovers,
+  type LeftoverPolicy,
   type OtherReplicas,
   seedIdOf,
   stampedRestart,
@@ -180,7 +180,7 @@ function replicasOf({ address, stage }: Target): OtherReplicas {
 }
 
 /** An observer that becomes a voter keeps its data, and receives the missing writes when it joins. */
-function leftoversOf(target: Target): Leftovers {
+function leftoversOf(target: Target): LeftoverPolicy {
   const wasObserver = idOf(observerChangeOf(target.stage)?.from ?? [], target.address) !== undefined;
   if (wasObserver && !hasDifferentData(target)) return 'keep';
   return mayBeWiped(target) ? 'wipe' : 'refuse';

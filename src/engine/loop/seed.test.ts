@@ -9,7 +9,7 @@ import {
   trialsFolder,
 } from '../../../test/support/run-model/model-run.js';
 import { edits, planFrom, zookeeperRequest } from '../../../test/support/run-model/plan-request.js';
-import type { HostFault } from '../contract/host-fault.js';
+import type { HostProblem } from '../contract/host-problem.js';
 
 const trials = trialsFolder();
 const [outgoing, newMember] = [host(2), host(25)];
@@ -242,7 +242,7 @@ describe('a new member that is not ready', () => {
   const stopped = { kind: 'stopped', failure: { code: 'preflight' } };
 
   /** The run after its start. The hosts report `faults` until the test changes them. */
-  async function stoppedBy(faults: HostFault[]): Promise<Trial> {
+  async function stoppedBy(faults: HostProblem[]): Promise<Trial> {
     const trial = await replacement('3.8.0');
     Object.assign(trial.cluster.platform, { checkHosts: async () => faults });
     expect(await trial.start()).toMatchObject(stopped);

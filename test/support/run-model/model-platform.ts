@@ -97,7 +97,7 @@ export function modelCluster(servers: SimulatedServers): ModelCluster {
               ? { ages: { processSeconds: 200, listSeconds: 100 } }
               : { ages: { processSeconds: 50, listSeconds: 300 } }),
           },
-    perform: async (action: Action) => {
+    perform: async (action) => {
       actions.push(action);
       return perform(servers, trouble, changes, action, actions.length - 1);
     },

@@ -213,7 +213,7 @@ export function watched(
   };
   return {
     ...platform,
-    perform: async (action: Action, signal) => {
+    perform: async (action, signal) => {
       const label = labelOf(action);
       const state = known();
       const number = state?.stages.at(-1)?.number;
