@@ -12,7 +12,7 @@ import { CommandError, exitStatusOf } from '../exit-status.js';
 import { calculationProgress } from './progress.js';
 import type { CommandContext } from './terminal.js';
 
-/** An operator that answers no question. `withRunOperator` adds what a run needs. */
+/** An operator that answers no question. `runOperator` adds what a run needs. */
 export function terminalOperator(context: CommandContext): Required<Pick<Operator, 'name' | 'onEvent'>> {
   const progress = calculationProgress(context);
   return {
