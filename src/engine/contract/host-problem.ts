@@ -1,7 +1,6 @@
 // What is wrong on a host, and what follows from that for a run.
 
 import type { Failure } from './failure.js';
-import type { HostFault } from './host-fault.js';
 
 /** One thing that the operator must correct before the run, or should know. */
 export interface HostProblem {
@@ -69,8 +68,7 @@ export interface Readiness {
 }
 
 /** Whether a run can begin with these problems. */
-export function readinessOf(found: readonly (HostProblem | HostFault)[]): Readiness {
-  const problems = found.map(asProblem);
+export function readinessOf(problems: readonly HostProblem[]): Readiness {
   const faults = problems.filter(({ kind }) => kind !== 'hint');
   const hints = problems.filter(({ kind }) => kind === 'hint');
   if (faults.length === 0) return { kind: 'ready', faults, hints };
@@ -78,21 +76,8 @@ export function readinessOf(found: readonly (HostProblem | HostFault)[]): Readin
   return { kind: isEnsembleReady ? 'new-members-not-ready' : 'not-ready', faults, hints };
 }
 
-/** The problem in both shapes. */
-export function withFlags(problem: HostProblem): HostProblem & HostFault {
-  const flag = { fault: 'isFault', hint: 'isHint', 'new-member-fault': 'isOfNewMember' }[problem.kind];
-  return Object.defineProperty({ ...problem }, flag, { value: true });
-}
-
-/** Accepts a problem in either shape. */
-export function asProblem(found: HostProblem | HostFault): HostProblem {
-  if ('kind' in found) return found;
-  const { host, seen, remedy, isHint, isOfNewMember } = found;
-  return { kind: isHint ? 'hint' : isOfNewMember ? 'new-member-fault' : 'fault', host, seen, remedy };
-}
-
 /** The failure that names every fault. `expected`: what a ready cluster shows. */
-export function notReady(faults: readonly (HostProblem | HostFault)[], expected: string): Failure {
+export function notReady(faults: readonly HostProblem[], expected: string): Failure {
   const linesOf = (key: 'seen' | 'remedy'): readonly string[] => [
     ...new Set(faults.map((fault) => `${fault.host}: ${fault[key]}`)),
   ];

@@ -17,14 +17,19 @@ export interface HostReach {
 
 type ScriptOptions = Omit<CommandOptions, 'signal'>;
 
-/** The values that the script printed. A key can occur again: `lines` has all values of it, `values` the last one. */
+/**
+ * The values that the script printed. A key can occur again: `lines` has all values of it, `values` the last
+ * one.
+ */
 export type HostAnswer =
   | {
       readonly kind: 'answered';
       readonly lines: ReturnType<typeof hostLines>;
       readonly values: ReadonlyMap<string, string>;
     }
-  /** `ran`: the script itself failed, so the same script will fail again. Otherwise the host was not reached. */
+  /**
+   * `ran`: the script itself failed, so the same script will fail again. Otherwise the host was not reached.
+   */
   | { readonly kind: 'unknown'; readonly reason: string; readonly ran: boolean; readonly cause?: string };
 
 /** Runs the script there as root. Never throws. */
@@ -47,7 +52,10 @@ export async function askHost(
 const raw = z.array(z.string()).min(1);
 const lastText = raw.transform((texts) => withoutNul(texts.at(-1) ?? ''));
 
-/** Schemas for the values of one key, which a script can print several times. All but `texts` take the last one. */
+/**
+ * Schemas for the values of one key, which a script can print several times. All but `texts` take the last
+ * one.
+ */
 export const printed = {
   text: lastText,
   texts: z
@@ -111,7 +119,9 @@ export function parseLines<Values extends object>(
       };
 }
 
-/** Reads the state of a host's server, for at most 10 s. `dial`: the address for the transport. Never throws. */
+/**
+ * Reads the state of a host's server, for at most 10 s. `dial`: the address for the transport. Never throws.
+ */
 export async function readServer<Values extends object>(
   hosts: HostReach,
   { address, dial }: { readonly address: Address; readonly dial: string },

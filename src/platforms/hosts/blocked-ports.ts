@@ -1,6 +1,5 @@
 // Finds a firewall, or a name that does not resolve, between two hosts. Read-only.
 
-import type { HostFault } from '../../engine/contract/host-fault.js';
 import type { Address } from '../../model/ensemble.js';
 import { quote } from '../../remote/quote.js';
 import { shellFile, type ShellPart, shellScript } from '../../remote/shell-file.js';
@@ -19,7 +18,7 @@ const portsFromContainer = shellFile(new URL('./shell/ports-from-container.sh', 
 export const portLibrary: ShellPart = portsFile({});
 
 /** The network path from one host to another. Both addresses are those to connect to. */
-export interface Way {
+export interface NetworkPath {
   readonly from: Address;
   readonly to: Address;
   /** Ports on which a server listens at `to`. If one of them refuses a connection, a firewall does that. */
@@ -51,7 +50,7 @@ export function portsScript(address: Address, ports: readonly number[]): string 
  */
 export async function obstacleOn(
   hosts: HostReach,
-  path: Way,
+  path: NetworkPath,
   ports: readonly number[],
   sleep: (ms: number, signal: AbortSignal) => Promise<void>,
 ): Promise<Obstacle> {
@@ -80,7 +79,7 @@ export async function obstacleOn(
 
 function obstacleIn(
   values: ReadonlyMap<string, string>,
-  { listening, container }: Way,
+  { listening, container }: NetworkPath,
   ports: readonly number[],
 ): Obstacle {
   if (values.get('names') === '2') return { kind: 'unresolved' };
@@ -109,24 +108,5 @@ export function obstacleText(obstacle: Obstacle, to: Address): string {
       return `can't resolve the name ${to}`;
     case 'unknown':
       return `can't check the connection to ${to}: ${obstacle.reason}`;
-  }
-}
-
-/** The fault of the host `from`, if there is one. Both are the addresses of plans. `openPorts`: the remedy for a firewall. */
-export function networkFault(
-  { from, to }: Pick<Way, 'from' | 'to'>,
-  obstacle: Obstacle,
-  openPorts: string,
-): readonly HostFault[] {
-  const fault = { host: from, seen: obstacleText(obstacle, to), remedy: openPorts };
-  switch (obstacle.kind) {
-    case 'none':
-      return [];
-    case 'blocked':
-      return [fault];
-    case 'unresolved':
-      return [{ ...fault, remedy: `add ${to} to DNS, or to /etc/hosts on ${from}` }];
-    case 'unknown':
-      return [{ ...fault, remedy: 'check by hand that no firewall blocks it', isHint: true }];
   }
 }

@@ -3,7 +3,7 @@
 import { hostFault, hostHint, type HostProblem } from '../../engine/contract/host-problem.js';
 import type { Address } from '../../model/ensemble.js';
 import type { HostReach } from './ask-host.js';
-import { type Obstacle, obstacleOn, obstacleText, type Way } from './blocked-ports.js';
+import { type Obstacle, obstacleOn, obstacleText, type NetworkPath } from './blocked-ports.js';
 
 /** One direction between two hosts, with the addresses that plans use. */
 export interface Direction {
@@ -13,7 +13,7 @@ export interface Direction {
 
 /** What a platform needs in one direction. */
 export interface NeededConnection {
-  readonly path: Way;
+  readonly path: NetworkPath;
   readonly ports: readonly number[];
   /** The remedy if a firewall blocks one of `ports`. */
   readonly firewallRemedy: string;

@@ -1,6 +1,6 @@
 // What the scripts for hosts of all platforms print, and how it is parsed.
 
-import { shellFile, type ShellPart, shellScript } from '../../remote/shell-file.js';
+import { shellFile, type ShellPart } from '../../remote/shell-file.js';
 
 type Lines = readonly (readonly [key: string, value: string])[];
 
@@ -12,12 +12,6 @@ export const outputLibrary: ShellPart = outputFile({});
 
 /** {@link outputLibrary}, and `has_data`, `process_name` and `show` for scripts that handle a server. */
 export const serverLibrary: ShellPart = [outputLibrary, serverFile({})];
-
-/** {@link outputLibrary} as text. */
-export const outputFunctions: string = shellScript(outputLibrary);
-
-/** {@link serverLibrary} as text. */
-export const serverFunctions: string = shellScript(serverLibrary);
 
 /** Parses `key=text` and `key:base64` lines. Ignores other lines. */
 export function hostLines(stdout: string): Lines {

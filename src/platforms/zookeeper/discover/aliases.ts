@@ -20,7 +20,10 @@ interface Names {
   readonly leadTo: (name: string) => readonly string[];
 }
 
-/** Finds the names that lead to the same server. Asks the hosts only if their server lists differ. Never throws. */
+/**
+ * Finds the names that lead to the same server. Asks the hosts only if their server lists differ. Never
+ * throws.
+ */
 export async function findAliases(
   hosts: HostReach,
   members: readonly FoundMember[],

@@ -6,7 +6,7 @@ import { hostView, hostWith } from '../host/host-view.js';
 import { contradictions } from '../preflight/file-faults.js';
 import { resolvedCluster } from './complete-cluster.js';
 import { type FoundMember, memberOn } from './found-member.js';
-import type { ServerProcess } from './read-servers.js';
+import type { ServerProcess } from '../managers/server-process.js';
 
 const list = 'server.1=zk1:2888:3888\nserver.2=zk2:2889:3889\nserver.3=zk3:2888:3888\n';
 

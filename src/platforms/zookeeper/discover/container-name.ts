@@ -9,7 +9,11 @@ import type { ContainerName } from '../host-keys.js';
 /** `NAME IMAGE` of each container, also of those that never ran. */
 const schema = z.object({ container: printed.texts });
 
-/** The cluster with the names of the containers on these hosts. A name stays if the host does not show one other container. */
+/**
+ * The cluster with the real names of the containers on the hosts `added`. A host keeps the expected name
+ * unless it has exactly one other container that has an image of ZooKeeper, or the same name but for its
+ * number.
+ */
 export async function withContainerNames(hosts: ClusterHosts, added: readonly Address[]): Promise<Cluster> {
   const { cluster } = hosts;
   const named = cluster.hosts.map(async (host) => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { serverProcess } from '../../../../test/support/zookeeper/server-process.js';
 import { type FoundMember, memberOn, preferRunning, serversOf } from './found-member.js';
-import type { ServerProcess } from './read-servers.js';
+import type { ServerProcess } from '../managers/server-process.js';
 
 function reading(address: string, ...servers: readonly ServerProcess[]) {
   return memberOn({ kind: 'read', address, account: 'root', sudo: 'no', servers });

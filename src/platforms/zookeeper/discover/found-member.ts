@@ -32,7 +32,9 @@ export type MemberReading =
 /** Newer versions read all lists of 3.4 to 3.9. */
 const usualVersion = '3.8';
 
-/** The server on a host. Of several servers, it is the one that has the address at which the host was asked. */
+/**
+ * The server on a host. Of several servers, it is the one that has the address at which the host was asked.
+ */
 export function memberOn(host: HostServers): MemberReading {
   const { address: asked } = host;
   if (host.kind === 'unknown')
@@ -80,7 +82,7 @@ const mainClass = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
 const stoppedRemedy = 'name a member that runs';
 const localRemedy = 'run succession init localhost on that machine';
 
-/** Running servers know more than the files of stopped ones. So if one runs, the stopped ones tell nothing. */
+/** If any server runs, ignores the stopped ones: their files can be older than the ensemble. */
 export function preferRunning(readings: readonly MemberReading[]): readonly MemberReading[] {
   const runs = (reading: MemberReading): boolean =>
     reading.kind === 'member' && reading.member.server.pid !== 0;
@@ -159,8 +161,8 @@ function readMember(asked: Address, account: string, server: ServerProcess): Mem
 }
 
 /**
- * Servers of one machine can share its loopback address, as in ZooKeeper's own example. Plans need an address for each. Linux answers
- * at all addresses that begin with 127: server 2 gets 127.0.0.2.
+ * Servers of one machine can share its loopback address, as in ZooKeeper's own example. Plans need an address
+ * for each. Linux answers at all addresses that begin with 127: server 2 gets 127.0.0.2.
  */
 function withOwnAddresses(servers: readonly ListedServer[]): readonly ListedServer[] {
   const names = servers.map(({ addresses: [{ host }] }) => canonicalHost(host));
@@ -202,8 +204,8 @@ function isOnOneMachine({ servers }: FoundMember): boolean {
 }
 
 /**
- * The port without TLS of a server that other machines reach at `address`; null: there is none, or only for clients on its own machine.
- * `client`: the end of its server line.
+ * The port without TLS of a server that other machines reach at `address`; null: there is none, or only for
+ * clients on its own machine. `client`: the end of its server line.
  */
 export function plainPort(
   address: Address,
@@ -223,8 +225,8 @@ export interface FoundServer {
 }
 
 /**
- * The servers that the members list. A member's address is the one that the others use: only they must reach it. `known`: addresses
- * that the cluster file names, for servers with several.
+ * The servers that the members list. A member's address is the one that the others use: only they must reach
+ * it. `known`: addresses that the cluster file names, for servers with several.
  */
 export function serversOf(
   members: readonly FoundMember[],

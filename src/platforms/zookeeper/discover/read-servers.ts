@@ -1,8 +1,9 @@
 // Reads the ZooKeeper servers of a host: their processes, their files, and what could have started them.
 
+import type { HostUnknown } from '../../../engine/contract/observation.js';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { askHost, byKey, type HostReach, readHost, type SilentHost } from '../../hosts/ask-host.js';
+import { askHost, byKey, type HostReach, readHost } from '../../hosts/ask-host.js';
 import { serverLibrary } from '../../hosts/shell-report.js';
 import { bootLibrary } from '../managers/by-hand.js';
 import { processLibrary } from '../managers/commands.js';
@@ -16,8 +17,6 @@ import {
 } from '../managers/server-process.js';
 import { settingsIn } from '../server-list/properties.js';
 import { startTimeLibrary } from './settings-writer.js';
-
-export type { ServerProcess };
 
 const sayFile = shellFile(new URL('./shell/say-file.sh', import.meta.url));
 const describeServer = shellFile(new URL('./shell/describe-server.sh', import.meta.url), [
@@ -81,7 +80,7 @@ async function withFiles(
   hosts: HostReach,
   address: Address,
   server: ProcessFacts,
-): Promise<(ServerProcess & { readonly kind: 'known' }) | SilentHost> {
+): Promise<(ServerProcess & { readonly kind: 'known' }) | HostUnknown> {
   const settings = settingsIn(server.text);
   const pathIn = (key: string): string => {
     const path = settings.get(key) ?? '';

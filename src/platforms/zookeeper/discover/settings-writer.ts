@@ -18,8 +18,8 @@ export const startTimeLibrary: ShellPart = startTimeFile({
 const startSeconds = 60;
 
 /**
- * Why a run can't change the server list, and what helps. Undefined: nothing writes the list again, or this is
- * the first start of the server, which can have created the file.
+ * Why a run can't change the server list, and what helps. Undefined: nothing writes the list again, or this
+ * is the first start of the server, which can have created the file.
  */
 export function rewriteFault({
   version,

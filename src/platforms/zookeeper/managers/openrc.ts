@@ -24,8 +24,8 @@ export const openrc: ServiceManager = {
 /**
  * The script of the server, among all `scripts` of OpenRC.
  *
- * OpenRC names the service in the environment of its processes. That service must concern ZooKeeper, because a
- * server that cron has started inherits the name `crond`. A stopped server has no environment, and `su -`
+ * OpenRC names the service in the environment of its processes. That service must concern ZooKeeper, because
+ * a server that cron has started inherits the name `crond`. A stopped server has no environment, and `su -`
  * clears it. Then only the name of the script tells it from that of Kafka, which has `need zookeeper`.
  */
 function scriptOf(

@@ -1,14 +1,7 @@
-// The checks of a plain ensemble's hosts before a change. To add one, write a `Check` and put it into `checks`.
+// The checks of a plain ensemble's hosts before a change. A new `Check` goes into the list `checks`.
 
 import { type Check, checked, type CheckResult, runChecks } from '../../../engine/contract/host-check.js';
-import {
-  asProblem,
-  hostFault,
-  hostHint,
-  type HostProblem,
-  ofNewMember,
-  withFlags,
-} from '../../../engine/contract/host-problem.js';
+import { hostFault, hostHint, type HostProblem, ofNewMember } from '../../../engine/contract/host-problem.js';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
 import type { KnownObserver } from '../../../engine/contract/observer.js';
 import type { PlannedSteps } from '../../../engine/contract/platform.js';
@@ -70,8 +63,8 @@ const checks: readonly Check<Subject>[] = [
   checkCredentials,
   checkCommands,
   checkResources,
-  async ({ hosts, plan, observed }) => checked((await upgradeFaults(hosts, plan, observed)).map(asProblem)),
-  async ({ hosts, plan, observed }) => checked((await growthFaults(hosts, plan, observed)).map(asProblem)),
+  async ({ hosts, plan, observed }) => checked(await upgradeFaults(hosts, plan, observed)),
+  async ({ hosts, plan, observed }) => checked(await growthFaults(hosts, plan, observed)),
 ];
 
 /**
@@ -97,11 +90,11 @@ export async function checkPlannedHosts(
     planned.fresh.includes(host) && !(planned.members.includes(host) && running.includes(host));
   // A remedy such as "stop the program on port 2181" would harm the other ensemble. So the problems of new
   // members are left out. The engine refuses such a host before the first step.
-  if (inUse.length > 0) return [...inUse, ...problems.filter(({ host }) => !isNew(host))].map(withFlags);
+  if (inUse.length > 0) return [...inUse, ...problems.filter(({ host }) => !isNew(host))];
   return [
     ...problems.map((problem) => (isNew(problem.host) ? ofNewMember(problem) : problem)),
     ...network.map(ofNewMember),
-  ].map(withFlags);
+  ];
 }
 
 async function observePlannedHosts(
@@ -194,7 +187,9 @@ function checkCommands({ hosts, planned: { changed, observers } }: Subject): Che
   );
 }
 
-/** Each host has the folders, space, programs and rights for its steps, and a new member is like the others. */
+/**
+ * Each host has the folders, space, programs and rights for its steps, and a new member is like the others.
+ */
 async function checkResources(subject: Subject): Promise<CheckResult> {
   const { members, fresh, changed, outgoing, observers } = subject.planned;
   const current = await readResourcesOf(subject, [...members, ...observers], () => '');
@@ -213,7 +208,9 @@ async function checkResources(subject: Subject): Promise<CheckResult> {
   return checked([...problems, ...written.flatMap(hostFaults), ...leaving.flatMap(outgoingFaults)]);
 }
 
-/** Reads those of `addresses` that were observed. `accountFor`: the account that will run the server there. */
+/**
+ * Reads those of `addresses` that were observed. `accountFor`: the account that will run the server there.
+ */
 async function readResourcesOf(
   { hosts, observed }: Subject,
   addresses: readonly Address[],
@@ -270,7 +267,7 @@ async function newMemberProblems(
   return [
     ...faults,
     ...(host.commands.isByHand === true ? rebootHints(reading, members) : []),
-    ...(await missingFiles(hosts, host, newSettings(subject, address), model)).map(asProblem),
+    ...(await missingFiles(hosts, host, newSettings(subject, address), model)),
   ];
 }
 

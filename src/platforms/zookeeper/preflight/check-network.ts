@@ -5,7 +5,7 @@ import type { HostProblem } from '../../../engine/contract/host-problem.js';
 import type { PlannedSteps } from '../../../engine/contract/platform.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import { pause } from '../../../remote/pause.js';
-import type { Way } from '../../hosts/blocked-ports.js';
+import type { NetworkPath } from '../../hosts/blocked-ports.js';
 import { checkConnections, type Direction, type NeededConnection } from '../../hosts/check-connections.js';
 import type { Cluster, ClusterHosts } from '../cluster-file.js';
 import { dialAddress, hostView, portsAt } from '../host/host-view.js';
@@ -44,7 +44,7 @@ export function wayBetween(
   from: Address,
   to: Address,
   listening: readonly number[] = [],
-): Way {
+): NetworkPath {
   const [near, far] = [dialAddress(cluster, from), dialAddress(cluster, to)];
   // A container can resolve a name differently from its host. An IP address is the same for both.
   const container = isIP(far) === 0 ? hostView(cluster, from)?.container : null;

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { tlsRemedy } from '../../../clients/zookeeper/observe-service.js';
 import { type Address, describeEnsemble, type Ensemble } from '../../../model/ensemble.js';
-import { hostFault, type HostProblem, withFlags } from '../../../engine/contract/host-problem.js';
+import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { acceptsListedHostsOnly } from '../host/observe-host.js';
 import type { PlannedSteps } from '../../../engine/contract/platform.js';
 import { isByReconfiguration } from '../../../planner/work/stage-work.js';
@@ -34,7 +34,7 @@ export function listFaults(
   { from, gone, stages }: PlannedSteps,
   current: FilesOfHosts,
   observers: readonly Address[],
-): readonly ReturnType<typeof withFlags>[] {
+): readonly HostProblem[] {
   const faults = new Map<Address, HostProblem>();
   const hints: HostProblem[] = [];
   const files = new Map(current);
@@ -84,7 +84,7 @@ export function listFaults(
   }
   const last = stages.findLast((stage) => !isByReconfiguration(stage));
   if (last !== undefined) for (const host of observers) rewrite(host, last.ensemble);
-  return [...faults.values(), ...hints].map(withFlags);
+  return [...faults.values(), ...hints];
 }
 
 /** The hosts that have files, each once. */
@@ -165,15 +165,18 @@ export function contradictions(
   return faults;
 }
 
-/** Whether `written` in a `zoo.cfg` is the folder `path`. A relative one begins in the working folder of the server. */
+/**
+ * Whether `written` in a `zoo.cfg` is the folder `path`. A relative one begins in the working folder of the
+ * server.
+ */
 function isFolder(written: string, path: string): boolean {
   const [own, full] = [written, path].map((folder) => join(folder, '.'));
   return own === full || (!written.startsWith('/') && full?.endsWith(`/${own}`) === true);
 }
 
 /**
- * The fault of a member that serves clients over TLS only, where we don't. In 3.5 and later a server line can name a port without
- * TLS: `server.1=HOST:PORT:PORT;2181`.
+ * The fault of a member that serves clients over TLS only, where we don't. In 3.5 and later a server line can
+ * name a port without TLS: `server.1=HOST:PORT:PORT;2181`.
  */
 function clientPortFaults(
   { security }: Cluster,

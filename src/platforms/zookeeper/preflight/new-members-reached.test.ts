@@ -1,4 +1,5 @@
-// All hosts are this machine. The new member has an address that is not a loopback address, as on a machine of its own.
+// All hosts are this machine. The new member has an address that is not a loopback address, as on a
+// machine of its own.
 
 import { once } from 'node:events';
 import { createServer } from 'node:net';
@@ -14,7 +15,7 @@ import { newMembersReached } from './new-members-reached.js';
 import { directConnector } from '../../../clients/connector.js';
 
 const members = ['127.93.0.1', '127.93.0.2'] as const;
-const addresses = Object.values(networkInterfaces()).flatMap((one) => one ?? []);
+const addresses = Object.values(networkInterfaces()).flatMap((list) => list ?? []);
 const added = addresses.find(({ family, internal }) => family === 'IPv4' && !internal)?.address ?? '';
 const signal = new AbortController().signal;
 
@@ -52,7 +53,7 @@ async function check(
 test('a member that has a second server as its seed keeps its quorum port', async () => {
   const [member] = members;
   const cluster = clusterOf(members);
-  const lists = new Map(members.map((one) => [one, cluster.ensemble]));
+  const lists = new Map(members.map((address) => [address, cluster.ensemble]));
   const common = { serving: members, running: members, stopped: [], distrusted: [], lists, host: null };
   const expectation = { ...common, seeds: [member], secondServers: [member] };
   const hosts = { cluster, transport: localTransport(), signal };

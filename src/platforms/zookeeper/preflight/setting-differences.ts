@@ -12,15 +12,19 @@ import { ownValue } from '../server-list/own-value.js';
 import { settingsIn } from '../server-list/properties.js';
 import { listOf, type MemberFiles, type ServerFiles } from '../server-list/server-files.js';
 
-/** Keys of the server list, the addresses where a server listens, and places on the disk: they can differ from host to host. */
+/**
+ * Keys of the server list, the addresses where a server listens, and places on the disk: they can differ from
+ * host to host.
+ */
 const local =
   /^(?:server\.|group|weight|(?:dynamicConfigFile|clientPort|clientPortAddress|dataDir|dataLogDir|quorumListenOnAllIPs)$)/;
 
 const secret = /password|secret|digest/i;
 
 /**
- * Where the `zoo.cfg` of a new member differs from those of the members: they differ among each other, or `settings` of the cluster
- * file overrules them. An address, a host name or a folder of each server's own is no difference.
+ * Where the `zoo.cfg` of a new member differs from those of the members: they differ among each other, or
+ * `settings` of the cluster file overrules them. An address, a host name or a folder of each server's own is
+ * no difference.
  */
 export function settingDifferences(
   host: HostView,
@@ -57,9 +61,9 @@ export function settingDifferences(
 }
 
 /**
- * Finds an IP address of a member in the `zoo.cfg` that a new member will get. For example, zk4 gets a copy of
- * zk2's file with `clientPortAddress=10.0.0.2`, and could not listen there. `newMemberFiles` replaces such an
- * address only if the server lines have it too, and these lines have host names.
+ * Finds an IP address of a member in the `zoo.cfg` that a new member will get. For example, zk4 gets a copy
+ * of zk2's file with `clientPortAddress=10.0.0.2`, and could not listen there. `newMemberFiles` replaces such
+ * an address only if the server lines have it too, and these lines have host names.
  */
 export function foreignAddresses(
   host: HostView,
@@ -80,7 +84,10 @@ export function foreignAddresses(
   });
 }
 
-/** What a new member gets where the members have different paths or ports. In a lab, all hosts have paths of their own. */
+/**
+ * What a new member gets where the members have different paths or ports. In a lab, all hosts have paths of
+ * their own.
+ */
 export function placeDifferences(
   cluster: Cluster,
   host: HostView,
