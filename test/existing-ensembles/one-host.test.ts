@@ -7,7 +7,7 @@ import { onHost } from '../../tools/dcos-lab/lab/lab-process.js';
 import { whyNoHosts } from '../../tools/dcos-lab/lab/requirements.js';
 import type { Cluster } from '../../src/platforms/zookeeper/cluster-file.js';
 import { readServers } from '../../src/platforms/zookeeper/discover/read-servers.js';
-import { commandsFor, serviceOf } from '../../src/platforms/zookeeper/managers/registry.js';
+import { commandsFor, detectService } from '../../src/platforms/zookeeper/managers/registry.js';
 import type { ServerProcess } from '../../src/platforms/zookeeper/managers/server-process.js';
 import { rewriteFault } from '../../src/platforms/zookeeper/discover/settings-writer.js';
 import type { Transport } from '../../src/remote/transport.js';
@@ -71,7 +71,7 @@ describe.skipIf(lacking !== null)(`on a real host${lacking === null ? '' : ` (${
   async function commandsAfter(manager: ServiceManager, change: string): Promise<Cluster['commands']> {
     await startAnd(manager, change);
     const server = await serverNow();
-    return commandsFor(serviceOf(server), server.configuration);
+    return commandsFor(detectService(server), server.configuration);
   }
 
   const serves = `until bash -c 'exec 3<>/dev/tcp/127.0.0.1/2181' 2>/dev/null; do sleep 0.2; done`;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { whyNoHosts } from '../../tools/dcos-lab/lab/requirements.js';
 import { readServers } from '../../src/platforms/zookeeper/discover/read-servers.js';
-import { commandsFor, serviceOf } from '../../src/platforms/zookeeper/managers/registry.js';
+import { commandsFor, detectService } from '../../src/platforms/zookeeper/managers/registry.js';
 import type { Transport } from '../../src/remote/transport.js';
 import { type HostsLab, hostsLab } from '../support/dcos-lab/hosts-lab.js';
 import { debianPackages } from '../support/existing-ensembles/debian-packages.js';
@@ -55,7 +55,7 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
     const found = await readServers({ transport, signal: new AbortController().signal }, host);
     const [server] = found.kind === 'read' ? found.servers : [];
     if (server === undefined) throw new Error(JSON.stringify(found));
-    return commandsFor(serviceOf(server), server.configuration);
+    return commandsFor(detectService(server), server.configuration);
   }
 
   const statusOf = async (host: string, command: string) =>

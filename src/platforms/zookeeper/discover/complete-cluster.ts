@@ -34,7 +34,7 @@ import {
 } from './found-member.js';
 import { readServers } from './read-servers.js';
 import { rewriteFault } from './settings-writer.js';
-import { commandsFor, serviceOf } from '../managers/registry.js';
+import { commandsFor, detectService } from '../managers/registry.js';
 import { connectorOver } from '../../tunnels/cluster-connector.js';
 
 /** The members, and all servers that they list. */
@@ -213,7 +213,7 @@ function hostOf(
   const written = settings.get('dataLogDir');
   // A relative folder begins in the working folder of the server.
   const log = written === undefined || written.startsWith('/') ? written : join('/', server.folder, written);
-  const service = serviceOf(server);
+  const service = detectService(server);
   // An operator who writes both the commands and the path of `zoo.cfg` describes files on the host.
   const isGiven = service.kind === 'unknown' && commands !== undefined && given.configuration !== undefined;
   const container = isGiven ? undefined : (service.container ?? undefined);

@@ -4,8 +4,8 @@
 import { emptyQuorumWarning, emptyServersGuide } from '../../../model/empty-servers.js';
 import { capital, formatList } from '../../../model/wording.js';
 import type { GivenCluster } from '../cluster-file.js';
-import { serviceOf } from '../managers/registry.js';
-import type { Service } from '../managers/service-manager.js';
+import { detectService } from '../managers/registry.js';
+import type { DetectedService } from '../managers/service-manager.js';
 import type { FoundEnsemble } from './complete-cluster.js';
 import { type FoundMember, hasData, plainPort } from './found-member.js';
 import { rewriteFault } from './settings-writer.js';
@@ -99,7 +99,7 @@ function descriptionOf(member: FoundMember): readonly string[] {
     ...(timing.length === 0 ? [] : [`timing: ${timing.join(', ')}`]),
     ...(security.length === 0 ? [] : [`security: ${security.join(', ')}`]),
     `account: ${user}${options.length === 0 ? '' : `, Java options: ${options.join(' ')}`}`,
-    `started by: ${startedBy(serviceOf(server))}`,
+    `started by: ${startedBy(detectService(server))}`,
   ];
 }
 
@@ -143,7 +143,7 @@ function ownLine({ id, servers }: FoundMember): FoundMember['servers'][number] |
   return servers.find((server) => server.id === id);
 }
 
-function startedBy(service: Service): string {
+function startedBy(service: DetectedService): string {
   return service.kind === 'known' ? service.description : `unknown: ${service.reason}`;
 }
 
@@ -166,7 +166,7 @@ export function openQuestions({ members, silent, servers, isRunning }: FoundEnse
     ...(isRunning || members.size === 0 ? [] : [allStopped(members)]),
     ...silent.map(({ asked, reason, remedy }) => `${asked}: ${reason}. ${capital(remedy)}.`),
     ...[...members].flatMap(([address, { asked, server }]) => {
-      const service = serviceOf(server);
+      const service = detectService(server);
       const fault = service.kind === 'unknown' ? service : rewriteFault(server);
       return [
         ...(fault === undefined

@@ -12,7 +12,7 @@ import { initScriptLibrary } from './init-script.js';
 import { type ServerProcess, variableIn } from './server-process.js';
 import {
   knownService,
-  type Service,
+  type DetectedService,
   type ServiceCommands,
   type UnknownService,
   unknownService,
@@ -39,7 +39,7 @@ interface ManualStart {
 }
 
 /** The service of a server that no service manager recognizes. */
-export function byHand(server: ServerProcess): Service {
+export function byHand(server: ServerProcess): DetectedService {
   const start = manualStartOf(server);
   if (start.kind === 'unknown') return start;
   const { startsAtBoot } = server;

@@ -8,7 +8,7 @@ import { localTransport } from '../../../remote/local.js';
 import { filled } from '../host/host-view.js';
 import { commandsSchema } from '../host-keys.js';
 import { readServers } from '../discover/read-servers.js';
-import { commandsFor, serviceOf } from './registry.js';
+import { commandsFor, detectService } from './registry.js';
 import type { ServerProcess } from './server-process.js';
 
 function run(command: string): number | null {
@@ -40,7 +40,7 @@ test.each([
     ancestors: [`88 / /usr/bin/supervisord -c ${file} `],
     environment: [`SUPERVISOR_PROCESS_NAME=${program}`, `SUPERVISOR_GROUP_NAME=${group}`],
   });
-  const commands = commandsFor(serviceOf(server), '/zoo.cfg');
+  const commands = commandsFor(detectService(server), '/zoo.cfg');
   expect(commandsSchema.safeParse(commands).error).toBeUndefined();
   expect(run(commands.enabled)).toBe(0);
   expect(run(commands.disable)).toBe(0);
@@ -95,7 +95,7 @@ test.each([
   const [before] = await serversOf(folder);
   if (before === undefined) throw new Error('it does not run');
   expect(before.output).toBe(output === null ? '' : join(folder, output));
-  const commands = commandsFor(serviceOf(before), before.configuration);
+  const commands = commandsFor(detectService(before), before.configuration);
   expect(commandsSchema.safeParse(commands).error).toBeUndefined();
   const runFilled = (text = ''): number | null => run(filled({ directory: '/data', dial: 'zk1' }, text));
   expect(runFilled(commands.ready)).toBe(0);
@@ -114,7 +114,7 @@ test.each([
 
 /** What `ready` prints. */
 function lackingFor(server: ServerProcess): string {
-  const { ready = '' } = commandsFor(serviceOf(server), server.configuration);
+  const { ready = '' } = commandsFor(detectService(server), server.configuration);
   return spawnSync('sh', ['-c', ready], { encoding: 'utf8' }).stdout;
 }
 

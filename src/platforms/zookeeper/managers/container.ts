@@ -8,7 +8,7 @@ import { commandOf, readyCommand } from './commands.js';
 import type { ServerProcess } from './server-process.js';
 import {
   type Container,
-  type Service,
+  type DetectedService,
   type ServiceCommands,
   type ServiceManager,
   type UnknownService,
@@ -36,7 +36,7 @@ interface Starter {
   readonly by: string;
 }
 
-function containerService(server: ServerProcess): Service {
+function containerService(server: ServerProcess): DetectedService {
   const [program, name = '', restart = '', network = '', ports = '', ...mounts] = server.container.split('|');
   if (program !== 'docker' && program !== 'podman') return foreignContainer(server);
   const [, how = '', by = ''] = /^(\S+) ?(.*)$/.exec(server.containerStarter) ?? [];

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { serverProcess } from '../../../../test/support/zookeeper/server-process.js';
 import { commandsSchema } from '../host-keys.js';
-import { commandsFor, serviceOf } from './registry.js';
+import { commandsFor, detectService } from './registry.js';
 
 const scripts = (...names: string[]) => names.map((name) => `/etc/init.d/${name}`);
 const probes = [`OpenRC ${scripts('crond', 'kafka', 'supervisord', 'zk', 'zookeeper').join(' ')}`];
@@ -49,7 +49,7 @@ test.each([
     '/etc/init.d/zookeeper',
   ],
 ])('on a host with OpenRC: %s', (_, changes, description) => {
-  const service = serviceOf(serverProcess({ probes, ...changes }));
+  const service = detectService(serverProcess({ probes, ...changes }));
   expect(service).toMatchObject({ description });
   expect(commandsSchema.safeParse(commandsFor(service, '/zoo.cfg')).error).toBeUndefined();
 });

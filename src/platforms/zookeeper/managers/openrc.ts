@@ -32,10 +32,13 @@ function scriptOf(
   { environment, initScripts }: ServerProcess,
   scripts: readonly string[],
 ): string | undefined {
-  const isNamedZooKeeper = (script: string): boolean => /zookeeper/i.test(basename(script));
   const named = scripts.find((script) => basename(script) === variableIn(environment, 'RC_SVCNAME'));
   if (named !== undefined && (initScripts.includes(named) || isNamedZooKeeper(named))) return named;
   return initScripts.find((script) => scripts.includes(script) && isNamedZooKeeper(script));
+}
+
+function isNamedZooKeeper(script: string): boolean {
+  return /zookeeper/i.test(basename(script));
 }
 
 function commands(script: string, server: ServerProcess, configuration: string): ServiceCommands {

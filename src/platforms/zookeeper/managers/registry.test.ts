@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { serverProcess } from '../../../../test/support/zookeeper/server-process.js';
 import { commandsSchema } from '../host-keys.js';
 import { manualStartOf } from './by-hand.js';
-import { commandsFor, serviceOf } from './registry.js';
+import { commandsFor, detectService } from './registry.js';
 
 /** A container that a run can change. */
 const official = {
@@ -224,7 +224,7 @@ test.each([
   ],
   ['a program of its own', { arguments: ['java'] }, { kind: 'unknown' }],
 ])('finds what starts a server: %s', (_, changes, expected) => {
-  const service = serviceOf(serverProcess(changes));
+  const service = detectService(serverProcess(changes));
   expect(service).toMatchObject(expected);
   // Commands are templates: `${name}` in their shell would make the cluster file invalid.
   expect(commandsSchema.safeParse(commandsFor(service, '/zoo.cfg')).error).toBeUndefined();
@@ -242,14 +242,16 @@ test.each([
   ['the arguments of a command line', kafka, `java -Xmx512M -cp '\\''bin/../libs/*'\\'' ${mainClass}`],
   ['the output file of a command line', kafka, `output=${kafka.output}`],
 ])('the start command has %s', (_, changes, words) => {
-  expect(commandsFor(serviceOf(serverProcess(changes)), '/zoo.cfg').start).toContain(words);
+  expect(commandsFor(detectService(serverProcess(changes)), '/zoo.cfg').start).toContain(words);
 });
 
 test.each(['ssl.keyStore.password', 'DigestAuthenticationProvider.superDigest'])(
   'a command line with a password is never copied: %s',
   (key) => {
     const option = `-Dzookeeper.${key}`;
-    const manager = serviceOf(serverProcess({ arguments: ['java', `${option}=x7`, mainClass, 'zoo.cfg'] }));
+    const manager = detectService(
+      serverProcess({ arguments: ['java', `${option}=x7`, mainClass, 'zoo.cfg'] }),
+    );
     expect(manager).toMatchObject({ kind: 'unknown', reason: `${option} of the server holds a password` });
   },
 );
@@ -284,7 +286,7 @@ test('a server that was started by hand keeps all variables that Java and the sc
   const manager = manualStartOf(serverProcess({ environment }));
   expect(manager).toMatchObject({ environment: [...kept, 'CLASSPATH=/conf:/a.jar:/b.jar'] });
   const javaEnv = 'SERVER_JVMFLAGS="-Dkey=${AWS_SECRET_ACCESS_KEY}"';
-  expect(serviceOf(serverProcess({ environment, javaEnv }))).toMatchObject({ kind: 'unknown' });
+  expect(detectService(serverProcess({ environment, javaEnv }))).toMatchObject({ kind: 'unknown' });
 });
 
 test.each([
@@ -294,7 +296,7 @@ test.each([
   ['with the same password for clients', 'CLIENT_JVMFLAGS="-Dzookeeper.ssl.keyStore.password=x7"'],
 ])('a password in the environment is never copied: %s', (_, javaEnv) => {
   const environment = ['JVMFLAGS=-Dzookeeper.ssl.keyStore.password=x7'];
-  const manager = serviceOf(serverProcess({ environment, javaEnv }));
+  const manager = detectService(serverProcess({ environment, javaEnv }));
   expect(manager.kind).toBe('unknown');
   expect(JSON.stringify(manager)).not.toContain('x7');
 });
@@ -305,7 +307,7 @@ test.each([
   'ZOO_API_KEY=x7',
   'JAVA_TOOL_OPTIONS=-Dproxy=http://user:x7@proxy:3128',
 ])('a variable or option with another name for a password is never copied: %s', (variable) => {
-  const manager = serviceOf(serverProcess({ environment: [variable] }));
+  const manager = detectService(serverProcess({ environment: [variable] }));
   expect(manager.kind).toBe('unknown');
   expect(JSON.stringify(manager)).not.toContain('x7');
 });

@@ -7,7 +7,7 @@ import { initScript } from './init-script.js';
 import { openrc } from './openrc.js';
 import { runit } from './runit.js';
 import type { ServerProcess } from './server-process.js';
-import type { Service, ServiceCommands, ServiceManager } from './service-manager.js';
+import type { DetectedService, ServiceCommands, ServiceManager } from './service-manager.js';
 import { supervisord } from './supervisord.js';
 import { systemd } from './systemd.js';
 
@@ -26,7 +26,7 @@ export const serviceManagers: readonly ServiceManager[] = [
 ];
 
 /** What starts and stops this server. If no manager recognizes it, an operator has started it by hand. */
-export function serviceOf(server: ServerProcess): Service {
+export function detectService(server: ServerProcess): DetectedService {
   for (const { name, detect } of serviceManagers) {
     const line = server.probes.find((text) => text.startsWith(`${name} `)) ?? '';
     const service = detect(server, line.trim().split(/\s+/).slice(1));
@@ -36,7 +36,7 @@ export function serviceOf(server: ServerProcess): Service {
 }
 
 /** The commands for the server with this `zoo.cfg`. Those of an unknown service only observe the server. */
-export function commandsFor(service: Service, configuration: string): ServiceCommands {
+export function commandsFor(service: DetectedService, configuration: string): ServiceCommands {
   if (service.kind === 'known') return service.commands(configuration);
   const { running, enabled } =
     service.container === null

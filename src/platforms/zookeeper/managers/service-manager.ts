@@ -27,11 +27,11 @@ export interface ServiceManager {
    *
    * @param probed the words that `probe` printed
    */
-  readonly detect: (server: ServerProcess, probed: readonly string[]) => Service | null;
+  readonly detect: (server: ServerProcess, probed: readonly string[]) => DetectedService | null;
 }
 
 /** What starts and stops one server. */
-export type Service = KnownService | UnknownService;
+export type DetectedService = KnownService | UnknownService;
 
 /** A service that a run can stop and start. */
 export interface KnownService {

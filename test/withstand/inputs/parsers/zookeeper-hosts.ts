@@ -11,7 +11,7 @@ import { parseClusterFile } from '../../../../src/platforms/zookeeper/cluster-fi
 import { withContainerNames } from '../../../../src/platforms/zookeeper/discover/container-name.js';
 import { memberOn, serversOf } from '../../../../src/platforms/zookeeper/discover/found-member.js';
 import { readServers } from '../../../../src/platforms/zookeeper/discover/read-servers.js';
-import { commandsFor, serviceOf } from '../../../../src/platforms/zookeeper/managers/registry.js';
+import { commandsFor, detectService } from '../../../../src/platforms/zookeeper/managers/registry.js';
 import { hostView } from '../../../../src/platforms/zookeeper/host/host-view.js';
 import { javaOptions, lackingOptions } from '../../../../src/platforms/zookeeper/host/java-options.js';
 import { observeHost } from '../../../../src/platforms/zookeeper/host/observe-host.js';
@@ -171,7 +171,7 @@ export const zookeeperParsers: readonly Parser[] = [
       const { server } = reading.member;
       // The next scripts have these addresses.
       quote(...serversOf([reading.member], []).map(({ address }) => address));
-      return commandsFor(serviceOf(server), server.configuration);
+      return commandsFor(detectService(server), server.configuration);
     },
   },
   {
