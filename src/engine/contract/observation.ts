@@ -37,9 +37,7 @@ export interface HostObservation {
    *   shows that the run was interrupted between the mark and the stop.
    * - `unsupported`: the platform can't prevent a start. On DC/OS, Exhibitor writes `myid` before each start.
    */
-  readonly start?: 'allowed' | 'blocked' | 'unsupported';
-  /** Replaced by `start`. */
-  readonly isStartable?: boolean;
+  readonly start: 'allowed' | 'blocked' | 'unsupported';
   /** `myid` on disk. */
   readonly serverId: number | null;
   /** The voters in the server lines of `zoo.cfg`, or of the dynamic file that `zoo.cfg` names. */
@@ -86,14 +84,10 @@ export interface HostUnknown {
    * - `script-failed`: commands reach the host, but can't read what they need. They will fail again.
    * - `busy`: an action of the run still works on the host, so its state will change by itself.
    */
-  readonly obstacle?: 'no-answer' | 'script-failed' | 'busy';
+  readonly obstacle: 'no-answer' | 'script-failed' | 'busy';
   readonly reason: string;
   /** A code that is equal for all hosts that fail in the same way, such as `unreachable`. */
   readonly cause?: string;
-  /** Replaced by `obstacle`. */
-  readonly isReached?: true;
-  /** Replaced by `obstacle`. */
-  readonly busy?: true;
 }
 
 /** The connection from a seed to the quorum port of the leader. */
@@ -108,7 +102,7 @@ export type LeaderConnection =
 /** How far a seed has copied the data. A seed is a new member that runs as an observer in no server list. */
 export interface SeedObservation {
   readonly running: boolean;
-  readonly connection: LeaderConnection | string | null;
+  readonly connection: LeaderConnection;
   /** Null if the host does not count the bytes of a connection. */
   readonly receivedBytes: number | null;
   /** The size of the newest snapshot of a member, or null if unknown. The transfer has about this size. */

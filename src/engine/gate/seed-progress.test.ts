@@ -143,9 +143,9 @@ test('a slow answer of a host is judged by the time at which it was asked', asyn
   const services = new Map([['b', { ...answer, address: 'b', mode: null }]]);
   const sample = { copying: ['b'], leader: answer, services };
   const stop = new AbortController().signal;
-  const first = await pollSeeds(ports, new Map(), sample, stop);
+  const atStart = await pollSeeds(ports, new Map(), sample, stop);
   [now, answerMs] = [25_000, 10_000];
-  const second = await pollSeeds(ports, first, sample, stop);
+  const second = await pollSeeds(ports, atStart, sample, stop);
   expect(seeded(['b'], services, second).state).toBe('wait');
   const third = await pollSeeds(ports, second, sample, stop);
   expect(seeded(['b'], services, third).state).toBe('alarm');

@@ -97,7 +97,7 @@ export function trackSeed(
     totalBytes: largerSize(answer.totalBytes, dataBytes),
   };
   const last = before ?? { at, mostBytes: 0, movedAt: at, connectedAt: at, firstConnection: null };
-  const connection = connectionOf(observation);
+  const connection: LeaderConnection = answer?.connection ?? { kind: 'unknown' };
   const firstConnection = last.firstConnection ?? (connection.kind === 'connected' ? connection.id : null);
   const gainedBytes = copiedBytes(observation) - last.mostBytes;
   const hasMoved = gainedBytes > 0 || copiesUncounted(observation, firstConnection);
@@ -117,12 +117,6 @@ function largerSize(first: number | null, second: number | null): number | null 
   return Math.max(first ?? 0, second ?? 0) || null;
 }
 
-function connectionOf(observation: SeedObservation | null): LeaderConnection {
-  const connection = observation?.connection ?? { kind: 'unknown' };
-  if (typeof connection !== 'string') return connection;
-  return connection === '' ? { kind: 'searching' } : { kind: 'connected', id: connection };
-}
-
 /**
  * Bytes beyond the size of the data are no progress. They are new writes, or a repetition of a failed copy.
  */
@@ -136,7 +130,7 @@ function copiedBytes(observation: SeedObservation | null): number {
  */
 function copiesUncounted(observation: SeedObservation | null, firstConnection: string | null): boolean {
   if (observation?.receivedBytes !== null) return false;
-  const connection = connectionOf(observation);
+  const { connection } = observation;
   return connection.kind === 'connected' && connection.id === firstConnection;
 }
 
@@ -167,7 +161,7 @@ export function openSeeds(
 /** Whether a second server follows the leader, and has the data of the leader's epoch on its disk. */
 export function hasCopied(track: SeedTrack | undefined, leader: ServiceObservation | null): boolean {
   const observation = track?.observation ?? null;
-  if (observation === null || !observation.running || connectionOf(observation).kind === 'searching')
+  if (observation === null || !observation.running || observation.connection.kind === 'searching')
     return false;
   return observation.epoch !== undefined && observation.epoch === leader?.epoch;
 }

@@ -155,7 +155,7 @@ export function observedState(
 }
 
 /**
- * A gate queries only client ports. So a long watch is cut into pieces, and observes the hosts between them.
+ * A gate does not read the files of members. So a long watch observes the hosts again after this time.
  */
 const WATCH_PIECE_MS = 60_000;
 

@@ -34,7 +34,15 @@ function server(ensemble: Ensemble, address: string, mode: ServiceObservation['m
   };
   const port = running ? 'open' : 'refused';
   return [
-    { kind: 'observed', address, running, process: running ? 'p' : null, ...files, ...host },
+    {
+      kind: 'observed',
+      start: 'unsupported',
+      address,
+      running,
+      process: running ? 'p' : null,
+      ...files,
+      ...host,
+    },
     { address, port, mode, serverId, ensemble: null, version: null, evidence: '', ...figures },
   ];
 }

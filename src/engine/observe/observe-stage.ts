@@ -121,7 +121,7 @@ function transientLimitMs(
   if (reading.failure.code !== 'host-unknown') return 0;
   const unknown = [...hosts.values()].filter((host) => host.kind === 'unknown');
   // An action keeps running on its host after the process that started it has been killed.
-  if (unknown.some((host) => host.obstacle === 'busy' || host.busy === true)) return settings.gateLimitMs;
+  if (unknown.some((host) => host.obstacle === 'busy')) return settings.gateLimitMs;
   // A host can reboot during its own step.
   return unknown.every(({ address }) => openHosts.includes(address)) ? settings.downMs : 0;
 }

@@ -19,6 +19,7 @@ function snapshot(
 ): ClusterSnapshot {
   const host = (address: string): HostObservation => ({
     kind: 'observed',
+    start: 'unsupported',
     address,
     running: true,
     process: 'b/1/1',

@@ -27,6 +27,7 @@ const stage: Stage = {
 function host(address: string, given: Partial<HostObservation> = {}): HostObservation {
   return {
     kind: 'observed',
+    start: 'unsupported',
     address,
     running: address !== 'zk4',
     process: 'b/1/1',

@@ -230,8 +230,7 @@ function isUnwritten(context: StageContext, { hosts, services }: ClusterSnapshot
   const { stage } = context;
   const host = hosts.get(address);
   if (host?.kind !== 'observed' || !host.running) return false;
-  if ((host.start === 'blocked' || host.isStartable === false) && idOf(stage.ensemble, address) !== undefined)
-    return true;
+  if (host.start === 'blocked' && idOf(stage.ensemble, address) !== undefined) return true;
   const loaded = services.get(address)?.ensemble ?? listAtStart(context, host)?.ensemble;
   if (loaded === undefined) return false;
   return sameEnsemble(loaded, stage.ensemble) && !sameEnsemble(host.ensemble ?? [], stage.ensemble);

@@ -84,8 +84,8 @@ export function isInstalled({ stage, stamp, reseeds }: StageContext, host: HostO
 }
 
 /** Whether the server is stopped, and neither a reboot nor a supervisor can bring it back. */
-export function isFenced({ running, enabled, start, isStartable }: HostObservation): boolean {
-  return !running && !enabled && start !== 'allowed' && isStartable !== true;
+export function isFenced({ running, enabled, start }: HostObservation): boolean {
+  return !running && !enabled && start !== 'allowed';
 }
 
 /**

@@ -32,7 +32,15 @@ function statusOf(seen: Readonly<Record<string, Seen>>, run: string | null = nul
 
 function runningHost(address: string): HostObservation {
   const files = { serverId: null, ensemble: members, stamp: null, hasData: true };
-  return { kind: 'observed', address, running: true, process: 'x', enabled: true, ...files };
+  return {
+    kind: 'observed',
+    address,
+    running: true,
+    process: 'x',
+    enabled: true,
+    start: 'allowed',
+    ...files,
+  };
 }
 
 const [a, b, c] = ['10.0.0.1', '10.0.0.2', '10.0.0.3'] as const;
