@@ -37,7 +37,7 @@ export function readReconfigureState(context: StageContext, snapshot: ClusterSna
   const configuration = inForce.list;
   const servers: ServerState[] = [];
   for (const address of addresses) {
-    const reading = readServer(context, snapshot, address, configuration);
+    const reading = readMember(context, snapshot, address, configuration);
     if (reading.kind === 'refused') return reading;
     servers.push(reading.server);
   }
@@ -97,7 +97,7 @@ function newestOnDisk({ hosts }: ClusterSnapshot): Ensemble | null {
   return newest[0]?.ensemble ?? null;
 }
 
-function readServer(
+function readMember(
   context: StageContext,
   snapshot: ClusterSnapshot,
   address: Address,

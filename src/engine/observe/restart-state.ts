@@ -33,7 +33,7 @@ export function readRestartState(context: StageContext, snapshot: ClusterSnapsho
   const addresses = addressesIn(stage.from, stage.ensemble);
   const servers: ServerState[] = [];
   for (const address of addresses) {
-    const reading = readServer(context, snapshot, address);
+    const reading = readMember(context, snapshot, address);
     if (reading.kind === 'refused') return reading;
     servers.push(reading.server);
   }
@@ -63,7 +63,7 @@ export function readRestartState(context: StageContext, snapshot: ClusterSnapsho
   };
 }
 
-function readServer(context: StageContext, snapshot: ClusterSnapshot, address: Address): ServerReading {
+function readMember(context: StageContext, snapshot: ClusterSnapshot, address: Address): ServerReading {
   const { stage, gone = [] } = context;
   // A new machine can have the address of one that is gone.
   const condition = conditionIn(snapshot, address, stage.fresh.includes(address) ? [] : gone);
