@@ -4,10 +4,11 @@ import { type Address, ensembleOf, idOf, type Member } from '../../model/ensembl
 import { invariant } from '../../model/invariant.js';
 import { isSeeded } from '../../model/stage.js';
 import type { Stage } from '../../planner/plan.js';
-import { changedList, isReconfigure } from '../../planner/predict/reconfigure.js';
+import { changedList } from '../../planner/predict/reconfigure.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import type { StageState } from '../../planner/stage-state.js';
 import { observerChangeOf, workOf } from '../../planner/work/stage-work.js';
+import { isReconfigureState } from '../../proof/zookeeper/script.js';
 import {
   type Action,
   type LeftoverPolicy,
@@ -128,7 +129,7 @@ function seedAction(target: Target): Action {
  */
 function joinAction(target: Target): Action {
   const { address, stage, stageState } = target;
-  invariant(isReconfigure(stageState), `${address} joins in a stage by reconfiguration`);
+  invariant(isReconfigureState(stageState), `${address} joins in a stage by reconfiguration`);
   const id = idOf(stage.ensemble, address);
   invariant(id !== undefined, `${address} is a member after the stage`);
   const others = stageState.configuration.filter((member) => member.address !== address);
@@ -148,7 +149,10 @@ function joinAction(target: Target): Action {
  * removed is never asked, because it does not answer after it has handed over.
  */
 function reconfigureAction(kind: 'add' | 'remove', { address, stageState }: Target): Action {
-  invariant(isReconfigure(stageState), `the list changes in a stage by reconfiguration: ${kind} ${address}`);
+  invariant(
+    isReconfigureState(stageState),
+    `the list changes in a stage by reconfiguration: ${kind} ${address}`,
+  );
   const { configuration, servers, leader } = stageState;
   const members = servers
     .filter((server) => server.running && idOf(configuration, server.address) !== undefined)

@@ -1,1 +1,0 @@
-export type { HostProblem as HostFault } from './host-problem.js';
