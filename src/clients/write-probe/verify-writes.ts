@@ -16,7 +16,7 @@ export interface LedgerVerification {
 }
 
 /** How to reach the members. */
-export interface VerifyOptions extends ClientReach {
+export interface VerifyWritesOptions extends ClientReach {
   readonly signal?: AbortSignal;
 }
 
@@ -31,7 +31,7 @@ const maxExamples = 10;
 export async function verifyLedger(
   ledgerFile: string,
   addresses: readonly string[],
-  options: VerifyOptions,
+  options: VerifyWritesOptions,
 ): Promise<LedgerVerification> {
   const pending = await readPendingWrites(ledgerFile);
   const batches = pending.all();
@@ -56,7 +56,7 @@ export async function verifyLedger(
 async function lostOn(
   address: string,
   batches: readonly WriteBatch[],
-  options: VerifyOptions,
+  options: VerifyWritesOptions,
 ): Promise<readonly MissingWrite[]> {
   try {
     const member = await openMember(address, 0n, options);
@@ -78,7 +78,7 @@ async function lostOn(
 export async function openVerifyingMember(
   address: string,
   zxid: bigint,
-  options: VerifyOptions,
+  options: VerifyWritesOptions,
 ): Promise<VerifyingMember | null> {
   try {
     return await openMember(address, zxid, options);
@@ -88,7 +88,11 @@ export async function openVerifyingMember(
   }
 }
 
-async function openMember(address: string, zxid: bigint, options: VerifyOptions): Promise<VerifyingMember> {
+async function openMember(
+  address: string,
+  zxid: bigint,
+  options: VerifyWritesOptions,
+): Promise<VerifyingMember> {
   const connection = await openConnection({
     ...serverReach(options, address),
     session: { ...newSession(), lastZxidSeen: zxid },
