@@ -3,6 +3,7 @@
 import { familyOf } from '../../model/family.js';
 import { invariant } from '../../model/invariant.js';
 import type { Plan } from '../../planner/plan.js';
+import { isByReconfiguration } from '../../planner/work/stage-work.js';
 import type { LedgerEntry } from '../../clients/write-probe/ledger.js';
 import type { SimulationFacts } from '../../engine/journal/events.js';
 import type { WriteProbe } from '../../engine/contract/write-probe.js';
@@ -49,7 +50,7 @@ export function simulate(request: SimulationRequest): Simulation {
     newMembers: plan.stages.flatMap((stage) => stage.fresh),
     leader: plan.leader,
     down: request.down,
-    keepsList: plan.stages.some((stage) => stage.method === 'reconfigure'),
+    keepsList: plan.stages.some(isByReconfiguration),
     quorumKerberos: plan.quorumKerberos,
     delays: measuredDelays(family, randomFrom(seed, 'delays')),
     contest: randomFrom(seed, 'elections'),

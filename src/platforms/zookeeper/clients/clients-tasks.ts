@@ -72,7 +72,7 @@ export function clientsTasks(
     beforeRun: () => (outgoing.length === 0 ? [] : [first]),
     beforeStage: () => [],
     afterStage: () => [],
-    afterRun: (stages = []) => (outgoing.length === 0 ? [] : [last(serversAfter(plan, stages))]),
+    afterRun: (stages) => (outgoing.length === 0 ? [] : [last(serversAfter(plan, stages))]),
   };
 }
 
