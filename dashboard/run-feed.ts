@@ -4,7 +4,7 @@ import type { JournalRecord } from '../src/engine/journal/events.js';
 import type { LiveReading } from '../src/engine/journal/live-state.js';
 import { foldJournal } from '../src/engine/journal/fold-journal.js';
 import type { RunState } from '../src/engine/journal/run-state.js';
-import type { MembersSeen, PageAvailability } from '../src/output/dashboard/page-source.js';
+import type { MemberReports, PageAvailability } from '../src/output/dashboard/page-source.js';
 import type { ReportBody } from '../src/output/report/report.js';
 import type { PlanDraft } from '../src/output/dashboard/plan-draft.js';
 import { type PlatformTraits, registerPlatforms } from '../src/planner/platform-traits.js';
@@ -20,7 +20,7 @@ export interface Presence {
   readonly aheadMs: number;
   readonly live: LiveReading | null;
   /** The state of the members, while no process works on the run. */
-  readonly members: MembersSeen | null;
+  readonly members: MemberReports | null;
   readonly damage: string | null;
   /** A plan that was not started; null for a run. */
   readonly draft: PlanDraft | null;

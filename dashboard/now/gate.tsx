@@ -3,7 +3,7 @@
 import { capital } from '../../src/model/wording.js';
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
-import { patienceMs } from '../../src/engine/gate/gate-watch.js';
+import { alarmLimitMs } from '../../src/engine/gate/gate-watch.js';
 import type { LiveGate } from '../../src/engine/journal/live-state.js';
 import type { RunState } from '../../src/engine/journal/run-state.js';
 import { duration } from '../../src/model/duration.js';
@@ -25,7 +25,7 @@ export interface Alarm {
 export function alarmIn(gate: LiveGate | null, { settings }: RunState, now: number): Alarm | null {
   const found = gate?.conditions.find((condition) => condition.state === 'alarm');
   if (found === undefined) return null;
-  const limitMs = patienceMs(found, settings);
+  const limitMs = alarmLimitMs(found, settings);
   return { seen: found.seen, lastedMs: Math.min(limitMs, Math.max(0, now - found.since)), limitMs };
 }
 

@@ -48,11 +48,11 @@ async function printed(args: readonly string[]): Promise<{ readonly status: numb
     out: print,
     err: print,
     env: { XDG_STATE_HOME: folder },
-    asks: false,
+    canPrompt: false,
     repaints: false,
     size: () => ({ columns: 80, rows: 24 }),
     area: { show: () => undefined, end: () => undefined },
-    ask: () => Promise.reject(new Error('no terminal')),
+    prompt: () => Promise.reject(new Error('no terminal')),
     now: () => Date.now(),
     onRecord: () => undefined,
   };

@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import type { Ensemble } from '../model/ensemble.js';
-import { askService, type HttpAnswer, type ServiceOptions } from './http.js';
+import { requestService, type HttpAnswer, type ServiceOptions } from './http.js';
 
 /** Exhibitor's port in DC/OS. */
 const exhibitorPort = 8181;
@@ -44,27 +44,27 @@ export type ExhibitorServer = Readonly<z.infer<typeof serverSchema>>;
 export type ExhibitorConfiguration = Readonly<z.infer<typeof configurationSchema>>;
 
 /** Reads the states of all servers. Needs no password. Exhibitor asks its peers one after the other: 13 s for a silent one. */
-export function askClusterStatus(
+export function queryClusterStatus(
   address: string,
   options: ServiceOptions,
 ): Promise<HttpAnswer<readonly ExhibitorServer[]>> {
-  return askService(address, exhibitorPort, `${api}/cluster/status`, z.array(serverSchema), options);
+  return requestService(address, exhibitorPort, `${api}/cluster/status`, z.array(serverSchema), options);
 }
 
 /** Reads the state of the Exhibitor's own server. */
-export function askOwnState(
+export function queryOwnState(
   address: string,
   options: ServiceOptions,
 ): Promise<HttpAnswer<Pick<ExhibitorServer, 'description'>>> {
-  return askService(address, exhibitorPort, `${api}/cluster/state`, ownStateSchema, options);
+  return requestService(address, exhibitorPort, `${api}/cluster/state`, ownStateSchema, options);
 }
 
 /** Reads the loaded configuration. Later changes of the file do not show here. */
-export function askConfiguration(
+export function queryConfiguration(
   address: string,
   options: ServiceOptions,
 ): Promise<HttpAnswer<ExhibitorConfiguration>> {
-  return askService(address, exhibitorPort, `${api}/config/get-state`, configurationSchema, options);
+  return requestService(address, exhibitorPort, `${api}/config/get-state`, configurationSchema, options);
 }
 
 /**

@@ -1,9 +1,9 @@
 import { createServer, type RequestListener, type Server } from 'node:http';
 import { afterEach, expect, test } from 'vitest';
 import { listening } from '../../test/support/network/local-servers.js';
-import { askClusterStatus, askConfiguration, askOwnState, parseServersSpec } from './exhibitor.js';
-import { askMesosAgent } from './mesos-agent.js';
-import { askMesosMaster, mesosReplicas } from './mesos.js';
+import { queryClusterStatus, queryConfiguration, queryOwnState, parseServersSpec } from './exhibitor.js';
+import { queryMesosAgent } from './mesos-agent.js';
+import { queryMesosMaster, mesosReplicas } from './mesos.js';
 import { directConnector } from './connector.js';
 
 const servers: Server[] = [];
@@ -53,14 +53,14 @@ test("reads an Exhibitor's servers, its own state and its server list", async ()
       },
     }),
   );
-  expect(await askClusterStatus('127.0.0.1', { ...options, port })).toMatchObject({
+  expect(await queryClusterStatus('127.0.0.1', { ...options, port })).toMatchObject({
     kind: 'answered',
     value: [{ code: 3 }, { code: 1, hostname: '172.31.18.152' }],
   });
-  expect(await askOwnState('127.0.0.1', { ...options, port })).toMatchObject({
+  expect(await queryOwnState('127.0.0.1', { ...options, port })).toMatchObject({
     value: { description: 'serving' },
   });
-  expect(await askConfiguration('127.0.0.1', { ...options, port })).toEqual({
+  expect(await queryConfiguration('127.0.0.1', { ...options, port })).toEqual({
     kind: 'answered',
     value: {
       ensemble: [
@@ -78,9 +78,9 @@ test('sends a password, and reports a missing one', async () => {
     response.statusCode = isAdmin ? 200 : 401;
     response.end(JSON.stringify({ config: { serversSpec: '1:10.0.0.1', serverId: 1 } }));
   });
-  expect(await askConfiguration('127.0.0.1', { ...options, port })).toMatchObject({ kind: 'forbidden' });
+  expect(await queryConfiguration('127.0.0.1', { ...options, port })).toMatchObject({ kind: 'forbidden' });
   const login = { user: 'admin', password: 'open sesame' };
-  expect(await askConfiguration('127.0.0.1', { ...options, port, login })).toMatchObject({
+  expect(await queryConfiguration('127.0.0.1', { ...options, port, login })).toMatchObject({
     kind: 'answered',
   });
 });
@@ -90,13 +90,13 @@ test('errors and redirections are not answers', async () => {
     if (request.url?.startsWith('/exhibitor/v1/cluster/status') === true) return;
     response.writeHead(307, { location: 'http://127.0.0.1/' }).end();
   });
-  const silent = await askClusterStatus('127.0.0.1', { timeoutMs: 100, signal: never, port });
+  const silent = await queryClusterStatus('127.0.0.1', { timeoutMs: 100, signal: never, port });
   expect(silent).toMatchObject({ kind: 'silent' });
-  const redirected = await askMesosAgent('127.0.0.1', { ...options, port });
+  const redirected = await queryMesosAgent('127.0.0.1', { ...options, port });
   expect(redirected).toEqual({ kind: 'unreadable', reason: 'status 307', status: 307 });
   const gone = await standIn(answering({}));
   await new Promise((done) => servers.pop()?.close(done));
-  expect(await askMesosAgent('127.0.0.1', { ...options, port: gone })).toMatchObject({ kind: 'refused' });
+  expect(await queryMesosAgent('127.0.0.1', { ...options, port: gone })).toMatchObject({ kind: 'refused' });
 });
 
 test("reads a master's logs by the names of its version, and an agent's registration", async () => {
@@ -112,8 +112,8 @@ test("reads a master's logs by the names of its version, and an agent's registra
       },
     }),
   );
-  const ask = (overlayRecovered: string): ReturnType<typeof askMesosMaster> =>
-    askMesosMaster('127.0.0.1', { overlayRecovered }, { ...options, port });
+  const ask = (overlayRecovered: string): ReturnType<typeof queryMesosMaster> =>
+    queryMesosMaster('127.0.0.1', { overlayRecovered }, { ...options, port });
   expect(await ask('overlay/master/log/recovered')).toEqual({
     kind: 'answered',
     value: {
@@ -123,7 +123,7 @@ test("reads a master's logs by the names of its version, and an agent's registra
     },
   });
   expect(await ask('overlay/log/recovered')).toMatchObject({ value: { overlay: null } });
-  expect(await askMesosAgent('127.0.0.1', { ...options, port })).toMatchObject({
+  expect(await queryMesosAgent('127.0.0.1', { ...options, port })).toMatchObject({
     value: { registered: true },
   });
 });
@@ -157,7 +157,7 @@ test('an answer of more than 32 MB is rejected', async () => {
     response.on('drain', write);
     write();
   });
-  const answer = await askOwnState('127.0.0.1', { timeoutMs: 60_000, signal: never, port });
+  const answer = await queryOwnState('127.0.0.1', { timeoutMs: 60_000, signal: never, port });
   expect(answer).toEqual({ kind: 'unreadable', reason: 'more than 33554432 bytes' });
   expect(sent).toBeLessThan(100 * 1024 * 1024);
 });

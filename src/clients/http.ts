@@ -21,7 +21,7 @@ export type HttpAnswer<T> =
     };
 
 /** One request. No `reason` holds the secrets. */
-export interface AskOptions {
+export interface HttpOptions {
   readonly timeoutMs: number;
   readonly signal: AbortSignal;
   /** Default: a direct connection. */
@@ -42,40 +42,44 @@ export interface AskOptions {
 }
 
 /** A request to a service of DC/OS. */
-export interface ServiceOptions extends AskOptions {
+export interface ServiceOptions extends HttpOptions {
   /** Instead of the usual one. */
   readonly port?: number;
   /** Sends the request another way than directly, for a service that requires a certificate or a token. */
-  readonly ask?: AskJson | undefined;
+  readonly ask?: RequestJson | undefined;
 }
 
-/** Sends a request, directly as {@link askJson} or another way. Never rejects. */
-export type AskJson = <T>(url: string, schema: z.ZodType<T>, options: AskOptions) => Promise<HttpAnswer<T>>;
-
-/** Reads a JSON document. Never rejects. */
-export async function askJson<T>(
+/** Sends a request, directly as {@link requestJson} or another way. Never rejects. */
+export type RequestJson = <T>(
   url: string,
   schema: z.ZodType<T>,
-  options: AskOptions,
+  options: HttpOptions,
+) => Promise<HttpAnswer<T>>;
+
+/** Reads a JSON document. Never rejects. */
+export async function requestJson<T>(
+  url: string,
+  schema: z.ZodType<T>,
+  options: HttpOptions,
 ): Promise<HttpAnswer<T>> {
-  const answer = await askText(url, options);
+  const answer = await requestText(url, options);
   return answer.kind === 'answered' ? parseBody(answer.value, schema) : answer;
 }
 
-/** {@link askJson} over this connector. */
-export function askOver(connector: Connector): AskJson {
-  return (url, schema, options) => askJson(url, schema, { ...options, connector });
+/** {@link requestJson} over this connector. */
+export function requestsOver(connector: Connector): RequestJson {
+  return (url, schema, options) => requestJson(url, schema, { ...options, connector });
 }
 
 /** Reads a JSON document of a service that usually listens on `port`. Never rejects. */
-export function askService<T>(
+export function requestService<T>(
   address: string,
   port: number,
   path: string,
   schema: z.ZodType<T>,
   options: ServiceOptions,
 ): Promise<HttpAnswer<T>> {
-  return (options.ask ?? askJson)(`http://${address}:${options.port ?? port}/${path}`, schema, options);
+  return (options.ask ?? requestJson)(`http://${address}:${options.port ?? port}/${path}`, schema, options);
 }
 
 /** Null for status 200. */
@@ -97,7 +101,7 @@ export function parseBody<T>(text: string, schema: z.ZodType<T>): HttpAnswer<T> 
 }
 
 /** Reads the body of a response with status 200. Never rejects. */
-export async function askText(url: string, options: AskOptions): Promise<HttpAnswer<string>> {
+export async function requestText(url: string, options: HttpOptions): Promise<HttpAnswer<string>> {
   if (!URL.canParse(url)) return { kind: 'silent', reason: 'Invalid URL' };
   const { timeoutMs, signal: stop, connector = directConnector } = options;
   const { protocol, hostname, port: written } = new URL(url);
@@ -151,7 +155,7 @@ async function bodyOf(response: IncomingMessage, maxBytes: number): Promise<Http
 function responseTo(
   url: string,
   { stream, defaultPort }: { readonly stream: Duplex; readonly defaultPort: number },
-  { login, authorization, body }: AskOptions,
+  { login, authorization, body }: HttpOptions,
   { signal }: Limit,
 ): Promise<IncomingMessage> {
   const options = {
@@ -175,7 +179,7 @@ function responseTo(
 function secured(
   stream: Duplex,
   server: { readonly host: string; readonly port: number },
-  authority: AskOptions['authority'],
+  authority: HttpOptions['authority'],
 ): Duplex {
   if (typeof authority === 'object' && authority !== null)
     return withTls(stream, server, authority, () => undefined);

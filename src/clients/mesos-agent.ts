@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { askService, type HttpAnswer, type ServiceOptions } from './http.js';
+import { requestService, type HttpAnswer, type ServiceOptions } from './http.js';
 
 const agentPort = 5051;
 const agentMetricsSchema = z
@@ -10,11 +10,11 @@ const agentMetricsSchema = z
   }));
 
 /** Reads whether an agent is registered with a master, and since when it runs. */
-export function askMesosAgent(
+export function queryMesosAgent(
   address: string,
   options: ServiceOptions,
 ): Promise<HttpAnswer<z.infer<typeof agentMetricsSchema>>> {
-  return askService(address, agentPort, 'metrics/snapshot', agentMetricsSchema, options);
+  return requestService(address, agentPort, 'metrics/snapshot', agentMetricsSchema, options);
 }
 
 /** The state of an agent and its tasks. `forbidden`: the agent requires a token (strict security). */
@@ -67,8 +67,8 @@ export async function observeAgent(
   parts: 'all' | 'tasks' = 'all',
 ): Promise<AgentReading> {
   const [state, metrics] = await Promise.all([
-    askService(address, agentPort, 'state', stateSchema, options),
-    parts === 'all' ? askMesosAgent(address, options) : null,
+    requestService(address, agentPort, 'state', stateSchema, options),
+    parts === 'all' ? queryMesosAgent(address, options) : null,
   ]);
   if (state.kind !== 'answered') return failedReading(state);
   if (metrics !== null && metrics.kind !== 'answered') return failedReading(metrics);

@@ -2,7 +2,7 @@
 
 import { isIPv4 } from 'node:net';
 import * as z from 'zod';
-import { askService, type HttpAnswer, type ServiceOptions } from './http.js';
+import { requestService, type HttpAnswer, type ServiceOptions } from './http.js';
 
 const masterPort = 5050;
 /** An agent takes 1 to 5 KB. */
@@ -44,11 +44,11 @@ const agentsSchema = z
   .transform(({ slaves, recovered_slaves: recovered }) => [...recovered, ...slaves]);
 
 /** Reads the agents. Only the leader answers. It omits agents that it has marked as unreachable. */
-export function askAgentList(
+export function queryAgentList(
   leader: string,
   options: ServiceOptions,
 ): Promise<HttpAnswer<readonly ListedAgent[]>> {
-  return askService(leader, masterPort, 'slaves', agentsSchema, { ...options, maxBytes });
+  return requestService(leader, masterPort, 'slaves', agentsSchema, { ...options, maxBytes });
 }
 
 /** The leader, and how many agents it has given up since its start: those removed, and those that wait for their removal. */
@@ -65,7 +65,7 @@ export async function findMesosLeader(
   const reasons: string[] = [];
   const schema = z.record(z.string(), z.number());
   for (const address of masters) {
-    const response = await askService(address, masterPort, 'metrics/snapshot', schema, options);
+    const response = await requestService(address, masterPort, 'metrics/snapshot', schema, options);
     if (response.kind === 'answered' && response.value['master/elected'] === 1) {
       // A removal is scheduled after 20 missed pings, and canceled if the agent answers before the rate limit lets it pass.
       const count = (name: string): number => response.value[`master/slave_unreachable_${name}`] ?? 0;

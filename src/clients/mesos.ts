@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import { withLimit } from '../time/limit.js';
-import { askService, type HttpAnswer, type ServiceOptions } from './http.js';
+import { requestService, type HttpAnswer, type ServiceOptions } from './http.js';
 import { listChildren, readNode, syncServer } from './zookeeper/client.js';
 import { type Connection, withConnection } from './zookeeper/connection.js';
 import { hasCode } from './zookeeper/error.js';
@@ -29,13 +29,13 @@ export interface MesosMasterReading {
  * Reads the metrics of one master. It answers at most two requests a second (libprocess). `overlayRecovered`: the name of this
  * metric depends on the version of DC/OS.
  */
-export async function askMesosMaster(
+export async function queryMesosMaster(
   address: string,
   { overlayRecovered }: { readonly overlayRecovered: string },
   options: ServiceOptions,
 ): Promise<HttpAnswer<MesosMasterReading>> {
   const metricsSchema = z.record(z.string(), z.number());
-  const response = await askService(address, 5050, 'metrics/snapshot', metricsSchema, options);
+  const response = await requestService(address, 5050, 'metrics/snapshot', metricsSchema, options);
   if (response.kind !== 'answered') return response;
   const metrics = response.value;
   const registrar = logOf(metrics, 'registrar/log/recovered');

@@ -54,7 +54,7 @@ export function isByRestart(kind: StepKind): kind is RestartStepKind {
  *
  * `nothing`: the server has no server list in which it votes, like a new member before its install.
  */
-export type ListInUse = 'from' | 'to' | 'nothing';
+export type StageSide = 'from' | 'to' | 'nothing';
 
 /**
  * A seed copies the data to a host before a member stops. It is an observer that no server list contains.
@@ -69,7 +69,7 @@ export type SeedState = 'none' | 'started' | 'interrupted' | 'second-server';
 /** One server of a stage. */
 export interface ServerState {
   readonly address: Address;
-  readonly holds: ListInUse;
+  readonly holds: StageSide;
   readonly running: boolean;
   /** Start at boot is disabled and its ports are closed, so it cannot return by itself. */
   readonly fenced: boolean;

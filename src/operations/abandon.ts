@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import { readableRun, listRuns, runFolder } from '../engine/journal/run-folder.js';
 import type { RunState } from '../engine/journal/run-state.js';
-import { type AbandonHost, abandonRun } from '../engine/lifecycle/abandon.js';
+import { type AbandonPorts, abandonRun } from '../engine/lifecycle/abandon.js';
 import { removeSecondServers } from '../engine/lifecycle/remove-seeds.js';
 import { zookeeperLock } from '../platforms/zookeeper/cluster-lock.js';
 import { clearWrites } from '../platforms/zookeeper/platform.js';
@@ -17,7 +17,7 @@ import { didYouMean } from './suggestions.js';
 import { clusterFileOfRun } from './trusted-files.js';
 
 /** The lock of a simulation ended with its process. */
-const noLock: AbandonHost['lock'] = {
+const noLock: AbandonPorts['lock'] = {
   release: async () => ({ kind: 'not-held' }),
   holder: async () => ({ kind: 'free' }),
 };

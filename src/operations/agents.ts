@@ -178,7 +178,7 @@ async function doRound(round: Round, work: 'check' | 'update'): Promise<AgentsOu
   const { addresses, updateScript } = agents;
   const ports = agentsContext(round);
   const checked: AgentResult[] = [];
-  await agents.look(ports, async (result) => void checked.push(result));
+  await agents.inspect(ports, async (result) => void checked.push(result));
   const open = checked.filter(({ result }) => result !== 'done');
   const silent = open.filter(({ isReached }) => !isReached);
   const asFound = {
@@ -186,7 +186,7 @@ async function doRound(round: Round, work: 'check' | 'update'): Promise<AgentsOu
     total: addresses.length + agents.untouched.length,
   };
   if (work === 'check' || context.signal.aborted) return report(round, asFound, 'left-unchanged');
-  journal.looked(checked);
+  journal.inspected(checked);
   if (silent.length === open.length && !journal.isContinued) {
     await journal.log.listed(addresses, agents.down);
     await journal.reported('done');

@@ -1,6 +1,6 @@
 // The person or program that an operation works for: it answers questions and receives events.
 
-import type { ApprovalRequest, Decision } from '../engine/contract/approvals.js';
+import type { ApprovalRequest, ApprovalDecision } from '../engine/contract/approvals.js';
 import type { TaskProgress } from '../engine/contract/task-data.js';
 import type { GateProgress } from '../engine/gate/wait-for-gate.js';
 import type { JournalRecord } from '../engine/journal/events.js';
@@ -27,7 +27,7 @@ export interface Operator {
   readonly approve?: (
     request: ApprovalRequest & { readonly run: string },
     closed: AbortSignal,
-  ) => boolean | Decision | Promise<boolean | Decision>;
+  ) => boolean | ApprovalDecision | Promise<boolean | ApprovalDecision>;
   /** A run calls this often. After `true` it completes its current step, and pauses. */
   readonly isPauseRequested?: () => boolean;
   /** Gets the name of a new run. The operation waits for this function before it creates anything. */

@@ -1,7 +1,7 @@
 // `status`: the members of a cluster, their roles, and how many failures the ensemble tolerates.
 
 import * as z from 'zod';
-import { withLookout } from '../clients/lookout.js';
+import { withReachabilityMonitor } from '../clients/reachability-monitor.js';
 import type { ClusterStatus } from '../output/status/status.js';
 import { skippingCluster } from '../platforms/skip-unreachable.js';
 import { deadline } from './cluster/cluster.js';
@@ -26,7 +26,7 @@ export type StatusOutcome =
 /** Observes a cluster. It changes nothing, and does not wait long for hosts that are unreachable. */
 export function status(options: StatusOptions = {}, operator: Operator = {}): Promise<StatusOutcome> {
   return operate(requestSchema, options, operator, (context, request) =>
-    withLookout(deadline(60_000, context.signal), async (monitor) => {
+    withReachabilityMonitor(deadline(60_000, context.signal), async (monitor) => {
       const cluster = await readCluster(clusterFile(context, request.cluster), context.signal, monitor);
       const found = await readStatus(skippingCluster(cluster, monitor), context.signal);
       return { kind: isHealthy(found) ? 'healthy' : 'unhealthy', status: found } as const;

@@ -1,4 +1,4 @@
-import type { Lookout } from '../clients/lookout.js';
+import type { ReachabilityMonitor } from '../clients/reachability-monitor.js';
 import type { ClientReach } from '../clients/zookeeper/access.js';
 import type { Address, Ensemble, IdPolicy } from '../model/ensemble.js';
 import type { Checked } from '../model/fault.js';
@@ -115,7 +115,7 @@ export interface ClusterFile {
    * The cluster. Asks live members for what the file does not say. With `monitor`, it does not wait for
    * unreachable ones.
    */
-  open(signal: AbortSignal, monitor?: Lookout): Promise<Checked<LiveCluster>>;
+  open(signal: AbortSignal, monitor?: ReachabilityMonitor): Promise<Checked<LiveCluster>>;
 }
 
 /** Parses the text of a cluster file. Reports everything that is wrong with it, with `fileName:line`. */

@@ -1,6 +1,6 @@
 // A cluster that does not wait for unreachable hosts.
 
-import type { Lookout } from '../clients/lookout.js';
+import type { ReachabilityMonitor } from '../clients/reachability-monitor.js';
 import type { Transport } from '../remote/transport.js';
 import type { LiveCluster } from './live-cluster.js';
 
@@ -10,7 +10,7 @@ import type { LiveCluster } from './live-cluster.js';
  */
 export function skippingTransport(
   transport: Transport,
-  monitor: Lookout,
+  monitor: ReachabilityMonitor,
   portOf: (host: string) => number | undefined,
 ): Transport {
   return {
@@ -31,7 +31,7 @@ export function skippingTransport(
 }
 
 /** The cluster for observations that end as soon as the monitor has given up the hosts that are left. */
-export function skippingCluster(cluster: LiveCluster, monitor: Lookout): LiveCluster {
+export function skippingCluster(cluster: LiveCluster, monitor: ReachabilityMonitor): LiveCluster {
   const { reach, serviceStatus } = cluster;
   const ports = new Map(
     cluster.hosts.listed.map((address) => [reach.dial(address), reach.clientPort(address)]),

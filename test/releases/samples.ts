@@ -71,7 +71,7 @@ export async function succession(home: string, ...args: readonly string[]) {
   return { status, out, err };
 }
 
-export const quietTerminal = { ...processTerminal(), asks: false, repaints: false };
+export const quietTerminal = { ...processTerminal(), canPrompt: false, repaints: false };
 
 /** Today's file in schemas/, as a validator. */
 export function publishedSchema(name: string): z.ZodType {

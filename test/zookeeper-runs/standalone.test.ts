@@ -215,7 +215,7 @@ describe.runIf(allCases)('further cases', () => {
     const [task] = plan.stages.flatMap((stage) =>
       trialTasks(cluster, transportFor(cluster), plan).beforeStage(stage),
     );
-    expect(await task?.look({ signal: never } as TaskContext)).toMatchObject({ kind: 'done' });
+    expect(await task?.check({ signal: never } as TaskContext)).toMatchObject({ kind: 'done' });
   });
 
   test.each([

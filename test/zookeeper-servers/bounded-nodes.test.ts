@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { zookeeperWriteProbe } from '../../src/platforms/zookeeper/platform.js';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { askFourLetterWord } from '../../src/clients/zookeeper/four-letter.js';
+import { sendFourLetterWord } from '../../src/clients/zookeeper/four-letter.js';
 import { roundTrip } from '../../src/clients/write-probe/round-trip.js';
 import { distributions, type Servers, startServers } from '../support/zookeeper/zookeeper-servers.js';
 
@@ -38,7 +38,7 @@ afterAll(async () => {
 
 /** Data figures of one member, and the length of its whole answer. */
 async function measure(address: string): Promise<{ nodes: number; dataBytes: number; answerBytes: number }> {
-  const answer = await askFourLetterWord(address, 2181, 'mntr', { timeoutMs: 5000 });
+  const answer = await sendFourLetterWord(address, 2181, 'mntr', { timeoutMs: 5000 });
   const text = answer.kind === 'answered' ? answer.text : '';
   const figure = (key: string): number => Number(new RegExp(`^${key}\\t(\\d+)`, 'm').exec(text)?.[1]);
   return {

@@ -49,7 +49,7 @@ async function backUp(run: string): Promise<void> {
   const [task] = backupTasks(lab.lab.cluster, localTransport(), plan).beforeRun();
   const context = { ...testTask().context, run };
   await task?.perform(context);
-  expect(await task?.look(context)).toMatchObject({ kind: 'done', outputs: { backups: { length: 3 } } });
+  expect(await task?.check(context)).toMatchObject({ kind: 'done', outputs: { backups: { length: 3 } } });
 }
 
 /** The checksums of all backups of a member. */

@@ -8,7 +8,7 @@ import { bucketPath, openLedger, writePath } from '../../src/clients/write-probe
 import { verifyLedger } from '../../src/clients/write-probe/verify-writes.js';
 import { createNode, deleteNode, makeNode } from '../../src/clients/zookeeper/client.js';
 import { type Connection, withConnection } from '../../src/clients/zookeeper/connection.js';
-import { askFourLetterWord } from '../../src/clients/zookeeper/four-letter.js';
+import { sendFourLetterWord } from '../../src/clients/zookeeper/four-letter.js';
 import { removeBelow } from '../../src/clients/zookeeper/node-tree.js';
 import { distributions, type Servers, startServers } from '../support/zookeeper/zookeeper-servers.js';
 
@@ -20,7 +20,7 @@ const create = (connection: Connection, path: string) =>
   createNode(connection, path, Buffer.alloc(0), 'persistent');
 
 async function received(): Promise<number> {
-  const answer = await askFourLetterWord(address, 2181, 'srvr', { timeoutMs: 30_000 });
+  const answer = await sendFourLetterWord(address, 2181, 'srvr', { timeoutMs: 30_000 });
   return Number(answer.kind === 'answered' ? /^Received: (\d+)/m.exec(answer.text)?.[1] : Number.NaN);
 }
 

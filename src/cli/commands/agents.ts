@@ -102,6 +102,6 @@ async function confirm(
     say(`${question}.`);
     return true;
   }
-  if (!terminal.asks) throw badInput(`${question}? There is no terminal to ask.`, '  Add --yes.');
+  if (!terminal.canPrompt) throw badInput(`${question}? There is no terminal to ask.`, '  Add --yes.');
   return answersYes(terminal, question);
 }

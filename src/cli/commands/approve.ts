@@ -41,9 +41,12 @@ export function approveCommand(program: Program): Command {
     });
 }
 
-async function decision({ asks, ask }: Terminal, options: ApproveOptions): Promise<boolean> {
+async function decision(
+  { canPrompt: asks, prompt: ask }: Terminal,
+  options: ApproveOptions,
+): Promise<boolean> {
   if (options.yes) return true;
   if (options.no) return false;
   if (!asks) throw badInput('There is no terminal for a question.', '  Use --yes or --no.');
-  return answersYes({ ask }, 'Approve');
+  return answersYes({ prompt: ask }, 'Approve');
 }

@@ -33,8 +33,8 @@ export async function showPlan(
   about: Pick<SummaryContext, 'assumesHealth'> & { readonly notes: readonly string[] },
 ): Promise<void> {
   const { terminal, palette } = context;
-  if (context.output === 'json' && !terminal.asks) return context.say(...about.notes);
-  if (context.quiet && !terminal.asks) return;
+  if (context.output === 'json' && !terminal.canPrompt) return context.say(...about.notes);
+  if (context.quiet && !terminal.canPrompt) return;
   const measured = await measuredTimes(context.home, plan);
   const { columns } = terminal.size();
   terminal.err(`${planView(context, plan, palette, { ...about, measured, columns })}\n`);

@@ -24,25 +24,25 @@ export async function promptForConsent(
   confirmed: string,
 ): Promise<Confirmation> {
   for (const risk of risks.map(confirmedRiskText)) {
-    if (confirm === undefined && !terminal.asks)
+    if (confirm === undefined && !terminal.canPrompt)
       throw badInput(
         risk,
         `  Confirm it with --confirm ${cluster}. --yes does not include this.`,
         `  ${confirmed}`,
       );
-    const typed = confirm ?? (await terminal.ask(`${risk}\nType the name of the cluster to confirm: `));
+    const typed = confirm ?? (await terminal.prompt(`${risk}\nType the name of the cluster to confirm: `));
     if (typed.trim() !== cluster)
       throw badInput(`'${typed.trim()}' is not the name of the cluster.`, `  ${risk} Nothing was changed.`);
   }
   if (risks.length > 0 || yes) return { acceptedRisks: risks.map(({ kind }) => kind) };
-  if (!terminal.asks)
+  if (!terminal.canPrompt)
     throw badInput('apply asks a question before it starts, but there is no terminal.', '  Add --yes.');
   return answersYes(terminal, `Run this plan on ${cluster}`);
 }
 
 /** Asks a question, given without its question mark. */
-export async function answersYes(terminal: Pick<Terminal, 'ask'>, question: string): Promise<boolean> {
-  return /^y(?:es)?$/i.test((await terminal.ask(`${question}? [y/N] `)).trim());
+export async function answersYes(terminal: Pick<Terminal, 'prompt'>, question: string): Promise<boolean> {
+  return /^y(?:es)?$/i.test((await terminal.prompt(`${question}? [y/N] `)).trim());
 }
 
 /** Ends a command whose operator has answered no. */

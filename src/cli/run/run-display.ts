@@ -4,7 +4,7 @@ import type { TaskProgress } from '../../engine/contract/task-data.js';
 import { taskProgressText } from '../../output/live/task-progress-text.js';
 import type { WriteProbe } from '../../engine/contract/write-probe.js';
 import type { JournalRecord } from '../../engine/journal/events.js';
-import type { SessionHost } from '../../engine/lifecycle/lifecycle.js';
+import type { RunPorts } from '../../engine/lifecycle/lifecycle.js';
 import type { RunState } from '../../engine/journal/run-state.js';
 import type { Services } from '../../engine/observe/cluster-snapshot.js';
 import type { GateProgress } from '../../engine/gate/wait-for-gate.js';
@@ -20,7 +20,7 @@ import { eventMessage, eventRegistry } from '../../engine/journal/event-registry
 
 /** Shows what the engine reports. */
 export interface RunDisplay extends Required<
-  Pick<SessionHost, 'onRecord' | 'onProgress' | 'onServices' | 'onTaskProgress' | 'note'>
+  Pick<RunPorts, 'onRecord' | 'onProgress' | 'onServices' | 'onTaskProgress' | 'note'>
 > {
   /** Prints a problem that does not affect the run. */
   readonly warn: (text: string) => void;

@@ -65,7 +65,7 @@ function typedApproval({
 }: CommandContext): NonNullable<Operator['approve']> {
   return ({ run, question, about }, closed) =>
     new Promise((decide) => {
-      const here = terminal.asks ? 'Type y or n and Enter here, or' : 'Approve it';
+      const here = terminal.canPrompt ? 'Type y or n and Enter here, or' : 'Approve it';
       // Also with `--quiet`, so that no run waits unnoticed. The repainted frame shows the question by
       // itself.
       if (quiet || !terminal.repaints || verbose)
@@ -74,7 +74,7 @@ function typedApproval({
           ...about.map((line) => `  ${line}`),
           `${here} from another terminal: succession approve ${run}`,
         );
-      if (!terminal.asks) return;
+      if (!terminal.canPrompt) return;
       const prompt = createInterface({ input: process.stdin });
       closed.addEventListener('abort', () => prompt.close());
       prompt.on('line', (line) => {

@@ -18,14 +18,14 @@ export interface Terminal {
   readonly err: (text: string) => void;
   readonly env: Readonly<Record<string, string | undefined>>;
   /** Whether a person can answer a question. */
-  readonly asks: boolean;
+  readonly canPrompt: boolean;
   /** Whether standard error can be repainted. */
   readonly repaints: boolean;
   readonly size: () => WindowSize;
   /** Lines that change, below everything that `err` prints. */
   readonly area: Pick<LiveArea, 'show' | 'end'>;
   /** Throws with exit status 4 when no answer comes. */
-  readonly ask: (question: string) => Promise<string>;
+  readonly prompt: (question: string) => Promise<string>;
   readonly now: () => number;
   /** Called when a journal record is on disk. Tests inject faults here. */
   readonly onRecord: (record: JournalRecord) => void;
@@ -56,9 +56,9 @@ export function processTerminal(): Terminal {
       end: (lines) => area.end(lines.map((line) => forPerson(oneLine(line)))),
     },
     env,
-    asks: stdin.isTTY && stderr.isTTY,
+    canPrompt: stdin.isTTY && stderr.isTTY,
     repaints: stderr.isTTY && env['TERM'] !== 'dumb' && env['CI'] === undefined,
-    ask: (question) => promptOnce({ stdin, stderr }, forPerson(question)),
+    prompt: (question) => promptOnce({ stdin, stderr }, forPerson(question)),
     now: () => Date.now(),
     onRecord: () => undefined,
   };

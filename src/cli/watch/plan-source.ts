@@ -60,7 +60,7 @@ export async function readPlanSource(context: CommandContext, file: string): Pro
   };
   return {
     run: name,
-    look: () => moment,
+    read: () => moment,
     // A plan file does not change.
     changed: () => new Promise(() => undefined),
     availability: () => ({

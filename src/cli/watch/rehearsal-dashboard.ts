@@ -23,7 +23,7 @@ export async function withDashboard(
     return status;
   } finally {
     for (const close of closers) {
-      if (status === exitStatus.done && context.terminal.asks) {
+      if (status === exitStatus.done && context.terminal.canPrompt) {
         context.warn('The dashboard stays open. Ctrl-C closes it.');
         // Listeners stay: `npm start` sends each signal twice.
         for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => void close());
@@ -39,7 +39,7 @@ async function serveRun(context: CommandContext, folder: RunFolder): Promise<() 
   const setup = { source, address: newAddress(), save: () => Promise.resolve() };
   const dashboard = await openDashboard(context, setup, 'read-only', { host: '127.0.0.1' });
   context.warn(`Dashboard: ${palette.strong(dashboard.url)}`);
-  if (terminal.asks && hasDesktop(terminal)) openBrowser(dashboard.url);
+  if (terminal.canPrompt && hasDesktop(terminal)) openBrowser(dashboard.url);
   return async () => {
     source.close();
     await dashboard.close();

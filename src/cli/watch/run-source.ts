@@ -75,7 +75,7 @@ export async function watchRun(
   let timer: NodeJS.Timeout = setTimeout(() => void go(), POLL_MS);
   return {
     run: folder.run,
-    look: () => {
+    read: () => {
       requestedAt = Date.now();
       return moment;
     },

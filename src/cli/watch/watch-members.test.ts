@@ -46,7 +46,7 @@ test('the members of a stopped run are observed repeatedly', async () => {
     ),
   );
   const picture = () => {
-    const { records: told, members = null } = source.look();
+    const { records: told, members = null } = source.read();
     const state = foldJournal(told);
     return state && pictureNow(state, members);
   };

@@ -6,7 +6,7 @@ import type { RunFolder } from '../../engine/journal/run-folder.js';
 import type { RunState } from '../../engine/journal/run-state.js';
 import { observeServices } from '../../engine/observe/cluster-snapshot.js';
 import { stageAt } from '../../output/dashboard/ensemble-picture.js';
-import type { MembersSeen } from '../../output/dashboard/page-source.js';
+import type { MemberReports } from '../../output/dashboard/page-source.js';
 import { deadline, withTransport } from '../../operations/cluster/cluster.js';
 import { readCluster } from '../../operations/cluster/cluster-file.js';
 import { clusterFileOfRun } from '../../operations/trusted-files.js';
@@ -20,7 +20,7 @@ const POLL_MS = 2000;
 /** The newest observation. */
 export interface MembersWatch {
   /** Null while a process works on the run, after the run, and when the members can't be observed. */
-  readonly read: () => MembersSeen | null;
+  readonly read: () => MemberReports | null;
   /** Starts an observation when it is time. Can be called often. */
   readonly follow: (state: RunState | null, process: 'alive' | 'none') => void;
 }
@@ -32,7 +32,7 @@ export function watchMembers(
   observe: (state: RunState) => ReturnType<ObserveMembers>,
   now: () => number,
 ): MembersWatch {
-  let newest: MembersSeen | null = null;
+  let newest: MemberReports | null = null;
   let nextAt = 0;
   const refresh = async (state: RunState): Promise<void> => {
     nextAt = Number.POSITIVE_INFINITY;

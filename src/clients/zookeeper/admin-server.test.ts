@@ -9,7 +9,7 @@ import { afterEach, expect, test } from 'vitest';
 import { certificatesIn } from '../../../test/support/network/certificates.js';
 import { listening } from '../../../test/support/network/local-servers.js';
 import type { SecureClient } from '../socket.js';
-import { askAdminServer } from './admin-server.js';
+import { queryAdminServer } from './admin-server.js';
 import { observeService } from './observe-service.js';
 
 const closing: (() => void)[] = [];
@@ -93,8 +93,8 @@ test('an admin server that accepts HTTPS only must have a certificate of our aut
   });
   const known = { configuration: { kind: 'parsed', value: { serverId: 3 } } };
   for (const tls of [null, trusting('ca')])
-    expect(await askAdminServer('127.0.0.1', place, { ...limits, tls })).toMatchObject(known);
-  const refused = await askAdminServer('127.0.0.1', place, { ...limits, tls: trusting('other') });
+    expect(await queryAdminServer('127.0.0.1', place, { ...limits, tls })).toMatchObject(known);
+  const refused = await queryAdminServer('127.0.0.1', place, { ...limits, tls: trusting('other') });
   expect(refused.configuration).toBeNull();
 });
 

@@ -1,7 +1,7 @@
 // ZooKeeper's admin server (3.5 and later): the answers to `mntr` and `conf` over HTTP.
 
 import * as z from 'zod';
-import { type AskJson, askJson } from '../http.js';
+import { type RequestJson, requestJson } from '../http.js';
 import type { SecureClient } from '../socket.js';
 import { type ConfigurationAnswer, type MonitorAnswer, type Parsed } from './four-letter-answers.js';
 import { type NameServer, votersIn } from './server-lines.js';
@@ -100,7 +100,7 @@ const listSchema = z
   );
 
 /** Sends the commands at the same time, over HTTPS after the first one. Never rejects. */
-export async function askAdminServer(
+export async function queryAdminServer(
   address: string,
   { port, isSecure, clientPort }: AdminPlace,
   options: {
@@ -112,14 +112,14 @@ export async function askAdminServer(
     /** For HTTPS; null: any certificate. */
     readonly tls: SecureClient | null;
     /** Sends the requests another way than directly. */
-    readonly ask?: AskJson;
+    readonly ask?: RequestJson;
   },
 ): Promise<AdminAnswers> {
   const runCommand = async <T>(command: string, schema: z.ZodType<T>): Promise<Parsed<T> | null> => {
     const parsed = schema.transform((value) => ({ kind: 'parsed', value }) as const);
     const url = `${isSecure ? 'https' : 'http'}://${bracketed(address)}:${port}/commands/${command}`;
     const limits = { ...options, authority: options.tls, maxBytes: 4 * 1024 * 1024 };
-    const answer = await (options.ask ?? askJson)(url, z.union([notServing, parsed]), limits);
+    const answer = await (options.ask ?? requestJson)(url, z.union([notServing, parsed]), limits);
     return answer.kind === 'answered' ? answer.value : null;
   };
   const first = runCommand('configuration', configurationSchema);

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { afterEach, describe, expect, test } from 'vitest';
 import { socketServer } from '../../../test/support/network/local-servers.js';
-import { askFourLetterWord } from './four-letter.js';
+import { sendFourLetterWord } from './four-letter.js';
 import { observeService } from './observe-service.js';
 
 const cleanUps: (() => void)[] = [];
@@ -22,7 +22,7 @@ describe('askFourLetterWord', () => {
         setImmediate(() => socket.end('fine'));
       });
     });
-    expect(await askFourLetterWord('127.0.0.1', port, 'srvr', { timeoutMs: 5000 })).toEqual({
+    expect(await sendFourLetterWord('127.0.0.1', port, 'srvr', { timeoutMs: 5000 })).toEqual({
       kind: 'answered',
       text: 'srvr: fine',
     });
@@ -33,14 +33,14 @@ describe('askFourLetterWord', () => {
     ['resets', (socket: Socket) => socket.resetAndDestroy()],
   ])('reports no answer of a server that %s at once', async (_, serve) => {
     const port = await listen(serve);
-    const answer = await askFourLetterWord('127.0.0.1', port, 'srvr', { timeoutMs: 5000 });
+    const answer = await sendFourLetterWord('127.0.0.1', port, 'srvr', { timeoutMs: 5000 });
     expect(answer).toEqual({ kind: 'answered', text: '' });
   });
 
   test('reports a refused connection', async () => {
     const port = await listen(() => undefined);
     cleanUps.splice(0).forEach((cleanUp) => cleanUp());
-    expect(await askFourLetterWord('127.0.0.1', port, 'srvr', { timeoutMs: 5000 })).toEqual({
+    expect(await sendFourLetterWord('127.0.0.1', port, 'srvr', { timeoutMs: 5000 })).toEqual({
       kind: 'refused',
       reason: `connect ECONNREFUSED 127.0.0.1:${port}`,
     });
@@ -48,7 +48,7 @@ describe('askFourLetterWord', () => {
 
   test('reports a server that hangs as silent', async () => {
     const port = await listen(() => undefined);
-    expect(await askFourLetterWord('127.0.0.1', port, 'srvr', { timeoutMs: 50 })).toEqual({
+    expect(await sendFourLetterWord('127.0.0.1', port, 'srvr', { timeoutMs: 50 })).toEqual({
       kind: 'silent',
       reason: expect.stringContaining('50 ms') as string,
     });
@@ -57,7 +57,10 @@ describe('askFourLetterWord', () => {
   test('is silent when it is stopped', async () => {
     const port = await listen(() => undefined);
     const giveUp = new AbortController();
-    const answer = askFourLetterWord('127.0.0.1', port, 'srvr', { timeoutMs: 60_000, signal: giveUp.signal });
+    const answer = sendFourLetterWord('127.0.0.1', port, 'srvr', {
+      timeoutMs: 60_000,
+      signal: giveUp.signal,
+    });
     giveUp.abort();
     expect(await answer).toEqual({ kind: 'silent', reason: 'stopped' });
   });

@@ -29,7 +29,7 @@ export interface FourLetterOptions {
 }
 
 /** Sends one command. The server closes the connection after its answer. Never rejects. */
-export async function askFourLetterWord(
+export async function sendFourLetterWord(
   address: string,
   port: number,
   word: FourLetterWord,

@@ -2,8 +2,8 @@ import type { ServiceObservation } from '../../model/server-report.js';
 import { withLimit } from '../../time/limit.js';
 import { speaksTlsInstead } from '../tls.js';
 import { type LoadAccess, loadAccess } from './access.js';
-import { adminPlaceIn, askAdminServer } from './admin-server.js';
-import { askFourLetterWord, type FourLetterAnswer, type FourLetterWord } from './four-letter.js';
+import { adminPlaceIn, queryAdminServer } from './admin-server.js';
+import { sendFourLetterWord, type FourLetterAnswer, type FourLetterWord } from './four-letter.js';
 import {
   type ConfigurationAnswer,
   isMonitorLine,
@@ -51,7 +51,7 @@ export async function observeService(
 ): Promise<ServiceObservation> {
   const limits = { ...options, timeoutMs: options.timeoutMs ?? 2000 };
   const send = (word: FourLetterWord, further = {}): Promise<FourLetterAnswer> =>
-    askFourLetterWord(address, clientPort, word, { ...limits, ...further });
+    sendFourLetterWord(address, clientPort, word, { ...limits, ...further });
   const { refusals = new Map<FourLetterWord, FourLetterAnswer>() } = options;
   const sendUnlessRefused = (word: 'mntr' | 'conf', further = {}): Promise<FourLetterAnswer> => {
     const refusal = refusals.get(word);
@@ -141,7 +141,7 @@ async function withOtherSources(
       ? null
       : await withLimit({ stop }, ({ signal }) =>
           // The first handshake of a server took more than a second on a busy machine.
-          askAdminServer(address, place, {
+          queryAdminServer(address, place, {
             timeoutMs: place.isSecure ? 3000 : 1000,
             signal,
             nameServer,

@@ -22,7 +22,7 @@ export const decisionSchema = z.object({
   from: z.string(),
 });
 
-export type Decision = Readonly<z.infer<typeof decisionSchema>>;
+export type ApprovalDecision = Readonly<z.infer<typeof decisionSchema>>;
 
 /** What must be approved. `step` is the id of a step; a quiet time comes after it. */
 export const approvalSubjectSchema = z.discriminatedUnion('kind', [
@@ -51,7 +51,7 @@ export interface ApprovalChannel {
   /** Shows the request. Can be repeated. */
   readonly open: (request: ApprovalRequest) => void;
   /** The decision on this request, or null while nobody has decided. */
-  readonly look: (id: string) => Promise<Decision | null>;
+  readonly poll: (id: string) => Promise<ApprovalDecision | null>;
   /** Hides the request. */
   readonly close: (id: string) => void;
 }

@@ -95,7 +95,7 @@ export interface Task {
   /** Set for a task that only waits for a fixed time, so that the plan can show this time. */
   readonly lastsMs?: number;
   /** Finds out whether the task is done. Changes nothing. */
-  look(context: TaskContext): Promise<TaskReading>;
+  check(context: TaskContext): Promise<TaskReading>;
   /** Does the work that is left, and reports progress during long waits. */
   perform(context: TaskContext): Promise<Outcome>;
   /**

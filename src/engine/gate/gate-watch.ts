@@ -133,7 +133,7 @@ function verdictOf(
   for (const condition of sample.conditions) {
     const since = state.alarms.get(condition.code);
     if (condition.state !== 'alarm' || since === undefined) continue;
-    const limitMs = patienceMs(condition, settings);
+    const limitMs = alarmLimitMs(condition, settings);
     if (sample.at - since >= limitMs) return { kind: 'alarm', condition, forMs: sample.at - since };
   }
   const heldMs = sample.at - (state.holdingSince ?? sample.at);
@@ -151,7 +151,7 @@ function verdictOf(
 /**
  * How long an alarm can last. Data that differ and lost writes never recover, so they stop the run at once.
  */
-export function patienceMs({ failureCode }: Pick<Condition, 'failureCode'>, settings: RunSettings): number {
+export function alarmLimitMs({ failureCode }: Pick<Condition, 'failureCode'>, settings: RunSettings): number {
   if (failureCode === 'diverged' || failureCode === 'lost-writes') return 0;
   return failureCode === 'member-down' ? settings.downMs : settings.toleranceMs;
 }

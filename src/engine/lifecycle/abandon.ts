@@ -2,12 +2,12 @@
 
 import type { ClusterLock, LockHolder } from '../contract/cluster-lock.js';
 import { Journal } from '../journal/journal.js';
-import { type LockHost, readHolder } from '../lock/living-holder.js';
+import { type LockAccess, readHolder } from '../lock/living-holder.js';
 import { lockFolder } from '../lock/process-lock.js';
 import { listRuns, readableRun, readMark, type RunFolder, runFolder } from '../journal/run-folder.js';
 import type { RunState } from '../journal/run-state.js';
 
-export interface AbandonHost extends Omit<LockHost, 'lock'> {
+export interface AbandonPorts extends Omit<LockAccess, 'lock'> {
   readonly lock: Pick<ClusterLock, 'holder' | 'release'>;
   readonly now: () => number;
   readonly by: string;
@@ -26,7 +26,7 @@ export type AbandonEnd =
 
 /** Releases the cluster's lock of `run`, and journals that. A run of another machine has no `folder` here, and no record. */
 export async function abandonRun(
-  ports: AbandonHost,
+  ports: AbandonPorts,
   folder: RunFolder | null,
   run: string,
   reason = 'ended by the operator',
@@ -41,7 +41,7 @@ export async function abandonRun(
 
 /** `holder`: the entry of this run in the cluster's lock, if it has the lock. */
 async function endRun(
-  ports: AbandonHost,
+  ports: AbandonPorts,
   {
     run,
     folder,
@@ -73,7 +73,7 @@ async function endRun(
  * when the data are restored from the backup of that run.
  */
 export async function releaseEnded(
-  ports: Omit<AbandonHost, 'force'>,
+  ports: Omit<AbandonPorts, 'force'>,
   home: string,
   { run }: LockHolder,
 ): Promise<boolean> {
@@ -88,7 +88,7 @@ export async function releaseEnded(
  * `resume` would begin a change that `begun` has made outdated.
  */
 export async function abandonUnbegun(
-  ports: Omit<AbandonHost, 'force'>,
+  ports: Omit<AbandonPorts, 'force'>,
   home: string,
   begun: Pick<RunState, 'run' | 'cluster'>,
 ): Promise<void> {
@@ -115,7 +115,7 @@ function unknown(reason: string): AbandonEnd {
 }
 
 async function recordAbandoned(
-  ports: AbandonHost,
+  ports: AbandonPorts,
   folder: RunFolder,
   reason: string,
 ): Promise<'open' | 'over'> {

@@ -14,7 +14,7 @@ import type { ClusterLock, LockHolder } from '../contract/cluster-lock.js';
 import { doTasks } from '../tasks/run-tasks.js';
 import type { Task, WatchEnd } from '../contract/task.js';
 import type { TaskPlace } from '../contract/task-data.js';
-import { type EngineHost, recordEnd, type RunEnd, type RunLog } from '../run/run.js';
+import { type Run, recordEnd, type RunEnd, type RunLog } from '../run/run.js';
 import { execute, areWritesVerified } from '../loop/run-plan.js';
 import type { Failure } from '../contract/failure.js';
 import { heldLock, released, resumeWithoutQuorum, unanswered } from '../lock/held-lock.js';
@@ -35,7 +35,7 @@ import { rollbackObstacle } from './rollback-obstacle.js';
 import { planRollback } from './undo-stage.js';
 
 /** What the caller provides for a run. The lifecycle adds the journal and takes the lock. */
-export interface SessionHost extends Omit<EngineHost, 'log' | 'lock'> {
+export interface RunPorts extends Omit<Run, 'log' | 'lock'> {
   readonly lock: ClusterLock;
   /** `--force`: the operator is sure that no other process works on the run. */
   readonly force?: boolean;
@@ -52,7 +52,7 @@ export interface SessionHost extends Omit<EngineHost, 'log' | 'lock'> {
 }
 
 /** How a start, a resume or a rollback has ended. With any kind that `RunEnd` lacks, this process has changed no member. */
-export type SessionEnd =
+export type LifecycleEnd =
   | RunEnd
   | { readonly kind: 'refused'; readonly failure: Failure }
   /** Another run has the cluster's lock. */
@@ -86,7 +86,7 @@ export interface NewRun {
  * dies in between can be resumed. A refused run leaves no folder. A run whose new members are not ready stops without the lock: the
  * operator can resume it, or apply another plan.
  */
-export async function startRun(ports: SessionHost, request: NewRun): Promise<SessionEnd> {
+export async function startRun(ports: RunPorts, request: NewRun): Promise<LifecycleEnd> {
   const { folder, plan } = request;
   await mkdir(folder.path, { recursive: true, mode: 0o700 });
   return withProcessLock(ports, folder, async () => {
@@ -135,7 +135,7 @@ const nothingToWatch = (): Promise<WatchEnd> => Promise.resolve({ kind: 'interru
 
 /** Continues the journal whose state is `before`, or creates it. The log keeps the state up to date with each record. */
 async function openLog(
-  ports: SessionHost,
+  ports: RunPorts,
   file: string,
   before: RunState | null,
 ): Promise<{ readonly journal: Journal; readonly log: RunLog }> {
@@ -162,11 +162,11 @@ async function openLog(
 }
 
 /** What this process writes about itself into its first record. */
-function aboutProcess({ by, version, commit, options, force }: SessionHost) {
+function aboutProcess({ by, version, commit, options, force }: RunPorts) {
   return { by, version, commit, options, force: force === true ? force : undefined };
 }
 
-function runStartedEvent(ports: SessionHost, request: NewRun): RunEvent {
+function runStartedEvent(ports: RunPorts, request: NewRun): RunEvent {
   const { folder, purpose, cluster, clusterFile, plan, settings, observers, approvals, simulation } = request;
   const schema = 'succession.journal/1';
   const { run } = folder;
@@ -174,19 +174,19 @@ function runStartedEvent(ports: SessionHost, request: NewRun): RunEvent {
   return { kind: 'run-started', ...about, plan, settings, observers, approvals, simulation };
 }
 
-function holderOf(ports: SessionHost, run: string): LockHolder {
+function holderOf(ports: RunPorts, run: string): LockHolder {
   const since = new Date(ports.now()).toISOString();
   return { run, owner: ports.by, since, token: randomUUID(), pid: process.pid, pidSpace: pidSpace() };
 }
 
-async function removeFolder(folder: RunFolder, end: SessionEnd): Promise<SessionEnd> {
+async function removeFolder(folder: RunFolder, end: LifecycleEnd): Promise<LifecycleEnd> {
   // The caller can still be writing its live file into the folder.
   await rm(folder.path, { recursive: true, maxRetries: 5 });
   return end;
 }
 
 /** Continues a run that was paused, stopped or killed. */
-export async function resumeRun(ports: SessionHost, folder: RunFolder): Promise<SessionEnd> {
+export async function resumeRun(ports: RunPorts, folder: RunFolder): Promise<LifecycleEnd> {
   return reopen(
     ports,
     folder,
@@ -196,11 +196,7 @@ export async function resumeRun(ports: SessionHost, folder: RunFolder): Promise<
 }
 
 /** Repeats the checks of {@link startRun} for a run that they have stopped. Returns null if the run can begin now. */
-async function checkAgain(
-  ports: SessionHost,
-  folder: RunFolder,
-  state: RunState,
-): Promise<SessionEnd | null> {
+async function checkAgain(ports: RunPorts, folder: RunFolder, state: RunState): Promise<LifecycleEnd | null> {
   const holder = await ports.lock.holder(ports.signal);
   if (holder.kind === 'held' && holder.by.run !== state.run) return { kind: 'locked', by: holder.by };
   const unexpected = await preflight(ports.platform, state.plan, ports.signal);
@@ -212,7 +208,7 @@ async function checkAgain(
   });
 }
 
-async function continueRun(run: EngineHost, ports: SessionHost): Promise<RunEnd> {
+async function continueRun(run: Run, ports: RunPorts): Promise<RunEnd> {
   await run.log.append({ kind: 'run-resumed', ...aboutProcess(ports) });
   const tasksEnd = await doTasks(run, beforeRun, beforeRunOf(run), nothingToWatch);
   if (tasksEnd.kind === 'failed') return recordEnd(run, { kind: 'stopped', failure: tasksEnd.failure });
@@ -221,17 +217,17 @@ async function continueRun(run: EngineHost, ports: SessionHost): Promise<RunEnd>
 }
 
 /** The tasks before the run expect the original ensemble, so they are not repeated once a stage has begun. */
-function beforeRunOf({ runTasks, log }: EngineHost): readonly Task[] {
+function beforeRunOf({ runTasks, log }: Run): readonly Task[] {
   return log.state().stages.length === 0 ? (runTasks?.beforeRun() ?? []) : [];
 }
 
-async function pauseBeforeStages(run: EngineHost): Promise<RunEnd> {
+async function pauseBeforeStages(run: Run): Promise<RunEnd> {
   return recordEnd(run, { kind: 'paused', reason: 'paused by the operator before the first stage' });
 }
 
 /** Returns to the ensemble before the present stage. If a rollback has begun already, this continues it. */
-export async function rollbackRun(ports: SessionHost, folder: RunFolder): Promise<SessionEnd> {
-  const undo = async (run: EngineHost): Promise<SessionEnd> => {
+export async function rollbackRun(ports: RunPorts, folder: RunFolder): Promise<LifecycleEnd> {
+  const undo = async (run: Run): Promise<LifecycleEnd> => {
     const state = run.log.state();
     if (isRollback(state)) return continueRun(run, ports);
     const rollback = await planRollback(run, state);
@@ -258,11 +254,11 @@ export async function rollbackRun(ports: SessionHost, folder: RunFolder): Promis
  * `unbegun` is called first, and can end the command.
  */
 async function reopen(
-  ports: SessionHost,
+  ports: RunPorts,
   folder: RunFolder,
-  work: (run: EngineHost) => Promise<SessionEnd>,
-  unbegun: (state: RunState) => Promise<SessionEnd | null>,
-): Promise<SessionEnd> {
+  work: (run: Run) => Promise<LifecycleEnd>,
+  unbegun: (state: RunState) => Promise<LifecycleEnd | null>,
+): Promise<LifecycleEnd> {
   const known = await readJournal(folder.journal);
   if (known.kind === 'missing') return { kind: 'no-such-run' };
   return withProcessLock(ports, folder, async () => {
@@ -292,10 +288,10 @@ interface StoredRun {
  * cluster can have changed since. The run then continues only with `--force`.
  */
 async function retakeLock(
-  ports: SessionHost,
+  ports: RunPorts,
   { folder, before, mark }: StoredRun,
-  work: (run: EngineHost) => Promise<SessionEnd>,
-): Promise<SessionEnd> {
+  work: (run: Run) => Promise<LifecycleEnd>,
+): Promise<LifecycleEnd> {
   const isForced = ports.force === true;
   const holder = holderOf(ports, before.run);
   // A process can also die between the release of the lock and its last record. It has then verified all writes.
@@ -317,7 +313,7 @@ async function retakeLock(
   return withJournalClosed(journal, () => work({ ...ports, lock, log }));
 }
 
-async function withJournalClosed(journal: Journal, work: () => Promise<SessionEnd>): Promise<SessionEnd> {
+async function withJournalClosed(journal: Journal, work: () => Promise<LifecycleEnd>): Promise<LifecycleEnd> {
   try {
     return await work();
   } finally {
@@ -326,10 +322,10 @@ async function withJournalClosed(journal: Journal, work: () => Promise<SessionEn
 }
 
 async function withProcessLock(
-  { lock }: SessionHost,
+  { lock }: RunPorts,
   folder: RunFolder,
-  work: () => Promise<SessionEnd>,
-): Promise<SessionEnd> {
+  work: () => Promise<LifecycleEnd>,
+): Promise<LifecycleEnd> {
   const folderLock = await lockFolder(folder.path);
   if (folderLock.kind === 'in-use') return { kind: 'busy' };
   try {

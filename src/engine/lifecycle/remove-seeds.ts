@@ -3,7 +3,7 @@
 import type { Address } from '../../model/ensemble.js';
 import type { PauseWatch } from '../../time/pause-watch.js';
 import type { Failure } from '../contract/failure.js';
-import { type EngineHost, recordEnd, type RunEnd } from '../run/run.js';
+import { type Run, recordEnd, type RunEnd } from '../run/run.js';
 import type { Platform } from '../contract/platform.js';
 import type { RunState } from '../journal/run-state.js';
 
@@ -11,7 +11,7 @@ import type { RunState } from '../journal/run-state.js';
  * Removes the seeds on the hosts `copies` and the seeds beside members, before a rollback. Returns the end of the run if that
  * fails, and otherwise null.
  */
-export async function removeSeeds(run: EngineHost, copies: readonly Address[]): Promise<RunEnd | null> {
+export async function removeSeeds(run: Run, copies: readonly Address[]): Promise<RunEnd | null> {
   const { log, lock, by } = run;
   const hosts = [...new Set([...copies, ...withSecondServer(log.state())])];
   if (hosts.length === 0) return null;
@@ -25,7 +25,7 @@ export async function removeSeeds(run: EngineHost, copies: readonly Address[]): 
 }
 
 async function remove(
-  { platform, log }: EngineHost,
+  { platform, log }: Run,
   copies: readonly Address[],
   { signal, check }: PauseWatch,
 ): Promise<Failure | null> {

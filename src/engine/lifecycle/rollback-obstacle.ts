@@ -7,13 +7,13 @@ import { goneIn } from '../../planner/stage-state.js';
 import type { Failure } from '../contract/failure.js';
 import type { RunState } from '../journal/run-state.js';
 import { noSchedule } from '../loop/decide.js';
-import { noWayBack } from '../observe/check-versions.js';
+import { downgradeObstacle } from '../observe/check-versions.js';
 import { observeServices, servingOf } from '../observe/cluster-snapshot.js';
 import { observeStage } from '../observe/observe-stage.js';
-import type { EngineHost } from '../run/run.js';
+import type { Run } from '../run/run.js';
 
 /** Why the run can't execute `stage`, which undoes the stage before it. Null if nothing is in the way. Read-only. */
-export async function rollbackObstacle(run: EngineHost, stage: Stage): Promise<Failure | null> {
+export async function rollbackObstacle(run: Run, stage: Stage): Promise<Failure | null> {
   // The journal does not have the rollback yet, so the stage is observed as if it had.
   const state: RunState = { ...run.log.state(), undoes: stage.number - 1 };
   const lost = goneIn(state.plan, stage).filter(
@@ -25,7 +25,7 @@ export async function rollbackObstacle(run: EngineHost, stage: Stage): Promise<F
   const { stageState } = reading;
   const addresses = stageState.servers.map((server) => server.address);
   const services = await observeServices(run.platform, addresses, run.signal);
-  const versionFailure = noWayBack(state, stage, services);
+  const versionFailure = downgradeObstacle(state, stage, services);
   if (versionFailure !== null) return { ...versionFailure, commands: [commandToResume(state)] };
   const observed = stageState.leader === null ? stageState : { ...stageState, serving: servingOf(services) };
   if (schedule(observed) !== null) return null;

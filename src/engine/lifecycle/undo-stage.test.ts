@@ -17,7 +17,7 @@ async function failingAt(failing: string): Promise<{ readonly trial: Trial; read
     id,
     kind,
     sentence: `do ${id}`,
-    look: async () => (done.has(id) ? { kind: 'done', evidence: [] } : { kind: 'to-do', evidence: [] }),
+    check: async () => (done.has(id) ? { kind: 'done', evidence: [] } : { kind: 'to-do', evidence: [] }),
     perform: async () => {
       changes.push(id);
       if (id === failing) return { kind: 'failed', reason: 'broken', evidence: [], remedy: 'mend it' };
@@ -42,7 +42,7 @@ function observerTask(id: string, isDone: () => boolean, perform: Task['perform'
     id,
     kind: 'observers',
     sentence: `do ${id}`,
-    look: async () => ({ kind: isDone() ? 'done' : 'to-do', evidence: [] }),
+    check: async () => ({ kind: isDone() ? 'done' : 'to-do', evidence: [] }),
     perform,
   };
 }

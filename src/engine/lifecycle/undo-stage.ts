@@ -27,7 +27,7 @@ import {
   type TaskState,
 } from '../journal/run-state.js';
 import { observeServices, type Services, servingOf } from '../observe/cluster-snapshot.js';
-import type { EngineHost } from '../run/run.js';
+import type { Run } from '../run/run.js';
 import { commandToResume } from './rollback-obstacle.js';
 
 export type RollbackPlan =
@@ -37,7 +37,7 @@ export type RollbackPlan =
   | { readonly kind: 'nothing-to-undo' }
   | { readonly kind: 'refused'; readonly failure: Failure };
 
-type RollbackPorts = Pick<EngineHost, 'platform' | 'settings' | 'sleep' | 'signal'>;
+type RollbackPorts = Pick<Run, 'platform' | 'settings' | 'sleep' | 'signal'>;
 
 /** Which stage counts for a rollback: only one with open work, or also the last finished one. */
 type Scope = 'under way' | 'finished';

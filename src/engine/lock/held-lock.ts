@@ -12,7 +12,7 @@ import type { ClusterLock, LockHolder, Unanswered } from '../contract/cluster-lo
 import type { Failure } from '../contract/failure.js';
 import type { FolderMark } from '../journal/run-folder.js';
 import type { RunState } from '../journal/run-state.js';
-import { type LockHost, takeLock } from './living-holder.js';
+import { type LockAccess, takeLock } from './living-holder.js';
 
 /** Whether this process has the lock. It may change the cluster only if the answer is `held`. */
 export type LockStanding =
@@ -49,7 +49,7 @@ const PAUSE_MS = 4000;
  * The lock of `holder`. `taken` is false if the run continues without a quorum (see
  * {@link resumeWithoutQuorum}). The first confirmation that the cluster answers then takes the lock.
  */
-export function heldLock(access: LockHost, holder: LockHolder, taken: boolean): HeldLock {
+export function heldLock(access: LockAccess, holder: LockHolder, taken: boolean): HeldLock {
   let isTaken = taken;
   const confirm = async (signal: AbortSignal): Promise<LockStanding> => {
     const wasTaken = isTaken;

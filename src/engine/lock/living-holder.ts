@@ -7,7 +7,7 @@ import { readFileSync, readlinkSync } from 'node:fs';
 import type { ClusterLock, LockHolder, LockResult, LockView } from '../contract/cluster-lock.js';
 
 /** What it takes to read and take the lock. */
-export interface LockHost {
+export interface LockAccess {
   readonly lock: ClusterLock;
   readonly sleep: (ms: number, signal: AbortSignal) => Promise<void>;
   readonly signal: AbortSignal;
@@ -41,7 +41,7 @@ export async function readHolder({
   sleep,
   signal,
   note,
-}: Omit<LockHost, 'lock'> & { readonly lock: Pick<ClusterLock, 'holder'> }): Promise<HolderReading> {
+}: Omit<LockAccess, 'lock'> & { readonly lock: Pick<ClusterLock, 'holder'> }): Promise<HolderReading> {
   // The loop counts its sleeps instead of reading the clock, which can be set meanwhile.
   for (let waitedMs = 0; ; waitedMs += POLL_MS) {
     const view = await lock.holder(signal);
@@ -65,7 +65,7 @@ export async function readHolder({
  * finds the lock free, it was finished or abandoned elsewhere. The result is then `free`.
  */
 export async function takeLock(
-  access: LockHost,
+  access: LockAccess,
   holder: LockHolder,
   begins: boolean,
 ): Promise<LockResult | { readonly kind: 'free' }> {

@@ -20,7 +20,7 @@ import {
 } from '../contract/action.js';
 import { observersBefore, reseedsOf, type RunState } from '../journal/run-state.js';
 import { leaderCopyStamp } from '../observe/seed-state.js';
-import { reseedStamp } from '../observe/stage-state.js';
+import { reseedStamp } from '../observe/stage-reading.js';
 
 /** The host of a step, and what the run knows. */
 interface Target {

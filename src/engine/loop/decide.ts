@@ -8,9 +8,9 @@ import type { StageState } from '../../planner/stage-state.js';
 import { restartWorkOf } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
 import { acceptsOutage, type RunState, type StepState } from '../journal/run-state.js';
-import { lostWayBack } from '../observe/check-versions.js';
+import { downgradeStepObstacle } from '../observe/check-versions.js';
 import { type Interruption, pausedBy, type RunEnd } from '../run/run.js';
-import { needsStepApproval } from '../tasks/ask-approval.js';
+import { needsStepApproval } from '../tasks/wait-for-approval.js';
 import type { ProvedRound, Round } from './observe-and-prove.js';
 import { unprovedReseed } from './reseed.js';
 
@@ -77,7 +77,7 @@ function decideOnStep(situation: Situation, round: ProvedRound): Decision {
     spentBudget(situation) ??
     endlessRepetition(state, stage, step) ??
     unplannedOutage(state, stage, step, round.remaining) ??
-    lostWayBack(state, stage, step, gate.services);
+    downgradeStepObstacle(state, stage, step, gate.services);
   if (failure !== null) return { kind: 'refuse-step', step, failure, leader: gate.evidence.leader };
   if (needsStepApproval(state, stage, step)) return { kind: 'await-approval', step };
   return { kind: 'take-step', step, round };

@@ -19,9 +19,9 @@ import { isRollback } from '../journal/run-state.js';
 import { wrongVersion } from '../observe/check-versions.js';
 import { observeStage } from '../observe/observe-stage.js';
 import { isCopyOutdated } from '../observe/seed-state.js';
-import type { StateReading } from '../observe/stage-state.js';
+import type { StateReading } from '../observe/stage-reading.js';
 import { type ProvedRest, statesAfter } from '../run/prove-rest.js';
-import type { EngineHost } from '../run/run.js';
+import type { Run } from '../run/run.js';
 import { isQuietTimeDue } from '../tasks/quiet-time.js';
 import type { Memory } from './memory.js';
 import { recordDeviations, recordProgress } from './record-progress.js';
@@ -32,7 +32,7 @@ export interface StageLoop {
   readonly stage: Stage;
   readonly memory: Memory;
   /** The run for the gate after the last step. It lets the checks after the stage begin early (`overlap.ts`). */
-  readonly lastGateRun: EngineHost;
+  readonly lastGateRun: Run;
   /** The gate after the last step does not wait for stability: the next stage does, while its new member copies data. */
   readonly defersStability: boolean;
 }
@@ -81,7 +81,7 @@ export type PassedGate = Extract<GateResult, { readonly kind: 'passed' }>;
 type FailedGate = Extract<GateResult, { readonly kind: 'failed' }>;
 export type KnownState = Extract<StateReading, { readonly kind: 'state' }>;
 
-export async function observeAndProve(run: EngineHost, loop: StageLoop): Promise<Round> {
+export async function observeAndProve(run: Run, loop: StageLoop): Promise<Round> {
   const { stage, memory } = loop;
   const reading = await observeStage(run, stage);
   if (run.signal.aborted) return { kind: 'aborted' };
@@ -106,7 +106,7 @@ export async function observeAndProve(run: EngineHost, loop: StageLoop): Promise
 }
 
 function waitAtGate(
-  run: EngineHost,
+  run: Run,
   { stage, memory, lastGateRun }: StageLoop,
   stageState: StageState,
   next: PlannedStep | undefined,
@@ -123,7 +123,7 @@ function waitAtGate(
 }
 
 async function proveAfterGate(
-  run: EngineHost,
+  run: Run,
   { stage, memory }: StageLoop,
   reading: KnownState,
   gate: PassedGate,
@@ -154,7 +154,7 @@ async function proveAfterGate(
 }
 
 /** Proves the rest of the stage for the faults and stores that the plan was proved for. */
-async function prove(run: EngineHost, stage: Stage, stageState: StageState): Promise<ProvedRest> {
+async function prove(run: Run, stage: Stage, stageState: StageState): Promise<ProvedRest> {
   const state = run.log.state();
   // A rollback is proved for ZooKeeper only: the model of the Mesos log has no replica that returns empty.
   const replicated = isRollback(state) ? (['zookeeper'] as const) : traitsOf(state.plan.platform).replicated;
@@ -178,7 +178,7 @@ function rewriteStep(stageState: StageState, [host]: readonly Address[]): Planne
 
 /** Finds out whether the gate has failed in one of the two ways that the run can get over by itself. */
 async function explainFailedGate(
-  run: EngineHost,
+  run: Run,
   stage: Stage,
   stageState: StageState,
   gate: FailedGate,
@@ -198,7 +198,7 @@ async function explainFailedGate(
  * host must confirm that the process is gone, because a member that only hangs could wake up later.
  */
 async function haveOnlyOutgoingMembersDied(
-  { platform, signal }: EngineHost,
+  { platform, signal }: Run,
   stage: Stage,
   { servers }: StageState,
   { failure, about }: FailedGate,

@@ -36,8 +36,14 @@ function delayOf(trial: Trial, step: string): number {
   return (timesOf(trial, 'step-intent', step)[1] ?? Number.NaN) - actedMs;
 }
 
-function task(kind: Task['kind'], look: Task['look']): Task {
-  return { id: kind, kind, sentence: kind, look, perform: async () => ({ kind: 'done', evidence: [] }) };
+function task(kind: Task['kind'], look: Task['check']): Task {
+  return {
+    id: kind,
+    kind,
+    sentence: kind,
+    check: look,
+    perform: async () => ({ kind: 'done', evidence: [] }),
+  };
 }
 
 const noTasks: RunTasks = {

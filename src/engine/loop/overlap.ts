@@ -18,7 +18,7 @@ import { taskTraits } from '../contract/task-kinds.js';
 import { waitForStage } from '../gate/wait-for-stage.js';
 import { hasBegun } from '../journal/run-state.js';
 import { observeStage } from '../observe/observe-stage.js';
-import type { EngineHost } from '../run/run.js';
+import type { Run } from '../run/run.js';
 import { contextOf } from '../tasks/run-tasks.js';
 import type { Memory } from './memory.js';
 
@@ -46,7 +46,7 @@ interface Preparation {
  * gate before the first step then waits as usual, and reports what is wrong.
  */
 export function prepareDuringFirstGate<T>(
-  run: EngineHost,
+  run: Run,
   { stage, tasks, memory }: Preparation,
   runTasks: () => Promise<T>,
 ): Promise<T> {
@@ -67,7 +67,7 @@ export function prepareDuringFirstGate<T>(
 }
 
 /** The epoch in which the first gate of the stage has passed, if it has. */
-async function awaitStableEpoch(run: EngineHost, stage: Stage): Promise<number | null> {
+async function awaitStableEpoch(run: Run, stage: Stage): Promise<number | null> {
   const reading = await observeStage(run, stage);
   if (reading.kind === 'refused') return null;
   const gate = await waitForStage(run, stage, reading.stageState, { holdMs: run.settings.holdMs });
@@ -77,7 +77,7 @@ async function awaitStableEpoch(run: EngineHost, stage: Stage): Promise<number |
 /** The tasks after a stage, and the run that the last gate of that stage must use so that their checks begin early. */
 interface EarlyChecks {
   readonly tasks: readonly Task[];
-  readonly lastGateRun: EngineHost;
+  readonly lastGateRun: Run;
 }
 
 /**
@@ -87,7 +87,7 @@ interface EarlyChecks {
  * A check changes nothing, so the early ones need no journal record.
  */
 export function checkDuringLastGate<T>(
-  run: EngineHost,
+  run: Run,
   tasks: readonly Task[],
   work: (early: EarlyChecks) => Promise<T>,
 ): Promise<T> {
@@ -104,7 +104,7 @@ export function checkDuringLastGate<T>(
     for (const task of checks) earlyReadings.set(task, checkSilently({ ...run, signal }, task));
     return ended;
   };
-  const onProgress: EngineHost['onProgress'] = (progress) => {
+  const onProgress: Run['onProgress'] = (progress) => {
     if (progress.heldMs === 0) dropReadings();
     else if (earlyReadings.size < checks.length && progress.holdMs > 0)
       void withLimit({ stop: run.signal }, startChecks);
@@ -112,13 +112,13 @@ export function checkDuringLastGate<T>(
   };
   const withEarlyReading = (task: Task): Task => ({
     ...task,
-    look: async (context) => {
+    check: async (context) => {
       const reading = await earlyReadings.get(task);
       if (reading?.kind === 'done')
         return { ...reading, evidence: [...reading.evidence, 'seen while the gate after the stage held'] };
       // This task can now wait for minutes. The early readings of the later tasks would be too old by then.
       dropReadings();
-      return task.look(context);
+      return task.check(context);
     },
   });
   const wrapped = tasks.map((task) => (checks.includes(task) ? withEarlyReading(task) : task));
@@ -126,7 +126,7 @@ export function checkDuringLastGate<T>(
 }
 
 /** An error gives no reading. The task checks again at its usual time, and reports the error then. */
-function checkSilently(run: EngineHost, task: Task): Promise<TaskReading | null> {
+function checkSilently(run: Run, task: Task): Promise<TaskReading | null> {
   const silent = { progress: () => undefined, watchEnsemble: async () => ({ kind: 'interrupted' }) as const };
-  return task.look({ ...contextOf(run, task), ...silent }).catch(() => null);
+  return task.check({ ...contextOf(run, task), ...silent }).catch(() => null);
 }

@@ -7,8 +7,8 @@ import type { StageState } from '../../planner/stage-state.js';
 import type { GateResult } from '../gate/wait-for-gate.js';
 import type { StepAction } from '../journal/events.js';
 import { hasBegun, type RunState, stepInFlight } from '../journal/run-state.js';
-import type { StateReading } from '../observe/stage-state.js';
-import type { EngineHost } from '../run/run.js';
+import type { StateReading } from '../observe/stage-reading.js';
+import type { Run } from '../run/run.js';
 import type { Memory } from './memory.js';
 
 /**
@@ -16,7 +16,7 @@ import type { Memory } from './memory.js';
  * Otherwise the step stays open, and the proof chooses it again or finds another order.
  */
 export async function recordProgress(
-  run: EngineHost,
+  run: Run,
   stage: Stage,
   { stageState, loaded }: Extract<StateReading, { readonly kind: 'state' }>,
   gate: Extract<GateResult, { readonly kind: 'passed' }>,
@@ -81,7 +81,7 @@ interface ProvedOrder {
  * the rest of the stage tolerates fewer faults than before, which means that something has failed already.
  */
 export async function recordDeviations(
-  run: EngineHost,
+  run: Run,
   stage: Stage,
   memory: Memory,
   { steps, faults, leader }: ProvedOrder,

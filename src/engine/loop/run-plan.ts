@@ -8,8 +8,8 @@ import type { TaskPlace } from '../contract/task-data.js';
 import { watchEnsemble } from '../gate/wait-for-stage.js';
 import { writing } from '../journal/journal.js';
 import type { RunState } from '../journal/run-state.js';
-import { type EngineHost, endOfTakeover, pausedBy, recordEnd, type RunEnd } from '../run/run.js';
-import { awaitStageApproval, needsStageApproval, showServicesDuring } from '../tasks/ask-approval.js';
+import { type Run, endOfTakeover, pausedBy, recordEnd, type RunEnd } from '../run/run.js';
+import { awaitStageApproval, needsStageApproval, showServicesDuring } from '../tasks/wait-for-approval.js';
 import { doTasks } from '../tasks/run-tasks.js';
 import { verifyWrites } from '../tasks/verify-writes.js';
 import { emptyMemory, type Memory } from './memory.js';
@@ -22,11 +22,11 @@ const finished: RunEnd = { kind: 'finished' };
  * Executes the rest of a run, from the state that its journal and its hosts show. Throws `JournalUnwritableError` if a
  * record can't be written, and then changes nothing more.
  */
-export function execute(run: EngineHost): Promise<RunEnd> {
+export function execute(run: Run): Promise<RunEnd> {
   return runToEnd(run).catch((error: unknown) => endOfTakeover(run, error));
 }
 
-async function runToEnd(run: EngineHost): Promise<RunEnd> {
+async function runToEnd(run: Run): Promise<RunEnd> {
   const afterStages = areWritesVerified(run.log.state()) ? finished : await runAndVerify(run);
   const end = afterStages.kind === 'finished' ? await leaveCluster(run) : afterStages;
   return end.kind === 'finished' || end.kind === 'lock-lost' ? end : recordEnd(run, end);
@@ -40,7 +40,7 @@ export function areWritesVerified({ verifiedWrites }: RunState): boolean {
   return verifiedWrites !== null && verifiedWrites.members.every((member) => member.lost === 0);
 }
 
-async function runAndVerify(run: EngineHost): Promise<RunEnd> {
+async function runAndVerify(run: Run): Promise<RunEnd> {
   try {
     await writing(() => run.writeProbe.start(addressesIn(run.log.state().plan.from)));
     const end = await runStages(run);
@@ -54,7 +54,7 @@ async function runAndVerify(run: EngineHost): Promise<RunEnd> {
   return lock.kind === 'finished' ? verifyWrites(run) : lock;
 }
 
-async function runStages(run: EngineHost): Promise<RunEnd> {
+async function runStages(run: Run): Promise<RunEnd> {
   const { plan, undoes } = run.log.state();
   const memory = emptyMemory();
   // A stage that a rollback undoes gets no further steps and no tasks.
@@ -69,7 +69,7 @@ async function runStages(run: EngineHost): Promise<RunEnd> {
 }
 
 async function runWithTasks(
-  run: EngineHost,
+  run: Run,
   stage: Stage,
   next: Stage | undefined,
   memory: Memory,
@@ -87,7 +87,7 @@ async function runWithTasks(
 }
 
 /** Waits for the approval of the stage, and does the tasks before it. */
-async function prepareStage(run: EngineHost, stage: Stage, memory: Memory): Promise<RunEnd> {
+async function prepareStage(run: Run, stage: Stage, memory: Memory): Promise<RunEnd> {
   if (needsStageApproval(run.log.state(), stage)) {
     const approval = await awaitStageApproval(run, stage);
     if (approval.kind === 'ended') return approval.end;
@@ -98,12 +98,7 @@ async function prepareStage(run: EngineHost, stage: Stage, memory: Memory): Prom
   );
 }
 
-async function runTasks(
-  run: EngineHost,
-  stage: Stage,
-  place: TaskPlace,
-  tasks: readonly Task[],
-): Promise<RunEnd> {
+async function runTasks(run: Run, stage: Stage, place: TaskPlace, tasks: readonly Task[]): Promise<RunEnd> {
   const end = await showServicesDuring(run, stage, () =>
     doTasks(run, place, tasks, (stableForMs) => watchEnsemble(run, stage, stableForMs)),
   );
@@ -125,7 +120,7 @@ function isDone(state: RunState, stage: Stage): boolean {
  * Deletes the nodes of the write probe and releases the lock. If the release has no answer, the run only pauses: a lock
  * that stays would block every later run, and `resume` releases it.
  */
-async function leaveCluster(run: EngineHost): Promise<RunEnd> {
+async function leaveCluster(run: Run): Promise<RunEnd> {
   const { purpose, plan } = run.log.state();
   const lock = await confirmLock(run);
   if (lock.kind !== 'finished') return lock;
@@ -141,7 +136,7 @@ async function leaveCluster(run: EngineHost): Promise<RunEnd> {
 }
 
 /** Ends the run unless this process still holds the cluster's lock. */
-async function confirmLock(run: EngineHost): Promise<RunEnd> {
+async function confirmLock(run: Run): Promise<RunEnd> {
   const standing = await run.lock.confirm();
   if (run.signal.aborted) return pausedBy('abort');
   return standing.kind === 'held' ? finished : { kind: 'stopped', failure: standing.failure };

@@ -5,8 +5,8 @@ import type { Stage } from '../../planner/plan.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import type { Failure } from '../contract/failure.js';
 import { seedFailure } from '../gate/seed-progress.js';
-import { type EngineHost, interruptionOf, type RunEnd } from '../run/run.js';
-import { awaitStepApproval, type WaitEnd } from '../tasks/ask-approval.js';
+import { type Run, interruptionOf, type RunEnd } from '../run/run.js';
+import { awaitStepApproval, type WaitEnd } from '../tasks/wait-for-approval.js';
 import { waitQuietTime } from '../tasks/quiet-time.js';
 import { decide, type Decision } from './decide.js';
 import { observeAndProve, type ProvedRound, type StageLoop } from './observe-and-prove.js';
@@ -25,7 +25,7 @@ const goOn: WaitEnd = { kind: 'continue' };
  * The next step never comes from the plan's list or from the previous round. So a start, a resume after `kill -9` and a
  * rollback are the same path. After every wait a new round begins, because the cluster can have changed meanwhile.
  */
-export async function runStage(run: EngineHost, loop: StageLoop): Promise<RunEnd> {
+export async function runStage(run: Run, loop: StageLoop): Promise<RunEnd> {
   const { stage, memory } = loop;
   run.writeProbe.moveTo(addressesIn(stage.from, stage.ensemble));
   // The stage of a rollback has no planned steps.
@@ -45,7 +45,7 @@ export async function runStage(run: EngineHost, loop: StageLoop): Promise<RunEnd
   }
 }
 
-async function act(run: EngineHost, loop: StageLoop, decision: Decision): Promise<WaitEnd> {
+async function act(run: Run, loop: StageLoop, decision: Decision): Promise<WaitEnd> {
   const { stage } = loop;
   switch (decision.kind) {
     case 'take-step':
@@ -68,7 +68,7 @@ async function act(run: EngineHost, loop: StageLoop, decision: Decision): Promis
 }
 
 async function takeNextStep(
-  run: EngineHost,
+  run: Run,
   { stage, memory }: StageLoop,
   step: PlannedStep,
   round: ProvedRound,
@@ -82,7 +82,7 @@ async function takeNextStep(
 
 /** The next round reads this record, and finds steps that stop the host and start it from an empty disk. */
 async function recordReseed(
-  run: EngineHost,
+  run: Run,
   { stage, memory }: StageLoop,
   { host, evidence }: Extract<Decision, { kind: 'reseed' }>,
 ): Promise<WaitEnd> {
@@ -91,14 +91,14 @@ async function recordReseed(
   return goOn;
 }
 
-async function finishStage(run: EngineHost, stage: Stage, epoch: number | null): Promise<WaitEnd> {
+async function finishStage(run: Run, stage: Stage, epoch: number | null): Promise<WaitEnd> {
   await run.log.append({ kind: 'stage-done', stage: stage.number, ensemble: stage.ensemble, epoch });
   return { kind: 'ended', end: { kind: 'finished' } };
 }
 
 /** If a seed has ended after each of its starts, only the log of its server says why. */
 async function withSeedLog(
-  { platform, signal }: EngineHost,
+  { platform, signal }: Run,
   { step, failure, leader }: Extract<Decision, { kind: 'refuse-step' }>,
 ): Promise<Failure> {
   if (step.kind !== 'seed' || leader === null) return failure;

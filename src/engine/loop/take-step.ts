@@ -9,7 +9,7 @@ import type { RunEvent } from '../journal/events.js';
 import { nextStepId, type RunState } from '../journal/run-state.js';
 import type { LockStanding } from '../lock/held-lock.js';
 import { observeServices, servingOf } from '../observe/cluster-snapshot.js';
-import type { EngineHost } from '../run/run.js';
+import type { Run } from '../run/run.js';
 import { evidenceOf } from '../tasks/run-tasks.js';
 import { actionFor } from './action-for.js';
 import type { PassedGate, ProvedRound } from './observe-and-prove.js';
@@ -23,12 +23,7 @@ export type StepResult =
   /** The run must stop. */
   | { readonly kind: 'failed'; readonly failure: Failure };
 
-export function takeStep(
-  run: EngineHost,
-  stage: Stage,
-  step: PlannedStep,
-  round: ProvedRound,
-): Promise<StepResult> {
+export function takeStep(run: Run, stage: Stage, step: PlannedStep, round: ProvedRound): Promise<StepResult> {
   return run.lock.guard(async (watch): Promise<StepResult> => {
     // The lock is a node in the ensemble. While no member leads, no other process can have taken it.
     const lock: LockStanding = round.stageState.leader === null ? { kind: 'held' } : await run.lock.confirm();
@@ -46,7 +41,7 @@ export function takeStep(
 const freshGateMs = 1000;
 
 /** Whether the members that served at the gate still have their roles. */
-async function isGateStillTrue(run: EngineHost, { services, askedAtMs }: PassedGate): Promise<boolean> {
+async function isGateStillTrue(run: Run, { services, askedAtMs }: PassedGate): Promise<boolean> {
   if (run.elapsedMs() - askedAtMs <= freshGateMs) return true;
   const present = await observeServices(run.platform, servingOf(services), run.signal);
   return [...present.values()].every(({ address, mode }) => mode === services.get(address)?.mode);
@@ -57,7 +52,7 @@ async function isGateStillTrue(run: EngineHost, { services, askedAtMs }: PassedG
  * process can have taken the lock meanwhile.
  */
 async function performStep(
-  run: EngineHost,
+  run: Run,
   stage: Stage,
   step: PlannedStep,
   round: ProvedRound,

@@ -84,7 +84,7 @@ export function wrongVersion(
  * a leader with the new version writes data that the former version can't read. The rollback is then safe
  * only if no such server can have led. `services` is what the members report at present.
  */
-export function noWayBack(state: RunState, undoing: Stage, services: Services): Failure | null {
+export function downgradeObstacle(state: RunState, undoing: Stage, services: Services): Failure | null {
   // In a rollback stage, `from` is the new version, and `to` is the former one.
   const upgrade = upgradeWorkOf(undoing)?.versions;
   if (upgrade === undefined || !endsWayBack({ from: upgrade.to, to: upgrade.from })) return null;
@@ -127,13 +127,13 @@ function hasOnlyFormerVersionLed(
  * step, because a server with the new version can have become the leader since the last one. A member that
  * does not serve still gets its step, because the ensemble loses nothing by that.
  */
-export function lostWayBack(
+export function downgradeStepObstacle(
   state: RunState,
   stage: Stage,
   { host }: PlannedStep,
   services: Services,
 ): Failure | null {
-  const failure = servingOf(services).includes(host) ? noWayBack(state, stage, services) : null;
+  const failure = servingOf(services).includes(host) ? downgradeObstacle(state, stage, services) : null;
   if (failure === null) return null;
   const commands = [
     { command: `succession runs --abandon ${state.run}`, purpose: 'end the rollback' },

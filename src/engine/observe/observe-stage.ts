@@ -25,7 +25,7 @@ import { type ClusterSnapshot, takeSnapshot } from './cluster-snapshot.js';
 import { readReconfigureState } from './reconfigure-state.js';
 import { readRestartState } from './restart-state.js';
 import { seedContext } from './seed-state.js';
-import type { StageContext, StateReading } from './stage-state.js';
+import type { StageContext, StateReading } from './stage-reading.js';
 
 /** What {@link observeStage} needs from the run. */
 export interface ObservePorts {

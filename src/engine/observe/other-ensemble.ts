@@ -7,7 +7,7 @@ import { addressesIn, type Ensemble, idOf } from '../../model/ensemble.js';
 import { conditionOf } from '../../model/member-condition.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import type { HostObservation } from '../contract/observation.js';
-import { isFenced } from './stage-state.js';
+import { isFenced } from './stage-reading.js';
 
 export interface OtherUse {
   /** Follows the address in a sentence: `zk6` + `serves in another ensemble (zk5, zk6, zk7)`. */

@@ -6,7 +6,7 @@ import type { Stage } from '../../planner/plan.js';
 import type { HostObservation } from '../contract/observation.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { readReconfigureState } from './reconfigure-state.js';
-import type { StageContext } from './stage-state.js';
+import type { StageContext } from './stage-reading.js';
 
 const from: Ensemble = [1, 2, 3].map((id) => ({ id, address: `zk${id}` }));
 const to: Ensemble = [1, 3, 4].map((id) => ({ id, address: `zk${id}` }));

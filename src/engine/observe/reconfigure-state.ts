@@ -8,7 +8,7 @@ import {
   idOf,
   sameEnsemble,
 } from '../../model/ensemble.js';
-import type { ListInUse, ServerState } from '../../model/stage.js';
+import type { StageSide, ServerState } from '../../model/stage.js';
 import { observerChangeOf } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
 import type { HostObservation } from '../contract/observation.js';
@@ -22,7 +22,7 @@ import {
   type ServerReading,
   type StageContext,
   type StateReading,
-} from './stage-state.js';
+} from './stage-reading.js';
 import { hostUnknown, memberDown, twoLeaders, unexpectedServer } from './state-failures.js';
 
 /** Finds the state of the stage, or refuses with the first observation that matches no state. */
@@ -121,7 +121,7 @@ function serverOf(context: StageContext, host: HostObservation, configuration: E
   const { stage, reseeds } = context;
   const { address, running } = host;
   const isMember = idOf(configuration, address) !== undefined;
-  const holds: ListInUse = !isMember ? 'nothing' : idOf(stage.from, address) === undefined ? 'to' : 'from';
+  const holds: StageSide = !isMember ? 'nothing' : idOf(stage.from, address) === undefined ? 'to' : 'from';
   // An observer that becomes a voter keeps its data, so it needs no install.
   const wasObserver = idOf(observerChangeOf(stage)?.from ?? [], address) !== undefined;
   const installed = (wasObserver && !reseeds.includes(address)) || isInstalled(context, host);

@@ -4,7 +4,7 @@ import type { Stage } from '../../planner/plan.js';
 import type { HostObservation } from '../contract/observation.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { readRestartState } from './restart-state.js';
-import type { StageContext } from './stage-state.js';
+import type { StageContext } from './stage-reading.js';
 
 const from: Ensemble = sortedEnsemble(['10.0.0.1', '10.0.0.2', '10.0.0.3']);
 const to: Ensemble = sortedEnsemble(['10.0.0.1', '10.0.0.25', '10.0.0.3']);

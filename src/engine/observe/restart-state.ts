@@ -2,7 +2,7 @@
 
 import { missingFrom } from '../../model/change.js';
 import { type Address, addressesIn, describeEnsemble, idOf, sameEnsemble } from '../../model/ensemble.js';
-import { type ListInUse, type ServerState, withSeed } from '../../model/stage.js';
+import { type StageSide, type ServerState, withSeed } from '../../model/stage.js';
 import { workOf } from '../../planner/work/stage-work.js';
 import type { HostObservation } from '../contract/observation.js';
 import type { LoadedList } from '../journal/events.js';
@@ -18,7 +18,7 @@ import {
   type ServerReading,
   type StageContext,
   type StateReading,
-} from './stage-state.js';
+} from './stage-reading.js';
 import {
   hostUnknown,
   memberDown,
@@ -108,7 +108,7 @@ function readBeforeInstall(
     : found(untouched);
 }
 
-function serverOf(context: StageContext, host: HostObservation, holds: ListInUse): ServerState {
+function serverOf(context: StageContext, host: HostObservation, holds: StageSide): ServerState {
   const { address, running } = host;
   return { address, running, fenced: isFenced(host), installed: isInstalled(context, host), holds };
 }

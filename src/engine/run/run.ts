@@ -20,7 +20,7 @@ export interface RunLog {
 }
 
 /** A run that this process works on. */
-export interface EngineHost extends GatePorts {
+export interface Run extends GatePorts {
   readonly log: RunLog;
   readonly lock: HeldLock;
   /** Calls `proveRest`, usually in another thread. A proof on the main thread would delay the write probe. */
@@ -58,7 +58,7 @@ export type RunEnd =
 /** What the operator has asked for: nothing, a pause after the present action, or a stop at once. */
 export type Interruption = 'none' | 'pause' | 'abort';
 
-export function interruptionOf({ signal, pauseRequested }: EngineHost): Interruption {
+export function interruptionOf({ signal, pauseRequested }: Run): Interruption {
   if (signal.aborted) return 'abort';
   return pauseRequested() ? 'pause' : 'none';
 }
@@ -72,7 +72,7 @@ export function pausedBy(interruption: Exclude<Interruption, 'none'>): RunEnd {
 
 /** Journals why a run does not continue. */
 export async function recordEnd(
-  { log, lock }: Pick<EngineHost, 'log' | 'lock'>,
+  { log, lock }: Pick<Run, 'log' | 'lock'>,
   end: Exclude<RunEnd, { readonly kind: 'finished' | 'lock-lost' }>,
 ): Promise<RunEnd> {
   if (end.kind === 'paused') {
@@ -92,7 +92,7 @@ export async function recordEnd(
  * The journal refuses a record after another process has appended to it. If that process has also taken the lock, the run
  * was taken over, which is a regular end. Any other error is thrown again.
  */
-export async function endOfTakeover({ lock }: Pick<EngineHost, 'lock'>, error: unknown): Promise<RunEnd> {
+export async function endOfTakeover({ lock }: Pick<Run, 'lock'>, error: unknown): Promise<RunEnd> {
   const standing = error instanceof JournalUnwritableError ? await lock.confirmQuickly() : null;
   if (standing?.kind !== 'lost') throw error;
   return { kind: 'lock-lost', failure: standing.failure };

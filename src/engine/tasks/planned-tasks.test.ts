@@ -10,7 +10,7 @@ function task(kind: TaskKind, sentence: string, more: Partial<Task> = {}): Task 
     id: sentence,
     kind,
     sentence,
-    look: () => Promise.reject(new Error('a plan looks at nothing')),
+    check: () => Promise.reject(new Error('a plan looks at nothing')),
     perform: () => Promise.reject(new Error('a plan does nothing')),
     ...more,
   };

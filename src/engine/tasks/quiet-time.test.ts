@@ -2,14 +2,14 @@ import { describe, expect, test } from 'vitest';
 import { Crash } from '../../../test/support/run-model/model-platform.js';
 import { exampleTrial } from '../../../test/support/run-model/model-plans.js';
 import { type Trial, trialsFolder } from '../../../test/support/run-model/model-run.js';
-import type { Decision } from '../contract/approvals.js';
+import type { ApprovalDecision } from '../contract/approvals.js';
 
 const settleMs = 900_000;
 
 const trials = trialsFolder();
 
 /** A replacement with a quiet time, on a platform where all services run if every member serves. */
-async function quietTrial(look: (id: string, looks: number) => Decision | null): Promise<Trial> {
+async function quietTrial(look: (id: string, looks: number) => ApprovalDecision | null): Promise<Trial> {
   const trial = await exampleTrial(trials, 'one of three replaced', '3.8.0');
   let looks = 0;
   return Object.assign(trial, {
@@ -17,7 +17,7 @@ async function quietTrial(look: (id: string, looks: number) => Decision | null):
     approvalChannel: {
       forget: async () => undefined,
       open: () => (looks = 0),
-      look: async (id: string) => look(id, (looks += 1)),
+      poll: async (id: string) => look(id, (looks += 1)),
       close: () => undefined,
     },
   });

@@ -13,14 +13,14 @@ import { watchEnsemble } from '../gate/wait-for-stage.js';
 import { decisionPlaceWords } from '../journal/event-wording.js';
 import type { TakenStep } from '../journal/events.js';
 import { type ApprovalState, isRollback, type RunState } from '../journal/run-state.js';
-import { type EngineHost, pausedBy } from '../run/run.js';
-import { paused, type WaitEnd } from './ask-approval.js';
+import { type Run, pausedBy } from '../run/run.js';
+import { paused, type WaitEnd } from './wait-for-approval.js';
 
 /**
  * Whether the quiet time after the last step of `stage` is still to come, or was interrupted. A rollback has
  * none. None begins while a member lacks one of its services either: the run must leave that state soon.
  */
-export function isQuietTimeDue(run: EngineHost, stage: Stage, moment: GateMoment): boolean {
+export function isQuietTimeDue(run: Run, stage: Stage, moment: GateMoment): boolean {
   const state = run.log.state();
   const step = lastStepOf(state, stage);
   if ((run.settings.settleMs ?? 0) === 0 || step === undefined || isRollback(state)) return false;
@@ -29,7 +29,7 @@ export function isQuietTimeDue(run: EngineHost, stage: Stage, moment: GateMoment
 }
 
 /** Waits for the end of the quiet time. Call it only if {@link isQuietTimeDue}. */
-export async function waitQuietTime(run: EngineHost, stage: Stage): Promise<WaitEnd> {
+export async function waitQuietTime(run: Run, stage: Stage): Promise<WaitEnd> {
   const state = run.log.state();
   const step = lastStepOf(state, stage);
   invariant(step !== undefined, `a quiet time follows a step, but stage ${stage.number} has none`);
@@ -72,23 +72,23 @@ function quietTimeAfter(state: RunState, step: TakenStep): ApprovalState | undef
 type QuietWatchEnd = WatchEnd | { readonly kind: 'already-over' };
 
 /** Watches the ensemble until the time `until`, a decision of a person, or a request to pause. */
-async function watchUntil(run: EngineHost, stage: Stage, id: string, until: number): Promise<QuietWatchEnd> {
+async function watchUntil(run: Run, stage: Stage, id: string, until: number): Promise<QuietWatchEnd> {
   // If the clock was set back, `until` lies too far ahead. The quiet time still takes at most `settleMs`.
   const leftMs = Math.min(until - run.now(), run.settings.settleMs ?? 0);
   if (leftMs <= 0) return { kind: 'already-over' };
   return withLimit({ stop: run.signal }, ({ signal, abort }) => {
     // The watch sleeps between its observations. Each sleep is the moment to check for a person's wish.
-    const sleep: EngineHost['sleep'] = async (ms, stop) => {
+    const sleep: Run['sleep'] = async (ms, stop) => {
       await run.sleep(ms, stop);
-      if (run.pauseRequested() || (await run.approvalChannel?.look(id)) != null) abort();
+      if (run.pauseRequested() || (await run.approvalChannel?.poll(id)) != null) abort();
     };
     return watchEnsemble({ ...run, signal, sleep }, stage, leftMs);
   });
 }
 
-async function endAfterWatch(run: EngineHost, id: string, watch: QuietWatchEnd): Promise<WaitEnd> {
+async function endAfterWatch(run: Run, id: string, watch: QuietWatchEnd): Promise<WaitEnd> {
   if (run.signal.aborted) return { kind: 'ended', end: pausedBy('abort') };
-  const decision = (await run.approvalChannel?.look(id)) ?? null;
+  const decision = (await run.approvalChannel?.poll(id)) ?? null;
   if (decision !== null) {
     const { approved, by, via, from } = decision;
     if (!approved) return paused(`${by} paused the run in a quiet time, ${decisionPlaceWords(decision)}`);

@@ -24,7 +24,7 @@ function task(work: Work, id: string, kind: TaskKind, change: Partial<Task> = {}
     id,
     kind,
     sentence: `do ${id}`,
-    look: async (): Promise<TaskReading> =>
+    check: async (): Promise<TaskReading> =>
       work.done.has(id)
         ? {
             kind: 'done',
@@ -75,7 +75,7 @@ function refusing(code: TaskKind): Partial<Task> {
     expected: 'none',
     next: ['change the app'],
   } as const;
-  return { look: async () => ({ kind: 'refused', failure }) };
+  return { check: async () => ({ kind: 'refused', failure }) };
 }
 
 describe('tasks', () => {

@@ -13,7 +13,7 @@ import type { AgentsProgress } from '../contract/task-data-dcos.js';
 import { taskTraits } from '../contract/task-kinds.js';
 import { seenLines } from '../journal/event-wording.js';
 import type { RunState } from '../journal/run-state.js';
-import type { EngineHost } from '../run/run.js';
+import type { Run } from '../run/run.js';
 
 /** How a list of tasks ended. `interrupted` means that the operator has paused or stopped the run. */
 export type TasksEnd =
@@ -23,9 +23,9 @@ export type TasksEnd =
 
 /** The part of a run that tasks need. */
 type RunOfTasks = Pick<
-  EngineHost,
+  Run,
   'log' | 'signal' | 'pauseRequested' | 'now' | 'elapsedMs' | 'sleep' | 'onTaskProgress' | 'ignored' | 'by'
-> & { readonly lock: Pick<EngineHost['lock'], 'confirm' | 'confirmQuickly' | 'guard'> };
+> & { readonly lock: Pick<Run['lock'], 'confirm' | 'confirmQuickly' | 'guard'> };
 
 /** If a task is still not done after it was performed this often, something undoes it, and the run stops. */
 const MAX_TRIES = 3;
@@ -92,7 +92,7 @@ async function doTask(
   };
   const startedAt = run.elapsedMs();
   await run.log.append({ kind: 'task-intent', id, task: kind, place, part, sentence });
-  let reading = await task.look(context);
+  let reading = await task.check(context);
   for (let tries = 0; ; tries += 1) {
     if (run.signal.aborted) return { kind: 'interrupted' };
     if (reading.kind === 'done')
@@ -167,7 +167,7 @@ function outcomeToRecord(task: Task, { outcome, wasSuspended }: Attempt): Outcom
 function checkAfter(task: Task, context: TaskContext, { outcome }: Attempt): Promise<TaskReading> {
   if (outcome.kind === 'failed' && task.checkAfterFailure !== undefined)
     return task.checkAfterFailure(context, outcome.reason);
-  return task.look(context);
+  return task.check(context);
 }
 
 async function recordDone(

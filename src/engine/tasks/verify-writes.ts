@@ -4,10 +4,10 @@ import { startOnlyWithData } from '../../model/empty-servers.js';
 import type { LostWrites } from '../../model/write-probe.js';
 import { notRebuiltYet } from '../../planner/stage-state.js';
 import type { Failure } from '../contract/failure.js';
-import { type EngineHost, pausedBy, type RunEnd } from '../run/run.js';
+import { type Run, pausedBy, type RunEnd } from '../run/run.js';
 
 /** Looks up the writes on each member, and journals the result. The run finishes only if none is lost. */
-export async function verifyWrites(run: EngineHost): Promise<RunEnd> {
+export async function verifyWrites(run: Run): Promise<RunEnd> {
   const { plan } = run.log.state();
   // A member whose host is gone can't answer, unless a stage has rebuilt it.
   const gone = notRebuiltYet(plan.gone, plan.stages);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { host } from '../../../test/support/run-model/model-plans.js';
 import { sortedEnsemble } from '../../model/ensemble.js';
-import { serviceOf } from './platform.js';
+import { simulatedService } from './platform.js';
 import { inject, planFaults } from './faults.js';
 import { randomFrom } from './random.js';
 import { evenServers } from '../../../test/support/run-model/even-servers.js';
@@ -35,9 +35,9 @@ describe('a crash', () => {
     inject(world, [fault('crash', 2, 3000)], tickMs);
     world.advance(1000);
     expect(world.leader).toBe(host(2));
-    expect(serviceOf(world, host(3)).port).toBe('refused');
+    expect(simulatedService(world, host(3)).port).toBe('refused');
     world.advance(4000);
-    expect(serviceOf(world, host(3)).mode).toBe('follower');
+    expect(simulatedService(world, host(3)).mode).toBe('follower');
     expect(world.service.epoch).toBe(2);
   });
 
@@ -56,14 +56,14 @@ describe('a hang', () => {
     const world = servers();
     inject(world, [fault('hang', 2, 20_000)], tickMs);
     world.advance(1500);
-    expect(serviceOf(world, host(3))).toMatchObject({ port: 'silent', mode: null });
+    expect(simulatedService(world, host(3))).toMatchObject({ port: 'silent', mode: null });
     expect(world.leader).toBe(host(3));
     expect(world.service.isWritable()).toBe(false);
     world.advance(10_500);
     expect(world.leader).toBe(host(2));
     expect(world.service.isWritable()).toBe(true);
     world.advance(12_000);
-    expect(serviceOf(world, host(3)).mode).toBe('follower');
+    expect(simulatedService(world, host(3)).mode).toBe('follower');
   });
 
   test('of a follower does not affect writes, and after a short hang it follows again', () => {
@@ -71,9 +71,9 @@ describe('a hang', () => {
     inject(world, [fault('hang', 0, 4000)], tickMs);
     world.advance(2000);
     expect(world.service.isWritable()).toBe(true);
-    expect(serviceOf(world, host(1)).mode).toBeNull();
+    expect(simulatedService(world, host(1)).mode).toBeNull();
     world.advance(4000);
-    expect(serviceOf(world, host(1)).mode).toBe('follower');
+    expect(simulatedService(world, host(1)).mode).toBe('follower');
     expect(world.service.epoch).toBe(1);
   });
 

@@ -18,7 +18,7 @@ export function simulatedPlatform(servers: SimulatedServers): Platform {
   let silentSince = -Infinity;
   return {
     observeService: async (address) => {
-      const report = serviceOf(servers, address);
+      const report = simulatedService(servers, address);
       // Services are queried concurrently: the first wait is the wait for all silent ones.
       if (report.port === 'silent' && silentSince !== servers.now) {
         servers.advance(SILENCE_MS);
@@ -75,7 +75,7 @@ function perform(servers: SimulatedServers, action: Action): Outcome {
   const { address } = action;
   const kind = actionWords[action.kind];
   servers.tell('act', address, kind);
-  for (const command of hostScript(servers, action)) {
+  for (const command of simulatedScript(servers, action)) {
     servers.advance(servers.delays.actionMs());
     const refusal = command();
     if (refusal === null) continue;
@@ -87,7 +87,7 @@ function perform(servers: SimulatedServers, action: Action): Outcome {
 }
 
 /** What a server reports about itself. */
-export function serviceOf(servers: SimulatedServers, address: Address): ServiceObservation {
+export function simulatedService(servers: SimulatedServers, address: Address): ServiceObservation {
   const { process, listVersion, diverged } = servers.server(address);
   const { epoch, electedAt } = servers.service;
   const keepsList = servers.service.committed !== null;
@@ -164,7 +164,7 @@ function always(work: () => void): ScriptCommand {
 }
 
 /** The commands of each script of `platforms/zookeeper`, in the same order. A crash can happen between any two. */
-export function hostScript(servers: SimulatedServers, action: Action): readonly ScriptCommand[] {
+export function simulatedScript(servers: SimulatedServers, action: Action): readonly ScriptCommand[] {
   const { address } = action;
   const server = servers.server(address);
   const stop = always(() => servers.halt(address));

@@ -4,7 +4,7 @@ import { type Ensemble, sortedEnsemble } from '../../model/ensemble.js';
 import { evenDelays, evenServers } from '../../../test/support/run-model/even-servers.js';
 import type { Delays } from './delays.js';
 import { eventLine } from './events.js';
-import { serviceOf } from './platform.js';
+import { simulatedService } from './platform.js';
 import type { SimulatedServers } from './servers.js';
 
 const ensemble = sortedEnsemble([host(1), host(2), host(3)]);
@@ -35,7 +35,7 @@ describe('a server that starts', () => {
     newMember(world);
     const seen = [500, 1000, 1700, 500].map((ms) => {
       world.advance(ms);
-      const { port, mode } = serviceOf(world, host(25));
+      const { port, mode } = simulatedService(world, host(25));
       return `${port} ${mode ?? '-'} ${world.server(host(25)).data}`;
     });
     expect(seen).toEqual(['refused - none', 'open - none', 'open - complete', 'open follower complete']);
@@ -50,7 +50,7 @@ describe('a server that starts', () => {
     expect(world.leader).toBe(host(1));
     expect(world.service.lostWrites).toBeNull();
     world.advance(5000);
-    expect(serviceOf(world, host(25)).mode).toBe('follower');
+    expect(simulatedService(world, host(25)).mode).toBe('follower');
   });
 
   test('reports each of these as an event', () => {

@@ -1,7 +1,7 @@
 // The cluster file of an operation: the one that the request names, or the usual file in the current folder.
 
 import { existsSync } from 'node:fs';
-import type { Lookout } from '../../clients/lookout.js';
+import type { ReachabilityMonitor } from '../../clients/reachability-monitor.js';
 import type { LiveCluster } from '../../platforms/live-cluster.js';
 import type { OperationContext } from '../operate.js';
 import { badInput, valueOf } from '../problem.js';
@@ -41,7 +41,11 @@ export function clusterFile(context: OperationContext, named: string | undefined
  * Reads a cluster file, and asks members for what it does not say. Throws bad input with the place of the
  * fault.
  */
-export async function readCluster(file: string, stop?: AbortSignal, monitor?: Lookout): Promise<LiveCluster> {
+export async function readCluster(
+  file: string,
+  stop?: AbortSignal,
+  monitor?: ReachabilityMonitor,
+): Promise<LiveCluster> {
   // `plan` without a cluster starts faster without the YAML parser.
   const { loadClusterFile } = await import('../../platforms/read-cluster.js');
   const described = valueOf(await loadClusterFile(file));

@@ -1,12 +1,12 @@
 // Proves the next steps of a run in a thread, while gates hold and servers start.
 
 import type { Worker } from 'node:worker_threads';
-import type { EngineHost } from '../../engine/run/run.js';
+import type { Run } from '../../engine/run/run.js';
 import type { ProvedRest, RestToProve } from '../../engine/run/prove-rest.js';
 import { proveWhileClientsWrite, provingThread } from './proving-thread.js';
 
 /** The ports of the engine for proofs. */
-export type Prover = Required<Pick<EngineHost, 'proveRest' | 'proveAhead'>>;
+export type Prover = Required<Pick<Run, 'proveRest' | 'proveAhead'>>;
 
 /**
  * Gives `work` a prover, and ends its thread afterwards. A proof from the thread counts only for exactly the

@@ -2,7 +2,7 @@
 
 import { appendFileSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
-import { resumeRun, type SessionEnd, type SessionHost } from '../../engine/lifecycle/lifecycle.js';
+import { resumeRun, type LifecycleEnd, type RunPorts } from '../../engine/lifecycle/lifecycle.js';
 import { eventLine, injectedKinds, type SimulationEvent } from '../../lab/simulation/events.js';
 import { simulate } from '../../lab/simulation/simulation.js';
 import { type Address, describeEnsemble, idOf } from '../../model/ensemble.js';
@@ -69,7 +69,7 @@ export async function rehearseSimulated(
       onEntry: (entry) => ledger.append(entry),
     });
     // The simulated operator resumes a run that a fault has stopped, at most once for each fault.
-    const resumeAfterFaults = async (first: SessionEnd, ports: SessionHost): Promise<SessionEnd> => {
+    const resumeAfterFaults = async (first: LifecycleEnd, ports: RunPorts): Promise<LifecycleEnd> => {
       let last = first;
       let left = facts.faults;
       while (left > 0 && last.kind === 'stopped' && last.failure.code !== 'lost-writes') {

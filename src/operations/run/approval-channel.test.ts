@@ -19,7 +19,7 @@ function opened(approve: NonNullable<Operator['approve']>) {
 
 test.each([true, false])('the answer %s is a decision in the name of the operator', async (approved) => {
   const { channel } = opened(async () => approved);
-  await expect.poll(() => channel.look(id)).toMatchObject({ approved, by: 'deploy@ops', via: 'command' });
+  await expect.poll(() => channel.poll(id)).toMatchObject({ approved, by: 'deploy@ops', via: 'command' });
 });
 
 test('another process can decide while the operator has not, and the operator learns of the end', async () => {
@@ -27,10 +27,10 @@ test('another process can decide while the operator has not, and the operator le
   const { channel, folder } = opened(
     (_, closed) => new Promise(() => closed.addEventListener('abort', () => (isClosed = true))),
   );
-  expect(await channel.look(id)).toBeNull();
+  expect(await channel.poll(id)).toBeNull();
   const decision = { approved: true, by: 'bo@bastion', via: 'dashboard', from: 'bastion' } as const;
   await saveDecision(folder, id, decision);
-  expect(await channel.look(id)).toEqual(decision);
+  expect(await channel.poll(id)).toEqual(decision);
   expect(isClosed).toBe(false);
   channel.close(id);
   expect(isClosed).toBe(true);
@@ -38,5 +38,5 @@ test('another process can decide while the operator has not, and the operator le
 
 test('an answer that is no decision approves nothing', async () => {
   const { channel } = opened(() => 'no' as unknown as boolean);
-  await expect.poll(() => channel.look(id).catch(() => 'thrown')).toBe('thrown');
+  await expect.poll(() => channel.poll(id).catch(() => 'thrown')).toBe('thrown');
 });

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import {
   type ApprovalChannel,
   type ApprovalRequest,
-  type Decision,
+  type ApprovalDecision,
   decisionSchema,
 } from '../../engine/contract/approvals.js';
 import type { RunFolder } from '../../engine/journal/run-folder.js';
@@ -15,7 +15,7 @@ import type { OperationContext } from '../operate.js';
 /** An open request. `answer` returns the operator's decision, or throws the error of `approve`. */
 interface Question {
   readonly closed: AbortController;
-  answer: () => Decision | null;
+  answer: () => ApprovalDecision | null;
 }
 
 /** The approval channel for the operation that drives a run. */
@@ -46,7 +46,7 @@ export function approvalChannel(
       questions.set(request.id, question);
       void awaitAnswer(request, question);
     },
-    look: async (id) => questions.get(id)?.answer() ?? (await readDecision(folder, id)),
+    poll: async (id) => questions.get(id)?.answer() ?? (await readDecision(folder, id)),
     close: (id) => {
       questions.get(id)?.closed.abort();
       questions.delete(id);
@@ -56,7 +56,7 @@ export function approvalChannel(
 }
 
 /** Saves a decision for the process of the run. */
-export async function saveDecision(folder: RunFolder, id: string, decision: Decision): Promise<void> {
+export async function saveDecision(folder: RunFolder, id: string, decision: ApprovalDecision): Promise<void> {
   await mkdir(folder.approvals, { recursive: true, mode: 0o700 });
   const path = decisionPath(folder, id);
   await writeFile(`${path}.new`, `${JSON.stringify(decision)}\n`, { mode: 0o600 });
@@ -68,7 +68,7 @@ function decisionPath(folder: RunFolder, id: string): string {
 }
 
 /** Null when there is no complete decision yet. */
-async function readDecision(folder: RunFolder, id: string): Promise<Decision | null> {
+async function readDecision(folder: RunFolder, id: string): Promise<ApprovalDecision | null> {
   try {
     const parsed = decisionSchema.safeParse(JSON.parse(await readFile(decisionPath(folder, id), 'utf8')));
     return parsed.success ? parsed.data : null;

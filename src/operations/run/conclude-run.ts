@@ -4,7 +4,7 @@ import type { LockHolder } from '../../engine/contract/cluster-lock.js';
 import type { Failure } from '../../engine/contract/failure.js';
 import type { RunFolder } from '../../engine/journal/run-folder.js';
 import type { RunState } from '../../engine/journal/run-state.js';
-import type { SessionEnd } from '../../engine/lifecycle/lifecycle.js';
+import type { LifecycleEnd } from '../../engine/lifecycle/lifecycle.js';
 import { sameEnsemble } from '../../model/ensemble.js';
 import type { RunReport } from '../../output/report/report.js';
 import { upgradeWorkOf } from '../../planner/work/stage-work.js';
@@ -43,7 +43,7 @@ export type RunOutcome = { readonly run: string } & (
 export async function concludeRun(
   context: OperationContext,
   folder: RunFolder,
-  end: SessionEnd,
+  end: LifecycleEnd,
 ): Promise<RunOutcome> {
   const { run } = folder;
   switch (end.kind) {

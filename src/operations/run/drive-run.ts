@@ -7,7 +7,7 @@ import type { KnownObserver } from '../../engine/contract/observer.js';
 import type { RunSettings } from '../../engine/contract/settings.js';
 import type { Purpose, SimulationFacts } from '../../engine/journal/events.js';
 import type { RunFolder } from '../../engine/journal/run-folder.js';
-import { type SessionEnd, type SessionHost, startRun } from '../../engine/lifecycle/lifecycle.js';
+import { type LifecycleEnd, type RunPorts, startRun } from '../../engine/lifecycle/lifecycle.js';
 import { proveRest } from '../../engine/run/prove-rest.js';
 import type { Simulation } from '../../lab/simulation/simulation.js';
 import { visible } from '../../model/visible.js';
@@ -59,7 +59,7 @@ export interface RunToBegin extends RunSetup {
 }
 
 /** What the engine does with its ports: start, resume or roll back. */
-type EngineWork = (ports: SessionHost) => Promise<SessionEnd>;
+type EngineWork = (ports: RunPorts) => Promise<LifecycleEnd>;
 
 /**
  * Writes the folder of a new run, and drives the run. `afterFirstEnd` can drive it further with the same
@@ -68,8 +68,8 @@ type EngineWork = (ports: SessionHost) => Promise<SessionEnd>;
 export async function beginRun(
   context: OperationContext,
   run: RunToBegin,
-  afterFirstEnd: (end: SessionEnd, ports: SessionHost) => Promise<SessionEnd> = async (end) => end,
-): Promise<SessionEnd> {
+  afterFirstEnd: (end: LifecycleEnd, ports: RunPorts) => Promise<LifecycleEnd> = async (end) => end,
+): Promise<LifecycleEnd> {
   const { servers, choices: _, ...about } = run;
   await keepInputs(run);
   const subject =
@@ -102,7 +102,7 @@ async function keepInputs({
 }
 
 /** Gives `work` the ports of the engine for this run, and closes them after it. */
-export function driveRun(context: OperationContext, run: RunSetup, work: EngineWork): Promise<SessionEnd> {
+export function driveRun(context: OperationContext, run: RunSetup, work: EngineWork): Promise<LifecycleEnd> {
   const { servers } = run;
   switch (servers.kind) {
     case 'live':
@@ -117,7 +117,7 @@ function driveLive(
   run: RunSetup,
   { cluster, observers }: LiveServers,
   work: EngineWork,
-): Promise<SessionEnd> {
+): Promise<LifecycleEnd> {
   const { folder, plan, choices } = run;
   return withTransport(cluster, (transport) => {
     const runTasks = (choices.backup ? cluster : withoutBackup(cluster)).runTasks(transport, plan, observers);
@@ -157,7 +157,7 @@ function driveSimulated(
   run: RunSetup,
   { servers, ...ports }: Simulation,
   work: EngineWork,
-): Promise<SessionEnd> {
+): Promise<LifecycleEnd> {
   return attached(context, run, ports, null, (report) =>
     work({
       ...operatorPorts(context, run, report),
@@ -181,16 +181,16 @@ function driveSimulated(
 async function attached(
   { emit, by }: OperationContext,
   { folder, servers, choices }: RunSetup,
-  { writeProbe, now }: Pick<SessionHost, 'writeProbe' | 'now'>,
+  { writeProbe, now }: Pick<RunPorts, 'writeProbe' | 'now'>,
   fileRecipients: NotifySettings | null,
-  work: (report: (progress: RunProgress) => void) => Promise<SessionEnd>,
-): Promise<SessionEnd> {
+  work: (report: (progress: RunProgress) => void) => Promise<LifecycleEnd>,
+): Promise<LifecycleEnd> {
   const isSimulated = servers.kind === 'simulated';
   emit({ kind: 'run-attached', run: folder.run, isSimulated, now, readWrites: () => writeProbe.read() });
   const notifications = notifier(recipientsOf(choices.notify, fileRecipients), by, (text) =>
     emit({ kind: 'notification-failed', text }),
   );
-  let end: SessionEnd | null = null;
+  let end: LifecycleEnd | null = null;
   try {
     end = await work((progress) => {
       if (progress.kind === 'record') notifications.onRecord(progress.record, progress.state);
@@ -220,7 +220,7 @@ function operatorPorts(
     onServices: (services) => report({ kind: 'servers', services }),
     onTaskProgress: (progress) => report({ kind: 'task', progress }),
     note: (text) => report({ kind: 'waiting', text }),
-  } satisfies Partial<SessionHost>;
+  } satisfies Partial<RunPorts>;
 }
 
 function isPauseRequested({ operator }: OperationContext): boolean {

@@ -4,7 +4,7 @@ import { rename, rm, writeFile } from 'node:fs/promises';
 import type { TaskProgress } from '../../engine/contract/task-data.js';
 import type { GateProgress } from '../../engine/gate/wait-for-gate.js';
 import type { LiveCondition, LiveReading } from '../../engine/journal/live-state.js';
-import type { SessionHost } from '../../engine/lifecycle/lifecycle.js';
+import type { RunPorts } from '../../engine/lifecycle/lifecycle.js';
 import { type ServerReport, serverReports } from '../../model/server-report.js';
 import { visible } from '../../model/visible.js';
 import type { RunProgress } from '../operator.js';
@@ -24,7 +24,7 @@ export interface LiveFile {
  */
 export function liveFile(
   file: string,
-  { writeProbe, now }: Pick<SessionHost, 'writeProbe' | 'now'>,
+  { writeProbe, now }: Pick<RunPorts, 'writeProbe' | 'now'>,
   isPausing: () => boolean,
 ): LiveFile {
   let gate: GateProgress | null = null;

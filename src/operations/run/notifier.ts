@@ -11,8 +11,8 @@ import type { JournalRecord } from '../../engine/journal/events.js';
 import { type Notification, notificationOf } from '../../engine/journal/notification.js';
 import { failureSummarySchema } from '../../engine/contract/failure.js';
 import type { RunState } from '../../engine/journal/run-state.js';
-import type { SessionEnd } from '../../engine/lifecycle/lifecycle.js';
-import { settingsOf } from '../../output/plan/wording.js';
+import type { LifecycleEnd } from '../../engine/lifecycle/lifecycle.js';
+import { settingLines } from '../../output/plan/wording.js';
 import { valueMarker } from '../../output/text/exact-text.js';
 import { lineMarkdown } from '../../output/text/markdown-line.js';
 import { type Limit, withLimit } from '../../time/limit.js';
@@ -21,7 +21,7 @@ import { type Limit, withLimit } from '../../time/limit.js';
 export interface Notifier {
   readonly onRecord: (record: JournalRecord, state: RunState) => void;
   /** Waits some seconds for open notifications. `end`: null after an internal error. */
-  readonly end: (end: SessionEnd | null) => Promise<void>;
+  readonly end: (end: LifecycleEnd | null) => Promise<void>;
 }
 
 /** Notifications that can wait for a slow recipient. Above this, the oldest are dropped. */
@@ -50,7 +50,7 @@ export function notifier(
     onRecord: (record, state) => {
       const notification = notificationOf(record, state, by);
       if (notification === null) return;
-      settings = settingsOf(state.plan.stages);
+      settings = settingLines(state.plan.stages);
       tell(notification);
     },
     end: async (end) => {
@@ -70,7 +70,7 @@ export function notifier(
 }
 
 /** The last notification when the journal has no record of the end. */
-function unfinished(last: Notification | null, end: SessionEnd | null): Notification | null {
+function unfinished(last: Notification | null, end: LifecycleEnd | null): Notification | null {
   if (last === null || (last.event !== 'started' && last.event !== 'approval-requested')) return null;
   const stopped = { ...last, event: 'stopped', id: `${last.id}-end`, approval: null } as const;
   const about = `${last.cluster}: ${last.purpose} ${last.run}`;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { measured as measuredRun } from '../../../test/support/run-model/sample-run.js';
 import { live, records } from '../../../test/support/run-model/watched-run.js';
-import type { Decision } from '../../engine/contract/approvals.js';
+import type { ApprovalDecision } from '../../engine/contract/approvals.js';
 import { pageApp } from './page-app.js';
 import type { PageMoment } from './page-source.js';
 
@@ -10,11 +10,11 @@ const measured = { total: measuredRun.total, recent: { untilMs: 0, acknowledged:
 function served(options: { readonly readOnly?: true } = {}) {
   let moment: PageMoment = { generation: 0, records, live: null, damage: null };
   const waiting: (() => void)[] = [];
-  const decisions: (Decision & { readonly id: string })[] = [];
+  const decisions: (ApprovalDecision & { readonly id: string })[] = [];
   const app = pageApp({
     source: {
       run: 'r1',
-      look: () => moment,
+      read: () => moment,
       changed: () =>
         new Promise((resolve) => {
           waiting.push(resolve);

@@ -3,7 +3,7 @@
 import { Hono } from 'hono';
 import { type SSEStreamingApi, streamSSE } from 'hono/streaming';
 import * as z from 'zod';
-import type { Decision } from '../../engine/contract/approvals.js';
+import type { ApprovalDecision } from '../../engine/contract/approvals.js';
 import { foldJournal } from '../../engine/journal/fold-journal.js';
 import { registeredPlatforms } from '../../planner/platform-traits.js';
 import { checkPlace, checkToken, type PageGuard } from './page-guard.js';
@@ -59,7 +59,7 @@ export function pageApp(options: PageOptions): Hono {
     if (!parsed.success)
       return context.json({ error: 'The request must have the fields id, by and approved.' }, 400);
     const { id, by, approved } = parsed.data;
-    const state = foldJournal(source.look().records);
+    const state = foldJournal(source.read().records);
     const pending = state?.approvals.find((approval) => approval.id === id);
     if (pending === undefined) return context.json({ error: `No approval ${id} is pending.` }, 404);
     if (state?.status !== 'running')
@@ -69,7 +69,12 @@ export function pageApp(options: PageOptions): Hono {
       );
     if (pending.given !== null)
       return context.json({ error: `${pending.given.by} has already decided.` }, 409);
-    const decision: Decision = { approved, by, via: 'dashboard', from: options.cameFrom(context.req.raw) };
+    const decision: ApprovalDecision = {
+      approved,
+      by,
+      via: 'dashboard',
+      from: options.cameFrom(context.req.raw),
+    };
     const left = await source.decide(id, decision);
     return left.kind === 'left'
       ? context.json({ left: true })
@@ -104,7 +109,7 @@ function present({ readOnly, version, now, source }: PageOptions, moment: PageMo
 
 /** `succession.run/1`: the state with all records, or the records after `after`. */
 function runDocument(options: PageOptions, after: string | undefined): object {
-  const moment = options.source.look();
+  const moment = options.source.read();
   const records = moment.records.slice(seqOf(after) + 1);
   const state = after === undefined ? { state: foldJournal(moment.records) } : {};
   return { schema: 'succession.run/1', ...present(options, moment), ...state, records };
@@ -116,14 +121,14 @@ async function streamRecords(stream: SSEStreamingApi, options: PageOptions, afte
   const disconnected = new Promise<void>((resolve) => {
     stream.onAbort(resolve);
   });
-  let { generation, records } = source.look();
+  let { generation, records } = source.read();
   // The id is from another journal: start from the first record.
   let next = after >= records.length ? 0 : after + 1;
   let sent: PageMoment | null = null;
   await stream.writeSSE({ event: 'begin', data: JSON.stringify({ next }) });
   while (!stream.aborted) {
     const change = source.changed();
-    const moment = source.look();
+    const moment = source.read();
     if (moment.generation !== generation) {
       generation = moment.generation;
       next = 0;

@@ -1,6 +1,6 @@
 // What the server of the dashboard reads: a run, or a plan that was not started.
 
-import type { Decision } from '../../engine/contract/approvals.js';
+import type { ApprovalDecision } from '../../engine/contract/approvals.js';
 import type { JournalRecord } from '../../engine/journal/events.js';
 import type { LiveReading } from '../../engine/journal/live-state.js';
 import type { ServerReport } from '../../model/server-report.js';
@@ -8,7 +8,7 @@ import type { Measured } from '../report/report-body.js';
 import type { PlanDraft } from './plan-draft.js';
 
 /** What the members reported to the server of the dashboard. `at` in ms since the epoch. */
-export interface MembersSeen {
+export interface MemberReports {
   readonly at: number;
   readonly services: readonly ServerReport[];
 }
@@ -21,7 +21,7 @@ export interface PageMoment {
   /** Null: no process works on the run, or its state file is missing. */
   readonly live: LiveReading | null;
   /** Null: the process of the run reports them, or they can't be asked. Absent: a plan. */
-  readonly members?: MembersSeen | null;
+  readonly members?: MemberReports | null;
   /** Why the journal can't be read to its end; null when it can. */
   readonly damage: string | null;
   /** Absent: a run. */
@@ -40,10 +40,10 @@ export type DecisionLeft = { readonly kind: 'left' } | { readonly kind: 'failed'
 /** A run, or a plan, that is watched. */
 export interface PageSource {
   readonly run: string;
-  readonly look: () => PageMoment;
+  readonly read: () => PageMoment;
   /** Resolves when the run has changed. */
   readonly changed: () => Promise<void>;
   readonly availability: () => PageAvailability;
   /** The process of the run reads the decision within a second. */
-  readonly decide: (id: string, decision: Decision) => Promise<DecisionLeft>;
+  readonly decide: (id: string, decision: ApprovalDecision) => Promise<DecisionLeft>;
 }

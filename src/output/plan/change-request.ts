@@ -29,7 +29,14 @@ import {
 } from './plan-sections.js';
 import { namedSteps, risksOf } from './risks.js';
 import { aboutTime, type MeasuredTimes, sourceWords, timetable } from './timetable.js';
-import { faultWords, planTitle, serverRows, settingsOf, settingWords, unavailableBasis } from './wording.js';
+import {
+  faultWords,
+  planTitle,
+  serverRows,
+  settingLines,
+  settingWords,
+  unavailableBasis,
+} from './wording.js';
 import { type ConfigChange, restartWorkOf, type StageWork, workOf } from '../../planner/work/stage-work.js';
 
 /** The whole change request. */
@@ -67,7 +74,7 @@ export function changeRequest(plan: Plan, measured: MeasuredTimes | null): Docum
     ],
   };
   const commands = stages.flatMap((stage) => restartWorkOf(stage)?.whileStopped ?? []);
-  return withValuesAsCode(document, [...commands, ...settingsOf(stages)]);
+  return withValuesAsCode(document, [...commands, ...settingLines(stages)]);
 }
 
 /** The findings of the planner, and what can go wrong during the run. */

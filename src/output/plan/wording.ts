@@ -75,7 +75,7 @@ function upgradeSettingWords(stages: Plan['stages']): string {
 }
 
 /** All lines that the stages write into `zoo.cfg`, as `KEY=VALUE`. */
-export function settingsOf(stages: Plan['stages']): readonly string[] {
+export function settingLines(stages: Plan['stages']): readonly string[] {
   const lines = stages.flatMap((stage) =>
     Object.entries(newSettingsOf(stage)).map(([key, value]) => `${key}=${value}`),
   );

@@ -14,7 +14,7 @@ import {
 } from '../../engine/journal/run-state.js';
 import { stageChange } from '../../planner/wording.js';
 import { type EnsemblePicture, pictureNow } from '../dashboard/ensemble-picture.js';
-import { changeWords, settingsOf } from '../plan/wording.js';
+import { changeWords, settingLines } from '../plan/wording.js';
 import { causesOf, type TimedWork, timedWork, type TimeSpan } from './timed-work.js';
 import type {
   AvailabilityReport,
@@ -63,7 +63,7 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
   const begun = first?.kind === 'run-started' ? first : null;
   const planned = begun?.plan ?? state.plan;
   const picture = pictureNow(state, null);
-  const settings = settingsOf(planned.stages);
+  const settings = settingLines(planned.stages);
   const summary: ReportBody = {
     schema: 'succession.report/1',
     run: state.run,

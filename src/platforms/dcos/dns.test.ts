@@ -33,12 +33,12 @@ describe('the names of the masters', () => {
     const settings = { server: dns.server, names: ['master.example'], partial: ['zk.example'], hook };
     const task = dnsTask(settings, target);
     const { context } = testTask();
-    expect(await task.look(context)).toEqual({
+    expect(await task.check(context)).toEqual({
       kind: 'to-do',
       evidence: [expect.stringMatching(/^master\.example .*10\.0\.0\.1, .*not resolve to 10\.0\.0\.3$/)],
     });
     expect(await task.perform(context)).toMatchObject({ kind: 'done' });
-    expect(await task.look(context)).toEqual({
+    expect(await task.check(context)).toEqual({
       kind: 'done',
       evidence: [expect.stringContaining('master.example, zk.example')],
     });
@@ -53,7 +53,7 @@ describe('the names of the masters', () => {
     const { context, said } = testTask();
     expect(await task.perform(context)).toMatchObject({ kind: 'done' });
     expect(said.length).toBeGreaterThan(10);
-    expect(await task.look(context)).toMatchObject({
+    expect(await task.check(context)).toMatchObject({
       kind: 'refused',
       failure: {
         code: 'dns',
@@ -67,12 +67,12 @@ describe('the names of the masters', () => {
 
   test('must resolve to every master, or to some if they are partial', async () => {
     const names = { server: dns.server, names: ['zk.example'] };
-    expect(await dnsTask(names, target).look(testTask().context)).toEqual({
+    expect(await dnsTask(names, target).check(testTask().context)).toEqual({
       kind: 'to-do',
       evidence: [expect.stringMatching(/^zk\.example .*10\.0\.0\.2$/)],
     });
     const partial = { server: dns.server, names: [], partial: ['zk.example'] };
-    expect(await dnsTask(partial, target).look(testTask().context)).toMatchObject({
+    expect(await dnsTask(partial, target).check(testTask().context)).toMatchObject({
       kind: 'done',
     });
   });

@@ -33,7 +33,7 @@ export function dnsTask(dns: DnsSettings, target: DnsTarget): Task {
     id: 'dns',
     kind: 'dns',
     sentence: `check that ${all} resolve${names.length + partial.length === 1 ? 's' : ''} to the masters only`,
-    look: async ({ signal }) => {
+    check: async ({ signal }) => {
       const faults = await dnsFaults(dns, target.masters, signal);
       if (faults.length === 0) return { kind: 'done', evidence: [`${all}: only masters`] };
       if (!waited) return { kind: 'to-do', evidence: faults };

@@ -3,7 +3,7 @@ import { observeService } from '../../clients/zookeeper/observe-service.js';
 import { roundTrip } from '../../clients/write-probe/round-trip.js';
 import type { Action } from '../../engine/contract/action.js';
 import type { Platform } from '../../engine/contract/platform.js';
-import { askMasters } from './services/ask-masters.js';
+import { readMasterServices } from './services/read-services.js';
 import { judgeMasters, openGates } from './services/conditions.js';
 import { observeMaster } from './observe-master.js';
 import { performOnMaster } from './actions/perform.js';
@@ -104,7 +104,7 @@ function dcosPlatform(hosts: DcosHosts): Platform {
     observeHost: (address, signal) => observeMaster({ transport, signal }, address),
     perform: (action: Action, context) => performOnMaster(hosts, action, context),
     furtherConditions: async (moment, signal) =>
-      judgeMasters(version, moment, await askMasters({ ...hosts, signal }, access, moment)),
+      judgeMasters(version, moment, await readMasterServices({ ...hosts, signal }, access, moment)),
     isComplete: (moment) => openGates(version, moment).length === moment.expectation.running.length,
     roundTrip: (addresses, signal) => roundTrip(addresses, reach, signal),
   };

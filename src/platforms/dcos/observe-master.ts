@@ -3,7 +3,7 @@ import { type Address, describeEnsemble, type Ensemble, idOf, sameEnsemble } fro
 import { parseServersSpec } from '../../clients/exhibitor.js';
 import { serverIdIn } from '../../clients/zookeeper/server-lines.js';
 import type { HostObservation, HostUnknown } from '../../engine/contract/observation.js';
-import { type HostReach, printed, readServer } from '../hosts/ask-host.js';
+import { type HostReach, printed, readServer } from '../hosts/run-script.js';
 import { namedList } from '../zookeeper/server-list/named-list.js';
 import { readServerList } from '../zookeeper/server-list/server-list.js';
 import { masterLibrary } from './shell-libraries.js';

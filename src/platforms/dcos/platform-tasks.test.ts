@@ -160,13 +160,13 @@ describe('the databases and checks', () => {
     const around2 = dcosTasks({ cluster: later, transport }, { ...gone, stages: both });
     const seenAfter = async (at: Stage): Promise<string> => {
       const task = around2.afterStage(at, null).find((one) => one.kind === 'decommission');
-      return JSON.stringify(await task?.look(testTask().context));
+      return JSON.stringify(await task?.check(testTask().context));
     };
     // The new member of the first stage joins when the second one is installed.
     expect(await seenAfter(both[0])).not.toMatch(/on 10\.0\.0\.[45]/);
     expect(asked).toEqual(['10.0.0.1', '10.0.0.2', '10.0.0.3', '10.0.0.4']);
     const checks = around2.afterStage(both[0], null).find((one) => one.kind === 'checks');
-    await checks?.look(testTask().context);
+    await checks?.check(testTask().context);
     expect(checked).toEqual(['10.0.0.1', '10.0.0.2', '10.0.0.3']);
     const after = ids(around2.afterStage(both[0], five));
     expect(after).toEqual(['1.certificates', '1.decommission', '1.checks']);
@@ -209,7 +209,7 @@ describe('the databases and checks', () => {
       const late = second?.find((task) => task.kind === 'decommission');
       expect(late?.sentence).toContain('remove 10.0.0.4, 10.0.0.5 from the databases');
       // Only through old members: the databases of new members can still be starting.
-      await late?.look(testTask().context);
+      await late?.check(testTask().context);
       expect([...new Set(asked)]).toEqual(version === '1.9.10' ? [] : ['10.0.0.1', '10.0.0.2', '10.0.0.3']);
       expect(third?.find((task) => task.kind === 'decommission')?.sentence ?? '').not.toContain('remove');
     },
@@ -227,7 +227,7 @@ describe('the databases and checks', () => {
     const dcos = { ...cluster.dcos, version };
     const tasks = dcosTasks({ cluster: { ...cluster, dcos }, transport }, { ...plan, down }).beforeRun();
     const checks = tasks.find((task) => task.kind === 'checks');
-    expect((await checks?.look(testTask().context))?.kind).toBe(expected);
+    expect((await checks?.check(testTask().context))?.kind).toBe(expected);
   });
 
   test('a stage that undoes another has the same tasks in every process, and none for dead masters or keys', async () => {
@@ -287,7 +287,7 @@ describe('the databases and checks', () => {
     await around5
       .afterRun([undoes])
       .find((task) => task.id === 'end.checks')
-      ?.look(testTask().context);
+      ?.check(testTask().context);
     expect(checked).toEqual(['10.0.0.1', '10.0.0.2', '10.0.0.3']);
   });
 });

@@ -3,7 +3,7 @@
 import type { Address } from '../../model/ensemble.js';
 import { quote } from '../../remote/quote.js';
 import { shellFile, type ShellPart, shellScript } from '../../remote/shell-file.js';
-import { askHost, type HostReach } from './ask-host.js';
+import { runHostScript, type HostReach } from './run-script.js';
 import { outputLibrary } from './shell-report.js';
 
 const portsFile = shellFile(new URL('./shell/ports.sh', import.meta.url));
@@ -68,7 +68,7 @@ export async function obstacleOn(
         }),
   );
   for (let round = 1; ; round += 1) {
-    const answer = await askHost(hosts, from, script, { timeoutMs });
+    const answer = await runHostScript(hosts, from, script, { timeoutMs });
     if (answer.kind === 'unknown') return { kind: 'unknown', reason: answer.reason };
     const obstacle = obstacleIn(answer.values, path, ports);
     const canPass = obstacle.kind === 'blocked' || obstacle.kind === 'unresolved';

@@ -2,7 +2,7 @@
 
 import { hostFault, hostHint, type HostProblem } from '../../engine/contract/host-problem.js';
 import type { Address } from '../../model/ensemble.js';
-import type { HostReach } from './ask-host.js';
+import type { HostReach } from './run-script.js';
 import { type Obstacle, obstacleOn, obstacleText, type NetworkPath } from './blocked-ports.js';
 
 /** One direction between two hosts, with the addresses that plans use. */

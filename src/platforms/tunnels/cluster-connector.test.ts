@@ -9,9 +9,9 @@ import { createSecureContext, createServer as createTlsServer } from 'node:tls';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { listening } from '../../../test/support/network/local-servers.js';
 import { freePort, sshdMissing, testSshd } from '../../../test/support/zookeeper/ssh-server.js';
-import { askText } from '../../clients/http.js';
+import { requestText } from '../../clients/http.js';
 import { plainAccess } from '../../clients/zookeeper/access.js';
-import { askFourLetterWord } from '../../clients/zookeeper/four-letter.js';
+import { sendFourLetterWord } from '../../clients/zookeeper/four-letter.js';
 import { observeService } from '../../clients/zookeeper/observe-service.js';
 import { conditionOf, hasNoPath } from '../../model/member-condition.js';
 import { sshTransport } from '../../remote/ssh.js';
@@ -80,7 +80,7 @@ async function setUp(...sshdSettings: readonly string[]) {
   const connector = connectorOver(transport);
   const access = plainAccess(connector);
   const ruok = (host: string, port: number, timeoutMs = limits.timeoutMs) =>
-    askFourLetterWord(host, port, 'ruok', { timeoutMs, access });
+    sendFourLetterWord(host, port, 'ruok', { timeoutMs, access });
   return { sshd, network, transport, connector, access, ruok };
 }
 
@@ -118,7 +118,7 @@ describe.skipIf(sshdMissing !== null)('the connector to a cluster', () => {
       );
       expect(await Promise.all([1, 2, 3, 4].map(() => ruok(member, port)))).toEqual([imok, imok, imok, imok]);
       const place = `${member}:${httpPort}`;
-      expect(await askText(`http://${place}/`, { ...limits, connector })).toEqual({
+      expect(await requestText(`http://${place}/`, { ...limits, connector })).toEqual({
         kind: 'answered',
         value: place,
       });
@@ -148,7 +148,7 @@ describe.skipIf(sshdMissing !== null)('the connector to a cluster', () => {
     server.close();
     expect(await ruok(member, port)).toMatchObject({ kind: 'refused' });
     expect(await connector.accepts(member, port, limits)).toBe(false);
-    expect(await askText(`http://${member}:${port}/`, { ...limits, connector })).toMatchObject({
+    expect(await requestText(`http://${member}:${port}/`, { ...limits, connector })).toMatchObject({
       kind: 'refused',
     });
   });
@@ -173,7 +173,7 @@ describe.skipIf(sshdMissing !== null)('the connector to a cluster', () => {
       const port = await serve(createTlsServer({ cert, key: readFileSync(file) }, answerImok));
       const tls = { context: createSecureContext({ ca: cert }), checksNames: true, sessions: new Map() };
       const access = async () => ({ connector, tls, digest: null, sasl: null });
-      expect(await askFourLetterWord(member, port, 'ruok', { ...limits, access })).toEqual(answer);
+      expect(await sendFourLetterWord(member, port, 'ruok', { ...limits, access })).toEqual(answer);
     },
   );
 
@@ -185,7 +185,7 @@ describe.skipIf(sshdMissing !== null)('the connector to a cluster', () => {
     const tls = { context: createSecureContext(), checksNames: true, sessions: new Map() };
     const options = { ...limits, access: async () => ({ connector, tls, digest: null, sasl: null }) };
     server.close();
-    expect(await askFourLetterWord(member, port, 'ruok', options)).toMatchObject({ kind: 'refused' });
+    expect(await sendFourLetterWord(member, port, 'ruok', options)).toMatchObject({ kind: 'refused' });
   });
 
   test('reaches other hosts from a gateway, and does not log in to them', async () => {
@@ -196,7 +196,7 @@ describe.skipIf(sshdMissing !== null)('the connector to a cluster', () => {
       .spyOn(directConnector, 'connect')
       .mockResolvedValue({ kind: 'refused', reason: 'firewall' });
     onTestFinished(() => direct.mockRestore());
-    const answer = await askText(`http://127.0.0.1:${port}/`, {
+    const answer = await requestText(`http://127.0.0.1:${port}/`, {
       ...limits,
       connector: connector.through([member]),
     });

@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { ensembleOf } from '../../model/ensemble.js';
 import type { Checked } from '../../model/fault.js';
 import { parseClusterDocument, readDocument } from '../cluster-document.js';
-import type { HostReach } from '../hosts/ask-host.js';
+import type { HostReach } from '../hosts/run-script.js';
 import { clusterName, notifySchema, sshSchema } from '../cluster-keys.js';
 import {
   address,

@@ -19,7 +19,7 @@ import { observerTasks } from './observers/observer-task.js';
 import { backupTasks } from './backup/backup-task.js';
 import { clientsTasks } from './clients/clients-tasks.js';
 import { readClients } from './clients/read-clients.js';
-import { joinTasks } from '../../engine/tasks/join-tasks.js';
+import { joinTasks } from './join-tasks.js';
 import { serverListTasks } from './server-list/list-tasks.js';
 import { trialTasks } from './standalone/trial-task.js';
 import { zookeeperPlatform } from './platform.js';
@@ -40,8 +40,8 @@ export const parseZookeeperFile: ParseFile = (text, fileName) => {
         updateVersion: (path, version) =>
           editDocument(path, (old) => withZookeeperVersion(old, version, path)),
       }),
-      open: async (signal, lookout) => {
-        const cluster = complete ?? (await completeCluster(given, fileName, signal, lookout));
+      open: async (signal, monitor) => {
+        const cluster = complete ?? (await completeCluster(given, fileName, signal, monitor));
         return cluster.ok ? { ok: true, value: liveZookeeper(cluster.value) } : cluster;
       },
     },

@@ -1,7 +1,7 @@
 // Continuous observation of all servers.
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { askFourLetterWord } from '../../../src/clients/zookeeper/four-letter.js';
+import { sendFourLetterWord } from '../../../src/clients/zookeeper/four-letter.js';
 import { parseServerAnswer } from '../../../src/clients/zookeeper/four-letter-answers.js';
 import type { RealServers } from './real-servers.js';
 import type { Letter } from '../scenarios/scenario.js';
@@ -92,7 +92,7 @@ export class Sampler {
   }
 
   async #modeOf(letter: Letter): Promise<Mode | null> {
-    const answer = await askFourLetterWord(this.#servers.addressOf(letter), 2181, 'srvr', {
+    const answer = await sendFourLetterWord(this.#servers.addressOf(letter), 2181, 'srvr', {
       timeoutMs: answerLimitMs,
     });
     const parsed = answer.kind === 'answered' ? parseServerAnswer(answer.text) : null;

@@ -16,7 +16,7 @@ test('data behind a link to another disk are saved too', async () => {
   const [task] = backupTasks(fake.cluster, localTransport(), { from: [first], down: [] }).beforeRun();
   const context = { ...testTask().context, run: 'run' };
   await task?.perform(context);
-  expect(await task?.look(context)).toMatchObject({ kind: 'done', outputs: { backups: { length: 1 } } });
+  expect(await task?.check(context)).toMatchObject({ kind: 'done', outputs: { backups: { length: 1 } } });
   expect(existsSync(join(home, 'data/succession-backup/run/version-2/log.1'))).toBe(true);
 });
 

@@ -6,7 +6,7 @@ import type { Stage } from '../../../src/planner/plan.js';
 import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../../src/remote/local.js';
 import { readRestartState } from '../../../src/engine/observe/restart-state.js';
-import type { StageContext } from '../../../src/engine/observe/stage-state.js';
+import type { StageContext } from '../../../src/engine/observe/stage-reading.js';
 import { actionContext } from '../../support/zookeeper/action-context.js';
 import { fakeCluster, put } from '../../support/zookeeper/fake-host.js';
 

@@ -117,7 +117,7 @@ async function firstLook(known: KnownObserver, more: Partial<Stage> = {}): Promi
     elapsedMs: () => performance.now(),
     sleep: () => Promise.resolve(),
   };
-  return check?.look(context);
+  return check?.check(context);
 }
 
 test('a run is refused before its first change when an observer can’t be updated', async () => {

@@ -1,7 +1,7 @@
 // Simulated agents and Mesos in virtual time. The round itself is real, down to its transport and its HTTP requests.
 
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { type AskJson, type HttpAnswer, parseBody } from '../../../src/clients/http.js';
+import { type RequestJson, type HttpAnswer, parseBody } from '../../../src/clients/http.js';
 import type { TaskProgress } from '../../../src/engine/contract/task-data.js';
 import type { AgentEvent, AgentResult, AgentsLeft } from '../../../src/engine/contract/task-data-dcos.js';
 import type { TaskContext } from '../../../src/engine/contract/task.js';
@@ -98,7 +98,11 @@ export class SimulatedAgents {
     const agentsRollout = rolloutSchema.parse(rollout);
     const cluster = { ...testCluster, agents: { private: [], public: [], ...agents }, agentsRollout };
     const transport = { run: this.#run, close: () => Promise.resolve() };
-    const task = agentsTask({ cluster, transport }, { way: () => this.#ask, trouble: async () => null }, 1);
+    const task = agentsTask(
+      { cluster, transport },
+      { clientThrough: () => this.#ask, loginFailure: async () => null },
+      1,
+    );
     const context: TaskContext = {
       ...testTask({ ...outputs, agentsLeft: this.left }).context,
       elapsedMs: () => this.nowMs,
@@ -123,7 +127,7 @@ export class SimulatedAgents {
     const state = { hasEnded: false };
     const end = task.perform(context).then(async (outcome) => {
       this.#hasStopped = outcome.kind === 'failed';
-      return { outcome, reading: await task.look(context) };
+      return { outcome, reading: await task.check(context) };
     });
     const note = (): boolean => (state.hasEnded = true);
     end.then(note, note);
@@ -193,7 +197,7 @@ export class SimulatedAgents {
     return endOf(agent, command, options);
   };
 
-  readonly #ask: AskJson = async (url, schema) => {
+  readonly #ask: RequestJson = async (url, schema) => {
     const { hostname, pathname } = new URL(url);
     const answer = (value: object) => parseBody(JSON.stringify(value), schema);
     const agent = this.#byAddress.get(hostname);

@@ -2,7 +2,7 @@
 
 import type { Address } from '../../../src/model/ensemble.js';
 import { simulatedWriteProbe } from '../../../src/lab/simulation/write-probe.js';
-import { actionWords, hostScript } from '../../../src/lab/simulation/platform.js';
+import { actionWords, simulatedScript } from '../../../src/lab/simulation/platform.js';
 import { freeLockNode, simulatedLock, type SimulatedLockNode } from '../../../src/lab/simulation/lock.js';
 import { simulatedPlatform } from '../../../src/lab/simulation/platform.js';
 import type { SimulatedServers } from '../../../src/lab/simulation/servers.js';
@@ -132,7 +132,7 @@ function perform(
   const mishap = trouble.mishap(action, count);
   const remedy = 'look at the host';
   let left = mishap?.changes ?? Infinity;
-  const changes = hostScript(servers, action);
+  const changes = simulatedScript(servers, action);
   for (const [at, doIt] of changes.entries()) {
     if (left === 0) {
       if (mishap?.restAfterMs !== undefined)

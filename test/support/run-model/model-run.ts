@@ -20,8 +20,8 @@ import {
   type NewRun,
   resumeRun,
   rollbackRun,
-  type SessionEnd,
-  type SessionHost,
+  type LifecycleEnd,
+  type RunPorts,
   startRun,
 } from '../../../src/engine/lifecycle/lifecycle.js';
 import { type RunSettings, settingsFor } from '../../../src/engine/contract/settings.js';
@@ -35,7 +35,7 @@ import type { Action } from '../../../src/engine/contract/action.js';
 import { actionWords } from '../../../src/lab/simulation/platform.js';
 
 /** The end of a session, or the crash that a test requested. */
-export type Ending = SessionEnd | { readonly kind: 'crashed' };
+export type Ending = LifecycleEnd | { readonly kind: 'crashed' };
 
 /** A run of a plan, with its own servers and its own folder. */
 export interface Trial {
@@ -68,7 +68,7 @@ export interface Trial {
   /** A copy of the state folder, for another process that works on the same run and servers. */
   readonly copy: () => Promise<Trial>;
   /** The ports of a new process, and what it starts. */
-  readonly session: () => readonly [SessionHost, NewRun];
+  readonly session: () => readonly [RunPorts, NewRun];
   readonly start: () => Promise<Ending>;
   readonly resume: () => Promise<Ending>;
   readonly rollback: () => Promise<Ending>;
@@ -79,7 +79,7 @@ export interface Trial {
 export interface TrialOptions {
   readonly down?: readonly Address[];
   readonly settings?: Partial<RunSettings>;
-  readonly prover?: Pick<SessionHost, 'proveRest' | 'proveAhead'>;
+  readonly prover?: Pick<RunPorts, 'proveRest' | 'proveAhead'>;
 }
 
 /** The runs of a test file. */
@@ -170,7 +170,7 @@ function trialOf(
     },
   };
   const { servers, platform, writeProbe } = cluster;
-  const host = (): SessionHost => ({
+  const host = (): RunPorts => ({
     platform: watched(platform, servers, () => known, trial.breaches),
     writeProbe,
     lock: cluster.lock(),
@@ -228,7 +228,7 @@ export function watched(
   };
 }
 
-async function ending(work: () => Promise<SessionEnd>): Promise<Ending> {
+async function ending(work: () => Promise<LifecycleEnd>): Promise<Ending> {
   try {
     return await work();
   } catch (error) {

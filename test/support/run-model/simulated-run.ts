@@ -5,7 +5,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { eventLine } from '../../../src/lab/simulation/events.js';
-import { serviceOf } from '../../../src/lab/simulation/platform.js';
+import { simulatedService } from '../../../src/lab/simulation/platform.js';
 import type { SimulatedServers } from '../../../src/lab/simulation/servers.js';
 import { simulate } from '../../../src/lab/simulation/simulation.js';
 import type { Plan } from '../../../src/planner/plan.js';
@@ -14,8 +14,8 @@ import type { RunState } from '../../../src/engine/journal/run-state.js';
 import type { GateProgress } from '../../../src/engine/gate/wait-for-gate.js';
 import {
   resumeRun,
-  type SessionEnd,
-  type SessionHost,
+  type LifecycleEnd,
+  type RunPorts,
   startRun,
 } from '../../../src/engine/lifecycle/lifecycle.js';
 import { settingsFor } from '../../../src/engine/contract/settings.js';
@@ -25,7 +25,7 @@ import { proveRest } from '../../../src/engine/run/prove-rest.js';
 
 /** Result of a simulated run. */
 export interface CompiledSchedule {
-  readonly end: SessionEnd;
+  readonly end: LifecycleEnd;
   readonly servers: SimulatedServers;
   /** Forbidden actions that were performed. */
   readonly breaches: readonly string[];
@@ -92,7 +92,7 @@ async function carriedOut(
   const { servers, writeProbe, lock, now } = simulation;
   const breaches: string[] = [];
   let state: RunState | null = null;
-  const host: SessionHost = {
+  const host: RunPorts = {
     platform: watched(simulation.platform, servers, () => state, breaches),
     writeProbe,
     lock,
@@ -120,5 +120,5 @@ async function carriedOut(
 }
 
 function servicesOf(servers: SimulatedServers): Services {
-  return new Map([...servers.servers.keys()].map((address) => [address, serviceOf(servers, address)]));
+  return new Map([...servers.servers.keys()].map((address) => [address, simulatedService(servers, address)]));
 }

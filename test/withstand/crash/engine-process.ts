@@ -2,12 +2,7 @@
 
 import { readSync, writeSync } from 'node:fs';
 import '../../../src/platforms/registry.js';
-import {
-  type NewRun,
-  resumeRun,
-  type SessionHost,
-  startRun,
-} from '../../../src/engine/lifecycle/lifecycle.js';
+import { type NewRun, resumeRun, type RunPorts, startRun } from '../../../src/engine/lifecycle/lifecycle.js';
 
 /** The first answer of the parent. `host`: its data, and `remote` in the place of each function. */
 export interface Order {
@@ -43,6 +38,6 @@ function connected(shape: unknown, path: readonly string[]): unknown {
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- `in-processes.ts` sends it
 const { command, request, host: shape } = call(['order'], []) as Order;
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the shape is that of a `SessionHost`
-const remote = connected(shape, ['host']) as SessionHost;
+const remote = connected(shape, ['host']) as RunPorts;
 const host = { ...remote, signal: new AbortController().signal, onProgress: () => undefined };
 call(['end'], [await (command === 'start' ? startRun(host, request) : resumeRun(host, request.folder))]);

@@ -8,7 +8,7 @@ import { parsers } from './parsers/all.js';
 const src = join(import.meta.dirname, '../../../src');
 /** The ways in which external text becomes data. */
 const parsing =
-  /JSON\.parse\(|\b(?:jsonIn|yamlIn|readYaml|parseDocument|hostLines|askJson|askService|curlOnHost|readHost|readServer|askHost)\(|\.safeParse\(|new JuteReader|^export (?:async )?function parse[A-Z]/m;
+  /JSON\.parse\(|\b(?:jsonIn|yamlIn|readYaml|parseDocument|hostLines|requestJson|requestService|curlOnHost|readHost|readServer|runHostScript)\(|\.safeParse\(|new JuteReader|^export (?:async )?function parse[A-Z]/m;
 
 /** Files that match, but leave the parsing to a file that is covered. */
 const callers = new Set([

@@ -1,7 +1,7 @@
 // A parser of external input, and the ways in which an input reaches it without a network or a host.
 
-import { type AskJson, parseBody } from '../../../src/clients/http.js';
-import type { HostReach } from '../../../src/platforms/hosts/ask-host.js';
+import { type RequestJson, parseBody } from '../../../src/clients/http.js';
+import type { HostReach } from '../../../src/platforms/hosts/run-script.js';
 
 /** One kind of input, with the code that reads it. */
 export interface Parser {
@@ -58,7 +58,7 @@ export function reporting(text: string): HostReach {
 }
 
 /** The options of a request to a service that answers with this body. */
-export function answering(body: string): { timeoutMs: number; signal: AbortSignal; ask: AskJson } {
+export function answering(body: string): { timeoutMs: number; signal: AbortSignal; ask: RequestJson } {
   return { timeoutMs: 1000, signal, ask: (_, schema) => Promise.resolve(parseBody(body, schema)) };
 }
 

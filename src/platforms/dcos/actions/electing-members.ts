@@ -1,7 +1,7 @@
 import { type Address, addressesIn, type Ensemble } from '../../../model/ensemble.js';
 import { pause } from '../../../remote/pause.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { askHost, type HostReach } from '../../hosts/ask-host.js';
+import { runHostScript, type HostReach } from '../../hosts/run-script.js';
 import { portLibrary } from '../../hosts/blocked-ports.js';
 import { masterLibrary } from '../shell-libraries.js';
 import { openMasterPorts } from './explain-failure.js';
@@ -83,7 +83,7 @@ export async function electingMembers(
 
 async function readMember(hosts: HostReach, address: Address, newMember: Address): Promise<Member> {
   const script = electionScript(address, newMember);
-  const answer = await askHost(hosts, address, script, { timeoutMs });
+  const answer = await runHostScript(hosts, address, script, { timeoutMs });
   if (answer.kind === 'unknown')
     return { address, state: 'silent', description: `does not answer: ${answer.reason}` };
   const { exhibitor, zookeeper, elections } = Object.fromEntries(answer.lines);

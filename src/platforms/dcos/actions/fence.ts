@@ -5,7 +5,7 @@ import type { ActionContext, Outcome } from '../../../engine/contract/platform.j
 import type { Address } from '../../../model/ensemble.js';
 import { pause } from '../../../remote/pause.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { askHost, type HostReach } from '../../hosts/ask-host.js';
+import { runHostScript, type HostReach } from '../../hosts/run-script.js';
 import { portLibrary } from '../../hosts/blocked-ports.js';
 import { openPorts } from '../../hosts/open-ports.js';
 import { failed } from '../../outcome.js';
@@ -128,7 +128,7 @@ async function findWitness(proof: FenceProof): Promise<Witness | null> {
   const { address, others, signal } = proof;
   let stoppedWitness: Witness | null = null;
   for (const from of others) {
-    const answer = await askHost(proof, from, witnessScript(address), { timeoutMs: 30_000 });
+    const answer = await runHostScript(proof, from, witnessScript(address), { timeoutMs: 30_000 });
     if (signal.aborted) return null;
     if (answer.kind === 'unknown') continue;
     const states = masterPorts.map((port) => answer.values.get(String(port)));

@@ -5,9 +5,10 @@ import type { Address } from '../../../model/ensemble.js';
 import type { AgentReading } from '../../../clients/mesos-agent.js';
 import { jsonIn } from '../../json-text.js';
 import type { hostLines } from '../../hosts/shell-report.js';
-import { type KnownHost, parseLines, printed, type SilentHost } from '../../hosts/ask-host.js';
+import { type KnownHost, parseLines, printed } from '../../hosts/run-script.js';
 import { type CheckReading, checksSchema, judgeChecks } from '../services/node-checks.js';
 import type { CheckTool } from '../versions.js';
+import type { HostUnknown } from '../../../engine/contract/observation.js';
 
 /** The configuration that the agents must get. */
 export interface AgentTarget {
@@ -41,7 +42,7 @@ export function agentHostIn(
   address: Address,
   lines: ReturnType<typeof hostLines>,
   tool: CheckTool,
-): AgentHost | SilentHost {
+): AgentHost | HostUnknown {
   // The script prints the state several times, and each state begins with this key. Only the last one counts.
   const lastState = lines.slice(lines.findLastIndex(([key]) => key === 'dockerFault'));
   const host = parseLines(address, lastState, hostSchema);

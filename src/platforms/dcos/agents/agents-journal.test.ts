@@ -23,7 +23,7 @@ async function call(records: JournalRecord[], looks: Results, other: Partial<Rou
   const round = journalledRound(foldAgentsJournal(records), start, (event) =>
     Promise.resolve(records.push({ ...header, ...event })),
   );
-  round.looked(resultsOf(looks));
+  round.inspected(resultsOf(looks));
   await round.log.listed(Object.keys(looks), []);
   const begins = Object.fromEntries(round.log.results().map(({ agent, result }) => [agent, result]));
   return { ...round, begins };

@@ -84,7 +84,7 @@ export interface JournalledRound {
   /**
    * Takes the results of the inspection of all agents. Call it before the round lists them. Writes nothing.
    */
-  looked(inspections: readonly AgentResult[]): void;
+  inspected(inspections: readonly AgentResult[]): void;
   /** Call it when the operator has the report. After `done`, the next call begins a new round. */
   reported(result: Outcome['kind']): Promise<void>;
 }
@@ -127,7 +127,7 @@ export function journalledRound(
   return {
     id,
     isContinued: earlier !== null,
-    looked: (inspections) => {
+    inspected: (inspections) => {
       const last = new Map(earlier?.results.map(({ agent, result }) => [agent, result]));
       // An inspection does not show lost Mesos tasks. An agent that the round has listed can have been
       // upgraded without a result. So it gets the update script even if it seems done: that prints its former

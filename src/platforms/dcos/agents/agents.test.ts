@@ -149,7 +149,7 @@ describe('a round over the agents', () => {
 
   test('changes nothing without a configuration', async () => {
     const hosts = { cluster: testCluster, transport: localTransport() };
-    const reading = await agentsTask(hosts, mesosAccess(hosts), 1).look(testTask().context);
+    const reading = await agentsTask(hosts, mesosAccess(hosts), 1).check(testTask().context);
     expect(reading).toMatchObject({ kind: 'refused', failure: { code: 'agents', responsible: 'tool' } });
   });
 });

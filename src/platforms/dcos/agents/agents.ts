@@ -26,7 +26,7 @@ export function agentsTask(
     sentence: `give ${what} to the agents`,
     // The update script inspects its agent before and after the upgrade. To do that from here would take two
     // more logins for each agent, so this check only reports the end of the last round.
-    look: async ({ outputs }) => {
+    check: async ({ outputs }) => {
       if (outputs.configuration === undefined) return { kind: 'refused', failure: noConfiguration };
       if (last?.outcome.kind !== 'done') return { kind: 'to-do', evidence: last?.outcome.evidence ?? [] };
       return { kind: 'done', evidence: last.outcome.evidence, outputs: { agentsLeft: last.left } };

@@ -42,7 +42,7 @@ export interface ClusterAgents {
   /** The script that updates an agent, or why no agent can be updated. */
   readonly updateScript: OrProblem<string>;
   /** Finds out for each agent whether it is done. Changes nothing. */
-  look(context: AgentsContext, onResult: (result: AgentResult) => Promise<void>): Promise<void>;
+  inspect(context: AgentsContext, onResult: (result: AgentResult) => Promise<void>): Promise<void>;
   update(context: AgentsContext): Promise<RoundEnd>;
 }
 

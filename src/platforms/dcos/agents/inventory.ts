@@ -1,13 +1,13 @@
 // The agents of a cluster: those of the leading Mesos master, and those that it has forgotten.
 
 import { isIPv4 } from 'node:net';
-import { askAgentList, findMesosLeader, type ListedAgent } from '../../../clients/mesos-inventory.js';
+import { queryAgentList, findMesosLeader, type ListedAgent } from '../../../clients/mesos-inventory.js';
 import type { AgentsLeft } from '../../../engine/contract/task-data-dcos.js';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { singleConnections } from '../../../remote/transport.js';
 import { compact } from '../../compact.js';
-import { askHost, type HostReach } from '../../hosts/ask-host.js';
+import { runHostScript, type HostReach } from '../../hosts/run-script.js';
 import type { DcosCluster, DcosHosts } from '../cluster-file.js';
 import type { MesosAccess } from '../services/mesos-access.js';
 
@@ -72,7 +72,9 @@ export async function readInventory(
   if (!hasAgents(cluster)) return { agents: [], untouched: [], clusterId: '', trouble: null, notes: [] };
   const [listed, history] = await Promise.all([
     agentsOfLeader(sources),
-    Promise.all(keepers.map((master) => askHost(sources, master, historyScript, { timeoutMs: 60_000 }))),
+    Promise.all(
+      keepers.map((master) => runHostScript(sources, master, historyScript, { timeoutMs: 60_000 })),
+    ),
   ]);
   const inMesos = typeof listed === 'string' ? [] : listed;
   const all = new Map<Address, Agent>();
@@ -152,7 +154,7 @@ function hasAttribute(names: readonly string[] = []): boolean {
   return names.some((name) => !isIPv4(name));
 }
 
-function valuesIn(answer: Awaited<ReturnType<typeof askHost>>, name: string): readonly string[] {
+function valuesIn(answer: Awaited<ReturnType<typeof runHostScript>>, name: string): readonly string[] {
   if (answer.kind === 'unknown') return [];
   return answer.lines.flatMap(([key, value]) => (key === name ? [value] : []));
 }
@@ -162,10 +164,10 @@ export async function agentsOfLeader(
   { access, masters, signal }: Pick<AgentSources, 'access' | 'masters' | 'signal'>,
   timeoutMs = 10_000,
 ): Promise<readonly ListedAgent[] | string> {
-  const ask = access.way(masters);
+  const ask = access.clientThrough(masters);
   const leader = await findMesosLeader(masters, { timeoutMs, signal, ask });
   if ('reason' in leader) return leader.reason;
-  const listed = await askAgentList(leader.address, { timeoutMs: 6 * timeoutMs, signal, ask });
+  const listed = await queryAgentList(leader.address, { timeoutMs: 6 * timeoutMs, signal, ask });
   return listed.kind === 'answered' ? listed.value : `/slaves of ${leader.address}: ${listed.reason}`;
 }
 
@@ -215,7 +217,7 @@ export async function deadAmong(
 ): Promise<ReadonlySet<Address>> {
   const options = { stdin: silent.join('\n'), timeoutMs: 30_000 + silent.length * 200 };
   for (const master of silent.length === 0 ? [] : sources.masters) {
-    const answer = await askHost(sources, master, deadAgentsScript, options);
+    const answer = await runHostScript(sources, master, deadAgentsScript, options);
     if (answer.kind === 'answered')
       return new Set(answer.lines.flatMap(([key, address]) => (key === 'dead' ? [address] : [])));
   }

@@ -5,10 +5,10 @@ import { isIPv4 } from 'node:net';
 import { findMesosLeader } from '../../../clients/mesos-inventory.js';
 import { notOk, ok, type OrProblem } from '../../../engine/contract/host-problem.js';
 import type { Address } from '../../../model/ensemble.js';
-import type { HostReach } from '../../hosts/ask-host.js';
+import type { HostReach } from '../../hosts/run-script.js';
 import type { ClusterAgents, EarlierRuns } from './cluster-agents.js';
 import type { DcosHosts } from '../cluster-file.js';
-import { askBootstrap } from '../configuration/configuration-job.js';
+import { runOnBootstrap } from '../configuration/configuration-job.js';
 import { readBootstrapConfig } from '../configuration/genconf-files.js';
 import { readMasterConfiguration } from '../configuration/master-configuration.js';
 import { earlierScript } from '../configuration/served-scripts.js';
@@ -51,7 +51,8 @@ export async function openAgents(hosts: Hosts, earlier: EarlierRuns): Promise<Or
     untouched: inventory.untouched,
     notes: inventory.notes,
     updateScript: upgradeUrl.kind === 'ok' ? ok(exported(hosts, target)) : upgradeUrl,
-    look: (context, onResult) => inspectAgents({ ...sources, target, context }, inventory.agents, onResult),
+    inspect: (context, onResult) =>
+      inspectAgents({ ...sources, target, context }, inventory.agents, onResult),
     update: (context) => {
       // With `external: true`, runs leave the agents to another program. This command updates them anyway.
       const own = {
@@ -89,7 +90,7 @@ async function runningConfiguration(
   const named = new Set(listed.flatMap((master) => (master.kind === 'known' ? master.masterList : [])));
   const all = [...listed, ...(await read([...named].filter((master) => !candidates.includes(master))))];
   const addresses = all.map(({ address }) => address);
-  const options = { timeoutMs: 10_000, signal: hosts.signal, ask: access.way(addresses) };
+  const options = { timeoutMs: 10_000, signal: hosts.signal, ask: access.clientThrough(addresses) };
   const found = await findMesosLeader(addresses, options);
   if ('reason' in found) return noLeader(found.reason);
   const leader = all.find(({ address }) => address === found.address);
@@ -116,7 +117,7 @@ async function upgradeUrlOf(hosts: Hosts, name: string): Promise<OrProblem<strin
   const { bootstrap, dcos } = hosts.cluster;
   const [config, served] = await Promise.all([
     readBootstrapConfig(hosts),
-    askBootstrap(hosts, earlierScript(bootstrap, name, dcos.version)),
+    runOnBootstrap(hosts, earlierScript(bootstrap, name, dcos.version)),
   ]);
   const fault = (seen: string, remedy: string): OrProblem<never> => notOk(bootstrap.address, seen, remedy);
   const unread = 'check bootstrap in the cluster file, and that the host answers over SSH';

@@ -4,7 +4,7 @@
 
 import { findMesosLeader, type MesosLeader } from '../../../clients/mesos-inventory.js';
 import { countWords } from '../../../model/wording.js';
-import type { Round } from './update-agent.js';
+import type { AgentRound } from './update-agent.js';
 
 /**
  * Mesos gives up an agent after 20 unanswered pings of 15 s. So if it gives up no further agent for this
@@ -18,7 +18,7 @@ export const watchMs = 5_000;
  * Returns the function that says why no agent can begin now; null: one can. Removals before its first call
  * don't count.
  */
-export function removalWatch({ access, masters, signal, context }: Round): () => Promise<string | null> {
+export function removalWatch({ access, masters, signal, context }: AgentRound): () => Promise<string | null> {
   let last: MesosLeader | null = null;
   /** The count without the removals that pause the round. */
   let accepted = 0;
@@ -28,7 +28,11 @@ export function removalWatch({ access, masters, signal, context }: Round): () =>
   return async () => {
     if (context.elapsedMs() - askedAt < watchMs) return reason;
     const order = [...new Set([...(last === null ? [] : [last.address]), ...masters])];
-    const leader = await findMesosLeader(order, { timeoutMs: 10_000, signal, ask: access.way(masters) });
+    const leader = await findMesosLeader(order, {
+      timeoutMs: 10_000,
+      signal,
+      ask: access.clientThrough(masters),
+    });
     askedAt = context.elapsedMs();
     if ('reason' in leader) return (reason = leader.reason);
     if (leader.address !== last?.address) accepted = leader.removals;

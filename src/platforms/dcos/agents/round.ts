@@ -11,7 +11,7 @@ import { addressesOf, type Agent, deadAmong, downIn, type Inventory, readInvento
 import { removalWatch, watchMs } from './removal-watch.js';
 import { rollOut, rolloutOf } from './roll-out.js';
 import { isHarmed, Tally } from './tally.js';
-import { lookAtAgent, type Round, updateAgent } from './update-agent.js';
+import { inspectAgent, type AgentRound, updateAgent } from './update-agent.js';
 
 /** After a pause of this length the round stops. */
 const maxPauseMs = 1_800_000;
@@ -22,7 +22,7 @@ const maxInspections = 64;
 /**
  * Gives the configuration to each agent that the log does not have as done. `earlier`: see `readInventory`.
  */
-export async function runRound(given: Round, earlier: readonly Address[]): Promise<RoundEnd> {
+export async function runRound(given: AgentRound, earlier: readonly Address[]): Promise<RoundEnd> {
   const { context, cluster, signal } = given;
   const results = context.agentLog.results();
   const isTold = context.agentLog.hasStopped();
@@ -91,25 +91,25 @@ function bothInventories(first: Inventory, second: Inventory): Inventory {
 
 /** Inspects agents, and reports each result as it comes. Read-only. */
 export async function inspectAgents(
-  round: Round,
+  round: AgentRound,
   agents: readonly Agent[],
   onResult: (result: AgentResult) => Promise<void>,
 ): Promise<void> {
   let done = 0;
   const inspect = async ({ address }: Agent): Promise<void> => {
-    await onResult(await lookAtAgent(round, address));
+    await onResult(await inspectAgent(round, address));
     done += 1;
     round.context.progress({ kind: 'count', what: 'agents looked at', done, total: agents.length });
   };
   await mapConcurrent(agents, inspect, maxInspections);
 }
 
-function isStopping({ signal, context }: Round): boolean {
+function isStopping({ signal, context }: AgentRound): boolean {
   return signal.aborted || context.agentLog.isPausing();
 }
 
 async function awaitInventory(
-  round: Round,
+  round: AgentRound,
   earlier: readonly Address[],
   keepers: readonly Address[],
 ): Promise<Inventory> {
@@ -128,7 +128,7 @@ async function awaitInventory(
  * Returns the function that updates some agents. Its result says why Mesos has stopped the round; null: it
  * has not.
  */
-function passOver(round: Round, tally: Tally) {
+function passOver(round: AgentRound, tally: Tally) {
   const { context, signal } = round;
   const show = (note?: string): void => context.progress(tally.progress(note));
   const script = agentScript(round.cluster, round.target);
@@ -185,7 +185,7 @@ function passOver(round: Round, tally: Tally) {
  * SSH did not reach, do count: they still have the old list, and would lose their masters.
  */
 async function judge(
-  round: Round,
+  round: AgentRound,
   tally: Tally,
   inventory: Inventory,
   halt: string | null,

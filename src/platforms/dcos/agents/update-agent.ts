@@ -16,7 +16,7 @@ import { type AgentBefore, beforeSchema, isWhole, judgeTasks, type Losses } from
 import { agentReach, type AgentSources } from './inventory.js';
 
 /** What a round over the agents needs. */
-export interface Round extends AgentSources {
+export interface AgentRound extends AgentSources {
   readonly target: AgentTarget;
   readonly context: AgentsContext;
 }
@@ -52,7 +52,7 @@ const failures: Readonly<Record<string, readonly [seen: string, remedy: string]>
 };
 
 /** Never rejects. Only a lost connection takes a further shell, which finds the same unit. */
-export async function updateAgent(round: Round, agent: Address, update: Update): Promise<AgentResult> {
+export async function updateAgent(round: AgentRound, agent: Address, update: Update): Promise<AgentResult> {
   const { context, signal } = round;
   const mesos = await mesosOf(round, agent, 'tasks');
   const by = update.earlierTries === 0 ? context.id : `${context.id}/${update.earlierTries}`;
@@ -83,7 +83,7 @@ export async function updateAgent(round: Round, agent: Address, update: Update):
 }
 
 async function judgeEnd(
-  round: Round,
+  round: AgentRound,
   agent: Address,
   end: CommandResult & { readonly kind: 'exited' },
   own: AgentBefore,
@@ -113,7 +113,7 @@ async function judgeEnd(
 }
 
 /** Whether an agent is done. `failed`: it is not. Read-only; never rejects. */
-export async function lookAtAgent(round: Round, agent: Address): Promise<AgentResult> {
+export async function inspectAgent(round: AgentRound, agent: Address): Promise<AgentResult> {
   const { cluster, target, context, signal } = round;
   const options = { timeoutMs: 150_000, signal };
   const end = await agentReach(round).transport.run(agent, agentInspectionScript(cluster, target), options);
@@ -128,7 +128,7 @@ export async function lookAtAgent(round: Round, agent: Address): Promise<AgentRe
 
 /** `host`: its last state, or the result if the script has failed. */
 function readEnd(
-  { cluster }: Round,
+  { cluster }: AgentRound,
   agent: Address,
   { status, stdout, stderr }: CommandResult & { readonly kind: 'exited' },
 ): { readonly values: ReadonlyMap<string, string>; readonly host: AgentHost | AgentResult } {
@@ -147,7 +147,7 @@ function readEnd(
   return { values, host: plainResult(agent, 'failed', [seen + detail.trim(), ...checks].join('; '), remedy) };
 }
 
-async function faultsOf(round: Round, host: AgentHost, inspectedAt: number, parts: 'all' | 'tasks') {
+async function faultsOf(round: AgentRound, host: AgentHost, inspectedAt: number, parts: 'all' | 'tasks') {
   const mesos = await mesosOf(round, host.address, parts);
   const strict = round.cluster.dcos.security === 'strict';
   const laterMs = round.context.elapsedMs() - inspectedAt;
@@ -155,11 +155,11 @@ async function faultsOf(round: Round, host: AgentHost, inspectedAt: number, part
 }
 
 function mesosOf(
-  { access, masters, signal }: Round,
+  { access, masters, signal }: AgentRound,
   agent: Address,
   parts: 'all' | 'tasks',
 ): Promise<AgentReading> {
-  return observeAgent(agent, { timeoutMs: 10_000, signal, ask: access.way(masters) }, parts);
+  return observeAgent(agent, { timeoutMs: 10_000, signal, ask: access.clientThrough(masters) }, parts);
 }
 
 function notReached(agent: Address, reason: string): AgentResult {

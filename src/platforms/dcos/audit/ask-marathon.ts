@@ -1,10 +1,10 @@
 // Reads the apps and pods of Marathon.
 
 import * as z from 'zod';
-import type { AskJson, HttpAnswer } from '../../../clients/http.js';
+import type { RequestJson, HttpAnswer } from '../../../clients/http.js';
 import type { Address } from '../../../model/ensemble.js';
 import { quote } from '../../../remote/quote.js';
-import type { HostReach } from '../../hosts/ask-host.js';
+import type { HostReach } from '../../hosts/run-script.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { curlOnHost } from '../services/curl-on-host.js';
 import type { MesosAccess } from '../services/mesos-access.js';
@@ -49,9 +49,9 @@ function wayTo(
   { cluster, transport }: DcosHosts,
   access: MesosAccess,
   master: Address,
-): { readonly ask: AskJson; readonly place: string } {
+): { readonly ask: RequestJson; readonly place: string } {
   if (cluster.dcos.security === 'strict')
-    return { ask: access.way([master]), place: `https://${master}/service/marathon` };
+    return { ask: access.clientThrough([master]), place: `https://${master}/service/marathon` };
   return {
     place: `http://${master}:8080`,
     ask: (url, schema, options) => {

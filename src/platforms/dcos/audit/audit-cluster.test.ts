@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { testCluster, testTask } from '../../../../test/support/dcos/task-context.js';
-import { type AskJson, parseBody } from '../../../clients/http.js';
+import { type RequestJson, parseBody } from '../../../clients/http.js';
 import { localTransport } from '../../../remote/local.js';
 import type { Transport } from '../../../remote/transport.js';
 import type { MesosAccess } from '../services/mesos-access.js';
@@ -78,11 +78,11 @@ function transport(apps: string, pods = '[]\n200'): Transport {
 const noApps = '{"apps":[]}\n200';
 const signal = new AbortController().signal;
 /** Mesos lists the agent, which the cluster file does not. */
-const askMesos: AskJson = async (url, schema) => {
+const askMesos: RequestJson = async (url, schema) => {
   const slaves = [{ id: 'a', hostname: '10.0.1.1', active: true }];
   return parseBody(JSON.stringify(url.endsWith('/slaves') ? { slaves } : { 'master/elected': 1 }), schema);
 };
-const noToken: MesosAccess = { way: () => askMesos, trouble: () => Promise.resolve(null) };
+const noToken: MesosAccess = { clientThrough: () => askMesos, loginFailure: () => Promise.resolve(null) };
 
 async function found(addresses: readonly string[], apps = noApps): Promise<readonly string[]> {
   const { findings } = await auditCluster({ cluster, transport: transport(apps), signal }, addresses, {
@@ -114,15 +114,15 @@ describe('auditCluster', () => {
   test('reports hosts that do not answer, and refuses the run', async () => {
     expect(await found(['10.0.0.3'], 'Unauthorized\n401')).toContain('not-searched Marathon apps -');
     const context = { signal, say: () => undefined } as unknown as Parameters<
-      ReturnType<typeof auditTask>['look']
+      ReturnType<typeof auditTask>['check']
     >[0];
     const reading = await auditTask({ cluster, transport: transport(noApps) }, noToken, {
       leaving: ['10.0.0.3'],
-    }).look(context);
+    }).check(context);
     expect(reading).toMatchObject({ kind: 'refused', failure: { code: 'audit', responsible: 'operator' } });
     expect(JSON.stringify(reading)).not.toContain('sesame');
     expect(
-      await auditTask({ cluster, transport: transport(noApps) }, noToken, { leaving: [] }).look(context),
+      await auditTask({ cluster, transport: transport(noApps) }, noToken, { leaving: [] }).check(context),
     ).toMatchObject({
       kind: 'done',
     });
@@ -146,7 +146,7 @@ async function inMarathon(
 }
 
 /** Admin Router of the first master, for requests with a token. */
-const askAdminRouter: AskJson = async (url, schema) => {
+const askAdminRouter: RequestJson = async (url, schema) => {
   const answers: Readonly<Record<string, string>> = {
     'https://10.0.0.1/service/marathon/v2/apps': marathonApps,
     'https://10.0.0.1/service/marathon/v2/pods': marathonPods,
@@ -173,7 +173,7 @@ describe("Marathon's apps and pods", () => {
       dcos: { ...cluster.dcos, variant: 'enterprise', security: 'strict' },
     } as const;
     const hosts = { cluster: strict, transport: transport('\n401', '\n401'), signal };
-    const access = { ...noToken, way: () => askAdminRouter };
+    const access = { ...noToken, clientThrough: () => askAdminRouter };
     expect(await inMarathon(hosts, ['10.0.0.3'], { access })).toEqual(expected);
   });
 });
@@ -193,7 +193,7 @@ test('does not search a dead master, and reports that', async () => {
     readonly blockedBy?: readonly string[];
   }) => {
     const task = auditTask({ cluster, transport: without }, noToken, { leaving: ['10.0.0.3'], ...order });
-    return JSON.stringify(await task.look(testTask().context));
+    return JSON.stringify(await task.check(testTask().context));
   };
   expect(await look({})).toMatch(/10\.0\.0\.1: files: .*no answer/);
   const told = await look({ down: [dead], blockedBy: [dead] });

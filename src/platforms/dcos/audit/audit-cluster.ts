@@ -4,7 +4,7 @@ import { resolveName } from '../../../clients/dns.js';
 import type { AddressAudit, AuditFinding } from './address-audit.js';
 import type { Task, TaskContext } from '../../../engine/contract/task.js';
 import type { Address } from '../../../model/ensemble.js';
-import { askHost, type HostReach } from '../../hosts/ask-host.js';
+import { runHostScript, type HostReach } from '../../hosts/run-script.js';
 import { agentReach, deadAmong, readInventory } from '../agents/inventory.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { mapConcurrent } from '../map-concurrent.js';
@@ -68,7 +68,7 @@ export async function auditCluster(
       searched,
       async ({ host, others }) => {
         const isAgent = !running.includes(host);
-        const answer = await askHost(isAgent ? agentReach(hosts) : hosts, host, filesScript(others), {
+        const answer = await runHostScript(isAgent ? agentReach(hosts) : hosts, host, filesScript(others), {
           timeoutMs: hostMs,
         });
         done += 1;
@@ -83,7 +83,7 @@ export async function auditCluster(
       },
       maxHosts,
     ).then((found) => found.flat()),
-    askHost(hosts, bootstrap.address, genconfSearchScript(bootstrap.directory, addresses), {
+    runHostScript(hosts, bootstrap.address, genconfSearchScript(bootstrap.directory, addresses), {
       timeoutMs: hostMs,
     }).then((answer) =>
       answer.kind === 'unknown'
@@ -164,7 +164,7 @@ export function auditTask(
     id: 'audit',
     kind: 'audit',
     sentence: `search for hard-coded addresses${leaving.length === 0 ? '' : `: ${listInWords(leaving)}`}`,
-    look: async ({ signal, progress }) => {
+    check: async ({ signal, progress }) => {
       if (leaving.length === 0) return { kind: 'done', evidence: ['no master leaves'] };
       const audit = await auditCluster({ ...hosts, signal }, leaving, { ...dead, access, progress });
       // The task `dns` waits for the change of the names.

@@ -80,9 +80,9 @@ describe('the key of a certificate authority of the operator', () => {
     write(place(holder, authorityKeyPath), key);
     const task = authorityTask({ cluster, transport }, order);
     const { context, said } = testTask();
-    const told: unknown[] = [await task.look(context)];
+    const told: unknown[] = [await task.check(context)];
     expect(told[0]).toMatchObject({ kind: 'to-do', evidence: [expect.stringContaining('has no')] });
-    told.push(await task.perform(context), await task.look(context), await task.perform(context));
+    told.push(await task.perform(context), await task.check(context), await task.perform(context));
     expect(told[1]).toEqual({ kind: 'done', evidence: [`copied from ${holder} to ${newMember}`] });
     expect(JSON.stringify(told[2])).toMatch(/"kind":"done".*"authorityKey":"[0-9a-f]{64}"/);
     expect(told[3]).toEqual({ kind: 'done', evidence: [] });
@@ -97,19 +97,19 @@ describe('the key of a certificate authority of the operator', () => {
 
     const gone = removeAuthorityTask({ cluster, transport }, 2, [newMember]);
     const none = testTask({ authorityKey: null }).context;
-    expect(await gone.look(none)).toMatchObject({ kind: 'done' });
+    expect(await gone.check(none)).toMatchObject({ kind: 'done' });
     const later = testTask({ authorityKey: 'a digest' }).context;
-    expect(await gone.look(later)).toMatchObject({ kind: 'to-do' });
+    expect(await gone.check(later)).toMatchObject({ kind: 'to-do' });
     expect(await gone.perform(later)).toMatchObject({ kind: 'done' });
     expect(existsSync(put)).toBe(false);
-    expect(await gone.look(later)).toMatchObject({ kind: 'done' });
+    expect(await gone.check(later)).toMatchObject({ kind: 'done' });
     const silent: Transport = {
       ...transport,
       run: () => Promise.resolve({ kind: 'unknown', reason: 'dead' }),
     };
     const dead = removeAuthorityTask({ cluster, transport: silent }, 2, [newMember]);
     await dead.perform(later);
-    expect(JSON.stringify(await dead.look(later))).toContain('remove /var/lib/dcos/pki');
+    expect(JSON.stringify(await dead.check(later))).toContain('remove /var/lib/dcos/pki');
   });
 
   test('is removed after an incomplete copy, and another key stays', async () => {
@@ -120,14 +120,14 @@ describe('the key of a certificate authority of the operator', () => {
     write(place('10.0.0.5', authorityKeyPath), other);
     const gone = removeAuthorityTask({ cluster, transport }, 2, [newMember, '10.0.0.5']);
     const { context } = testTask();
-    expect(await gone.look(context)).toEqual({
+    expect(await gone.check(context)).toEqual({
       kind: 'to-do',
       evidence: [expect.stringContaining(newMember)],
     });
     await gone.perform(context);
     expect(existsSync(place(newMember, authorityKeyPath))).toBe(false);
     expect(readFileSync(place('10.0.0.5', authorityKeyPath), 'utf8')).toBe(other);
-    expect(JSON.stringify(await gone.look(context))).toMatch(/"done".*10\.0\.0\.5 has a key/);
+    expect(JSON.stringify(await gone.check(context))).toMatch(/"done".*10\.0\.0\.5 has a key/);
   });
 
   test('is read from a file with mode 600 that belongs to the certificate', async () => {
@@ -176,9 +176,9 @@ describe('the key of a certificate authority of the operator', () => {
     write(place(bootstrap, '/root/dcos/genconf/config.yaml'), 'security: strict\n');
     const task = authorityTask({ cluster, transport }, order);
     const { context } = testTask();
-    expect(await task.look(context)).toMatchObject({ kind: 'done', outputs: { authorityKey: null } });
+    expect(await task.check(context)).toMatchObject({ kind: 'done', outputs: { authorityKey: null } });
     configure('no certificate');
-    expect(await task.look(context)).toMatchObject({ kind: 'refused', failure: { code: 'authority' } });
+    expect(await task.check(context)).toMatchObject({ kind: 'refused', failure: { code: 'authority' } });
   });
 });
 

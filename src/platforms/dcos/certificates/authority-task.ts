@@ -32,7 +32,7 @@ export function authorityTask(hosts: DcosHosts, { stage, newMembers, holders }: 
     id: `${stage}.authority`,
     kind: 'authority',
     sentence: `copy the key of your certificate authority to ${names}, if config.yaml names one`,
-    look: async ({ signal }) => {
+    check: async ({ signal }) => {
       const configured = await configuredAuthority({ ...hosts, signal });
       if (configured.kind === 'none')
         return {
@@ -108,7 +108,7 @@ export function removeAuthorityTask(hosts: DcosHosts, stage: number, former: rea
     id: `${stage}.authority-gone`,
     kind: 'authority',
     sentence: `remove the key of your certificate authority from ${former.join(', ')}`,
-    look: async (context) => {
+    check: async (context) => {
       const isOurs = await keysOfRun(hosts, context);
       if (isOurs === null) return { kind: 'done', evidence: ['the run copied no key'] };
       const keys = await keysOn(context.signal);

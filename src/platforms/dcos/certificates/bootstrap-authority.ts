@@ -10,13 +10,14 @@ import { checked, type CheckResult } from '../../../engine/contract/host-check.j
 import { hostFault } from '../../../engine/contract/host-problem.js';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { type HostReach, type KnownHost, printed, readHost, type SilentHost } from '../../hosts/ask-host.js';
+import { type HostReach, type KnownHost, printed, readHost } from '../../hosts/run-script.js';
 import { outputLibrary } from '../../hosts/shell-report.js';
 import { readBootstrapConfig } from '../configuration/genconf-files.js';
 import { exhibitorArtifacts, mayHaveExhibitorTls } from '../enterprise-places.js';
 import { clusterVersion } from '../versions.js';
 import { mapConcurrent } from '../map-concurrent.js';
 import { oneFault, type Preflight } from '../preflight/check-subject.js';
+import type { HostUnknown } from '../../../engine/contract/observation.js';
 
 const readTls = shellFile(new URL('../shell/certificates/read-exhibitor-tls.sh', import.meta.url), [
   'certificates',
@@ -68,7 +69,7 @@ function readExhibitorTls(
   hosts: HostReach,
   address: Address,
   url: string | null,
-): Promise<KnownHost<ExhibitorTls> | SilentHost> {
+): Promise<KnownHost<ExhibitorTls> | HostUnknown> {
   const script = shellScript(outputLibrary, readTls({ certificates: exhibitorArtifacts, ca_url: url ?? '' }));
   return readHost(hosts, address, script, tlsSchema, { timeoutMs: 30_000 });
 }

@@ -114,7 +114,7 @@ describe('the identity of all masters', () => {
       close: () => Promise.resolve(),
     };
     const order = { stage: 1, masters: ['10.0.0.1', '10.0.0.2', host], newMembers: [host] };
-    const reading = await certificatesTask({ cluster, transport }, order).look(testTask().context);
+    const reading = await certificatesTask({ cluster, transport }, order).check(testTask().context);
     expect(reading.kind).toBe(expected);
   });
 

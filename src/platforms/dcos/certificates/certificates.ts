@@ -1,9 +1,9 @@
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
-import { askText, type HttpAnswer } from '../../../clients/http.js';
+import { requestText, type HttpAnswer } from '../../../clients/http.js';
 import { observeTls, type TlsReading } from '../../../clients/tls.js';
 import type { Task } from '../../../engine/contract/task.js';
 import type { Address } from '../../../model/ensemble.js';
-import type { HostReach } from '../../hosts/ask-host.js';
+import type { HostReach } from '../../hosts/run-script.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { waitUntilReady } from '../wait-until-ready.js';
 import { certificateFaults, certificatesIn, minValidMs, readCertificates } from './component-certificates.js';
@@ -36,7 +36,7 @@ export function certificatesTask(hosts: DcosHosts, order: CertificatesOrder): Ta
     id: `${stage}.certificates`,
     kind: 'certificates',
     sentence: `check that ${names} ${newMembers.length === 1 ? 'has' : 'have'} the ${what} of the cluster`,
-    look: async ({ signal }) => {
+    check: async ({ signal }) => {
       const faults = await allFaults({ ...hosts, signal }, order);
       if (faults.length > 0) return { kind: 'to-do', evidence: inLines(faults) };
       const evidence = hasAuthority(cluster)
@@ -75,7 +75,7 @@ async function allFaults(
       handshakeFaults(address, await observeTls(address, 443, { ...options, authority }), Date.now()),
     ),
     ...newMembers.map(async (address) =>
-      servedFaults(address, await askText(`https://${address}/ca/dcos-ca.crt`, unverified), authority),
+      servedFaults(address, await requestText(`https://${address}/ca/dcos-ca.crt`, unverified), authority),
     ),
   ]);
   return found.flat();

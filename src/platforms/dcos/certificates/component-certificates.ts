@@ -4,7 +4,8 @@ import { hostFault, type HostProblem } from '../../../engine/contract/host-probl
 import type { Address } from '../../../model/ensemble.js';
 import { outputLibrary } from '../../hosts/shell-report.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { type HostReach, type KnownHost, printed, readHost, type SilentHost } from '../../hosts/ask-host.js';
+import { type HostReach, type KnownHost, printed, readHost } from '../../hosts/run-script.js';
+import type { HostUnknown } from '../../../engine/contract/observation.js';
 
 const readFiles = shellFile(new URL('../shell/certificates/read-certificates.sh', import.meta.url), [
   'certificates',
@@ -24,7 +25,7 @@ const certificatesSchema = z
   }));
 
 /** The answer of a master. Each start of a component creates its certificate again. */
-export type CertificatesReading = KnownHost<z.infer<typeof certificatesSchema>> | SilentHost;
+export type CertificatesReading = KnownHost<z.infer<typeof certificatesSchema>> | HostUnknown;
 
 const script = shellScript(outputLibrary, readFiles({ certificates: folder }));
 

@@ -8,7 +8,7 @@ import { createHash, createPrivateKey, createPublicKey, type KeyObject, X509Cert
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { readSecretFile } from '../../secret-file.js';
-import { askHost, type HostReach, textAt } from '../../hosts/ask-host.js';
+import { runHostScript, type HostReach, textAt } from '../../hosts/run-script.js';
 import { outputLibrary } from '../../hosts/shell-report.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { pathInFolder, readBootstrapConfig } from '../configuration/genconf-files.js';
@@ -61,7 +61,7 @@ const readScript = shellScript(outputLibrary, readKey({ key_file: authorityKeyPa
 
 /** Reads the public half of the key on a host. The private key stays there. Never throws. */
 export async function readKeyOnHost(hosts: HostReach, address: Address): Promise<KeyOnHost> {
-  const answer = await askHost(hosts, address, readScript, { timeoutMs });
+  const answer = await runHostScript(hosts, address, readScript, { timeoutMs });
   if (answer.kind === 'unknown') return { kind: 'unknown', reason: answer.reason };
   const mode = answer.values.get('mode');
   if (mode === undefined) return { kind: 'none' };
@@ -133,7 +133,7 @@ const removeScript = shellScript(removeKey({ key_file: authorityKeyPath }));
 /** Copies the key to a host, or removes it when `pem` is null. The result is the error; null: none. */
 export async function putKey(hosts: HostReach, address: Address, pem: string | null): Promise<string | null> {
   const options = { timeoutMs, stdin: pem ?? '' };
-  const answer = await askHost(hosts, address, pem === null ? removeScript : placeScript, options);
+  const answer = await runHostScript(hosts, address, pem === null ? removeScript : placeScript, options);
   return answer.kind === 'unknown' ? answer.reason : null;
 }
 

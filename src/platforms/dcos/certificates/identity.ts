@@ -5,7 +5,8 @@ import { outputLibrary } from '../../hosts/shell-report.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import type { DcosCluster } from '../cluster-file.js';
 import { clusterVersion } from '../versions.js';
-import { type HostReach, type KnownHost, printed, readHost, type SilentHost } from '../../hosts/ask-host.js';
+import { type HostReach, type KnownHost, printed, readHost } from '../../hosts/run-script.js';
+import type { HostUnknown } from '../../../engine/contract/observation.js';
 
 const readDigests = shellFile(new URL('../shell/certificates/read-identity.sh', import.meta.url), [
   'cluster_id_file',
@@ -41,7 +42,7 @@ const script = shellScript(
 );
 
 /** Reads the identity of a master. Never throws. */
-export function readIdentity(hosts: HostReach, address: Address): Promise<Identity | SilentHost> {
+export function readIdentity(hosts: HostReach, address: Address): Promise<Identity | HostUnknown> {
   return readHost(hosts, address, script, identitySchema, { timeoutMs: 20_000 });
 }
 
@@ -64,7 +65,7 @@ export function hasSharedSecret(cluster: DcosCluster): boolean {
  */
 export function identityFaults(
   cluster: DcosCluster,
-  readings: readonly (Identity | SilentHost)[],
+  readings: readonly (Identity | HostUnknown)[],
   mayLackBundle: readonly Address[] = [],
 ): readonly HostProblem[] {
   const known = readings.filter((reading) => reading.kind === 'known');

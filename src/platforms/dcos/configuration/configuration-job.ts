@@ -9,10 +9,11 @@ import { type TaskOutputs, taskOutputsSchema } from '../../../engine/contract/ta
 import { type Address, addressesIn, byCodeUnit, type Ensemble } from '../../../model/ensemble.js';
 import type { Stage } from '../../../planner/plan.js';
 import { jsonIn } from '../../json-text.js';
-import { askHost, type HostAnswer, type HostReach, type SilentHost } from '../../hosts/ask-host.js';
+import { runHostScript, type HostAnswer, type HostReach } from '../../hosts/run-script.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { readConfigScript, writeStateScript } from './bootstrap-scripts.js';
 import { type MasterConfiguration, readMasterConfiguration } from './master-configuration.js';
+import type { HostUnknown } from '../../../engine/contract/observation.js';
 
 /** One change of the configuration. */
 export interface ConfigurationJob extends DcosHosts, HostReach {
@@ -64,7 +65,7 @@ const bootstrapRemedy =
 /** Reads config.yaml and the state of the task. */
 export async function readGenconf(job: ConfigurationJob) {
   const script = readConfigScript(job.cluster.bootstrap, job.context.id, taskBefore(job));
-  const answer = await askBootstrap(job, script);
+  const answer = await runOnBootstrap(job, script);
   if (answer.kind === 'unknown') return answer;
   const { values } = answer;
   const [text = '', sha = ''] = [values.get('text'), values.get('sha')];
@@ -99,7 +100,7 @@ export async function writeState(
   const masters = [...addressesIn(job.target)].sort(byCodeUnit);
   const previous = { ...generated.previous, masters: [...job.present].sort(byCodeUnit) };
   const state: ConfigurationState = { configSha, configuration: { ...generated, masters, previous } };
-  const answer = await askBootstrap(job, writeStateScript(job.context.id), JSON.stringify(state));
+  const answer = await runOnBootstrap(job, writeStateScript(job.context.id), JSON.stringify(state));
   return answer.kind === 'unknown' ? unknown(answer.reason, evidence) : { kind: 'done', evidence };
 }
 
@@ -107,14 +108,14 @@ export async function writeState(
  * Runs a script on the bootstrap node. `input` is sent as one line of base64. A failure's reason names the
  * node.
  */
-export async function askBootstrap(
+export async function runOnBootstrap(
   hosts: DcosHosts & HostReach,
   script: string,
   input?: string,
 ): Promise<HostAnswer> {
   const { address } = hosts.cluster.bootstrap;
   const stdin = input === undefined ? {} : { stdin: `${Buffer.from(input).toString('base64')}\n` };
-  const answer = await askHost(hosts, address, script, { ...stdin, timeoutMs });
+  const answer = await runHostScript(hosts, address, script, { ...stdin, timeoutMs });
   return answer.kind === 'answered' ? answer : { ...answer, reason: `${address}: ${answer.reason}` };
 }
 
@@ -122,7 +123,7 @@ export async function askBootstrap(
 export async function readMasters(
   job: ConfigurationJob,
   upgradeUrl: string | null,
-): Promise<readonly (MasterConfiguration | SilentHost)[]> {
+): Promise<readonly (MasterConfiguration | HostUnknown)[]> {
   const { present, target } = job;
   const staying = present.filter((address) => addressesIn(target).includes(address));
   const masters = staying.length > 0 ? staying : present;

@@ -52,7 +52,7 @@ function inRun(task: Task, outputs: TaskOutputs = {}) {
     progress: () => undefined,
     watchEnsemble: () => Promise.resolve({ kind: 'interrupted' }),
   };
-  return { look: () => task.look(context), perform: () => task.perform(context) };
+  return { check: () => task.check(context), perform: () => task.perform(context) };
 }
 
 function saw(reading: TaskReading): string {
@@ -69,13 +69,13 @@ function configurationOf(reading: TaskReading): NonNullable<TaskOutputs['configu
 describe('configureTask', () => {
   test('edits and copies the file, generates once, and finds its outputs after a crash', async () => {
     const first = taskFor(forward);
-    expect(saw(await first.look())).toContain('to-do');
+    expect(saw(await first.check())).toContain('to-do');
     expect(await first.perform()).toMatchObject({ kind: 'done' });
     expect(await readFile(config(), 'utf8')).toBe(text(4));
     expect(await readFile(standIn.path('genconf/config.yaml.succession-r1-1.configure'), 'utf8')).toBe(
       text(3),
     );
-    const reading = await taskFor(forward).look();
+    const reading = await taskFor(forward).check();
     expect(reading).toMatchObject({
       kind: 'done',
       outputs: {
@@ -94,12 +94,12 @@ describe('configureTask', () => {
     const old = await standIn.generate();
     for (const address of ['10.0.0.1', '10.0.0.2']) await standIn.runsWith(address, old, before);
     await taskFor(forward).perform();
-    const made = configurationOf(await taskFor(forward).look()).package;
+    const made = configurationOf(await taskFor(forward).check()).package;
     await standIn.runsWith('10.0.0.1', made, after);
     const undo = taskFor(backward);
     expect(await undo.perform()).toMatchObject({ kind: 'done' });
     expect(await readFile(config(), 'utf8')).toBe(text(3));
-    expect(await undo.look()).toMatchObject({
+    expect(await undo.check()).toMatchObject({
       kind: 'done',
       outputs: { configuration: { masters: ['10.0.0.1', '10.0.0.2', '10.0.0.3'], package: old } },
     });
@@ -109,7 +109,7 @@ describe('configureTask', () => {
     const old = await standIn.generate();
     for (const address of ['10.0.0.1', '10.0.0.2']) await standIn.runsWith(address, old, before);
     await taskFor(forward).perform();
-    const made = configurationOf(await taskFor(forward).look());
+    const made = configurationOf(await taskFor(forward).check());
     const { upgradeUrl, installUrl, package: configurationPackage, previous } = made;
     const configSha = sha256(text(4));
     const former = { previousPackage: previous.package, previousUrl: previous.upgradeUrl };
@@ -120,7 +120,7 @@ describe('configureTask', () => {
     const copy = standIn.path('genconf/config.yaml.succession-r1-1');
     await rename(`${copy}.configure`, copy);
 
-    expect(configurationOf(await taskFor(forward).look())).toEqual(made);
+    expect(configurationOf(await taskFor(forward).check())).toEqual(made);
     await standIn.runsWith('10.0.0.1', made.package, after);
     expect(await taskFor(backward).perform()).toMatchObject({ kind: 'done' });
     expect(await readFile(config(), 'utf8')).toBe(text(3));
@@ -132,16 +132,16 @@ describe('configureTask', () => {
     await writeFile(config(), text(3).replace('permissive', 'disabled'));
     const edited = taskFor(forward);
     await edited.perform();
-    expect(saw(await edited.look())).toMatch(
+    expect(saw(await edited.check())).toMatch(
       /^refused: .* \| 10\.0\.0\.1: security \| 10\.0\.0\.2: security$/,
     );
     await writeFile(config(), made);
     await writeFile(standIn.path('genconf/ip-detect'), 'echo 10.0.0.2\n');
     await edited.perform();
-    expect(saw(await edited.look())).toMatch(/^refused: .* \| 10\.0\.0\.1: ip-detect \| /);
+    expect(saw(await edited.check())).toMatch(/^refused: .* \| 10\.0\.0\.1: ip-detect \| /);
     const untold = { 'etc/user.config.yaml': null, 'bin/detect_ip': null };
     for (const address of ['10.0.0.1', '10.0.0.2']) await standIn.runsWith(address, zeros, before, untold);
-    expect(saw(await edited.look())).toMatch(/^done: .*not fully compared.*: 10\.0\.0\.1, 10\.0\.0\.2/);
+    expect(saw(await edited.check())).toMatch(/^done: .*not fully compared.*: 10\.0\.0\.1, 10\.0\.0\.2/);
   });
 
   test('changes nothing with a generator of another version', async () => {
@@ -159,17 +159,17 @@ describe('configureTask', () => {
     for (const address of ['10.0.0.1', '10.0.0.2']) await standIn.runsWith(address, made, before);
     const [url = ''] = await readdir(standIn.path('genconf/serve/upgrade'));
     await taskFor(forward).perform();
-    const configuration = configurationOf(await taskFor(forward).look());
+    const configuration = configurationOf(await taskFor(forward).check());
     expect(configuration.previous.upgradeUrl).toContain(`/upgrade/${url}/`);
     await standIn.runsWith('10.0.0.1', configuration.package, after);
     await writeFile(standIn.path('generate.sh'), 'exit 1');
     await writeFile(standIn.path('genconf/ip-detect'), 'echo 10.0.0.2\n');
     const undo = taskFor(backward, { configuration });
-    expect(saw(await undo.look())).toMatch(/^to-do/);
+    expect(saw(await undo.check())).toMatch(/^to-do/);
     expect(await undo.perform()).toMatchObject({ kind: 'done' });
     expect(await readFile(config(), 'utf8')).toBe(text(3));
     expect(await readFile(standIn.path('genconf/serve/dcos_install.sh'), 'utf8')).toContain(made);
-    expect(await taskFor(backward, { configuration }).look()).toMatchObject({
+    expect(await taskFor(backward, { configuration }).check()).toMatchObject({
       kind: 'done',
       outputs: {
         configuration: {
@@ -187,7 +187,7 @@ describe('configureTask', () => {
     for (const address of ['10.0.0.1', '10.0.0.2']) await standIn.runsWith(address, made, before);
     await rm(standIn.path('genconf/serve/upgrade'), { recursive: true });
     await taskFor(forward).perform();
-    const configuration = configurationOf(await taskFor(forward).look());
+    const configuration = configurationOf(await taskFor(forward).check());
     await standIn.runsWith('10.0.0.1', configuration.package, after);
     const [ipDetect, file] = [standIn.path('genconf/ip-detect'), await readFile(config(), 'utf8')];
     await writeFile(ipDetect, `${await readFile(ipDetect, 'utf8')}# more\n`);
@@ -198,7 +198,7 @@ describe('configureTask', () => {
     });
     await writeFile(ipDetect, (await readFile(ipDetect, 'utf8')).replace('# more\n', ''));
     expect(await undo.perform()).toMatchObject({ kind: 'done' });
-    expect(configurationOf(await undo.look()).package).toBe(made);
+    expect(configurationOf(await undo.check()).package).toBe(made);
     expect(await readFile(config(), 'utf8')).not.toBe(file);
   });
 
@@ -210,11 +210,11 @@ describe('configureTask', () => {
     await writeFile(standIn.path('generate.sh'), 'exit 1');
     const undo = taskFor(backward);
     expect(await undo.perform()).toMatchObject({ kind: 'done' });
-    expect(saw(await undo.look())).toMatch(/^done: .*no upgrade script/);
+    expect(saw(await undo.check())).toMatch(/^done: .*no upgrade script/);
     expect(await readFile(config(), 'utf8')).toBe(text(3));
     expect(await readFile(standIn.path('genconf/serve/dcos_install.sh'), 'utf8')).toContain(made);
     await standIn.runsWith('10.0.0.1', zeros, after);
-    expect(saw(await undo.look())).toMatch(/^to-do/);
+    expect(saw(await undo.check())).toMatch(/^to-do/);
   });
 
   test('gives a rebuilt host the configuration of the other masters', async () => {
@@ -222,11 +222,11 @@ describe('configureTask', () => {
     for (const { address } of before) await standIn.runsWith(address, made, before);
     const rebuild = taskFor({ number: 1, from: before, ensemble: before });
     expect(await rebuild.perform()).toMatchObject({ kind: 'done' });
-    const configuration = configurationOf(await rebuild.look());
+    const configuration = configurationOf(await rebuild.check());
     expect(configuration).toMatchObject({ package: made, previous: { package: made } });
     const next = taskFor({ ...forward, number: 2 }, { configuration });
     expect(await next.perform()).toMatchObject({ kind: 'done' });
-    expect(configurationOf(await next.look())).toMatchObject({
+    expect(configurationOf(await next.check())).toMatchObject({
       masters: ['10.0.0.1', '10.0.0.2', '10.0.0.4'],
       previous: { package: made, masters: ['10.0.0.1', '10.0.0.2', '10.0.0.3'] },
     });
@@ -236,19 +236,19 @@ describe('configureTask', () => {
     const task = taskFor(forward);
     await task.perform();
     await writeFile(standIn.path('genconf/serve/dcos_install.sh'), 'another');
-    expect(saw(await task.look())).toMatch(/^to-do: dcos_install\.sh /);
+    expect(saw(await task.check())).toMatch(/^to-do: dcos_install\.sh /);
     await writeFile(config(), `${text(4)}# more\n`);
-    expect(saw(await task.look())).toMatch(/^to-do: .*generator/);
+    expect(saw(await task.check())).toMatch(/^to-do: .*generator/);
   });
 
   test('refuses a stopped web server, and an edited package on a master', async () => {
     const task = taskFor(forward);
     await task.perform();
-    const made = configurationOf(await task.look()).package;
+    const made = configurationOf(await task.check()).package;
     await standIn.runsWith('10.0.0.2', made, before);
-    expect(saw(await task.look())).toMatch(/^refused: .*master list \| 10\.0\.0\.2:/);
+    expect(saw(await task.check())).toMatch(/^refused: .*master list \| 10\.0\.0\.2:/);
     standIn.stopWeb();
-    expect(saw(await task.look())).toMatch(
+    expect(saw(await task.check())).toMatch(
       /^refused: .*download .* \| the bootstrap node: .* \| 10\.0\.0\.1: /,
     );
   });
@@ -260,7 +260,7 @@ describe('configureTask', () => {
     ] as const) {
       const broken = text(3).replace(from, to);
       await writeFile(config(), broken);
-      expect(saw(await taskFor(forward).look())).toMatch(/unknown-member|misspelt-key/);
+      expect(saw(await taskFor(forward).check())).toMatch(/unknown-member|misspelt-key/);
       expect(await taskFor(forward).perform()).toMatchObject({ kind: 'failed' });
       expect(await readFile(config(), 'utf8')).toBe(broken);
     }
@@ -278,7 +278,7 @@ describe('configureTask', () => {
     });
     await standIn.generatorOf('1.9.10');
     expect(await taskFor(forward).perform()).toMatchObject({ kind: 'done' });
-    expect(saw(await taskFor(forward).look())).toMatch(/^done/);
+    expect(saw(await taskFor(forward).check())).toMatch(/^done/);
   });
 });
 
@@ -290,16 +290,16 @@ function backup(version: string) {
 describe('backupTask', () => {
   test('copies the configuration, and lists what it does not copy', async () => {
     const task = backup('1.9.10');
-    expect(saw(await task.look())).toMatch(/^to-do/);
+    expect(saw(await task.check())).toMatch(/^to-do/);
     await task.perform();
-    expect(saw(await task.look())).toMatch(/^done: .*config\.yaml\.succession-r1-backup .*ZooKeeper/);
+    expect(saw(await task.check())).toMatch(/^done: .*config\.yaml\.succession-r1-backup .*ZooKeeper/);
     expect(await readFile(standIn.path('genconf/config.yaml.succession-r1-backup'), 'utf8')).toBe(text(3));
   });
 
   test('dumps the IAM database on the first master that can, and refuses when none can', async () => {
     const task = backup('1.13.9');
     await task.perform();
-    expect(saw(await task.look())).toMatch(/^refused: .*IAM database/);
+    expect(saw(await task.check())).toMatch(/^refused: .*IAM database/);
     const bin = standIn.on('10.0.0.2', 'opt/mesosphere/bin');
     await mkdir(bin, { recursive: true });
     for (const [name, script] of [
@@ -310,7 +310,7 @@ describe('backupTask', () => {
       await chmod(join(bin, name), 0o755);
     }
     await task.perform();
-    expect(saw(await task.look())).toMatch(
+    expect(saw(await task.check())).toMatch(
       /^done: .*r1-backup\.iam\.sql on 10\.0\.0\.9, 19 bytes, sha256 [0-9a-f]{64}/,
     );
     const kept = standIn.on('10.0.0.9', 'state/r1-backup.iam.sql');

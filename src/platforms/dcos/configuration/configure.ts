@@ -7,7 +7,7 @@ import { writeConfigScript } from './bootstrap-scripts.js';
 import { preferEarlier, withMasterList } from './config-edit.js';
 import { listInWords, readConfig, sameAddresses } from './config-yaml.js';
 import {
-  askBootstrap,
+  runOnBootstrap,
   bootstrapUnknown,
   type ConfigurationJob,
   configurationJob,
@@ -31,9 +31,9 @@ import {
 import { type MasterConfiguration, restoreGenconf } from './master-configuration.js';
 import { judgeServed } from './served-configuration.js';
 import { restoreScript, servedScript } from './served-scripts.js';
-import type { SilentHost } from '../../hosts/ask-host.js';
 import { failed } from '../../outcome.js';
 import { compact } from '../../compact.js';
+import type { HostUnknown } from '../../../engine/contract/observation.js';
 
 /**
  * The task before each stage: config.yaml lists the target, the generator has run, and every master can
@@ -48,7 +48,7 @@ export function configureTask(hosts: DcosHosts, stage: ConfiguredStage): Task {
     sentence: sameEnsemble(from, ensemble)
       ? `check that ${address} serves the configuration that the masters run`
       : `generate the configuration with the masters ${listInWords(addressesIn(ensemble))} on ${address}`,
-    look: (context) => checkConfigured(configurationJob(hosts, stage, context)),
+    check: (context) => checkConfigured(configurationJob(hosts, stage, context)),
     perform: (context) => configure(configurationJob(hosts, stage, context)),
   };
 }
@@ -86,7 +86,7 @@ async function checkMasters(
     return { kind: 'to-do', evidence: [`not every master that stays runs ${name}`] };
   const evidence = [`every master that stays runs ${name} and needs no upgrade script`];
   if (!isRebuild(job)) return { kind: 'done', evidence };
-  const served = await askBootstrap(job, servedScript(job.cluster.bootstrap, '', name));
+  const served = await runOnBootstrap(job, servedScript(job.cluster.bootstrap, '', name));
   if (served.kind === 'unknown') return bootstrapUnknown(served.reason);
   return served.values.get('install') === 'yes'
     ? { kind: 'done', evidence: [...evidence, `dcos_install.sh installs ${name}`] }
@@ -99,7 +99,7 @@ async function checkServed(
 ): Promise<TaskReading> {
   const { cluster } = job;
   const { upgradeUrl, package: name } = configuration;
-  const served = await askBootstrap(job, servedScript(cluster.bootstrap, upgradeUrl, name));
+  const served = await runOnBootstrap(job, servedScript(cluster.bootstrap, upgradeUrl, name));
   if (served.kind === 'unknown') return bootstrapUnknown(served.reason);
   const masters = await readMasters(job, upgradeUrl);
   const isRestored = !isRebuild(job) && existingPackage(job, masters) === name;
@@ -171,7 +171,7 @@ async function writeMasterList(
   const text = preferEarlier(edited.value, genconf.earlier, file);
   const sha = sha256(text);
   const script = writeConfigScript(cluster.bootstrap, context.id, genconf.sha, sha);
-  const written = await askBootstrap(job, script, text);
+  const written = await runOnBootstrap(job, script, text);
   if (written.kind === 'unknown')
     return written.ran
       ? failed(written.reason, 'check the file on the bootstrap node')
@@ -209,7 +209,7 @@ function isRebuild({ present, target }: ConfigurationJob): boolean {
  */
 function existingPackage(
   job: ConfigurationJob,
-  masters: readonly (MasterConfiguration | SilentHost)[],
+  masters: readonly (MasterConfiguration | HostUnknown)[],
 ): string | null {
   const { configuration } = job.context.outputs;
   const addresses = addressesIn(job.target);
@@ -233,7 +233,7 @@ function existingPackage(
  */
 function noneNeedsUpgrade(
   job: ConfigurationJob,
-  masters: readonly (MasterConfiguration | SilentHost)[],
+  masters: readonly (MasterConfiguration | HostUnknown)[],
   configurationPackage: string,
 ): boolean {
   return masters.every((master) => {
@@ -245,7 +245,7 @@ function noneNeedsUpgrade(
 interface RestoreOptions extends Omit<GenerateOptions, 'expected'> {
   /** The text of config.yaml for the package. */
   readonly text: string;
-  readonly masters: readonly (MasterConfiguration | SilentHost)[];
+  readonly masters: readonly (MasterConfiguration | HostUnknown)[];
 }
 
 /**
@@ -258,7 +258,7 @@ async function restoreConfiguration(
   { text, sha, masters, evidence }: RestoreOptions,
 ): Promise<Outcome | null> {
   const { bootstrap, dcos } = job.cluster;
-  const answer = await askBootstrap(job, restoreScript(bootstrap, configurationPackage, dcos.version));
+  const answer = await runOnBootstrap(job, restoreScript(bootstrap, configurationPackage, dcos.version));
   if (answer.kind === 'unknown')
     return answer.ran
       ? failed(answer.reason, 'correct what the message names', evidence)

@@ -14,12 +14,12 @@ const task = downloadTask(unreachable, 1, ['10.0.0.1']);
 test('a master that does not answer is named, with the address that it must reach', async () => {
   const upgradeUrl = 'http://10.0.0.100:8080/dcos/upgrade/ab/dcos_node_upgrade.sh';
   const { context } = testTask({ configuration: { ...configuration, upgradeUrl } });
-  expect(await task.look(context)).toMatchObject({ kind: 'to-do' });
+  expect(await task.check(context)).toMatchObject({ kind: 'to-do' });
   const outcome = await task.perform(context);
   expect(outcome).toMatchObject({ kind: 'failed', evidence: ['10.0.0.1: connection refused'] });
   expect(outcome.kind === 'failed' && outcome.remedy).toContain('http://10.0.0.100:8080/dcos,');
 });
 
 test('without an upgrade script, no master is asked', async () => {
-  expect(await task.look(testTask({ configuration }).context)).toMatchObject({ kind: 'done' });
+  expect(await task.check(testTask({ configuration }).context)).toMatchObject({ kind: 'done' });
 });

@@ -6,7 +6,7 @@ import type { Task, TaskContext } from '../../../engine/contract/task.js';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import type { Transport } from '../../../remote/transport.js';
-import { askHost, printed, readHost } from '../../hosts/ask-host.js';
+import { runHostScript, printed, readHost } from '../../hosts/run-script.js';
 import { outputLibrary } from '../../hosts/shell-report.js';
 import { failed } from '../../outcome.js';
 import { mapConcurrent } from '../map-concurrent.js';
@@ -37,7 +37,7 @@ export function downloadTask(transport: Transport, stage: number, masters: reado
     id: `${stage}.download`,
     kind: 'download',
     sentence: 'download the new configuration on the masters that stay',
-    look: async (context) => {
+    check: async (context) => {
       const packages = packagesIn(context);
       if (packages === null) return { kind: 'done', evidence: [] };
       const script = shellScript(outputLibrary, findPackages(packages));
@@ -79,7 +79,7 @@ async function download(
   const url = context.outputs.configuration?.upgradeUrl.replace(/\/upgrade\/[^/]+\/[^/]+$/, '') ?? '';
   const script = shellScript(outputLibrary, downloadPackages({ repository_url: url, ...packages }));
   const faults = await mapConcurrent(masters, async (address) => {
-    const answer = await askHost({ transport, signal: context.signal }, address, script, {
+    const answer = await runHostScript({ transport, signal: context.signal }, address, script, {
       timeoutMs: downloadMs,
     });
     return answer.kind === 'unknown' ? [`${address}: ${answer.reason}`] : [];

@@ -1,7 +1,7 @@
 // The files of `genconf/` on the bootstrap node, as the generator reads them.
 
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { askHost, type HostReach, textAt } from '../../hosts/ask-host.js';
+import { runHostScript, type HostReach, textAt } from '../../hosts/run-script.js';
 import { outputLibrary } from '../../hosts/shell-report.js';
 import { yamlIn } from '../../yaml-text.js';
 import type { DcosHosts } from '../cluster-file.js';
@@ -83,7 +83,7 @@ export async function readDetectScripts(
       [faultDomain.name]: pathOf(faultDomain),
     }),
   );
-  const answer = await askHost(hosts, address, script, { timeoutMs: 30_000 });
+  const answer = await runHostScript(hosts, address, script, { timeoutMs: 30_000 });
   if (answer.kind === 'unknown') return { kind: 'unknown', reason: `${address}: ${answer.reason}` };
   const scripts = new Map(
     detectScripts.map(({ name, key }) => {

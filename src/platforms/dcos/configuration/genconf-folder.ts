@@ -7,10 +7,10 @@ import { allOf, type Checked, refuse } from '../../../model/fault.js';
 import { discoveryFaults, readConfig } from './config-yaml.js';
 import { type UserConfig, userConfigOf } from './master-configuration.js';
 import { listedMasters } from './master-list.js';
-import { askJson } from '../../../clients/http.js';
+import { requestJson } from '../../../clients/http.js';
 import { jsonIn } from '../../json-text.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { askHost, type HostReach, textAt } from '../../hosts/ask-host.js';
+import { runHostScript, type HostReach, textAt } from '../../hosts/run-script.js';
 import { outputLibrary } from '../../hosts/shell-report.js';
 import { versionIn } from './generator.js';
 import { connectorOver } from '../../tunnels/cluster-connector.js';
@@ -124,7 +124,7 @@ export async function remoteGenconf(
   directory: string,
 ): Promise<Checked<GenconfFolder>> {
   const script = shellScript(outputLibrary, readFolder({ directory }));
-  const answer = await askHost(hosts, address, script, { timeoutMs: 30_000 });
+  const answer = await runHostScript(hosts, address, script, { timeoutMs: 30_000 });
   if (answer.kind === 'unknown') return unreadable(`${address}:${directory}`, answer.reason);
   const names = (answer.values.get('names') ?? '').split('\n');
   const generators = names.filter((name) => generatorName.test(name));
@@ -150,7 +150,7 @@ const versionSchema = z.object({ version: z.string() });
 export async function runningVersion(hosts: HostReach, masters: readonly Address[]): Promise<string | null> {
   const answers = await Promise.all(
     masters.map((master) =>
-      askJson(`http://${master}/dcos-metadata/dcos-version.json`, versionSchema, {
+      requestJson(`http://${master}/dcos-metadata/dcos-version.json`, versionSchema, {
         connector: connectorOver(hosts.transport),
         timeoutMs: 3_000,
         signal: hosts.signal,

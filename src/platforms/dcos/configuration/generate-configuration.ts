@@ -5,7 +5,7 @@ import { hostLines } from '../../hosts/shell-report.js';
 import { generateScript, tagScript, versionScript } from './bootstrap-scripts.js';
 import { sameAddresses } from './config-yaml.js';
 import {
-  askBootstrap,
+  runOnBootstrap,
   type ConfigurationJob,
   type GeneratedPackage,
   readMasters,
@@ -38,7 +38,7 @@ export async function checkBuild(
 ): Promise<Outcome> {
   const { cluster, context, signal, transport } = job;
   const { bootstrap, dcos } = cluster;
-  const answer = await askBootstrap(job, tagScript(bootstrap));
+  const answer = await runOnBootstrap(job, tagScript(bootstrap));
   if (answer.kind === 'unknown') return unknown(answer.reason);
   const tag = answer.values.get('tag') ?? '';
   if (isBuildOfMasters(tag, masters))
@@ -157,7 +157,7 @@ async function storeResult(
   const configurationPackage = expected ?? made;
   if (configurationPackage !== made) {
     const order = { made, wanted: configurationPackage, upgradeUrl };
-    const replaced = await askBootstrap(job, usePackageScript(job.cluster.bootstrap, order));
+    const replaced = await runOnBootstrap(job, usePackageScript(job.cluster.bootstrap, order));
     if (replaced.kind === 'unknown' && !replaced.ran) return unknown(replaced.reason, evidence);
     if (replaced.kind === 'unknown')
       return failed(
@@ -208,7 +208,7 @@ async function previousOf(
   const running = packages.find((name) => name !== generated) ?? same;
   if (running === undefined) return { kind: 'found', previous: { package: '', upgradeUrl: '' } };
   const script = earlierScript(cluster.bootstrap, running, cluster.dcos.version);
-  const answer = await askBootstrap(job, script);
+  const answer = await runOnBootstrap(job, script);
   if (answer.kind === 'unknown') return unknown(answer.reason);
   return {
     kind: 'found',
@@ -225,7 +225,7 @@ async function serveRollbackTo(
   wanted: string,
   { configurationPackage: made, upgradeUrl, installUrl }: GeneratorReading & { readonly kind: 'generated' },
 ): Promise<PreviousConfiguration | Outcome> {
-  const answer = await askBootstrap(
+  const answer = await runOnBootstrap(
     job,
     rollbackUpgradeScript(job.cluster.bootstrap, { made, wanted, upgradeUrl }),
   );

@@ -5,13 +5,14 @@ import { type Address, byCodeUnit } from '../../../model/ensemble.js';
 import { jsonIn } from '../../json-text.js';
 import { yamlIn } from '../../yaml-text.js';
 import { masterListIn } from '../agents/agent-host.js';
-import { askHost, type HostReach, type SilentHost } from '../../hosts/ask-host.js';
+import { runHostScript, type HostReach } from '../../hosts/run-script.js';
 import { outputLibrary } from '../../hosts/shell-report.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import type { ConfigDocument } from './config-yaml.js';
 import { detectFiles, detectScripts, type DetectScripts } from './genconf-files.js';
 import { isMasterList } from './master-list.js';
 import { httpStatusLibrary } from '../shell-libraries.js';
+import type { HostUnknown } from '../../../engine/contract/observation.js';
 
 const readConfiguration = shellFile(new URL('../shell/master/read-configuration.sh', import.meta.url), [
   'detect_files',
@@ -49,13 +50,13 @@ export async function readMasterConfiguration(
   hosts: HostReach,
   address: Address,
   upgradeUrl: string | null,
-): Promise<MasterConfiguration | SilentHost> {
+): Promise<MasterConfiguration | HostUnknown> {
   const script = shellScript(
     outputLibrary,
     httpStatusLibrary,
     readConfiguration({ detect_files: detectFiles, upgrade_url: upgradeUrl ?? '' }),
   );
-  const answer = await askHost(hosts, address, script, { timeoutMs });
+  const answer = await runHostScript(hosts, address, script, { timeoutMs });
   if (answer.kind === 'unknown')
     return { kind: 'unknown', address, obstacle: 'no-answer', reason: answer.reason };
   const { values } = answer;

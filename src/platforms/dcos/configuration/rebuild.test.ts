@@ -38,7 +38,7 @@ async function configure(): Promise<readonly unknown[]> {
     { number: 1, from: masters, ensemble: masters },
   );
   const { context } = testTask();
-  return [await task.perform(context), await task.look(context)];
+  return [await task.perform(context), await task.check(context)];
 }
 
 const isDone = [

@@ -3,7 +3,6 @@ import type { TaskReading } from '../../../engine/contract/task.js';
 import { type Address, addressesIn, describeEnsemble, type Ensemble } from '../../../model/ensemble.js';
 import { masterListIn } from '../agents/agent-host.js';
 import { yamlIn } from '../../yaml-text.js';
-import type { SilentHost } from '../../hosts/ask-host.js';
 import { listInWords, sameAddresses } from './config-yaml.js';
 import { type ConfigurationJob, type GeneratedConfiguration, refused } from './configuration-job.js';
 import { versionIn } from './generator.js';
@@ -14,6 +13,7 @@ import {
   restoreGenconf,
 } from './master-configuration.js';
 import { compact } from '../../compact.js';
+import type { HostUnknown } from '../../../engine/contract/observation.js';
 
 /**
  * Whether the bootstrap node serves the configuration of the stage, and every master can download it. The
@@ -28,7 +28,7 @@ export function judgeServed(
   generated: GeneratedConfiguration,
   isOnlyUpgraded: boolean,
   served: ReadonlyMap<string, string>,
-  masters: readonly (MasterConfiguration | SilentHost)[],
+  masters: readonly (MasterConfiguration | HostUnknown)[],
 ): TaskReading {
   const configurationPackage = generated.package;
   const installs = served.get('install') === 'yes';

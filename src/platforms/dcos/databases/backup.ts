@@ -1,7 +1,7 @@
 import type { Task, TaskContext, TaskReading } from '../../../engine/contract/task.js';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { askHost, type HostAnswer } from '../../hosts/ask-host.js';
+import { runHostScript, type HostAnswer } from '../../hosts/run-script.js';
 import { outputLibrary } from '../../hosts/shell-report.js';
 import type { DcosCluster, DcosHosts } from '../cluster-file.js';
 import {
@@ -40,7 +40,7 @@ export function backupTask({ cluster, transport }: DcosHosts, masters: readonly 
     { signal }: TaskContext,
     stdin = '',
   ): Promise<HostAnswer> => {
-    const answer = await askHost({ transport, signal }, host, script, { timeoutMs: dumpMs, stdin });
+    const answer = await runHostScript({ transport, signal }, host, script, { timeoutMs: dumpMs, stdin });
     return answer.kind === 'answered' ? answer : { ...answer, reason: `${host}: ${answer.reason}` };
   };
 
@@ -64,7 +64,7 @@ export function backupTask({ cluster, transport }: DcosHosts, masters: readonly 
     id: 'backup',
     kind: 'backup',
     sentence: `copy ${file}${hasIam ? ' and the IAM database' : ''}`,
-    look: async (context) => {
+    check: async (context) => {
       const copy = await runOn(bootstrap.address, findBackupScript(bootstrap, context.id), context);
       if (copy.kind === 'unknown') return refused(copy.reason);
       if (failure !== null) return refused(failure);

@@ -45,7 +45,7 @@ export function decommissionTask(hosts: DcosHosts, order: DecommissionOrder): Ta
     id: `${stage}.decommission`,
     kind: 'decommission',
     sentence: `${left.length === 0 ? '' : `remove ${left.join(', ')} from the databases on the masters, and `}check that the databases are healthy`,
-    look: async ({ signal }) => {
+    check: async ({ signal }) => {
       const leftovers = await readLeftovers(signal);
       const missing = inLines(leftovers);
       return missing.length > 0

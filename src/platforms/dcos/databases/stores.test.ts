@@ -104,13 +104,13 @@ test('reports missing programs before a run and after a stage', async () => {
   expect(text).toMatch(/CockroachDB: .*10\.0\.0\.1: /);
   expect(text).toContain('etcd: ');
   const order = { stage: 1, masters: cluster.masters, left: ['10.0.0.9'], fresh: [], down: [], late: [] };
-  const reading = await decommissionTask({ cluster, transport }, order).look(testTask().context);
+  const reading = await decommissionTask({ cluster, transport }, order).check(testTask().context);
   expect(reading.kind).toBe('to-do');
 });
 
 test('lists in the evidence what was checked', async () => {
   const order = { stage: 1, masters: cluster.masters, left: ['10.0.0.9'], fresh: [], down: [], late: [] };
-  expect(await decommissionTask({ cluster, transport }, order).look(testTask().context)).toEqual({
+  expect(await decommissionTask({ cluster, transport }, order).check(testTask().context)).toEqual({
     kind: 'done',
     evidence: [
       expect.stringContaining('CockroachDB: all ranges'),
@@ -176,7 +176,7 @@ test('accepts disabled etcd on all masters, but not on some', async () => {
   expect(notes[0]).toMatch(/CockroachDB$/);
   expect(notes[1]).toMatch(/^etcd: disabled .*calico_enabled$/);
   const order = { stage: 1, masters: cluster.masters, left: ['10.0.0.9'], fresh: [], down: [], late: [] };
-  const after = await decommissionTask({ cluster, transport }, order).look(testTask().context);
+  const after = await decommissionTask({ cluster, transport }, order).check(testTask().context);
   expect(after).toMatchObject({ kind: 'done' });
   expect(JSON.stringify(after)).toContain('etcd: disabled');
   await mkdir(join(root, '10.0.0.1/opt/mesosphere/etc/calico'), { recursive: true });

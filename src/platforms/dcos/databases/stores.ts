@@ -1,4 +1,4 @@
-import { askHost, type HostReach } from '../../hosts/ask-host.js';
+import { runHostScript, type HostReach } from '../../hosts/run-script.js';
 import { outputLibrary } from '../../hosts/shell-report.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { cockroachLibrary } from '../shell-libraries.js';
@@ -35,7 +35,7 @@ export async function readStores(hosts: DcosHosts & HostReach, departure: Depart
 async function readCockroach(hosts: HostReach, departure: Departure): Promise<CockroachReading> {
   const reasons: string[] = [];
   for (const address of survivorsOf(departure)) {
-    const answer = await askHost(hosts, address, cockroachScript, { timeoutMs });
+    const answer = await runHostScript(hosts, address, cockroachScript, { timeoutMs });
     const reading = answer.kind === 'unknown' ? answer : cockroachReading(answer.values.get('nodes') ?? '');
     if (reading.kind === 'known') return reading;
     reasons.push(`${address}: ${reading.reason}`);
@@ -46,7 +46,7 @@ async function readCockroach(hosts: HostReach, departure: Departure): Promise<Co
 function readEtcd(hosts: HostReach, { masters, down }: Departure): Promise<readonly EtcdView[]> {
   const running = masters.filter((address) => !down.includes(address));
   return mapConcurrent(running, async (address): Promise<EtcdView> => {
-    const answer = await askHost(hosts, address, etcdScript, { timeoutMs });
+    const answer = await runHostScript(hosts, address, etcdScript, { timeoutMs });
     if (answer.kind === 'unknown') return { kind: 'unknown', address, reason: answer.reason };
     const { values } = answer;
     const lacks = values.get('lacks');

@@ -1,11 +1,11 @@
 import { checked, type CheckResult } from '../../../engine/contract/host-check.js';
 import { type Address, describeEnsemble } from '../../../model/ensemble.js';
-import { askClusterStatus, askConfiguration } from '../../../clients/exhibitor.js';
-import { askMesosMaster, mesosReplicas, type MesosReplicas } from '../../../clients/mesos.js';
+import { queryClusterStatus, queryConfiguration } from '../../../clients/exhibitor.js';
+import { queryMesosMaster, mesosReplicas, type MesosReplicas } from '../../../clients/mesos.js';
 import { observeService } from '../../../clients/zookeeper/observe-service.js';
 import type { TaskContext } from '../../../engine/contract/task.js';
 import { mapConcurrent } from '../map-concurrent.js';
-import { askExhibitor, exhibitorLogin } from '../services/exhibitor-access.js';
+import { exhibitorClient, exhibitorLogin } from '../services/exhibitor-access.js';
 import { clusterVersion } from '../versions.js';
 import { oneFault, type Preflight } from './check-subject.js';
 import { disagrees, ensembleFaults, type MasterAnswers } from './judge-ensemble.js';
@@ -30,7 +30,7 @@ export async function checkEnsemble(preflight: Preflight): Promise<CheckResult> 
   const version = clusterVersion(cluster);
   const login = await exhibitorLogin(cluster);
   if (typeof login === 'string') return oneFault('this machine', login, 'correct exhibitor.passwordFile');
-  const trouble = await access.trouble(masters, signal);
+  const trouble = await access.loginFailure(masters, signal);
   // While dead masters block the services, no master can issue a token. A refused password is a fault in any
   // case.
   if (trouble !== null && (trouble.kind === 'refused' || blockers.length === 0)) {
@@ -38,20 +38,20 @@ export async function checkEnsemble(preflight: Preflight): Promise<CheckResult> 
       'correct superuser in the cluster file: uid is a user that can read Mesos, and passwordFile is a file that only its owner can read';
     return oneFault('the masters', `no access to Mesos: ${trouble.reason}`, remedy);
   }
-  const ask = access.way(masters);
+  const ask = access.clientThrough(masters);
   const read = (): Promise<readonly MasterAnswers[]> =>
     mapConcurrent(masters, async (address) => {
       const exhibitor = {
         timeoutMs: exhibitorMs,
         signal,
-        ask: askExhibitor({ cluster, transport }, address),
+        ask: exhibitorClient({ cluster, transport }, address),
       };
       const [status, configuration, service, mesos] = await Promise.all([
-        askClusterStatus(address, exhibitor),
-        askConfiguration(address, { ...exhibitor, login }),
+        queryClusterStatus(address, exhibitor),
+        queryConfiguration(address, { ...exhibitor, login }),
         observeService(address, clientPort, { signal, access: plainAccess(connectorOver(transport)) }),
         trouble === null
-          ? askMesosMaster(address, version, { timeoutMs, signal, ask })
+          ? queryMesosMaster(address, version, { timeoutMs, signal, ask })
           : ({ kind: 'silent', reason: trouble.reason } as const),
       ]);
       return { address, status, configuration, service, mesos };

@@ -6,7 +6,7 @@ import type { ListedPlan } from '../agents/agent-rounds.js';
 import { genconfScript, versionScript } from '../configuration/bootstrap-scripts.js';
 import { withMasterList } from '../configuration/config-edit.js';
 import { type ConfigDocument, readConfig } from '../configuration/config-yaml.js';
-import { askBootstrap } from '../configuration/configuration-job.js';
+import { runOnBootstrap } from '../configuration/configuration-job.js';
 import { readDetectScripts } from '../configuration/genconf-files.js';
 import { isBuildOfMasters, otherBuild, useSameGenerator } from '../configuration/generator.js';
 import {
@@ -30,7 +30,7 @@ export async function checkGenconf(preflight: Preflight): Promise<CheckResult> {
   const { cluster, plan, newConfiguration: change } = preflight;
   const { address, directory } = cluster.bootstrap;
   const [genconf, readings] = await Promise.all([
-    askBootstrap(preflight, genconfScript(cluster.bootstrap)),
+    runOnBootstrap(preflight, genconfScript(cluster.bootstrap)),
     Promise.all(preflight.masters.map((master) => readMasterConfiguration(preflight, master, null))),
   ]);
   if (genconf.kind === 'unknown') {

@@ -30,8 +30,8 @@ test.each([
   const agentsRollout = rolloutSchema.parse({ failureBudget });
   const cluster = { ...testCluster, agents: { private: [good, silent], public: [] }, agentsRollout };
   const noMesos = {
-    way: () => async () => ({ kind: 'refused', reason: '' }) as const,
-    trouble: async () => null,
+    clientThrough: () => async () => ({ kind: 'refused', reason: '' }) as const,
+    loginFailure: async () => null,
   };
   const plan = { from, down: [], stages: [] };
   const found = await checkHosts(preflightOf({ cluster, transport }, plan, testTask().context, noMesos));

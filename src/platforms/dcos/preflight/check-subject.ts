@@ -5,7 +5,7 @@ import { hostFault, type HostProblem } from '../../../engine/contract/host-probl
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { TaskContext } from '../../../engine/contract/task.js';
 import type { NewConfiguration } from '../../../planner/plan.js';
-import type { HostReach } from '../../hosts/ask-host.js';
+import type { HostReach } from '../../hosts/run-script.js';
 import { blockedBy, type ListedPlan } from '../agents/agent-rounds.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { type MesosAccess, mesosAccess } from '../services/mesos-access.js';

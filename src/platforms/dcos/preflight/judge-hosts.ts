@@ -2,10 +2,10 @@
 
 import type { HostProblem } from '../../../engine/contract/host-problem.js';
 import type { Address } from '../../../model/ensemble.js';
-import type { SilentHost } from '../../hosts/ask-host.js';
 import { detectedLater } from '../shell-libraries.js';
 import { faultsOn } from './check-subject.js';
 import type { BootstrapReading, ClockReading, NewMasterReading, NodeReading } from './read-hosts.js';
+import type { HostUnknown } from '../../../engine/contract/observation.js';
 
 /** Larger differences break certificates and Exhibitor's own check (DC/OS 1.12 and later). */
 const clockLimitMs = 1_000;
@@ -35,7 +35,7 @@ export interface ExpectedNode {
 /** Faults of a master or an agent. */
 export function nodeFaults(
   expected: ExpectedNode,
-  reading: NodeReading | SilentHost,
+  reading: NodeReading | HostUnknown,
 ): readonly HostProblem[] {
   if (reading.kind === 'unknown') return silentFault(reading);
   const { address, version, roles, serversSpec, masters, isInterrupted, units, dockerFault } = reading;
@@ -98,12 +98,12 @@ function mebibytes(bytes: number): string {
 export function silentFault({
   address,
   reason,
-}: Pick<SilentHost, 'address' | 'reason'>): readonly HostProblem[] {
+}: Pick<HostUnknown, 'address' | 'reason'>): readonly HostProblem[] {
   return faultsOn(address, [[true, `does not answer: ${reason}`, 'check that the host answers over SSH']]);
 }
 
 /** Clocks that differ from the median by more than the limit and the error of the measurement. */
-export function clockFaults(clocks: readonly (ClockReading | SilentHost)[]): readonly HostProblem[] {
+export function clockFaults(clocks: readonly (ClockReading | HostUnknown)[]): readonly HostProblem[] {
   const known = clocks.filter((clock) => clock.kind === 'known');
   const sorted = known.map((clock) => clock.offsetMs).sort((a, b) => a - b);
   const median = sorted[Math.floor((sorted.length - 1) / 2)] ?? 0;
@@ -137,7 +137,7 @@ export function synchronisationFaults(
 }
 
 /** Faults of the bootstrap node. */
-export function bootstrapFaults(reading: BootstrapReading | SilentHost): readonly HostProblem[] {
+export function bootstrapFaults(reading: BootstrapReading | HostUnknown): readonly HostProblem[] {
   if (reading.kind === 'unknown') return silentFault(reading);
   const { address, url, ipDetect, hasGenerator, docker, freeKib } = reading;
   const folder = 'correct bootstrap.directory in the cluster file';
@@ -192,7 +192,7 @@ const remedies: readonly (readonly [check: RegExp, remedy: string])[] = [
  * there. The earlier DC/OS uses space itself, and its name servers end with it.
  */
 export function newMasterFaults(
-  reading: NewMasterReading | SilentHost,
+  reading: NewMasterReading | HostUnknown,
   earlier: 'refused' | 'wiped' = 'refused',
 ): readonly HostProblem[] {
   if (reading.kind === 'unknown') return silentFault(reading);

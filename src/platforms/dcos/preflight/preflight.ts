@@ -38,7 +38,7 @@ export function preflightTask(
     id: 'preflight',
     kind: 'preflight',
     sentence: 'check every master, agent and new member',
-    look: async (context) => {
+    check: async (context) => {
       const preflight = preflightOf(hosts, plan, context, access, newConfiguration);
       const { problems, notes, outputs } = await runChecks(checks, preflight);
       const { kind, faults } = readinessOf(problems);

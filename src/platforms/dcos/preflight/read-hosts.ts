@@ -9,7 +9,8 @@ import { outputLibrary } from '../../hosts/shell-report.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { readGenconfFiles } from '../configuration/genconf-files.js';
 import { dockerLibrary, ipDetectLibrary, resolversLibrary } from '../shell-libraries.js';
-import { type HostReach, type KnownHost, printed, readHost, type SilentHost } from '../../hosts/ask-host.js';
+import { type HostReach, type KnownHost, printed, readHost } from '../../hosts/run-script.js';
+import type { HostUnknown } from '../../../engine/contract/observation.js';
 
 const hostFacts = shellFile(new URL('../shell/lib/host-facts.sh', import.meta.url));
 const readNode = shellFile(new URL('../shell/preflight/read-node.sh', import.meta.url));
@@ -66,7 +67,7 @@ const nodeScript = shellScript(hostFactsLibrary, readNode({}));
 export type NodeReading = KnownHost<z.infer<typeof nodeSchema>>;
 
 /** Asks a master or an agent. Read-only; never throws. */
-export function readClusterNode(hosts: HostReach, address: Address): Promise<NodeReading | SilentHost> {
+export function readClusterNode(hosts: HostReach, address: Address): Promise<NodeReading | HostUnknown> {
   return readHost(hosts, address, nodeScript, nodeSchema, { timeoutMs: 90_000 });
 }
 
@@ -88,7 +89,7 @@ export interface BootstrapReading extends KnownHost<z.infer<typeof bootstrapSche
 }
 
 /** Asks the bootstrap node. Read-only; never throws. */
-export async function readBootstrap(hosts: DcosHosts & HostReach): Promise<BootstrapReading | SilentHost> {
+export async function readBootstrap(hosts: DcosHosts & HostReach): Promise<BootstrapReading | HostUnknown> {
   const { bootstrap } = hosts.cluster;
   const script = shellScript(outputLibrary, readBootstrapFile(bootstrap));
   const [reading, genconf] = await Promise.all([
@@ -132,7 +133,7 @@ export function readNewMaster(
   hosts: HostReach,
   address: Address,
   { url, ipDetect }: BootstrapReading,
-): Promise<NewMasterReading | SilentHost> {
+): Promise<NewMasterReading | HostUnknown> {
   const script = shellScript(
     hostFactsLibrary,
     ipDetectLibrary,
@@ -155,7 +156,7 @@ export interface ClockReading {
  * Reads only the time, counted from the end of the login: a short round trip gives a small error. Never
  * throws.
  */
-export async function readClock(hosts: HostReach, address: Address): Promise<ClockReading | SilentHost> {
+export async function readClock(hosts: HostReach, address: Address): Promise<ClockReading | HostUnknown> {
   const script = shellScript(outputLibrary, readClockFile({}));
   let startedAt = Date.now();
   const onStart = (): void => void (startedAt = Date.now());

@@ -154,7 +154,7 @@ describe('the task before the restarts', () => {
     await rm(standIn.path('genconf/serve/upgrade'), { recursive: true });
     const { context } = testTask();
     expect(await taskOf(stage).perform(context)).toMatchObject({ kind: 'done' });
-    const made = await taskOf(stage).look(context);
+    const made = await taskOf(stage).check(context);
     invariant(made.kind === 'done' && made.outputs?.configuration !== undefined, JSON.stringify(made));
     const { package: name, upgradeUrl, previous } = made.outputs.configuration;
     expect(name).not.toBe(former);
@@ -164,7 +164,7 @@ describe('the task before the restarts', () => {
     const undo = taskOf({ ...stage, number: 2, newConfiguration: undefined });
     const later = { ...context, id: 'test-2.configure', outputs: made.outputs };
     expect(await undo.perform(later)).toMatchObject({ kind: 'done' });
-    expect(await undo.look(later)).toMatchObject({
+    expect(await undo.check(later)).toMatchObject({
       outputs: { configuration: { package: former, upgradeUrl: previous.upgradeUrl } },
     });
     expect(await readFile(standIn.path('genconf/serve/dcos_install.sh'), 'utf8')).toContain(former);
@@ -190,7 +190,7 @@ describe('the task before the restarts', () => {
     const undo = taskOf({ ...stage, number: 2, newConfiguration: undefined });
     const { context } = testTask();
     await undo.perform(context);
-    expect(await undo.look(context)).toMatchObject({
+    expect(await undo.check(context)).toMatchObject({
       kind: 'done',
       evidence: [expect.stringContaining(`does not install ${former}`), expect.anything()],
     });
@@ -206,6 +206,6 @@ describe('the task before the restarts', () => {
 
   test('refuses a file that changed after the plan', async () => {
     await edit('gc_delay: 2days');
-    expect(await taskOf(stage).look(testTask().context)).toMatchObject({ kind: 'refused' });
+    expect(await taskOf(stage).check(testTask().context)).toMatchObject({ kind: 'refused' });
   });
 });

@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { NewConfiguration, Plan } from '../../../planner/plan.js';
-import { askHost, type HostReach, textAt } from '../../hosts/ask-host.js';
+import { runHostScript, type HostReach, textAt } from '../../hosts/run-script.js';
 import { outputLibrary } from '../../hosts/shell-report.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { restartWorkOf, stageOf } from '../../../planner/work/stage-work.js';
@@ -173,7 +173,7 @@ async function otherAddresses(
   const faults = await mapConcurrent([...masters, ...agents], async (address) => {
     const isAgent = !masters.includes(address);
     const reach = isAgent ? agentReach(hosts) : hosts;
-    const answer = await askHost(reach, address, script, { stdin: ipDetect, timeoutMs: 60_000 });
+    const answer = await runHostScript(reach, address, script, { stdin: ipDetect, timeoutMs: 60_000 });
     if (isAgent && answer.kind === 'unknown' && !answer.ran) silent.push(address);
     if (answer.kind === 'unknown') return silentFault({ address, reason: answer.reason });
     const detected = answer.values.get('detected') ?? '';

@@ -1,4 +1,4 @@
-import { askMesosMaster } from '../../../clients/mesos.js';
+import { queryMesosMaster } from '../../../clients/mesos.js';
 import { observeService } from '../../../clients/zookeeper/observe-service.js';
 import { type RestartAction, stampOf } from '../../../engine/contract/action.js';
 import type { Task, TaskContext } from '../../../engine/contract/task.js';
@@ -26,10 +26,10 @@ export function repairTask(hosts: DcosHosts, access: MesosAccess, stage: Stage):
   const restarts = restartWorkOf(stage)?.servers ?? [];
   const masters = addressesIn(ensemble);
   const works = async (address: Address, signal: AbortSignal): Promise<boolean> => {
-    const options = { timeoutMs: 9000, signal, ask: access.way(masters) };
+    const options = { timeoutMs: 9000, signal, ask: access.clientThrough(masters) };
     const [{ mode }, mesos] = await Promise.all([
       observeService(address, 2181, { signal, access: plainAccess(connectorOver(transport)) }),
-      askMesosMaster(address, clusterVersion(cluster), options),
+      queryMesosMaster(address, clusterVersion(cluster), options),
     ]);
     if (mode === null || mesos.kind !== 'answered') return false;
     return mesos.value.registrar.recovered && mesos.value.overlay?.recovered !== false;
@@ -48,7 +48,7 @@ export function repairTask(hosts: DcosHosts, access: MesosAccess, stage: Stage):
     id: `${number}.repair`,
     kind: 'configure',
     sentence: 'if one master fails with the new configuration, give it the former one first',
-    look: async (context) => {
+    check: async (context) => {
       const broken = await brokenMaster(context);
       return broken === null
         ? { kind: 'done', evidence: [] }

@@ -8,7 +8,7 @@ import { newConfigurationOf, restartWorkOf } from '../../../planner/work/stage-w
 import { failed } from '../../outcome.js';
 import type { DcosHosts } from '../cluster-file.js';
 import {
-  askBootstrap,
+  runOnBootstrap,
   bootstrapUnknown,
   type ConfigurationJob,
   configurationJob,
@@ -39,7 +39,7 @@ export function tasksBeforeRestarts(
     id: configureId(stage.number),
     kind: 'configure',
     sentence,
-    look: (context) => check(configurationJob(hosts, stage, context), change),
+    check: (context) => check(configurationJob(hosts, stage, context), change),
     perform: (context) => perform(configurationJob(hosts, stage, context), change),
   });
   if (newConfigurationOf(stage) !== null)
@@ -88,7 +88,7 @@ async function checkFormer(job: ConfigurationJob, { replaces }: NewConfiguration
   if (genconf.state === null) return { kind: 'to-do', evidence: ['the new configuration can be served'] };
   const { configuration } = genconf.state;
   const evidence = [`${job.file} still has your changes. Correct or undo them before the next run`];
-  const answer = await askBootstrap(job, installsScript(job.cluster.bootstrap, replaces));
+  const answer = await runOnBootstrap(job, installsScript(job.cluster.bootstrap, replaces));
   if (answer.kind === 'unknown') return bootstrapUnknown(answer.reason);
   // Only a warning: masters and agents go back with the upgrade script, and do not need dcos_install.sh.
   if (answer.values.get('install') !== 'yes') {
@@ -108,7 +108,7 @@ async function restoreFormer(job: ConfigurationJob, { replaces }: NewConfigurati
   const { bootstrap, dcos } = job.cluster;
   const running = await awaitEarlierGenerator(job);
   if (running !== null) return running;
-  const answer = await askBootstrap(job, restoreScript(bootstrap, replaces, dcos.version));
+  const answer = await runOnBootstrap(job, restoreScript(bootstrap, replaces, dcos.version));
   if (answer.kind === 'unknown')
     return answer.ran ? failed(answer.reason, 'correct what the message names') : unknown(answer.reason);
   const { configuration: made } = job.context.outputs;
@@ -128,7 +128,7 @@ async function checkServed(
   evidence: readonly string[],
 ): Promise<TaskReading> {
   const { upgradeUrl, package: name } = configuration;
-  const served = await askBootstrap(job, servedScript(job.cluster.bootstrap, upgradeUrl, name));
+  const served = await runOnBootstrap(job, servedScript(job.cluster.bootstrap, upgradeUrl, name));
   if (served.kind === 'unknown') return bootstrapUnknown(served.reason);
   const reading = judgeServed(job, configuration, true, served.values, await readMasters(job, upgradeUrl));
   if (reading.kind !== 'done') return reading;

@@ -7,11 +7,11 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { listening } from '../../../../test/support/network/local-servers.js';
 import { exhibitorArtifacts } from '../enterprise-places.js';
-import { askConfiguration } from '../../../clients/exhibitor.js';
+import { queryConfiguration } from '../../../clients/exhibitor.js';
 import { localTransport } from '../../../remote/local.js';
 import type { Transport } from '../../../remote/transport.js';
 import { testCluster } from '../../../../test/support/dcos/task-context.js';
-import { askExhibitor } from './exhibitor-access.js';
+import { exhibitorClient } from './exhibitor-access.js';
 
 const enterprise = (version: string) =>
   ({ ...testCluster, dcos: { version, variant: 'enterprise', security: 'strict' } }) as const;
@@ -46,12 +46,12 @@ async function listen(made: Server): Promise<number> {
 }
 
 const ask = (port: number, login?: { user: string; password: string }, version = '2.1.2') =>
-  askConfiguration('10.0.0.1', {
+  queryConfiguration('10.0.0.1', {
     timeoutMs: 5000,
     signal: new AbortController().signal,
     port,
     login,
-    ask: askExhibitor({ cluster: enterprise(version), transport }, '10.0.0.1'),
+    ask: exhibitorClient({ cluster: enterprise(version), transport }, '10.0.0.1'),
   });
 
 test.each(['1.11.12', '2.1.2'])('uses the client certificate on a host of %s', async (version) => {

@@ -42,7 +42,7 @@ export function checksTask(
     id,
     kind: 'checks',
     sentence: 'run the health checks of DC/OS on the masters',
-    look: async ({ signal }) => {
+    check: async ({ signal }) => {
       const { faults, warnings } = await check(signal);
       if (faults.length === 0)
         return { kind: 'done', evidence: [`${command} passes on ${masters.length} masters`, ...warnings] };

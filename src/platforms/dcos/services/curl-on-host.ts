@@ -1,5 +1,5 @@
 import type * as z from 'zod';
-import { type AskOptions, type HttpAnswer, parseBody, statusFault } from '../../../clients/http.js';
+import { type HttpOptions, type HttpAnswer, parseBody, statusFault } from '../../../clients/http.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { Transport } from '../../../remote/transport.js';
 
@@ -12,7 +12,7 @@ export async function curlOnHost<T>(
   address: Address,
   script: string,
   schema: z.ZodType<T>,
-  { timeoutMs, signal, stdin }: Pick<AskOptions, 'timeoutMs' | 'signal'> & { readonly stdin: string },
+  { timeoutMs, signal, stdin }: Pick<HttpOptions, 'timeoutMs' | 'signal'> & { readonly stdin: string },
 ): Promise<HttpAnswer<T>> {
   const result = await transport.run(address, script, { stdin, timeoutMs: timeoutMs + 2000, signal });
   if (result.kind === 'unknown') return { kind: 'silent', reason: result.reason };

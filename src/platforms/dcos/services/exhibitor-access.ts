@@ -1,5 +1,5 @@
 import type { Address } from '../../../model/ensemble.js';
-import { type AskJson, type AskOptions, askOver } from '../../../clients/http.js';
+import { type RequestJson, type HttpOptions, requestsOver } from '../../../clients/http.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { readPasswordFile } from '../../secret-file.js';
 import type { DcosCluster, DcosHosts } from '../cluster-file.js';
@@ -14,7 +14,7 @@ const requestExhibitor = shellFile(new URL('../shell/master/request-exhibitor.sh
 ]);
 
 /** Undefined: the cluster file has no password. A text is the reason why the password can't be read. */
-export async function exhibitorLogin({ exhibitor }: DcosCluster): Promise<AskOptions['login'] | string> {
+export async function exhibitorLogin({ exhibitor }: DcosCluster): Promise<HttpOptions['login'] | string> {
   if (exhibitor === undefined) return undefined;
   try {
     const password = await readPasswordFile(exhibitor.passwordFile);
@@ -29,8 +29,8 @@ export async function exhibitorLogin({ exhibitor }: DcosCluster): Promise<AskOpt
  * certificate (the manual, security/ent/tls-ssl/exhibitor). Each master has one, and its key must stay there,
  * so curl runs on the master.
  */
-export function askExhibitor({ cluster, transport }: DcosHosts, address: Address): AskJson {
-  if (!mayHaveExhibitorTls(cluster)) return askOver(connectorOver(transport));
+export function exhibitorClient({ cluster, transport }: DcosHosts, address: Address): RequestJson {
+  if (!mayHaveExhibitorTls(cluster)) return requestsOver(connectorOver(transport));
   return async (url, schema, { timeoutMs, signal, login }) => {
     const { pathname, port } = new URL(url);
     // curl reads the password from its standard input: other users of the host can read arguments.

@@ -7,7 +7,7 @@ import { testCluster } from '../../../../test/support/dcos/task-context.js';
 import { sortedEnsemble } from '../../../model/ensemble.js';
 import type { Transport } from '../../../remote/transport.js';
 import type { GateMoment } from '../../../engine/contract/platform.js';
-import { askMasters } from './ask-masters.js';
+import { readMasterServices } from './read-services.js';
 import { exhibitorLogin } from './exhibitor-access.js';
 import { mesosAccess } from './mesos-access.js';
 
@@ -59,7 +59,7 @@ test('a gate with an unreadable password file reports the reason, and does not a
   };
   const access = mesosAccess({ cluster: cluster(), transport });
   const { signal } = new AbortController();
-  const readings = await askMasters({ cluster: cluster(), transport, signal }, access, moment);
+  const readings = await readMasterServices({ cluster: cluster(), transport, signal }, access, moment);
   await new Promise((resolve) => server.close(resolve));
   const reading = readings.exhibitors.get(address);
   expect(reading?.kind).toBe('unreadable');

@@ -7,7 +7,7 @@ import { text } from 'node:stream/consumers';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { listening } from '../../../../test/support/network/local-servers.js';
 import { testCluster } from '../../../../test/support/dcos/task-context.js';
-import { askMesosMaster } from '../../../clients/mesos.js';
+import { queryMesosMaster } from '../../../clients/mesos.js';
 import type { Transport } from '../../../remote/transport.js';
 import type { DcosCluster } from '../cluster-file.js';
 import { type MesosAccess, mesosAccess } from './mesos-access.js';
@@ -80,9 +80,14 @@ function accessOf(bundle = 'ours', superuser = true): MesosAccess {
   return mesosAccess({ cluster, transport }, port);
 }
 
-function ask(access: MesosAccess): ReturnType<typeof askMesosMaster> {
+function ask(access: MesosAccess): ReturnType<typeof queryMesosMaster> {
   const names = { overlayRecovered: 'overlay/master/log/recovered' };
-  return askMesosMaster(master, names, { timeoutMs: 5000, signal: never, port, ask: access.way([master]) });
+  return queryMesosMaster(master, names, {
+    timeoutMs: 5000,
+    signal: never,
+    port,
+    ask: access.clientThrough([master]),
+  });
 }
 
 test('simultaneous requests share one login, and repeat it when the token has expired', async () => {
@@ -94,7 +99,7 @@ test('simultaneous requests share one login, and repeat it when the token has ex
   const again = await Promise.all([ask(access), ask(access)]);
   expect(again.map((answer) => answer.kind)).toEqual(['answered', 'answered']);
   expect(logins.length).toBe(2);
-  expect(await access.trouble([master], never)).toBeNull();
+  expect(await access.loginFailure([master], never)).toBeNull();
 });
 
 test('a wrong password is sent once, and is in no message', async () => {
@@ -106,13 +111,13 @@ test('a wrong password is sent once, and is in no message', async () => {
     { kind: 'forbidden', reason },
     { kind: 'forbidden', reason },
   ]);
-  expect(await access.trouble([master], never)).toEqual({ kind: 'refused', reason });
+  expect(await access.loginFailure([master], never)).toEqual({ kind: 'refused', reason });
   expect(logins.length).toBe(1);
 });
 
 test('a server without a certificate of the cluster does not get the password', async () => {
   const access = accessOf('theirs');
-  const trouble = await access.trouble([master], never);
+  const trouble = await access.loginFailure([master], never);
   expect(trouble?.kind).toBe('failed');
   expect(trouble?.reason).toContain('certificate');
   expect(logins).toEqual([]);
@@ -120,7 +125,7 @@ test('a server without a certificate of the cluster does not get the password', 
 
 test('reports a password file that others can read, and a missing one', async () => {
   chmodSync(file('password'), 0o644);
-  expect((await accessOf().trouble([master], never))?.reason).toContain('chmod 600');
-  expect((await accessOf('ours', false).trouble([master], never))?.reason).toContain('`superuser`');
+  expect((await accessOf().loginFailure([master], never))?.reason).toContain('chmod 600');
+  expect((await accessOf('ours', false).loginFailure([master], never))?.reason).toContain('`superuser`');
   expect(logins).toEqual([]);
 });

@@ -6,9 +6,9 @@
 
 import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
-import { type AskJson, askJson, askOver } from '../../../clients/http.js';
+import { type RequestJson, requestJson, requestsOver } from '../../../clients/http.js';
 import { quote } from '../../../remote/quote.js';
-import type { HostReach } from '../../hosts/ask-host.js';
+import type { HostReach } from '../../hosts/run-script.js';
 import { readPasswordFile } from '../../secret-file.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { connectorOver } from '../../tunnels/cluster-connector.js';
@@ -32,9 +32,9 @@ export interface MesosAccess {
    * Sends requests. `through`: masters that can issue a token and forward a connection, in the order of the
    * attempts.
    */
-  way(through: readonly Address[]): AskJson;
+  clientThrough(through: readonly Address[]): RequestJson;
   /** Why there is no token. Null: there is one, or none is necessary. */
-  trouble(through: readonly Address[], signal: AbortSignal): Promise<NoToken | null>;
+  loginFailure(through: readonly Address[], signal: AbortSignal): Promise<NoToken | null>;
 }
 
 const bundlePath = '/run/dcos/pki/CA/ca-bundle.crt';
@@ -48,10 +48,10 @@ const loginSchema = z.object({ token: z.string().min(1) });
 /** Logs in at the first request. */
 export function mesosAccess(hosts: DcosHosts, loginPort = 443): MesosAccess {
   // Agents are reached from a master: there can be too many of them for an SSH connection to each.
-  const askThrough = (masters: readonly Address[]): AskJson =>
-    askOver(connectorOver(hosts.transport).through(masters));
+  const askThrough = (masters: readonly Address[]): RequestJson =>
+    requestsOver(connectorOver(hosts.transport).through(masters));
   if (hosts.cluster.dcos.security !== 'strict')
-    return { way: askThrough, trouble: () => Promise.resolve(null) };
+    return { clientThrough: askThrough, loginFailure: () => Promise.resolve(null) };
   let current: Promise<Token | NoToken> | null = null;
   let endedAt = 0;
   /** Simultaneous requests share one login. */
@@ -73,7 +73,7 @@ export function mesosAccess(hosts: DcosHosts, loginPort = 443): MesosAccess {
     if (before !== null && (await before) === old && current === before) current = null;
   };
   return {
-    way: (through) => async (url, schema, options) => {
+    clientThrough: (through) => async (url, schema, options) => {
       const { timeoutMs, signal } = options;
       for (let isRetry = false; ; isRetry = true) {
         const given = await tokenFrom(through, signal);
@@ -85,7 +85,7 @@ export function mesosAccess(hosts: DcosHosts, loginPort = 443): MesosAccess {
         await forget(given);
       }
     },
-    trouble: async (through, signal) => {
+    loginFailure: async (through, signal) => {
       const given = await tokenFrom(through, signal);
       return given.kind === 'given' ? null : given;
     },
@@ -115,7 +115,11 @@ async function login(
     }
     const authority = bundle.stdout;
     const question = { connector: connectorOver(transport), authority, body, timeoutMs: loginMs, signal };
-    const answer = await askJson(`https://${master}:${port}/acs/api/v1/auth/login`, loginSchema, question);
+    const answer = await requestJson(
+      `https://${master}:${port}/acs/api/v1/auth/login`,
+      loginSchema,
+      question,
+    );
     if (answer.kind === 'answered') return { kind: 'given', authority, token: answer.value.token };
     if (answer.kind === 'forbidden')
       return refused(`${master} refuses the login of ${uid}: ${answer.reason}`);

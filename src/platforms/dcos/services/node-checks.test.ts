@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { localTransport } from '../../../remote/local.js';
-import { askHost } from '../../hosts/ask-host.js';
+import { runHostScript } from '../../hosts/run-script.js';
 import { outputLibrary } from '../../hosts/shell-report.js';
 import { shellScript } from '../../../remote/shell-file.js';
 import { nodeChecksLibrary } from '../shell-libraries.js';
@@ -78,7 +78,7 @@ test('the journal that 3dt prints below an unhealthy unit is left out', async ()
     folder,
   );
   const hosts = { transport: localTransport(), signal: new AbortController().signal };
-  const answer = await askHost(hosts, '10.0.0.1', script, { timeoutMs: 10_000 });
+  const answer = await runHostScript(hosts, '10.0.0.1', script, { timeoutMs: 10_000 });
   const values = answer.kind === 'answered' ? answer.values : new Map<string, string>();
   const { faults } = judgeChecks('3dt', Number(values.get('checkStatus')), values.get('checkOutput') ?? '');
   expect(faults).toEqual(units);

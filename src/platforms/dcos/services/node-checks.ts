@@ -4,7 +4,7 @@ import { jsonIn } from '../../json-text.js';
 import { outputLibrary } from '../../hosts/shell-report.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { nodeChecksLibrary } from '../shell-libraries.js';
-import { type HostReach, printed, readHost } from '../../hosts/ask-host.js';
+import { type HostReach, printed, readHost } from '../../hosts/run-script.js';
 import type { CheckTool } from '../versions.js';
 
 const runChecks = shellFile(new URL('../shell/master/run-checks.sh', import.meta.url), ['check_tool']);

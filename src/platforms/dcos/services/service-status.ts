@@ -1,15 +1,15 @@
 import type { Address } from '../../../model/ensemble.js';
-import { askClusterStatus, askOwnState } from '../../../clients/exhibitor.js';
-import type { AskJson, ServiceOptions } from '../../../clients/http.js';
-import { askMesosAgent } from '../../../clients/mesos-agent.js';
-import { askMesosMaster, type MesosMasterReading } from '../../../clients/mesos.js';
+import { queryClusterStatus, queryOwnState } from '../../../clients/exhibitor.js';
+import type { RequestJson, ServiceOptions } from '../../../clients/http.js';
+import { queryMesosAgent } from '../../../clients/mesos-agent.js';
+import { queryMesosMaster, type MesosMasterReading } from '../../../clients/mesos.js';
 import type { ServiceStatus } from '../../../engine/contract/service-status.js';
-import type { HostReach } from '../../hosts/ask-host.js';
+import type { HostReach } from '../../hosts/run-script.js';
 import { agentsOfLeader, hasAgents, select } from '../agents/inventory.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { mapConcurrent } from '../map-concurrent.js';
 import { clusterVersion } from '../versions.js';
-import { askExhibitor, exhibitorLogin } from './exhibitor-access.js';
+import { exhibitorClient, exhibitorLogin } from './exhibitor-access.js';
 import { type MesosAccess, mesosAccess } from './mesos-access.js';
 
 /** `succession status` waits no longer for a silent host. */
@@ -24,13 +24,13 @@ export async function serviceStatus(
   const { cluster, signal } = hosts;
   const { masters } = cluster;
   const access = mesosAccess(hosts);
-  const options = { timeoutMs, signal, ask: access.way(masters) };
+  const options = { timeoutMs, signal, ask: access.clientThrough(masters) };
   const known = await exhibitorLogin(cluster);
   // Without the password, Exhibitor still reports the states of its servers.
   const login = typeof known === 'string' ? undefined : known;
   const [trouble, services, { agents, registered }] = await Promise.all([
     // First, so that the shared login does not end with one master.
-    access.trouble(masters, signal),
+    access.loginFailure(masters, signal),
     Promise.all(
       masters.map(async (address) => {
         const [exhibitor, mesos] = await Promise.all([
@@ -38,9 +38,9 @@ export async function serviceStatus(
             timeoutMs,
             signal: signalFor(address),
             login,
-            ask: askExhibitor(hosts, address),
+            ask: exhibitorClient(hosts, address),
           }),
-          askMesosMaster(address, clusterVersion(cluster), { ...options, signal: signalFor(address) }),
+          queryMesosMaster(address, clusterVersion(cluster), { ...options, signal: signalFor(address) }),
         ]);
         return {
           address,
@@ -69,10 +69,10 @@ async function registrations(
   signalFor: (master: Address) => AbortSignal,
 ) {
   const { masters } = cluster;
-  const options = { timeoutMs, signal, ask: access.way(masters) };
-  const ask: AskJson = (url, schema, request) =>
+  const options = { timeoutMs, signal, ask: access.clientThrough(masters) };
+  const ask: RequestJson = (url, schema, request) =>
     options.ask(url, schema, { ...request, signal: signalFor(new URL(url).hostname) });
-  const sources = { access: { ...access, way: () => ask }, masters, signal };
+  const sources = { access: { ...access, clientThrough: () => ask }, masters, signal };
   const ofLeader = hasAgents(cluster) ? await agentsOfLeader(sources, timeoutMs) : [];
   const inMesos = (typeof ofLeader === 'string' ? [] : ofLeader).flatMap(({ address, ...rest }) =>
     address === null ? [] : [{ address, ...rest }],
@@ -88,7 +88,7 @@ async function registrations(
   const active = new Set(inMesos.filter(({ isActive }) => isActive).map(({ address }) => address));
   const isRegistered = async (agent: Address): Promise<boolean> => {
     if (!inFile.has(agent)) return active.has(agent);
-    const answer = await askMesosAgent(agent, options);
+    const answer = await queryMesosAgent(agent, options);
     return answer.kind === 'answered' && answer.value.registered;
   };
   return { agents, registered: await mapConcurrent(agents, isRegistered, agentsAtOnce) };
@@ -105,10 +105,10 @@ function mesosState({ elected, registrar, overlay }: MesosMasterReading): string
  */
 
 async function serverState(address: Address, options: ServiceOptions): Promise<string | null> {
-  const own = await askOwnState(address, options);
+  const own = await queryOwnState(address, options);
   if (own.kind === 'answered') return own.value.description;
   if (own.kind !== 'forbidden') return null;
-  const all = await askClusterStatus(address, options);
+  const all = await queryClusterStatus(address, options);
   if (all.kind !== 'answered') return null;
   return all.value.find(({ hostname }) => hostname === address)?.description ?? null;
 }

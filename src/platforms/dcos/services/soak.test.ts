@@ -19,9 +19,9 @@ describe('the soak', () => {
     };
     const evidence: string[] = [];
     for (const task of soakTasks(700_000)) {
-      expect((await task.look(watching)).kind).toBe('to-do');
+      expect((await task.check(watching)).kind).toBe('to-do');
       expect((await task.perform(watching)).kind).toBe('done');
-      const after = await task.look(watching);
+      const after = await task.check(watching);
       if (after.kind === 'done') evidence.push(...after.evidence);
     }
     expect(evidence).toEqual([

@@ -20,7 +20,7 @@ export function soakTasks(soakMs: number): readonly Task[] {
       sentence: `watch the ensemble for ${durationText(soakMs)}`,
       ...(count === 1 ? {} : { part: { number: index + 1, count } }),
       lastsMs: holdMs,
-      look: async () =>
+      check: async () =>
         summary === null
           ? { kind: 'to-do', evidence: [`${durationText(leftMs)} left`] }
           : { kind: 'done', evidence: [summary] },

@@ -9,7 +9,7 @@ import { type Address, addressesIn, describeEnsemble, type Ensemble, idOf } from
 import { failed } from '../../outcome.js';
 import type { Cluster, ClusterHosts } from '../cluster-file.js';
 import { hostView } from '../host/host-view.js';
-import { observeHost, type SeenHost } from '../host/observe-host.js';
+import { observeHost, type ObservedServer } from '../host/observe-host.js';
 import { type Ownership, ownershipOn } from '../host/ownership.js';
 import { withSettings } from '../server-list/edit-settings.js';
 import { runListCommand } from '../server-list/list-command.js';
@@ -39,7 +39,7 @@ type OwnId = 'as-in-myid' | number | null;
 type MakeFiles = (ownId: OwnId) => Promise<FilesOrOutcome>;
 
 /** Chooses further lines of `zoo.cfg`. Null: the choice needs the Java options, which can't be read. */
-export type ChooseSettings = (server: SeenHost) => Promise<Readonly<Record<string, string>> | null>;
+export type ChooseSettings = (server: ObservedServer) => Promise<Readonly<Record<string, string>> | null>;
 
 const correctByHand = 'correct the file, or make this change by hand';
 

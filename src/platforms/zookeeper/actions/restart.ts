@@ -3,7 +3,7 @@ import type { Outcome } from '../../../engine/contract/platform.js';
 import { trustsEmptyKey } from '../../../model/change/release-notes.js';
 import { settingsOf } from '../../../planner/work/stage-work.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { filled } from '../host/host-view.js';
+import { fillTemplate } from '../host/host-view.js';
 import { type ChooseSettings, editedFiles, prepareFiles } from './prepare-files.js';
 import { type ActionTarget, runAndCheckList } from './run-script.js';
 
@@ -24,7 +24,7 @@ export function restartServer(target: ActionTarget, action: RestartAction): Prom
   return runRestart(target, action, {
     chooseSettings: async () => settingsOf(change),
     savesConfiguration: change.kind === 'set',
-    command: filled(target.host, whileStopped ?? ''),
+    command: fillTemplate(target.host, whileStopped ?? ''),
     isRepeated: false,
   });
 }

@@ -3,7 +3,7 @@ import type { Outcome } from '../../../engine/contract/platform.js';
 import { formerDefaults } from '../../../model/change/release-notes.js';
 import { versionPlaceholder } from '../../../model/change/upgrade.js';
 import { settingsOf } from '../../../planner/work/stage-work.js';
-import { filled } from '../host/host-view.js';
+import { fillTemplate } from '../host/host-view.js';
 import { settingsOfServer } from '../host/java-options.js';
 import type { ChooseSettings } from './prepare-files.js';
 import { runRestart } from './restart.js';
@@ -17,7 +17,7 @@ export function upgradeServer(target: ActionTarget, action: UpgradeAction): Prom
     savesConfiguration: change.kind !== 'restore',
     // The version gets no quotes, because they would break a word such as "zookeeper-{version}". It needs
     // none: the schema of a plan allows only letters, digits and dots.
-    command: filled(target.host, whileStopped ?? '').replaceAll(versionPlaceholder, versions.to),
+    command: fillTemplate(target.host, whileStopped ?? '').replaceAll(versionPlaceholder, versions.to),
     isRepeated,
   });
 }

@@ -7,7 +7,7 @@ import { countWords } from '../../../model/wording.js';
 import type { Plan } from '../../../planner/plan.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import type { Transport } from '../../../remote/transport.js';
-import { type HostReach, printed, readHost } from '../../hosts/ask-host.js';
+import { type HostReach, printed, readHost } from '../../hosts/run-script.js';
 import type { Cluster } from '../cluster-file.js';
 import { hostScript } from '../host/host-script.js';
 import { type HostView, hostView } from '../host/host-view.js';
@@ -38,7 +38,7 @@ export function backupTasks(
     id: 'backup',
     kind: 'backup',
     sentence: `copy the present snapshots and logs of ${countWords(members.length, 'member')}`,
-    look: () => Promise.resolve(attempts === null ? { kind: 'to-do', evidence: [] } : judge(attempts)),
+    check: () => Promise.resolve(attempts === null ? { kind: 'to-do', evidence: [] } : judge(attempts)),
     perform: async (context) => {
       const { signal } = context;
       // One at a time: a copy can delay the writes of a member.
@@ -55,7 +55,7 @@ export function backupTasks(
 }
 
 /** One backup is enough: it restores every member. */
-function judge(attempts: readonly Attempt[]): Awaited<ReturnType<Task['look']>> {
+function judge(attempts: readonly Attempt[]): Awaited<ReturnType<Task['check']>> {
   const evidence = attempts.map((attempt) => attempt.evidence);
   const backups = attempts.flatMap((attempt) => (attempt.kind === 'kept' ? [attempt.backup] : []));
   if (backups.length > 0) return { kind: 'done', evidence, outputs: { backups } };

@@ -29,7 +29,7 @@ export function clientsTasks(
     id: 'clients',
     kind: 'server-list',
     sentence: `list ${what}`,
-    look: async ({ signal }) => {
+    check: async ({ signal }) => {
       const readings = await Promise.all(outgoing.map((member) => readClients(hosts(signal), member)));
       return {
         kind: 'done',
@@ -45,7 +45,7 @@ export function clientsTasks(
     id: 'end.clients',
     kind: 'server-list',
     sentence: `look where ${what} are connected now`,
-    look: async ({ signal, outputs: { formerClients = [] } }) => {
+    check: async ({ signal, outputs: { formerClients = [] } }) => {
       // After a rollback, the members have returned.
       const gone = formerClients.filter(({ member }) => idOf(reached, member) === undefined);
       const readings = await Promise.all(

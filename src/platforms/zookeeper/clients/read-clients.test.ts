@@ -124,7 +124,7 @@ test('of a thousand clients, those are named that have not moved to another memb
   const stage = { ...method, ...rest, from: plan.from, ensemble: plan.to };
   expect(staying?.address).toBe('10.0.0.2');
   const { context } = testTask({ formerClients: [clientsByAddress(leaving?.address ?? '', many)] });
-  const seen = await tasks.afterRun([stage])[0]?.look(context);
+  const seen = await tasks.afterRun([stage])[0]?.check(context);
   expect(seen).toMatchObject({ outputs: { formerClients: [{ lost: many.slice(0, 3) }] } });
 });
 

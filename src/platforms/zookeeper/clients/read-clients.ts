@@ -6,7 +6,7 @@ import { isOwnPort } from '../../../clients/connector.js';
 import { type ClientsReading, clientsByAddress } from '../../../engine/contract/connected-clients.js';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { printed, readServer } from '../../hosts/ask-host.js';
+import { printed, readServer } from '../../hosts/run-script.js';
 import type { ClusterHosts } from '../cluster-file.js';
 import { hostScript } from '../host/host-script.js';
 import { hostView } from '../host/host-view.js';

@@ -5,7 +5,7 @@ import { isLoopback } from '../../../model/address.js';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
-import { askHost, type HostReach } from '../../hosts/ask-host.js';
+import { runHostScript, type HostReach } from '../../hosts/run-script.js';
 import { outputLibrary } from '../../hosts/shell-report.js';
 import { type FoundMember, type FoundServer } from './found-member.js';
 
@@ -64,7 +64,7 @@ export async function findAliases(
 
 async function namesOn(hosts: HostReach, { asked }: FoundMember, names: readonly string[]): Promise<Names> {
   const script = shellScript(outputLibrary, resolveNames({ names }));
-  const answer = await askHost(hosts, asked, script, { timeoutMs: 15_000 });
+  const answer = await runHostScript(hosts, asked, script, { timeoutMs: 15_000 });
   const placesIn = (key: string): readonly string[] =>
     (answer.kind === 'answered' ? (answer.values.get(key) ?? '') : '')
       .split(' ')

@@ -2,13 +2,13 @@
 
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import type { Lookout } from '../../../clients/lookout.js';
-import { askFourLetterWord } from '../../../clients/zookeeper/four-letter.js';
+import type { ReachabilityMonitor } from '../../../clients/reachability-monitor.js';
+import { sendFourLetterWord } from '../../../clients/zookeeper/four-letter.js';
 import { serverVersionIn } from '../../../clients/zookeeper/four-letter-answers.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { Checked, Fault } from '../../../model/fault.js';
 import { capital } from '../../../model/wording.js';
-import type { HostReach } from '../../hosts/ask-host.js';
+import type { HostReach } from '../../hosts/run-script.js';
 import { skippingTransport } from '../../skip-unreachable.js';
 import { transportFor } from '../../transport-for.js';
 import {
@@ -54,7 +54,7 @@ export async function completeCluster(
   given: GivenCluster,
   fileName: string,
   signal: AbortSignal,
-  monitor?: Lookout,
+  monitor?: ReachabilityMonitor,
 ): Promise<Checked<Cluster>> {
   const patient = transportFor({ transport: given.transport ?? 'ssh', ssh: given.ssh });
   const portOf = (address: Address): number =>
@@ -147,7 +147,7 @@ async function withVersion(
     sasl: null,
   });
   const { clientPort } = portsOf(given, member, id);
-  const answer = await askFourLetterWord(asked, clientPort, 'srvr', { timeoutMs: 5000, signal, access });
+  const answer = await sendFourLetterWord(asked, clientPort, 'srvr', { timeoutMs: 5000, signal, access });
   const version = answer.kind === 'answered' ? serverVersionIn(answer.text) : null;
   return version === null ? reading : { ...reading, member: { ...member, server: { ...server, version } } };
 }

@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
-import { printed, readHost } from '../../hosts/ask-host.js';
+import { printed, readHost } from '../../hosts/run-script.js';
 import type { Cluster, ClusterHosts } from '../cluster-file.js';
 import type { ContainerName } from '../host-keys.js';
 

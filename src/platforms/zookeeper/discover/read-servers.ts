@@ -3,7 +3,7 @@
 import type { HostUnknown } from '../../../engine/contract/observation.js';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { askHost, byKey, type HostReach, readHost } from '../../hosts/ask-host.js';
+import { runHostScript, byKey, type HostReach, readHost } from '../../hosts/run-script.js';
 import { serverLibrary } from '../../hosts/shell-report.js';
 import { bootLibrary } from '../managers/by-hand.js';
 import { processLibrary } from '../managers/commands.js';
@@ -57,7 +57,7 @@ export async function readServers(
   configuration?: string,
 ): Promise<HostServers> {
   const script = serversScript(address, configuration ?? '');
-  const answer = await askHost(hosts, address, script, { timeoutMs });
+  const answer = await runHostScript(hosts, address, script, { timeoutMs });
   if (answer.kind === 'unknown') return { kind: 'unknown', address, reason: answer.reason };
   const { lines, values } = answer;
   const starts = [...lines.entries()].filter(([, [key]]) => key === 'pid').map(([index]) => index);

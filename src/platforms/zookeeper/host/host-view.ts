@@ -45,8 +45,8 @@ export function hostView(cluster: Cluster, address: Address): HostView | undefin
   const { zookeeper } = cluster;
   const { paths = cluster.paths, commands = cluster.commands } = host;
   const place = { directory: host.directory, dial: dialOf(host) };
-  const fill = (template: string): string => filled(place, template, String);
-  const command = (template: string): string => filled(place, template);
+  const fill = (template: string): string => fillTemplate(place, template, String);
+  const command = (template: string): string => fillTemplate(place, template);
   const settings = Object.entries(zookeeper.settings).map(
     ([key, value]) => [key, typeof value === 'string' ? fill(value) : value] as const,
   );
@@ -77,7 +77,7 @@ export function hostView(cluster: Cluster, address: Address): HostView | undefin
 }
 
 /** The template for this host. `word`: how a value is written; by default as a word of a shell. */
-export function filled(
+export function fillTemplate(
   { directory, dial }: Pick<HostView, 'directory' | 'dial'>,
   template: string,
   word: (text: string) => string = quote,

@@ -5,7 +5,7 @@ import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { printed, readServer } from '../../hosts/ask-host.js';
+import { printed, readServer } from '../../hosts/run-script.js';
 import type { ClusterHosts } from '../cluster-file.js';
 import { hostScript } from './host-script.js';
 import type { HostView } from './host-view.js';

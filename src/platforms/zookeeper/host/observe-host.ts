@@ -3,7 +3,7 @@ import { serverIdIn } from '../../../clients/zookeeper/server-lines.js';
 import type { Address, Member } from '../../../model/ensemble.js';
 import type { HostObservation, HostQuestions, HostUnknown } from '../../../engine/contract/observation.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { printed, readServer } from '../../hosts/ask-host.js';
+import { printed, readServer } from '../../hosts/run-script.js';
 import { type Cluster, type ClusterHosts, syncTimeMs } from '../cluster-file.js';
 import { observersOf } from '../server-list/named-list.js';
 import { settingsIn } from '../server-list/properties.js';
@@ -57,7 +57,7 @@ const answerSchema = z.object({
 type Answer = z.infer<typeof answerSchema>;
 
 /** The observation of a host, with what only this platform reads. */
-export interface SeenHost extends HostObservation {
+export interface ObservedServer extends HostObservation {
   /** Null if the host has no `zoo.cfg`. */
   readonly files: ServerFiles | null;
   /** Of `zoo.cfg` and of the running process. */
@@ -69,7 +69,7 @@ export async function observeHost(
   hosts: ClusterHosts,
   address: Address,
   questions?: HostQuestions,
-): Promise<SeenHost | HostUnknown> {
+): Promise<ObservedServer | HostUnknown> {
   const { cluster } = hosts;
   const host = hostView(cluster, address);
   if (host === undefined) {
@@ -86,7 +86,7 @@ export async function observeHost(
   return answer.kind === 'unknown' ? answer : observationOf(cluster, host, answer);
 }
 
-function observationOf(cluster: Cluster, host: HostView, answer: Answer): SeenHost {
+function observationOf(cluster: Cluster, host: HostView, answer: Answer): ObservedServer {
   const { address } = host;
   const found = filesOf(host, answer);
   const standalone = standaloneIn(cluster, address, found);

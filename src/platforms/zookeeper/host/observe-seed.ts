@@ -3,7 +3,7 @@ import type { Address } from '../../../model/ensemble.js';
 import type { LeaderConnection, SeedObservation } from '../../../engine/contract/observation.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { compact } from '../../compact.js';
-import { printed, readServer } from '../../hosts/ask-host.js';
+import { printed, readServer } from '../../hosts/run-script.js';
 import type { ClusterHosts } from '../cluster-file.js';
 import { connectionsLibrary, hostScript, secondServerLibrary, serverLogLibrary } from './host-script.js';
 import { type HostView, hostView } from './host-view.js';

@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { printed, readServer } from '../../hosts/ask-host.js';
+import { printed, readServer } from '../../hosts/run-script.js';
 import type { ClusterHosts } from '../cluster-file.js';
 import { hostScript } from './host-script.js';
 import { hostView } from './host-view.js';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { serverProcess } from '../../../../test/support/zookeeper/server-process.js';
 import { localTransport } from '../../../remote/local.js';
-import { filled } from '../host/host-view.js';
+import { fillTemplate } from '../host/host-view.js';
 import { commandsSchema } from '../host-keys.js';
 import { readServers } from '../discover/read-servers.js';
 import { commandsFor, detectService } from './registry.js';
@@ -97,7 +97,8 @@ test.each([
   expect(before.output).toBe(output === null ? '' : join(folder, output));
   const commands = commandsFor(detectService(before), before.configuration);
   expect(commandsSchema.safeParse(commands).error).toBeUndefined();
-  const runFilled = (text = ''): number | null => run(filled({ directory: '/data', dial: 'zk1' }, text));
+  const runFilled = (text = ''): number | null =>
+    run(fillTemplate({ directory: '/data', dial: 'zk1' }, text));
   expect(runFilled(commands.ready)).toBe(0);
   expect(runFilled(commands.stop)).toBe(0);
   expect(await serversOf(folder)).toEqual([]);

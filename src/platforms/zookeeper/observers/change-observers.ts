@@ -2,7 +2,7 @@
 
 import { missingFrom } from '../../../model/change.js';
 import { type Address, idOf, sameEnsemble } from '../../../model/ensemble.js';
-import { isFenced } from '../../../engine/observe/stage-state.js';
+import { isFenced } from '../../../engine/observe/stage-reading.js';
 import type { Outcome } from '../../../engine/contract/platform.js';
 import { stampOf } from '../../../engine/contract/action.js';
 import type { Task, TaskContext, TaskReading } from '../../../engine/contract/task.js';
@@ -80,7 +80,7 @@ function startTask(
     sentence: isRebuilt
       ? `start the observer ${address} with an empty disk, and wait until it serves`
       : `start ${address} as an observer with the id ${id}, and wait until it serves`,
-    look: async ({ run, signal }) => {
+    check: async ({ run, signal }) => {
       const reading = await readObserver(platform, address, ensemble, signal);
       const isDone =
         reading.kind === 'observed' &&
@@ -128,7 +128,7 @@ function stopTask(work: ObserverWork, { number }: ObserverStage, address: Addres
     id: `${number}.observers.stop.${address}`,
     kind: 'observers',
     sentence: `stop the observer ${address}, and keep it from starting after a reboot`,
-    look: check,
+    check: check,
     perform: async ({ id, outputs, signal }): Promise<Outcome> => {
       const context = { id, outputs, signal };
       const stopped = await platform.perform({ kind: 'retire', address, isInUse: false }, context);

@@ -38,7 +38,7 @@ export function listTask(work: ObserverWork, stage: ObserverStage): Task {
     id: `${number}.observers.list`,
     kind: 'observers',
     sentence: 'write the new list of observers into the files of all members, without a restart',
-    look: async ({ signal }) => {
+    check: async ({ signal }) => {
       const lists = await Promise.all(servers.map((address) => readList(work, address, to, signal)));
       const evidence = lists.map((list) => list.evidence);
       return { kind: lists.every((list) => list.isRight) ? 'done' : 'to-do', evidence };
@@ -82,7 +82,7 @@ export function reconfigureTask(work: ObserverWork, stage: ObserverStage): Task 
     id: `${number}.observers.reconfigure`,
     kind: 'observers',
     sentence: `let the ensemble change its list: ${observerWords(stage.change).join(' and ')}`,
-    look: check,
+    check: check,
     perform: async (context) => {
       const { id, outputs, signal, elapsedMs, sleep } = context;
       const evidence: string[] = [];

@@ -86,7 +86,7 @@ export function checkObserversTask(
     id: 'observers',
     kind: 'observers',
     sentence: `check that the ${observers.length === 1 ? 'observer' : 'observers'} ${names} can be changed`,
-    look: async ({ signal }) => {
+    check: async ({ signal }) => {
       const found = await Promise.all(
         observers.map((observer) => checkObserver(cluster, platform, observer, upgraded, signal)),
       );

@@ -30,7 +30,7 @@ export function restartObserverTask(
     id: `${number}.observers.restart.${address}`,
     kind: 'observers',
     sentence: `restart the observer ${address}, and wait until it serves`,
-    look: async ({ run, signal }) => {
+    check: async ({ run, signal }) => {
       const reading = await readObserver(platform, address, ensemble, signal);
       const isDone = reading.kind === 'observed' && reading.serves && reading.stamp === stampOf(run, number);
       return {

@@ -38,7 +38,7 @@ export function updateObserverTask(platform: Platform, update: ObserverUpdate): 
     kind: 'observers',
     sentence: what,
     ...(parts === 1 ? {} : { part: { number: part, count: parts } }),
-    look: async ({ signal }) => {
+    check: async ({ signal }) => {
       const reading = await readObserver(platform, address, stage.ensemble, signal);
       return doneReading(reading, update) ?? { kind: 'to-do', evidence: [reading.evidence] };
     },

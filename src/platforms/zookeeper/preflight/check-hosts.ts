@@ -14,7 +14,7 @@ import { connectorOver } from '../../tunnels/cluster-connector.js';
 import type { Cluster, ClusterHosts } from '../cluster-file.js';
 import { credentialsFor } from '../credentials.js';
 import { dialAddress, haveSamePlaces, hostView, portsAt } from '../host/host-view.js';
-import { observeHost, type SeenHost } from '../host/observe-host.js';
+import { observeHost, type ObservedServer } from '../host/observe-host.js';
 import { missingFiles } from '../security/member-files.js';
 import { newMemberFiles } from '../server-list/new-member-files.js';
 import { growthFaults } from '../standalone/growth-faults.js';
@@ -49,7 +49,7 @@ interface Subject {
   readonly hosts: ClusterHosts;
   readonly plan: PlannedSteps;
   readonly planned: PlannedHosts;
-  readonly observed: readonly SeenHost[];
+  readonly observed: readonly ObservedServer[];
   /** Hosts that have not reported the state of their server. */
   readonly unknown: readonly HostUnknown[];
   readonly files: FilesOfHosts;

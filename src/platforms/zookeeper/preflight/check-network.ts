@@ -33,13 +33,13 @@ export function networkFaults(
   const needs = ({ from, to }: Direction): NeededConnection => {
     const { quorumPort, electionPort } = portsAt(hosts.cluster, to);
     const ports = [quorumPort, electionPort];
-    return { path: wayBetween(hosts.cluster, from, to), ports, firewallRemedy: openPeerPorts(ports) };
+    return { path: pathBetween(hosts.cluster, from, to), ports, firewallRemedy: openPeerPorts(ports) };
   };
   return checkConnections(hosts, newMembers, needs, pause);
 }
 
 /** The path between two hosts of the cluster file. `listening`: the ports that are open at `to`. */
-export function wayBetween(
+export function pathBetween(
   cluster: Cluster,
   from: Address,
   to: Address,

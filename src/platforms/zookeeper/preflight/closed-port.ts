@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { printed, readHost, readServer } from '../../hosts/ask-host.js';
+import { printed, readHost, readServer } from '../../hosts/run-script.js';
 import { type Obstacle, portLibrary, portsScript } from '../../hosts/blocked-ports.js';
 import { outputLibrary } from '../../hosts/shell-report.js';
 import type { ClusterHosts } from '../cluster-file.js';

@@ -7,12 +7,12 @@ import type { Condition } from '../../../engine/contract/expectation.js';
 import type { GateMoment } from '../../../engine/contract/platform.js';
 import { pause } from '../../../remote/pause.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { askHost, type HostAnswer } from '../../hosts/ask-host.js';
+import { runHostScript, type HostAnswer } from '../../hosts/run-script.js';
 import { type Obstacle, obstacleOn, obstacleText } from '../../hosts/blocked-ports.js';
 import type { ClusterHosts } from '../cluster-file.js';
 import { hostScript } from '../host/host-script.js';
 import { hostView, portsAt } from '../host/host-view.js';
-import { openPeerPorts, wayBetween } from './check-network.js';
+import { openPeerPorts, pathBetween } from './check-network.js';
 import { quorumPortObstacle } from './closed-port.js';
 
 const listenerFile = shellFile(new URL('./shell/listener.sh', import.meta.url));
@@ -84,14 +84,14 @@ async function checkPorts(
     listener: shellScript(listenerFile({})),
   });
   const runOnHost = (command: string, signal = hosts.signal): Promise<HostAnswer> =>
-    askHost({ ...hosts, signal }, host.dial, hostScript(host, functions, command), { timeoutMs });
+    runHostScript({ ...hosts, signal }, host.dial, hostScript(host, functions, command), { timeoutMs });
   const listener = runOnHost('run_listener');
   const answer = await runOnHost('await_ports');
   const isOpen = (port: number): boolean =>
     answer.kind === 'answered' && answer.values.get(`${port}`) === 'open';
   const listening = ports.filter(isOpen);
   const tryPorts = async (from: Address, to: Address, used: readonly number[]): Promise<Tried> =>
-    tried(from, to, await obstacleOn(hosts, wayBetween(cluster, from, to, used), used, pause));
+    tried(from, to, await obstacleOn(hosts, pathBetween(cluster, from, to, used), used, pause));
   const direct = await Promise.all([
     ...[...members, ...others].map((from) => tryPorts(from, address, listening)),
     // A running member listens on its election port, unless it is the only one.

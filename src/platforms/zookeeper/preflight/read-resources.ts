@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
-import { type HostReach, type KnownHost, printed, readServer } from '../../hosts/ask-host.js';
+import { type HostReach, type KnownHost, printed, readServer } from '../../hosts/run-script.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { hostScript } from '../host/host-script.js';
 import type { HostView } from '../host/host-view.js';

@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import { shellFile } from '../../../remote/shell-file.js';
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
-import { printed, readServer } from '../../hosts/ask-host.js';
+import { printed, readServer } from '../../hosts/run-script.js';
 import type { ClusterHosts } from '../cluster-file.js';
 import { hostScript } from '../host/host-script.js';
 import type { HostView } from '../host/host-view.js';

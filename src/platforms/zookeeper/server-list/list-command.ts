@@ -3,7 +3,7 @@ import type { Outcome } from '../../../engine/contract/platform.js';
 import { bracketed } from '../../../clients/zookeeper/server-value.js';
 import { runProgram } from '../../../remote/run-program.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { askHost } from '../../hosts/ask-host.js';
+import { runHostScript } from '../../hosts/run-script.js';
 import { failed } from '../../outcome.js';
 import type { ClusterHosts } from '../cluster-file.js';
 import { hostScript } from '../host/host-script.js';
@@ -34,7 +34,7 @@ export async function runListCommand(
   const list = listOf(cluster, host.address, planned);
   if (list.kind !== 'list') return failed(list.reason, 'correct the file');
   if ((await faultOnHost(hosts, host, planned.serverId, list.servers)) === null) return null;
-  const marked = await askHost(hosts, host.dial, hostScript(host, markOutdatedFile({})), {
+  const marked = await runHostScript(hosts, host.dial, hostScript(host, markOutdatedFile({})), {
     timeoutMs: 10_000,
   });
   if (marked.kind === 'unknown') return failed(marked.reason, `check that commands reach ${host.address}`);

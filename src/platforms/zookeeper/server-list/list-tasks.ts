@@ -29,7 +29,7 @@ export function serverListTasks(
     id: 'end.server-list',
     kind: 'server-list',
     sentence: 'compare the server lists in the files of all members',
-    look: async ({ signal }) => {
+    check: async ({ signal }) => {
       const hosts = await Promise.all(
         reached.map(({ address }) => observeHost({ cluster, transport, signal }, address)),
       );

@@ -8,11 +8,11 @@ import type { PlannedSteps } from '../../../engine/contract/platform.js';
 import { isLoopback } from '../../../model/address.js';
 import { observerChangeOf } from '../../../planner/work/stage-work.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { printed, readServer } from '../../hosts/ask-host.js';
+import { printed, readServer } from '../../hosts/run-script.js';
 import type { Cluster, ClusterHosts } from '../cluster-file.js';
 import { hostScript } from '../host/host-script.js';
 import { type HostView, hostView } from '../host/host-view.js';
-import type { SeenHost } from '../host/observe-host.js';
+import type { ObservedServer } from '../host/observe-host.js';
 import { isWildcard } from '../server-list/named-list.js';
 import { settingsIn } from '../server-list/properties.js';
 import {
@@ -49,7 +49,7 @@ export type GrowthReading = Readonly<z.infer<typeof answerSchema>>;
 export async function growthFaults(
   hosts: ClusterHosts,
   { from, stages }: PlannedSteps,
-  servers: readonly SeenHost[],
+  servers: readonly ObservedServer[],
 ): Promise<readonly HostProblem[]> {
   const { cluster } = hosts;
   const ensemble = stages.find((stage) => stage.ensemble.length > 1)?.ensemble;

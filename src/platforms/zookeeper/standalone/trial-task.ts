@@ -24,7 +24,7 @@ import type { Cluster, ClusterHosts } from '../cluster-file.js';
 import { portsAt } from '../host/host-view.js';
 import { observeSeed } from '../host/observe-seed.js';
 import { zookeeperPlatform } from '../platform.js';
-import { openPeerPorts, wayBetween } from '../preflight/check-network.js';
+import { openPeerPorts, pathBetween } from '../preflight/check-network.js';
 
 /** An empty server answers after a few seconds, also on a busy host. */
 const startLimitMs = 60_000;
@@ -63,7 +63,7 @@ function trialTask(
     id: `${stage.number}.trial`,
     kind: 'preflight',
     sentence: `test ${formatList(fresh)} with a server that has no vote, while ${formatList(addressesIn(stage.from))} still serves`,
-    look: async ({ signal }) =>
+    check: async ({ signal }) =>
       tested.size === fresh.length ? { kind: 'done', evidence } : checkBeforeTest(platform, stage, signal),
     perform: async (context) => {
       const hosts = { cluster, transport, signal: context.signal };
@@ -157,7 +157,7 @@ async function reachFault({ hosts, context, stage, address: to }: Trial): Promis
   const { quorumPort, electionPort } = portsAt(hosts.cluster, to);
   const ports = [quorumPort, electionPort];
   for (const from of addressesIn(stage.ensemble).filter((address) => address !== to)) {
-    const path = wayBetween(hosts.cluster, from, to, [electionPort]);
+    const path = pathBetween(hosts.cluster, from, to, [electionPort]);
     const obstacle = await obstacleOn(hosts, path, ports, context.sleep);
     const remedy = `${openPeerPorts(ports)}, and check that ${to} does not resolve its own name to a loopback address`;
     const [fault] = connectionProblems({ from, to }, obstacle, remedy);

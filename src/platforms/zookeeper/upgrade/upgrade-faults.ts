@@ -13,12 +13,12 @@ import {
 } from '../../../model/change/upgrade.js';
 import { settingsOf, upgradeWorkOf } from '../../../planner/work/stage-work.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { printed, readServer } from '../../hosts/ask-host.js';
+import { printed, readServer } from '../../hosts/run-script.js';
 import { openPorts } from '../../hosts/open-ports.js';
 import type { ClusterHosts } from '../cluster-file.js';
 import { hostScript } from '../host/host-script.js';
 import { type HostView, hostView } from '../host/host-view.js';
-import type { SeenHost } from '../host/observe-host.js';
+import type { ObservedServer } from '../host/observe-host.js';
 import { settingsOfServer } from '../host/java-options.js';
 import { connectorOver } from '../../tunnels/cluster-connector.js';
 
@@ -38,7 +38,7 @@ const answerSchema = z.object({
 export async function upgradeFaults(
   hosts: ClusterHosts,
   { stages }: PlannedSteps,
-  servers: readonly SeenHost[],
+  servers: readonly ObservedServer[],
 ): Promise<readonly HostProblem[]> {
   const upgrades = stages.flatMap((stage) => upgradeWorkOf(stage) ?? []);
   const found = servers.map(async (server) => {

@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import { explainFailure } from '../../../../src/platforms/dcos/actions/explain-failure.js';
-import { printed, readHost } from '../../../../src/platforms/hosts/ask-host.js';
+import { printed, readHost } from '../../../../src/platforms/hosts/run-script.js';
 import { actionReport } from '../../../../src/platforms/hosts/shell-report.js';
 import { detachedAnswer } from '../../../../src/remote/detached.js';
 import { unwrapOutputs } from '../../../../src/remote/ssh-command.js';
@@ -51,7 +51,7 @@ export const hostParsers: readonly Parser[] = [
     name: 'texts, counts and flags of a host',
     // The scripts of the other files report nothing but such values.
     files: [
-      'platforms/hosts/ask-host',
+      'platforms/hosts/run-script',
       'platforms/hosts/blocked-ports',
       ...inZookeeper(
         'backup/backup-task',

@@ -2,7 +2,11 @@
 
 import { agentLogOfTask } from '../../../../src/platforms/dcos/agents/agent-log.js';
 import { deadAmong, readInventory } from '../../../../src/platforms/dcos/agents/inventory.js';
-import { lookAtAgent, type Round, updateAgent } from '../../../../src/platforms/dcos/agents/update-agent.js';
+import {
+  inspectAgent,
+  type AgentRound,
+  updateAgent,
+} from '../../../../src/platforms/dcos/agents/update-agent.js';
 import { askMarathon } from '../../../../src/platforms/dcos/audit/ask-marathon.js';
 import { fileFindings, marathonFindings } from '../../../../src/platforms/dcos/audit/audit-findings.js';
 import { certificatesIn } from '../../../../src/platforms/dcos/certificates/component-certificates.js';
@@ -24,12 +28,12 @@ import { testCluster, testTask } from '../../../support/dcos/task-context.js';
 import { answering, linesOf, type Parser, printing, reporting } from '../parser.js';
 
 /** A round whose hosts report this text. */
-function roundWith(text: string): Round {
+function roundWith(text: string): AgentRound {
   const { ask } = answering('{"id":"S0","frameworks":[],"slave/registered":1}');
   return {
     ...reporting(text),
     cluster: { ...testCluster, agents: { private: [], public: [] } },
-    access: { way: () => ask, trouble: () => Promise.resolve(null) },
+    access: { clientThrough: () => ask, loginFailure: () => Promise.resolve(null) },
     masters: ['a'],
     target: { masters: ['a'], package: 'p', upgradeUrl: '' },
     context: {
@@ -110,7 +114,7 @@ export const dcosParsers: readonly Parser[] = [
         'checkOutput=[a]: b␊',
       ),
     ],
-    parse: (text) => lookAtAgent(roundWith(text), 'a'),
+    parse: (text) => inspectAgent(roundWith(text), 'a'),
   },
   {
     name: 'state of an agent before its upgrade',

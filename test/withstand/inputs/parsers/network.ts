@@ -1,11 +1,11 @@
 // Answers of servers and services.
 
-import { askClusterStatus, askConfiguration, askOwnState } from '../../../../src/clients/exhibitor.js';
-import { askAgentList, findMesosLeader } from '../../../../src/clients/mesos-inventory.js';
+import { queryClusterStatus, queryConfiguration, queryOwnState } from '../../../../src/clients/exhibitor.js';
+import { queryAgentList, findMesosLeader } from '../../../../src/clients/mesos-inventory.js';
 import { observeAgent } from '../../../../src/clients/mesos-agent.js';
-import { askMesosMaster } from '../../../../src/clients/mesos.js';
+import { queryMesosMaster } from '../../../../src/clients/mesos.js';
 import { certifiedNames } from '../../../../src/clients/tls.js';
-import { askAdminServer } from '../../../../src/clients/zookeeper/admin-server.js';
+import { queryAdminServer } from '../../../../src/clients/zookeeper/admin-server.js';
 import {
   createNode,
   listChildren,
@@ -22,7 +22,7 @@ import {
   parseMonitorAnswer,
   parseServerAnswer,
 } from '../../../../src/clients/zookeeper/four-letter-answers.js';
-import { askFourLetterWord } from '../../../../src/clients/zookeeper/four-letter.js';
+import { sendFourLetterWord } from '../../../../src/clients/zookeeper/four-letter.js';
 import {
   encodeFrame,
   encodeInt,
@@ -112,7 +112,7 @@ export const networkParsers: readonly Parser[] = [
     ],
     parse: async (text) => {
       serverSends(text);
-      const answer = await askFourLetterWord('a', 1, 'mntr', { timeoutMs: 600_000, keeps: isMonitorLine });
+      const answer = await sendFourLetterWord('a', 1, 'mntr', { timeoutMs: 600_000, keeps: isMonitorLine });
       return answer.kind === 'answered' && parseMonitorAnswer(answer.text);
     },
   },
@@ -160,7 +160,7 @@ export const networkParsers: readonly Parser[] = [
     ],
     parse: async (text) =>
       (
-        await askAdminServer(
+        await queryAdminServer(
           'a',
           { port: 1, isSecure: false, clientPort: 1 },
           { ...answering(text), tls: null },
@@ -171,15 +171,15 @@ export const networkParsers: readonly Parser[] = [
     name: 'status of Exhibitor',
     files: ['clients/http'],
     seeds: ['[{"code":3,"description":"serving","hostname":"10.0.0.1","isLeader":true}]'],
-    parse: (text) => askClusterStatus('a', answering(text)),
+    parse: (text) => queryClusterStatus('a', answering(text)),
   },
   {
     name: 'state and configuration of Exhibitor',
     files: ['clients/exhibitor'],
     seeds: ['{"description":"serving","config":{"serversSpec":"1:10.0.0.1,S:2:10.0.0.2","serverId":1}}'],
     parse: async (text) => {
-      await askOwnState('a', answering(text));
-      return askConfiguration('a', answering(text));
+      await queryOwnState('a', answering(text));
+      return queryConfiguration('a', answering(text));
     },
   },
   {
@@ -188,7 +188,7 @@ export const networkParsers: readonly Parser[] = [
     seeds: [
       '{"master/elected":1,"registrar/log/recovered":1,"registrar/log/ensemble_size":3,"o/recovered":0}',
     ],
-    parse: (text) => askMesosMaster('a', { overlayRecovered: 'o/recovered' }, answering(text)),
+    parse: (text) => queryMesosMaster('a', { overlayRecovered: 'o/recovered' }, answering(text)),
   },
   {
     name: 'state and metrics of a Mesos agent',
@@ -206,6 +206,6 @@ export const networkParsers: readonly Parser[] = [
       '{"master/elected":1,"master/slave_unreachable_scheduled":2}',
     ],
     parse: (text) =>
-      Promise.all([askAgentList('a', answering(text)), findMesosLeader(['a'], answering(text))]),
+      Promise.all([queryAgentList('a', answering(text)), findMesosLeader(['a'], answering(text))]),
   },
 ];

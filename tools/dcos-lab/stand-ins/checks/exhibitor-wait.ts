@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { quorumOf } from '../../../../src/model/ensemble.js';
 import type { BootstrapGate } from '../../../../src/platforms/dcos/versions.js';
-import { askFourLetterWord } from '../../../../src/clients/zookeeper/four-letter.js';
+import { sendFourLetterWord } from '../../../../src/clients/zookeeper/four-letter.js';
 import { clientTls, readArtifacts } from '../exhibitor/artifacts.js';
 import { ask } from '../web/ask.js';
 import { isRecord, type JsonRecord, parseJson } from '../web/json.js';
@@ -79,7 +79,7 @@ async function askStatus(places: GatePlaces): Promise<readonly JsonRecord[] | st
 
 /** From 2.1.1 on, the gate only logs the state of Exhibitor. */
 async function ownServer(masterCount: number, port: number): Promise<GateAnswer> {
-  const answer = await askFourLetterWord('127.0.0.1', port, 'srvr', { timeoutMs: 5000 });
+  const answer = await sendFourLetterWord('127.0.0.1', port, 'srvr', { timeoutMs: 5000 });
   if (answer.kind !== 'answered') return closed(`ZooKeeper on 127.0.0.1:${port}: ${answer.kind}`);
   const mode = /^Mode: (\w+)$/m.exec(answer.text)?.[1];
   const accepted = masterCount === 1 ? ['standalone'] : ['leader', 'follower'];

@@ -1,6 +1,6 @@
 // Four-letter words, like Exhibitor sends them.
 
-import { askFourLetterWord, type FourLetterWord } from '../../../../src/clients/zookeeper/four-letter.js';
+import { sendFourLetterWord, type FourLetterWord } from '../../../../src/clients/zookeeper/four-letter.js';
 
 /** `FourLetterWord.Word` in dcos/exhibitor f665447, and its timeout. */
 const words = {
@@ -23,6 +23,6 @@ const limitMs = 5000;
 export async function fourLetterWord(address: string, word: string): Promise<string | null> {
   const known = Object.entries(words).find(([name]) => name === word.toUpperCase());
   if (known === undefined) return null;
-  const answer = await askFourLetterWord(address, 2181, known[1], { timeoutMs: limitMs });
+  const answer = await sendFourLetterWord(address, 2181, known[1], { timeoutMs: limitMs });
   return answer.kind === 'answered' ? answer.text : '';
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { Crash } from '../../../test/support/run-model/model-platform.js';
 import { exampleTrial } from '../../../test/support/run-model/model-plans.js';
 import { type Trial, trialsFolder } from '../../../test/support/run-model/model-run.js';
-import type { ApprovalChannel, ApprovalScope, Decision } from '../contract/approvals.js';
+import type { ApprovalChannel, ApprovalScope, ApprovalDecision } from '../contract/approvals.js';
 
 const trials = trialsFolder();
 
@@ -10,7 +10,7 @@ const ana = { approved: true, by: 'ana@ops', via: 'dashboard', from: '127.0.0.1'
 
 /** A approvalChannel at which `decide` answers, asked about each request in turn. */
 function channelOf(
-  decide: (id: string, looks: number) => Decision | null,
+  decide: (id: string, looks: number) => ApprovalDecision | null,
 ): ApprovalChannel & { asked: string[] } {
   const asked: string[] = [];
   let looks = 0;
@@ -21,7 +21,7 @@ function channelOf(
       asked.push(id);
       looks = 0;
     },
-    look: async (id) => decide(id, (looks += 1)),
+    poll: async (id) => decide(id, (looks += 1)),
     close: () => undefined,
   };
 }
@@ -117,7 +117,7 @@ describe('approvals', () => {
   });
 
   test('a decision from before the request does not count', async () => {
-    const left = new Map<string, Decision>([['stage-1', ana]]);
+    const left = new Map<string, ApprovalDecision>([['stage-1', ana]]);
     const approvalChannel = {
       ...channelOf((id) => left.get(id) ?? null),
       forget: async (id: string) => void left.delete(id),

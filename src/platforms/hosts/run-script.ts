@@ -33,7 +33,7 @@ export type HostAnswer =
   | { readonly kind: 'unknown'; readonly reason: string; readonly ran: boolean; readonly cause?: string };
 
 /** Runs the script there as root. Never throws. */
-export async function askHost(
+export async function runHostScript(
   { transport, signal }: HostReach,
   address: Address,
   script: string,
@@ -78,9 +78,6 @@ export function byKey(lines: ReturnType<typeof hostLines>): Readonly<Record<stri
 /** Values that a host reported. */
 export type KnownHost<Values> = Values & { readonly kind: 'known'; readonly address: Address };
 
-/** A host that gave no answer, or an unreadable one. */
-export type SilentHost = HostUnknown;
-
 /** Runs a read-only script. `schema` has a schema of {@link printed} for each key. Never throws. */
 export async function readHost<Values extends object>(
   hosts: HostReach,
@@ -88,8 +85,8 @@ export async function readHost<Values extends object>(
   script: string,
   schema: z.ZodType<Values>,
   options: ScriptOptions,
-): Promise<KnownHost<Values> | SilentHost> {
-  const answer = await askHost(hosts, address, script, options);
+): Promise<KnownHost<Values> | HostUnknown> {
+  const answer = await runHostScript(hosts, address, script, options);
   if (answer.kind === 'unknown') {
     const { ran, ...unknown } = answer;
     return {
@@ -106,7 +103,7 @@ export function parseLines<Values extends object>(
   address: Address,
   lines: ReturnType<typeof hostLines>,
   schema: z.ZodType<Values>,
-): KnownHost<Values> | SilentHost {
+): KnownHost<Values> | HostUnknown {
   // A few short answers: compiling their parser would take longer.
   const parsed = schema.safeParse(byKey(lines), { jitless: true });
   return parsed.success
@@ -145,7 +142,7 @@ export async function textAt(hosts: HostReach, address: Address, path: string): 
     `[ -r ${quote(path)} ] || fail ${quote(`there is no ${path}`)}`,
     `say64 text <${quote(path)}`,
   );
-  const answer = await askHost(hosts, address, script, { timeoutMs: 30_000 });
+  const answer = await runHostScript(hosts, address, script, { timeoutMs: 30_000 });
   if (answer.kind === 'unknown') return { kind: 'unknown', reason: `${address}: ${answer.reason}` };
   return { kind: 'text', text: answer.values.get('text') ?? '' };
 }

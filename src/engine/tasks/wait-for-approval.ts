@@ -3,11 +3,11 @@
 import { addressesIn } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
-import type { ApprovalRequest, ApprovalScope, Decision } from '../contract/approvals.js';
+import type { ApprovalRequest, ApprovalScope, ApprovalDecision } from '../contract/approvals.js';
 import { decisionPlaceWords } from '../journal/event-wording.js';
 import { isRollback, nextStepId, type RunState } from '../journal/run-state.js';
 import { observeServices } from '../observe/cluster-snapshot.js';
-import { type EngineHost, pausedBy, type RunEnd } from '../run/run.js';
+import { type Run, pausedBy, type RunEnd } from '../run/run.js';
 import { missingWritesFailure } from './verify-writes.js';
 
 /**
@@ -32,12 +32,12 @@ export function needsStepApproval(state: RunState, stage: Stage, step: PlannedSt
 }
 
 /** Requests the approval of `stage`, and waits for the decision. */
-export function awaitStageApproval(run: EngineHost, stage: Stage): Promise<WaitEnd> {
+export function awaitStageApproval(run: Run, stage: Stage): Promise<WaitEnd> {
   return awaitDecision(run, stage, stageRequest(stage));
 }
 
 /** Requests the approval of `step`, and waits for the decision. */
-export function awaitStepApproval(run: EngineHost, stage: Stage, step: PlannedStep): Promise<WaitEnd> {
+export function awaitStepApproval(run: Run, stage: Stage, step: PlannedStep): Promise<WaitEnd> {
   return awaitDecision(run, stage, stepRequest(run.log.state(), stage, step));
 }
 
@@ -82,7 +82,7 @@ const pollMs = 500;
 const observeMs = 2000;
 
 /** A refusal pauses the run. After a `resume`, the run asks again. */
-async function awaitDecision(run: EngineHost, stage: Stage, request: ApprovalRequest): Promise<WaitEnd> {
+async function awaitDecision(run: Run, stage: Stage, request: ApprovalRequest): Promise<WaitEnd> {
   const { approvalChannel } = run;
   if (approvalChannel === undefined) return paused(`no person can approve here: ${request.question}`);
   await approvalChannel.forget(request.id);
@@ -94,7 +94,7 @@ async function awaitDecision(run: EngineHost, stage: Stage, request: ApprovalReq
   try {
     for (;;) {
       refreshServices();
-      const decision = await approvalChannel.look(request.id);
+      const decision = await approvalChannel.poll(request.id);
       if (decision !== null) return await followDecision(run, request, decision);
       // No gate runs during this wait, so only this check notices that a member has lost a write.
       const { readsMissing } = run.writeProbe.read();
@@ -110,9 +110,9 @@ async function awaitDecision(run: EngineHost, stage: Stage, request: ApprovalReq
 }
 
 async function followDecision(
-  run: EngineHost,
+  run: Run,
   { id, question }: ApprovalRequest,
-  decision: Decision,
+  decision: ApprovalDecision,
 ): Promise<WaitEnd> {
   const { approved, by, via, from } = decision;
   if (!approved) return paused(`${by} did not approve, ${decisionPlaceWords(decision)}: ${question}`);
@@ -125,10 +125,7 @@ async function followDecision(
  * Returns a function that observes the servers in the background, and shows the result to the operator. A
  * call does nothing while an observation is under way, or within `observeMs` after the start of the last one.
  */
-function servicesRefresher(
-  { platform, onServices, elapsedMs, signal }: EngineHost,
-  stage: Stage,
-): () => void {
+function servicesRefresher({ platform, onServices, elapsedMs, signal }: Run, stage: Stage): () => void {
   const members = addressesIn(stage.from, stage.ensemble);
   let observedAtMs = Number.NEGATIVE_INFINITY;
   let isObserving = false;
@@ -145,11 +142,7 @@ function servicesRefresher(
 }
 
 /** Keeps the operator's view of the servers current during `work`, such as long tasks, when no gate does. */
-export async function showServicesDuring<T>(
-  run: EngineHost,
-  stage: Stage,
-  work: () => Promise<T>,
-): Promise<T> {
+export async function showServicesDuring<T>(run: Run, stage: Stage, work: () => Promise<T>): Promise<T> {
   const timer = setInterval(servicesRefresher(run, stage), pollMs);
   try {
     return await work();

@@ -6,7 +6,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { withLimit } from '../time/limit.js';
 
 /** Gives up unreachable hosts. Only for commands that change nothing, and that decide nothing for a run. */
-export interface Lookout {
+export interface ReachabilityMonitor {
   /** Aborts when the host is unreachable, and at the end of the work. `port`: its client port. */
   readonly signalFor: (host: string, port: number) => AbortSignal;
   /** The host has answered on another path, such as through a jump host. It is not given up. */
@@ -26,7 +26,10 @@ const sshPort = 22;
  * refuses a connection, while the client port of another host does. Without such a host, this machine can
  * have another path to all of them.
  */
-export function withLookout<T>(stop: AbortSignal, work: (monitor: Lookout) => Promise<T>): Promise<T> {
+export function withReachabilityMonitor<T>(
+  stop: AbortSignal,
+  work: (monitor: ReachabilityMonitor) => Promise<T>,
+): Promise<T> {
   return withLimit({ stop }, async ({ signal, abort }) => {
     const watched = new Map<string, AbortController>();
     const reasons = new Map<string, string>();

@@ -1,17 +1,17 @@
 import type { Address } from '../../../model/ensemble.js';
 import {
-  askClusterStatus,
-  askConfiguration,
+  queryClusterStatus,
+  queryConfiguration,
   type ExhibitorConfiguration,
 } from '../../../clients/exhibitor.js';
 import type { HttpAnswer, ServiceOptions } from '../../../clients/http.js';
-import { askMesosMaster, mesosReplicas } from '../../../clients/mesos.js';
+import { queryMesosMaster, mesosReplicas } from '../../../clients/mesos.js';
 import type { GateMoment } from '../../../engine/contract/platform.js';
-import type { HostReach } from '../../hosts/ask-host.js';
+import type { HostReach } from '../../hosts/run-script.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { clusterVersion } from '../versions.js';
 import type { MasterReadings } from './conditions.js';
-import { askExhibitor, exhibitorLogin } from './exhibitor-access.js';
+import { exhibitorClient, exhibitorLogin } from './exhibitor-access.js';
 import type { MesosAccess } from './mesos-access.js';
 import { connectorOver } from '../../tunnels/cluster-connector.js';
 
@@ -19,7 +19,7 @@ import { connectorOver } from '../../tunnels/cluster-connector.js';
 const timeoutMs = 9000;
 
 /** Reads what the gate needs of Exhibitor and Mesos, from all running members. Read-only; never rejects. */
-export async function askMasters(
+export async function readMasterServices(
   hosts: DcosHosts & HostReach,
   access: MesosAccess,
   { expectation: { running }, services }: GateMoment,
@@ -29,14 +29,14 @@ export async function askMasters(
   const options = { timeoutMs, signal };
   const login = await exhibitorLogin(cluster);
   const serving = running.filter((address) => (services.get(address)?.mode ?? null) !== null);
-  const ask = access.way([...new Set([...serving, ...running])]);
+  const ask = access.clientThrough([...new Set([...serving, ...running])]);
   const [exhibitors, masters, replicas] = await Promise.all([
     byAddress(running, async (address) =>
       typeof login === 'string'
         ? { kind: 'unreadable' as const, reason: `exhibitor.passwordFile: ${login}` }
-        : loadedList(address, { ...options, login, ask: askExhibitor(hosts, address) }),
+        : loadedList(address, { ...options, login, ask: exhibitorClient(hosts, address) }),
     ),
-    byAddress(running, (address) => askMesosMaster(address, version, { ...options, ask })),
+    byAddress(running, (address) => queryMesosMaster(address, version, { ...options, ask })),
     version.ensembleSize
       ? null
       : mesosReplicas(serving, 2181, { ...options, connector: connectorOver(hosts.transport) }),
@@ -49,9 +49,9 @@ async function loadedList(
   address: Address,
   options: ServiceOptions,
 ): Promise<HttpAnswer<Pick<ExhibitorConfiguration, 'ensemble' | 'serverId'>>> {
-  const answer = await askConfiguration(address, options);
+  const answer = await queryConfiguration(address, options);
   if (answer.kind !== 'forbidden') return answer;
-  const status = await askClusterStatus(address, options);
+  const status = await queryClusterStatus(address, options);
   if (status.kind !== 'answered') return status;
   const ensemble = status.value.map(({ hostname }, place) => ({ id: place + 1, address: hostname }));
   const own = ensemble.find((member) => member.address === address);

@@ -1,4 +1,4 @@
-import type { RunTasks } from '../contract/task.js';
+import type { RunTasks } from '../../engine/contract/task.js';
 
 /** All tasks of these parts. Those of the first part come first. */
 export function joinTasks(parts: readonly RunTasks[]): RunTasks {
