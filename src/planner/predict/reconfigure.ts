@@ -30,11 +30,6 @@ export interface StepPrediction extends Prediction {
 /** The state of a stage by reconfiguration. */
 export type ReconfigureState = StageState & { readonly configuration: Ensemble };
 
-/** Whether this is the state of a stage for which `isByReconfiguration` is true. */
-export function isReconfigure(stageState: StageState): stageState is ReconfigureState {
-  return stageState.configuration !== undefined;
-}
-
 /**
  * The result of a state without further action. All members have the same list, so any quorum of it can
  * elect. A server that has joined but is in no list follows without a vote. A removed server continues to
