@@ -81,10 +81,10 @@ const byHost = (count: number) =>
   Array.from({ length: count }, (_, index) => ({ ...moveLeader, host: host(index) }));
 const approved = { id: `1.1-stop-${host(2)}`, given: { by: 'op' } };
 
-// zk1 has got 3.5.9 and leads, so a rollback to 3.4.14 could not read its transaction log.
-const upgrade = planFrom(upgradeRequest('3.4.14', '3.5.9'));
-const downgrade = { ...upgrade.stages[0], number: 2, upgrade: { from: '3.5.9', to: '3.4.14' } } as Stage;
-const upgraded = new Map([['zk1', { address: 'zk1', mode: 'leader', version: '3.5.9', epoch: 9 }]]);
+// zk1 has got 3.5.10 and leads, so a rollback to 3.4.14 could not read its transaction log.
+const upgrade = planFrom(upgradeRequest('3.4.14', '3.5.10'));
+const downgrade = { ...upgrade.stages[0], number: 2, upgrade: { from: '3.5.10', to: '3.4.14' } } as Stage;
+const upgraded = new Map([['zk1', { address: 'zk1', mode: 'leader', version: '3.5.10', epoch: 9 }]]);
 
 test.each<[string, Partial<Situation>, object]>([
   ['the first proved step is taken', { round: proved([stop, stepOf('fence')]) }, { ...taken, step: stop }],
