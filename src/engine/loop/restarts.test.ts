@@ -51,7 +51,7 @@ test('a member that does not come back stops the run, and no other member restar
 
 test('a rollback starts the stopped member and restarts no other one', async () => {
   const trial = await exampleTrial(trials, 'all members restarted', '3.8.0');
-  trial.cluster.trouble.mishap = (_, count) => (count === 1 ? { changes: 4, ends: 'failed' } : null);
+  trial.cluster.trouble.mishap = (_, count) => (count === 1 ? { changes: 2, ends: 'failed' } : null);
   expect(await trial.start()).toMatchObject({ kind: 'stopped', failure: { code: 'action-failed' } });
   expect(trial.cluster.servers.server(host(3)).process).toBeNull();
   expect(await trial.rollback()).toEqual({ kind: 'finished' });
@@ -66,7 +66,7 @@ test.each([
   const plan = planFor('all members restarted', '3.8.0');
   const stages = plan.stages.map((stage) => ({ ...stage, ...change }));
   const trial = await trials.of({ ...plan, stages });
-  trial.cluster.trouble.mishap = (_, count) => (count === 1 ? { changes: 4, ends: 'failed' } : null);
+  trial.cluster.trouble.mishap = (_, count) => (count === 1 ? { changes: 2, ends: 'failed' } : null);
   expect(await trial.start()).toMatchObject({ kind: 'stopped' });
   expect(await trial.rollback()).toEqual({ kind: 'finished' });
   expectEnd(trial);

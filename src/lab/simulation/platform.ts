@@ -209,25 +209,20 @@ export function simulatedScript(servers: SimulatedServers, action: Action): read
       return [...(action.leftovers === 'keep' ? [] : emptyDisk(servers, action)), write, enable, start];
     }
     case 'write-list':
+      return [configure(action.ensemble), listObservers(servers, action)];
     case 'switch-list':
+      return [configure(action.ensemble), listObservers(servers, action), enable, stop, start];
     case 'restart':
-    case 'upgrade':
-      return [
-        configure(action.ensemble),
-        always(() => {
-          if (!('observers' in action) || action.observers === 'unchanged') return;
-          const others = servers.service.committed === null ? [] : servers.serving;
-          for (const listing of [server, ...others.map((member) => servers.server(member))])
-            listing.observers = action.observers;
-        }),
-        enable,
-        stop,
-        always(() => {
-          if (action.kind === 'upgrade') server.version = action.versions.to;
-          if ('stamp' in action) server.stamp = action.stamp;
-        }),
-        start,
-      ];
+    case 'upgrade': {
+      const isRepeated = action.kind === 'upgrade' && action.isRepeated;
+      if (server.stamp === action.stamp && !isRepeated) return [start];
+      const removeStamp = always(() => (server.stamp = null));
+      const finish = always(() => {
+        if (action.kind === 'upgrade') server.version = action.versions.to;
+        server.stamp = action.stamp;
+      });
+      return [...(isRepeated ? [removeStamp] : []), configure(action.ensemble), stop, finish, start];
+    }
     case 'install':
       return [
         ...emptyDisk(servers, action),
@@ -240,6 +235,18 @@ export function simulatedScript(servers: SimulatedServers, action: Action): read
         start,
       ];
   }
+}
+
+/** If the ensemble manages its server list, all serving members get the observers at once. */
+function listObservers(
+  servers: SimulatedServers,
+  { address, observers }: Extract<Action, { kind: 'write-list' | 'switch-list' }>,
+): ScriptCommand {
+  return always(() => {
+    if (observers === 'unchanged') return;
+    const others = servers.service.committed === null ? [] : servers.serving;
+    for (const member of [address, ...others]) servers.server(member).observers = observers;
+  });
 }
 
 /** A disk that has the stamp already stays as it is. */
