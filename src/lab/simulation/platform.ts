@@ -225,11 +225,12 @@ export function simulatedScript(servers: SimulatedServers, action: Action): read
     }
     case 'install':
       return [
-        ...emptyDisk(servers, action),
+        ...(action.leftovers === 'keep' ? [] : emptyDisk(servers, action)),
         always(() => {
           if (server.process !== null && isSeed(server.process)) servers.halt(address);
         }),
         configure(action.ensemble),
+        ...(action.leftovers === 'keep' ? [always(() => (server.stamp = action.stamp))] : []),
         enable,
         restart,
         start,
