@@ -1,13 +1,13 @@
 // Stand-in for a platform: the engine observes and changes simulated servers through it.
 
-import type { Address, Ensemble } from '../../model/ensemble.js';
+import type { Address, Ensemble, Member } from '../../model/ensemble.js';
 import { familyOf } from '../../model/family.js';
 import type { Action } from '../../engine/contract/action.js';
 import type { HostObservation } from '../../engine/contract/observation.js';
 import type { Outcome, Platform } from '../../engine/contract/platform.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { versionText } from './committed-list.js';
-import { describeList, isSeed } from './server.js';
+import { describeList, isSeed, type SimulatedServer } from './server.js';
 import type { SimulatedServers } from './servers.js';
 import type { StepKind } from '../../model/stage.js';
 
@@ -143,7 +143,7 @@ function hostOf(servers: SimulatedServers, address: Address): HostObservation {
     start: 'unsupported',
     serverId,
     ensemble: list,
-    observers,
+    observers: [...observers, ...ownSeedLine(servers.server(address))],
     listVersion: listVersion === null ? null : versionText(listVersion),
     stamp,
     hasData: hasFiles,
@@ -151,6 +151,15 @@ function hostOf(servers: SimulatedServers, address: Address): HostObservation {
       secondServer: { stamp: second.stamp, running: true, isComplete: servers.now >= second.completeAt },
     }),
   };
+}
+
+/** The `zoo.cfg` of a seed lists the seed as an observer. */
+function ownSeedLine(server: SimulatedServer): readonly Member[] {
+  const { address, serverId: id, listVersion, observers } = server;
+  const isListed = observers.some((observer) => observer.id === id);
+  return id !== null && id > 0 && listVersion === null && isSeed(server) && !isListed
+    ? [{ id, address }]
+    : [];
 }
 
 /** One command of a script. Returns the error, or null. */
@@ -175,6 +184,17 @@ export function simulatedScript(servers: SimulatedServers, action: Action): read
     if (server.process !== null && describeList(server.process.list) !== describeList(server.list))
       servers.halt(address);
   });
+  // A seed that runs restarts, unless it is receiving the data: the operator can have corrected its host.
+  const restartSeed = always(() => {
+    const { process, isolated, list } = server;
+    if (process === null) return;
+    const isReceiving = process.phase === 'apart' && !process.observes && !isolated;
+    if (!isReceiving || describeList(process.list) !== describeList(list)) servers.halt(address);
+  });
+  const removeSeed = always(() => {
+    servers.wipe(address);
+    server.list = null;
+  });
   switch (action.kind) {
     case 'stop':
     case 'retire':
@@ -186,13 +206,13 @@ export function simulatedScript(servers: SimulatedServers, action: Action): read
         ...emptyDisk(servers, action),
         always(() => servers.configureSeed(address, action.id, action.ensemble)),
         enable,
-        restart,
+        restartSeed,
         start,
       ];
     case 'fence':
     case 'discard-seed':
       return [
-        ...(action.kind === 'discard-seed' ? [stop, always(() => servers.wipe(address))] : []),
+        ...(action.kind === 'discard-seed' ? [stop, removeSeed] : []),
         always(() => servers.setAtBoot(address, 'off')),
         () => (server.process === null ? null : 'it still runs'),
       ];
