@@ -135,10 +135,7 @@ function hostOf(servers: SimulatedServers, address: Address): HostObservation {
     address,
     running: process !== null,
     process: process === null ? null : String(process.startedAt),
-    // A server that writes its list itself leaves no trace of the one that it started with.
-    ...(listVersion === null && process !== null && process.observers !== observers
-      ? { isBehind: true }
-      : {}),
+    ...(process?.isOutdated === true ? { isBehind: true } : {}),
     enabled,
     start: 'unsupported',
     serverId,
@@ -172,6 +169,19 @@ function always(work: () => void): ScriptCommand {
   };
 }
 
+/** A real script saves the name of the running process before it changes a file that the process has read. */
+function outdating(server: SimulatedServer, command: ScriptCommand): ScriptCommand {
+  const files = (): string => JSON.stringify([server.list, server.observers, server.serverId]);
+  return () => {
+    const before = files();
+    const error = command();
+    // A server that writes its list itself gets each change while it runs.
+    if (server.process !== null && server.listVersion === null && files() !== before)
+      server.process.isOutdated = true;
+    return error;
+  };
+}
+
 /** The commands of each script of `platforms/zookeeper`, in the same order. A crash can happen between any two. */
 export function simulatedScript(servers: SimulatedServers, action: Action): readonly ScriptCommand[] {
   const { address } = action;
@@ -179,7 +189,11 @@ export function simulatedScript(servers: SimulatedServers, action: Action): read
   const stop = always(() => servers.halt(address));
   const start = always(() => servers.boot(address));
   const enable = always(() => servers.setAtBoot(address, 'on'));
-  const configure = (ensemble: Ensemble): ScriptCommand => always(() => servers.configure(address, ensemble));
+  const configure = (ensemble: Ensemble): ScriptCommand =>
+    outdating(
+      server,
+      always(() => servers.configure(address, ensemble)),
+    );
   const restart = always(() => {
     if (server.process !== null && describeList(server.process.list) !== describeList(server.list))
       servers.halt(address);
@@ -229,9 +243,15 @@ export function simulatedScript(servers: SimulatedServers, action: Action): read
       return [...(action.leftovers === 'keep' ? [] : emptyDisk(servers, action)), write, enable, start];
     }
     case 'write-list':
-      return [configure(action.ensemble), listObservers(servers, action)];
+      return [always(() => servers.configure(address, action.ensemble)), listObservers(servers, action)];
     case 'switch-list':
-      return [configure(action.ensemble), listObservers(servers, action), enable, stop, start];
+      return [
+        configure(action.ensemble),
+        outdating(server, listObservers(servers, action)),
+        enable,
+        stop,
+        start,
+      ];
     case 'restart':
     case 'upgrade': {
       const isRepeated = action.kind === 'upgrade' && action.isRepeated;

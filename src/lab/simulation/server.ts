@@ -23,6 +23,8 @@ export interface SimulatedProcess {
   seenFrom: number;
   /** Its ports are open, but it does not respond. */
   hangs: boolean;
+  /** Whether a script has changed `zoo.cfg` or `myid` since this process read them. */
+  isOutdated: boolean;
   /** Digest mismatches that it counted while it read its own log at the start. */
   mismatches: number;
 }
@@ -97,7 +99,16 @@ export function processOf(server: SimulatedServer, startedAt: number): Simulated
   const { list, observers, serverId, version } = server;
   const begins = { phase: 'java', observes: false, seenFrom: Infinity, hangs: false, mismatches: 0 } as const;
   const accepted = [...(list ?? []), ...observers].map(({ address }) => address);
-  return { startedAt, version, list: list ?? [], observers, accepted, serverId, ...begins };
+  return {
+    startedAt,
+    version,
+    list: list ?? [],
+    observers,
+    accepted,
+    serverId,
+    isOutdated: false,
+    ...begins,
+  };
 }
 
 /** Whether a server is an observer that no list contains. */
