@@ -9,8 +9,15 @@ import {
   standing,
   trialsFolder,
 } from '../../../test/support/run-model/model-run.js';
+import type { SimulatedServers } from '../../lab/simulation/servers.js';
 
 const trials = trialsFolder();
+
+/** Somebody removes the mark from `myid` of a removed server, and starts it. */
+function startByHand(servers: SimulatedServers, address: string): void {
+  servers.server(address).isBlocked = false;
+  servers.boot(address);
+}
 
 describe('a run without faults', () => {
   const cases = exampleNames.flatMap((name) => versions.map((version) => [name, version] as const));
@@ -77,7 +84,7 @@ describe('states that end by themselves', () => {
   test('a removed member that returns stops the run; a resume stops the member again', async () => {
     const trial = await exampleTrial(trials, 'one of three replaced', '3.8.0');
     const { servers } = trial.cluster;
-    afterAction(trial, 'update 10.0.0.1', () => servers.boot(host(2)), 300);
+    afterAction(trial, 'update 10.0.0.1', () => startByHand(servers, host(2)), 300);
     expect(await trial.start()).toMatchObject({ kind: 'stopped', failure: { code: 'unexpected-server' } });
     expect(done(trial).at(-1)).toBe('update 10.0.0.1');
     expect(await trial.resume()).toEqual({ kind: 'finished' });
@@ -91,7 +98,7 @@ describe('states that end by themselves', () => {
     const [first, second] = trial.plan.stages;
     const gone = first?.steps.find((step) => step.kind === 'fence')?.host ?? '';
     const later = second?.steps.find((step) => step.kind === 'install')?.host ?? '';
-    afterAction(trial, `install ${later}`, () => servers.boot(gone), 300);
+    afterAction(trial, `install ${later}`, () => startByHand(servers, gone), 300);
     for (const work of [trial.start, trial.resume]) {
       expect(await work()).toMatchObject({ kind: 'stopped', failure: { code: 'unexpected-server' } });
       expect(done(trial).at(-1)).toBe(`install ${later}`);

@@ -128,7 +128,7 @@ export function simulatedService(servers: SimulatedServers, address: Address): S
 }
 
 function hostOf(servers: SimulatedServers, address: Address): HostObservation {
-  const { list, observers, listVersion, serverId, stamp, hasFiles, enabled, process, second } =
+  const { list, observers, listVersion, serverId, isBlocked, stamp, hasFiles, enabled, process, second } =
     servers.server(address);
   return {
     kind: 'observed',
@@ -137,7 +137,7 @@ function hostOf(servers: SimulatedServers, address: Address): HostObservation {
     process: process === null ? null : String(process.startedAt),
     ...(process?.isOutdated === true ? { isBehind: true } : {}),
     enabled,
-    start: 'unsupported',
+    start: isBlocked || (process === null && serverId === null) ? 'blocked' : 'allowed',
     serverId,
     ensemble: list,
     observers: [...observers, ...ownSeedLine(servers.server(address))],
@@ -171,7 +171,8 @@ function always(work: () => void): ScriptCommand {
 
 /** A real script saves the name of the running process before it changes a file that the process has read. */
 function outdating(server: SimulatedServer, command: ScriptCommand): ScriptCommand {
-  const files = (): string => JSON.stringify([server.list, server.observers, server.serverId]);
+  const files = (): string =>
+    JSON.stringify([server.list, server.observers, server.serverId, server.isBlocked]);
   return () => {
     const before = files();
     const error = command();
@@ -188,7 +189,14 @@ export function simulatedScript(servers: SimulatedServers, action: Action): read
   const server = servers.server(address);
   const stop = always(() => servers.halt(address));
   const start = always(() => servers.boot(address));
-  const enable = always(() => servers.setAtBoot(address, 'on'));
+  const enable = always(() => {
+    server.isBlocked = false;
+    servers.setAtBoot(address, 'on');
+  });
+  const block = outdating(
+    server,
+    always(() => (server.isBlocked = server.serverId !== null)),
+  );
   const configure = (ensemble: Ensemble): ScriptCommand =>
     outdating(
       server,
@@ -211,8 +219,9 @@ export function simulatedScript(servers: SimulatedServers, action: Action): read
   });
   switch (action.kind) {
     case 'stop':
-    case 'retire':
       return [stop];
+    case 'retire':
+      return [block, stop];
     case 'seed-beside':
       return [always(() => servers.startSecond(address, action.stamp))];
     case 'seed':
@@ -227,6 +236,7 @@ export function simulatedScript(servers: SimulatedServers, action: Action): read
     case 'discard-seed':
       return [
         ...(action.kind === 'discard-seed' ? [stop, removeSeed] : []),
+        block,
         always(() => servers.setAtBoot(address, 'off')),
         () => (server.process === null ? null : 'it still runs'),
       ];

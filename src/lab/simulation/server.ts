@@ -37,6 +37,8 @@ export interface SimulatedServer {
   /** Version of a list that the ensemble manages itself. Null when the list is in `zoo.cfg`. */
   listVersion: number | null;
   serverId: number | null;
+  /** Whether `myid` has the mark of a removed server. ZooKeeper does not start with it. */
+  isBlocked: boolean;
   stamp: string | null;
   /** The version that an upgrade installed. Null: that of all servers. */
   version: string | null;
@@ -68,6 +70,7 @@ export function bareServer(address: Address): SimulatedServer {
     observers: [],
     listVersion: null,
     serverId: null,
+    isBlocked: false,
     stamp: null,
     version: null,
     data: 'none',

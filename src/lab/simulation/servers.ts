@@ -133,6 +133,7 @@ export class SimulatedServers {
   boot(address: Address): void {
     const server = this.server(address);
     if (server.process !== null) return;
+    if (server.isBlocked) return this.tell('gone', address, 'its myid has the mark of a removed server');
     server.hasFiles = true;
     if (this.service.committed !== null && !isInOwnList(server))
       return this.tell('gone', address, 'its id is not in its list');
@@ -175,6 +176,7 @@ export class SimulatedServers {
     this.service.aim(ensemble);
     const server = this.server(address);
     const serverId = idOf(ensemble, address) ?? null;
+    server.isBlocked = false;
     if (server.serverId === serverId && describeList(server.list) === describeList(ensemble)) return;
     Object.assign(server, { list: ensemble, listVersion: null, serverId });
     this.tell('conf', address, `id ${serverId ?? 'none'} of ${describeList(ensemble)}`);
