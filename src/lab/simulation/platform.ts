@@ -3,7 +3,7 @@
 import type { Address, Ensemble, Member } from '../../model/ensemble.js';
 import { familyOf } from '../../model/family.js';
 import type { Action } from '../../engine/contract/action.js';
-import type { HostObservation } from '../../engine/contract/observation.js';
+import type { HostObservation, HostQuestions } from '../../engine/contract/observation.js';
 import type { Outcome, Platform } from '../../engine/contract/platform.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { versionText } from './committed-list.js';
@@ -26,7 +26,7 @@ export function simulatedPlatform(servers: SimulatedServers): Platform {
       }
       return { ...report, at: servers.now };
     },
-    observeHost: async (address) => hostOf(servers, address),
+    observeHost: async (address, _signal, questions) => hostOf(servers, address, questions),
     observeSeed: async (address) => {
       const { second, isolated } = servers.server(address);
       if (second === null) return null;
@@ -127,7 +127,7 @@ export function simulatedService(servers: SimulatedServers, address: Address): S
   };
 }
 
-function hostOf(servers: SimulatedServers, address: Address): HostObservation {
+function hostOf(servers: SimulatedServers, address: Address, questions?: HostQuestions): HostObservation {
   const { list, observers, listVersion, serverId, isBlocked, stamp, hasFiles, enabled, process, second } =
     servers.server(address);
   return {
@@ -136,7 +136,7 @@ function hostOf(servers: SimulatedServers, address: Address): HostObservation {
     running: process !== null,
     process: process === null ? null : String(process.startedAt),
     ...(process?.isOutdated === true ? { isBehind: true } : {}),
-    enabled,
+    enabled: process === null || questions?.boot === true ? enabled : null,
     start: isBlocked || (process === null && serverId === null) ? 'blocked' : 'allowed',
     serverId,
     ensemble: list,

@@ -88,11 +88,11 @@ export function modelCluster(servers: SimulatedServers): ModelCluster {
   const platform: Platform = {
     ...inner,
     observeService: async (address, signal) => trouble.service(await inner.observeService(address, signal)),
-    observeHost: async (address, signal) =>
+    observeHost: async (address, signal, questions) =>
       trouble.silent.has(address)
         ? { kind: 'unknown', address, reason: 'no route to host', obstacle: 'no-answer' }
         : {
-            ...(await inner.observeHost(address, signal)),
+            ...(await inner.observeHost(address, signal, questions)),
             ...(trouble.edited.has(address)
               ? { ages: { processSeconds: 200, listSeconds: 100 } }
               : { ages: { processSeconds: 50, listSeconds: 300 } }),
