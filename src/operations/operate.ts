@@ -6,6 +6,7 @@ import { plainPalette } from '../output/text/palette.js';
 import { type TunnelNotice, withConnections } from '../platforms/connections.js';
 import { withLimit } from '../time/limit.js';
 import { problemLines, problemOf } from './explain-problem.js';
+import { checkOperator, withGuardedEvents } from './guard-operator.js';
 import type { OperationEvent, Operator } from './operator.js';
 import { badInput, type Failed, refuseIfAborted } from './problem.js';
 import { defaultHome, defaultOperatorName } from './state-folder.js';
@@ -48,15 +49,18 @@ export async function operate<Request extends z.output<z.ZodObject<typeof common
 ): Promise<Result | Failed> {
   try {
     const request = parseRequest(schema, given);
+    checkOperator(operator);
     refuseIfAborted(request.signal);
-    // The operation gets its own signal, so that it leaves no listeners on the caller's.
-    return await withLimit({ stop: request.signal }, ({ signal }) => {
-      const context = operationContext(request.home, signal, operator);
-      return withConnections(
-        () => work(context, request),
-        (notice) => context.say(tunnelWords(notice)),
-      );
-    });
+    return await withGuardedEvents(operator, (guarded) =>
+      // The operation gets its own signal, so that it leaves no listeners on the caller's.
+      withLimit({ stop: request.signal }, ({ signal }) => {
+        const context = operationContext(request.home, signal, guarded);
+        return withConnections(
+          () => work(context, request),
+          (notice) => context.say(tunnelWords(notice)),
+        );
+      }),
+    );
   } catch (error) {
     const problem = problemOf(error);
     if (problem === null) throw error;
@@ -78,7 +82,7 @@ export function operationContext(
   signal: AbortSignal,
   operator: Operator,
 ): OperationContext {
-  const emit = (event: OperationEvent): void => operator.onEvent?.(event);
+  const emit = (event: OperationEvent): void => void operator.onEvent?.(event);
   return {
     // `verify` needs no state folder, and works for a user who has no home folder.
     get home() {

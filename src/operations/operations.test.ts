@@ -10,6 +10,7 @@ import {
   apply,
   checkPlan,
   type Confirmation,
+  type OperationEvent,
   type Operator,
   type Plan,
   plan,
@@ -62,6 +63,48 @@ test.each([
     problem: { kind: 'bad-input' },
     message: expect.stringContaining(words) as string,
   });
+});
+
+test.each([
+  [{ onevent: () => undefined }, '`onEvent`'],
+  [{ onConfirm: () => true }, '`confirm`'],
+  [{ signal: new AbortController().signal }, 'belongs in the request'],
+  [{ confirm: true }, 'must be a function'],
+  [{ isPauseRequested: async () => false }, 'cannot be async'],
+  [null, 'must be an object'],
+])('the operator %j is bad input', async (operator, words) => {
+  expect(await plan(replacement, operator as Operator)).toMatchObject({
+    kind: 'failed',
+    problem: { kind: 'bad-input' },
+    message: expect.stringContaining(words) as string,
+  });
+});
+
+test('an operator can have methods and its own state', async () => {
+  const operator = new (class {
+    #events = 0;
+    onEvent() {
+      this.#events += 1;
+    }
+    isPauseRequested() {
+      return this.#events > 0;
+    }
+  })();
+  expect(await rehearse({ ...replacement, home: newHome(), simulate: true }, operator)).toMatchObject({
+    kind: 'paused',
+  });
+});
+
+test('if an async onEvent throws, the run pauses, and the operation rejects with that error', async () => {
+  const kinds: string[] = [];
+  const onEvent = async (event: OperationEvent) => {
+    if (event.kind !== 'record') return;
+    kinds.push(event.record.kind);
+    if (event.record.kind === 'step-done') throw new Error('the log is full');
+  };
+  const request = { ...replacement, home: newHome(), simulate: true };
+  await expect(rehearse(request, { onEvent })).rejects.toThrow('the log is full');
+  expect(kinds.at(-1)).toBe('run-paused');
 });
 
 test('of three rehearsals in one process, one pauses, one is aborted, and one finishes', async () => {

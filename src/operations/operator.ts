@@ -32,8 +32,8 @@ export interface Operator {
   readonly isPauseRequested?: () => boolean;
   /** Gets the name of a new run. The operation waits for this function before it creates anything. */
   readonly beforeRun?: (run: string) => void | Promise<void>;
-  /** Gets each event. It must not throw, and should return quickly: the run waits for it. */
-  readonly onEvent?: (event: OperationEvent) => void;
+  /** Gets each event. It should return quickly, because the run waits for it, but not for a promise that it returns. */
+  readonly onEvent?: (event: OperationEvent) => unknown;
 }
 
 /** A plan, and what the operator must know about the hosts. */

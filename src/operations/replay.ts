@@ -1,7 +1,6 @@
 // `rehearse PLAN --counterexample`: reproduces a counterexample on real servers.
 
 import * as z from 'zod';
-import { stopLab } from '../lab/processes/lab.js';
 import { addressesIn, idOf } from '../model/ensemble.js';
 import { familyOf } from '../model/family.js';
 import { clockTime } from '../model/wording.js';
@@ -20,7 +19,7 @@ import type { Operator } from './operator.js';
 import { faultsSchema } from './planning/change-request.js';
 import { inputName, parsePlanFile, planInputSchema } from './planning/plan-file.js';
 import { badInput, type Failed, ProblemError } from './problem.js';
-import { distributionFor, rehearsalLab } from './rehearsal/rehearsal-lab.js';
+import { distributionFor, rehearsalLab, removeLab } from './rehearsal/rehearsal-lab.js';
 import { play } from '../lab/replay/play-events.js';
 import { replayEvents } from '../lab/replay/replay-events.js';
 import { ReplayStoppedError, StageLab } from '../lab/replay/stage-lab.js';
@@ -100,7 +99,7 @@ async function replayOnLab(
       ? new ProblemError({ kind: 'interrupted', lines: stoppedLines(error) })
       : error;
   } finally {
-    await stopLab(lab.directory, 'remove');
+    await removeLab(context, lab.directory);
   }
 }
 

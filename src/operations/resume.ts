@@ -4,14 +4,13 @@ import * as z from 'zod';
 import { resumeRun, rollbackRun } from '../engine/lifecycle/lifecycle.js';
 import { isWorkedOn } from '../engine/lock/process-lock.js';
 import { ownLab } from '../lab/processes/daemon-client.js';
-import { stopLab } from '../lab/processes/lab.js';
 import { readCluster } from './cluster/cluster-file.js';
 import { chooseOpenRun } from './history/choose-run.js';
 import { readRun } from './history/run-report.js';
 import { commonFields, lineSchema, operate, type OperationContext } from './operate.js';
 import type { Operator } from './operator.js';
 import { type Failed, notAsExpected, ProblemError } from './problem.js';
-import { labOfRun } from './rehearsal/rehearsal-lab.js';
+import { labOfRun, removeLab } from './rehearsal/rehearsal-lab.js';
 import { repeatCommand } from './rehearsal/repeat-simulation.js';
 import { concludeRun, type RunOutcome } from './run/conclude-run.js';
 import { driveRun } from './run/drive-run.js';
@@ -59,7 +58,7 @@ async function continueRun(
   const lab = labOfRun(context.home, folder.run);
   if (state.status === 'finished' || state.status === 'abandoned') {
     // The process of a rehearsal can have died before it could end the lab.
-    if (isRehearsal) await stopLab(lab, 'remove');
+    if (isRehearsal) await removeLab(context, lab);
     return concludeRun(context, folder, { kind: 'already-over', state });
   }
   if (state.simulation !== null)
@@ -87,7 +86,7 @@ async function continueRun(
       (ports) => work({ ...ports, force: request.force }, folder),
     );
     const outcome = await concludeRun(context, folder, end);
-    if (isRehearsal && end.kind === 'finished') await stopLab(lab, 'remove');
+    if (isRehearsal && end.kind === 'finished') await removeLab(context, lab);
     return outcome;
   } finally {
     ownership?.release();

@@ -78,7 +78,7 @@ async function work(context: CommandContext, options: AgentsOptions): ReturnType
         confirmRound: (review) => confirm(context, review, options),
         showReport: (report, file) =>
           printResult(context, report, viewsOf(agentsDocument(report, agentsCommandLine(file)))),
-        onEvent: (event) => {
+        onEvent: (event): void => {
           if (event.kind !== 'task') return printEvent(event);
           if (performance.now() - saidAt < heartbeatMs) return;
           saidAt = performance.now();

@@ -71,7 +71,12 @@ export const memberFields = {
   /** `dcos`, the default, or `zookeeper`. */
   platform: z
     .string()
-    .refine((name) => registeredPlatforms().some((known) => known.name === name), 'No such platform')
+    .refine((name) => registeredPlatforms().some((known) => known.name === name), {
+      error: () =>
+        `No such platform. Use one of: ${registeredPlatforms()
+          .map(({ name }) => name)
+          .join(', ')}`,
+    })
     .default('dcos'),
   /** `A,B,C`. */
   current: optionalLine,

@@ -66,3 +66,14 @@ export async function rehearsalLab(
     '  Each server needs a core and 300 MB of memory. Free some, then try again.',
   );
 }
+
+/** Removes the lab after its work. A failure is only a warning, so that the caller still gets the result of that work. */
+export async function removeLab({ warn }: Pick<OperationContext, 'warn'>, directory: string): Promise<void> {
+  try {
+    await stopLab(directory, 'remove');
+  } catch (error) {
+    warn(
+      `The lab in ${directory} was not removed: ${error instanceof Error ? error.message : String(error)}`,
+    );
+  }
+}

@@ -2,7 +2,7 @@
 
 import { newRunName, runFolder } from '../../engine/journal/run-folder.js';
 import { settingsFor } from '../../engine/contract/settings.js';
-import { type LabOptions, stopLab } from '../../lab/processes/lab.js';
+import type { LabOptions } from '../../lab/processes/lab.js';
 import { labInstallCommand, offerVersions } from '../../lab/processes/lab-versions.js';
 import { addressesIn, idOf, noObservers } from '../../model/ensemble.js';
 import type { Plan } from '../../planner/plan.js';
@@ -13,7 +13,7 @@ import { concludeRun } from '../run/conclude-run.js';
 import { beginRun } from '../run/drive-run.js';
 import type { RunChoices } from '../run/run-choices.js';
 import { makeStateFolder } from '../state-folder.js';
-import { distributionFor, LINGER_MS, rehearsalLab } from './rehearsal-lab.js';
+import { distributionFor, LINGER_MS, rehearsalLab, removeLab } from './rehearsal-lab.js';
 import type { Rehearsed } from './rehearsed.js';
 
 type ServerSetting = Pick<LabOptions, 'distribution' | 'tickMs' | 'reconfig'>;
@@ -65,7 +65,7 @@ export async function rehearseOnLab(
       servers: isKept ? { kind: 'kept', directory, clusterFile, lingerMs: LINGER_MS } : { kind: 'removed' },
     };
   } finally {
-    if (!isKept) await stopLab(directory, 'remove');
+    if (!isKept) await removeLab(context, directory);
     // Otherwise a kept lab would run as long as the calling program does.
     ownership?.release();
   }

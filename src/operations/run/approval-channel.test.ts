@@ -36,7 +36,15 @@ test('another process can decide while the operator has not, and the operator le
   expect(isClosed).toBe(true);
 });
 
-test('an answer that is no decision approves nothing', async () => {
-  const { channel } = opened(() => 'no' as unknown as boolean);
-  await expect.poll(() => channel.poll(id).catch(() => 'thrown')).toBe('thrown');
+test.each(['no', undefined, { approved: true }])(
+  'the answer %j is no decision, and approves nothing',
+  async (answer) => {
+    const { channel } = opened(() => answer as unknown as boolean);
+    await expect.poll(() => channel.poll(id)).toMatchObject({ approved: false, by: 'deploy@ops' });
+  },
+);
+
+test('an error of approve reaches the run', async () => {
+  const { channel } = opened(() => Promise.reject(new Error('no chat server')));
+  await expect.poll(() => channel.poll(id).catch(String)).toBe('Error: no chat server');
 });

@@ -28,9 +28,13 @@ export function approvalChannel(
     if (operator.approve === undefined) return;
     try {
       const answer = await operator.approve({ ...request, run: folder.run }, question.closed.signal);
-      const decision = decisionSchema.parse(
-        typeof answer === 'boolean' ? { approved: answer, by, via: 'command', from: hostname() } : answer,
-      );
+      // In JavaScript an answer can be anything. Only `true` and a complete decision approve.
+      const decision: ApprovalDecision = decisionSchema.safeParse(answer).data ?? {
+        approved: answer === true,
+        by,
+        via: 'command',
+        from: hostname(),
+      };
       question.answer = () => decision;
     } catch (error) {
       question.answer = () => {
