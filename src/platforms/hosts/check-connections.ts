@@ -4,6 +4,7 @@ import { hostFault, hostHint, type HostProblem } from '../../engine/contract/hos
 import type { Address } from '../../model/ensemble.js';
 import type { HostReach } from './run-script.js';
 import { type Obstacle, obstacleOn, obstacleText, type NetworkPath } from './blocked-ports.js';
+import { mapConcurrent } from '../map-concurrent.js';
 
 /** One direction between two hosts, with the addresses that plans use. */
 export interface Direction {
@@ -26,31 +27,33 @@ export interface NewMemberPeers {
 }
 
 /**
- * Tries both directions between each new member and each of its peers, all at the same time. `needs` gets
- * a direction and whether it leads to the new member, where no server listens yet.
+ * Tries both directions between each new member and each of its peers, at most `most` at a time. `needs`
+ * gets a direction and whether it leads to the new member, where no server listens yet.
  */
 export async function checkConnections(
   hosts: HostReach,
   newMembers: readonly NewMemberPeers[],
   needs: (direction: Direction, isToNewMember: boolean) => NeededConnection,
   sleep: (ms: number, signal: AbortSignal) => Promise<void>,
+  most = Infinity,
 ): Promise<readonly HostProblem[]> {
-  const tryDirection = async (
-    direction: Direction,
-    isToNewMember: boolean,
-  ): Promise<readonly HostProblem[]> => {
-    const { path, ports, firewallRemedy } = needs(direction, isToNewMember);
-    return connectionProblems(direction, await obstacleOn(hosts, path, ports, sleep), firewallRemedy);
-  };
   const attempts = newMembers.flatMap(({ added, peers }) =>
     peers
       .filter((peer) => peer !== added)
       .flatMap((peer) => [
-        tryDirection({ from: added, to: peer }, false),
-        tryDirection({ from: peer, to: added }, true),
+        { direction: { from: added, to: peer }, isToNewMember: false },
+        { direction: { from: peer, to: added }, isToNewMember: true },
       ]),
   );
-  return (await Promise.all(attempts)).flat();
+  const problems = await mapConcurrent(
+    attempts,
+    async ({ direction, isToNewMember }) => {
+      const { path, ports, firewallRemedy } = needs(direction, isToNewMember);
+      return connectionProblems(direction, await obstacleOn(hosts, path, ports, sleep), firewallRemedy);
+    },
+    most,
+  );
+  return problems.flat();
 }
 
 /** What `obstacle` means for the host `from`: nothing, one fault, or one hint if the host can't measure. */

@@ -12,7 +12,7 @@ import { runOnBootstrap } from '../configuration/configuration-job.js';
 import { readBootstrapConfig } from '../configuration/genconf-files.js';
 import { readMasterConfiguration } from '../configuration/master-configuration.js';
 import { earlierScript } from '../configuration/served-scripts.js';
-import { mapConcurrent } from '../map-concurrent.js';
+import { mapConcurrent } from '../../map-concurrent.js';
 import { type MesosAccess, mesosAccess } from '../services/mesos-access.js';
 import type { AgentTarget } from './agent-host.js';
 import { agentScript } from './agent-script.js';

@@ -5,7 +5,7 @@ import type { AgentResult } from '../../../engine/contract/task-data-dcos.js';
 import type { Address } from '../../../model/ensemble.js';
 import { compact } from '../../compact.js';
 import { agentsCommandLine, type RoundEnd } from './cluster-agents.js';
-import { mapConcurrent } from '../map-concurrent.js';
+import { mapConcurrent } from '../../map-concurrent.js';
 import { agentScript } from './agent-script.js';
 import { addressesOf, type Agent, deadAmong, downIn, type Inventory, readInventory } from './inventory.js';
 import { removalWatch, watchMs } from './removal-watch.js';

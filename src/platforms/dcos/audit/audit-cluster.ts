@@ -7,7 +7,7 @@ import type { Address } from '../../../model/ensemble.js';
 import { runHostScript, type HostReach } from '../../hosts/run-script.js';
 import { agentReach, deadAmong, readInventory } from '../agents/inventory.js';
 import type { DcosHosts } from '../cluster-file.js';
-import { mapConcurrent } from '../map-concurrent.js';
+import { mapConcurrent } from '../../map-concurrent.js';
 import { type MesosAccess, mesosAccess } from '../services/mesos-access.js';
 import { askMarathon } from './ask-marathon.js';
 import {

@@ -3,7 +3,7 @@ import type { Task, TaskContext } from '../../../engine/contract/task.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { authorityKeyPath } from '../enterprise-places.js';
-import { mapConcurrent } from '../map-concurrent.js';
+import { mapConcurrent } from '../../map-concurrent.js';
 import {
   configuredAuthority,
   findKey,

@@ -15,7 +15,7 @@ import { outputLibrary } from '../../hosts/shell-report.js';
 import { readBootstrapConfig } from '../configuration/genconf-files.js';
 import { exhibitorArtifacts, mayHaveExhibitorTls } from '../enterprise-places.js';
 import { clusterVersion } from '../versions.js';
-import { mapConcurrent } from '../map-concurrent.js';
+import { mapConcurrent } from '../../map-concurrent.js';
 import { oneFault, type Preflight } from '../preflight/check-subject.js';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
 

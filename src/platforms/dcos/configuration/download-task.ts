@@ -9,7 +9,7 @@ import type { Transport } from '../../../remote/transport.js';
 import { runHostScript, printed, readHost } from '../../hosts/run-script.js';
 import { outputLibrary } from '../../hosts/shell-report.js';
 import { failed } from '../../outcome.js';
-import { mapConcurrent } from '../map-concurrent.js';
+import { mapConcurrent } from '../../map-concurrent.js';
 
 const findPackages = shellFile(new URL('../shell/master/find-packages.sh', import.meta.url), [
   'config_package',

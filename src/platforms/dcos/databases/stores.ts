@@ -3,7 +3,7 @@ import { outputLibrary } from '../../hosts/shell-report.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { cockroachLibrary } from '../shell-libraries.js';
 import type { DcosCluster, DcosHosts } from '../cluster-file.js';
-import { mapConcurrent } from '../map-concurrent.js';
+import { mapConcurrent } from '../../map-concurrent.js';
 import { clusterVersion } from '../versions.js';
 import { type Departure, etcdView, type EtcdView, survivorsOf } from './etcd-reading.js';
 import { cockroachReading, type CockroachReading, type StoresReading } from './leftovers.js';

@@ -4,7 +4,7 @@ import { openPorts } from '../../hosts/open-ports.js';
 import { hasAuthority, identityFaults, readIdentity } from '../certificates/identity.js';
 import { lineAbout, oneFault, type Preflight } from './check-subject.js';
 import { certificateFaults, readCertificates } from '../certificates/component-certificates.js';
-import { mapConcurrent } from '../map-concurrent.js';
+import { mapConcurrent } from '../../map-concurrent.js';
 import {
   configuredAuthority,
   findKey,

@@ -4,7 +4,7 @@ import { queryClusterStatus, queryConfiguration } from '../../../clients/exhibit
 import { queryMesosMaster, mesosReplicas, type MesosReplicas } from '../../../clients/mesos.js';
 import { observeService } from '../../../clients/zookeeper/observe-service.js';
 import type { TaskContext } from '../../../engine/contract/task.js';
-import { mapConcurrent } from '../map-concurrent.js';
+import { mapConcurrent } from '../../map-concurrent.js';
 import { exhibitorClient, exhibitorLogin } from '../services/exhibitor-access.js';
 import { clusterVersion } from '../versions.js';
 import { oneFault, type Preflight } from './check-subject.js';

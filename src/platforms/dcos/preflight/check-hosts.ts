@@ -5,7 +5,7 @@ import { type ListedPlan, livesUntilRound } from '../agents/agent-rounds.js';
 import { type Agent, agentReach, deadAmong, downIn, readInventory } from '../agents/inventory.js';
 import { countOf, rolloutOf } from '../agents/roll-out.js';
 import type { DcosCluster } from '../cluster-file.js';
-import { mapConcurrent } from '../map-concurrent.js';
+import { mapConcurrent } from '../../map-concurrent.js';
 import { lineAbout, type Preflight } from './check-subject.js';
 import {
   bootstrapFaults,

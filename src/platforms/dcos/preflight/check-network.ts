@@ -9,6 +9,7 @@ import { lineAbout, type Preflight } from './check-subject.js';
 const ports: readonly number[] = [2181, 2888, 3888, 5050];
 /** ZooKeeper of every running master listens on these. Only a leader has port 2888. */
 const alwaysOpen: readonly number[] = [2181, 3888];
+const concurrentAttempts = 32;
 
 /**
  * Checks that each new master and the running masters that stay beside it reach each other. Without this
@@ -30,6 +31,7 @@ export async function checkNetwork(preflight: Preflight): Promise<CheckResult> {
       firewallRemedy: openMasterPorts,
     }),
     context.sleep,
+    concurrentAttempts,
   );
   if (problems.length === 0)
     return checked([], lineAbout(fresh, 'no firewall was found between it and the running masters'));

@@ -19,7 +19,7 @@ import {
   userConfigOf,
 } from '../configuration/master-configuration.js';
 import { editableList, unexpectedList } from '../configuration/master-list.js';
-import { mapConcurrent } from '../map-concurrent.js';
+import { mapConcurrent } from '../../map-concurrent.js';
 import { detectedLater, ipDetectLibrary } from '../shell-libraries.js';
 import { silentFault } from '../preflight/judge-hosts.js';
 import { mesosAccess } from '../services/mesos-access.js';

@@ -6,7 +6,7 @@ import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { Stage } from '../../../planner/plan.js';
 import { restartWorkOf } from '../../../planner/work/stage-work.js';
 import type { DcosHosts } from '../cluster-file.js';
-import { mapConcurrent } from '../map-concurrent.js';
+import { mapConcurrent } from '../../map-concurrent.js';
 import { observeMaster } from '../observe-master.js';
 import type { MesosAccess } from '../services/mesos-access.js';
 import { clusterVersion } from '../versions.js';

@@ -1,7 +1,7 @@
 import type { Address } from '../../../model/ensemble.js';
 import type { Task } from '../../../engine/contract/task.js';
 import type { DcosHosts } from '../cluster-file.js';
-import { mapConcurrent } from '../map-concurrent.js';
+import { mapConcurrent } from '../../map-concurrent.js';
 import { clusterVersion } from '../versions.js';
 import { waitUntilReady } from '../wait-until-ready.js';
 import { checkCommands, readNodeChecks } from './node-checks.js';

@@ -7,7 +7,7 @@ import type { ServiceStatus } from '../../../engine/contract/service-status.js';
 import type { HostReach } from '../../hosts/run-script.js';
 import { agentsOfLeader, hasAgents, select } from '../agents/inventory.js';
 import type { DcosHosts } from '../cluster-file.js';
-import { mapConcurrent } from '../map-concurrent.js';
+import { mapConcurrent } from '../../map-concurrent.js';
 import { clusterVersion } from '../versions.js';
 import { exhibitorClient, exhibitorLogin } from './exhibitor-access.js';
 import { type MesosAccess, mesosAccess } from './mesos-access.js';
