@@ -39,9 +39,10 @@ test.each(ports)('the operator counts before the host, and the host before a ser
     expect(conditionOf({ report, process, isGone: true })).toEqual({ kind: 'gone' });
 });
 
+const where = (predicate: typeof hasNoPath) =>
+  ports.filter((port) => predicate(conditionOf({ report: reports[port] })));
+
 test('only an open port proves that a server runs, and only a missing tunnel excuses silence', () => {
-  const where = (predicate: typeof hasNoPath) =>
-    ports.filter((port) => predicate(conditionOf({ report: reports[port] })));
   expect(where(acceptsConnections)).toEqual(['leads', 'observes', 'has no leader', 'requires TLS']);
   expect(where(hasNoPath)).toEqual(['has no tunnel']);
 });

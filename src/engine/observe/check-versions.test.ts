@@ -14,8 +14,11 @@ function versions({ cluster: { servers } }: Trial): ReadonlySet<string> {
 
 /** The command fails in the action with this number, from 0. */
 async function stopAt(trial: Trial, action: number): Promise<void> {
-  trial.cluster.trouble.mishap = (_, count) => (count === action ? { changes: 4, ends: 'failed' } : null);
+  trial.cluster.trouble.mishap = (_, count) => (count === action ? { changes: 3, ends: 'failed' } : null);
   expect(await trial.start()).toMatchObject({ kind: 'stopped', failure: { code: 'action-failed' } });
+  // The command runs after the stop and before the stamp.
+  const { servers, actions } = trial.cluster;
+  expect(servers.server(actions.at(-1)?.address ?? '')).toMatchObject({ process: null, stamp: null });
 }
 
 /** While `isWrong`, zk1 reports this version. */

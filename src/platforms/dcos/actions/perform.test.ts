@@ -108,6 +108,7 @@ describe('an upgrade', () => {
     await performOnMaster({ cluster, transport }, upgrade(to, 'empty'), context());
     const [start] = sent.filter((one) => one.hostAction !== null);
     expect(start?.hostAction).toContain('\nmesos_logs_suffix=succession-20180828-101500-ab12-1.3\n');
+    expect(start?.hostAction).toContain('\nmove_mesos_logs_aside "$mesos_logs_suffix"\nfinish_activation\n');
   });
 
   test('waits for the action of an earlier process, and reports it', async () => {
@@ -172,6 +173,7 @@ describe('an install', () => {
     expect(start?.host).toBe(newMember);
     expect(start?.hostAction).toContain(configuration.installUrl);
     expect(start?.hostAction).toContain("\nelecting_members='127.0.0.11 127.0.0.12'\n");
+    expect(start?.hostAction).toContain('\nrequire_electing_members\n');
   });
 
   test.each([
