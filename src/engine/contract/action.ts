@@ -34,7 +34,10 @@ export interface StopAction extends StopsServer {
   readonly kind: 'stop';
 }
 
-/** Stops an outgoing server, and makes sure that neither its service manager nor cron can start it again. */
+/**
+ * Stops an outgoing server. A plain ensemble also marks its `myid`, so that neither its service manager nor cron can start it
+ * again. On DC/OS this is the same as `stop`.
+ */
 export interface RetireAction extends StopsServer {
   readonly kind: 'retire';
 }

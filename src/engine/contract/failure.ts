@@ -31,7 +31,7 @@ const runFailureCodes = [
 /** Codes of the engine itself. */
 export type RunFailureCode = (typeof runFailureCodes)[number];
 
-/** Stable codes; The files in `../failures/` explain them. A task fails with its kind as the code. */
+/** Stable codes. The files in `../failures/` explain them. A task fails with its kind as the code. */
 export const failureCodes = [...runFailureCodes, ...taskKinds] as const;
 
 export type FailureCode = (typeof failureCodes)[number];

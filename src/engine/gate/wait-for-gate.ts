@@ -100,13 +100,14 @@ export interface GateWait {
   /** How long a break can last after all conditions have passed once. Default: `settings.gateLimitMs`. */
   readonly breakMs?: number;
   /**
-   * Whether this gate continues one that has just passed. An open condition is then a break from the start.
+   * Whether this gate continues one that has just passed. A condition that is false in the first sample
+   * then counts as a break, with the limit `breakMs`.
    */
   readonly hasPassed?: boolean;
 }
 
 /**
- * Waits until the ensemble is ready for the next step. Each round does this:
+ * Waits until the ensemble is ready for the next step. Each sample does this:
  *
  * 1. Take a sample: query all client ports, the platform, the hosts that copy data, and the write probe.
  * 2. Compare the sample with the prediction. Each condition passes, waits, or raises an alarm.
@@ -154,7 +155,7 @@ export async function waitForGate(
   }
 }
 
-/** Everything that a gate has observed in one round. Times are by `elapsedMs`. */
+/** Everything that a gate has observed in one sample. Times are by `elapsedMs`. */
 export interface GateSample {
   readonly askedAtMs: number;
   /** When the last client port had answered. */

@@ -208,7 +208,8 @@ function observersChangedUntil(state: RunState, stage: Stage): ObserverChange | 
  * The first of these that exists:
  * 1. The stage whose steps have begun and not ended.
  * 2. The next stage, if its tasks have begun. On DC/OS its configuration can be served to the hosts already.
- * 3. The last finished stage, unless a final task after it has begun, such as the update of the agents.
+ * 3. The last finished stage, if a task after it is still open, or if `scope` is `finished` and the writes are not verified
+ *    yet. It does not count once a final task has begun, such as the update of the agents.
  */
 function stageToUndo(state: RunState, scope: Scope): Stage | undefined {
   const begun = state.stages.at(-1);

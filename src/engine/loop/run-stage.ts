@@ -19,8 +19,8 @@ const goOn: WaitEnd = { kind: 'continue' };
  *
  * 1. Observe all hosts, and wait at a gate until the ensemble is as predicted and stable. Then search an order for the
  *    remaining steps from that state, and prove that it survives the faults that the plan tolerates.
- * 2. Decide what comes next. `decide` is pure, and has every rule that can keep a step from being taken.
- * 3. Act: take the first step of that order, wait for a person, or end.
+ * 2. Decide what comes next. `decide` is pure: it observes nothing and changes nothing.
+ * 3. Act: wait for a person, end, or take the first step of that order if this process still holds the lock.
  *
  * The next step never comes from the plan's list or from the previous round. So a start, a resume after `kill -9` and a
  * rollback are the same path. After every wait a new round begins, because the cluster can have changed meanwhile.

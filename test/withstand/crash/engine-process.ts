@@ -37,7 +37,7 @@ function connected(shape: unknown, path: readonly string[]): unknown {
 
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- `in-processes.ts` sends it
 const { command, request, host: shape } = call(['order'], []) as Order;
-// oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the shape is that of a `SessionHost`
+// oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the shape is that of a `RunPorts`
 const remote = connected(shape, ['host']) as RunPorts;
 const host = { ...remote, signal: new AbortController().signal, onProgress: () => undefined };
 call(['end'], [await (command === 'start' ? startRun(host, request) : resumeRun(host, request.folder))]);

@@ -35,8 +35,9 @@ write_id() {
   write_file "$data/myid" "$(printf '%s\n' "$1" | encode)"
 }
 
-# Appends the mark to myid, so that ZooKeeper refuses to start, whatever starts it. A process that runs
-# already is recorded as outdated. Otherwise `alive` would take it for one that ends at once.
+# Appends the mark to myid, so that ZooKeeper refuses to start, whatever starts it. `alive` ignores a
+# process that began after the mark, because it is about to exit. So the process that runs now is recorded
+# as older than the mark (`outdated_process`), and still gets stopped.
 block_server() {
   if alive; then
     outdated_process=$(process_name "$pid")
