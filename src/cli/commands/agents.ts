@@ -79,7 +79,7 @@ async function work(context: CommandContext, options: AgentsOptions): ReturnType
         showReport: (report, file) =>
           printResult(context, report, viewsOf(agentsDocument(report, agentsCommandLine(file)))),
         onEvent: (event): void => {
-          if (event.kind !== 'task') return printEvent(event);
+          if (event.kind !== 'task') return void printEvent(event);
           if (performance.now() - saidAt < heartbeatMs) return;
           saidAt = performance.now();
           context.say(taskProgressText(event.progress, context.terminal.now()));
