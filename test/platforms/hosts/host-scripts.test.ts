@@ -25,6 +25,8 @@ const ofOneSystem = new Set([
   'ip',
   'nsenter',
   'podman',
+  'rc-service',
+  'rc-update',
   'rpm',
   'runuser',
   'ss',
