@@ -32,7 +32,7 @@ export interface Operator {
   readonly isPauseRequested?: () => boolean;
   /** Gets the name of a new run. The operation waits for this function before it creates anything. */
   readonly beforeRun?: (run: string) => void | Promise<void>;
-  /** Gets each event. It should return quickly, because the run waits for it, but not for a promise that it returns. */
+  /** Gets each event. A slow function delays the run. If it is async, the run does not wait for its promise. */
   readonly onEvent?: (event: OperationEvent) => unknown;
 }
 

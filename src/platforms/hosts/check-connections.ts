@@ -27,15 +27,15 @@ export interface NewMemberPeers {
 }
 
 /**
- * Tries both directions between each new member and each of its peers, at most `most` at a time. `needs`
- * gets a direction and whether it leads to the new member, where no server listens yet.
+ * Tries both directions between each new member and each of its peers, with up to `maxConcurrent` attempts
+ * at a time. `needs` gets a direction and whether it leads to the new member, where no server listens yet.
  */
 export async function checkConnections(
   hosts: HostReach,
   newMembers: readonly NewMemberPeers[],
   needs: (direction: Direction, isToNewMember: boolean) => NeededConnection,
   sleep: (ms: number, signal: AbortSignal) => Promise<void>,
-  most = Infinity,
+  maxConcurrent = Infinity,
 ): Promise<readonly HostProblem[]> {
   const attempts = newMembers.flatMap(({ added, peers }) =>
     peers
@@ -51,7 +51,7 @@ export async function checkConnections(
       const { path, ports, firewallRemedy } = needs(direction, isToNewMember);
       return connectionProblems(direction, await obstacleOn(hosts, path, ports, sleep), firewallRemedy);
     },
-    most,
+    maxConcurrent,
   );
   return problems.flat();
 }
