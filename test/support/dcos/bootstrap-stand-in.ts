@@ -102,7 +102,7 @@ export async function bootstrapStandIn(masters: readonly string[]): Promise<Boot
             .replaceAll('/opt/mesosphere', on(host, 'opt/mesosphere'));
         if (command.includes('state=gone'))
           return { kind: 'exited', status: 0, stdout: 'state=gone\n', stderr: '' };
-        if (!command.includes('systemd-run')) return local.run(host, own(command), options);
+        if (!command.includes('--remain-after-exit')) return local.run(host, own(command), options);
         const script = Buffer.from(options.stdin?.split('\n')[0] ?? '', 'base64').toString();
         if (script.includes('--generate-node-upgrade-script')) generations += 1;
         const end = await local.run(host, own(script), { ...options, stdin: '' });
