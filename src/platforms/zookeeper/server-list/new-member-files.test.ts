@@ -279,3 +279,22 @@ test('a plan names an address of the copied member, where the server lines have 
     expect(faultsFor({ ...cluster, zookeeper })).toEqual([]);
   }
 });
+
+test('a server that was removed from the list, and so lost its client address, gets it again', () => {
+  const cluster = clusterOf([a, b, c, 'd']);
+  const moved = 'reconfigEnabled=true\ndynamicConfigFile=/list\n';
+  const dynamic = { path: '/list', text: list };
+  const host = viewOf(cluster, 'd');
+  const removed = {
+    host,
+    files: { zooCfg: { path: host.configurationPath, text: moved }, dynamic, serverId: 4 },
+  };
+  const members = membersWith(cluster, `${moved}clientPort=2181\nclientPortAddress=${a}\n`).map((member) => ({
+    ...member,
+    files: { ...member.files, dynamic },
+  }));
+  const { zooCfg } = made(
+    newMemberFiles(cluster, host, replaced(cluster, b, 'd'), [removed, ...members], true),
+  );
+  expect(zooCfg.text.match(/^.*lientPort.*$/gm)).toEqual(['clientPort=2181', 'clientPortAddress=d']);
+});

@@ -78,8 +78,10 @@ export function newMemberFiles(
   );
   const copy = withOwnValues(member, host, members, isNamed ? [['quorumListenOnAllIPs', 'true']] : []);
   if (writesItsList(cluster, copy)) {
+    const model = hasClientPort(copy) ? undefined : candidates[0]?.member;
+    const { text } = (model === undefined ? copy : withOwnValues(model, host, members, [])).zooCfg;
     const known = [
-      ...clientSettings(cluster, host, member.host.address, list.servers, settingsIn(copy.zooCfg.text)),
+      ...clientSettings(cluster, host, member.host.address, list.servers, settingsIn(text)),
       ...listSettings(cluster, ensemble),
     ];
     const zooCfg = { ...copy.zooCfg, text: withStaticList(copy.zooCfg.text, textOf(known)) };
@@ -136,6 +138,16 @@ function listSettings(cluster: Cluster, ensemble: Ensemble): readonly Setting[] 
     const dial = bracketed(dialAddress(cluster, address));
     return [`server.${id}`, `${dial}:${quorumPort}:${electionPort}`];
   });
+}
+
+/**
+ * Whether `zoo.cfg` still names a client port. A server whose line has a client port deletes `clientPort` and
+ * `clientPortAddress` from its `zoo.cfg`. If the ensemble then removes that line, as before a promotion, the
+ * server has lost both. Without those of another member, it would listen at all addresses of its host.
+ */
+function hasClientPort({ zooCfg }: ServerFiles): boolean {
+  const settings = settingsIn(zooCfg.text);
+  return settings.has('clientPort') || settings.has('secureClientPort');
 }
 
 /**
