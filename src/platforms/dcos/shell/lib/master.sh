@@ -16,7 +16,6 @@ zoo_cfg=/var/lib/dcos/exhibitor/conf/zoo.cfg
 data=/var/lib/dcos/exhibitor/zookeeper/snapshot
 log=/var/lib/dcos/exhibitor/zookeeper/transactions
 # Names the run and the stage that installed this master or last restarted it. A wipe removes the file.
-# shellcheck disable=SC2034 # The scripts read it.
 stamp_file=/var/lib/dcos/succession.stamp
 
 # Prints the seconds since the boot. Time limits use it instead of `date`, because NTP can set the clock of a
@@ -88,14 +87,83 @@ list_of_zookeeper() {
     sort -n | tr '\n' ',' | sed 's/,$//'
 }
 
-# True if the host has files of DC/OS. The file manual_host_users does not count, because operators create it
-# before an install (pkgpanda/cli.py in dcos/dcos).
+# Prints the paths that the installer of DC/OS has written, one on each line. The rest of /etc/mesosphere is
+# the operator's, and can exist before an install (gen/cloud-config.yaml and pkgpanda/actions.py in dcos/dcos).
+installed_paths() {
+  [ -z "$(ls -A /opt/mesosphere 2>/dev/null)" ] || echo /opt/mesosphere
+  for installed_path in /etc/mesosphere/roles /etc/mesosphere/setup-flags /etc/mesosphere/setup-packages \
+    /etc/systemd/system/dcos.target /etc/systemd/system/dcos.target.wants; do
+    [ ! -e "$installed_path" ] || echo "$installed_path"
+  done
+}
+
+# True if DC/OS is installed on the host, or a part of it.
 has_dcos() {
-  # shellcheck disable=SC2010 # Any name is enough, so unusual names do no harm.
-  [ -n "$(ls -A /opt/mesosphere /etc/mesosphere 2>/dev/null |
-    grep -v -e ':$' -e '^$' -e '^manual_host_users$' | head -n 1)" ] ||
-    [ -e /etc/systemd/system/dcos.target ] ||
-    [ -e /etc/systemd/system/dcos.target.wants ]
+  [ -n "$(installed_paths)" ]
+}
+
+# Prints each value of MESOS_WORK_DIR in the files that dcos-mesos-master.service reads, in their order, after
+# the default. The first file has `mesos_master_work_dir` of config.yaml (gen/dcos-config.yaml, from 1.11.0).
+mesos_work_dirs() {
+  echo /var/lib/dcos/mesos/master
+  for mesos_settings in /opt/mesosphere/etc/mesos-master /opt/mesosphere/etc/mesos-master-provider \
+    /opt/mesosphere/etc/mesos-master-extras /etc/mesosphere/mesos/master.env; do
+    [ ! -f "$mesos_settings" ] ||
+      awk 'sub(/^[ \t]*MESOS_WORK_DIR=["\047]?/, "") { sub(/["\047]?[ \t\r]*$/, ""); if (/^\//) print }' \
+        "$mesos_settings"
+  done
+}
+
+# Prints the folder in which the Mesos master keeps its replicated_log. The overlay_replicated_log does not
+# move with it: that is always in /var/lib/dcos/mesos/master.
+mesos_work_dir() {
+  mesos_work_dirs | tail -n 1
+}
+
+# is_dcos_state NAME: true if DC/OS itself writes /var/lib/dcos/NAME, and a new master must start without it.
+# pkgpanda gives a package a folder of its name there, which also finds the folders of the enterprise variant.
+# The folders of the first line have no state of the cluster, but settings and keys of the operator.
+is_dcos_state() {
+  case $1 in
+    marathon | metronome | telegraf | pki | exhibitor-tls-artifacts) return 1 ;;
+    exhibitor | mesos | cockroach | etcd | navstar | spartan | minuteman | cluster-id | bootstrap | exec) ;;
+    3dt | bouncer | cosmos | secrets | calico | flb-storage | succession.processes) ;;
+    dcos-oauth | dcos-history | dcos-diagnostics | dcos-net | dcos-ui-update-service) ;;
+    *) [ -e "/opt/mesosphere/active/$1" ] ;;
+  esac
+}
+
+# print_unless_empty PATH: a tree of empty folders does not count, because mount points can't be deleted.
+print_unless_empty() {
+  [ -z "$(find "$1" ! -type d 2>/dev/null | head -n 1)" ] || printf '%s\n' "$1"
+}
+
+# state_paths [WORK_DIR]: prints the paths with data of DC/OS, one on each line. /var/lib/dcos and the work
+# folder of Mesos can share a disk with other data, so only entries that DC/OS writes count, never the folders.
+state_paths() {
+  for state_path in /var/lib/dcos/*; do
+    ! is_dcos_state "${state_path##*/}" || print_unless_empty "$state_path"
+  done
+  { mesos_work_dirs && printf '%s\n' "${1-}"; } | grep '^/' | sed 's,/*$,,' | sort -u |
+    while IFS= read -r work_folder; do
+      [ "$work_folder" != /var/lib/dcos/mesos/master ] || continue
+      for state_path in "$work_folder/replicated_log" "$work_folder"/replicated_log.succession-*; do
+        print_unless_empty "$state_path"
+      done
+    done
+}
+
+# dcos_leftovers [WORK_DIR]: prints every path of an earlier DC/OS that must go before an install, one on each
+# line, and nothing on a clean host. WORK_DIR is `mesos_master_work_dir` of config.yaml: it finds the log of
+# Mesos on a host that has lost its own configuration.
+dcos_leftovers() {
+  installed_paths
+  # At the next boot, these units would download DC/OS again.
+  for setup_unit in dcos-setup dcos-download dcos-link-env; do
+    print_unless_empty "/etc/systemd/system/$setup_unit.service"
+  done
+  state_paths "${1-}"
+  print_unless_empty "$stamp_file"
 }
 
 # Prints the id of the active configuration package: `dcos-config--setup_` and 40 hex digits.

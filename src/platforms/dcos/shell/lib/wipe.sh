@@ -29,23 +29,9 @@ restore_resolvers() {
   say did "/etc/resolv.conf has $(printf %s "$upstream" | tr '\n' ' ')"
 }
 
-# clear_folder PATH NAME: deletes everything in the folder but NAME. The folder itself stays, because it can
-# be a link to another disk, and can contain mount points.
-clear_folder() {
-  [ ! -d "$1" ] || find -H "$1" -mindepth 1 -maxdepth 1 ! -name "$2" -exec rm -rf {} + 2>/dev/null
-}
-
-# Stops and removes DC/OS. These things stay:
-# - /var/lib/dcos/pki, because the install needs the key of the operator's certificate authority.
-# - The operator's systemd units, also those whose names begin with `dcos-`.
-# - /etc/mesosphere/manual_host_users, with which DC/OS creates no users (pkgpanda/cli.py in dcos/dcos).
-# - A link at /opt/mesosphere, which DC/OS allows from 1.11 on (the manual, system requirements).
-#   `pkgpanda uninstall` would delete the link, so it does not run then. DC/OS 1.9 and 1.10 refuse to install
-#   where /opt/mesosphere exists, so there the link is deleted.
-wipe() {
-  stop_all
-  restore_resolvers
-
+# Empties /opt/mesosphere, and deletes it. A link to another disk stays, which DC/OS allows from 1.11 on (the
+# manual, system requirements). DC/OS 1.9 and 1.10 refuse to install where /opt/mesosphere exists.
+remove_packages() {
   keeps_link=no
   if [ -L /opt/mesosphere ]; then
     case $(grep -s '"version"' /opt/mesosphere/etc/dcos-version.json) in
@@ -53,34 +39,53 @@ wipe() {
       *) keeps_link=yes ;;
     esac
   fi
-  installed_units=$(ls /etc/systemd/system/dcos.target.wants 2>/dev/null)
-  if [ "$keeps_link" = no ] && [ -x /opt/mesosphere/bin/pkgpanda ]; then
-    output=$(/opt/mesosphere/bin/pkgpanda uninstall 2>&1) ||
-      say did "output of pkgpanda uninstall: $(printf %s "$output" | tail -c 300)"
-  fi
+  [ ! -d /opt/mesosphere ] || find -H /opt/mesosphere -mindepth 1 -maxdepth 1 -exec rm -rf {} + 2>/dev/null
+  [ "$keeps_link" = yes ] || rm -rf /opt/mesosphere 2>/dev/null
+}
+
+# Removes the units that DC/OS has installed. The operator's units and drop-ins stay, also those whose names
+# begin with `dcos-`.
+remove_units() {
   setup_units='dcos.target dcos-setup.service dcos-download.service dcos-link-env.service'
+  installed_units=$(ls /etc/systemd/system/dcos.target.wants 2>/dev/null)
   for unit in $setup_units; do
     systemctl stop "$unit" >/dev/null 2>&1
     systemctl disable "$unit" >/dev/null 2>&1
   done
-
-  rm -f "$stamp_file"
-  clear_folder /opt/mesosphere ''
-  [ "$keeps_link" = yes ] || rm -rf /opt/mesosphere 2>/dev/null
-  clear_folder /etc/mesosphere manual_host_users
-  clear_folder /var/lib/mesos ''
-  clear_folder /var/lib/dcos pki
-  rm -rf /run/dcos /etc/profile.d/dcos.sh 2>/dev/null
-  rm -rf /etc/systemd/system/dcos.target.wants 2>/dev/null
   for unit in $setup_units $installed_units; do
     rm -rf "/etc/systemd/system/$unit" /etc/systemd/system/*.wants/"$unit" 2>/dev/null
   done
+  rm -rf /etc/systemd/system/dcos.target.wants 2>/dev/null
   systemctl daemon-reload
   systemctl reset-failed 'dcos-*' >/dev/null 2>&1
+}
 
-  if has_dcos || has_data; then
-    fail wipe 'files of DC/OS remain'
-  fi
+# wipe [WORK_DIR]: stops DC/OS, and deletes what `dcos_leftovers WORK_DIR` lists. All other files stay where
+# they are, so an interrupted wipe loses nothing of the operator. A link among the data is deleted, and not
+# followed. `pkgpanda uninstall` is not needed: it would only remove the units and /opt/mesosphere.
+#
+# The order lets the next attempt finish an interrupted wipe. The units go first, so that a reboot starts
+# nothing. The data go before /opt/mesosphere, which says where they are. The stamp goes last, because it
+# allows an install to wipe its own earlier attempt.
+wipe() {
+  stop_all
+  restore_resolvers
+  remove_units
+
+  state_paths "${1-}" | while IFS= read -r wiped_path; do
+    rm -rf "$wiped_path" 2>/dev/null
+  done
+  remaining=$(state_paths "${1-}")
+  [ -z "$remaining" ] || fail wipe "these paths remain: $remaining"
   sync
-  say did 'wiped'
+
+  remove_packages
+  rm -rf /etc/mesosphere/roles /etc/mesosphere/setup-flags /etc/mesosphere/setup-packages \
+    /run/dcos /etc/profile.d/dcos.sh 2>/dev/null
+  remaining=$(installed_paths)
+  [ -z "$remaining" ] || fail wipe "these paths remain: $remaining"
+  ! has_data || fail wipe "the data of ZooKeeper remain in $data or $log"
+  sync
+  rm -f "$stamp_file"
+  say did 'wiped: removed the units, packages and data of DC/OS; other files stay'
 }
