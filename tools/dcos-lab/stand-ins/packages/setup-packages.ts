@@ -1,6 +1,6 @@
 // The two packages of a configuration: `dcos-config--setup_…` and `dcos-metadata--setup_…`.
 //
-// Differs from DC/OS: they contain only the files that programs of the lab or `succession` read. The settings of Mesos are those of 1.9.10.
+// Differs from DC/OS: they contain only the files that programs of the lab or `succession` read. Mesos has only some of its settings.
 
 import { createHash } from 'node:crypto';
 import { byCodeUnit } from '../../../../src/model/ensemble.js';
@@ -8,6 +8,7 @@ import { dcosVersion } from '../../../../src/platforms/dcos/versions.js';
 import { bootstrapId, imageCommit } from '../installer/generator-script.js';
 import { itemsOf } from '../installer/validate-config.js';
 import type { BuiltPackage, PackageFile } from './package.js';
+import { isFromBefore111 } from './version-families.js';
 import type { Settings } from '../installer/settings.js';
 
 /** Keys whose values are hidden in the copy of the configuration on nodes. */
@@ -121,17 +122,20 @@ function metadataFiles(settings: Settings): readonly PackageFile[] {
 }
 
 function mesosMaster(settings: Settings): readonly string[] {
+  const { version, given } = settings;
+  // The generator knows this key from 1.11.0 on.
+  const workDir = isFromBefore111(version) ? undefined : given.get('mesos_master_work_dir');
   return [
     'MESOS_IP_DISCOVERY_COMMAND=/opt/mesosphere/bin/detect_ip',
     `MESOS_QUORUM=${settings.quorum}`,
     `MESOS_ZK=zk://${zookeeperNames}/mesos`,
-    'MESOS_WORK_DIR=/var/lib/dcos/mesos/master',
+    `MESOS_WORK_DIR=${workDir ?? '/var/lib/dcos/mesos/master'}`,
     'MESOS_REGISTRY_STRICT=false',
     'MESOS_REGISTRY_STORE_TIMEOUT=60secs',
     'MESOS_REGISTRY_FETCH_TIMEOUT=60secs',
-    'MESOS_SLAVE_REMOVAL_RATE_LIMIT=1/20mins',
+    `MESOS_SLAVE_REMOVAL_RATE_LIMIT=${/^1\.(?:9|10|11)\./.test(version) ? '1/20mins' : '100/1mins'}`,
     'MESOS_MAX_SLAVE_PING_TIMEOUTS=20',
-    'MESOS_CLUSTER=' + (settings.given.get('cluster_name') ?? ''),
+    'MESOS_CLUSTER=' + (given.get('cluster_name') ?? ''),
   ];
 }
 
