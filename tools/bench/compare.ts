@@ -13,28 +13,10 @@ import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { findDistribution } from '../../src/lab/processes/zookeeper-distribution.js';
-import { sortedEnsemble } from '../../src/model/ensemble.js';
-import { markdownTable } from '../../src/output/text/document-markdown.js';
 import { compareAnsible } from './ansible-restart.js';
 import { compareElections } from './elections.js';
 import { compareReconfiguration } from './reconfiguration.js';
-import { byRunbook } from './literal-runbook.js';
-import { mastersRequest, planFor } from './plan-for.js';
 import { compareWorkedExample } from './worked-example.js';
-import { bySuccession, comparison, measure, type Scenario } from './measure.js';
-
-const scenarios: readonly Scenario[] = [
-  {
-    name: '172.31.31.63 replaced by 172.31.22.240',
-    from: sortedEnsemble(['172.31.16.60', '172.31.18.152', '172.31.29.145', '172.31.29.82', '172.31.31.63']),
-    to: sortedEnsemble(['172.31.16.60', '172.31.18.152', '172.31.29.145', '172.31.29.82', '172.31.22.240']),
-  },
-  {
-    name: 'three to five',
-    from: sortedEnsemble(['172.31.27.182', '172.31.27.57', '172.31.31.133']),
-    to: sortedEnsemble(['172.31.27.182', '172.31.27.57', '172.31.31.133', '172.31.30.129', '172.31.30.220']),
-  },
-];
 
 const { values } = parseArgs({
   options: {
@@ -60,21 +42,6 @@ const options = {
 await compareWorkedExample({ ...options, by: values.by.split(','), keepFile: values.keep ?? null });
 await compareElections(options);
 await compareAnsible(options);
-const rows: (readonly string[])[] = [['change', 'figure', 'runbook', 'succession', 'runbook : succession']];
-const notes: string[] = [];
-for (const scenario of scenarios.filter((one) => one.name.includes(values.only ?? ''))) {
-  const plan = planFor(mastersRequest(scenario, version));
-  const byHand = await measure(scenario, values.zookeeper ?? null, tickMs, byRunbook(plan, scenario));
-  const own = await measure(scenario, values.zookeeper ?? null, tickMs, bySuccession(plan, tickMs));
-  rows.push(...comparison(scenario.name, byHand, own));
-  notes.push(
-    `${scenario.name}: runbook ${byHand.acknowledged} writes${byHand.note && `, ${byHand.note}`}; succession ${own.acknowledged} writes, ${own.note}`,
-  );
-}
-if (rows.length > 1)
-  process.stdout.write(
-    `\nZooKeeper ${version}, tickTime ${tickMs} ms, 3 clients\n\n${markdownTable(rows).join('\n')}\n\n${notes.map((note) => `- ${note}`).join('\n')}\n`,
-  );
 await compareReconfiguration(values.zookeeper ?? null, version, tickMs, values.only ?? '');
 // In their own network, whose speed they limit.
 const seeds = [

@@ -1,8 +1,8 @@
-// The manual procedure, to the letter: install the new member, stop the old one, update the others one at a time with
-// the leader last, and wait after each until it serves and the zxids are close.
+// The manual replacement on plain ZooKeeper servers: install the new member, stop the old one, update the others one at a
+// time with the leader last, and wait after each until it serves and the zxids are close. On DC/OS hosts: dcos/by-runbook.ts.
 
 import { waitServing } from '../../src/lab/processes/lab.js';
-import { type Address, addressesIn, idOf } from '../../src/model/ensemble.js';
+import { type Address, addressesIn } from '../../src/model/ensemble.js';
 import type { Plan, Stage } from '../../src/planner/plan.js';
 import type { Action } from '../../src/engine/contract/action.js';
 import type { Platform } from '../../src/engine/contract/platform.js';
@@ -16,34 +16,7 @@ const patienceMs = 60_000;
 
 const pollMs = 1000;
 
-/** The stages of the runbook: one for each member if all ids stay, else one for all members. */
-function literalStages(plan: Plan, { from, to }: Scenario): readonly Stage[] {
-  if (
-    plan.stages.every(
-      (stage) =>
-        stage.kind === 'replace' && stage.fresh.every((address) => idOf(from, address) === undefined),
-    )
-  ) {
-    return plan.stages;
-  }
-  const fresh = to.map((member) => member.address).filter((address) => idOf(from, address) === undefined);
-  return [
-    {
-      number: 1,
-      kind: 'replace',
-      method: 'restart',
-      from,
-      ensemble: to,
-      renumbered: [],
-      fresh,
-      fullStop: false,
-      reason: '',
-      steps: [],
-    },
-  ];
-}
-
-/** The change as an operator makes it with the runbook. */
+/** The change as an operator makes it with the runbook. The plan gives only the order of the replacements: all ids must stay. */
 export function byRunbook(plan: Plan, scenario: Scenario): Work {
   return async (lab, writeProbe) => {
     await writeProbe.start(scenario.from.map((member) => member.address));
@@ -51,7 +24,7 @@ export function byRunbook(plan: Plan, scenario: Scenario): Work {
     await sleep(1000);
     const platform = zookeeperPlatform(lab.cluster, localTransport());
     let timeouts = 0;
-    for (const stage of literalStages(plan, scenario)) timeouts += await followStage(platform, stage);
+    for (const stage of plan.stages) timeouts += await followStage(platform, stage);
     await waitServing(
       lab.cluster,
       scenario.to.map((member) => member.address),

@@ -1,0 +1,120 @@
+// Does the jobs of the manual runbook on labs of DC/OS hosts: by the runbook, and by `succession`. Needs root.
+//
+// npm run bench:dcos [-- OPTIONS]
+//
+//   --job NAMES    some of replace,recover,expand,expand-last
+//   --by NAMES     runbook or succession
+//   --labs N       how many labs run at once; default 1
+//   --keep FOLDER  keep the logs, the samples and the run folder of each run in a new folder below FOLDER
+//   --check-ms N   a shorter interval of Exhibitor's checks, to try the benchmark. Do not publish such figures.
+
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import * as z from 'zod';
+import { hostsLab, type HostsLab } from '../../../test/support/dcos-lab/hosts-lab.js';
+import { runInLab } from '../../dcos-lab/lab/lab-process.js';
+import { whyNoHosts } from '../../dcos-lab/lab/requirements.js';
+import {
+  bootstrapNode,
+  dcosRelease,
+  finalMasters,
+  type Job,
+  type JobName,
+  jobNames,
+  jobs,
+  privateAgent,
+  type Way,
+  ways,
+} from './jobs.js';
+import { tableHead } from './table.js';
+
+const { values } = parseArgs({
+  options: {
+    job: { type: 'string', default: jobNames.join(',') },
+    by: { type: 'string', default: ways.join(',') },
+    labs: { type: 'string', default: '1' },
+    keep: { type: 'string' },
+    'check-ms': { type: 'string', default: '30000' },
+  },
+});
+const positive = z.coerce.number().int().positive();
+const parsed = z
+  .object({ job: z.array(z.enum(jobNames)), by: z.array(z.enum(ways)), labs: positive, 'check-ms': positive })
+  .safeParse({ ...values, job: values.job.split(','), by: values.by.split(',') });
+if (!parsed.success) refuse(z.prettifyError(parsed.error));
+const { job: chosenJobs, by: chosenWays, labs, 'check-ms': checkMs } = parsed.data;
+const lacking = whyNoHosts();
+if (lacking !== null) refuse(`This machine can't run the lab of DC/OS hosts: ${lacking}`);
+
+const waiting = chosenJobs.flatMap((name) => chosenWays.map((way) => ({ name, way })));
+// The signal also ends the running measurements. This process stays, to take their labs down.
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => waiting.splice(0));
+
+process.stdout.write(
+  `DC/OS ${dcosRelease}, profile coreos, Exhibitor checks every ${checkMs / 1000} s\n\n${tableHead}`,
+);
+await Promise.all(Array.from({ length: labs }, measureWaitingRuns));
+
+function refuse(reason: string): never {
+  process.stderr.write(`${reason}\n`);
+  process.exit(2);
+}
+
+/** A run that fails does not keep the others from running. */
+async function measureWaitingRuns(): Promise<void> {
+  for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
+    try {
+      await measureOnNewLab(next.name, next.way);
+    } catch (error) {
+      const reason = error instanceof Error ? error.message : String(error);
+      process.stderr.write(`${next.name} by ${next.way} failed: ${reason}\n`);
+      process.exitCode = 1;
+    }
+  }
+}
+
+async function measureOnNewLab(name: JobName, way: Way): Promise<void> {
+  const job = jobs[name];
+  const lab = await hostsLab(labFileFor(job));
+  try {
+    const parent = resolve(values.keep ?? lab.home);
+    mkdirSync(parent, { recursive: true });
+    const recordFolder = mkdtempSync(join(parent, `${name}-by-${way}-`));
+    const program = [process.execPath, ...process.execArgv, join(import.meta.dirname, 'measure-job.ts')];
+    const status = await runInLab(lab.folder, [
+      ...program,
+      name,
+      way,
+      lab.folder,
+      recordFolder,
+      String(checkMs),
+    ]);
+    if (values.keep !== undefined) await saveJournals(lab, job, recordFolder);
+    if (status !== 0) throw new Error(`the measurement ended with exit status ${status ?? 'none'}`);
+  } finally {
+    await lab.end();
+  }
+}
+
+/** All intervals that the file does not name are those of DC/OS. */
+function labFileFor({ masters, change }: Job): object {
+  return {
+    schema: 'succession.hosts-lab/1',
+    name: 'bench',
+    dcos: { version: dcosRelease, variant: 'open' },
+    profile: 'coreos',
+    bootstrap: bootstrapNode,
+    masters,
+    spares: change.added,
+    agents: { private: [privateAgent] },
+    dns: { names: ['masters.bench.example'] },
+    timing: { exhibitorCheckMs: checkMs },
+  };
+}
+
+async function saveJournals(lab: HostsLab, job: Job, folder: string): Promise<void> {
+  const command = 'journalctl -q --no-pager -o short-precise -u dcos-exhibitor -u dcos-mesos-master';
+  for (const master of finalMasters(job))
+    writeFileSync(join(folder, `${master}.log`), await lab.on(master, command).catch(String));
+}

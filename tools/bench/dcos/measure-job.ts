@@ -1,0 +1,58 @@
+// Measures one job on a running lab, and prints its row. `main.ts` starts this program in the network of the lab.
+//
+// Arguments: job, way, folder of the lab, folder for the records, interval of Exhibitor's checks in ms.
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import * as z from 'zod';
+import { doByRunbook } from './by-runbook.js';
+import { planBySuccession } from './by-succession.js';
+import { restartTimes, timeWithoutLeader } from './down-times.js';
+import { finalMasters, jobNames, jobs, ways } from './jobs.js';
+import { demandServing, reachStartingState } from './starting-state.js';
+import { type JobFigures, tableRow } from './table.js';
+import { watchMasters } from './watch-masters.js';
+import { logStep } from './workplace.js';
+import { countLost, startWriters } from './writers.js';
+
+const [name, way, labFolder, recordFolder, checkMs] = z
+  .tuple([z.enum(jobNames), z.enum(ways), z.string(), z.string(), z.coerce.number()])
+  .parse(process.argv.slice(2));
+const place = { labFolder, recordFolder, checkMs };
+const job = jobs[name];
+const save = (file: string, value: object): void =>
+  writeFileSync(join(recordFolder, file), `${JSON.stringify(value, null, 2)}\n`);
+
+await reachStartingState(place, job);
+const work = way === 'runbook' ? () => doByRunbook(place, job) : await planBySuccession(place, job);
+
+// A client that tries a host without power waits for seconds. That gap would say nothing about the job.
+const running = job.change.kind === 'recover' ? finalMasters(job) : [...job.masters, ...job.change.added];
+const writers = startWriters(running);
+const watch = watchMasters(running);
+logStep(place, 'the measurement begins');
+const startMs = Date.now();
+const outcome = await work();
+const endMs = Date.now();
+logStep(place, 'the measurement ends');
+const [written, histories] = await Promise.all([writers.stop(), watch.stop()]);
+save('samples.json', { startMs, endMs, gaps: written.gaps, histories });
+
+await demandServing(finalMasters(job));
+const figures: JobFigures = {
+  acknowledged: written.acknowledged.length,
+  lost: await countLost(written.acknowledged, finalMasters(job)),
+  longestGapMs: written.longestGapMs,
+  withoutWritesMs: written.unavailableMs,
+  withoutMesosMs: timeWithoutLeader(
+    histories.map(({ leadsMesos }) => leadsMesos),
+    endMs,
+  ),
+  downMs: histories
+    .filter(({ address }) => outcome.upgraded.includes(address))
+    .flatMap(({ zooKeeper }) => restartTimes(zooKeeper, endMs)),
+  tookMs: endMs - startMs,
+};
+save('figures.json', { job: name, checkMs, ...figures, ...outcome });
+process.stdout.write(tableRow(name, figures, outcome));
+if (way === 'succession' && figures.lost > 0) process.exitCode = 1;

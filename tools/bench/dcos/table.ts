@@ -1,0 +1,64 @@
+// The table of docs/benchmarks.md, one row at a time.
+
+import { duration } from '../../../src/model/duration.js';
+import { median } from '../measure.js';
+import type { JobName } from './jobs.js';
+import type { Outcome } from './workplace.js';
+
+/** The measurements of one run. */
+export interface JobFigures {
+  readonly acknowledged: number;
+  readonly lost: number;
+  readonly longestGapMs: number;
+  readonly withoutWritesMs: number;
+  readonly withoutMesosMs: number;
+  /** For each restart of ZooKeeper on an upgraded master. */
+  readonly downMs: readonly number[];
+  readonly tookMs: number;
+}
+
+const columns = [
+  'job',
+  'by',
+  'writes',
+  'lost',
+  'longest gap',
+  'without writes',
+  'without a Mesos leader',
+  'ZooKeeper down: median, maximum',
+  'duration',
+];
+
+const line = (cells: readonly (string | number)[]): string => `| ${cells.join(' | ')} |\n`;
+
+export const tableHead: string = line(columns) + line(columns.map(() => '---'));
+
+export function tableRow(job: JobName, figures: JobFigures, outcome: Outcome): string {
+  const { downMs } = figures;
+  const notes = notesOf(outcome);
+  return line([
+    `\`${job}\``,
+    outcome.way === 'runbook' ? 'runbook' : '`succession`',
+    figures.acknowledged,
+    figures.lost,
+    duration(figures.longestGapMs),
+    duration(figures.withoutWritesMs) + notes.withoutWrites,
+    duration(figures.withoutMesosMs) + notes.withoutMesos,
+    downMs.length === 0 ? '–' : `${duration(median(downMs))}, ${duration(Math.max(...downMs))}`,
+    duration(figures.tookMs) + notes.took,
+  ]);
+}
+
+/** What stands in parentheses after a measured figure. */
+function notesOf(outcome: Outcome): Readonly<Record<'withoutWrites' | 'withoutMesos' | 'took', string>> {
+  if (outcome.way === 'runbook') {
+    const took = outcome.waitsGivenUp === 0 ? '' : ` (waits given up: ${outcome.waitsGivenUp})`;
+    return { withoutWrites: '', withoutMesos: '', took };
+  }
+  const { expected } = outcome;
+  return { withoutWrites: planned(expected.unavailableMs), withoutMesos: '', took: '' };
+}
+
+function planned(ms: number | undefined): string {
+  return ms === undefined ? '' : ` (plan: ${duration(ms)})`;
+}
