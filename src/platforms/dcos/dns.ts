@@ -35,7 +35,9 @@ export function dnsTask(dns: DnsSettings, target: DnsTarget): Task {
     sentence: `check that ${all} resolve${names.length + partial.length === 1 ? 's' : ''} to the masters only`,
     check: async ({ signal }) => {
       const faults = await dnsFaults(dns, target.masters, signal);
-      if (faults.length === 0) return { kind: 'done', evidence: [`${all}: only masters`] };
+      const source = dns.server ?? 'the name server of this machine';
+      if (faults.length === 0)
+        return { kind: 'done', evidence: [`${all}: ${source} answers only with masters`] };
       if (!waited) return { kind: 'to-do', evidence: faults };
       const failure = {
         code: 'dns',

@@ -35,7 +35,10 @@ export async function waitUntilReady(
   }
 }
 
-/** `42 min`, `30 s`. */
+/** `42 min`, `30 s`, `1 min 30 s`. */
 export function durationText(ms: number): string {
-  return ms >= 60_000 ? `${Math.round(ms / 60_000)} min` : `${Math.round(ms / 1000)} s`;
+  const total = Math.round(ms / 1000);
+  const [minutes, seconds] = [Math.floor(total / 60), total % 60];
+  if (minutes === 0) return `${seconds} s`;
+  return seconds === 0 ? `${minutes} min` : `${minutes} min ${seconds} s`;
 }

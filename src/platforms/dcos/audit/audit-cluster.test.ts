@@ -269,3 +269,14 @@ test.each([
   const finding = findings.find(({ rule }) => rule === 'not-searched');
   expect(finding).toMatchObject({ severity, message: expect.stringContaining('single: true') as unknown });
 });
+
+test('a place whose search failed is not listed as searched', async () => {
+  const all = transport('Unauthorized\n401');
+  const run: Transport['run'] = async (host, command, options) =>
+    ['10.0.0.1', cluster.bootstrap.address].includes(host)
+      ? { kind: 'unknown', reason: 'no answer' }
+      : all.run(host, command, options);
+  const hosts = { cluster, transport: { ...all, run }, signal };
+  const { searched } = await auditCluster(hosts, ['10.0.0.3'], { access: noToken });
+  expect(searched).toEqual([expect.stringContaining(' on 2 of 3 hosts')]);
+});

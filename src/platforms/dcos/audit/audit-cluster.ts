@@ -18,6 +18,7 @@ import {
   notSearched,
 } from './audit-findings.js';
 import { filesScript, genconfSearchScript } from './audit-scripts.js';
+import { compact } from '../../compact.js';
 import { listInWords } from '../configuration/config-yaml.js';
 
 /** Masters that are dead. They lose their disks in the run, so they are not searched. */
@@ -60,7 +61,7 @@ export async function auditCluster(
     .map((host) => ({ host, others: addresses.filter((address) => address !== host) }))
     .filter(({ others }) => others.length > 0);
   let done = 0;
-  const findings = await Promise.all([
+  const [inMarathon, onHosts, inGenconf, inDns] = await Promise.all([
     findInMarathon(hosts, access, running, addresses).then((found) =>
       blockedBy.length === 0 ? found : found.map((finding) => blockedFinding(finding, blockedBy)),
     ),
@@ -82,7 +83,7 @@ export async function auditCluster(
           : fileFindings(host, answer.values);
       },
       maxHosts,
-    ).then((found) => found.flat()),
+    ),
     runHostScript(hosts, bootstrap.address, genconfSearchScript(bootstrap.directory, addresses), {
       timeoutMs: hostMs,
     }).then((answer) =>
@@ -101,34 +102,48 @@ export async function auditCluster(
           ? [notSearched(`DNS name ${name}`, reading.reason)]
           : dnsFindings(name, reading.addresses, addresses);
       }),
-    ).then((found) => found.flat()),
+    ),
   ]);
+  const hostCount = onHosts.filter(isComplete).length - silentAgents.size;
+  const nameCount = inDns.filter(isComplete).length;
   const dead = await deadAmong(sources, [...silentAgents.keys()]);
   return {
     schema: 'succession.audit/1',
     cluster: cluster.name,
     addresses,
-    searched: [
-      `text files below /etc and /opt/mesosphere on ${searched.length} hosts, without those that DC/OS writes`,
-      ...(inventory.trouble === null
-        ? []
-        : [`only agents of the cluster file and of dcos-history: ${inventory.trouble}`]),
-      `${genconf} on ${bootstrap.address}, without the master list`,
-      "Marathon's apps and pods, without other schedulers and clients outside the cluster",
-      `${names.length} DNS names of the cluster file`,
-    ],
+    searched: compact([
+      `text files smaller than 1 MiB below /etc and /opt/mesosphere on ${hostCount} of ${searched.length} hosts, without those that DC/OS writes; in packages only etc/`,
+      inventory.trouble !== null &&
+        `only agents of the cluster file and of dcos-history: ${inventory.trouble}`,
+      isComplete(inGenconf) &&
+        `${genconf} on ${bootstrap.address}, without the master list, backups and the output of the generator`,
+      isComplete(inMarathon) &&
+        "Marathon's apps and pods, without other schedulers and clients outside the cluster",
+      names.length > 0 && `${nameCount} of ${names.length} DNS names of the cluster file`,
+    ]),
     findings: [
-      ...findings.flat(),
+      ...inMarathon,
+      ...onHosts.flat(),
+      ...inGenconf,
+      ...inDns.flat(),
       ...[...silentAgents].map(([host, reason]): AuditFinding => ({
         ...notSearched(`${host}: files`, reason),
         ...(dead.has(host) ? { severity: 'info' } : {}),
       })),
       ...down.map((host): AuditFinding => ({
-        ...notSearched(`${host}: files`, 'the host is dead, and its disk will be empty if it returns'),
+        ...notSearched(
+          `${host}: files`,
+          'the plan assumes that the host is dead, and its disk will be empty if it returns',
+        ),
         severity: 'info',
       })),
     ],
   };
+}
+
+/** Whether the search that has these findings came to its end. */
+function isComplete(findings: readonly AuditFinding[]): boolean {
+  return findings.every(({ rule }) => rule !== 'not-searched');
 }
 
 /** Every master has the same apps, so the first answer is enough. */

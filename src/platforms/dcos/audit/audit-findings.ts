@@ -48,7 +48,7 @@ export function genconfFindings(
         severity: 'warning',
         subject: `${host}:${directory}/genconf/${file.replace(/^\.\//, '')}:${line}`,
         address,
-        message: `It names ${address}. The generator copies it to every node.`,
+        message: `It names ${address}. The generator can copy it to every node.`,
         remedy: `${useName}. ip-detect must print a host's own address without the address of another host.`,
       })),
     ...incompleteSearch(`${host}: ${directory}/genconf`, values),
@@ -62,7 +62,7 @@ function oldScripts(subject: string, count: number): AuditFinding {
     severity: 'info',
     subject,
     address: null,
-    message: `${count} upgrade scripts of earlier configurations are served. Each of them gives a node the masters of its time.`,
+    message: `${count} upgrade scripts of earlier runs of the generator are served. Each of them gives a node the masters of its time.`,
     remedy: 'Remove the scripts that no rollback needs.',
   };
 }

@@ -4,6 +4,7 @@ import { earlierConfigCopyName } from '../../../compat/stored/bootstrap-node.js'
 import { shellFile, type ShellPart, shellScript } from '../../../remote/shell-file.js';
 import { outputLibrary } from '../../hosts/shell-report.js';
 import type { DcosCluster } from '../cluster-file.js';
+import { generatorLibrary } from './generator-library.js';
 
 const bootstrap = shellFile(new URL('../shell/lib/bootstrap.sh', import.meta.url));
 const readGenerator = shellFile(new URL('../shell/bootstrap/read-generator.sh', import.meta.url), [
@@ -131,7 +132,7 @@ export function writeStateScript(taskId: string): string {
 
 /** Prints the generator's DC/OS version. */
 export function versionScript(folder: BootstrapFolder): string {
-  return shellScript(generatorVersion(folder));
+  return shellScript(generatorLibrary, generatorVersion(folder));
 }
 
 /** Runs the generator for a cluster of this DC/OS version. */
@@ -141,6 +142,7 @@ export function generateScript(
   version: string,
 ): string {
   return shellScript(
+    generatorLibrary,
     generate({
       directory,
       generator,

@@ -232,6 +232,21 @@ describe('configureTask', () => {
     });
   });
 
+  test('names only the masters whose configuration it has read, at a rebuild', async () => {
+    const made = await standIn.generate();
+    for (const address of ['10.0.0.1', '10.0.0.2']) await standIn.runsWith(address, made, before);
+    const rebuild = taskFor({ number: 1, from: before, ensemble: before });
+    await rebuild.perform();
+    expect(saw(await rebuild.check())).toMatch(/^done: .*10\.0\.0\.3 [^|]*no active configuration/);
+    await rm(standIn.path('genconf/serve/upgrade'), { recursive: true });
+    expect(await rebuild.perform()).toMatchObject({
+      evidence: expect.arrayContaining([
+        expect.stringContaining(`${made} runs on 10.0.0.1, 10.0.0.2,`),
+      ]) as unknown,
+    });
+    expect(saw(await rebuild.check())).toContain(`${made} runs on 10.0.0.1, 10.0.0.2,`);
+  });
+
   test('runs again after other changes of the served files or of config.yaml', async () => {
     const task = taskFor(forward);
     await task.perform();

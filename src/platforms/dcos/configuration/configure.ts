@@ -65,7 +65,10 @@ async function checkConfigured(job: ConfigurationJob): Promise<TaskReading> {
   }
   if (edited.value !== text) return { kind: 'to-do', evidence: [`${file} lists ${listInWords(present)}`] };
   if (state?.configSha !== sha)
-    return { kind: 'to-do', evidence: [`the generator has not run with the present ${file}`] };
+    return {
+      kind: 'to-do',
+      evidence: [`this task has not generated a configuration from the present ${file}`],
+    };
   const { configuration } = state;
   const reading = await (configuration.upgradeUrl === '' ? checkMasters : checkServed)(job, configuration);
   if (reading.kind !== 'done') return reading;
@@ -83,8 +86,8 @@ async function checkMasters(
 ): Promise<TaskReading> {
   const masters = await readMasters(job, null);
   if (!noneNeedsUpgrade(job, masters, name))
-    return { kind: 'to-do', evidence: [`not every master that stays runs ${name}`] };
-  const evidence = [`every master that stays runs ${name} and needs no upgrade script`];
+    return { kind: 'to-do', evidence: [`not every master that stays reports that it runs ${name}`] };
+  const evidence = [withoutUpgrade(masters, name)];
   if (!isRebuild(job)) return { kind: 'done', evidence };
   const served = await runOnBootstrap(job, servedScript(job.cluster.bootstrap, '', name));
   if (served.kind === 'unknown') return bootstrapUnknown(served.reason);
@@ -242,6 +245,23 @@ function noneNeedsUpgrade(
   });
 }
 
+/** The evidence when {@link noneNeedsUpgrade} is true. */
+function withoutUpgrade(
+  masters: readonly (MasterConfiguration | HostUnknown)[],
+  configurationPackage: string,
+): string {
+  const running = masters.filter(
+    (master) => master.kind === 'known' && master.package === configurationPackage,
+  );
+  const others = masters.filter((master) => !running.includes(master));
+  const names = (some: typeof masters): string => some.map(({ address }) => address).join(', ');
+  return compact([
+    running.length > 0 &&
+      `${configurationPackage} runs on ${names(running)}, so no upgrade script is needed there`,
+    others.length > 0 && `no active configuration was read on ${names(others)}`,
+  ]).join('; ');
+}
+
 interface RestoreOptions extends Omit<GenerateOptions, 'expected'> {
   /** The text of config.yaml for the package. */
   readonly text: string;
@@ -276,7 +296,7 @@ async function restoreConfiguration(
   return writeState(job, sha, { package: configurationPackage, upgradeUrl, installUrl, previous }, [
     ...evidence,
     upgradeUrl === ''
-      ? `every master that stays runs ${configurationPackage}. The generator does not run`
+      ? `${withoutUpgrade(masters, configurationPackage)}. The generator does not run`
       : `the upgrade script ${upgradeUrl} for ${configurationPackage} is still served. The generator does not run`,
     ...(copy === undefined ? [] : [`the former dcos_install.sh is restored from ${copy}`]),
   ]);

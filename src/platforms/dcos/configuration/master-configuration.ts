@@ -139,7 +139,7 @@ export function differencesFrom(
     differing,
     notes: [
       ...note(
-        'genconf was compared with',
+        'config.yaml and ip-detect were compared with',
         compared.map(({ address }) => address),
       ),
       ...note(

@@ -60,7 +60,8 @@ export function judgeServed(
           evidence: compact([
             `${configurationPackage} has the server ids and the master list of the target`,
             ...known.map(
-              (master) => `${master.address} can download the upgrade script. It runs ${master.package}`,
+              (master) =>
+                `${master.address} can download the upgrade script. It runs ${master.package ?? 'no active configuration'}`,
             ),
             ...silent.map((reason) => `not checked: ${reason}`),
             !installs &&
@@ -110,7 +111,7 @@ function judgeDownload(
   const failing = masters.filter(({ urlStatus }) => urlStatus !== null && urlStatus !== '200');
   if (ownStatus === '200' && failing.length === 0 && masters.some(({ urlStatus }) => urlStatus === '200'))
     return null;
-  return refused(`not every master can download ${upgradeUrl}`, {
+  return refused(`the bootstrap node or a master can't download ${upgradeUrl}`, {
     seen: [
       `the bootstrap node: ${statusText(ownStatus)}`,
       ...failing.map(({ address, urlStatus }) => `${address}: ${statusText(urlStatus ?? '')}`),

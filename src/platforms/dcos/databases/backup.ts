@@ -75,8 +75,8 @@ export function backupTask({ cluster, transport }: DcosHosts, masters: readonly 
       ];
       if (hasIam) {
         const dump = await runOn(bootstrap.address, findDumpScript(context.id), context);
-        const [bytes, sum] =
-          dump.kind === 'answered' ? ['bytes', 'sum'].map((key) => dump.values.get(key)) : [];
+        if (dump.kind === 'unknown') return { kind: 'to-do', evidence: [dump.reason] };
+        const [bytes, sum] = ['bytes', 'sum'].map((key) => dump.values.get(key));
         if (bytes === undefined || sum === undefined)
           return { kind: 'to-do', evidence: [`${bootstrap.address} has no dump of the IAM database yet`] };
         evidence.push(`${dumpPath(context.id)} on ${bootstrap.address}, ${bytes} bytes, sha256 ${sum}`);
@@ -113,12 +113,12 @@ function findDumpScript(taskId: string): string {
 function notCopied(cluster: DcosCluster): readonly string[] {
   const { zookeeperBackup, etcd } = clusterVersion(cluster);
   const zookeeper = zookeeperBackup
-    ? 'run `/opt/mesosphere/bin/dcos-shell dcos-zk backup FILE.tar.gz`'
+    ? 'run `sudo /opt/mesosphere/bin/dcos-shell dcos-zk backup FILE.tar.gz`'
     : 'archive /var/lib/dcos/exhibitor/zookeeper without myid';
   return compact([
     `ZooKeeper's data is not copied, because that stops a member. To copy it, stop dcos-exhibitor on one follower, ${zookeeper}, and start dcos-exhibitor again.`,
     etcd &&
-      "etcd's data is not copied. To copy it, run `/opt/mesosphere/bin/dcos-shell dcos-etcdctl backup FILE.tar.gz` on any master.",
+      "etcd's data is not copied. To copy it, run `sudo /opt/mesosphere/bin/dcos-shell dcos-etcdctl backup FILE.tar.gz` on any master.",
   ]);
 }
 

@@ -8,6 +8,7 @@ import { waitUntilReady } from '../wait-until-ready.js';
 import { cockroachLibrary } from '../shell-libraries.js';
 import { type Departure, survivorsOf } from './etcd-reading.js';
 import { type DatabaseLeftovers, leftoversOf } from './leftovers.js';
+import { cockroachStatusCommand, etcdStatusCommand } from './remedies.js';
 import { readStores, storesOf } from './stores.js';
 import { failed } from '../../outcome.js';
 import { compact } from '../../compact.js';
@@ -25,8 +26,12 @@ const decommission = shellFile(new URL('../shell/databases/decommission.sh', imp
  */
 const limitMs = 2_700_000;
 const commandMs = 1_200_000;
-const remedy =
-  "check the databases on a master with 'cockroach node status --all' and 'dcos-shell dcos-etcdctl diagnostic'";
+
+function remedyFor(cluster: DcosCluster): string {
+  const { cockroach, etcd } = storesOf(cluster);
+  const commands = compact([cockroach && cockroachStatusCommand(cluster), etcd && etcdStatusCommand]);
+  return `check the databases on a master with ${commands.map((command) => `\`${command}\``).join(' and ')}`;
+}
 
 /** A stage, and the state of its hosts after it. */
 export interface DecommissionOrder extends Departure {
@@ -39,6 +44,7 @@ export interface DecommissionOrder extends Departure {
  */
 export function decommissionTask(hosts: DcosHosts, order: DecommissionOrder): Task {
   const { left, stage } = order;
+  const remedy = remedyFor(hosts.cluster);
   const readLeftovers = async (signal: AbortSignal): Promise<DatabaseLeftovers> =>
     leftoversOf(await readStores({ ...hosts, signal }, order), order, hosts.cluster);
   return {
@@ -88,8 +94,11 @@ function evidenceOf(
   const { cockroach, etcd } = storesOf(cluster);
   const healthy = masters.filter((address) => !down.includes(address) && !late.includes(address));
   return compact([
+    !cockroach &&
+      !etcd &&
+      `DC/OS ${cluster.dcos.version} (${cluster.dcos.variant}) has neither CockroachDB nor etcd`,
     cockroach &&
-      `CockroachDB: ${down.length === 0 ? 'all ranges have all replicas' : 'all ranges are available'}`,
+      `CockroachDB: ${down.length === 0 ? 'all ranges have all replicas' : 'all ranges that the running masters report are available'}`,
     etcd &&
       !isEtcdOff &&
       `etcd: only masters are members, and ${healthy.join(', ')} ${healthy.length === 1 ? 'is' : 'are'} healthy`,
@@ -104,6 +113,7 @@ async function remove(
   leftovers: DatabaseLeftovers,
   { id, signal, progress }: TaskContext,
 ): Promise<Outcome> {
+  const remedy = remedyFor(cluster);
   const unit = detachedUnit(id, through, 'decommission');
   const result = await runDetached(transport, through, {
     unit,
@@ -122,8 +132,12 @@ async function remove(
     return failed(reason, remedy, [output]);
   }
   const evidence = [
-    ...leftovers.cockroachNodes.map((node) => `node ${node} of CockroachDB is decommissioned`),
-    ...leftovers.etcdOutgoingMembers.map((address) => `${address} is removed from etcd`),
+    ...leftovers.cockroachNodes.map(
+      (node) => `the command that decommissions node ${node} of CockroachDB ended with status 0`,
+    ),
+    ...leftovers.etcdOutgoingMembers.map(
+      (address) => `the command that removes ${address} from etcd ended with status 0`,
+    ),
   ];
   return { kind: 'done', evidence };
 }

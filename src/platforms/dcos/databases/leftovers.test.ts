@@ -61,7 +61,7 @@ describe('nodes of CockroachDB', () => {
           kind: 'fault',
           host: 'CockroachDB',
           seen: expect.stringMatching(/^2 .*under-replicated/) as string,
-          remedy: cockroachRemedy,
+          remedy: cockroachRemedy(testCluster),
         },
       ],
       notes: [],
@@ -90,7 +90,7 @@ describe('nodes of CockroachDB', () => {
         kind: 'fault',
         host: 'CockroachDB',
         seen: expect.stringContaining('10.0.0.3, 10.0.0.4') as string,
-        remedy: cockroachRemedy,
+        remedy: cockroachRemedy(testCluster),
       },
     ]);
     for (const text of ['', 'Error: cannot dial server', status([])])

@@ -84,12 +84,13 @@ export function leftoversOf(
     etcdUnstarted: members?.unstarted ?? [],
     isEtcdOff,
     faults: [
-      ...ranges.faults.map((fault) => hostFault('CockroachDB', fault, cockroachRemedy)),
+      ...ranges.faults.map((fault) => hostFault('CockroachDB', fault, cockroachRemedy(cluster))),
       ...(members?.faults ?? []).map((fault) => hostFault('etcd', fault, etcdRemedy(cluster))),
     ],
     notes: compact([
       ...ranges.notes,
-      isEtcdOff && `etcd: disabled on all masters, because there is no ${off[0]?.lacks ?? ''}`,
+      isEtcdOff &&
+        `etcd: disabled on ${off.map(({ address }) => address).join(', ')}, because there is no ${off[0]?.lacks ?? ''}`,
       members !== null &&
         late.length > 0 &&
         `etcd: ${late.join(', ')} can join only after ${down.join(', ')} is replaced or runs again`,

@@ -3,13 +3,28 @@
 
 import type { DcosCluster } from '../cluster-file.js';
 
+/** The programs of DC/OS are not on the PATH, and need the environment that `dcos-shell` gives them. */
+const asRootInDcos = 'sudo /opt/mesosphere/bin/dcos-shell';
+
+/** Prints the members and the health of etcd. */
+export const etcdStatusCommand: string = `${asRootInDcos} dcos-etcdctl diagnostic`;
+
+/** Prints the nodes of CockroachDB. shell/lib/cockroach.sh has the sources of the folders. */
+export function cockroachStatusCommand({ dcos }: DcosCluster): string {
+  const hasCertificates = dcos.variant === 'enterprise' && dcos.security !== 'disabled';
+  const folder = dcos.version.startsWith('1.') ? 'cockroach' : 'bouncer';
+  const access = hasCertificates ? `--certs-dir=/run/dcos/pki/${folder}` : '--insecure';
+  return `${asRootInDcos} cockroach node status --all ${access} --host="$(/opt/mesosphere/bin/detect_ip)"`;
+}
+
 /** For every fault of CockroachDB. */
-export const cockroachRemedy: string =
-  'wait 5 minutes until CockroachDB has repaired itself, then check `cockroach node status --all` on a master: replacing a master too early can lose users and permissions';
+export function cockroachRemedy(cluster: DcosCluster): string {
+  return `wait 5 minutes until CockroachDB has repaired itself, then check \`${cockroachStatusCommand(cluster)}\` on a master: replacing a master too early can lose users and permissions`;
+}
 
 /** For every fault of etcd. */
 export function etcdRemedy(cluster: DcosCluster): string {
-  return `check \`dcos-shell dcos-etcdctl diagnostic\` on every master; remove members that are no masters with \`${manualLeave(cluster)}\`, and those that never started with \`${removeById(cluster)} ID\``;
+  return `check \`${etcdStatusCommand}\` on every master; in a shell of root, remove members that are no masters with \`${manualLeave(cluster)}\`, and those that never started with \`${removeById(cluster)} ID\``;
 }
 
 /**

@@ -9,6 +9,7 @@ import { sortedEnsemble } from '../../../model/ensemble.js';
 import { localTransport } from '../../../remote/local.js';
 import type { Transport } from '../../../remote/transport.js';
 import { decommissionTask } from './decommission.js';
+import { cockroachRemedy, etcdRemedy } from './remedies.js';
 import { checkStores } from '../preflight/check-stores.js';
 import { preflightOf } from '../preflight/check-subject.js';
 import type { ListedPlan } from '../agents/agent-rounds.js';
@@ -184,3 +185,41 @@ test('accepts disabled etcd on all masters, but not on some', async () => {
   await program('10.0.0.1', 'dcos-etcdctl', `cat <<'END'\n${members('10.0.0.1')}END`);
   expect((await seen()).join('\n')).toMatch(/etcd: on 10\.0\.0\.2: disabled.*\n.*on 10\.0\.0\.3: disabled/);
 });
+
+test('says that there was no database to check before DC/OS has one', async () => {
+  const order = { stage: 1, masters: cluster.masters, left: ['10.0.0.9'], fresh: [], down: [], late: [] };
+  const reading = await decommissionTask({ cluster: testCluster, transport }, order).check(
+    testTask().context,
+  );
+  expect(reading).toMatchObject({
+    evidence: expect.arrayContaining([expect.stringContaining('neither CockroachDB nor etcd')]) as unknown,
+  });
+});
+
+test.each([
+  ['1.13.9', 'open', 'disabled', '--insecure'],
+  ['1.13.9', 'enterprise', 'strict', '--certs-dir=/run/dcos/pki/cockroach'],
+  ['2.1.2', 'enterprise', 'permissive', '--certs-dir=/run/dcos/pki/bouncer'],
+] as const)(
+  'the commands in the remedies for %s %s work as typed',
+  async (version, variant, security, access) => {
+    const [master = ''] = cluster.masters;
+    await program(master, 'cockroach', 'echo "$*"');
+    await program(master, 'dcos-etcdctl', 'echo "$*"');
+    const typed = async (remedy: string) =>
+      transport.run(
+        master,
+        `sudo() { "$@"; }\n${remedy.split('`')[1]?.replaceAll('/run/dcos', '/run/"dcos"')}`,
+        {
+          timeoutMs: 10_000,
+          signal: testTask().context.signal,
+        },
+      );
+    const of = { ...cluster, dcos: { version, variant, security } };
+    expect(await typed(etcdRemedy(of))).toMatchObject({ status: 0, stdout: 'diagnostic\n' });
+    expect(await typed(cockroachRemedy(of))).toMatchObject({
+      status: 0,
+      stdout: `node status --all ${access} --host=${master}\n`,
+    });
+  },
+);

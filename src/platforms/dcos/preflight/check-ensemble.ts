@@ -76,13 +76,14 @@ export async function checkEnsemble(preflight: Preflight): Promise<CheckResult> 
   return checked(
     [...ensembleFaults({ ensemble: plan.from, down: plan.down }, answers), ...mesos.problems],
     [
-      `${masters.length} masters serve with ${describeEnsemble(plan.from)}; leader: ${leader?.address ?? 'none'}`,
+      `ZooKeeper serves on ${masters.length} of ${plan.from.length} masters, whose Exhibitors list ${describeEnsemble(plan.from)}; leader: ${leader?.address ?? 'none'}`,
       ...mesos.notes,
-      ...plan.down.map((address) => `${address} is down, as the plan assumes`),
+      ...plan.down.map((address) => `${address} was not asked: the plan assumes that it is down`),
       ...answers
         .filter(({ configuration }) => configuration.kind === 'forbidden')
         .map(
-          ({ address }) => `${address}: Exhibitor requires a password; the server list comes from its file`,
+          ({ address }) =>
+            `${address}: Exhibitor requires a password; its server ids were compared only in its file`,
         ),
     ],
   );

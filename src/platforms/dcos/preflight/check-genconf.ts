@@ -16,6 +16,7 @@ import {
   restoreGenconf,
   userConfigOf,
 } from '../configuration/master-configuration.js';
+import { mayHaveBootstrapCa } from '../enterprise-places.js';
 import { unplannedChange } from '../restart/read-change.js';
 import { faultsOn, oneFault, type Preflight } from './check-subject.js';
 
@@ -88,12 +89,18 @@ function editFaults({ text, fileName }: ConfigDocument, { from, stages }: Listed
 }
 
 async function checkGenerator(
-  { cluster: { bootstrap, dcos }, transport, signal }: Preflight,
+  { cluster, transport, signal }: Preflight,
   genconf: ReadonlyMap<string, string>,
   masters: readonly MasterConfiguration[],
 ): Promise<CheckResult> {
+  const { bootstrap, dcos } = cluster;
   const tag = genconf.get('tag') ?? '';
-  if (isBuildOfMasters(tag, masters)) return note('the generator has the same build as the masters');
+  if (isBuildOfMasters(tag, masters)) {
+    const compared = masters.filter(({ versionFile }) => versionFile !== '').map(({ address }) => address);
+    return note(`the generator has the same build as ${compared.join(', ')}`);
+  }
+  if (mayHaveBootstrapCa(cluster))
+    return note('the version of the generator is checked later: each call of it restarts the bootstrap CA');
   if (genconf.get('unpacked') !== 'yes')
     return note('the version of the generator is checked later: it must unpack itself first');
   const options = { timeoutMs: versionMs, signal };

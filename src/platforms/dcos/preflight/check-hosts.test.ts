@@ -41,3 +41,26 @@ test.each([
   expect(found.outputs).toMatchObject({ knownAgents: [good, silent], agentsLeft: [{ agent: silent }] });
   expect(found.notes[0]).toContain("succession agents --cluster 'my cluster.yaml'");
 });
+
+test('an agent whose faults are ignored is not counted among those that are well', async () => {
+  const transport: Transport = {
+    run: async (address, command) => {
+      const right = answer(address, command);
+      const wrong = right
+        .replace('1.9.10', '1.9.9')
+        .replace(/serversSpec=.*\nmasters=.*/, 'serversSpec=\nmasters=');
+      return { kind: 'exited', status: 0, stdout: address === silent ? wrong : right, stderr: '' };
+    },
+    close: () => Promise.resolve(),
+  };
+  const agentsRollout = rolloutSchema.parse({ failureBudget: 1 });
+  const cluster = { ...testCluster, agents: { private: [good, silent], public: [] }, agentsRollout };
+  const noMesos = {
+    clientThrough: () => async () => ({ kind: 'refused', reason: '' }) as const,
+    loginFailure: async () => null,
+  };
+  const plan = { from, down: [], stages: [] };
+  const { notes } = await checkHosts(preflightOf({ cluster, transport }, plan, testTask().context, noMesos));
+  expect(notes).toContain('DC/OS 1.9.10 runs on 3 masters and 1 agent');
+  expect(notes.join('\n')).not.toContain('enough masters');
+});

@@ -1,11 +1,13 @@
 import type { CheckResult } from '../../../engine/contract/host-check.js';
 import type { HostProblem } from '../../../engine/contract/host-problem.js';
 import { type Address, addressesIn, describeEnsemble } from '../../../model/ensemble.js';
+import { countWords } from '../../../model/wording.js';
 import { type ListedPlan, livesUntilRound } from '../agents/agent-rounds.js';
 import { type Agent, agentReach, deadAmong, downIn, readInventory } from '../agents/inventory.js';
 import { countOf, rolloutOf } from '../agents/roll-out.js';
 import type { DcosCluster } from '../cluster-file.js';
 import { mapConcurrent } from '../../map-concurrent.js';
+import { detectedLater } from '../shell-libraries.js';
 import { lineAbout, type Preflight } from './check-subject.js';
 import {
   bootstrapFaults,
@@ -69,9 +71,12 @@ export async function checkHosts(preflight: Preflight): Promise<CheckResult> {
     ...clockFaults(clocks.filter((clock) => clock.kind === 'known')),
     ...synchronisationFaults(known, knownNew),
   ];
-  const complete = known.filter(({ address }) => !unread.some(({ host }) => host === address));
+  const ofVersion = known.filter(({ version }) => version === cluster.dcos.version);
+  const agentCount = ofVersion.filter(({ address }) => agents.has(address)).length;
   const list = describeEnsemble(plan.from);
-  const outdated = known.filter((node) => node.serversSpec !== list).map((node) => node.address);
+  const outdated = known
+    .filter((node) => node.serversSpec !== list && expected.get(node.address)?.accepts(node.masters))
+    .map((node) => node.address);
   const oldUpgrades = bootstrap.kind === 'known' ? bootstrap.oldUpgrades : 0;
   const notes = compact([
     ...lineAbout(
@@ -81,18 +86,28 @@ export async function checkHosts(preflight: Preflight): Promise<CheckResult> {
     inventory.trouble !== null &&
       `only agents of the cluster file and of dcos-history were checked: ${inventory.trouble}`,
     ...inventory.notes,
-    `${complete.length} masters and agents run DC/OS ${cluster.dcos.version}, and their clocks agree`,
+    `DC/OS ${cluster.dcos.version} runs on ${countWords(ofVersion.length - agentCount, 'master')} and ${countWords(agentCount, 'agent')}`,
+    clocks.length - unread.length > 1 &&
+      `the clocks of ${clocks.length - unread.length} hosts are within 1 s of their median, apart from the error of the measurement`,
     ...ignored.map(
       ({ host, seen }) => `${host}: ${seen}; ignored: agentsRollout.failureBudget allows this agent to fail`,
     ),
-    ...lineAbout(newMembers, 'ready for the install'),
+    ...lineAbout(newMembers, 'no obstacle to the install was found'),
+    ...lineAbout(
+      knownNew.filter(({ detected }) => detected === detectedLater).map(({ address }) => address),
+      'not checked: genconf/ip-detect needs a program of DC/OS',
+    ),
+    ...lineAbout(
+      knownNew.filter(({ curlStatus }) => curlStatus !== 0).map(({ address }) => address),
+      "not checked: the host can't download dcos_install.sh yet, so its checks did not run",
+    ),
     ...lineAbout(
       knownNew.filter(({ installed }) => installed.length > 0).map(({ address }) => address),
       'has an earlier DC/OS; the run wipes it before the install',
     ),
     oldUpgrades > 0 &&
-      `the bootstrap node still serves ${oldUpgrades} upgrade scripts with older server lists`,
-    ...lineAbout(outdated, 'an older server list, with enough masters that stay until the update'),
+      `the bootstrap node still serves ${countWords(oldUpgrades, 'upgrade script')} of earlier runs of the generator; their server lists were not read`,
+    ...lineAbout(outdated, 'another server list, with enough masters that stay until the update'),
   ]);
   const agentsLeft = [...Array.from(down, ([agent, seen]) => ({ agent, seen })), ...inventory.untouched];
   return { problems: distinct(faults), notes, outputs: { agentsLeft, knownAgents: [...agents] } };

@@ -32,7 +32,19 @@ function check(transport: Transport = localTransport()) {
 
 test('a new master must reach ZooKeeper of the running ones, and needs no open port itself', async () => {
   await listen(2181, 3888);
-  expect(await check()).toEqual({ problems: [], outputs: {}, notes: [expect.stringContaining(added)] });
+  expect(await check()).toEqual({
+    problems: [],
+    outputs: {},
+    notes: [expect.stringMatching(`^${added}: .* ${master} .*2181, 2888, 3888, 5050$`)],
+  });
+});
+
+test('a new master beside which no running master stays is reported as not checked', async () => {
+  const [from, ensemble] = [sortedEnsemble([outgoing]), sortedEnsemble([added])];
+  const plan = { from, down: [], stages: [{ number: 1, from, ensemble, fresh: [added] }] };
+  const hosts = { cluster: testCluster, transport: localTransport() };
+  const { notes } = await checkNetwork(preflightOf(hosts, plan, testTask().context));
+  expect(notes).toEqual([expect.stringMatching(`^${added}: .*not checked`)]);
 });
 
 test('a firewall that refuses is a fault before the first change', async () => {

@@ -3,7 +3,7 @@ import { readinessOf } from '../../../engine/contract/host-problem.js';
 import { addressesIn } from '../../../model/ensemble.js';
 import { checkConnections } from '../../hosts/check-connections.js';
 import { openMasterPorts } from '../actions/explain-failure.js';
-import { lineAbout, type Preflight } from './check-subject.js';
+import { type Preflight } from './check-subject.js';
 
 /** Ports between masters. */
 const ports: readonly number[] = [2181, 2888, 3888, 5050];
@@ -20,7 +20,7 @@ export async function checkNetwork(preflight: Preflight): Promise<CheckResult> {
   const newMembers = fresh.map((added) => {
     const stages = plan.stages.filter((stage) => stage.fresh.includes(added));
     const beside = new Set(addressesIn(...stages.map(({ ensemble }) => ensemble)));
-    return { added, peers: masters.filter((master) => beside.has(master)) };
+    return { added, peers: masters.filter((master) => master !== added && beside.has(master)) };
   });
   const problems = await checkConnections(
     preflight,
@@ -34,7 +34,14 @@ export async function checkNetwork(preflight: Preflight): Promise<CheckResult> {
     concurrentAttempts,
   );
   if (problems.length === 0)
-    return checked([], lineAbout(fresh, 'no firewall was found between it and the running masters'));
+    return checked(
+      [],
+      newMembers.map(({ added, peers }) =>
+        peers.length === 0
+          ? `${added}: its connections were not checked, because no running master stays beside it`
+          : `${added}: no firewall was found between it and ${peers.join(', ')} at the ports ${ports.join(', ')}`,
+      ),
+    );
   const { faults, hints } = readinessOf(problems);
   return checked(
     faults,

@@ -19,11 +19,12 @@ export async function checkStores(preflight: Preflight): Promise<CheckResult> {
   const { cockroachNodes, isEtcdOff, faults, notes } = leftoversOf(reading, departure, cluster);
   const healthy = [...(cockroach ? ['CockroachDB'] : []), ...(etcd && !isEtcdOff ? ['etcd'] : [])];
   return checked(faults, [
-    ...(plan.down.length === 0 ? [`complete on all masters: ${healthy.join(' and ')}`] : []),
+    ...(plan.down.length === 0
+      ? [`every master is a member of ${healthy.join(' and ')}, and no fault is reported there`]
+      : []),
     ...blocked.map((line) => `${line}; it can't start until the run replaces ${blockers.join(', ')}`),
     ...cockroachNodes.map(
-      (id) =>
-        `CockroachDB: node ${id} is an earlier node of a master; the run removes it after the first stage`,
+      (id) => `CockroachDB: node ${id} is an earlier node of a master; the run removes it after a stage`,
     ),
     ...notes,
   ]);

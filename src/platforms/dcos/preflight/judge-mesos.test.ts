@@ -64,3 +64,12 @@ test('a Mesos that refuses access runs, so a dead master explains nothing', () =
     notes: [expect.stringMatching(/logs .*recovered .*elected/)],
   });
 });
+
+test('the notes name the masters that were asked, and replicas that could not be counted', () => {
+  const answers = living.map((address, index) => ({ address, mesos: up({ elected: index === 0 }) }));
+  const hidden = { kind: 'forbidden', reason: 'no permission' } as const;
+  expect(judgeMesos({ members: 5, strict: true, blockers: [] }, answers, hidden).notes).toEqual([
+    expect.stringContaining(`recovered on ${living.join(', ')},`),
+    expect.stringMatching(/^not checked: .*replicas.*no permission$/),
+  ]);
+});

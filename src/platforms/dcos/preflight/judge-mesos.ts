@@ -38,22 +38,30 @@ export function judgeMesos(
   const isBlocked = waiting.length > 0;
   // Without a quorum no log recovers, and every elected master gives up.
   const lacksQuorum = isBlocked && answers.length - waiting.length < quorumOf(members);
+  const hidden = strict && replicas?.kind === 'forbidden' ? replicas : null;
   const findings = [
     ...answers.flatMap((answer) => logFindings(answer, waiting.includes(answer), lacksQuorum)),
     ...electionFindings(answers, lacksQuorum),
-    ...replicaFindings(answers, strict && replicas?.kind === 'forbidden' ? null : replicas, isBlocked),
+    ...replicaFindings(answers, hidden === null ? replicas : null, isBlocked),
   ];
   const dead = blockers.join(', ');
   return checked(
     findings.filter((finding) => !finding.isExplained).map(({ host, seen }) => hostFault(host, seen, remedy)),
-    isBlocked
-      ? [
-          `services that restarted after ${dead} failed can't run until the run replaces it`,
-          ...findings
-            .filter((finding) => finding.isExplained)
-            .map(({ host, seen }) => `${host}: ${seen}; the replacement of ${dead} corrects this`),
-        ]
-      : ["Mesos' replicated logs have recovered on all masters, and one master is elected"],
+    [
+      ...(isBlocked
+        ? [
+            `services that restarted after ${dead} failed can't run until the run replaces it`,
+            ...findings
+              .filter((finding) => finding.isExplained)
+              .map(({ host, seen }) => `${host}: ${seen}; this is expected until the run replaces ${dead}`),
+          ]
+        : [
+            `Mesos' replicated logs have recovered on ${answers.map(({ address }) => address).join(', ')}, and one of them is elected`,
+          ]),
+      ...(hidden === null
+        ? []
+        : [`not checked: the replicas of Mesos' log can't be counted: ${hidden.reason}`]),
+    ],
   );
 }
 

@@ -76,7 +76,7 @@ const bootstrapSchema = z.object({
   /** Exit status of `docker version`. */
   docker: printed.count,
   freeKib: printed.count,
-  /** Upgrade scripts that the web server still has. Each leads back to an older server list. */
+  /** Upgrade scripts that the web server still has. Each can lead back to an older server list. */
   oldUpgrades: printed.count,
 });
 

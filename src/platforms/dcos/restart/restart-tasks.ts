@@ -58,7 +58,10 @@ async function checkNew(job: ConfigurationJob, change: NewConfiguration): Promis
   if (genconf.kind === 'unknown') return bootstrapUnknown(genconf.reason);
   const { state, sha } = genconf;
   if (state?.configSha !== sha)
-    return { kind: 'to-do', evidence: [`the generator has not run with the present ${job.file}`] };
+    return {
+      kind: 'to-do',
+      evidence: [`this task has not generated a configuration from the present ${job.file}`],
+    };
   const changes = change.changes.map(({ key, before, after }) => `${key}: ${before} → ${after}`);
   return checkServed(job, state.configuration, changes);
 }
@@ -85,9 +88,12 @@ async function generateNew(job: ConfigurationJob, { replaces }: NewConfiguration
 async function checkFormer(job: ConfigurationJob, { replaces }: NewConfiguration): Promise<TaskReading> {
   const genconf = await readGenconf(job);
   if (genconf.kind === 'unknown') return bootstrapUnknown(genconf.reason);
-  if (genconf.state === null) return { kind: 'to-do', evidence: ['the new configuration can be served'] };
+  if (genconf.state === null)
+    return { kind: 'to-do', evidence: ['the former configuration has not been restored yet'] };
   const { configuration } = genconf.state;
-  const evidence = [`${job.file} still has your changes. Correct or undo them before the next run`];
+  const evidence = [
+    `a rollback does not change ${job.file}. Correct or undo your changes there before the next run`,
+  ];
   const answer = await runOnBootstrap(job, installsScript(job.cluster.bootstrap, replaces));
   if (answer.kind === 'unknown') return bootstrapUnknown(answer.reason);
   // Only a warning: masters and agents go back with the upgrade script, and do not need dcos_install.sh.

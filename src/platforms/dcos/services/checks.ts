@@ -44,10 +44,16 @@ export function checksTask(
     sentence: 'run the health checks of DC/OS on the masters',
     check: async ({ signal }) => {
       const { faults, warnings } = await check(signal);
-      if (faults.length === 0)
-        return { kind: 'done', evidence: [`${command} passes on ${masters.length} masters`, ...warnings] };
+      if (faults.length === 0) {
+        const result = warnings.length === 0 ? 'passes' : 'reports nothing that stops the run';
+        const summary =
+          masters.length === 0
+            ? 'no master can be checked yet'
+            : `${command} ${result} on ${masters.join(', ')}`;
+        return { kind: 'done', evidence: [summary, ...warnings] };
+      }
       if (blockedBy.length > 0) {
-        const cause = `${command} fails until the run replaces ${blockedBy.join(', ')}`;
+        const cause = `${command} does not pass, which is accepted until the run replaces ${blockedBy.join(', ')}`;
         return { kind: 'done', evidence: [cause, ...faults, ...warnings] };
       }
       if (!waited) return { kind: 'to-do', evidence: faults };

@@ -7,6 +7,8 @@ import { runHostScript } from '../../hosts/run-script.js';
 import { outputLibrary } from '../../hosts/shell-report.js';
 import { shellScript } from '../../../remote/shell-file.js';
 import { nodeChecksLibrary } from '../shell-libraries.js';
+import { testCluster, testTask } from '../../../../test/support/dcos/task-context.js';
+import { checksTask } from './checks.js';
 import { judgeChecks } from './node-checks.js';
 
 const report = (document: unknown): string => JSON.stringify(document);
@@ -55,7 +57,30 @@ describe('the checks of a node', () => {
 
   test('ignores the replication of CockroachDB', () => {
     const out = report({ status: 2, checks: { cockroachdb_replication: { output: 'under', status: 2 } } });
-    expect(judgeChecks('dcos-check-runner', 2, out)).toEqual({ faults: [], warnings: [] });
+    expect(judgeChecks('dcos-check-runner', 2, out)).toEqual({
+      faults: [],
+      warnings: ['ignored: cockroachdb_replication: under'],
+    });
+  });
+
+  test('the task does not say that the checks pass if it has ignored one, or has no results', async () => {
+    const evidenceFor = async (status: number, document: unknown) => {
+      const stdout = `checkStatus=${status}\ncheckOutput=${report(document)}\n`;
+      const transport = {
+        run: async () => ({ kind: 'exited', status: 0, stdout, stderr: '' }) as const,
+        close: async () => undefined,
+      };
+      const cluster = { ...testCluster, dcos: { ...testCluster.dcos, version: '1.13.9' } };
+      const task = checksTask({ cluster, transport }, { id: 'checks', masters: ['10.0.0.1'], waits: false });
+      const reading = await task.check(testTask().context);
+      return reading.kind === 'done' ? reading.evidence.join('\n') : expect.fail(reading.kind);
+    };
+    expect(await evidenceFor(0, { status: 0, checks: {} })).toMatch(/passes on 10\.0\.0\.1$/);
+    const under = { cockroachdb_replication: { output: 'under', status: 2 } };
+    expect(await evidenceFor(2, { status: 2, checks: under })).not.toContain('passes');
+    const hidden = await evidenceFor(0, { error: 'failed', checks: ['cockroachdb_replication: killed'] });
+    expect(hidden).not.toContain('passes');
+    expect(hidden).toContain('not checked');
   });
 
   test('an unreadable report is a fault', () => {

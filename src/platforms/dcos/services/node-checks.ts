@@ -21,6 +21,7 @@ export const checkCommands: Readonly<Record<CheckTool, string>> = {
 /** Findings of the checks, a line each. */
 export interface CheckReading {
   readonly faults: readonly string[];
+  /** What does not stop a run: warnings of the checks, and checks that were ignored or have no result. */
   readonly warnings: readonly string[];
 }
 
@@ -74,15 +75,27 @@ export function judgeChecks(tool: CheckTool, exitStatus: number, output: string)
   if ('error' in report) {
     const faults = report.checks.filter((line) => !line.startsWith(`${databaseCheck}:`));
     const isHidden = exitStatus > 1 && faults.length === 0;
-    return { faults: isHidden ? [failed] : faults.map((line) => `could not run ${line}`), warnings: [] };
+    return {
+      faults: isHidden ? [failed] : faults.map((line) => `could not run ${line}`),
+      warnings:
+        faults.length === 0
+          ? [`not checked: ${databaseCheck} could not run, so the report has no result of any check`]
+          : [],
+    };
   }
   const failures = Object.entries(report.checks).filter(([, check]) => check.status !== 0);
-  const linesOf = (isWarning: boolean): readonly string[] =>
+  const linesOf = (wanted: 'fault' | 'warning' | 'ignored'): readonly string[] =>
     failures
-      .filter(([name, { status }]) => name !== databaseCheck && (status === 1) === isWarning)
+      .filter(
+        ([name, { status }]) =>
+          wanted === (name === databaseCheck ? 'ignored' : status === 1 ? 'warning' : 'fault'),
+      )
       .map(([name, check]) => `${name}: ${check.output.trim().replaceAll(/\s+/g, ' ').slice(0, 300)}`);
   const isUnexplained = exitStatus > 1 && failures.length === 0;
-  return { faults: isUnexplained ? [failed] : linesOf(false), warnings: linesOf(true) };
+  return {
+    faults: isUnexplained ? [failed] : linesOf('fault'),
+    warnings: [...linesOf('warning'), ...linesOf('ignored').map((line) => `ignored: ${line}`)],
+  };
 }
 
 function only(fault: string): CheckReading {
