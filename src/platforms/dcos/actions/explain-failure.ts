@@ -66,7 +66,7 @@ export function explainFailure(
     ],
     activation: [
       `dcos-setup did not finish an interrupted package activation on ${host}: ${detail}`,
-      `run /opt/mesosphere/bin/pkgpanda setup on ${host}; if it is missing or fails, rebuild or replace this master`,
+      `run sudo /opt/mesosphere/bin/dcos-shell pkgpanda setup on ${host}; if it is missing or fails, rebuild or replace this master`,
     ],
     write: [`can't write on ${host}: ${detail}`, `check free space and permissions on ${host}`],
   };

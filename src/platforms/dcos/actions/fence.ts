@@ -98,7 +98,7 @@ export async function proveFence(proof: FenceProof, evidence: readonly string[])
     ...evidence,
     compared.length === 0
       ? `this machine can't judge: it does not reach ${from} either`
-      : `this machine reaches port ${compared.join(', ')} of ${from}, and no port of ${address}`,
+      : `this machine reaches port ${compared.join(', ')} of ${from}, and none of the ports ${masterPorts.join(', ')} of ${address}`,
     `${from}, whose ZooKeeper ${witness.runs ? 'runs' : 'is down'}, reaches none of the ports ${masterPorts.join(', ')}`,
   ];
   const replica = await awaitForgotten({
@@ -172,7 +172,7 @@ async function awaitForgotten({
         evidence: `/mesos/log_replicas has ${replicas.count} replicas, none of ${address}`,
       };
     if (replicas.kind === 'forbidden' || (replicas.kind === 'unknown' && isLate))
-      return { isGone: true, evidence: `/mesos/log_replicas can't be read: ${replicas.reason}` };
+      return { isGone: true, evidence: `not checked: /mesos/log_replicas can't be read: ${replicas.reason}` };
     if (signal.aborted || isLate)
       return { isGone: false, evidence: `/mesos/log_replicas still names ${address}` };
     await pause(pollMs, signal);

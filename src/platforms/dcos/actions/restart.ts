@@ -64,12 +64,14 @@ async function awaitChecks(
   const { checkTool } = clusterVersion(cluster);
   const remedy = 'correct what the health checks name, roll back, or resume with --ignore checks';
   const clock = { signal, elapsedMs: () => performance.now(), sleep: pause, progress: () => undefined };
+  let lastWarnings: readonly string[] = [];
   const outcome = await waitUntilReady(clock, checksLimitMs, async () => {
-    const { faults } = await readNodeChecks({ transport, signal }, address, checkTool);
+    const { faults, warnings } = await readNodeChecks({ transport, signal }, address, checkTool);
+    lastWarnings = warnings;
     if (faults.length > 0) say?.(`${address}: waits for the health checks: ${faults.join('; ')}`);
     return { kind: 'checked', missing: faults, remedy };
   });
-  return outcome.kind === 'done'
-    ? { kind: 'done', evidence: [`${checkCommands[checkTool]} passes`] }
-    : outcome;
+  if (outcome.kind !== 'done') return outcome;
+  const verdict = lastWarnings.length === 0 ? 'passes' : 'reports nothing that stops the run';
+  return { kind: 'done', evidence: [`${checkCommands[checkTool]} ${verdict}`, ...lastWarnings] };
 }

@@ -168,7 +168,9 @@ function logsRecovered(
 
 function oneElected(running: readonly Address[], { masters }: MasterReadings): Condition {
   const elected = running.filter((address) => answerOf(masters, address)?.elected);
-  return condition('mesos-leader', elected.length === 1 ? 'pass' : 'wait', elected.join(' and ') || 'none');
+  const answering = running.filter((address) => answerOf(masters, address) !== undefined);
+  const seen = elected.join(' and ') || `none; ${answering.length} of ${running.length} Mesos masters answer`;
+  return condition('mesos-leader', elected.length === 1 ? 'pass' : 'wait', seen);
 }
 
 /**

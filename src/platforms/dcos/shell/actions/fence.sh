@@ -13,4 +13,4 @@ done
 ! starts_at_boot || fail disable "$output"
 
 report_down
-say did 'DC/OS stays down after a reboot'
+say did 'dcos.target and dcos-setup.service are disabled, so DC/OS stays down after a reboot'
