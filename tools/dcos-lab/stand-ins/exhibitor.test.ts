@@ -18,7 +18,7 @@ test('three Exhibitors start three real servers, and only a restart reads a new 
   const timing = { exhibitorCheckMs: 1000 };
   const files = {
     'opt/mesosphere/etc/master_count': '3',
-    'opt/mesosphere/etc/exhibitor-auth': 'admin:sesame\n',
+    'opt/mesosphere/etc/exhibitor_realm': 'admin: sesame,admin\n',
   };
   hosts = await loopbackHosts(
     masters.map((address) => ({ address, role: 'master', timing })),

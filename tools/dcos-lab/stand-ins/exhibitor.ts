@@ -5,6 +5,7 @@
 // Differs from DC/OS (why: docs/decisions/0008-exhibitor-in-the-lab.md): only a static list, no backups, index or cleanup; from 1.12
 // on, the original refuses to start with an unsynchronised clock; ZooKeeper gets 5 s to stop, not 0.1 s.
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import { ownAddress, giveUp, readText, say, thisHost, writeText } from './host/host.js';
 import { clientTls, readArtifacts } from './exhibitor/artifacts.js';
 import { startWith, specOf } from './exhibitor/ensemble-spec.js';
@@ -29,6 +30,8 @@ const { ensemble, ownId } = start;
 /** The certificates, from 2.0 on. Without them there is no TLS. */
 const artifacts = readArtifacts(host);
 const checkMs = host.timing('exhibitorCheckMs', ensemble.length === 1 ? 2000 : 30_000);
+/** The real one answers 1.5 s after its start. A lab with shorter checks shortens this time in proportion. */
+const answersAfterMs = checkMs / 20;
 const paths = zooKeeperPaths(host);
 const settings = exhibitorSettings(Number(host.version.version.split('.')[0]));
 /** In tests, several hosts share one machine, so this one listens only on its own addresses. */
@@ -73,10 +76,12 @@ const secured =
   artifacts === null
     ? undefined
     : { key: artifacts.server.key, cert: artifacts.server.certificate, ca: artifacts.root };
+// As in `ExhibitorMain`, the time to the first check runs before the web server listens.
+const checks = setInterval(() => queue(look), checkMs);
+await sleep(Math.max(0, answersAfterMs - performance.now()));
 await serve(host.everywhere, 8181, (call) => answer(exhibitor, call), secured);
 note(`Exhibitor started as ${hostname}, ensemble ${specOf(ensemble)}, a check each ${checkMs} ms`);
 if (ownId === undefined) note('Starting in standalone mode');
-const checks = setInterval(() => queue(look), checkMs);
 for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => void end());
 
 /** One check. `exhibitor/instance.ts` decides what follows. */
@@ -94,12 +99,18 @@ async function look(): Promise<void> {
 }
 
 async function perform(action: ExhibitorAction): Promise<void> {
-  if (action === 'stop') {
-    note('Killing any running server');
-    await zookeeper.kill();
-  } else {
-    note('Attempting to start/restart ZooKeeper');
-    await zookeeper.restart();
+  switch (action) {
+    case 'stop':
+      note('Killing any running server');
+      return zookeeper.kill();
+    case 'restart':
+      note('Attempting to start/restart ZooKeeper');
+      await zookeeper.kill();
+      return zookeeper.start();
+    // `StartInstance` kills nothing, and leaves the state as it is until the next check.
+    case 'start':
+      note('Attempting to start instance');
+      return zookeeper.start();
   }
 }
 
@@ -122,8 +133,8 @@ function note(message: string): void {
   say(message);
 }
 
-/** `exhibitor_admin_password` in the configuration package: the password, or `admin:` and the password. */
+/** `exhibitor_admin_password`, from the line `admin: PASSWORD,admin` of the configuration package. */
 function adminPassword(): string | null {
-  const text = readText(host.path('/opt/mesosphere/etc/exhibitor-auth'))?.trim() ?? '';
-  return text === '' ? null : text.replace(/^admin:/, '');
+  const realm = readText(host.path('/opt/mesosphere/etc/exhibitor_realm')) ?? '';
+  return /^admin:([^,\n]*)/m.exec(realm)?.[1]?.trim() ?? null;
 }

@@ -19,8 +19,8 @@ export interface ZooKeeperPaths {
 }
 
 export interface ZooKeeperProcess {
-  /** Kills a running server, writes `myid` and `zoo.cfg`, and starts. */
-  restart(): Promise<void>;
+  /** Writes `myid` and `zoo.cfg`, and starts a server. Like `zkServer.sh start`, it starts no second one. */
+  start(): void;
   /** Resolves when no server runs on this host. */
   kill(): Promise<void>;
 }
@@ -80,9 +80,10 @@ export function zooKeeperProcess(order: {
 
   return {
     kill,
-    restart: async () => {
-      await kill();
+    start: () => {
       prepare();
+      const pid = recordedPid(paths);
+      if (pid !== undefined && isServer(pid, paths)) return;
       const output = openSync(paths.output, 'a');
       const jars = host.path(`/usr/lib/zookeeper/${host.version.zookeeper}`);
       child = spawn('/usr/bin/java', javaArguments(jars, paths), { stdio: ['ignore', output, output] });
