@@ -3,8 +3,13 @@
 
 import { shellFile, type ShellPart } from '../../remote/shell-file.js';
 import { serverLibrary } from '../hosts/shell-report.js';
+import { exhibitorArtifacts } from './enterprise-places.js';
 
 const master = shellFile(new URL('./shell/lib/master.sh', import.meta.url));
+const exhibitorRequest = shellFile(new URL('./shell/lib/exhibitor-request.sh', import.meta.url), [
+  'certificates',
+]);
+const earlyStart = shellFile(new URL('./shell/lib/early-start.sh', import.meta.url));
 const startUnits = shellFile(new URL('./shell/lib/start-units.sh', import.meta.url));
 const stopUnits = shellFile(new URL('./shell/lib/stop-units.sh', import.meta.url));
 const ipDetect = shellFile(new URL('./shell/lib/ip-detect.sh', import.meta.url));
@@ -17,8 +22,11 @@ const cockroach = shellFile(new URL('./shell/lib/cockroach.sh', import.meta.url)
 /** The start of a script for a master: {@link serverLibrary}, and functions that read the master's state. */
 export const masterLibrary: ShellPart = [serverLibrary, master({})];
 
+/** `request_exhibitor`. */
+export const exhibitorRequestLibrary: ShellPart = exhibitorRequest({ certificates: exhibitorArtifacts });
+
 /** `start_all`, `await_zookeeper` and more. Needs {@link masterLibrary} before it. */
-export const startLibrary: ShellPart = startUnits({});
+export const startLibrary: ShellPart = [exhibitorRequestLibrary, earlyStart({}), startUnits({})];
 
 /** `stop_all` and more. Needs {@link masterLibrary} before it. */
 export const stopLibrary: ShellPart = stopUnits({});

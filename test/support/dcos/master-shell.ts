@@ -41,6 +41,10 @@ export interface MasterShell {
   readonly looks: (unit: string) => number;
   /** Changes the state of a unit. */
   readonly set: (unit: string, state: string) => void;
+  /** Gives a unit a main process. */
+  readonly setProcess: (unit: string, pid: number) => void;
+  /** Sets the shell commands that `systemctl restart` runs. */
+  readonly onRestart: (commands: string) => void;
   /** As after a boot in a package activation: systemd knows no unit of `dcos.target`. `dcos-setup` has finished it or not. */
   readonly bootInActivation: (activation: 'finished' | 'interrupted') => void;
   readonly end: () => void;
@@ -56,7 +60,7 @@ case $1 in
     shift; [ "$1" = -p ] || exit 98
     case $2 in
       Wants) echo "Wants=$(cat loaded 2>/dev/null)" ;;
-      MainPID) echo MainPID=0 ;;
+      MainPID) echo "MainPID=$(cat "pid/$3" 2>/dev/null || echo 0)" ;;
       *)
         echo "$3" >>looks
         echo "$2=$(cat "state/$3" 2>/dev/null || echo inactive)" ;;
@@ -79,7 +83,12 @@ case $1 in
         *) echo active >"state/$unit" ;;
       esac
     done ;;
-  restart) [ "$2" = dcos-setup.service ] || exit 96; rm opt/mesosphere/install_progress ;;
+  restart)
+    case $2 in
+      dcos-setup.service) rm opt/mesosphere/install_progress ;;
+      *) [ -e on-restart ] || exit 96; sh on-restart ;;
+    esac ;;
+  enable) rm -f disabled ;;
   daemon-reload) cp files loaded ;;
   disable) echo "$2" >>disabled ;;
   is-enabled) if grep -qx "$2" disabled 2>/dev/null; then echo disabled; exit 1; else echo enabled; fi ;;
@@ -97,7 +106,7 @@ echo $((86400 * $(grep -c '' days)))
 /** Units by name. Call `end` when done. */
 export function masterShell(units: Readonly<Record<string, TestUnit>>): MasterShell {
   const folder = mkdtempSync(join(tmpdir(), 'succession-master-'));
-  for (const part of ['bin', 'state', 'after']) mkdirSync(join(folder, part));
+  for (const part of ['bin', 'state', 'after', 'pid']) mkdirSync(join(folder, part));
   for (const [name, text] of Object.entries({ systemctl, date }))
     writeFileSync(join(folder, 'bin', name), text, { mode: 0o755 });
   for (const [name, unit] of Object.entries(units)) {
@@ -113,6 +122,11 @@ export function masterShell(units: Readonly<Record<string, TestUnit>>): MasterSh
     readFileSync(join(folder, name), 'utf8')
       .split('\n')
       .filter((line) => line === unit).length;
+  // Written atomically, because a script can read the file.
+  const replace = (name: string, line: string): void => {
+    writeFileSync(join(folder, 'next'), `${line}\n`);
+    renameSync(join(folder, 'next'), join(folder, name));
+  };
   const environment = {
     ...process.env,
     PATH: [join(folder, 'bin'), process.env['PATH'] ?? ''].join(delimiter),
@@ -138,11 +152,9 @@ export function masterShell(units: Readonly<Record<string, TestUnit>>): MasterSh
       ),
     stops: (unit) => count('stops', unit),
     looks: (unit) => count('looks', unit),
-    set: (unit, state) => {
-      // Written atomically, because a script can read it.
-      writeFileSync(join(folder, 'next'), `${state}\n`);
-      renameSync(join(folder, 'next'), join(folder, 'state', unit));
-    },
+    set: (unit, state) => replace(join('state', unit), state),
+    setProcess: (unit, pid) => replace(join('pid', unit), String(pid)),
+    onRestart: (commands) => replace('on-restart', commands),
     bootInActivation: (activation) => {
       writeFileSync(join(folder, 'loaded'), '');
       mkdirSync(join(folder, 'opt/mesosphere'), { recursive: true });

@@ -112,27 +112,52 @@ test('users that the operator manages stay so, and are no earlier DC/OS', async 
   expect((await hasDcos()).status).toBe(1);
 });
 
-/** `checks`: what `dcos_install.sh` prints at each run before it passes. */
-function preflight(checks: readonly string[], limitSeconds = 180): Promise<ShellEnd> {
-  const cases = checks.map((line, index) => `${index + 1}) echo '${line}'; exit 1 ;;`).join('\n');
-  put('/dcos_install.sh', `echo >>${folder}/runs\ncase $(grep -c '' ${folder}/runs) in\n${cases}\nesac\n`);
-  return shell.run(
-    shellScript(installLibraries, `port_wait_seconds=${limitSeconds}`, `pass_preflight '${folder}'`),
+/** `runs`: what `dcos_install.sh` prints at each run before it passes. Its status counts these lines. */
+function preflight(runs: readonly (readonly string[])[], limitSeconds = 180): Promise<ShellEnd> {
+  const cases = runs.map(
+    (lines, index) => `${index + 1}) echo '${lines.join('\n')}'; exit ${lines.length} ;;`,
   );
+  put(
+    '/dcos_install.sh',
+    `echo >>${folder}/runs\ncase $(grep -c '' ${folder}/runs) in\n${cases.join('\n')}\nesac\n`,
+  );
+  const script = underFolder(folder, shellScript(installLibraries));
+  return shell.run(shellScript(script, `port_wait_seconds=${limitSeconds}`, `pass_preflight '${folder}'`));
 }
-const usedPort = 'Checking if port 2181 (required by zookeeper) is in use: FAIL ';
+const usedPort = (port: number): string =>
+  `Checking if port ${port} (required by zookeeper) is in use: FAIL `;
 
-test('an install waits while closed connections use its ports', async () => {
-  expect(await preflight([usedPort])).toEqual({
+/** A line of /proc/net/tcp or /proc/net/udp. Linux prints the port and the state in hexadecimal. */
+const socket = (port: string, state: string, inode: number): string =>
+  `   0: 0100007F:${port} 0100007F:D2F0 ${state} 00000000:00000000 03:00000F3C 00000000     0        0 ${inode} 3\n`;
+const closedOn2181 = socket('0885', '06', 0);
+
+test('closed connections do not delay an install', async () => {
+  put('/proc/net/tcp', closedOn2181 + socket('0016', '0A', 4711));
+  put('/proc/net/tcp6', socket('0050', '05', 0));
+  const failures = [usedPort(80), usedPort(2181)];
+  expect(await preflight([failures, failures])).toEqual({
     status: 0,
-    lines: [expect.stringMatching(/^did=.* 2181/), expect.stringMatching(/^did=.*passes/)],
+    lines: [expect.stringMatching(/^did=.* 80 2181, which no program uses/)],
+  });
+  expect(readFileSync(join(folder, 'runs'), 'utf8')).toBe('\n');
+});
+
+test('an install waits while an outgoing connection has one of its ports', async () => {
+  put('/proc/net/tcp', closedOn2181 + socket('8153', '01', 4711));
+  expect(await preflight([[usedPort(2181), usedPort(33_107)]])).toEqual({
+    status: 0,
+    lines: [expect.stringMatching(/^did=waits .* port 33107$/), expect.stringMatching(/^did=.*passes/)],
   });
 });
 
 test.each<[string, readonly string[], number]>([
-  ['other checks fail too', [`${usedPort}\nChecking if ipset is installed and in PATH: FAIL `], 180],
-  ['the ports stay in use', [usedPort, usedPort], 0],
-])('an install fails when %s', async (_, checks, limitSeconds) => {
-  const { status, lines } = await preflight(checks, limitSeconds);
+  ['other checks fail too', [usedPort(2181), 'Checking if ipset is installed and in PATH: FAIL '], 180],
+  ['the installer counts a failure that it does not name', [usedPort(2181), 'an error'], 180],
+  ['a program keeps one of the ports', [usedPort(53), usedPort(2181)], 0],
+])('an install fails when %s', async (_, failures, limitSeconds) => {
+  put('/proc/net/tcp', closedOn2181);
+  put('/proc/net/udp', socket('0035', '07', 4711));
+  const { status, lines } = await preflight([failures], limitSeconds);
   expect([status, lines[0]]).toEqual([20, 'failed=preflight']);
 });

@@ -3,14 +3,14 @@ import { type RequestJson, type HttpOptions, requestsOver } from '../../../clien
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { readPasswordFile } from '../../secret-file.js';
 import type { DcosCluster, DcosHosts } from '../cluster-file.js';
-import { exhibitorArtifacts, mayHaveExhibitorTls } from '../enterprise-places.js';
+import { mayHaveExhibitorTls } from '../enterprise-places.js';
+import { exhibitorRequestLibrary } from '../shell-libraries.js';
 import { curlOnHost } from './curl-on-host.js';
 import { connectorOver } from '../../tunnels/cluster-connector.js';
 
 const requestExhibitor = shellFile(new URL('../shell/master/request-exhibitor.sh', import.meta.url), [
   'location',
   'limit_seconds',
-  'certificates',
 ]);
 
 /** Undefined: the cluster file has no password. A text is the reason why the password can't be read. */
@@ -36,10 +36,10 @@ export function exhibitorClient({ cluster, transport }: DcosHosts, address: Addr
     // curl reads the password from its standard input: other users of the host can read arguments.
     const stdin = login === undefined ? '' : `user = ${JSON.stringify(`${login.user}:${login.password}`)}\n`;
     const script = shellScript(
+      exhibitorRequestLibrary,
       requestExhibitor({
         location: `localhost:${port}${pathname}`,
         limit_seconds: Math.max(1, Math.floor(timeoutMs / 1000)),
-        certificates: exhibitorArtifacts,
       }),
     );
     return curlOnHost(transport, address, script, schema, { stdin, timeoutMs, signal });

@@ -67,8 +67,11 @@ require_electing_members() {
   done
 }
 
+# pass_preflight has just run the installer's checks. The installer would repeat them, and refuse because of
+# closed connections.
 run_installer() {
-  timeout -k 10 1200 bash "$folder/dcos_install.sh" master >"$folder/output" 2>&1 </dev/null
+  timeout -k 10 1200 bash "$folder/dcos_install.sh" --disable-preflight master >"$folder/output" 2>&1 </dev/null &
+  await_command $! ask_new_exhibitor "$list"
   status=$?
   output=$(tail -c 1000 "$folder/output")
   rm -rf "$folder"

@@ -64,17 +64,21 @@ else
   enable_all
 fi
 
+# shellcheck disable=SC2034 # early-start.sh reads it.
+ending_exhibitor=$(sed -n 's/^dcos-exhibitor\.service //p' "$record")
 if has_old_processes; then
   # shellcheck disable=SC2086 # Splits the list.
   output=$(systemctl restart --no-block $old_units 2>&1) || say did "output of systemctl restart: $output"
-  say did "restarted$old_units"
 fi
+restarted_units=$old_units
 # systemd kills a unit after 90 s, and units wait for each other.
 deadline=$(($(seconds_up) + 300))
 while has_old_processes; do
   [ "$(seconds_up)" -lt "$deadline" ] || fail still-running "$old_units"
-  sleep 1
+  ask_new_exhibitor "$list"
+  sleep 0.2
 done
+[ -z "$restarted_units" ] || say did "the former processes of these units have ended:$restarted_units"
 
 start_all
 await_zookeeper "$list"

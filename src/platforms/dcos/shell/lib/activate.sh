@@ -12,6 +12,11 @@ is_activated() {
   [ "$(configuration_package)" = "$package" ] && [ "$(list_on_disk)" = "$list" ]
 }
 
+# Each Exhibitor that runs before the activation is about to end, also one that systemd has just restarted.
+ask_after_activation() {
+  ! is_activated || ask_new_exhibitor "$list"
+}
+
 # The exit status of dcos_node_upgrade.sh proves little: in 1.9 it shows that Exhibitor has answered, and from
 # 1.12 on nothing. The script can also wait for Exhibitor for ever. So it gets 900 s, and only the active
 # package and the list on disk decide about success.
@@ -22,7 +27,9 @@ run_upgrade_script() {
   download "$upgrade_url" "$folder/dcos_node_upgrade.sh"
   set -- "$folder/dcos_node_upgrade.sh"
   [ "$skips_checks" = no ] || set -- "$@" --skip-checks
-  timeout -k 10 900 bash "$@" >"$folder/output" 2>&1 </dev/null
+  ending_exhibitor=$(exhibitor_process)
+  timeout -k 10 900 bash "$@" >"$folder/output" 2>&1 </dev/null &
+  await_command $! ask_after_activation
   status=$?
   output=$(tail -c 1000 "$folder/output")
   rm -rf "$folder"

@@ -2,14 +2,27 @@
 
 . ./master.sh
 
-# Linux keeps a closed connection for 60 s, and an orphaned one a bit longer.
+# Some ports of DC/OS are in the range from which Linux takes the ports of outgoing connections. Such a
+# connection gets this time to end.
 port_wait_seconds=180
 
-# pass_preflight FOLDER: runs the checks of FOLDER/dcos_install.sh, and fails if they do.
+# ports_of_programs PORTS: prints those of the ports on which a program has a socket. A closed connection
+# belongs to no program, and has the inode 0 in /proc/net.
+ports_of_programs() {
+  for port in $1; do
+    cat /proc/net/tcp* /proc/net/udp* 2>/dev/null |
+      awk -v port="$port" '$2 ~ sprintf(":%04X$", port) && $10 != 0 { printf "%s ", port; exit }'
+  done
+}
+
+# pass_preflight FOLDER: runs the checks of FOLDER/dcos_install.sh, and fails if they find a real obstacle.
 #
-# The installer counts a port as used while any connection has it, also a closed one in TIME_WAIT
-# (check_service in gen/build_deploy/bash.py in dcos/dcos, 1.9.10 to 2.1.2). A master that was stopped just
-# before has many such connections. So if only ports fail, the checks are repeated every 3 s.
+# The installer counts a port as used while any connection has it, also a closed one, which Linux keeps for
+# 60 s (check_service in gen/build_deploy/bash.py in dcos/dcos, 1.9.10 to 2.2.1). A master that was stopped
+# just before has many of them. They do not keep a server from listening, so they are no obstacle.
+#
+# The installer's exit status is the number of its failed checks. If that is the number of failed port checks,
+# all other checks have run and passed.
 pass_preflight() {
   deadline=$(($(seconds_up) + port_wait_seconds))
   reported_ports=
@@ -18,13 +31,19 @@ pass_preflight() {
     status=$?
     [ "$status" -ne 0 ] || break
     failures=$(grep -a FAIL "$1/output")
-    used_ports=$(printf '%s\n' "$failures" | sed -n 's/^Checking if port \([0-9]*\) .*/\1/p' | tr '\n' ' ')
-    if [ -z "$used_ports" ] ||
-      printf '%s\n' "$failures" | grep -qv '^Checking if port ' ||
-      [ "$(seconds_up)" -ge "$deadline" ]; then
-      fail preflight "status $status: $(printf '%s\n' "$failures" | tail -n 5; tail -c 500 "$1/output")"
+    obstacle="status $status: $(printf '%s\n' "$failures" | tail -n 5; tail -c 500 "$1/output")"
+    if printf '%s\n' "$failures" | grep -qv '^Checking if port ' ||
+      [ "$(printf '%s\n' "$failures" | grep -c '')" -ne "$status" ]; then
+      fail preflight "$obstacle"
     fi
-    [ "$used_ports" = "$reported_ports" ] || say did "waits until no connection uses port ${used_ports% }"
+    failed_ports=$(printf '%s\n' "$failures" | sed -n 's/^Checking if port \([0-9]*\) .*/\1/p' | tr '\n' ' ')
+    used_ports=$(ports_of_programs "$failed_ports")
+    if [ -z "$used_ports" ]; then
+      say did "the preflight of dcos_install.sh objects only to port ${failed_ports% }, which no program uses"
+      return 0
+    fi
+    [ "$(seconds_up)" -lt "$deadline" ] || fail preflight "$obstacle"
+    [ "$used_ports" = "$reported_ports" ] || say did "waits until no program uses port ${used_ports% }"
     reported_ports=$used_ports
     sleep 3
   done

@@ -1,6 +1,7 @@
 # Functions that start DC/OS on a master.
 
 . ./master.sh
+. ./early-start.sh
 
 # download URL FILE
 download() {
@@ -57,29 +58,39 @@ start_all() {
   if ! exhibitor_runs; then
     output=$(systemctl start --no-block dcos-exhibitor.service 2>&1) || fail start "$output"
   fi
-  say did 'started DC/OS'
+  say did 'asked systemd to start DC/OS'
 }
 
 # Exhibitor loads the server list on disk, and restarts ZooKeeper with it.
 restart_exhibitor() {
-  output=$(systemctl restart dcos-exhibitor.service 2>&1) || fail restart "$output"
+  ending_exhibitor=$(exhibitor_process)
+  errors=$(mktemp) || fail write 'mktemp failed'
+  systemctl restart dcos-exhibitor.service >"$errors" 2>&1 </dev/null &
+  await_command $! ask_new_exhibitor "$(list_on_disk)"
+  status=$?
+  output=$(cat "$errors")
+  rm -f "$errors"
+  [ "$status" -eq 0 ] || fail restart "$output"
   say did 'Exhibitor restarted'
 }
 
 # await_zookeeper LIST: waits up to 600 s until Exhibitor has started ZooKeeper with this server list.
-# Exhibitor's first check comes 30 s after its own start. Whether ZooKeeper then joins the ensemble is not
-# checked here, but by the gate after the step.
+# Whether ZooKeeper then joins the ensemble is not checked here, but by the gate after the step.
 await_zookeeper() {
   deadline=$(($(seconds_up) + 600))
   while :; do
+    ask_new_exhibitor "$1"
     state=$(unit_state dcos-exhibitor.service)
     if [ "$state" = active ] && [ "$(list_loaded)" = "$1" ] && [ "$(list_of_zookeeper)" = "$1" ] &&
       find_zookeeper; then
+      report_unasked_exhibitor
       say did "Exhibitor started ZooKeeper with $1, process $zookeeper_pid"
       return 0
     fi
-    [ "$(seconds_up)" -lt "$deadline" ] ||
+    if [ "$(seconds_up)" -ge "$deadline" ]; then
+      report_unasked_exhibitor
       fail not-running "Exhibitor is $state with $(list_loaded); zoo.cfg has $(list_of_zookeeper)"
-    sleep 1
+    fi
+    sleep 0.2
   done
 }
