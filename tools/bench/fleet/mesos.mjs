@@ -23,7 +23,16 @@ await listen(5051, (path, address) => {
   const length = existsSync(`${folder}/hosts/${address}/lost-tasks`) ? 0 : 10;
   const tasks = Array.from({ length }, (_, index) => ({ id: `task.${index}`, state: 'TASK_RUNNING' }));
   const executors = tasks.map((task) => ({ tasks: [task], completed_tasks: [] }));
-  if (path === '/state') return JSON.stringify({ id: `agent-${address}`, frameworks: [{ executors }] });
+  // The framework `batch` does not checkpoint, so its task ends with the first upgrade.
+  const hasBatch =
+    existsSync(`${folder}/hosts/${address}/batch-task`) &&
+    statSync(`${folder}/hosts/${address}/upgrades`).size === 0;
+  const job = { tasks: [{ id: 'job.1', state: 'TASK_RUNNING' }], completed_tasks: [] };
+  const frameworks = [
+    { name: 'marathon', checkpoint: true, executors },
+    ...(hasBatch ? [{ name: 'batch', checkpoint: false, executors: [job] }] : []),
+  ];
+  if (path === '/state') return JSON.stringify({ id: `agent-${address}`, frameworks });
   const uptimeMs = Date.now() - statSync(`${folder}/hosts/${address}/upgrades`).mtimeMs;
   return JSON.stringify({ 'slave/registered': 1, 'slave/uptime_secs': Math.max(0, uptimeMs) / 1000 });
 });
