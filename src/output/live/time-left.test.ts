@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { plan, records, stateAfter } from '../../../test/support/run-model/sample-run.js';
 import type { TaskState, RunState } from '../../engine/journal/run-state.js';
 import { remainingMs } from './time-left.js';
@@ -38,15 +38,15 @@ test('present work counts with its remaining time, and skipped work does not cou
   const installing = lookedAt(stateAfter(6));
   const later = remainingMs(installing, startedAt + 3 * minuteMs);
   expect(remainingMs(installing, startedAt + minuteMs) - later).toBe(2 * minuteMs);
-  // Agents are done; no certificates were looked at, and the names and the watch come next.
-  expect(remainingMs(stateAfter(15), startedAt + minuteMs)).toBe(61 * minuteMs);
+  // Agents are done; no certificates were looked at, and the names, the watch and the last checks come next.
+  expect(remainingMs(stateAfter(15), startedAt + minuteMs)).toBe(61.5 * minuteMs);
 });
 
 test('a soak has parts, and the time left is never negative', () => {
   const near = lookedAt(stateAfter(12));
   const left = (...tasks: readonly TaskState[]): number =>
     remainingMs({ ...near, tasks: [...near.tasks, ...tasks] }, startedAt + 200 * minuteMs) / minuteMs;
-  expect(left(task('agents', startedAt, null))).toBe(61);
+  expect(left(task('agents', startedAt, null))).toBe(61.5);
   const soaks = [task('soak', startedAt, 30 * minuteMs), task('soak', startedAt + 190 * minuteMs, null)];
   const plannedTasks = {
     beforeRun: [],
@@ -74,4 +74,68 @@ test('a quiet time counts until its end', () => {
   const wanted = { id: 'q', subject, question: '', about: [], requestedAt: startedAt, given: null };
   const resting = { ...state, approvals: [{ ...wanted, until: startedAt + settleMs }] };
   expect(remainingMs(resting, startedAt + minuteMs)).toBe(steps + settleMs - minuteMs);
+});
+
+describe('a record belongs to the planned task at its own place', () => {
+  const planned = (kind: string) => ({ kind, sentence: '' });
+  const soak = { ...planned('soak'), ms: 60 * minuteMs };
+  const plannedTasks = {
+    beforeRun: [planned('checks'), planned('backup')],
+    stages: [
+      {
+        before: [planned('authority')],
+        after: [planned('agents'), planned('certificates'), planned('authority'), planned('agents')],
+      },
+    ],
+    afterRun: [soak, planned('checks')],
+  };
+  const withTasks = { ...plan, plannedTasks };
+  const totalMs = timetable(withTasks, null).totalMs;
+  const at = (when: TaskState['place']['when'], record: TaskState): TaskState => ({
+    ...record,
+    place: { when, stage: when.endsWith('stage') ? 1 : null },
+  });
+  const left = (count: number, tasks: readonly TaskState[], now = startedAt): number =>
+    remainingMs({ ...stateAfter(count), plan: withTasks, tasks }, now);
+
+  test('the checks before the run are not those at its end', () => {
+    expect(left(1, [at('before-run', task('checks', startedAt, null))], startedAt + 2000)).toBe(
+      totalMs - 2000,
+    );
+  });
+
+  test('a task before a stage is not the one of its kind after the stage', () => {
+    expect(left(1, [at('before-stage', task('authority', startedAt, null))])).toBe(totalMs - 90_000);
+  });
+
+  test('the first of two tasks of one kind is not the second', () => {
+    const rest = (15 + 2 + 15 + 60) * minuteMs + 10_000 + 30_000;
+    expect(left(12, [at('after-stage', task('agents', startedAt, null))])).toBe(rest);
+  });
+
+  test('a run without tasks before its first stage keeps the later ones', () => {
+    expect(left(3, [])).toBeGreaterThan(90 * minuteMs);
+  });
+
+  test.each([
+    ['its own', withTasks],
+    ['the usual', plan],
+  ])('in the soak, a plan with %s tasks loses a minute each minute', (_, soaking) => {
+    const lefts = Array.from({ length: 60 }, (_unused, minute) => {
+      const pieces = Array.from({ length: Math.floor(minute / 5) + 1 }, (_none, index) => ({
+        ...task('soak', startedAt + index * 5 * minuteMs, index * 5 + 5 <= minute ? 5 * minuteMs : null),
+        part: { number: index + 1, count: 12 },
+      }));
+      // Every fifth minute is between two pieces.
+      const begun = minute > 0 && minute % 5 === 0 ? pieces.slice(0, -1) : pieces;
+      const tasks = [at('before-run', task('checks', startedAt, 30_000)), ...begun];
+      return remainingMs({ ...stateAfter(12), plan: soaking, tasks }, startedAt + minute * minuteMs);
+    });
+    expect(lefts).toEqual(lefts.map((_ms, minute) => (60 - minute) * minuteMs + 30_000));
+  });
+
+  test('a soak that has ended early counts no more', () => {
+    const tasks = [task('soak', startedAt, minuteMs), task('checks', startedAt + minuteMs, null)];
+    expect(left(12, tasks, startedAt + minuteMs)).toBe(30_000);
+  });
 });

@@ -1,7 +1,8 @@
 // The time that a run still needs: the rest of the timetable, with durations from the run itself where there are any.
 
 import type { Stage } from '../../planner/plan.js';
-import { isRollback, type RunState } from '../../engine/journal/run-state.js';
+import { isRollback, type RunState, type TaskState } from '../../engine/journal/run-state.js';
+import type { TaskPlace } from '../../engine/contract/task-data.js';
 import { stepsOf } from '../dashboard/plan-path.js';
 import { timesOf } from '../report/run-times.js';
 import { stepTime, usualPlannedTasks, taskTime } from '../plan/timetable.js';
@@ -26,26 +27,39 @@ export function remainingMs(state: RunState, now: number): number {
 function partsOf(state: RunState, now: number): readonly PlanPart[] {
   const { plan, undoes } = state;
   const plannedTasks = plannedTasksInRun(state);
-  const taskParts = (list: readonly PlannedTask[], stage: number | null): readonly PlanPart[] =>
-    list.map((task) => taskPart(state, task, stage, now));
+  const taskParts = (list: readonly PlannedTask[], place: TaskPlace): readonly PlanPart[] =>
+    list.map((task) =>
+      task.kind === 'settle'
+        ? quietPart(state, task, place.stage, now)
+        : taskPart(state, task, recordsOf(state, task, list, place), now),
+    );
   return [
-    ...taskParts(plannedTasks.beforeRun, null),
+    ...taskParts(plannedTasks.beforeRun, { when: 'before-run', stage: null }),
     ...plan.stages.flatMap((stage, index) =>
       stage.number === undoes
         ? []
         : [
-            ...taskParts(plannedTasks.stages[index]?.before ?? [], stage.number),
+            ...taskParts(plannedTasks.stages[index]?.before ?? [], {
+              when: 'before-stage',
+              stage: stage.number,
+            }),
             stepsPart(state, stage, now),
-            ...taskParts(plannedTasks.stages[index]?.after ?? [], stage.number),
+            ...taskParts(plannedTasks.stages[index]?.after ?? [], {
+              when: 'after-stage',
+              stage: stage.number,
+            }),
           ],
     ),
-    ...taskParts(plannedTasks.afterRun, null),
+    ...taskParts(plannedTasks.afterRun, { when: 'after-run', stage: null }),
   ];
 }
 
-/** Whether the run has no tasks around its stages: a rehearsal, or a run that started a stage without any. */
-function isBare({ purpose, stages, tasks }: RunState): boolean {
-  return purpose !== 'apply' || (stages.length > 0 && tasks.length === 0);
+/**
+ * Whether the run has no tasks around its stages. That is a rehearsal, or a run whose plan lists no tasks and
+ * that has started a stage without the usual ones.
+ */
+function isBare({ purpose, plan, stages, tasks }: RunState): boolean {
+  return purpose !== 'apply' || (plan.plannedTasks === undefined && stages.length > 0 && tasks.length === 0);
 }
 
 /** The plan has no tasks for a rollback, except those at its end. */
@@ -69,11 +83,26 @@ function stepsPart(state: RunState, stage: Stage, now: number): PlanPart {
   return { begun: begun !== undefined, open: (begun?.endedAt ?? null) === null, leftMs };
 }
 
-/** A planned task can run in several parts. */
-function taskPart(state: RunState, task: PlannedTask, stage: number | null, now: number): PlanPart {
-  if (task.kind === 'settle') return quietPart(state, task, stage, now);
+/**
+ * The records of one task of `list`, which the plan has at `place`. The second task of a kind gets the second
+ * record of that kind. The last task also gets all further records, because a task can run in several parts.
+ */
+function recordsOf(
+  { tasks }: RunState,
+  task: PlannedTask,
+  list: readonly PlannedTask[],
+  { when, stage }: TaskPlace,
+): readonly TaskState[] {
+  const records = tasks.filter(
+    ({ kind, place }) => kind === task.kind && place.when === when && place.stage === stage,
+  );
+  const planned = list.filter(({ kind }) => kind === task.kind);
+  const index = planned.indexOf(task);
+  return index === planned.length - 1 ? records.slice(index) : records.slice(index, index + 1);
+}
+
+function taskPart(state: RunState, task: PlannedTask, pieces: readonly TaskState[], now: number): PlanPart {
   const own = timesOf([state]);
-  const pieces = state.tasks.filter(({ kind, place }) => kind === task.kind && place.stage === stage);
   const isOpen = pieces.some((piece) => piece.done === null);
   const spentMs = pieces.reduce((sum, { done, startedAt }) => sum + (done?.tookMs ?? now - startedAt), 0);
   const fullMs = taskTime(task, isOpen ? null : own).ms;

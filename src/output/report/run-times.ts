@@ -15,13 +15,13 @@ function stepTimes(runs: readonly RunState[]): MeasuredTimes['steps'] {
   return medians<StepKind>(steps.flatMap(({ step, done }) => (done ? [[step.kind, done.tookMs]] : [])));
 }
 
-/** Parts of one task count together. Tasks whose failure was ignored do not count. */
+/** Tasks of one kind at one place count together. Tasks whose failure was ignored do not count. */
 function taskTimes(runs: readonly RunState[]): MeasuredTimes['tasks'] {
   const times = new Map<string, readonly [kind: TaskKind, ms: number]>();
   for (const { run, tasks } of runs) {
     for (const { place, kind, done } of tasks) {
       if (done === null || done.ignoredBy !== null) continue;
-      const key = `${run} ${place.stage ?? ''} ${kind}`;
+      const key = `${run} ${place.when} ${place.stage ?? ''} ${kind}`;
       times.set(key, [kind, (times.get(key)?.[1] ?? 0) + done.tookMs]);
     }
   }
