@@ -8,7 +8,8 @@ import { counterexamplesOf, type PlanDraft } from '../src/output/dashboard/plan-
 import { Sections } from '../src/output/html/blocks.js';
 import { Commands } from '../src/output/html/commands.js';
 import { verdictBadges } from '../src/output/html/parts.js';
-import { roundTime } from '../src/output/plan/timetable.js';
+import { mesosSentences, soakSentences } from '../src/output/plan/time-wording.js';
+import { roundTime, soakMsOf } from '../src/output/plan/timetable.js';
 import { isExplored, planTitle, proofWords, serviceWords, settingWords } from '../src/output/plan/wording.js';
 import type { Plan } from '../src/planner/plan.js';
 import { CopyCommand } from './copy.js';
@@ -48,7 +49,9 @@ export function DraftPage({
           title={title}
           details={[
             ...(isUnsafe ? ['Do not run this plan: it breaks a safety rule.'] : []),
-            ...(hasCost ? [serviceWords(plan)] : []),
+            ...(hasCost
+              ? [serviceWords(plan), ...mesosSentences(plan, 'full'), ...soakSentences(soakMsOf(plan))]
+              : []),
           ]}
           tiles={hasCost ? planTiles(plan, draft.totalMs) : []}
         />

@@ -39,12 +39,11 @@ export type Consents =
 /** A planned change. `parseAddress` has validated all addresses. */
 export interface PlanRequest extends Omit<PlannerRequest, 'consents'> {
   readonly consents: Consents;
-  /** On DC/OS: how many servers of its list must serve before the services of a restarted master start. */
-  readonly serviceGate?: 'all' | 'majority' | 'own';
 }
 
 /** Plans a change, and proves the plan. Pure. */
-export function makePlan({ consents, serviceGate, ...request }: PlanRequest): PlanResult {
+export function makePlan({ consents, ...request }: PlanRequest): PlanResult {
+  const { serviceGate } = request;
   const { allowRenumber, allowOutage } = consents;
   const allowRebuild = (consents.allowCascade ?? consents.allowRebuild) === true;
   const findings: Pick<PlannerRequest, 'stageFindings'> =

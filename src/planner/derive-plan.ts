@@ -3,8 +3,8 @@
 import { renumbered } from '../model/ensemble.js';
 import { familyOf } from '../model/family.js';
 import { expectedOf } from './route/build-stages.js';
-import type { MeasuredElections } from './durations.js';
-import type { Finding, Plan, Stage, Step } from './plan.js';
+import { type MeasuredElections, waitsForExhibitor } from './durations.js';
+import type { Expected, Finding, Plan, Stage, Step } from './plan.js';
 import { ownCommandFinding } from './findings/request-findings.js';
 import { stepFindings } from './findings/step-findings.js';
 import { prepareStages } from './verify/verify-plan.js';
@@ -51,12 +51,13 @@ export function derivePlan(plan: Plan, measured?: MeasuredElections): DerivedPla
     );
     stages.push({ ...stage, renumbered: moved, steps });
   }
-  const expected = expectedOf(stages, plan.platform, family, measured);
-  // Measured times belong to the machine that made the plan.
-  const { unavailableMs, measuredStages } = plan.expected;
-  const own = expectedOf(stages, plan.platform, family, undefined);
-  const comparable = measuredStages === 0 ? own : { ...own, unavailableMs, measuredStages };
-  differences.push(...differencesAt('expected', comparable, plan.expected));
+  const basis = { platform: plan.platform, serviceGate: plan.serviceGate, family };
+  const own = expectedOf(stages, { ...basis, measured: undefined });
+  differences.push(...differencesAt('expected', comparablePart(own, plan.expected), plan.expected));
+  const derived = expectedOf(stages, { ...basis, measured });
+  // A plan of 0.1.0 whose figures are still right stays as it is, so that it keeps its fingerprint.
+  const isStillRight = plan.expected.ifStartRefused === undefined && !waitsForExhibitor(own);
+  const expected = isStillRight ? withoutSupervisedTimes(derived) : derived;
   const others = plan.findings.filter((finding) => !derivedRules.includes(finding.rule));
   // A file must not hide a command.
   const commands = [...new Set(stages.flatMap((stage) => restartWorkOf(stage)?.whileStopped ?? []))].map(
@@ -66,6 +67,21 @@ export function derivePlan(plan: Plan, measured?: MeasuredElections): DerivedPla
     plan: { ...plan, stages, expected, findings: [...commands, ...stepFindings(stages), ...others] },
     differences,
   };
+}
+
+/** The derived values that the file must agree with. */
+function comparablePart(own: Expected, inFile: Expected): Partial<Expected> {
+  const { elections, rebuiltHosts, configurationRounds, unavailableMs } = own;
+  const isEarlier = inFile.ifStartRefused === undefined;
+  if (inFile.measuredStages === 0) return isEarlier ? withoutSupervisedTimes(own) : own;
+  // Measured times belong to the machine that made the plan. But 0.1.0 left out the wait for Exhibitor.
+  const counts = { elections, rebuiltHosts, configurationRounds };
+  return isEarlier && waitsForExhibitor(own) ? { ...counts, unavailableMs } : counts;
+}
+
+function withoutSupervisedTimes(expected: Expected): Expected {
+  const { elections, unavailableMs, measuredStages, rebuiltHosts, configurationRounds } = expected;
+  return { elections, unavailableMs, measuredStages, rebuiltHosts, configurationRounds };
 }
 
 function predictionOf({

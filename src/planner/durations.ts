@@ -1,8 +1,10 @@
 // Expected durations.
 
 import { familyOf, type ZooKeeperFamily } from '../model/family.js';
-import type { Stage, Step } from './plan.js';
-import type { PlatformTraits } from './platform-traits.js';
+import type { Expected, Plan, Stage, Step } from './plan.js';
+import { type PlatformTraits, traitsOf } from './platform-traits.js';
+import { assumedServiceGate } from './supervised/mesos-masters.js';
+import { outagesOf } from './supervised/outages.js';
 import { isByReconfiguration, upgradeWorkOf } from './work/stage-work.js';
 
 /**
@@ -38,8 +40,37 @@ export const fullStopMs = 5000;
  */
 const handOverMs = 400;
 
-/** Expected time without an acknowledged write in a stage, in ms. */
-export function unavailableMs(
+/** What the expected times depend on, besides the stages. */
+export interface TimeBasis extends Pick<Plan, 'platform' | 'serviceGate'> {
+  readonly family: ZooKeeperFamily;
+  readonly measured: MeasuredElections | undefined;
+}
+
+/** The expected times without service of all stages together. */
+export function expectedTimes(
+  stages: readonly Stage[],
+  { platform, serviceGate: gate = assumedServiceGate, family, measured }: TimeBasis,
+): Pick<Expected, 'unavailableMs' | 'withoutMesosLeaderMs' | 'ifStartRefused'> {
+  const traits = traitsOf(platform);
+  const { supervised: timing } = traits;
+  if (timing === null)
+    return {
+      unavailableMs: stages.reduce((sum, stage) => sum + unavailableMs(stage, family, traits, measured), 0),
+    };
+  const basis = { timing, gate, electionMs: measured?.electionMs ?? electionMs[family] };
+  return {
+    ...outagesOf(stages, { ...basis, start: timing.asked }),
+    ifStartRefused: outagesOf(stages, { ...basis, start: timing.refused }),
+  };
+}
+
+/** Whether the time without writes depends on how soon Exhibitor starts ZooKeeper. */
+export function waitsForExhibitor({ unavailableMs: askedMs, ifStartRefused }: Expected): boolean {
+  return ifStartRefused !== undefined && ifStartRefused.unavailableMs > askedMs;
+}
+
+/** Expected time without an acknowledged write in a stage of a plain ensemble, in ms. */
+function unavailableMs(
   stage: Stage,
   family: ZooKeeperFamily,
   { stepMs, holdMs = 0 }: Pick<PlatformTraits, 'stepMs' | 'holdMs'>,

@@ -4,7 +4,7 @@ import { countWords, formatList, secondsWords } from '../model/wording.js';
 import { parseBlock } from '../model/address-sets/address-block.js';
 import { itemPlace } from '../model/address-sets/address-list.js';
 import { type Change, resolveChange, type Goal } from '../model/change.js';
-import { describeEnsemble, sameEnsemble } from '../model/ensemble.js';
+import { addressesIn, describeEnsemble, type Ensemble, sameEnsemble } from '../model/ensemble.js';
 import { familyOf, hasRollingChangeBug } from '../model/family.js';
 import { allOf } from '../model/fault.js';
 import { invariant } from '../model/invariant.js';
@@ -29,6 +29,8 @@ import {
   requestFaults,
   rollingChangeFinding,
 } from './findings/request-findings.js';
+import { singleMasterReason } from './findings/single-master.js';
+import { refusedNote } from './wording.js';
 import { traitsOf } from './platform-traits.js';
 import { restartStages, upgradeRounds } from './route/restart-stages.js';
 import { searchRoute } from './route/search.js';
@@ -112,11 +114,13 @@ function planFor(request: PlanRequest, change: Change): PlanResult {
   const unreachable = { policy: request.idPolicy, current, target, alternatives, candidates: blocks.value };
   const why =
     found !== null
-      ? [unscheduledFinding(found)]
+      ? [unscheduledFinding(request, found)]
       : hasRollingChangeBug(request.zookeeper)
-        ? [rollingChangeFinding(request.zookeeper)]
+        ? [rollingChangeFinding(request)]
         : unreachableFindings(unreachable);
-  const findings = [...why, ...noted];
+  const single =
+    restarts.length + alternatives.length === 0 ? singleMasterFinding(request, target, found) : null;
+  const findings = [...(single === null ? why : [single]), ...noted];
   return {
     kind: 'unreachable',
     plan: planOf(request, goal.value, found?.refuted ?? unproved(request), [], alternatives, findings),
@@ -214,8 +218,13 @@ function alternative(request: PlanRequest, goal: Goal, needs: readonly Consent[]
   });
   if (found?.kind !== 'built') return [];
   const { stages } = found;
-  const expected = expectedOf(stages, request.platform, settingOf(request).family, request.measured);
+  const expected = expectedFor(request, stages);
   return [{ needs, summary: summaryOf(stages, expected), stages, expected }];
+}
+
+function expectedFor(request: PlanRequest, stages: readonly Stage[]): Expected {
+  const { platform, serviceGate, measured } = request;
+  return expectedOf(stages, { platform, serviceGate, measured, family: settingOf(request).family });
 }
 
 /** `A and B wiped and rebuilt, 3 stages, about 3 s without writes`. */
@@ -228,7 +237,7 @@ function summaryOf(stages: readonly Stage[], expected: Expected): string {
     ...(moved.length === 0 ? [] : [`new ids for ${formatList(moved)}, one after the other`]),
     ...(stops === 0 ? [] : [stops === 1 ? 'all servers stop once' : `all servers stop ${stops} times`]),
     countWords(stages.length, 'stage'),
-    `about ${secondsWords(expected.unavailableMs)} without writes`,
+    `about ${secondsWords(expected.unavailableMs)} without writes${refusedNote(expected)}`,
   ].join(', ');
 }
 
@@ -247,26 +256,42 @@ function proofFindings(proof: Proof): readonly Finding[] {
 }
 
 /** The error for a change for which every order breaks a rule. */
-function refutedFinding({ faults, states }: Proof, subject: string): Finding {
+function refutedFinding({ platform }: PlanRequest, { faults, states }: Proof, subject: string): Finding {
+  const newer = traitsOf(platform).capabilities.upgrade ? 'a newer ZooKeeper, ' : '';
   return {
     rule: 'refuted',
     severity: 'error',
     subject,
     message: `Every tested order of steps breaks a rule with ${countWords(faults, 'fault')} (${countWords(states, 'state')} explored).`,
-    remedy:
-      'Try a newer ZooKeeper, a further consent or another target. Fewer `--faults` only hide the problem.',
+    remedy: `Try ${newer}a further consent or another target. Fewer \`--faults\` only hide the problem.`,
   };
 }
 
-function unscheduledFinding({ transition, number, refuted }: Unscheduled): Finding {
-  if (refuted !== null) return refutedFinding(refuted, `stage ${number}`);
+/** With Mesos, no other address, spare or consent helps a single master. So this error replaces the usual ones. */
+function singleMasterFinding(
+  { platform, current }: PlanRequest,
+  target: Ensemble,
+  found: Unscheduled | null,
+): Finding | null {
+  const reason = singleMasterReason(current, target);
+  if (reason === null || !traitsOf(platform).replicated.includes('mesos-log')) return null;
+  if (found === null || found.refuted === null)
+    return { rule: 'no-route', severity: 'error', subject: formatList(addressesIn(target)), ...reason };
+  return { rule: 'refuted', severity: 'error', subject: `stage ${found.number}`, ...reason };
+}
+
+function unscheduledFinding(request: PlanRequest, { transition, number, refuted }: Unscheduled): Finding {
+  if (refuted !== null) return refutedFinding(request, refuted, `stage ${number}`);
+  const highest =
+    request.idPolicy === 'sorted'
+      ? 'If you can, give new members addresses that sort last'
+      : 'If ids are free, give new members the highest ones';
   return {
     rule: 'no-schedule',
     severity: 'error',
     subject: `stage ${number}`,
     message: `No safe order of steps is known for stage ${number} (${transition.kind}, ${transition.from.length} to ${transition.to.length} servers).`,
-    remedy:
-      'Start members that are down and still have their data. If ids are free, give new members the highest ones: older versions admit those first.',
+    remedy: `Start members that are down and still have their data. ${highest}: older versions admit those first.`,
   };
 }
 
@@ -286,6 +311,7 @@ function planOf(
     platform: request.platform,
     idPolicy: request.idPolicy,
     zookeeper: request.zookeeper,
+    ...(request.serviceGate === undefined ? {} : { serviceGate: request.serviceGate }),
     consents: request.consents,
     leader: request.leader,
     down: request.down ?? [],
@@ -296,7 +322,7 @@ function planOf(
     ...(request.quorumKerberos === true ? { quorumKerberos: true } : {}),
     stages,
     proof,
-    expected: expectedOf(stages, request.platform, settingOf(request).family, request.measured),
+    expected: expectedFor(request, stages),
     alternatives,
     findings,
   };

@@ -167,6 +167,10 @@ const consentSchema = z.enum(['allow-rebuild', 'allow-renumber', 'allow-outage']
 /** A consent as a command line option, without the dashes. */
 export type Consent = z.infer<typeof consentSchema>;
 
+const serviceGateSchema = z.enum(['all', 'majority', 'own']);
+/** Which ZooKeeper servers of its list must serve before the services of a restarted DC/OS master start. */
+export type ServiceGate = z.infer<typeof serviceGateSchema>;
+
 const expectedSchema = z.object({
   elections: count,
   /** Time without an acknowledged write, in ms, from measured medians (`durations.ts`). */
@@ -176,6 +180,15 @@ const expectedSchema = z.object({
    * it.
    */
   measuredStages: count.default(0),
+  /** Time without a leading Mesos master, in ms. Absent for a plain ensemble, and in plans of 0.1.0. */
+  withoutMesosLeaderMs: z.number().min(0).optional(),
+  /**
+   * Both times if Exhibitor refuses each request to start ZooKeeper at once. Present whenever
+   * `withoutMesosLeaderMs` is.
+   */
+  ifStartRefused: z
+    .object({ unavailableMs: z.number().min(0), withoutMesosLeaderMs: z.number().min(0) })
+    .optional(),
   /** Number of former members that start from an empty disk. */
   rebuiltHosts: count,
   /** Number of changes of the server list. */
@@ -224,6 +237,8 @@ export const planSchema = z.object({
   idPolicy: z.enum(['sorted', 'explicit']),
   /** The ZooKeeper version whose joining rules apply. */
   zookeeper: z.string(),
+  /** `ServiceGate`, by the version of DC/OS. Absent: a plain ensemble, or the version is not known. */
+  serviceGate: serviceGateSchema.optional(),
   consents: consentsSchema,
   leader: address.nullable(),
   /** Members that were down when the plan was made. Plans of 0.1.0 lack it. */
@@ -245,6 +260,13 @@ export const planSchema = z.object({
   stages: z.array(stageSchema).readonly(),
   /** Absent if the platform has no tasks around the stages, or the plan was made without a cluster file. */
   plannedTasks: plannedTasksSchema.optional(),
+  /** The length of the soak that the operator chose with `--soak`. Absent: the cluster file decides. */
+  soakMs: z.number().min(0).optional(),
+  /**
+   * The estimated duration of the run, and the part of it that is soak, in ms. It does not depend on earlier
+   * runs. Absent for a plain ensemble without a soak, in plans of `makePlan`, and in plans of 0.1.0.
+   */
+  duration: z.object({ totalMs: z.number().min(0), soakMs: z.number().min(0) }).optional(),
   proof: proofSchema,
   expected: expectedSchema,
   alternatives: z.array(alternativeSchema).readonly(),

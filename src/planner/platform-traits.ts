@@ -50,6 +50,34 @@ export interface Capabilities {
   readonly limits: 'standard' | 'extended';
 }
 
+/** How long a restart of a master takes. Both times count from the stop of its ZooKeeper, in ms. */
+export interface StartTimes {
+  /** Until ZooKeeper runs again, and can take part in an election. */
+  readonly zookeeperMs: number;
+  /** Until Exhibitor says `serving`. The other services of the master wait for that. */
+  readonly reportedMs: number;
+}
+
+/** The timing of a platform on which Exhibitor starts ZooKeeper, and Mesos waits for both. All times in ms. */
+export interface SupervisedTiming {
+  /** Exhibitor starts ZooKeeper at once, as the run asks it to. */
+  readonly asked: StartTimes;
+  /** The request has failed, so Exhibitor starts ZooKeeper at its own time. */
+  readonly refused: StartTimes;
+  /** How much longer an installation takes than a restart. */
+  readonly installMs: number;
+  /** A step `stop` or `fence`. */
+  readonly stopMs: number;
+  /** From the moment at which a Mesos master may start until it can lead. */
+  readonly mesosStartMs: number;
+  /** From the stop of the leading Mesos master until another one leads. */
+  readonly mesosFailoverMs: number;
+  /** How long a gate holds before a server stops. */
+  readonly holdMs: number;
+  /** How long a gate holds where servers run, but none of them may lead. */
+  readonly leaderlessHoldMs: number;
+}
+
 /** Plain data without functions: the dashboard receives it as JSON. */
 export interface PlatformTraits {
   /** As in plans, cluster files and `--platform`. */
@@ -71,6 +99,8 @@ export interface PlatformTraits {
   readonly stepMs: Readonly<Record<StepKind, number>>;
   /** How much longer a gate takes after an election, in ms. Absent: it is small beside `stepMs`. */
   readonly holdMs?: number;
+  /** Null: the run starts ZooKeeper itself, and no other service waits for it. */
+  readonly supervised: SupervisedTiming | null;
   /** Null: the platform has no tasks around the stages. */
   readonly usualTasks: UsualTasks | null;
   /** What the operator must know before new addresses become members; null: nothing. */

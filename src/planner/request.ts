@@ -3,7 +3,7 @@
 import type { Change } from '../model/change.js';
 import type { Address, Ensemble, Member } from '../model/ensemble.js';
 import type { MeasuredElections } from './durations.js';
-import type { Finding, Plan, Stage } from './plan.js';
+import type { Finding, Plan, ServiceGate, Stage } from './plan.js';
 
 /** What the steps mean for the other services of a platform. Pure. */
 export type StageFindings = (stages: readonly Stage[]) => readonly Finding[];
@@ -39,6 +39,8 @@ export interface PlanRequest extends Pick<
   readonly listed?: readonly Address[];
   /** What the platform adds to the findings about the stages. */
   readonly stageFindings?: StageFindings;
+  /** On DC/OS: how many servers of its list must serve before the services of a restarted master start. */
+  readonly serviceGate?: ServiceGate | undefined;
   /** Whether the servers run with `reconfigEnabled=true`. The ensemble then changes its own list. */
   readonly reconfigure?: boolean;
   /**

@@ -3,9 +3,10 @@
 import { missingFrom } from '../model/change.js';
 import { compareVersions } from '../model/change/upgrade.js';
 import { type Address, describeEnsemble, type Ensemble, idOf } from '../model/ensemble.js';
-import { formatList } from '../model/wording.js';
-import type { ObserverChange, Stage } from './plan.js';
+import { formatList, secondsWords } from '../model/wording.js';
+import type { Expected, ObserverChange, Stage } from './plan.js';
 import { type RestartWork, settingsOf, type UpgradeWork, workOf } from './work/stage-work.js';
+import { waitsForExhibitor } from './durations.js';
 
 /** `replace 10.10.0.158 by 10.10.0.230, id 2`. */
 export function stageChange(stage: Stage): string {
@@ -72,4 +73,12 @@ function observersWith(verb: string, hosts: readonly Address[]): readonly string
   return hosts.length === 0
     ? []
     : [`${verb} the ${hosts.length === 1 ? 'observer' : 'observers'} ${formatList(hosts)}`];
+}
+
+/** ` (70 s if Exhibitor refuses to start ZooKeeper at once)`. Empty if the time without writes is the same then. */
+export function refusedNote(expected: Expected): string {
+  const { ifStartRefused } = expected;
+  return ifStartRefused !== undefined && waitsForExhibitor(expected)
+    ? ` (${secondsWords(ifStartRefused.unavailableMs)} if Exhibitor refuses to start ZooKeeper at once)`
+    : '';
 }

@@ -27,6 +27,8 @@ import {
   stageSection,
   timesSection,
 } from './plan-sections.js';
+import { refusedNote } from '../../planner/wording.js';
+import { mesosSentences, soakSentences } from './time-wording.js';
 import { namedSteps, risksOf } from './risks.js';
 import { aboutTime, type MeasuredTimes, sourceWords, timetable } from './timetable.js';
 import {
@@ -161,7 +163,11 @@ function planFacts(plan: Plan, measured: MeasuredTimes | null): readonly Fact[] 
     {
       label: 'Duration',
       text: capital(aboutTime(times.totalMs)),
-      more: `${countWords(plan.stages.length, 'stage')}, one host at a time. ${sourceWords(times)}`,
+      more: [
+        `${countWords(plan.stages.length, 'stage')}, one host at a time.`,
+        ...soakSentences(times.soakMs),
+        sourceWords(times),
+      ].join(' '),
     },
   ];
 }
@@ -172,7 +178,10 @@ function serviceAnswer(plan: Plan): Answer {
   const { elections, unavailableMs } = plan.expected;
   const steps = plan.stages.flatMap((stage) => stage.steps);
   const stopped = steps.filter((step) => step.failureTolerance < 0);
-  const writes = `Expect about ${secondsWords(unavailableMs)} without writes in ${countWords(elections, 'election')}, ${unavailableBasis(plan)}.`;
+  const writes = [
+    `Expect about ${secondsWords(unavailableMs)} without writes in ${countWords(elections, 'election')}${refusedNote(plan.expected)}, ${unavailableBasis(plan)}.`,
+    ...mesosSentences(plan, 'full'),
+  ].join(' ');
   return stopped.length === 0
     ? { text: 'Serves all the time', more: writes }
     : {

@@ -8,6 +8,8 @@ import { type Block, type Inline, list, paragraph, type Span, span, table } from
 import type { Palette } from '../text/palette.js';
 import { textColumns } from '../text/wrapped.js';
 import { confirmedRiskText } from './confirmed-risk-text.js';
+import { refusedNote } from '../../planner/wording.js';
+import { mesosSentences, soakNote } from './time-wording.js';
 import { refusalBlocks, remediesOf } from './refusal.js';
 import { aboutTime, type MeasuredTimes, timetable } from './timetable.js';
 import { changeWords, faultWords, type IdRow, serverRows, versionsOf } from './wording.js';
@@ -81,6 +83,7 @@ export function plannedBlocks(
 ): readonly Block[] {
   const steps = plan.stages.flatMap((stage) => stage.steps);
   const { elections, unavailableMs } = plan.expected;
+  const times = timetable(plan, measured);
   const place = plan.cluster === null ? '' : ` on ${plan.cluster}`;
   return [
     paragraph([verdict(plan, assumesHealth), span('strong', `: ${changeWords(plan)}${place}`)]),
@@ -88,8 +91,9 @@ export function plannedBlocks(
     list(serviceSentences(steps)),
     settingsTable(plan) ?? changeTable(plan),
     list([
-      `Cost: ${countWords(elections, 'election')}, about ${secondsWords(unavailableMs)} without writes in all`,
-      `Duration: ${aboutTime(timetable(plan, measured).totalMs)}, ${countWords(steps.length, 'step')} in ${countWords(plan.stages.length, 'stage')}`,
+      `Cost: ${countWords(elections, 'election')}, about ${secondsWords(unavailableMs)} without writes in all${refusedNote(plan.expected)}`,
+      ...mesosSentences(plan, 'short'),
+      `Duration: ${aboutTime(times.totalMs)}${soakNote(times.soakMs)}, ${countWords(steps.length, 'step')} in ${countWords(plan.stages.length, 'stage')}`,
     ]),
   ];
 }

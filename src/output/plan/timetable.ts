@@ -32,6 +32,8 @@ export interface TimedPart {
 export interface Timetable {
   readonly rows: readonly (TimedPart & { readonly when: string })[];
   readonly totalMs: number;
+  /** The part of `totalMs` in which the run only watches the changed ensemble. */
+  readonly soakMs: number;
   /** Source of the measured times; null: all are estimates. */
   readonly source: MeasuredTimes['source'] | null;
 }
@@ -56,8 +58,22 @@ export function timetable(plan: Plan, measured: MeasuredTimes | null): Timetable
   return {
     rows,
     totalMs: rows.reduce((sum, row) => sum + row.ms, 0),
+    soakMs: soakMsOf(plan),
     source: rows.some((row) => row.measured > 0) ? (measured?.source ?? null) : null,
   };
+}
+
+/** The length of the soak at the end of the run; 0 without one. */
+export function soakMsOf(plan: Plan): number {
+  const { afterRun } = plan.plannedTasks ?? usualPlannedTasks(plan);
+  return afterRun.reduce((sum, task) => sum + (task.kind === 'soak' ? taskTime(task, null).ms : 0), 0);
+}
+
+/** The plan with its field `duration`. Call it again after a change of the plan's tasks or of its soak. */
+export function withDuration(plan: Plan): Plan {
+  const { totalMs, soakMs } = timetable(plan, null);
+  const hasTasks = traitsOf(plan.platform).usualTasks !== null || soakMs > 0 || plan.duration !== undefined;
+  return plan.stages.length > 0 && hasTasks ? { ...plan, duration: { totalMs, soakMs } } : plan;
 }
 
 function isTaskKind(kind: string): kind is TaskKind {

@@ -6,7 +6,7 @@ import { missingFrom } from '../../model/change.js';
 import { type Address, addressOf, type Ensemble, idOf, noObservers } from '../../model/ensemble.js';
 import type { Expected, Plan, Stage, Step } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
-import { newSettingWords, observerWords } from '../../planner/wording.js';
+import { newSettingWords, observerWords, refusedNote } from '../../planner/wording.js';
 import {
   isByReconfiguration,
   newConfigurationOf,
@@ -15,6 +15,7 @@ import {
   restartWorkOf,
   upgradeWorkOf,
 } from '../../planner/work/stage-work.js';
+import { gapTime } from './time-wording.js';
 
 /** The whole change: `replace 5 of 5 masters`, `add 2 masters`, `rebuild 1 of 3 servers`, `add the observer zk5`. */
 export function changeWords({
@@ -148,9 +149,11 @@ export function faultWords(faults: number): string {
 
 /** `6 elections, about 12 s without writes, 0 hosts rebuilt, 5 server list changes`. */
 export function costWords(expected: Expected): string {
+  const { withoutMesosLeaderMs: mesosMs = 0 } = expected;
   return [
     countWords(expected.elections, 'election'),
-    `about ${secondsWords(expected.unavailableMs)} without writes${basisNote(expected)}`,
+    `about ${secondsWords(expected.unavailableMs)} without writes${basisNote(expected)}${refusedNote(expected)}`,
+    ...(mesosMs === 0 ? [] : [`about ${gapTime(mesosMs)} without a leading Mesos master`]),
     `${countWords(expected.rebuiltHosts, 'host')} rebuilt`,
     countWords(expected.configurationRounds, 'server list change'),
   ].join(', ');
@@ -227,7 +230,7 @@ export function serviceWords({ stages, expected }: Plan): string {
       : least === 0
         ? `The ensemble serves all the time, but tolerates no failure during ${fragile === steps.length ? 'any step' : `${fragile} of the steps`}.`
         : `The ensemble serves all the time, and always tolerates ${countWords(least, 'failure')}.`;
-  return `${service} Expect ${countWords(expected.elections, 'election')} and about ${secondsWords(expected.unavailableMs)} without writes in all.`;
+  return `${service} Expect ${countWords(expected.elections, 'election')} and about ${secondsWords(expected.unavailableMs)} without writes in all${refusedNote(expected)}.`;
 }
 
 function basisNote({ measuredStages: count }: Expected): string {

@@ -124,10 +124,8 @@ function* spareFaults({ current, spares }: PlanRequest, target: Ensemble): Itera
 }
 
 /** Reasons why no plan is possible for a well-formed request. */
-export function* blockers(
-  { current, zookeeper, reconfigure, quorumKerberos, observers: present = [], down = [] }: PlanRequest,
-  { target, observers }: Goal,
-): Iterable<Finding> {
+export function* blockers(request: PlanRequest, { target, observers }: Goal): Iterable<Finding> {
+  const { current, zookeeper, reconfigure, quorumKerberos, observers: present = [], down = [] } = request;
   const lost = [...new Set(down)];
   const missing = quorumOf(current.length) - (current.length - lost.length);
   const changesLists =
@@ -135,7 +133,7 @@ export function* blockers(
     // Members must restart to accept an observer.
     (quorumKerberos === true && missingFrom(present, observers).length > 0);
   if (changesLists && hasRollingChangeBug(zookeeper))
-    yield rollingChangeFinding(zookeeper, reconfigure === true);
+    yield rollingChangeFinding(request, reconfigure === true);
   if (missing > 0)
     yield {
       rule: 'members-lost',
@@ -150,7 +148,8 @@ export function* blockers(
  * Running servers of this version can't get another list. `reconfigures`: the ensemble manages its list, so
  * no full stop changes it.
  */
-export function rollingChangeFinding(zookeeper: string, reconfigures = false): Finding {
+export function rollingChangeFinding({ zookeeper, platform }: PlanRequest, reconfigures = false): Finding {
+  const { capabilities, title } = traitsOf(platform);
   const fullStop = reconfigures
     ? ' Or set reconfigEnabled=false in every zoo.cfg, restart the servers one at a time, the leader last, and plan with --allow-outage.'
     : '';
@@ -159,7 +158,9 @@ export function rollingChangeFinding(zookeeper: string, reconfigures = false): F
     severity: 'error',
     subject: zookeeper,
     message: `Changing the list server by server can leave ZooKeeper ${zookeeper} with a leader that cannot commit (ZOOKEEPER-3829).`,
-    remedy: `First upgrade to 3.5.9, 3.6.2 or later: \`succession apply --upgrade-to VERSION --while-stopped COMMAND\`. Then plan again.${fullStop}`,
+    remedy: capabilities.upgrade
+      ? `First upgrade to 3.5.9, 3.6.2 or later: \`succession apply --upgrade-to VERSION --while-stopped COMMAND\`. Then plan again.${fullStop}`
+      : `${title} installs its own version of ZooKeeper. Plan for that version: omit --zookeeper.`,
   };
 }
 
@@ -169,7 +170,7 @@ export function* remarks(
   target: Ensemble,
   rebuilds: readonly Address[],
 ): Iterable<Finding> {
-  yield* sizeRemarks(target);
+  yield* sizeRemarks(request, target);
   yield* downRemarks(request, target, rebuilds);
   const { idPolicy, current, listed, platform, change } = request;
   if (change.kind === 'restart' && change.work.whileStopped !== undefined)
@@ -194,7 +195,7 @@ export function ownCommandFinding(command: string): Finding {
   };
 }
 
-function* sizeRemarks(target: Ensemble): Iterable<Finding> {
+function* sizeRemarks({ platform }: PlanRequest, target: Ensemble): Iterable<Finding> {
   const size = target.length;
   const failures = size - quorumOf(size);
   if (size === 1)
@@ -203,7 +204,9 @@ function* sizeRemarks(target: Ensemble): Iterable<Finding> {
       severity: 'warning',
       subject: target[0]?.address ?? '',
       message: 'One server tolerates no failure, and each restart of it is an outage.',
-      remedy: 'Plan for three.',
+      remedy: traitsOf(platform).replicated.includes('mesos-log')
+        ? 'Use three masters. Mesos can’t grow from one, so a cluster with one master must be installed anew for that.'
+        : 'Plan for three.',
     };
   if (size % 2 === 0)
     yield {

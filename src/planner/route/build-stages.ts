@@ -4,11 +4,10 @@ import { idOf, renumbered, type Address, type Ensemble, type IdPolicy } from '..
 import type { ZooKeeperFamily } from '../../model/family.js';
 import type { Replicated, ScriptProof } from '../../proof/script-proof.js';
 import { explainStage } from '../findings/explain-stage.js';
-import { type MeasuredElections, unavailableMs } from '../durations.js';
+import { expectedTimes, type TimeBasis } from '../durations.js';
 import type { Consents, Expected, Proof, Stage, Step } from '../plan.js';
 import { provedSchedule, type ProvedSchedule } from '../schedule/proved-schedule.js';
 import { schedule } from '../schedule/schedule.js';
-import { traitsOf } from '../platform-traits.js';
 import type { OnStage } from '../request.js';
 import type { RouteStage } from './search.js';
 import { changesServerList, membershipChange, type Transition } from './transition.js';
@@ -180,18 +179,12 @@ function countElections(steps: readonly Pick<Step, 'elections'>[]): number {
 }
 
 /** Expected cost of all stages together. */
-export function expectedOf(
-  stages: readonly Stage[],
-  platform: string,
-  family: ZooKeeperFamily,
-  measured: MeasuredElections | undefined,
-): Expected {
-  const traits = traitsOf(platform);
+export function expectedOf(stages: readonly Stage[], basis: TimeBasis): Expected {
   const steps = stages.flatMap((stage) => stage.steps);
   return {
     elections: countElections(steps),
-    unavailableMs: stages.reduce((sum, stage) => sum + unavailableMs(stage, family, traits, measured), 0),
-    measuredStages: measured?.stages ?? 0,
+    ...expectedTimes(stages, basis),
+    measuredStages: basis.measured?.stages ?? 0,
     rebuiltHosts: new Set(rebuiltHosts(stages)).size,
     configurationRounds: stages.filter((stage) =>
       changesServerList({ kind: stage.kind, work: workOf(stage) }),

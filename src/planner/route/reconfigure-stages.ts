@@ -20,6 +20,7 @@ import { provedSchedule } from '../schedule/proved-schedule.js';
 import type { PlanRequest } from '../request.js';
 import { membershipChange, type Transition } from './transition.js';
 import { stateAtStart } from '../stage-state.js';
+import { traitsOf } from '../platform-traits.js';
 
 /**
  * Gives each new member an unused id if ids are free, so that the old member can stay until the new one
@@ -67,8 +68,9 @@ export function reconfigureObstacles(request: PlanRequest, goal: Goal): readonly
     severity: 'error',
     subject: 'the change',
     message: `Reconfiguration is not possible for this change: ${reason}.`,
-    remedy:
-      'Use restarts (reconfigEnabled=false, without --reconfig), or a target that keeps every id and names none for new members (idPolicy: explicit).',
+    remedy: traitsOf(request.platform).capabilities.editableServerList
+      ? 'Use restarts (reconfigEnabled=false, without --reconfig), or a target that keeps every id and names none for new members (idPolicy: explicit).'
+      : 'Omit --reconfig.',
   }));
 }
 

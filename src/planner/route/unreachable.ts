@@ -127,6 +127,6 @@ function noRoute({ current, target, alternatives }: UnreachableTarget): Finding 
     remedy:
       alternatives.length > 0
         ? consentRemedy
-        : `${current.length === 1 ? 'Add members first (--add), or name' : 'Name'} spare hosts (--spare) that can be members temporarily. On DC/OS, their addresses must sort last.`,
+        : `${current.length === 1 ? 'Add members first (--add), or name' : 'Name'} spare hosts (--spare) that can be members temporarily. With sorted ids, their addresses must sort last.`,
   };
 }

@@ -1,4 +1,31 @@
-import type { PlatformTraits } from '../../planner/platform-traits.js';
+import type { PlatformTraits, SupervisedTiming } from '../../planner/platform-traits.js';
+
+/**
+ * How long DC/OS takes to bring a master back, in ms. Plans compute the time without writes and the time without
+ * a leading Mesos master from these values (`planner/supervised/outages.ts`).
+ *
+ * "Measured" means: in a lab with the real scripts and pkgpanda of DC/OS 1.9.10, ZooKeeper 3.4.8 with almost no
+ * data, and the real Exhibitor (dcos/exhibitor f665447) with its checks every 30 s.
+ */
+const timing: SupervisedTiming = {
+  // Measured: ZooKeeper serves 2.7 s after the start of Exhibitor, and Exhibitor reports that at its first
+  // check, after 31 s. The upgrade script adds about 4 s between the stop and the start of Exhibitor.
+  asked: { zookeeperMs: 6000, reportedMs: 35_000 },
+  // Measured: Exhibitor starts ZooKeeper at its first check, and reports that at its second, after 60.5 s. With
+  // the election, clients could not write for 34.4 s and 36.1 s.
+  refused: { zookeeperMs: 33_000, reportedMs: 64_000 },
+  // An estimate for the lab, whose packages are small. Plans say that slow installations add to their figure.
+  installMs: 15_000,
+  // An estimate: a script that stops or disables the units, and the observation after it.
+  stopMs: 5000,
+  // Half of `RestartSec=15` in dcos-mesos-master.service, and the election among the Mesos masters.
+  mesosStartMs: 10_000,
+  // Mesos' default of `--zk_session_timeout`: the next master leads when the session of the stopped one ends.
+  mesosFailoverMs: 10_000,
+  // `holdMs` and `downMs` of `supervisedSettings`.
+  holdMs: 10_000,
+  leaderlessHoldMs: 120_000,
+};
 
 const checks = { kind: 'checks', sentence: 'run the health checks of DC/OS on the masters' };
 
@@ -41,6 +68,7 @@ export const dcosTraits: PlatformTraits = {
     add: 15_000,
     remove: 15_000,
   },
+  supervised: timing,
   usualTasks: {
     beforeRun: [
       { kind: 'preflight', sentence: 'check every master, agent and new member' },
@@ -62,7 +90,9 @@ export const dcosTraits: PlatformTraits = {
     ],
     afterRun: [
       { kind: 'dns', sentence: 'wait until the DNS names resolve to the new masters' },
-      { kind: 'soak', sentence: 'watch the ensemble' },
+      // The runbook of DC/OS asks for one hour.
+      { kind: 'soak', sentence: 'watch the ensemble', ms: 3_600_000 },
+      checks,
     ],
   },
   newAddresses: {

@@ -37,6 +37,7 @@ export const zookeeperTraits: PlatformTraits = {
   },
   // Three ticks of the usual length.
   holdMs: 6000,
+  supervised: null,
   usualTasks: null,
   newAddresses: null,
   clearHost: 'clear the data directory on',

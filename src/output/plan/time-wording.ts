@@ -1,0 +1,53 @@
+// Words for the time without a leading Mesos master and for the soak, the same in every view of a plan.
+
+import { countWords } from '../../model/wording.js';
+import type { Plan } from '../../planner/plan.js';
+import { assumedServiceGate } from '../../planner/supervised/mesos-masters.js';
+import { awaitedInstallations } from '../../planner/supervised/outages.js';
+import { roundTime } from './timetable.js';
+
+/** `45 s`, `100 s`, `3 min`. Whole minutes are too coarse below two minutes. */
+export function gapTime(ms: number): string {
+  return ms < 120_000 ? `${Math.round(ms / 1000)} s` : roundTime(ms);
+}
+
+/** How long Mesos has no leader. `short`: an item of a list. Empty if the plan has no such figure. */
+export function mesosSentences(plan: Plan, extent: 'short' | 'full'): readonly string[] {
+  const { withoutMesosLeaderMs: ms, ifStartRefused } = plan.expected;
+  if (ms === undefined) return [];
+  if (ms === 0)
+    return [extent === 'short' ? 'Mesos: keeps its leading master' : 'Mesos keeps its leading master.'];
+  const installations = awaitedInstallations(plan.stages, plan.serviceGate ?? assumedServiceGate);
+  const refusedMs = ifStartRefused?.withoutMesosLeaderMs ?? ms;
+  const isLonger = gapTime(refusedMs) !== gapTime(ms);
+  if (extent === 'short') {
+    const notes = [
+      ...(isLonger ? [`${gapTime(refusedMs)} if Exhibitor refuses`] : []),
+      ...(installations > 0 ? ['longer if DC/OS installs slowly'] : []),
+    ];
+    return [
+      `Mesos: about ${gapTime(ms)} without a leading master${notes.length > 0 ? ` (${notes.join('; ')})` : ''}`,
+    ];
+  }
+  return [
+    `Expect about ${gapTime(ms)} without a leading Mesos master${isLonger ? ` (${gapTime(refusedMs)} if Exhibitor refuses)` : ''}.`,
+    ...(installations > 0
+      ? [
+          `Mesos waits for ${countWords(installations, 'installation')} of DC/OS, so slow hosts or downloads add to that.`,
+        ]
+      : []),
+  ];
+}
+
+/** ` (60 min of it is the soak)`. Empty without a soak. */
+export function soakNote(soakMs: number): string {
+  return soakMs === 0 ? '' : ` (${roundTime(soakMs)} of it is the soak)`;
+}
+
+/** What the soak is, and how to shorten it. Empty without a soak. */
+export function soakSentences(soakMs: number): readonly string[] {
+  if (soakMs === 0) return [];
+  return [
+    `${roundTime(soakMs)} of the duration is the soak, in which the run only watches the changed cluster. --soak sets its length, and \`succession approve\` ends it.`,
+  ];
+}
