@@ -70,6 +70,9 @@ function listOf(
   return idOf(state.configuration, address) === undefined ? [] : [[address, state.configuration]];
 }
 
+/** `unknown`: no master says that it leads, but one that runs has not answered. */
+export type MesosLeader = 'elected' | 'none' | 'unknown';
+
 /** The result of one check of a gate, for one sample. */
 export interface Condition {
   /** A stable name such as `one-leader`, unique within a gate. A platform can add its own conditions. */
@@ -85,4 +88,6 @@ export interface Condition {
   readonly failureCode: FailureCode | null;
   /** The servers that keep the condition from passing. */
   readonly about: readonly Address[];
+  /** Whether a Mesos master led in this sample. At most one condition of a sample says that, and only on DC/OS. */
+  readonly mesosLeader?: MesosLeader;
 }

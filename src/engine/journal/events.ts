@@ -126,6 +126,13 @@ export const gateEvidenceSchema = z.object({
 });
 export type GateEvidence = Readonly<z.infer<typeof gateEvidenceSchema>>;
 
+/**
+ * What the gates have observed of Mesos: the time in which no master led, and the time in which the run does not
+ * know whether one did. In the remaining time, a master led.
+ */
+export const mesosTimesSchema = z.object({ leaderlessMs: ms, unknownMs: ms });
+export type MesosTimes = Readonly<z.infer<typeof mesosTimesSchema>>;
+
 /** The server lists of the processes that the run has observed for the first time. */
 const loaded = z.array(loadedListSchema).readonly().optional();
 
@@ -173,6 +180,8 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
     /** For how long all conditions of that gate had been met when it passed. */
     heldMs: ms,
     gate: gateEvidenceSchema,
+    /** Since the end of the step before, or the start of the stage. Omitted if no gate has asked Mesos. */
+    mesos: mesosTimesSchema.optional(),
     loaded,
   }),
   event('approval-requested', approvalRequestSchema.shape),

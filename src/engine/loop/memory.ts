@@ -4,6 +4,7 @@
 // longer at its first gate, and compares the remaining steps with the plan instead of with the previous round.
 
 import type { StepAction } from '../journal/events.js';
+import { emptyTally, type MesosTally } from './mesos-tally.js';
 
 export interface Memory {
   /** The steps that should come next. If the proof finds another order, the run journals that. */
@@ -19,6 +20,8 @@ export interface Memory {
   stepBegunMs: number | null;
   /** How many further faults the last proof tolerated. */
   provedFaults: number | null;
+  /** What the gates have observed of Mesos, and the journal does not have yet. */
+  mesos: MesosTally;
 }
 
 export function emptyMemory(): Memory {
@@ -28,5 +31,6 @@ export function emptyMemory(): Memory {
     owedEpoch: null,
     stepBegunMs: null,
     provedFaults: null,
+    mesos: emptyTally,
   };
 }

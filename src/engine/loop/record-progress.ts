@@ -10,6 +10,7 @@ import { hasBegun, type RunState, stepInFlight } from '../journal/run-state.js';
 import type { StateReading } from '../observe/stage-reading.js';
 import type { Run } from '../run/run.js';
 import type { Memory } from './memory.js';
+import { mesosTimesOf, restartTally } from './mesos-tally.js';
 
 /**
  * The first gate that passes begins the stage. A later one ends the step before it, if the host shows that step's result.
@@ -20,23 +21,29 @@ export async function recordProgress(
   stage: Stage,
   { stageState, loaded }: Extract<StateReading, { readonly kind: 'state' }>,
   gate: Extract<GateResult, { readonly kind: 'passed' }>,
-  { stepBegunMs }: Memory,
+  memory: Memory,
 ): Promise<void> {
+  const { stepBegunMs } = memory;
   const state = run.log.state();
   if (!hasBegun(state, stage)) {
     await run.log.append({ kind: 'stage-started', stage: stage.number, ...gate.evidence, loaded });
+    memory.mesos = restartTally(memory.mesos);
     return;
   }
   const inFlight = stepInFlight(state);
   if (inFlight === null || !showsResult(inFlight.step, stageState)) return;
+  // Only the wall clock can measure a step that an earlier process began.
+  const tookMs =
+    stepBegunMs === null ? Math.max(0, run.now() - inFlight.startedAt) : run.elapsedMs() - stepBegunMs;
+  const mesos = mesosTimesOf(memory.mesos, tookMs);
+  memory.mesos = restartTally(memory.mesos);
   await run.log.append({
     kind: 'step-done',
     id: inFlight.step.id,
-    // Only the wall clock can measure a step that an earlier process began.
-    tookMs:
-      stepBegunMs === null ? Math.max(0, run.now() - inFlight.startedAt) : run.elapsedMs() - stepBegunMs,
+    tookMs,
     heldMs: gate.heldMs,
     gate: gate.evidence,
+    ...(mesos === null ? {} : { mesos }),
     loaded,
   });
 }

@@ -2,7 +2,7 @@
 
 import { addressesIn, idOf, noObservers } from '../../model/ensemble.js';
 import { eventMessage, eventRegistry } from '../../engine/journal/event-registry.js';
-import type { JournalRecord } from '../../engine/journal/events.js';
+import type { JournalRecord, MesosTimes } from '../../engine/journal/events.js';
 import {
   isRollback,
   type ApprovalState,
@@ -12,6 +12,7 @@ import {
   type StageProgress,
   stepTookMs,
 } from '../../engine/journal/run-state.js';
+import type { Expected } from '../../planner/plan.js';
 import { stageChange } from '../../planner/wording.js';
 import { type EnsemblePicture, pictureNow } from '../dashboard/ensemble-picture.js';
 import { changeWords, settingLines } from '../plan/wording.js';
@@ -64,6 +65,7 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
   const planned = begun?.plan ?? state.plan;
   const picture = pictureNow(state, null);
   const settings = settingLines(planned.stages);
+  const mesos = observedMesos(records);
   const summary: ReportBody = {
     schema: 'succession.report/1',
     run: state.run,
@@ -93,7 +95,8 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
         ? null
         : counted.reduce<number>((sum, elections) => sum + (elections ?? 0), 0),
     },
-    expected: { unavailableMs: planned.expected.unavailableMs, elections: planned.expected.elections },
+    ...(mesos === null ? {} : { mesos }),
+    expected: expectedReport(planned.expected),
     availability: null,
     hosts: hostReports(state, picture),
     health: picture?.health ?? null,
@@ -113,6 +116,27 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
   };
   if (measured.samples === undefined) return summary;
   return { ...summary, availability: availabilityOf(measured.samples, timedWork(summary)) };
+}
+
+function expectedReport({ unavailableMs, elections, withoutMesosLeaderMs }: Expected): RunReport['expected'] {
+  return {
+    unavailableMs,
+    elections,
+    ...(withoutMesosLeaderMs === undefined ? {} : { withoutMesosLeaderMs }),
+  };
+}
+
+/**
+ * The sum of all finished steps; null if no gate has asked Mesos. A step without such a record, as an earlier
+ * release wrote it, counts as unknown.
+ */
+function observedMesos(records: readonly JournalRecord[]): MesosTimes | null {
+  const steps = records.filter((record) => record.kind === 'step-done');
+  if (steps.every(({ mesos }) => mesos === undefined)) return null;
+  return {
+    leaderlessMs: steps.reduce((sum, { mesos }) => sum + (mesos?.leaderlessMs ?? 0), 0),
+    unknownMs: steps.reduce((sum, { mesos, tookMs }) => sum + (mesos?.unknownMs ?? tookMs), 0),
+  };
 }
 
 /** Without the events within a stage that went as planned. */

@@ -2,6 +2,7 @@
 
 import { capital, countWords, formatList, secondsWords } from '../../model/wording.js';
 import { duration } from '../../model/duration.js';
+import { gapTime } from '../plan/time-wording.js';
 import { clientWords } from '../plan/wording.js';
 import { formerWords } from '../../engine/contract/connected-clients.js';
 import { responsibleWords } from '../status/failure-text.js';
@@ -11,9 +12,10 @@ import { unmeasuredWords } from '../status/health-wording.js';
 
 /** Four answers. One that needs attention has a tone. */
 export function reportFacts(report: RunReport): readonly Fact[] {
+  const service = serviceAnswer(report);
   return [
     { label: 'Change', ...changeAnswer(report) },
-    { label: 'Service', ...serviceAnswer(report) },
+    { label: 'Service', ...service, more: service.more + mesosWords(report) },
     { label: 'Data', ...dataAnswer(report) },
     { label: 'To do', ...toDoAnswer(report) },
   ];
@@ -65,6 +67,23 @@ function serviceAnswer(report: RunReport): Answer {
     more: `${capital(measured)}. The plan expected about ${secondsWords(expected.unavailableMs)} in all.${unmeasured}`,
     ...(unavailableMs > expected.unavailableMs ? { tone: 'warn' } : {}),
   };
+}
+
+/** How long no Mesos master led, and how exact that is. Empty if the run has not observed Mesos. */
+function mesosWords({ mesos, expected, status }: RunReport): string {
+  if (mesos === undefined) return '';
+  const { leaderlessMs, unknownMs } = mesos;
+  const steps = status === 'finished' ? 'During the steps' : 'During the finished steps';
+  const planned =
+    expected.withoutMesosLeaderMs === undefined
+      ? ''
+      : ` (the plan expected about ${gapTime(expected.withoutMesosLeaderMs)})`;
+  const seen =
+    leaderlessMs === 0
+      ? `${steps}, the run never saw Mesos without a leading master${planned}.`
+      : `${steps}, no Mesos master led for about ${duration(leaderlessMs)}${planned}.`;
+  if (unknownMs === 0) return ` ${seen}`;
+  return ` ${seen} For ${leaderlessMs === 0 ? '' : 'another '}${duration(unknownMs)} it is not known whether one led: only the gates between the actions ask Mesos.`;
 }
 
 /** `in 5 gaps, at most 1.9 s at a time`. */

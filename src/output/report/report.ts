@@ -2,7 +2,12 @@
 
 import * as z from 'zod';
 import { failureSchema } from '../../engine/contract/failure.js';
-import { gateEvidenceSchema, stepProofSchema, takenStepSchema } from '../../engine/journal/events.js';
+import {
+  gateEvidenceSchema,
+  mesosTimesSchema,
+  stepProofSchema,
+  takenStepSchema,
+} from '../../engine/journal/events.js';
 import { stageKindSchema, versionStepSchema } from '../../planner/plan.js';
 import { taskOutputsSchema } from '../../engine/contract/task-data.js';
 import { lostWritesSchema } from '../../model/write-probe.js';
@@ -147,8 +152,10 @@ export const reportSchema = z.object({
   stages: z.array(stage).readonly(),
   tasks: z.array(task).readonly(),
   total: z.object({ ...writeFigures, elections: z.int().nullable() }),
+  /** What the gates observed of Mesos during the finished steps. Absent: nothing, as in a rehearsal. */
+  mesos: mesosTimesSchema.optional(),
   /** What the plan expected of the whole run. */
-  expected: z.object({ unavailableMs: ms, elections: count }),
+  expected: z.object({ unavailableMs: ms, elections: count, withoutMesosLeaderMs: ms.optional() }),
   /** Null: the ledger of the write probe is missing. */
   availability: availability.nullable(),
   hosts: z.array(host).readonly(),
