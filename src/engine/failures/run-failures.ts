@@ -34,15 +34,17 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
     ],
   },
   'leftover-data': {
-    meaning: 'A new member already runs ZooKeeper or has its data.',
+    meaning: 'A new member already runs ZooKeeper, or has data or files of an earlier installation.',
     cause:
       'The name is wrong, and the host belongs to another ensemble. Or it was a member before, or an earlier run installed it. A server with old data would vote like a member.',
     responsible: 'operator',
-    evidence: 'The process, the data directory, and the stamp of the run that installed it, if there is one.',
+    evidence:
+      'The process, the data directory, and the stamp of the run that installed it, if there is one. On DC/OS: every path that must go, and the units that still run.',
     remedy: [
       'Check the name. If the host belongs to another ensemble, leave it as it is.',
       'If a stamp names a run of this cluster, resume that run or roll it back.',
-      'After a rollback, or if no ensemble and no client needs the data: empty the data directory and try again.',
+      'Plain ZooKeeper, after a rollback or if no ensemble and no client needs the data: empty the data directory and try again.',
+      'DC/OS, if no cluster needs the host: run the printed command there and try again. It stops DC/OS and deletes the listed paths. A host that works in a cluster gets no such command.',
     ],
   },
   'member-down': {
