@@ -24,7 +24,6 @@ import { cockroachRootFiles, isRootAccess } from './databases/root-access.js';
 import { stayMember } from './databases/member-daemon.js';
 import { markLeft, readMembers, withZooKeeper, type DatabaseMember } from './databases/zookeeper-members.js';
 
-const root = '/cockroach';
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
@@ -68,7 +67,7 @@ function dump(database = ''): number {
 }
 
 async function look(): Promise<readonly [readonly DatabaseMember[], RangeState]> {
-  const members = await withZooKeeper((connection) => readMembers(connection, root));
+  const members = await withZooKeeper(readMembers);
   const replicas = Number(readFileSync('/opt/mesosphere/etc/master_count', 'utf8').trim());
   const fillMs = labTiming('cockroachFillMs', 60_000);
   return [members, rangeState(members, replicas, { nowMs: Date.now(), fillMs })];
@@ -94,7 +93,7 @@ async function decommission(ids: readonly number[]): Promise<number> {
     return 1;
   }
   await withZooKeeper(async (connection) => {
-    for (const id of ids) await markLeft(connection, root, id);
+    for (const id of ids) await markLeft(connection, id);
   });
   const wait = values.wait ?? 'all';
   for (;;) {
@@ -128,7 +127,7 @@ async function start(): Promise<number> {
   console.log('stand-in of a lab for CockroachDB');
   createServer((request, response) => void answer(request.url ?? '', response)).listen(8090, '127.0.0.1');
   createServer((_, response) => response.end()).listen(26_257);
-  return stayMember(root, '/var/lib/dcos/cockroach/id');
+  return stayMember('/var/lib/dcos/cockroach/id');
 }
 
 /** The document of port 8090 that the check of DC/OS reads. */

@@ -8,7 +8,6 @@ function member(id: number, changes: Partial<DatabaseMember> = {}): DatabaseMemb
     address: `10.0.0.${id}`,
     joinedAtMs: 0,
     state: 'live',
-    hasStarted: true,
     membership: 'member',
     ...changes,
   };

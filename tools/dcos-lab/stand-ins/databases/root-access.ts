@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { type Host, writeText } from '../host/host.js';
 import { type KeyPair, makeCertificate } from '../web/certificates.js';
 
-interface RootFiles {
+export interface RootFiles {
   readonly authority: string;
   readonly certificate: string;
   readonly key: string;
@@ -20,6 +20,13 @@ export const etcdRootFiles: RootFiles = {
   key: '/run/dcos/pki/tls/private/etcd-client-root.key',
 };
 
+/** The certificate with which etcd serves. Its place is the lab's choice. */
+export const etcdServerFiles: RootFiles = {
+  authority: etcdRootFiles.authority,
+  certificate: '/run/dcos/pki/tls/certs/etcd.crt',
+  key: '/run/dcos/pki/tls/private/etcd.key',
+};
+
 /** The names that CockroachDB gives the files in `--certs-dir`. */
 export function cockroachRootFiles(folder: string): RootFiles {
   return {
@@ -29,8 +36,12 @@ export function cockroachRootFiles(folder: string): RootFiles {
   };
 }
 
-/** Writes the files for all databases of the version. */
-export async function writeRootAccess(host: Host, authority: KeyPair): Promise<void> {
+/** Writes the files for all databases of the version. `names`: those of this master, such as `IP:10.0.0.1`. */
+export async function writeRootAccess(
+  host: Host,
+  authority: KeyPair,
+  names: readonly string[],
+): Promise<void> {
   const { version, cockroach, etcd } = host.version;
   if (cockroach === 'none') return;
   // The folder of the nodes themselves. Since 2.0 it does not have the certificate of `root`.
@@ -39,11 +50,15 @@ export async function writeRootAccess(host: Host, authority: KeyPair): Promise<v
   const pair = await makeCertificate(authority, order);
   // The manual (installing/production/upgrading) names `cockroach` until 1.13, and `bouncer` since 2.0.
   const folder = `/run/dcos/pki/${version.startsWith('1.') ? 'cockroach' : 'bouncer'}`;
-  for (const files of [cockroachRootFiles(folder), ...(etcd ? [etcdRootFiles] : [])]) {
+  const write = (files: RootFiles, { certificate, key }: KeyPair): void => {
     writeText(host.path(files.authority), authority.certificate);
-    writeText(host.path(files.certificate), pair.certificate);
-    writeText(host.path(files.key), pair.key, 0o600);
-  }
+    writeText(host.path(files.certificate), certificate);
+    writeText(host.path(files.key), key, 0o600);
+  };
+  write(cockroachRootFiles(folder), pair);
+  if (!etcd) return;
+  write(etcdRootFiles, pair);
+  write(etcdServerFiles, await makeCertificate(authority, { ...order, commonName: 'etcd', names }));
 }
 
 /** Whether a server of this cluster accepts the files, and the client accepts the server. */

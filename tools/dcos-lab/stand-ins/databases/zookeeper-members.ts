@@ -1,4 +1,4 @@
-// The members of a stand-in's cluster, stored in ZooKeeper. The originals store them in their own data.
+// The members of CockroachDB's stand-in, stored in ZooKeeper. The original stores them in its own data.
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -14,8 +14,8 @@ import { type Connection, withConnection } from '../../../../src/clients/zookeep
 import { hasCode } from '../../../../src/clients/zookeeper/error.js';
 import { numberOf, parseRecord, textOf, textsOf } from '../web/json.js';
 
-/** `/cockroach` or `/etcd`. Its node `nodes` is as in DC/OS: a JSON list of addresses that never shrinks. */
-export type MembersRoot = '/cockroach' | '/etcd';
+/** Its node `nodes` is as in DC/OS: a JSON list of addresses that never shrinks. */
+const root = '/cockroach';
 
 /** An id is never used twice: a host with a new disk is a new member. */
 export interface DatabaseMember {
@@ -23,8 +23,6 @@ export interface DatabaseMember {
   readonly address: string;
   readonly joinedAtMs: number;
   readonly state: 'live' | 'dead';
-  /** Whether it was alive once. Until then, etcd does not know its name. */
-  readonly hasStarted: boolean;
   /** A decommissioned member stays in the list. */
   readonly membership: 'member' | 'left';
 }
@@ -35,10 +33,7 @@ export function withZooKeeper<T>(work: (connection: Connection) => Promise<T>): 
 }
 
 /** Sorted by id. */
-export async function readMembers(
-  connection: Connection,
-  root: MembersRoot,
-): Promise<readonly DatabaseMember[]> {
+export async function readMembers(connection: Connection): Promise<readonly DatabaseMember[]> {
   const ids = (await childrenOf(connection, `${root}/lab`)).map(Number).sort((a, b) => a - b);
   return Promise.all(
     ids.map(async (id) => {
@@ -50,14 +45,13 @@ export async function readMembers(
         address: textOf(record, 'address'),
         joinedAtMs: numberOf(record, 'joinedAtMs', 0),
         state: marks.includes('live') ? 'live' : 'dead',
-        hasStarted: marks.includes('started'),
         membership: marks.includes('left') ? 'left' : 'member',
       };
     }),
   );
 }
 
-export async function markLeft(connection: Connection, root: MembersRoot, id: number): Promise<void> {
+export async function markLeft(connection: Connection, id: number): Promise<void> {
   await makeNode(connection, `${root}/lab/${id}/left`);
 }
 
@@ -67,13 +61,8 @@ export interface MemberSelf {
 }
 
 /** Joins, or returns with the id on the disk. Returns the id. The member is alive while the session is. */
-export async function joinMembers(
-  connection: Connection,
-  root: MembersRoot,
-  self: MemberSelf,
-): Promise<number> {
-  const id = rememberedId(self.idFile) ?? (await addMember(connection, root, self));
-  await makeNode(connection, `${root}/lab/${id}/started`);
+export async function joinMembers(connection: Connection, self: MemberSelf): Promise<number> {
+  const id = rememberedId(self.idFile) ?? (await addMember(connection, self));
   try {
     await createNode(connection, `${root}/lab/${id}/live`, Buffer.alloc(0), 'ephemeral');
   } catch (error) {
@@ -84,27 +73,15 @@ export async function joinMembers(
 }
 
 /** Creates a member and stores its id on the disk. */
-export async function addMember(
-  connection: Connection,
-  root: MembersRoot,
-  { address, idFile }: MemberSelf,
-): Promise<number> {
+async function addMember(connection: Connection, { address, idFile }: MemberSelf): Promise<number> {
   await makeNode(connection, `${root}/lab`);
-  const id = await newId(connection, root, address);
+  const id = await newId(connection, address);
   mkdirSync(dirname(idFile), { recursive: true });
   writeFileSync(idFile, `${id}\n`);
   return id;
 }
 
-export async function unlist(connection: Connection, root: MembersRoot, address: string): Promise<void> {
-  const known = await listedAddresses(connection, root);
-  if (!known.includes(address)) return;
-  const text = JSON.stringify({ nodes: known.filter((one) => one !== address) });
-  await deleteNode(connection, `${root}/nodes`);
-  await createNode(connection, `${root}/nodes`, Buffer.from(text), 'persistent');
-}
-
-export async function listedAddresses(connection: Connection, root: MembersRoot): Promise<readonly string[]> {
+async function listedAddresses(connection: Connection): Promise<readonly string[]> {
   const path = `${root}/nodes`;
   return (await statNode(connection, path)) === null ? [] : listed(connection, path);
 }
@@ -113,9 +90,9 @@ export async function listedAddresses(connection: Connection, root: MembersRoot)
  * Adds the address to `nodes`, like `packages/cockroach/extra/register.py`. A concurrent change can undo it, so repeat
  * it.
  */
-export async function keepListed(connection: Connection, root: MembersRoot, address: string): Promise<void> {
+export async function keepListed(connection: Connection, address: string): Promise<void> {
   const path = `${root}/nodes`;
-  const known = await listedAddresses(connection, root);
+  const known = await listedAddresses(connection);
   if (known.includes(address)) return;
   const text = JSON.stringify({ nodes: [...known, address] });
   try {
@@ -130,7 +107,7 @@ async function listed(connection: Connection, path: string): Promise<readonly st
   return textsOf(parseRecord((await readNode(connection, path)).value.toString('utf8'))['nodes']);
 }
 
-async function newId(connection: Connection, root: MembersRoot, address: string): Promise<number> {
+async function newId(connection: Connection, address: string): Promise<number> {
   for (;;) {
     const ids = (await childrenOf(connection, `${root}/lab`)).map(Number);
     const id = Math.max(0, ...ids) + 1;
@@ -144,7 +121,7 @@ async function newId(connection: Connection, root: MembersRoot, address: string)
   }
 }
 
-export function rememberedId(file: string): number | undefined {
+function rememberedId(file: string): number | undefined {
   try {
     return Number(readFileSync(file, 'utf8').trim());
   } catch {

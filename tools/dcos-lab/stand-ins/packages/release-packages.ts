@@ -5,16 +5,18 @@ import { packageOf, type BuiltPackage, type PackageFile } from './package.js';
 import type { Settings } from '../installer/settings.js';
 import {
   adminRouterUnits,
+  cockroachUnits,
   diagnosticsUnits,
+  etcdUnits,
   exhibitorUnits,
   marathonUnits,
   mesosUnits,
   program,
   resolvConfUnits,
-  storeUnits,
 } from './units.js';
 import { isFromBefore111 } from './version-families.js';
 import { migrateHelper, zookeeperBackup } from './zookeeper-tools.js';
+import { etcdStartScript } from './etcd-start.js';
 
 /** The packages in the bootstrap tarball. `pkgpanda setup` needs them. */
 export function bootstrapPackages(): readonly BuiltPackage[] {
@@ -59,26 +61,29 @@ export function releasePackages(settings: Settings): readonly BuiltPackage[] {
     ...(facts?.cockroach === 'both' || facts?.cockroach === settings.variant
       ? [
           packageOf('cockroach', [
-            ...storeUnits(settings, 'cockroach'),
+            ...cockroachUnits(settings),
             bin('cockroach', runs('cockroach', program('cockroach'))),
             // Before 1.12, operators call `cockroach dump`.
             ...(checkTool === 'dcos-check-runner' ? [bin('iam-database-backup', backup)] : []),
           ]),
         ]
       : []),
-    ...(facts?.etcd === true
-      ? [
-          packageOf('etcd', [
-            ...storeUnits(settings, 'etcd'),
-            bin('etcdctl', runs('etcdctl', program('etcd'), 'etcdctl')),
-            bin('dcos-etcdctl', runs('dcos-etcdctl', program('etcd'), 'dcos-etcdctl')),
-            bin('etcd_discovery.py', runs('etcd_discovery.py', program('etcd'), 'discovery')),
-          ]),
-        ]
-      : []),
+    ...(facts?.etcd === true ? [etcdPackage(settings)] : []),
     // 1.11 replaced spartan, navstar and minuteman by dcos-net.
     packageOf(isFromBefore111(settings.version) ? 'spartan' : 'dcos-net', resolvConfUnits()),
   ];
+}
+
+function etcdPackage(settings: Settings): BuiltPackage {
+  const usesTls = settings.variant === 'enterprise';
+  return packageOf('etcd', [
+    ...etcdUnits(settings, usesTls),
+    { path: 'bin/etcd', linkTo: '/usr/bin/etcd' },
+    { path: 'bin/etcdctl', linkTo: '/usr/bin/etcdctl' },
+    bin('etcd.sh', etcdStartScript(usesTls)),
+    bin('dcos-etcdctl', runs('dcos-etcdctl', program('etcd'), 'dcos-etcdctl')),
+    bin('etcd_discovery.py', runs('etcd_discovery.py', program('etcd'), 'discovery')),
+  ]);
 }
 
 function bin(name: string, content: string): PackageFile {

@@ -10,6 +10,7 @@ import { exhibitorArtifacts, mayHaveExhibitorTls } from '../../../../src/platfor
 import type { PackageFile } from './package.js';
 import type { Settings } from '../installer/settings.js';
 import { isFromBefore111 } from './version-families.js';
+import { etcdRootFiles, etcdServerFiles } from '../databases/root-access.js';
 
 /** `all`: nodes of every role. */
 type Role = 'all' | 'master' | 'slave' | 'slave_public';
@@ -51,6 +52,12 @@ export function exhibitorUnits(settings: Settings): readonly PackageFile[] {
           ]
         : []),
       `ExecStart=${program('exhibitor')}`,
+      // In DC/OS 2.2 the unit stays `activating` until ZooKeeper listens, for at most a minute.
+      ...(settings.version.startsWith('2.2')
+        ? [
+            `ExecStartPost=-/usr/bin/timeout 60 /bin/sh -c 'until echo ruok | /usr/bin/curl --connect-timeout 5 telnet://localhost:2181; do sleep 5; done'`,
+          ]
+        : []),
     ],
   });
 }
@@ -126,17 +133,31 @@ export function adminRouterUnits(settings: Settings): readonly PackageFile[] {
   ];
 }
 
-/** On the masters of the versions and variants that have them. */
-export function storeUnits(settings: Settings, name: 'cockroach' | 'etcd'): readonly PackageFile[] {
-  const { usualMs } = settings.retry;
-  const description =
-    name === 'etcd' ? 'Etcd: distributed key-value store' : 'CockroachDB: distributed SQL database';
-  const unit = simple(`dcos-${name}`, description, ['master'], usualMs, `${name} start`);
-  if (name === 'cockroach') return files(unit);
-  // A host that cannot join fails before its program starts, like `etcd_discovery.py join-cluster`.
-  const [main = '', ...before] = unit.service.toReversed();
-  const join = `ExecStartPre=${program('etcd')} join`;
-  return files({ ...unit, service: [...before.toReversed(), join, main] });
+/** On the masters of the versions and variants that have it. */
+export function cockroachUnits({ retry }: Settings): readonly PackageFile[] {
+  const description = 'CockroachDB: distributed SQL database';
+  return files(simple('dcos-cockroach', description, ['master'], retry.usualMs, 'cockroach start'));
+}
+
+/** On the masters from 2.1 on. A master that cannot join the cluster fails before etcd starts. */
+export function etcdUnits({ retry }: Settings, usesTls: boolean): readonly PackageFile[] {
+  const { authority, certificate, key } = etcdRootFiles;
+  const tls = `--secure --ca-cert ${authority} --etcd-client-tls-cert ${certificate} --etcd-client-tls-key ${key}`;
+  return files({
+    name: 'dcos-etcd',
+    description: 'etcd: Distributed K/V storage',
+    roles: ['master'],
+    service: [
+      'Type=notify',
+      ...restart(retry.usualMs),
+      'EnvironmentFile=/opt/mesosphere/environment',
+      gate('dcos-etcd'),
+      // In DC/OS the gate creates the certificates. Here Admin Router does, and the unit waits for them.
+      ...(usesTls ? [`ExecStartPre=/bin/sh -c "until [ -s ${etcdServerFiles.key} ]; do sleep 1; done"`] : []),
+      `ExecStartPre=/opt/mesosphere/bin/etcd_discovery.py ${usesTls ? `${tls} ` : ''}join-cluster`,
+      'ExecStart=/opt/mesosphere/bin/etcd.sh',
+    ],
+  });
 }
 
 /** In DC/OS this timer writes `/etc/resolv.conf` every minute. Here it does nothing, because a lab has its own. */

@@ -63,7 +63,7 @@ export async function masterPki(
     writeText(host.path(`${folder}/tls/private/${component}.key`), pair.key, 0o600);
     server ??= pair;
   }
-  if (wanted.includes('adminrouter')) await writeRootAccess(host, authority);
+  if (wanted.includes('adminrouter')) await writeRootAccess(host, authority, order.names);
   const secret = await sharedValue(session, '/dcos/lab-token-secret', () =>
     Promise.resolve(randomBytes(32).toString('base64url')),
   );
