@@ -42,7 +42,6 @@ export function exhibitorUnits(settings: Settings): readonly PackageFile[] {
       ...restart(settings.retry.usualMs),
       'EnvironmentFile=/opt/mesosphere/environment',
       'EnvironmentFile=/opt/mesosphere/etc/exhibitor',
-      'ExecStartPre=/bin/sh -c "[ ! -e /opt/mesosphere/etc/exhibitor-auth ] || chown dcos_exhibitor /opt/mesosphere/etc/exhibitor-auth"',
       ...(dcosVersion(settings.version)?.bootstrapCa === true && settings.variant === 'enterprise'
         ? [`ExecStartPre=${program('exhibitor-tls')}`]
         : []),
