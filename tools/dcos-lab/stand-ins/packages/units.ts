@@ -86,6 +86,8 @@ export function mesosUnits(settings: Settings): readonly PackageFile[] {
         ...restart(settings.retry.mesosMs),
         'EnvironmentFile=/opt/mesosphere/environment',
         'EnvironmentFile=/opt/mesosphere/etc/mesos-master',
+        // The operator's own file. DC/OS reads it from 1.12 on.
+        'EnvironmentFile=-/etc/mesosphere/mesos/master.env',
         gate('dcos-mesos-master'),
         `ExecStart=${program('mesos-master')}`,
       ],
@@ -96,15 +98,13 @@ export function mesosUnits(settings: Settings): readonly PackageFile[] {
 }
 
 export function marathonUnits(settings: Settings): readonly PackageFile[] {
-  return files(
-    simple(
-      'dcos-marathon',
-      'Marathon: container orchestration',
-      ['master'],
-      settings.retry.mesosMs,
-      'marathon',
-    ),
-  );
+  const description = 'Marathon: container orchestration';
+  const unit = simple('dcos-marathon', description, ['master'], settings.retry.mesosMs, 'marathon');
+  // The operator's own file. DC/OS reads it from 1.10 on.
+  return files({
+    ...unit,
+    service: [...unit.service, 'EnvironmentFile=-/var/lib/dcos/marathon/environment'],
+  });
 }
 
 /** Admin Router has another name on agents. */
