@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { exampleNames, planFor, versions } from '../../test/support/run-model/model-plans.js';
+import { dcosRequest, planFrom } from '../../test/support/run-model/plan-request.js';
+import { sortedEnsemble } from '../model/ensemble.js';
 import { derivePlan } from './derive-plan.js';
 
 describe('a plan from the planner', () => {
@@ -32,4 +34,35 @@ test('replaces edited values by derived ones, and names each difference', () => 
   expect(derived.differences).toContainEqual(
     expect.stringMatching(/^expected: unavailableMs .*5000, .*3600000$/),
   );
+});
+
+describe('a plan for DC/OS', () => {
+  const replacing = (addresses: readonly string[]) =>
+    planFrom({
+      ...dcosRequest,
+      serviceGate: 'own',
+      leader: '10.0.0.6',
+      current: sortedEnsemble(['10.0.0.2', '10.0.0.4', '10.0.0.6']),
+      change: { kind: 'target', addresses },
+    });
+  const withGaps = replacing(['10.0.0.1', '10.0.0.4', '10.0.0.6']);
+  const asEarlier = (plan: typeof withGaps, more = {}) => {
+    const { withoutMesosLeaderMs: _mesos, ifStartRefused: _refused, ...expected } = plan.expected;
+    return { ...plan, expected: { ...expected, ...more } };
+  };
+
+  test('is derived with the gate of its version', () => {
+    expect(derivePlan(withGaps)).toEqual({ plan: expect.objectContaining({ expected: withGaps.expected }), differences: [] });
+  });
+
+  test('of an earlier release stays as it is if it keeps the quorum', () => {
+    const earlier = asEarlier(replacing(['10.0.0.2', '10.0.0.4', '10.0.0.7']));
+    expect(derivePlan(earlier)).toEqual({ plan: earlier, differences: [] });
+  });
+
+  test.each([0, 3])('of an earlier release with gaps is corrected; measured stages: %i', (measuredStages) => {
+    const { plan, differences } = derivePlan(asEarlier(withGaps, { unavailableMs: 7000, measuredStages }));
+    expect(plan.expected).toEqual(withGaps.expected);
+    expect(differences).toEqual([expect.stringMatching(/^expected: unavailableMs .*7000$/)]);
+  });
 });

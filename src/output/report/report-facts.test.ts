@@ -94,3 +94,18 @@ test('the report names the clients of removed members, and the data from before 
     'To do': expect.stringContaining('10.0.1.7 is connected to no member now.') as string,
   });
 });
+
+test('the summary speaks of Mesos only if the gates have asked it, and says what they missed', () => {
+  const serviceOf = (report: RunReport) => reportFacts(report).find(({ label }) => label === 'Service')?.more;
+  expect(finished).not.toHaveProperty('mesos');
+  expect(serviceOf(finished)).not.toContain('Mesos');
+  const step = at(records, 4);
+  const mesos = { leaderlessMs: 93_000, unknownMs: 12_000 };
+  const asked = [...records, { ...step, mesos }, { ...step, mesos }];
+  const report = buildReport({ state: stateAfter(records.length), records: asked, measured });
+  // The first step took 700 ms, and has no record of Mesos.
+  expect(report.mesos).toEqual({ leaderlessMs: 186_000, unknownMs: 24_700 });
+  expect(serviceOf(report)).toMatch(/no Mesos master led for about 3 min 06 s .* another 24\.7 s/);
+  const unseen = { ...report, mesos: { ...mesos, leaderlessMs: 0 } };
+  expect(serviceOf(unseen)).toMatch(/never saw Mesos without a leading master .* 12\.0 s it is not known/);
+});

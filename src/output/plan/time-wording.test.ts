@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+import { dcosRequest, edits, planFrom, zookeeperRequest } from '../../../test/support/run-model/plan-request.js';
+import { sortedEnsemble } from '../../model/ensemble.js';
+import { plainPalette } from '../text/palette.js';
+import { planMarkdown } from './change-request.js';
+import { summaryLines } from './summary.js';
+import { timetable, withDuration } from './timetable.js';
+
+const request = {
+  current: sortedEnsemble(['10.0.0.2', '10.0.0.4', '10.0.0.6']),
+  change: edits({ replace: [{ old: '10.0.0.2', new: '10.0.0.1' }] }),
+  leader: '10.0.0.6',
+};
+const plan = planFrom({ ...dcosRequest, ...request });
+const plain = planFrom({ ...zookeeperRequest, ...request });
+
+const views = {
+  summary: (shown: typeof plan) => summaryLines(shown, plainPalette).join(' ').replaceAll(/ +/g, ' '),
+  'change request': (shown: typeof plan) => planMarkdown(shown),
+};
+
+test.each(Object.entries(views))('the %s gives the times without writes and Mesos, and the soak', (_, view) => {
+  const times = { unavailableMs: 16_000, withoutMesosLeaderMs: 95_000 };
+  const ifStartRefused = { unavailableMs: 70_000, withoutMesosLeaderMs: 180_000 };
+  const text = view({ ...plan, expected: { ...plan.expected, ...times, ifStartRefused } });
+  expect(text).toMatch(/16 s without writes [^.]*70 s if Exhibitor refuses/);
+  expect(text).toMatch(/95 s without a leading [^.]*3 min if Exhibitor refuses/);
+  expect(text).toMatch(/60 min of (it|the duration) is the soak/);
+  expect(view({ ...plan, expected: { ...plan.expected, ...times, ifStartRefused: times } })).not.toContain('Exhibitor refuses');
+  expect(view(plain)).not.toMatch(/Mesos|Exhibitor|is the soak/);
+});
+
+test('the JSON of a plan has its duration and its soak', () => {
+  expect(withDuration(plan).duration).toEqual({ totalMs: timetable(plan, null).totalMs, soakMs: 3_600_000 });
+  const plannedTasks = { beforeRun: [], stages: [], afterRun: [] };
+  expect(withDuration({ ...withDuration(plan), plannedTasks }).duration?.soakMs).toBe(0);
+  expect(withDuration(plain)).toEqual(plain);
+});
