@@ -13,7 +13,7 @@ import {
   zooKeeperState,
 } from './ask-masters.js';
 import { bootstrapNode, dcosRelease, finalMasters, type Job, privateAgent, stayingMasters } from './jobs.js';
-import { logStep, type Outcome, runOn, type Workplace } from './workplace.js';
+import { logStep, type MasterUpgrade, type Outcome, runOn, type Workplace } from './workplace.js';
 
 const installMaster = `curl -fsSO http://${bootstrapNode}/dcos_install.sh && bash dcos_install.sh master`;
 const stopMaster = 'systemctl stop -- $(systemctl show -p Wants dcos.target | cut -d= -f2)';
@@ -44,10 +44,12 @@ export async function doByRunbook(place: Workplace, job: Job): Promise<Outcome> 
   if (change.kind === 'expand')
     for (const address of change.added) await wait(address, () => notShown(address));
 
+  const upgrades: MasterUpgrade[] = [];
   const waiting = new Set(stayingMasters(job));
   while (waiting.size > 0) {
     const address = await nextMaster([...waiting]);
     waiting.delete(address);
+    upgrades.push({ address, atMs: Date.now() });
     await upgrade(address, 'master');
     await wait(address, () => notSettled(place, address, masters));
   }
@@ -56,7 +58,7 @@ export async function doByRunbook(place: Workplace, job: Job): Promise<Outcome> 
   await runOn(place, privateAgent, 'docker ps');
   await upgrade(privateAgent, 'slave');
   await wait(privateAgent, () => failedChecks(place, privateAgent));
-  return { way: 'runbook', upgraded: stayingMasters(job), waitsGivenUp };
+  return { way: 'runbook', upgrades, waitsGivenUp };
 }
 
 /** Edits `master_list` in `config.yaml` and runs the generator. Returns the URL of the upgrade script. */

@@ -3,11 +3,13 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseDocument } from 'yaml';
+import { readJournal } from '../../../src/engine/journal/read-journal.js';
+import { listRuns, runFolder } from '../../../src/engine/journal/run-folder.js';
 import { planSchema } from '../../../src/planner/plan.js';
 import { run } from '../../../test/support/commands/command.js';
 import { hostsClusterPath } from '../../dcos-lab/lab/lab-folder.js';
-import { type Job, type MasterChange, stayingMasters } from './jobs.js';
-import { logStep, type Outcome, type Workplace } from './workplace.js';
+import { type Job, type MasterChange } from './jobs.js';
+import { logStep, type MasterUpgrade, type Outcome, type Workplace } from './workplace.js';
 
 /** Plans the job. The returned function applies the plan: only that part is measured. */
 export async function planBySuccession(place: Workplace, job: Job): Promise<() => Promise<Outcome>> {
@@ -17,9 +19,7 @@ export async function planBySuccession(place: Workplace, job: Job): Promise<() =
   writeFileSync(clusterFile, cluster.toString());
 
   const planFile = await succession(place, 'plan', [...changeOptions(job.change), ...job.consents]);
-  const { stages, expected } = planSchema.parse(JSON.parse(readFileSync(planFile, 'utf8')));
-  const installed = stages.flatMap(({ fresh }) => fresh);
-  const upgraded = stayingMasters(job).filter((address) => !installed.includes(address));
+  const { expected } = planSchema.parse(JSON.parse(readFileSync(planFile, 'utf8')));
   return async () => {
     // The sample apps of the lab have hard-coded addresses of masters.
     await succession(place, 'apply', [
@@ -30,8 +30,19 @@ export async function planBySuccession(place: Workplace, job: Job): Promise<() =
       '--ignore',
       'audit',
     ]);
-    return { way: 'succession', upgraded, expected };
+    return { way: 'succession', upgrades: await upgradesInJournal(place), expected };
   };
+}
+
+async function upgradesInJournal({ recordFolder }: Workplace): Promise<readonly MasterUpgrade[]> {
+  const [name = ''] = await listRuns(recordFolder);
+  const reading = await readJournal(runFolder(recordFolder, name).journal);
+  if (reading.kind !== 'read') throw new Error(`the journal of the run ${name}: ${reading.kind}`);
+  return reading.records.flatMap((record) =>
+    record.kind === 'step-intent' && record.step.kind === 'update'
+      ? [{ address: record.step.host, atMs: Date.parse(record.at) }]
+      : [],
+  );
 }
 
 function changeOptions(change: MasterChange): readonly string[] {

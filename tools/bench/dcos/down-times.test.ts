@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { restartTimes, timeWithoutLeader } from './down-times.js';
+import { timeDown, timeWithoutLeader } from './down-times.js';
 
 const eachSecond = <Value>(...values: readonly Value[]) =>
   values.map((value, second) => ({ atMs: second * 1000, value }));
 
-test('a restart lasts from the closed port until the server serves, and an election is no restart', () => {
+test('a server is down from the closed port until it serves, and not during an election', () => {
   const samples = eachSecond(
     ...([
       'leader',
@@ -17,11 +17,13 @@ test('a restart lasts from the closed port until the server serves, and an elect
       'follower',
     ] as const),
   );
-  expect(restartTimes(samples, 9000)).toEqual([3000]);
+  expect(timeDown(samples, 0, 9000)).toBe(3000);
 });
 
-test('a server that does not return is down until the end', () => {
-  expect(restartTimes(eachSecond(...(['closed', 'leader', 'closed'] as const)), 9000)).toEqual([1000, 7000]);
+test('an earlier restart does not count, and a server that does not return is down until the end', () => {
+  const samples = eachSecond(...(['closed', 'leader', 'closed'] as const));
+  expect(timeDown(samples, 500, 9000)).toBe(7000);
+  expect(timeDown(samples, 2500, 9000)).toBeNull();
 });
 
 test('only the time in which no master leads counts', () => {

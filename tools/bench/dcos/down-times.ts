@@ -8,23 +8,21 @@ export interface Sample<Value> {
 }
 
 /**
- * How long each restart of one ZooKeeper took, in ms: from the first sample with a closed port until the server serves
- * again. An election is no restart, because the port stays open. A server that never returns is down until `endMs`.
+ * How long one ZooKeeper was down in the upgrade that began at `fromMs`: from the closing of its port until it serves again, in
+ * ms. An election does not count, because the port stays open. A server that never returns is down until `endMs`. Null: the
+ * port was never seen to close.
  */
-export function restartTimes(
+export function timeDown(
   samples: readonly Sample<ZooKeeperState['kind']>[],
+  fromMs: number,
   endMs: number,
-): readonly number[] {
-  const times: number[] = [];
-  let closedAtMs: number | null = null;
-  for (const { atMs, value } of samples) {
-    if (value === 'closed') closedAtMs ??= atMs;
-    else if (value !== 'not-serving' && closedAtMs !== null) {
-      times.push(atMs - closedAtMs);
-      closedAtMs = null;
-    }
-  }
-  return closedAtMs === null ? times : [...times, endMs - closedAtMs];
+): number | null {
+  const closed = samples.find(({ atMs, value }) => atMs >= fromMs && value === 'closed');
+  if (closed === undefined) return null;
+  const serving = samples.find(
+    ({ atMs, value }) => atMs > closed.atMs && (value === 'leader' || value === 'follower'),
+  );
+  return (serving?.atMs ?? endMs) - closed.atMs;
 }
 
 /** The time in which no master led, in ms. The value of a sample holds until the next sample of the same master. */

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import * as z from 'zod';
 import { doByRunbook } from './by-runbook.js';
 import { planBySuccession } from './by-succession.js';
-import { restartTimes, timeWithoutLeader } from './down-times.js';
+import { timeDown, timeWithoutLeader } from './down-times.js';
 import { finalMasters, jobNames, jobs, ways } from './jobs.js';
 import { demandServing, reachStartingState } from './starting-state.js';
 import { type JobFigures, tableRow } from './table.js';
@@ -48,9 +48,10 @@ const figures: JobFigures = {
     histories.map(({ leadsMesos }) => leadsMesos),
     endMs,
   ),
-  downMs: histories
-    .filter(({ address }) => outcome.upgraded.includes(address))
-    .flatMap(({ zooKeeper }) => restartTimes(zooKeeper, endMs)),
+  downMs: outcome.upgrades.flatMap(({ address, atMs }) => {
+    const samples = histories.find((history) => history.address === address)?.zooKeeper ?? [];
+    return timeDown(samples, atMs, endMs) ?? [];
+  }),
   tookMs: endMs - startMs,
 };
 save('figures.json', { job: name, checkMs, ...figures, ...outcome });

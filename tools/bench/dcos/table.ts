@@ -12,7 +12,7 @@ export interface JobFigures {
   readonly longestGapMs: number;
   readonly withoutWritesMs: number;
   readonly withoutMesosMs: number;
-  /** For each restart of ZooKeeper on an upgraded master. */
+  /** How long ZooKeeper was down in each upgrade of a master. */
   readonly downMs: readonly number[];
   readonly tookMs: number;
 }

@@ -14,9 +14,14 @@ export interface Workplace {
   readonly checkMs: number;
 }
 
+/** The start of the upgrade script on a master, in ms since the epoch. */
+export interface MasterUpgrade {
+  readonly address: Address;
+  readonly atMs: number;
+}
+
 export type Outcome = {
-  /** The masters that got the upgrade script and kept their disk. */
-  readonly upgraded: readonly Address[];
+  readonly upgrades: readonly MasterUpgrade[];
 } & (
   | { readonly way: 'runbook'; readonly waitsGivenUp: number }
   | { readonly way: 'succession'; readonly expected: Expected }
