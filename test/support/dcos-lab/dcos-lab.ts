@@ -24,6 +24,8 @@ export interface DcosLabOptions {
   /** The operator's own certificate authority, and Exhibitors that require certificates. */
   readonly customCa?: boolean;
   readonly exhibitorTls?: boolean;
+  /** Further keys of `config.yaml`. */
+  readonly config?: Readonly<Record<string, string>>;
 }
 
 /** A running cluster. `status`, `apply`, `plan` and `audit` use its cluster file by default. */
@@ -59,7 +61,7 @@ export async function dcosLab(options: DcosLabOptions): Promise<DcosLab> {
   const file = {
     schema: 'succession.hosts-lab/1',
     name: 'test',
-    dcos: { version, variant, security, customCa, exhibitorTls },
+    dcos: { version, variant, security, customCa, exhibitorTls, config: options.config },
     profile: options.profile,
     bootstrap,
     masters,
