@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as z from 'zod';
-import { queryClusterStatus } from '../../../src/clients/exhibitor.js';
+import { queryOwnState } from '../../../src/clients/exhibitor.js';
 import { requestJson } from '../../../src/clients/http.js';
 import { parseServerAnswer } from '../../../src/clients/zookeeper/four-letter-answers.js';
 import { sendFourLetterWord } from '../../../src/clients/zookeeper/four-letter.js';
@@ -33,15 +33,10 @@ export async function zooKeeperLeaders(masters: readonly Address[]): Promise<rea
   return masters.filter((_, index) => states[index]?.kind === 'leader');
 }
 
-/** Exhibitor's codes of a state. */
-export const exhibitorCode = { notServing: 2, serving: 3 } as const;
-
-/** The code of each master in `/cluster/status` of one Exhibitor. Empty if that Exhibitor does not answer. */
-export async function exhibitorCodes(address: Address): Promise<ReadonlyMap<Address, number>> {
-  const answer = await queryClusterStatus(address, { timeoutMs: 5 * timeoutMs, signal });
-  return new Map(
-    answer.kind === 'answered' ? answer.value.map(({ hostname, code }) => [hostname, code]) : [],
-  );
+/** What a master's Exhibitor says of its own ZooKeeper, such as `serving`. Null if Exhibitor does not answer. */
+export async function exhibitorSays(address: Address): Promise<string | null> {
+  const answer = await queryOwnState(address, { timeoutMs, signal });
+  return answer.kind === 'answered' ? answer.value.description : null;
 }
 
 /** Only an elected master that has read its registry answers `/slaves` itself. The others redirect, or answer 503. */

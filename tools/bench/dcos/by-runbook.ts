@@ -4,8 +4,7 @@ import type { Address } from '../../../src/model/ensemble.js';
 import { onHost } from '../../dcos-lab/lab/lab-process.js';
 import { generatorName } from '../../dcos-lab/stand-ins/installer/bootstrap-files.js';
 import {
-  exhibitorCode,
-  exhibitorCodes,
+  exhibitorSays,
   type FindMissing,
   hasRecoveredLogs,
   waitUntilComplete,
@@ -83,8 +82,8 @@ async function nextMaster(waiting: readonly Address[]): Promise<Address> {
 
 /** An expansion waits until the new masters show in Exhibitor's status. The runbook does not ask that they serve. */
 async function notShown(address: Address): Promise<string | null> {
-  const code = (await exhibitorCodes(address)).get(address) ?? 0;
-  return code >= exhibitorCode.notServing ? null : 'Exhibitor shows no running ZooKeeper';
+  const state = await exhibitorSays(address);
+  return state === 'serving' || state === 'not serving' ? null : 'Exhibitor shows no running ZooKeeper';
 }
 
 /** After each upgrade, the runbook waits for matching zxids, for the logs of Mesos and the overlay, and for the checks. */
@@ -93,8 +92,7 @@ async function notSettled(
   address: Address,
   masters: readonly Address[],
 ): Promise<string | null> {
-  if ((await exhibitorCodes(address)).get(address) !== exhibitorCode.serving)
-    return 'Exhibitor does not say "serving"';
+  if ((await exhibitorSays(address)) !== 'serving') return 'Exhibitor does not say "serving"';
   const states = await Promise.all(masters.map(zooKeeperState));
   const own = states[masters.indexOf(address)];
   if (own === undefined || !('zxid' in own)) return 'ZooKeeper does not serve';

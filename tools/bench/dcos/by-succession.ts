@@ -1,5 +1,6 @@
 // A job as an operator does it with the command `succession`.
 
+import '../../../src/platforms/registry.js';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseDocument } from 'yaml';
@@ -19,7 +20,7 @@ export async function planBySuccession(place: Workplace, job: Job): Promise<() =
   writeFileSync(clusterFile, cluster.toString());
 
   const planFile = await succession(place, 'plan', [...changeOptions(job.change), ...job.consents]);
-  const { expected } = planSchema.parse(JSON.parse(readFileSync(planFile, 'utf8')));
+  const { expected, duration } = planSchema.parse(JSON.parse(readFileSync(planFile, 'utf8')));
   return async () => {
     // The sample apps of the lab have hard-coded addresses of masters.
     await succession(place, 'apply', [
@@ -30,7 +31,12 @@ export async function planBySuccession(place: Workplace, job: Job): Promise<() =
       '--ignore',
       'audit',
     ]);
-    return { way: 'succession', upgrades: await upgradesInJournal(place), expected };
+    return {
+      way: 'succession',
+      upgrades: await upgradesInJournal(place),
+      expected,
+      expectedMs: duration?.totalMs,
+    };
   };
 }
 

@@ -4,8 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Address } from '../../../src/model/ensemble.js';
 import { giveOrder } from '../../dcos-lab/lab/lab.js';
 import {
-  exhibitorCode,
-  exhibitorCodes,
+  exhibitorSays,
   type FindMissing,
   hasRecoveredLogs,
   leadsMesos,
@@ -62,8 +61,7 @@ async function electLeader(place: Workplace, { masters, leader }: Job): Promise<
 
 async function notHealthy(masters: readonly Address[]): Promise<string | null> {
   for (const address of masters) {
-    if ((await exhibitorCodes(address)).get(address) !== exhibitorCode.serving)
-      return `Exhibitor does not say "serving" on ${address}`;
+    if ((await exhibitorSays(address)) !== 'serving') return `Exhibitor does not say "serving" on ${address}`;
     if (!(await hasRecoveredLogs(address))) return `the logs of Mesos have not recovered on ${address}`;
   }
   return (await Promise.all(masters.map(leadsMesos))).includes(true) ? null : 'no Mesos master leads';

@@ -56,7 +56,11 @@ function notesOf(outcome: Outcome): Readonly<Record<'withoutWrites' | 'withoutMe
     return { withoutWrites: '', withoutMesos: '', took };
   }
   const { expected } = outcome;
-  return { withoutWrites: planned(expected.unavailableMs), withoutMesos: '', took: '' };
+  return {
+    withoutWrites: planned(expected.unavailableMs),
+    withoutMesos: planned(expected.withoutMesosLeaderMs),
+    took: planned(outcome.expectedMs),
+  };
 }
 
 function planned(ms: number | undefined): string {

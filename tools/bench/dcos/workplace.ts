@@ -24,7 +24,7 @@ export type Outcome = {
   readonly upgrades: readonly MasterUpgrade[];
 } & (
   | { readonly way: 'runbook'; readonly waitsGivenUp: number }
-  | { readonly way: 'succession'; readonly expected: Expected }
+  | { readonly way: 'succession'; readonly expected: Expected; readonly expectedMs: number | undefined }
 );
 
 /** Adds a line with the time to `steps.log`. */
