@@ -32,7 +32,7 @@ test('replaces edited values by derived ones, and names each difference', () => 
     expect.stringMatching(/^step 1\.2: failureTolerance .*-1, .*0$/),
   );
   expect(derived.differences).toContainEqual(
-    expect.stringMatching(/^expected: unavailableMs .*5000, .*3600000$/),
+    expect.stringMatching(`^expected: unavailableMs is ${plan.expected.unavailableMs}, .*3600000$`),
   );
 });
 
@@ -52,7 +52,10 @@ describe('a plan for DC/OS', () => {
   };
 
   test('is derived with the gate of its version', () => {
-    expect(derivePlan(withGaps)).toEqual({ plan: expect.objectContaining({ expected: withGaps.expected }), differences: [] });
+    expect(derivePlan(withGaps)).toEqual({
+      plan: expect.objectContaining({ expected: withGaps.expected }),
+      differences: [],
+    });
   });
 
   test('of an earlier release stays as it is if it keeps the quorum', () => {

@@ -12,10 +12,15 @@ function toRun(stored: Plan) {
   const emit = (event: { kind: string; finding?: { rule: string } }) => {
     if (event.finding !== undefined) rules.push(event.finding.rule);
   };
-  return { plan: planToRun({ emit } as unknown as Parameters<typeof planToRun>[0], 'plan.json', stored), rules };
+  return {
+    plan: planToRun({ emit } as unknown as Parameters<typeof planToRun>[0], 'plan.json', stored),
+    rules,
+  };
 }
 
-const samples = releases.flatMap((release) => ['replace-dcos.json', 'outage.json'].map((name) => [release, name] as const));
+const samples = releases.flatMap((release) =>
+  ['replace-dcos.json', 'outage.json'].map((name) => [release, name] as const),
+);
 
 test.each(samples)('%s %s gets the real times, and a warning', async (release, name) => {
   const stored = await parsePlanFile(samplePath(release, 'plans', name));

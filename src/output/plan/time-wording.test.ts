@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest';
-import { dcosRequest, edits, planFrom, zookeeperRequest } from '../../../test/support/run-model/plan-request.js';
+import {
+  dcosRequest,
+  edits,
+  planFrom,
+  zookeeperRequest,
+} from '../../../test/support/run-model/plan-request.js';
 import { sortedEnsemble } from '../../model/ensemble.js';
 import { plainPalette } from '../text/palette.js';
 import { planMarkdown } from './change-request.js';
@@ -19,16 +24,21 @@ const views = {
   'change request': (shown: typeof plan) => planMarkdown(shown),
 };
 
-test.each(Object.entries(views))('the %s gives the times without writes and Mesos, and the soak', (_, view) => {
-  const times = { unavailableMs: 16_000, withoutMesosLeaderMs: 95_000 };
-  const ifStartRefused = { unavailableMs: 70_000, withoutMesosLeaderMs: 180_000 };
-  const text = view({ ...plan, expected: { ...plan.expected, ...times, ifStartRefused } });
-  expect(text).toMatch(/16 s without writes [^.]*70 s if Exhibitor refuses/);
-  expect(text).toMatch(/95 s without a leading [^.]*3 min if Exhibitor refuses/);
-  expect(text).toMatch(/60 min of (it|the duration) is the soak/);
-  expect(view({ ...plan, expected: { ...plan.expected, ...times, ifStartRefused: times } })).not.toContain('Exhibitor refuses');
-  expect(view(plain)).not.toMatch(/Mesos|Exhibitor|is the soak/);
-});
+test.each(Object.entries(views))(
+  'the %s gives the times without writes and Mesos, and the soak',
+  (_, view) => {
+    const times = { unavailableMs: 16_000, withoutMesosLeaderMs: 95_000 };
+    const ifStartRefused = { unavailableMs: 70_000, withoutMesosLeaderMs: 180_000 };
+    const text = view({ ...plan, expected: { ...plan.expected, ...times, ifStartRefused } });
+    expect(text).toMatch(/16 s without writes [^.]*70 s if Exhibitor refuses/);
+    expect(text).toMatch(/95 s without a leading [^.]*3 min if Exhibitor refuses/);
+    expect(text).toMatch(/60 min of (it|the duration) is the soak/);
+    expect(view({ ...plan, expected: { ...plan.expected, ...times, ifStartRefused: times } })).not.toContain(
+      'Exhibitor refuses',
+    );
+    expect(view(plain)).not.toMatch(/Mesos|Exhibitor|is the soak/);
+  },
+);
 
 test('the JSON of a plan has its duration and its soak', () => {
   expect(withDuration(plan).duration).toEqual({ totalMs: timetable(plan, null).totalMs, soakMs: 3_600_000 });
