@@ -52,6 +52,10 @@ const runOptionsSchema = z.object({
   backup: z.boolean(),
   /** `--ignore`: the checks whose failures do not stop this command. */
   ignore: z.array(z.enum(taskKinds)).readonly(),
+  /** Set after `--allow-task-loss`. */
+  allowTaskLoss: z.literal(true).optional(),
+  /** Set after `--soak` of `resume` or `rollback`. It replaces the length in the plan. */
+  soakMs: ms.optional(),
   /** The clients of the write probe, and the time between two writes of one client. */
   load: z.object({ clients: z.int().min(1), pauseMs: ms }),
   /** Which of `--notify-command` and `--notify-url` were given. The journal omits their secret values. */
