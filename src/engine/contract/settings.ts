@@ -27,11 +27,11 @@ export const runSettingsSchema = z.object({
 export type RunSettings = Readonly<z.infer<typeof runSettingsSchema>>;
 
 /**
- * The limits for servers that Exhibitor supervises. Exhibitor checks every 30 s, starts ZooKeeper at its
- * first check, reports that at the second, and restarts a server that does not serve for 40 s
- * (`MonitorRunningInstance` in dcos/exhibitor). So a member can be down for 90 s without a fault, and a
- * restart without a quorum takes as long. A gate polls once a second, because Mesos answers two requests per
- * second.
+ * The limits for servers that Exhibitor supervises. A step asks Exhibitor to start ZooKeeper at once, but the
+ * limits allow for a request that fails. Exhibitor checks every 30 s, starts ZooKeeper at its first check,
+ * reports that at the second, and restarts a server that does not serve for 40 s (`MonitorRunningInstance` in
+ * dcos/exhibitor). So a member can be down for 90 s without a fault, and a restart without a quorum takes as
+ * long. A gate polls once a second, because Mesos answers two requests per second.
  */
 export function supervisedSettings(tickMs: number, expectedUnavailableMs: number): RunSettings {
   return {
