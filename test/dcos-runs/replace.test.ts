@@ -15,6 +15,14 @@ const lacking = whyNoHosts();
 const [one, two, three] = ['172.31.27.182', '172.31.27.57', '172.31.31.133'] as const;
 const newMember = '172.31.31.150';
 const agent = '172.31.20.11';
+/** With `--all`, the real interval. The short one still leaves the time to ask Exhibitor before its check. */
+const exhibitorCheckMs = allCases ? 30_000 : 6000;
+const askedToStart = 'asked the new Exhibitor to start ZooKeeper at once';
+
+/** Prints after how many seconds the running ZooKeeper has followed the running Exhibitor. */
+const startDelay = `started() { cut -d ' ' -f 22 /proc/$1/stat; }
+exhibitor=$(systemctl show -p MainPID dcos-exhibitor | cut -d = -f 2)
+echo $((($(started $(cat /var/lib/dcos/exhibitor/zk.pid)) - $(started $exhibitor)) / 100))`;
 
 describe.skipIf(lacking !== null)(
   `DC/OS on real hosts${lacking === null ? '' : ` (${lacking.reason})`}`,
@@ -29,6 +37,7 @@ describe.skipIf(lacking !== null)(
         spares: [newMember],
         privateAgents: [agent],
         security: 'permissive',
+        timing: { exhibitorCheckMs },
       });
       plan = await lab.plan('--replace', `${three}=${newMember}`);
     }, 900_000);
@@ -110,6 +119,17 @@ describe.skipIf(lacking !== null)(
         expect(await lab.on(three, 'systemctl is-active dcos-exhibitor || true')).toContain('inactive');
       });
 
+      test('each new Exhibitor is asked to start ZooKeeper', () => {
+        const steps = report.stages.flatMap((stage) => stage.steps);
+        const asked = steps.filter(({ evidence }) => evidence.includes(askedToStart));
+        expect(asked.map(({ kind }) => kind)).toEqual(['install', 'update', 'update']);
+      });
+
+      test.runIf(allCases)('ZooKeeper has started long before the first check of Exhibitor', async () => {
+        for (const master of [one, two, newMember])
+          expect(Number.parseInt(await lab.on(master, startDelay))).toBeLessThan(8);
+      });
+
       test('ZooKeeper, Mesos and its overlay have recovered on all masters', async () => {
         const status = await lab.cli('status');
         expect(status.out).toMatch(new RegExp(`3 +${newMember} +(?:leader|follower)`));
@@ -167,5 +187,13 @@ describe.skipIf(lacking !== null)(
         expect(stages.map((stage) => stage.steps.map((step) => step.kind))).toEqual([['install']]);
       },
     );
+
+    test.runIf(allCases)('the rebuild of a running master does not wait for closed connections', async () => {
+      const { stages } = await lab.change('--rebuild', two);
+      const install = stages.flatMap((stage) => stage.steps).find(({ kind }) => kind === 'install');
+      expect(install?.evidence).toEqual(
+        expect.arrayContaining([expect.stringMatching(/2181.*no program uses/), askedToStart]),
+      );
+    });
   },
 );

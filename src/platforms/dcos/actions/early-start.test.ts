@@ -79,6 +79,14 @@ function run(...parts: readonly ShellPart[]): Promise<ShellEnd> {
   const api = `exhibitor_api=localhost:${port}/exhibitor/v1`;
   return shell.run(shellScript(masterLibrary, startLibrary, api, ...parts));
 }
+
+/** Shell that counts the pauses between two attempts. */
+function countAttempts(): string {
+  put('attempts', '');
+  return `sleep() { echo >>${shell.path('attempts')}; command sleep "$1"; }`;
+}
+
+const attempts = (): number => readFileSync(shell.path('attempts'), 'utf8').length;
 const attempt = `ask_new_exhibitor ${list}`;
 const awaitZooKeeper = `await_zookeeper ${list}`;
 const patience = { timeout: 20_000 };
@@ -108,8 +116,8 @@ test.each<[string, Partial<typeof exhibitor>, readonly string[], RegExp]>([
 ])("the step waits for Exhibitor's check, and says why, if Exhibitor %s", async (_, change, sent, why) => {
   Object.assign(exhibitor, change);
   startExhibitor();
-  const ending = run(attempt, attempt, awaitZooKeeper);
-  await expect.poll(() => shell.looks(unit), patience).toBeGreaterThan(2);
+  const ending = run(countAttempts(), awaitZooKeeper);
+  await expect.poll(attempts, patience).toBeGreaterThan(1);
   startZooKeeper();
   expect(await ending).toEqual({ status: 0, lines: [expect.stringMatching(why), started] });
   expect(requests).toEqual(sent);
@@ -127,7 +135,7 @@ test.each<[string, string, () => void]>([
   startExhibitor();
   prepare();
   expect(await run(command, attempt)).toEqual({ status: 0, lines: [] });
-  expect(requests).toEqual([]);
+  expect(requests).not.toContain(start);
 });
 
 /** Shell that returns only when ZooKeeper has started, like a blocking start of the unit in DC/OS 2.2. */
@@ -136,15 +144,10 @@ const blocks = (): string =>
 
 /** Replaces Exhibitor after the script has had three chances to ask the former process. */
 async function replaceExhibitor(): Promise<void> {
-  await expect.poll(() => readFileSync(shell.path('attempts'), 'utf8').length, patience).toBeGreaterThan(2);
+  await expect.poll(attempts, patience).toBeGreaterThan(2);
   expect(requests).toEqual([]);
   shell.set(unit, 'activating');
   startExhibitor();
-}
-
-function countAttempts(): string {
-  put('attempts', '');
-  return `sleep() { echo >>${shell.path('attempts')}; command sleep "$1"; }`;
 }
 
 test('while a restart of the unit blocks, the new process is asked and the former one is not', async () => {

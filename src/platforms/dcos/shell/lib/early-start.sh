@@ -10,6 +10,8 @@ exhibitor_api=localhost:8181/exhibitor/v1
 # The name of the Exhibitor process that this script ends. It is never asked: it could start a ZooKeeper with
 # the former configuration.
 ending_exhibitor=
+# The name of the process that has passed is_new_exhibitor.
+new_exhibitor=
 # The name of the process that needs no further request. Each process is asked to start ZooKeeper at most once.
 settled_exhibitor=
 # Why the newest process has not been asked yet. Empty if there is nothing to report.
@@ -33,7 +35,7 @@ exhibitor_login() {
 call_exhibitor() {
   reply_status=none
   if reply=$(exhibitor_login | request_exhibitor "$exhibitor_api/$1" "$2" 2>&1); then
-    reply_status=$(printf %s "$reply" | tail -n 1)
+    reply_status=${reply##*[!0-9]}
     reply_fault="$1 answers with HTTP status $reply_status"
   else
     reply_fault="$1: $(printf %s "$reply" | grep -a -m 1 -o 'curl: .*' | cut -c 1-200)"
@@ -41,13 +43,19 @@ call_exhibitor() {
   [ "$reply_status" = 200 ]
 }
 
-# is_new_exhibitor NAME LIST: true if this process of Exhibitor stays, and would start ZooKeeper with LIST.
+# is_new_exhibitor LIST: true if the present process of Exhibitor has yet to start ZooKeeper, and would start it
+# with LIST. A fenced master, which does not start at boot, has no such process.
 is_new_exhibitor() {
-  case $1 in '' | "$ending_exhibitor") return 1 ;; esac
+  [ "$(list_loaded)" = "$1" ] && [ "$(list_on_disk)" = "$1" ] && starts_at_boot && ! find_zookeeper
+}
+
+# exhibitor_stays NAME: true if this is still the process of Exhibitor, and systemd is not stopping it.
+exhibitor_stays() {
   # In DC/OS 2.2 the unit is `activating` until ZooKeeper listens (ExecStartPost in dcos-exhibitor.service).
-  case $(unit_state dcos-exhibitor.service) in active | activating) ;; *) return 1 ;; esac
-  # A fenced master does not start at boot.
-  [ "$(list_loaded)" = "$2" ] && [ "$(list_on_disk)" = "$2" ] && starts_at_boot
+  case $(unit_state dcos-exhibitor.service) in
+    active | activating) [ "$(exhibitor_process)" = "$1" ] ;;
+    *) return 1 ;;
+  esac
 }
 
 # ask_new_exhibitor LIST: one attempt, for a loop. Does nothing while no new Exhibitor answers.
@@ -56,16 +64,19 @@ is_new_exhibitor() {
 # only a `latent` Exhibitor is asked: after its first check, Exhibitor starts ZooKeeper by itself.
 ask_new_exhibitor() {
   candidate=$(exhibitor_process)
-  [ "$candidate" != "$settled_exhibitor" ] || return 0
-  is_new_exhibitor "$candidate" "$1" || return 0
-  ! find_zookeeper || return 0
+  case $candidate in
+    '' | "$ending_exhibitor" | "$settled_exhibitor") return 0 ;;
+    "$new_exhibitor") ;;
+    *) is_new_exhibitor "$1" || return 0 ;;
+  esac
+  new_exhibitor=$candidate
   if ! call_exhibitor cluster/state 3; then
     exhibitor_silence=$reply_fault
     # A refused login stays refused.
     case $reply_status in 401 | 403) settled_exhibitor=$candidate ;; esac
     return 0
   fi
-  [ "$(exhibitor_process)" = "$candidate" ] || return 0
+  exhibitor_stays "$candidate" || return 0
   settled_exhibitor=$candidate
   exhibitor_silence=
   case $reply in

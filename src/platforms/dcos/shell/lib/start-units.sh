@@ -16,7 +16,7 @@ download() {
 # replicas have replaced in the meantime (docs/replicated-log-internals.md in Mesos).
 move_mesos_logs_aside() {
   [ -n "$1" ] || return 0
-  for path in /var/lib/dcos/mesos/master/replicated_log /var/lib/dcos/mesos/master/overlay_replicated_log; do
+  for path in "$(mesos_work_dir)/replicated_log" /var/lib/dcos/mesos/master/overlay_replicated_log; do
     [ -e "$path" ] || continue
     case $(unit_state dcos-mesos-master.service) in
       inactive | failed) ;;
