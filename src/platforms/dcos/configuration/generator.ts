@@ -180,8 +180,9 @@ export function otherBuild(
   stdout: string,
   { version, variant }: Pick<DcosCluster['dcos'], 'version' | 'variant'>,
 ): string | null {
-  // The output of the unpacking comes first.
-  const answer = answerSchema.safeParse(jsonIn(stdout.slice(stdout.lastIndexOf('{')))).data;
+  // The output of the unpacking comes first, and lines about the bootstrap CA can follow.
+  const objects = stdout.match(/\{[^{}]*\}/g) ?? [];
+  const answer = objects.flatMap((text) => answerSchema.safeParse(jsonIn(text)).data ?? []).at(-1);
   if (answer === undefined) return 'the generator does not report its DC/OS version';
   const found = variants[answer.variant] ?? answer.variant;
   return answer.version === version && found === variant

@@ -3,6 +3,7 @@
 # Prints the generator's output. If config.yaml has not changed meanwhile, then also prints `generatedFrom`,
 # its SHA-256, and `installer`: new if the generator has written dcos_install.sh, otherwise old.
 
+. ./generator-call.sh
 : "${directory?}"      # The folder of the generator.
 : "${generator?}"      # The file name of the generator.
 : "${dcos_version?}"   # The version of the cluster, which the upgrade script will expect on each node.
@@ -19,12 +20,9 @@ if [ -e genconf/serve/dcos_install.sh ] && [ ! -e "$installer_copy" ]; then
     mv -f "$installer_copy.new" "$installer_copy"
 fi
 
-# With this variable, the generator would return at once and go on in the background.
-unset DCOS_INSTALLER_DAEMONIZE
-export HOME="${HOME:-/root}"
 start_marker=$(mktemp) || exit 91
 sha_before=$(sha256sum <genconf/config.yaml | cut -c 1-64)
-bash "$generator" --generate-node-upgrade-script "$dcos_version" </dev/null
+call_generator "$generator" --generate-node-upgrade-script "$dcos_version"
 status=$?
 sha_after=$(sha256sum <genconf/config.yaml | cut -c 1-64)
 
