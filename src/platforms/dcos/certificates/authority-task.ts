@@ -117,7 +117,9 @@ export function removeAuthorityTask(hosts: DcosHosts, stage: number, former: rea
         return { kind: 'to-do', evidence: left.map(([host]) => `${host} can have the key`) };
       const evidence = keys.map(([host, key]) => {
         if (unreachable.has(host))
-          return `${host} does not respond: remove ${authorityKeyPath} there yourself`;
+          return `the key could not be removed from ${host}: remove ${authorityKeyPath} there yourself`;
+        if (key.kind === 'unknown')
+          return `${host} did not report whether it has ${authorityKeyPath}: check it yourself`;
         return key.kind === 'none'
           ? `${host} has no ${authorityKeyPath}`
           : `${host} has a key in ${authorityKeyPath} that is not known to be from this run: check it yourself`;

@@ -116,6 +116,8 @@ describe('the identity of all masters', () => {
     const order = { stage: 1, masters: ['10.0.0.1', '10.0.0.2', host], newMembers: [host] };
     const reading = await certificatesTask({ cluster, transport }, order).check(testTask().context);
     expect(reading.kind).toBe(expected);
+    if (reading.kind === 'done')
+      expect(reading.evidence).toEqual([`${order.masters.join(', ')}: the same cluster id`]);
   });
 
   test('accepts masters without a secret', () => {

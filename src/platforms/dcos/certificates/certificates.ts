@@ -1,3 +1,4 @@
+import type { CheckResult } from '../../../engine/contract/host-check.js';
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { requestText, type HttpAnswer } from '../../../clients/http.js';
 import { observeTls, type TlsReading } from '../../../clients/tls.js';
@@ -7,6 +8,7 @@ import type { HostReach } from '../../hosts/run-script.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { waitUntilReady } from '../wait-until-ready.js';
 import { certificateFaults, certificatesIn, minValidMs, readCertificates } from './component-certificates.js';
+import { checkExhibitorCertificates } from './exhibitor-tls-task.js';
 import { hasAuthority, hasSharedSecret, identityFaults, readIdentity } from './identity.js';
 import { compact } from '../../compact.js';
 import { connectorOver } from '../../tunnels/cluster-connector.js';
@@ -28,7 +30,7 @@ export interface CertificatesOrder {
  */
 export function certificatesTask(hosts: DcosHosts, order: CertificatesOrder): Task {
   const { cluster } = hosts;
-  const { stage, masters, newMembers } = order;
+  const { stage, newMembers } = order;
   const names = newMembers.join(', ');
   const identity = hasSharedSecret(cluster) ? 'cluster id and secret' : 'cluster id';
   const what = hasAuthority(cluster) ? 'certificates' : identity;
@@ -37,18 +39,15 @@ export function certificatesTask(hosts: DcosHosts, order: CertificatesOrder): Ta
     kind: 'certificates',
     sentence: `check that ${names} ${newMembers.length === 1 ? 'has' : 'have'} the ${what} of the cluster`,
     check: async ({ signal }) => {
-      const faults = await allFaults({ ...hosts, signal }, order);
-      if (faults.length > 0) return { kind: 'to-do', evidence: inLines(faults) };
-      const evidence = hasAuthority(cluster)
-        ? `${masters.length} masters have the same authority, and the certificates of all components verify, also at port 443 of ${names}`
-        : `${masters.length} masters have the same ${identity}`;
-      return { kind: 'done', evidence: [evidence] };
+      const { problems, notes } = await compareMasters({ ...hosts, signal }, order);
+      if (problems.length > 0) return { kind: 'to-do', evidence: inLines(problems) };
+      return { kind: 'done', evidence: notes };
     },
     perform: (context) =>
       waitUntilReady(context, limitMs, async () => {
-        const faults = await allFaults({ ...hosts, signal: context.signal }, order);
-        const remedies = new Set(faults.map(({ host, remedy }) => `${host}: ${remedy}`));
-        return { kind: 'checked', missing: inLines(faults), remedy: [...remedies].join('; ') };
+        const { problems } = await compareMasters({ ...hosts, signal: context.signal }, order);
+        const remedies = new Set(problems.map(({ host, remedy }) => `${host}: ${remedy}`));
+        return { kind: 'checked', missing: inLines(problems), remedy: [...remedies].join('; ') };
       }),
   };
 }
@@ -57,15 +56,35 @@ function inLines(faults: readonly HostProblem[]): readonly string[] {
   return faults.map(({ host, seen }) => `${host}: ${seen}`);
 }
 
-async function allFaults(
+/** `notes` say what was compared. They are true only if there are no problems. */
+async function compareMasters(
   hosts: DcosHosts & HostReach,
+  order: CertificatesOrder,
+): Promise<Pick<CheckResult, 'problems' | 'notes'>> {
+  const { cluster } = hosts;
+  const { masters, newMembers } = order;
+  const [identities, exhibitor] = await Promise.all([
+    Promise.all(masters.map((address) => readIdentity(hosts, address))),
+    checkExhibitorCertificates(hosts, order),
+  ]);
+  const known = identities.filter((identity) => identity.kind === 'known');
+  const problems = [...identityFaults(cluster, identities), ...exhibitor.problems];
+  const hasSecret = hasSharedSecret(cluster) && known.some(({ secret }) => secret !== '');
+  const same = `${masters.join(', ')}: the same cluster id${hasSecret ? ' and secret' : ''}`;
+  if (!hasAuthority(cluster) || problems.length > 0) return { problems, notes: [same, ...exhibitor.notes] };
+  const verified = `${same} and authority. Their certificates in /run/dcos/pki/tls/certs verify, and the one at port 443 of ${newMembers.join(', ')}`;
+  return {
+    problems: await authorityFaults(hosts, order, known[0]?.authority ?? ''),
+    notes: [verified, ...exhibitor.notes],
+  };
+}
+
+async function authorityFaults(
+  hosts: HostReach,
   { masters, newMembers }: CertificatesOrder,
+  authority: string,
 ): Promise<readonly HostProblem[]> {
-  const { cluster, signal } = hosts;
-  const identities = await Promise.all(masters.map((address) => readIdentity(hosts, address)));
-  const faults = identityFaults(cluster, identities);
-  if (!hasAuthority(cluster) || faults.length > 0) return faults;
-  const authority = identities.find((identity) => identity.kind === 'known')?.authority ?? '';
+  const { signal } = hosts;
   const options = { timeoutMs, signal, connector: connectorOver(hosts.transport) };
   // The text is compared with a trusted value, so the server needs no verification.
   const unverified = { ...options, authority: null, maxBytes: 1024 * 1024 };

@@ -79,7 +79,9 @@ export function keyFault(onHost: KeyOnHost, wanted: string): string | null {
     case 'present':
       if (onHost.publicKey === null) return `OpenSSL can't read its ${authorityKeyPath}`;
       if (onHost.publicKey !== wanted) return `its ${authorityKeyPath} does not belong to the certificate`;
-      return onHost.isForRootOnly ? null : `users other than root can read its ${authorityKeyPath}`;
+      return onHost.isForRootOnly
+        ? null
+        : `its ${authorityKeyPath} does not have the owner root and the mode 600`;
   }
 }
 

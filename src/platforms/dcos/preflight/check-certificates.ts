@@ -56,7 +56,10 @@ export async function checkIdentity(preflight: Preflight): Promise<CheckResult> 
     known,
     isBlocked ? known.map((identity) => identity.address) : [],
   );
-  if (!hasAuthority(cluster)) return checked(differences, ['all masters have the same cluster id']);
+  if (!hasAuthority(cluster)) {
+    const compared = known.length < 2 ? [] : known.map(({ address }) => address);
+    return checked(differences, lineAbout(compared, 'the same cluster id'));
+  }
   const read = await mapConcurrent(known, ({ address }) => readCertificates(preflight, address));
   const missing = read.filter(
     (reading) =>
@@ -67,7 +70,10 @@ export async function checkIdentity(preflight: Preflight): Promise<CheckResult> 
   return checked(
     [...differences, ...present.flatMap((reading) => certificateFaults(reading, Date.now()))],
     [
-      ...lineAbout(addresses(present), 'the same certificate authority, which signed all certificates'),
+      ...lineAbout(
+        addresses(present),
+        'the same certificate authority, which signed their certificates in /run/dcos/pki/tls/certs',
+      ),
       ...lineAbout(
         addresses(missing),
         `/run/dcos/pki has no certificates until the run replaces ${blockers.join(', ')}`,
