@@ -2,7 +2,11 @@
 
 import { dirname } from 'node:path';
 import type { Address } from '../../../src/model/ensemble.js';
-import { authorityKeyPath, exhibitorArtifacts } from '../../../src/platforms/dcos/enterprise-places.js';
+import {
+  authorityKeyPath,
+  exhibitorArtifacts,
+  presharedKeyPath,
+} from '../../../src/platforms/dcos/enterprise-places.js';
 import type { DcosVersion } from '../../../src/platforms/dcos/versions.js';
 import { quote } from '../../../src/remote/quote.js';
 import { generatorName } from '../stand-ins/installer/bootstrap-files.js';
@@ -10,7 +14,7 @@ import type { LabFile } from '../stand-ins/installer/lab-order.js';
 import type { HostsFile } from './lab-file.js';
 import { superuser } from './lab-folder.js';
 import { onHost } from './lab-process.js';
-import { authorityKeys } from './prepare-dcos.js';
+import { authorityKeys, presharedKeyFile } from './prepare-dcos.js';
 
 export interface DcosInstallation {
   readonly directory: string;
@@ -61,13 +65,24 @@ async function generate({ directory, file, files }: DcosInstallation): Promise<s
   return must(directory, file.bootstrap, `cd /root/dcos && bash ${quote(generatorName(file.dcos.variant))}`);
 }
 
-/** The manual requires this before the installation (security/ent/tls-ssl/ca-custom). */
+/**
+ * Keys that a master needs before its installation: that of the operator's authority (the manual,
+ * security/ent/tls-ssl/ca-custom), and that of the bootstrap CA (the vendor's Ansible roles).
+ */
 async function placeKeys({ directory, file, files }: DcosInstallation): Promise<string | undefined> {
-  const key = files.find((one) => one.path === authorityKeys.ca_certificate_key_path);
-  if (key === undefined) return undefined;
-  const put = `mkdir -p ${quote(dirname(authorityKeyPath))} && install -m 600 /dev/stdin ${quote(authorityKeyPath)}`;
-  const troubles = await Promise.all(file.masters.map((host) => must(directory, host, put, key.content)));
-  return troubles.find((trouble) => trouble !== undefined);
+  const targets = new Map([
+    [authorityKeys.ca_certificate_key_path, authorityKeyPath],
+    [presharedKeyFile, presharedKeyPath],
+  ]);
+  for (const { path, content } of files) {
+    const target = targets.get(path);
+    if (target === undefined) continue;
+    const put = `mkdir -p ${quote(dirname(target))} && install -m 600 /dev/stdin ${quote(target)}`;
+    const troubles = await Promise.all(file.masters.map((host) => must(directory, host, put, content)));
+    const trouble = troubles.find((one) => one !== undefined);
+    if (trouble !== undefined) return trouble;
+  }
+  return undefined;
 }
 
 async function installAll(

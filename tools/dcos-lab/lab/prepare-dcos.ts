@@ -1,6 +1,7 @@
 // Prepares the files that the installation of DC/OS needs.
 
 import { execFile } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
 import { dirname } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { invariant } from '../../../src/model/invariant.js';
@@ -28,6 +29,9 @@ export const authorityKeys = {
   ca_certificate_path: 'genconf/dcos-ca-certificate.crt',
   ca_certificate_key_path: 'genconf/dcos-ca-certificate-key.key',
 } as const;
+
+/** The vendor's Ansible roles write a random key there, and the same key to each master. */
+export const presharedKeyFile = 'genconf/ca/psk';
 
 /** Downloads ZooKeeper if it is missing. */
 export async function prepareDcos(file: HostsFile): Promise<Preparation> {
@@ -59,6 +63,9 @@ export async function prepareDcos(file: HostsFile): Promise<Preparation> {
           { path: authorityKeys.ca_certificate_path, mode: 0o644, content: authority.certificate },
           { path: authorityKeys.ca_certificate_key_path, mode: 0o600, content: authority.key },
         ]),
+    ...(dcos.exhibitorTls
+      ? [{ path: presharedKeyFile, mode: 0o600, content: randomBytes(8).toString('hex') }]
+      : []),
   ];
   const found = await findDistribution(version.zookeeper);
   if (found.kind === 'missing') return missing(found.what, found.remedy);

@@ -1,9 +1,9 @@
 // Stand-in for the scripts that get the certificates before Exhibitor starts: `packages/exhibitor/extra` of 2.0.
 //
-// Differs from DC/OS: the CA creates the keys and sends them, there is no preshared key, and the files are PEM, not Java key stores.
+// Differs from DC/OS: the CA creates the keys and sends them, and the files are PEM, not Java key stores.
 
 import { existsSync, rmSync } from 'node:fs';
-import { exhibitorArtifacts } from '../../../src/platforms/dcos/enterprise-places.js';
+import { exhibitorArtifacts, presharedKeyPath } from '../../../src/platforms/dcos/enterprise-places.js';
 import { ownAddress, readText, say, thisHost, writeText } from './host/host.js';
 import { ask } from './web/ask.js';
 import { isRecord, parseRecord, textOf } from './web/json.js';
@@ -26,9 +26,12 @@ async function complaint(): Promise<string | null> {
   if (root === null) return 'root CA certificate does not exist';
   const url = authorityUrl();
   if (url === null) return 'could not determine ca service url';
-  const reply = await ask(`${url}/succession-lab/sign`, {
+  const reply = await ask(`${url}/csr/v1/sign`, {
     method: 'POST',
-    body: JSON.stringify({ address: ownAddress(host) }),
+    body: JSON.stringify({
+      psk: (readText(host.path(presharedKeyPath)) ?? '').trim(),
+      csr: ownAddress(host),
+    }),
     tls: { ca: root },
     connectMs: 5000,
     readMs: 20_000,

@@ -8,6 +8,7 @@
 // - Ids have the form of the original, but other digits. They depend on the same input: the texts of all keys, and ip-detect.
 
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { isIP } from 'node:net';
 import { dcosVersion } from '../../../src/platforms/dcos/versions.js';
 import { labTiming } from './host/host.js';
 import { installerCommand, type InstallerCommand } from './installer/installer-command.js';
@@ -107,7 +108,7 @@ async function generate(
     usualMs: labTiming('bootstrapRetryMs', dcosRetry.usualMs),
     mesosMs: labTiming('mesosRetryMs', dcosRetry.mesosMs),
   };
-  if (given.get('exhibitor_tls_enabled') === 'true') await initExhibitorAuthority();
+  if (given.get('exhibitor_tls_enabled') === 'true') await initExhibitorAuthority(given);
   const settings = settingsOf(given, { version, variant, ipDetect, retry, authority });
   // Once for the validation and once for the generation.
   logInfo('Generating configuration files...');
@@ -122,9 +123,13 @@ async function generate(
 }
 
 /** Created once, like `gen/exhibitor_tls_bootstrap.py` of 2.0. generator-script.ts starts the CA. */
-async function initExhibitorAuthority(): Promise<void> {
+async function initExhibitorAuthority(given: Arguments): Promise<void> {
   if (existsSync('genconf/ca/root-cert.pem')) return;
-  const { certificate, key } = await makeAuthority('Exhibitor root');
+  const { hostname } = new URL(given.get('exhibitor_bootstrap_ca_url') || (given.get('bootstrap_url') ?? ''));
+  const names = ['127.0.0.1', 'localhost', 'exhibitor', hostname].map(
+    (name) => `${isIP(name) === 0 ? 'DNS' : 'IP'}:${name}`,
+  );
+  const { certificate, key } = await makeAuthority('Exhibitor root', names);
   mkdirSync('genconf/ca', { recursive: true, mode: 0o700 });
   writeFileSync('genconf/ca/root-key.pem', key, { mode: 0o600 });
   writeFileSync('genconf/ca/root-cert.pem', certificate);

@@ -1,7 +1,7 @@
 // Stand-in for `dcos_generate_config.sh` (`gen/build_deploy/bash/dcos_generate_config.sh.in`).
 //
 // Differs from DC/OS: it contains no image, and runs a program instead of a container. Docker only answers whether it runs. A signal
-// takes effect when that program has ended. The CA of the bootstrap node has no preshared key.
+// takes effect when that program has ended. It finds the running bootstrap CA by genconf/ca/pid, not by its name.
 
 import { createHash } from 'node:crypto';
 import { quote } from '../../../../src/remote/quote.js';
@@ -51,7 +51,7 @@ fi
 if [ ! -d genconf/state ]; then
     mkdir -p genconf/state
 fi
-
+${facts?.bootstrapCa === true ? killBootstrapAuthority : ''}
 container=${isFrom19 ? '$genconf_tar' : '${DCOS_INSTALLER_CONTAINER_NAME:-$genconf_tar}'}
 
 refuse_to_run() {
@@ -84,14 +84,22 @@ fi
 # A signal is acted upon when the container has ended, as it is beside docker run.
 trap 'exit 1' HUP INT TERM
 run_container "$@"
-${facts?.publishesPort === true ? '' : startBootstrapAuthority}`;
+# The name of the container is free again.
+exec 9>&-
+${facts?.bootstrapCa === true ? startBootstrapAuthority : ''}`;
 }
 
-/** In 2.x: ends an earlier CA and starts a new one on port 443. */
+/** In 2.x, at every call. If the container then fails, no CA runs. */
+const killBootstrapAuthority = `[ ! -s genconf/ca/pid ] || kill "$(cat genconf/ca/pid)" 2>/dev/null || true
+`;
+
+/** In 2.x, also after `--version`. The CA stays in the control group of whoever ran the generator. */
 const startBootstrapAuthority = `if [ -d genconf/ca ]; then
-    systemctl stop dcos-bootstrap-ca 2>/dev/null || true
-    /usr/bin/systemd-run -q --collect --unit=dcos-bootstrap-ca -p Restart=always -p "WorkingDirectory=$(pwd)" \\
-        /usr/bin/node /usr/lib/dcos-lab/bootstrap-ca.mjs
+    [ -s genconf/ca/psk ] || echo "WARNING: the bootstrap CA has no preshared key"
+    echo "The bootstrap CA starts in the background"
+    /usr/bin/node /usr/lib/dcos-lab/bootstrap-ca.mjs </dev/null >/dev/null 2>&1 &
+    echo "$!" >genconf/ca/pid
+    echo
 fi
 `;
 

@@ -17,13 +17,18 @@ export interface KeyPair {
 /** DC/OS uses RSA. These keys need a hundredth of the time. */
 const newKey = '-newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -sha256'.split(' ');
 
-/** Valid for ten years. */
-export function makeAuthority(name: string): Promise<KeyPair> {
+/** Valid for ten years. With `names`, a server can also show this certificate as its own. */
+export function makeAuthority(name: string, names: readonly string[] = []): Promise<KeyPair> {
   return inFolder(async (folder) => {
     const subject = ['-subj', `/C=US/ST=CA/L=San Francisco/O=Mesosphere, Inc./CN=${name}`];
     const selfSigned = [...'req -x509 -keyout key.pem -out cert.pem -days 3650'.split(' '), ...newKey];
-    const isAuthority = ['basicConstraints=critical,CA:TRUE', 'keyUsage=critical,keyCertSign,cRLSign'];
-    const extensions = isAuthority.flatMap((extension) => ['-addext', extension]);
+    const usage = 'keyUsage=critical,keyCertSign,cRLSign';
+    const uses =
+      names.length === 0 ? [usage] : [`${usage},digitalSignature`, `subjectAltName=${names.join(',')}`];
+    const extensions = ['basicConstraints=critical,CA:TRUE', ...uses].flatMap((extension) => [
+      '-addext',
+      extension,
+    ]);
     await openssl(folder, [...selfSigned, ...subject, ...extensions]);
     return readPair(folder);
   });
