@@ -30,6 +30,8 @@ import { type MesosAccess, mesosAccess } from './services/mesos-access.js';
 import { soakTasks } from './services/soak.js';
 import { storesOf } from './databases/stores.js';
 import { compact } from '../compact.js';
+import { exhibitorTlsTask } from './certificates/exhibitor-tls-task.js';
+import { mayHaveExhibitorTls } from './enterprise-places.js';
 
 const defaultSoakMs = 3_600_000;
 
@@ -65,6 +67,7 @@ export function dcosTasks(hosts: DcosHosts, plan: Pick<Plan, 'from' | 'down' | '
             configureTask(hosts, stage),
             ...downloadTasks(hosts, plan, stage),
             ...authorityTasks(hosts, stage),
+            ...exhibitorTlsTasks(hosts, stage),
           ],
     afterStage: (stage, next) => {
       const after = tasksAfter(hosts, access, plan, stage, next);
@@ -130,6 +133,13 @@ function authorityTasks(hosts: DcosHosts, stage: ListedStage): readonly Task[] {
     (address) => !newMembers.includes(address),
   );
   return [authorityTask(hosts, { stage: stage.number, newMembers, holders })];
+}
+
+/** The task itself finds out whether the Exhibitors use TLS. */
+function exhibitorTlsTasks(hosts: DcosHosts, { number, from, fresh }: ListedStage): readonly Task[] {
+  if (fresh.length === 0 || !mayHaveExhibitorTls(hosts.cluster)) return [];
+  const masters = addressesIn(from).filter((address) => !fresh.includes(address));
+  return [exhibitorTlsTask(hosts, number, { newMembers: fresh, masters })];
 }
 
 function tasksAfter(

@@ -63,7 +63,7 @@ export const hostParsers: readonly Parser[] = [
         'server-list/list-command',
       ),
       ...[
-        'certificates/bootstrap-authority',
+        'certificates/exhibitor-tls-hosts',
         'certificates/identity',
         'databases/backup',
         'databases/stores',
