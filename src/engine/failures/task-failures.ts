@@ -84,12 +84,18 @@ export const taskFailures: Readonly<Record<TaskKind, FailureEntry>> = {
     ],
   },
   authority: {
-    meaning: 'The private key of the cluster’s own certificate authority can’t be copied to a new member.',
+    meaning:
+      'A new member can’t get the private key of the cluster’s own certificate authority, or a certificate for its Exhibitor.',
     cause:
-      'No serving master has the key and the cluster file names none, or the key does not match the certificate.',
+      'No serving master has the key and the cluster file names none, or the key does not match the certificate. Or the bootstrap CA does not answer, has another root, or has another preshared key.',
     responsible: 'operator',
-    evidence: 'Which hosts have a key, and whether it matches the certificate in genconf/config.yaml.',
-    remedy: ['Name a file with the key in the cluster file (`customCaKeyFile`).', 'Resume.'],
+    evidence:
+      'Which hosts have a key, and whether it matches the certificate in genconf/config.yaml. For Exhibitor: the answer of the bootstrap CA.',
+    remedy: [
+      'For the cluster’s own authority, name a file with the key in the cluster file (`customCaKeyFile`).',
+      'For Exhibitor, follow the remedy in the message.',
+      'Resume.',
+    ],
   },
   certificates: {
     meaning: 'The certificates of a new member are missing or do not match those of the cluster.',

@@ -21,7 +21,7 @@ import { checksTask } from './services/checks.js';
 import type { DcosHosts } from './cluster-file.js';
 import { configureTask } from './configuration/configure.js';
 import { decommissionTask } from './databases/decommission.js';
-import { mayHaveAuthority } from './enterprise-places.js';
+import { mayHaveAuthority, mayHaveExhibitorTls } from './enterprise-places.js';
 import { downloadTask } from './configuration/download-task.js';
 import { dnsTask } from './dns.js';
 import { preflightTask } from './preflight/preflight.js';
@@ -31,7 +31,6 @@ import { soakTasks } from './services/soak.js';
 import { storesOf } from './databases/stores.js';
 import { compact } from '../compact.js';
 import { exhibitorTlsTask } from './certificates/exhibitor-tls-task.js';
-import { mayHaveExhibitorTls } from './enterprise-places.js';
 
 const defaultSoakMs = 3_600_000;
 
