@@ -36,6 +36,8 @@ const contentSchema = z.strictObject({
     customCa: z.boolean().default(false),
     /** Whether Exhibitor requires client certificates (`exhibitor_tls_enabled`, from 2.0 on). */
     exhibitorTls: z.boolean().default(false),
+    /** Further keys of config.yaml. */
+    config: z.record(z.string(), z.string()).default({}),
   }),
   /** The system whose tools the hosts have. */
   profile: z.enum(profileNames).default('debian'),

@@ -55,6 +55,7 @@ export async function prepareDcos(file: HostsFile): Promise<Preparation> {
         ...(dcos.variant === 'enterprise' ? { superuser_password_hash: await passwordHash() } : {}),
         ...(authority === null ? {} : authorityKeys),
         ...(dcos.exhibitorTls ? { exhibitor_tls_enabled: "'true'", exhibitor_tls_required: "'true'" } : {}),
+        ...dcos.config,
       },
     }),
     ...(authority === null
