@@ -5,7 +5,11 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../src/output/report/report.js';
 import { planSchema } from '../../src/planner/plan.js';
 import { whyNoHosts } from '../../tools/dcos-lab/lab/requirements.js';
-import { authorityKeyPath, exhibitorArtifacts } from '../../src/platforms/dcos/enterprise-places.js';
+import {
+  authorityKeyPath,
+  exhibitorArtifacts,
+  presharedKeyPath,
+} from '../../src/platforms/dcos/enterprise-places.js';
 import { bootstrap, type DcosLab, dcosLab } from '../support/dcos-lab/dcos-lab.js';
 import { figures } from '../support/dcos-lab/lab-figures.js';
 
@@ -14,6 +18,7 @@ const [old, newMember] = ['172.31.31.133', '172.31.31.150'];
 const [first, second] = ['172.31.27.182', '172.31.27.57'];
 const agent = '172.31.20.11';
 const agreed = ['--yes', '--confirm', 'test', '--ignore', 'audit', '--output', 'json'];
+const caFolder = '/root/dcos/genconf/ca';
 const lacking = whyNoHosts();
 
 describe.skipIf(lacking !== null)('a closed cluster of 2.1.2', () => {
@@ -35,6 +40,14 @@ describe.skipIf(lacking !== null)('a closed cluster of 2.1.2', () => {
     plan = await lab.plan('--replace', `${old}=${newMember}`);
   });
   afterAll(() => lab?.end());
+
+  async function expectExhibitorKeys(master: string): Promise<void> {
+    expect(await lab.on(master, `stat -c '%a %U' ${presharedKeyPath}; sha256sum <${presharedKeyPath}`)).toBe(
+      `600 root\n${await lab.on(bootstrap, `sha256sum <${caFolder}/psk`)}`,
+    );
+    const verify = `cd ${exhibitorArtifacts} && openssl verify -CAfile root-cert.pem client-cert.pem`;
+    expect(await lab.on(master, verify)).toContain('OK');
+  }
 
   test('has a plan that names what is inferred about it', () => {
     const { findings } = planSchema.parse(JSON.parse(readFileSync(plan, 'utf8')));
@@ -78,13 +91,15 @@ describe.skipIf(lacking !== null)('a closed cluster of 2.1.2', () => {
 
   test('is not changed without the key or a bootstrap CA', async () => {
     for (const master of masters) await lab.on(master, `mv ${authorityKeyPath} ${authorityKeyPath}.away`);
-    await lab.on(bootstrap, 'systemctl stop dcos-bootstrap-ca');
+    await lab.on(bootstrap, `kill "$(cat ${caFolder}/pid)"`);
     const stopped = await lab.cli('apply', plan, ...agreed);
     expect(stopped.status).toBe(5);
     expect(stopped.out + stopped.err).toContain('customCaKeyFile');
     expect(stopped.out + stopped.err).toContain(`https://${bootstrap}:443`);
     for (const master of masters) await lab.on(master, `mv ${authorityKeyPath}.away ${authorityKeyPath}`);
-    await lab.on(bootstrap, 'cd /root/dcos && bash dcos_generate_config.ee.sh');
+    const startCa = 'cd /root/dcos && bash dcos_generate_config.ee.sh --version';
+    expect(stopped.out + stopped.err).toContain(startCa);
+    await lab.on(bootstrap, startCa);
   });
 
   test('gets its new master, with key and certificates', async () => {
@@ -102,7 +117,10 @@ describe.skipIf(lacking !== null)('a closed cluster of 2.1.2', () => {
     expect(key.split('\n')[1]).toBe((await lab.on(second, `sha256sum <${authorityKeyPath}`)).trim());
     const authority = report.tasks.find((task) => task.kind === 'authority')?.evidence.join('\n');
     expect(authority).toContain(`belongs to /root/dcos/genconf/dcos-ca-certificate.crt`);
-    expect(await lab.on(newMember, `ls ${exhibitorArtifacts}`)).toContain('client-key.pem');
+    await expectExhibitorKeys(newMember);
+    // The CA that the run's generator started still runs.
+    const caGroup = await lab.on(bootstrap, `cat "/proc/$(cat ${caFolder}/pid)/cgroup"`);
+    expect(caGroup).toMatch(/bootstrap-ca-.*\.scope/);
     const verified = `openssl verify -CAfile /run/dcos/pki/CA/ca-bundle.crt /run/dcos/pki/tls/certs/mesos-master.crt`;
     expect(await lab.on(newMember, verified)).toContain('OK');
     expect(await lab.on(bootstrap, 'cat /root/dcos/genconf/dcos-ca-certificate.crt')).toBe(
@@ -114,12 +132,20 @@ describe.skipIf(lacking !== null)('a closed cluster of 2.1.2', () => {
     const secret = (await lab.on(second, `sed -n 2p ${authorityKeyPath}`)).trim();
     expect(secret.length).toBeGreaterThan(20);
     // A token starts with the base64 of `{"`.
-    const patterns = [secret, 'deleteme', 'token=eyJ'].join('\n');
+    const presharedKey = (await lab.on(bootstrap, `cat ${caFolder}/psk`)).trim();
+    const patterns = [secret, presharedKey, 'deleteme', 'token=eyJ'].join('\n');
     const found = spawnSync('grep', ['-rlF', '-f', '-', join(lab.home, 'runs')], {
       input: patterns,
       encoding: 'utf8',
     });
     expect([found.status, found.stdout]).toEqual([1, '']);
     for (const pattern of patterns.split('\n')) expect(end.out + end.err).not.toContain(pattern);
+  });
+
+  test('gives a master that lost its disk the preshared key and a certificate again', async () => {
+    await lab.order('wipe', newMember);
+    await lab.order('start', newMember);
+    await lab.change('--gone', newMember, '--rebuild', newMember);
+    await expectExhibitorKeys(newMember);
   });
 });
