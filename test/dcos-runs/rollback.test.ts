@@ -37,7 +37,7 @@ describe.skipIf(lacking !== null)('a replacement on DC/OS 1.9.10 is rolled back'
 
   /** The active configuration of each master. */
   function packages(): Promise<readonly string[]> {
-    const script = '/opt/mesosphere/bin/pkgpanda active | grep -o "dcos-config--setup_.*"';
+    const script = '/opt/mesosphere/bin/dcos-shell pkgpanda active | grep -o "dcos-config--setup_.*"';
     return Promise.all(masters.map((master) => lab.on(master, script)));
   }
 

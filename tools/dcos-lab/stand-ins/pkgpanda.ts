@@ -1,4 +1,4 @@
-// Stand-in for pkgpanda: fetch, activate, active, list, setup, uninstall.
+// Stand-in for pkgpanda: fetch, activate, active, list, setup, uninstall. Like the original, it needs the environment of DC/OS.
 //
 // Differs from DC/OS: units are always stopped without waiting. Of the state folders in `/var/lib/dcos`, only that of Exhibitor is
 // created. There is no late configuration, and no sysctl, environment or dependency of a package. From 1.11 on, the original puts the new
@@ -6,7 +6,7 @@
 
 import { join } from 'node:path';
 import { activate } from './pkgpanda/activate.js';
-import { namesIn, PkgpandaError, type Places } from './pkgpanda/places.js';
+import { namesIn, PkgpandaError, type Places, pythonPath } from './pkgpanda/places.js';
 import { fetchPackage } from './pkgpanda/repository.js';
 import { activeIds, makeUsers, setUpTarget, startTarget, uninstall } from './pkgpanda/setup.js';
 
@@ -75,7 +75,13 @@ function refuse(): number {
   return 1;
 }
 
+function requireEnvironment(): void {
+  if (process.env['PYTHONPATH']?.split(':').includes(pythonPath) === true) return;
+  throw new PkgpandaError("Traceback (most recent call last):\nImportError: No module named 'pkgpanda'");
+}
+
 try {
+  requireEnvironment();
   process.exitCode = await activatePackages(readOptions(process.argv.slice(2)));
 } catch (error) {
   if (!(error instanceof PkgpandaError)) throw error;

@@ -11,6 +11,7 @@ import { bootstrapPackages, releasePackages } from '../packages/release-packages
 import type { Generation, Settings } from './settings.js';
 import { setupPackages } from '../packages/setup-packages.js';
 import { nodeUpgradeScript } from './upgrade-script.js';
+import { pythonPath } from '../pkgpanda/places.js';
 
 /** `setupPaths` are the two packages of the configuration. */
 export interface Served {
@@ -59,12 +60,18 @@ export function writeUpgradeScript(genconf: string, generation: Generation, from
 
 /** The contents of `/opt/mesosphere` before the first run of pkgpanda. */
 function bootstrapTree(packages: readonly BuiltPackage[]): readonly PackageFile[] {
-  const environment =
-    'PATH=/opt/mesosphere/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin\n';
+  const environment = [
+    'PATH=/opt/mesosphere/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin\n',
+    `PYTHONPATH=${pythonPath}\n`,
+  ];
   return [
     { path: 'bootstrap', mode: 0o644, content: '' },
-    { path: 'environment', mode: 0o644, content: environment },
-    { path: 'environment.export', mode: 0o644, content: `export ${environment}` },
+    { path: 'environment', mode: 0o644, content: environment.join('') },
+    {
+      path: 'environment.export',
+      mode: 0o644,
+      content: environment.map((line) => `export ${line}`).join(''),
+    },
     ...packages.flatMap(({ name, id, files }) => {
       const folder = `/opt/mesosphere/packages/${id}`;
       return [

@@ -153,9 +153,9 @@ const zookeeperNames = [1, 2, 3, 4, 5].map((number) => `zk-${number}.zk:2181`).j
 /** The checks have these names built in. The upgrade script only checks that the file exists. */
 const checkNames = JSON.stringify({ cluster_checks: {}, node_checks: {} });
 
-/** `packages/exhibitor`: the user of the realm is `admin`. Only root and Exhibitor can read it. */
+/** `exhibitor_realm` in gen/dcos-config.yaml: user, password and role. */
 function password(value: string): PackageFile {
-  return { path: 'etc_master/exhibitor-auth', mode: 0o600, content: `admin:${value}\n` };
+  return { path: 'etc_master/exhibitor_realm', mode: 0o644, content: `admin: ${value},admin\n` };
 }
 
 function text(path: string, lines: readonly string[]): PackageFile {

@@ -27,6 +27,7 @@ import {
   packageFolder,
   packageName,
   PkgpandaError,
+  pythonPath,
   rolesOf,
   swappedNames,
   wantsFolder,
@@ -141,7 +142,7 @@ function linkTree(source: string, target: string): void {
 
 function writeEnvironment(places: Places, ids: readonly string[]): void {
   const path = `${places.root}/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin`;
-  const variables = [`PATH=${path}`, `LD_LIBRARY_PATH=${places.root}/lib`];
+  const variables = [`PATH=${path}`, `LD_LIBRARY_PATH=${places.root}/lib`, `PYTHONPATH=${pythonPath}`];
   const note = ids.map((id) => `# package: ${id}\n`).join('');
   const lines = (prefix: string): string => variables.map((each) => `${prefix}${each}\n`).join('');
   writeFileSync(join(places.root, 'environment.new'), lines('') + note);

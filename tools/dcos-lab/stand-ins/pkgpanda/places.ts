@@ -14,6 +14,9 @@ export interface Places {
   readonly manages: 'systemd' | 'nothing';
 }
 
+/** Python finds the modules of pkgpanda only through `PYTHONPATH`, which the environment of DC/OS sets to this folder. */
+export const pythonPath = '/opt/mesosphere/lib/python3/site-packages';
+
 /** pkgpanda prints this message in one line on standard error, and ends with 1. */
 export class PkgpandaError extends Error {}
 
