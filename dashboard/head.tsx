@@ -4,6 +4,7 @@ import type { JSX } from 'preact';
 import { stageTitle } from '../src/engine/journal/event-registry.js';
 import type { LiveReading } from '../src/engine/journal/live-state.js';
 import { isRollback, type RunState, stepUnderWay } from '../src/engine/journal/run-state.js';
+import { isSoakRequest } from '../src/engine/journal/soak-state.js';
 import { capital, clockTime } from '../src/model/wording.js';
 import { type EnsemblePicture, stageAt } from '../src/output/dashboard/ensemble-picture.js';
 import { type BadgeProps, statusBadges } from '../src/output/html/parts.js';
@@ -78,6 +79,14 @@ function aliveWords(state: RunState, live: LiveReading | null, now: number): Omi
   const alarm = alarmIn(live?.gate ?? null, state, now);
   if (alarm !== null) return alarmWords(alarm);
   const pending = state.approvals.find((approval) => approval.given === null);
+  if (pending !== undefined && isSoakRequest(pending))
+    return {
+      badge,
+      title: 'Soak: the change is complete',
+      detail: 'The run changes nothing more and watches the cluster.',
+      tab: 'soak',
+      act: noAction,
+    };
   if (pending?.until !== undefined)
     return {
       badge,

@@ -6,6 +6,7 @@ import { Blocks } from '../../src/output/html/blocks.js';
 import { list } from '../../src/output/text/document.js';
 import { useState } from 'preact/hooks';
 import type { ApprovalState } from '../../src/engine/journal/run-state.js';
+import { isSoakRequest } from '../../src/engine/journal/soak-state.js';
 import { untilWords } from '../../src/output/live/task-progress-text.js';
 import { lasting } from '../clock.js';
 import { CopyCommand } from '../copy.js';
@@ -75,7 +76,7 @@ function Approval({ pending, presence, now }: RunView & { readonly pending: Appr
             />
           </label>
           <button type="submit" class="primary">
-            {pending.until === undefined ? 'Approve' : 'Continue now'}
+            {yesLabel(pending)}
           </button>
           <button type="button" onClick={() => void decide(false)}>
             {pending.until === undefined ? 'Decline' : 'Pause the run'}
@@ -85,6 +86,11 @@ function Approval({ pending, presence, now }: RunView & { readonly pending: Appr
       <p role="status">{message}</p>
     </div>
   );
+}
+
+function yesLabel(pending: ApprovalState): string {
+  if (isSoakRequest(pending)) return 'End the soak';
+  return pending.until === undefined ? 'Approve' : 'Continue now';
 }
 
 function errorIn(body: unknown): string {

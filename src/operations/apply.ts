@@ -14,7 +14,8 @@ import { reviewChange } from './planning/review-change.js';
 import { type Failed, refuseIfAborted } from './problem.js';
 import { concludeRun, type RunOutcome } from './run/conclude-run.js';
 import { beginRun } from './run/drive-run.js';
-import { ignoredKinds, ignoreField, notifyFields, productionLoad } from './run/run-choices.js';
+import { ignoredKinds, ignoreField, notifyFields, productionLoad, taskLossField } from './run/run-choices.js';
+import { soakField, soakMsOf, withSoak } from './run/soak-option.js';
 import { makeStateFolder } from './state-folder.js';
 
 const requestSchema = z.strictObject({
@@ -22,6 +23,8 @@ const requestSchema = z.strictObject({
   ...changeFields,
   ...notifyFields,
   ...ignoreField,
+  ...taskLossField,
+  ...soakField,
   /** The cluster file. Default: `succession.yaml` in the current folder. */
   cluster: lineSchema.optional(),
   /** The path of a plan file, or a plan. It is proved again. Without it, other fields name the change. */
@@ -55,9 +58,11 @@ const hostCheckValidMs = 10_000;
 export function apply(options: ApplyOptions, operator: Operator = {}): Promise<ApplyOutcome> {
   return operate(requestSchema, options, operator, async (context, request): Promise<ApplyOutcome> => {
     const ignore = ignoredKinds(request.ignore);
+    const soakMs = soakMsOf(request.soak);
     const change = await reviewChange(context, request);
-    if (change.kind !== 'ready') return change;
-    const { review, cluster, readyAtMs } = change;
+    if (change.kind !== 'ready') return { ...change, plan: withSoak(change.plan, soakMs) };
+    const { cluster, readyAtMs } = change;
+    const review = { ...change.review, plan: withSoak(change.review.plan, soakMs) };
     if (!includesRisks(await consentOf(context, review), review)) return { kind: 'declined', review };
 
     makeStateFolder(context.home);
@@ -69,7 +74,13 @@ export function apply(options: ApplyOptions, operator: Operator = {}): Promise<A
       plan: review.plan,
       settings: withSyncTime(cluster.settingsFor(review.plan), longestSyncMs(change.snapshot)),
       servers: { kind: 'live', cluster, observers: change.observers },
-      choices: { backup: request.backup, ignore, load: productionLoad, notify: request },
+      choices: {
+        backup: request.backup,
+        ...(request.allowTaskLoss ? { allowTaskLoss: true } : {}),
+        ignore,
+        load: productionLoad,
+        notify: request,
+      },
       clusterFile: resolve(change.file),
       areHostsReady: readyAtMs !== null && performance.now() - readyAtMs < hostCheckValidMs,
       approvals: request.approve,

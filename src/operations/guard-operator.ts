@@ -5,10 +5,12 @@ import { editDistance } from '../model/edit-distance.js';
 import type { Operator } from './operator.js';
 import { badInput } from './problem.js';
 
-const memberTypes: Readonly<Record<keyof Operator, 'string' | 'function'>> = {
+const memberTypes: Readonly<Record<keyof Operator, 'string' | 'boolean' | 'function'>> = {
   name: 'string',
   confirm: 'function',
   approve: 'function',
+  canAnswer: 'boolean',
+  endSoak: 'function',
   isPauseRequested: 'function',
   beforeRun: 'function',
   onEvent: 'function',
@@ -55,6 +57,8 @@ export async function withGuardedEvents<Result>(
     name: operator.name ?? '',
     confirm: (review) => operator.confirm?.(review) ?? false,
     ...(operator.approve && { approve: operator.approve.bind(operator) }),
+    canAnswer: operator.canAnswer ?? true,
+    ...(operator.endSoak && { endSoak: operator.endSoak.bind(operator) }),
     beforeRun: (run) => operator.beforeRun?.(run),
     isPauseRequested: () => errors.length > 0 || operator.isPauseRequested?.() === true,
     onEvent: (event) => {

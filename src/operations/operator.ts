@@ -28,6 +28,10 @@ export interface Operator {
     request: ApprovalRequest & { readonly run: string },
     closed: AbortSignal,
   ) => boolean | ApprovalDecision | Promise<boolean | ApprovalDecision>;
+  /** False if `approve` reaches nobody, as in a script. A task then asks no question, unless the run has approvals. */
+  readonly canAnswer?: boolean;
+  /** Like `approve`, when the soak begins. `true` ends the soak. To let it last, answer only after `closed`. */
+  readonly endSoak?: NonNullable<Operator['approve']>;
   /** A run calls this often. After `true` it completes its current step, and pauses. */
   readonly isPauseRequested?: () => boolean;
   /** Gets the name of a new run. The operation waits for this function before it creates anything. */

@@ -8,11 +8,13 @@ import { changeFields, memberFields } from './planning/change-request.js';
 import { planLive } from './planning/live-plan.js';
 import { inputSchema } from './planning/plan-file.js';
 import { badInput, type Failed } from './problem.js';
+import { soakField, soakMsOf, withSoak } from './run/soak-option.js';
 
 const requestSchema = z.strictObject({
   ...commonFields,
   ...memberFields,
   ...changeFields,
+  ...soakField,
   /** The cluster file. Default, unless `current` or `ensemble` lists the members: `succession.yaml`. */
   cluster: lineSchema.optional(),
   /** `genconf/config.yaml` of DC/OS, to compare its master list with the members. */
@@ -26,6 +28,7 @@ export type PlanOutcome = Planned | Failed;
 /** Plans a change and proves the plan. With a cluster file it also checks the hosts. It changes nothing. */
 export function plan(options: PlanOptions, operator: Operator = {}): Promise<PlanOutcome> {
   return operate(requestSchema, options, operator, async (context, request) => {
+    const soakMs = soakMsOf(request.soak);
     const listsMembers = request.current !== undefined || request.ensemble !== undefined;
     if (listsMembers && request.cluster !== undefined)
       throw badInput(
@@ -34,6 +37,7 @@ export function plan(options: PlanOptions, operator: Operator = {}): Promise<Pla
       );
     const file = listsMembers ? undefined : (request.cluster ?? foundClusterFile(context));
     const named = file === undefined ? null : { file, cluster: await readCluster(file, context.signal) };
-    return (await planLive(context, request, named, request.configuration)).planned;
+    const { planned } = await planLive(context, request, named, request.configuration);
+    return { ...planned, plan: withSoak(planned.plan, soakMs) };
   });
 }

@@ -14,7 +14,14 @@ import { labOfRun, removeLab } from './rehearsal/rehearsal-lab.js';
 import { repeatCommand } from './rehearsal/repeat-simulation.js';
 import { concludeRun, type RunOutcome } from './run/conclude-run.js';
 import { driveRun } from './run/drive-run.js';
-import { continuedChoices, ignoreField, notifyFields, saveRecipients } from './run/run-choices.js';
+import {
+  continuedChoices,
+  ignoreField,
+  notifyFields,
+  saveRecipients,
+  taskLossField,
+} from './run/run-choices.js';
+import { soakField } from './run/soak-option.js';
 import { makeStateFolder } from './state-folder.js';
 import { clusterFileOfRun } from './trusted-files.js';
 
@@ -22,6 +29,8 @@ const requestSchema = z.strictObject({
   ...commonFields,
   ...notifyFields,
   ...ignoreField,
+  ...taskLossField,
+  ...soakField,
   /** The name of the run. Default: the newest unfinished run in `home`. */
   run: lineSchema.optional(),
   /** Continue while no quorum serves, in a copy of `home`. Make sure that no other process drives the run. */

@@ -61,13 +61,14 @@ export interface LiveCluster {
   runTasks(transport: Transport, plan: Plan, observers: readonly KnownObserver[]): RunTasks | null;
   /**
    * The state of the services beside ZooKeeper; null: the platform has none. `signalFor` ends the questions
-   * to one member.
+   * to one member. `members` replaces those of the cluster file, which is outdated during a run.
    */
   readonly serviceStatus:
     | ((
         transport: Transport,
         signal: AbortSignal,
         signalFor?: (member: Address) => AbortSignal,
+        members?: readonly Address[],
       ) => Promise<ServiceStatus>)
     | null;
   /** Searches for hard-coded addresses of these members, or of all when empty; null: the platform can't. */

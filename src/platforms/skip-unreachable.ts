@@ -52,6 +52,8 @@ export function skippingCluster(cluster: LiveCluster, monitor: ReachabilityMonit
         },
       };
     },
-    serviceStatus: serviceStatus && ((transport, signal) => serviceStatus(transport, signal, signalFor)),
+    serviceStatus:
+      serviceStatus &&
+      ((transport, signal, _, members) => serviceStatus(transport, signal, signalFor, members)),
   };
 }

@@ -13,7 +13,7 @@ import {
 } from '../options/change-options.js';
 import { detailsOption, EnvironmentCommand } from '../options/environment-command.js';
 import { clusterOption, inputOf } from '../options/file-options.js';
-import { ignoreOption, withNotifyOptions } from '../options/run-options.js';
+import { ignoreOption, soakOption, taskLossOption, withNotifyOptions } from '../options/run-options.js';
 import { commandAfterPlan, confirmedCommand } from '../plan/next-command.js';
 import { printPlan, showPlan } from '../plan/print-plan.js';
 import { type ConsentOptions, declinedError, promptForConsent } from '../run/consent.js';
@@ -29,6 +29,8 @@ interface ApplyCommandOptions extends Omit<ChangeOptions, 'platform'>, NotifyOpt
   readonly backup: boolean;
   readonly ignore: readonly string[];
   readonly approve?: ApprovalScope;
+  readonly soak?: string;
+  readonly allowTaskLoss?: true;
 }
 
 /** `succession apply`: runs a change on a cluster, from a plan file or from options. */
@@ -53,6 +55,8 @@ export function applyCommand(program: Program): Command {
       ),
     )
     .addOption(ignoreOption())
+    .addOption(soakOption())
+    .addOption(taskLossOption())
     .common(...commonChangeOptions, '--cluster', '--dry-run', '--yes', '--confirm', '--approve')
     .example(
       'Replace a member, with succession.yaml in the current folder',
@@ -87,6 +91,8 @@ export function applyCommand(program: Program): Command {
         backup,
         ignore,
         approve,
+        soak: options.soak,
+        allowTaskLoss: options.allowTaskLoss,
         notifyCommand,
         notifyUrl,
       };

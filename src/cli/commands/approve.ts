@@ -1,5 +1,7 @@
 import { hostname } from 'node:os';
 import type { Command } from 'commander';
+import type { ApprovalRequest } from '../../engine/contract/approvals.js';
+import { isSoakRequest } from '../../engine/journal/soak-state.js';
 import { isWorkedOn } from '../../engine/lock/process-lock.js';
 import { badInput } from '../../operations/problem.js';
 import { untilWords } from '../../output/live/task-progress-text.js';
@@ -18,10 +20,12 @@ interface ApproveOptions {
 /** `succession approve`: answers what a run waits for, from another terminal. */
 export function approveCommand(program: Program): Command {
   return new EnvironmentCommand('approve')
-    .description('Approve or reject the stage or step that a run waits for. Approval also ends a quiet time.')
+    .description(
+      'Approve or reject the stage or step that a run waits for. Approval also ends a quiet time or the soak.',
+    )
     .argument('[run]', 'name of the run; default: the newest unfinished run')
     .option('-y, --yes', 'approve without a question')
-    .option('-n, --no', 'reject; the run pauses')
+    .option('-n, --no', 'reject; the run pauses, unless the request says otherwise')
     .example('Show the request and answer it', 'succession approve')
     .example('Approve from a script', 'succession approve 20261123-063144-9f3a --yes')
     .action(async (name: string | undefined, options: ApproveOptions, command: Command) => {
@@ -35,10 +39,18 @@ export function approveCommand(program: Program): Command {
       context.say(request.question, ...[...request.about, until ?? []].flat().map((line) => `  ${line}`));
       const approved = await decision(context.terminal, options);
       if (!approved && request.until !== undefined && !options.no)
-        return context.say('The quiet time continues.');
+        return context.say(`The ${isSoakRequest(request) ? 'soak' : 'quiet time'} continues.`);
       await saveDecision(folder, request.id, { approved, by: context.by, via: 'command', from: hostname() });
-      context.say(approved ? 'Approved.' : 'Rejected. The run pauses.');
+      context.say(resultWords(request, approved));
     });
+}
+
+function resultWords(request: ApprovalRequest, approved: boolean): string {
+  if (approved)
+    return isSoakRequest(request) ? 'Approved. The soak ends, and the run finishes.' : 'Approved.';
+  return request.task === undefined
+    ? 'Rejected. The run pauses.'
+    : 'Rejected. The run continues without this.';
 }
 
 async function decision(

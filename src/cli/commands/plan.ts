@@ -9,6 +9,7 @@ import {
 } from '../options/change-options.js';
 import { detailsOption, EnvironmentCommand } from '../options/environment-command.js';
 import { clusterOption, inputOf } from '../options/file-options.js';
+import { soakOption } from '../options/run-options.js';
 import { commandAfterPlan } from '../plan/next-command.js';
 import { printPlan } from '../plan/print-plan.js';
 import { terminalOperator, unlessFailed } from '../terminal/terminal-operator.js';
@@ -17,6 +18,7 @@ import type { Program } from '../terminal/terminal.js';
 interface PlanCommandOptions extends ChangeOptions {
   readonly cluster?: string;
   readonly configuration?: string;
+  readonly soak?: string;
 }
 
 /** `succession plan`: the steps of a change. */
@@ -25,6 +27,7 @@ export function planCommand(program: Program): Command {
     .description('Plan a change: the steps, their reasons and their risks. Planning changes nothing.')
     .addOption(clusterOption())
     .option('--configuration <file>', 'genconf/config.yaml, to compare its master list with the members')
+    .addOption(soakOption())
     .addOption(detailsOption())
     .common(
       '--cluster',
@@ -73,6 +76,7 @@ export function planCommand(program: Program): Command {
         platform,
         current,
         ensemble,
+        soak: options.soak,
       };
       const { kind, plan, ...about } = unlessFailed(
         context,

@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import { resume, rollback } from '../../operations/resume.js';
 import type { FurtherChoices } from '../../operations/run/run-choices.js';
 import { detailsOption, EnvironmentCommand } from '../options/environment-command.js';
-import { ignoreOption, withNotifyOptions } from '../options/run-options.js';
+import { ignoreOption, taskLossOption, withNotifyOptions } from '../options/run-options.js';
 import { printOutcome } from '../run/print-outcome.js';
 import { runOperator } from '../run/run-operator.js';
 import { unlessFailed } from '../terminal/terminal-operator.js';
@@ -19,6 +19,7 @@ export function resumeCommand(program: Program): Command {
   return continuing(program, 'resume', resume)
     .description('Continue a run that was paused, stopped or killed. The run checks the cluster first.')
     .example('Continue the newest run', 'succession resume')
+    .example('Continue without the rest of the soak', 'succession resume --soak 0')
     .example('Continue another run', 'succession resume 20261123-063144-9f3a');
 }
 
@@ -33,6 +34,8 @@ function continuing(program: Program, name: string, operation: typeof resume): E
   return withNotifyOptions(new EnvironmentCommand(name))
     .argument('[run]', 'name of the run; default: the newest unfinished run')
     .addOption(ignoreOption())
+    .option('--soak <duration>', 'new length of the soak, including the time already watched; 0 ends it')
+    .addOption(taskLossOption())
     .addOption(detailsOption())
     .option(
       '--force',
@@ -41,8 +44,9 @@ function continuing(program: Program, name: string, operation: typeof resume): E
     .action(async (run: string | undefined, options: ContinueOptions, command: Command) => {
       const context = program.context(command);
       const { operator, signal } = runOperator(context);
-      const { force, ignore, notifyCommand, notifyUrl } = options;
-      const request = { home: context.home, signal, run, force, ignore, notifyCommand, notifyUrl };
+      const { force, ignore, soak, allowTaskLoss, notifyCommand, notifyUrl } = options;
+      const choices = { ignore, soak, allowTaskLoss, notifyCommand, notifyUrl };
+      const request = { home: context.home, signal, run, force, ...choices };
       program.end(await printOutcome(context, unlessFailed(context, await operation(request, operator))));
     });
 }

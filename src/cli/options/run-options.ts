@@ -29,3 +29,19 @@ export function ignoreOption(): Option {
   option.argChoices = [...ignorableKinds];
   return option;
 }
+
+/** `--soak DURATION`. */
+export function soakOption(): Option {
+  return new Option(
+    '--soak <duration>',
+    'time to watch the ensemble at the end, such as 0, 15m or 1h; default: 1h on DC/OS, otherwise 0',
+  );
+}
+
+/** `--allow-task-loss`. */
+export function taskLossOption(): Option {
+  return new Option(
+    '--allow-task-loss',
+    'end Mesos tasks of frameworks that do not checkpoint when their agent restarts; --yes does not include this',
+  );
+}

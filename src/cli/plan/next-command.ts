@@ -36,8 +36,12 @@ const ownOptions: readonly string[] = [
 
 /** The command `name` with the options from the command line of `command`. */
 function commandLine(name: string, command: Command, more: readonly string[] = []): string {
-  // `apply` reads the platform from the cluster file.
-  const omitted = name === 'apply' ? [...ownOptions, 'platform'] : ownOptions;
+  // `apply` reads the platform from the cluster file, and a rehearsal has no soak.
+  const omitted = [
+    ...ownOptions,
+    ...(name === 'apply' ? ['platform'] : []),
+    ...(name === 'rehearse' ? ['soak'] : []),
+  ];
   const given = [command, command.parent ?? command].flatMap((level) =>
     level.options
       .filter((option) => level.getOptionValueSource(option.attributeName()) === 'cli')

@@ -8,7 +8,8 @@ import type { RunPorts } from '../../engine/lifecycle/lifecycle.js';
 import type { RunState } from '../../engine/journal/run-state.js';
 import type { Services } from '../../engine/observe/cluster-snapshot.js';
 import type { GateProgress } from '../../engine/gate/wait-for-gate.js';
-import { gateLine, liveFrame } from '../../output/live/terminal-display.js';
+import { pendingSoak } from '../../engine/journal/soak-state.js';
+import { allConditionsHold, gateLine, liveFrame } from '../../output/live/terminal-display.js';
 import { writesWords } from '../../output/status/health-wording.js';
 import { joinLines, oneLine } from '../../model/visible.js';
 import { clockTime, clock } from '../../model/wording.js';
@@ -129,6 +130,8 @@ function frames(
 function lines(context: CommandContext, writeProbe: Pick<WriteProbe, 'read'>): RunDisplay {
   let lastAt = 0;
   let isFirst = true;
+  /** The name of the run, while it soaks. */
+  let soaking: string | null = null;
   const beat = (text: (now: number) => string): void => {
     const now = context.terminal.now();
     if (!context.verbose && Math.abs(now - lastAt) < HEARTBEAT_MS) return;
@@ -142,11 +145,21 @@ function lines(context: CommandContext, writeProbe: Pick<WriteProbe, 'read'>): R
       // A simulation ends before you can press Ctrl-C.
       if (isFirst && state.simulation === null) context.say(interruptsHint);
       isFirst = false;
+      soaking = pendingSoak(state) === undefined ? null : state.run;
       lastAt = context.terminal.now();
       if (line !== null) context.say(line);
     },
-    onProgress: (progress) => beat(() => `gate: ${gateLine(progress)}; ${writesWords(writeProbe.read())}`),
-    onTaskProgress: (progress) => beat((now) => taskProgressText(progress, now)),
+    onProgress: (progress) => {
+      if (soaking !== null && !context.verbose && allConditionsHold(progress)) return;
+      beat(() => `gate: ${gateLine(progress)}; ${writesWords(writeProbe.read())}`);
+    },
+    onTaskProgress: (progress) => {
+      if (soaking === null) return beat((now) => taskProgressText(progress, now));
+      // The soak reports its progress only every few minutes.
+      const now = context.terminal.now();
+      const text = `${taskProgressText(progress, now)}; to end the soak now: succession approve ${soaking}`;
+      context.say(`${clockTime(now)}     ${text}`);
+    },
     note: context.say,
     warn: context.say,
   };

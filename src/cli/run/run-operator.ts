@@ -20,6 +20,8 @@ export function runOperator(context: CommandContext): {
     name,
     isPauseRequested: interrupts.pauseRequested,
     approve: typedApproval(context),
+    canAnswer: context.terminal.canPrompt,
+    endSoak: typedApproval(context),
     onEvent: (event) => {
       if (event.kind === 'run-attached') {
         display = displayOf(context, event, interrupts.pauseRequested);

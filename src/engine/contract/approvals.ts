@@ -35,6 +35,8 @@ export const approvalSubjectSchema = z.discriminatedUnion('kind', [
 export const approvalRequestSchema = z.object({
   id: z.string(),
   subject: approvalSubjectSchema,
+  /** The id of the task that asks, if one does. A "no" then does not pause the run. */
+  task: z.string().optional(),
   question: z.string(),
   /** What it is about, one line each. */
   about: z.array(z.string()).readonly(),
@@ -46,6 +48,8 @@ export type ApprovalRequest = Readonly<z.infer<typeof approvalRequestSchema>>;
 
 /** Shows requests to people, and returns their decisions. */
 export interface ApprovalChannel {
+  /** False if nobody at the process of the run can answer, as in a script. */
+  readonly isAttended?: boolean;
   /** Discards a decision from before the request. */
   readonly forget: (id: string) => Promise<void>;
   /** Shows the request. Can be repeated. */

@@ -10,6 +10,7 @@ import type { Outcome } from './platform.js';
 import type { TaskOutputs, TaskPart, TaskProgress } from './task-data.js';
 import type { AgentEvent, AgentRecords } from './task-data-dcos.js';
 import type { TaskKind } from './task-kinds.js';
+import type { TaskAnswer, TaskQuestion } from './task-question.js';
 
 /** What the check of a task found. */
 export type TaskReading =
@@ -74,6 +75,10 @@ export interface TaskContext {
   /** A time in ms from a clock that is never set, for durations. */
   readonly elapsedMs: () => number;
   readonly sleep: (ms: number, signal: AbortSignal) => Promise<void>;
+  /** `--allow-task-loss`: Mesos tasks that end with the restart of their agent need no question. */
+  readonly allowsTaskLoss: boolean;
+  /** Asks the operators, and waits for their answer. Only `perform` may call it. */
+  readonly ask: (question: TaskQuestion) => Promise<TaskAnswer>;
   /** Shows the operator how far the task is. */
   readonly progress: (progress: TaskProgress) => void;
   /**
@@ -119,6 +124,10 @@ export interface RunTasks {
   afterStage(stage: Stage, next: Ensemble | null): readonly Task[];
   /** After the last stage. `stages` are those that `afterStage` was called for: all but an undone one. */
   afterRun(stages: readonly Stage[]): readonly Task[];
+  /** For how long the run watches the ensemble after `afterRun`, unless `--soak` says it (tasks/soak.ts). */
+  readonly soakMs?: number;
+  /** The last tasks of the run. They come also if it has no soak. */
+  afterSoak?(stages: readonly Stage[]): readonly Task[];
   /** Set if the run must wait and only watch after each changed member (tasks/quiet-time.ts). */
   readonly settleMs?: number | undefined;
 }

@@ -7,6 +7,7 @@ import type { Plan, Stage } from '../../planner/plan.js';
 import { stageChange } from '../../planner/wording.js';
 import { givenWords, programWords, stepWords } from './event-wording.js';
 import type { RunEvent, StepAction } from './events.js';
+import { isSoakRequest } from './soak-state.js';
 
 /** `detail` is for events within a stage that go as planned. */
 export type EventLevel = 'detail' | 'info' | 'warning' | 'error';
@@ -60,14 +61,17 @@ export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
   },
   'approval-requested': {
     level: 'detail',
-    message: ({ question, until }, { run }) =>
-      until === undefined
-        ? `waits for approval: ${question}`
-        : `quiet until ${clockTime(until)}, all conditions are watched (succession approve ${run} ends it now)`,
+    message: (request, { run }) =>
+      request.until === undefined
+        ? `waits for approval: ${request.question}`
+        : `${isSoakRequest(request) ? 'soak' : 'quiet'} until ${clockTime(request.until)}, all conditions are watched (succession approve ${run} ends it now)`,
   },
   'approval-given': {
     level: 'detail',
-    message: (given) => (given.via === 'timer' ? 'the quiet time is over' : `approved ${givenWords(given)}`),
+    message: (given) => {
+      if (given.via === 'timer') return `the ${isSoakRequest(given) ? 'soak' : 'quiet time'} is over`;
+      return `${isSoakRequest(given) ? 'the soak was ended' : 'approved'} ${givenWords(given)}`;
+    },
   },
   'task-intent': { level: 'detail', message: ({ sentence }) => sentence },
   'agents-listed': {

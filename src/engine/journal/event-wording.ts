@@ -29,14 +29,15 @@ export function stepWords({ kind, host }: StepAction): string {
 
 /** `on the dashboard (10.0.0.9)`, `by command (ops)`. */
 export function decisionPlaceWords({ via, from }: { readonly via: string; readonly from: string }): string {
+  if (via === 'terminal') return `at the terminal of the run (${from})`;
   return `${via === 'command' ? 'by command' : 'on the dashboard'} (${from})`;
 }
 
-/** `by ana@ops, on the dashboard (10.0.0.9)`, or `the quiet time ended` if no person has decided. */
+/** `by ana@ops, on the dashboard (10.0.0.9)`, or `the time ran out` if no person has decided. */
 export function givenWords(given: {
   readonly by: string;
   readonly via: string;
   readonly from: string;
 }): string {
-  return given.via === 'timer' ? 'the quiet time ended' : `by ${given.by}, ${decisionPlaceWords(given)}`;
+  return given.via === 'timer' ? 'the time ran out' : `by ${given.by}, ${decisionPlaceWords(given)}`;
 }

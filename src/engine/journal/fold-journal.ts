@@ -11,6 +11,7 @@ import {
   type TaskState,
 } from './run-state.js';
 import type { JournalRecord, LoadedList } from './events.js';
+import { isSoakRequest } from './soak-state.js';
 
 type Writable<Value> = { -readonly [Key in keyof Value]: Value[Key] };
 
@@ -150,8 +151,9 @@ function applyEvent(draft: Draft, record: LaterRecord, at: number): void {
       return recordLoadedLists(draft, record.loaded);
     }
     case 'approval-requested': {
-      const { id, subject, question, about, until } = record;
-      return putLast(draft.approvals, { id, subject, question, about, until, requestedAt: at, given: null });
+      const { id, subject, question, about, until, task } = record;
+      const request = { id, subject, question, about, until, ...(task === undefined ? {} : { task }) };
+      return putLast(draft.approvals, { ...request, requestedAt: at, given: null });
     }
     case 'approval-given': {
       const { id, by, via, from } = record;
@@ -162,6 +164,8 @@ function applyEvent(draft: Draft, record: LaterRecord, at: number): void {
     case 'agent-ended':
     case 'task-acted':
     case 'task-done':
+      // A task that goes on no longer waits for the answer to its question.
+      withdraw(draft.approvals, ({ task }) => task === record.id);
       return applyTaskEvent(draft.tasks, record, at);
     case 'reseed':
       draft.reseeds.push({ stage: record.stage, host: record.host });
@@ -180,6 +184,7 @@ function applyEvent(draft: Draft, record: LaterRecord, at: number): void {
       return;
     case 'rollback-started':
       draft.options = record.options ?? draft.options;
+      withdraw(draft.approvals, isSoakRequest);
       return beginRollback(draft, record, at);
     case 'run-paused':
       return setStatus(draft, 'paused');
@@ -226,6 +231,12 @@ function applyTaskEvent(tasks: Draft['tasks'], record: TaskRecord, at: number): 
       return edit(tasks, id, { done, ...(agents === undefined ? {} : { agents }) });
     }
   }
+}
+
+/** Removes these requests, unless they have an answer. */
+function withdraw(approvals: Draft['approvals'], isMeant: (approval: ApprovalState) => boolean): void {
+  for (const approval of approvals.values())
+    if (approval.given === null && isMeant(approval)) approvals.delete(approval.id);
 }
 
 function setStatus(draft: Draft, status: RunState['status'], failure = draft.failure): void {

@@ -11,6 +11,7 @@ import type { RunState } from '../journal/run-state.js';
 import { type Run, endOfTakeover, pausedBy, recordEnd, type RunEnd } from '../run/run.js';
 import { awaitStageApproval, needsStageApproval, showServicesDuring } from '../tasks/wait-for-approval.js';
 import { doTasks } from '../tasks/run-tasks.js';
+import { soak } from '../tasks/soak.js';
 import { verifyWrites } from '../tasks/verify-writes.js';
 import { emptyMemory, type Memory } from './memory.js';
 import { beginsWithCopy, checkDuringLastGate, prepareDuringFirstGate } from './overlap.js';
@@ -64,8 +65,17 @@ async function runStages(run: Run): Promise<RunEnd> {
     if (end.kind !== 'finished') return end;
   }
   const last = plan.stages.at(-1);
-  const tasks = run.runTasks?.afterRun(stages) ?? [];
-  return last === undefined ? finished : runTasks(run, last, { when: 'after-run', stage: null }, tasks);
+  return last === undefined ? finished : runEnding(run, last, stages);
+}
+
+/** The tasks after the last stage, with the soak between them. */
+async function runEnding(run: Run, last: Stage, stages: readonly Stage[]): Promise<RunEnd> {
+  const place = { when: 'after-run', stage: null } as const;
+  const end = await runTasks(run, last, place, run.runTasks?.afterRun(stages) ?? []);
+  if (end.kind !== 'finished') return end;
+  const soaked = await soak(run, last);
+  if (soaked.kind === 'ended') return soaked.end;
+  return runTasks(run, last, place, run.runTasks?.afterSoak?.(stages) ?? []);
 }
 
 async function runWithTasks(

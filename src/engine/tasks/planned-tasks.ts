@@ -3,9 +3,17 @@
 import type { Stage } from '../../planner/plan.js';
 import type { PlannedTask, PlannedTasks } from '../../planner/planned-tasks.js';
 import type { RunTasks, Task } from '../contract/task.js';
+import { withSoakTask } from '../journal/soak-state.js';
 
-/** The tasks around `stages`. It neither checks nor performs a task, so it contacts no host. */
-export function plannedTasksOf(runTasks: RunTasks, stages: readonly Stage[]): PlannedTasks {
+/**
+ * The tasks around `stages`. It neither checks nor performs a task, so it contacts no host. `soakMs` is the
+ * operator's choice, if there is one.
+ */
+export function plannedTasksOf(
+  runTasks: RunTasks,
+  stages: readonly Stage[],
+  soakMs = runTasks.soakMs,
+): PlannedTasks {
   const beforeRun = plannedTasksIn(runTasks.beforeRun());
   const plannedTasks = stages.map((stage, index) => ({
     before: plannedTasksIn(runTasks.beforeStage(stage)),
@@ -14,7 +22,8 @@ export function plannedTasksOf(runTasks: RunTasks, stages: readonly Stage[]): Pl
       ...plannedTasksIn(runTasks.afterStage(stage, stages[index + 1]?.ensemble ?? null)),
     ],
   }));
-  return { beforeRun, stages: plannedTasks, afterRun: plannedTasksIn(runTasks.afterRun(stages)) };
+  const afterRun = plannedTasksIn([...runTasks.afterRun(stages), ...(runTasks.afterSoak?.(stages) ?? [])]);
+  return { beforeRun, stages: plannedTasks, afterRun: withSoakTask(afterRun, soakMs) };
 }
 
 /** A stage has one quiet time for each changed member. The plan counts the one that every stage has. */

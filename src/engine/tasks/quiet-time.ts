@@ -5,16 +5,15 @@
 
 import { invariant } from '../../model/invariant.js';
 import type { Stage } from '../../planner/plan.js';
-import { withLimit } from '../../time/limit.js';
 import type { ApprovalRequest } from '../contract/approvals.js';
 import type { GateMoment } from '../contract/platform.js';
 import type { WatchEnd } from '../contract/task.js';
-import { watchEnsemble } from '../gate/wait-for-stage.js';
 import { decisionPlaceWords } from '../journal/event-wording.js';
 import type { TakenStep } from '../journal/events.js';
 import { type ApprovalState, isRollback, type RunState } from '../journal/run-state.js';
 import { type Run, pausedBy } from '../run/run.js';
 import { paused, type WaitEnd } from './wait-for-approval.js';
+import { watchUntilDecision } from './watch-until-decision.js';
 
 /**
  * Whether the quiet time after the last step of `stage` is still to come, or was interrupted. A rollback has
@@ -76,14 +75,7 @@ async function watchUntil(run: Run, stage: Stage, id: string, until: number): Pr
   // If the clock was set back, `until` lies too far ahead. The quiet time still takes at most `settleMs`.
   const leftMs = Math.min(until - run.now(), run.settings.settleMs ?? 0);
   if (leftMs <= 0) return { kind: 'already-over' };
-  return withLimit({ stop: run.signal }, ({ signal, abort }) => {
-    // The watch sleeps between its observations. Each sleep is the moment to check for a person's wish.
-    const sleep: Run['sleep'] = async (ms, stop) => {
-      await run.sleep(ms, stop);
-      if (run.pauseRequested() || (await run.approvalChannel?.poll(id)) != null) abort();
-    };
-    return watchEnsemble({ ...run, signal, sleep }, stage, leftMs);
-  });
+  return watchUntilDecision(run, stage, id, leftMs);
 }
 
 async function endAfterWatch(run: Run, id: string, watch: QuietWatchEnd): Promise<WaitEnd> {

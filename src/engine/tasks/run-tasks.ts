@@ -14,6 +14,7 @@ import { taskTraits } from '../contract/task-kinds.js';
 import { seenLines } from '../journal/event-wording.js';
 import type { RunState } from '../journal/run-state.js';
 import type { Run } from '../run/run.js';
+import { askOperator } from './ask-operator.js';
 
 /** How a list of tasks ended. `interrupted` means that the operator has paused or stopped the run. */
 export type TasksEnd =
@@ -24,7 +25,16 @@ export type TasksEnd =
 /** The part of a run that tasks need. */
 type RunOfTasks = Pick<
   Run,
-  'log' | 'signal' | 'pauseRequested' | 'now' | 'elapsedMs' | 'sleep' | 'onTaskProgress' | 'ignored' | 'by'
+  | 'log'
+  | 'signal'
+  | 'pauseRequested'
+  | 'now'
+  | 'elapsedMs'
+  | 'sleep'
+  | 'onTaskProgress'
+  | 'ignored'
+  | 'by'
+  | 'approvalChannel'
 > & { readonly lock: Pick<Run['lock'], 'confirm' | 'confirmQuickly' | 'guard'> };
 
 /** If a task is still not done after it was performed this often, something undoes it, and the run stops. */
@@ -65,6 +75,8 @@ export function contextOf(run: RunOfTasks, { id }: Task): Omit<TaskContext, 'pro
     elapsedMs,
     sleep,
     pauseRequested,
+    allowsTaskLoss: state.options?.allowTaskLoss === true,
+    ask: (question) => askOperator(run, id, question),
     journal: { tasks: () => run.log.state().tasks, append: (event) => run.log.append(event) },
   };
 }

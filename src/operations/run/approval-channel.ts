@@ -10,6 +10,7 @@ import {
   decisionSchema,
 } from '../../engine/contract/approvals.js';
 import type { RunFolder } from '../../engine/journal/run-folder.js';
+import { isSoakRequest } from '../../engine/journal/soak-state.js';
 import type { OperationContext } from '../operate.js';
 
 /** An open request. `answer` returns the operator's decision, or throws the error of `approve`. */
@@ -25,9 +26,11 @@ export function approvalChannel(
 ): ApprovalChannel {
   const questions = new Map<string, Question>();
   const awaitAnswer = async (request: ApprovalRequest, question: Question): Promise<void> => {
-    if (operator.approve === undefined) return;
+    // A program that approves every stage has not asked to skip the soak.
+    const decider = isSoakRequest(request) ? 'endSoak' : 'approve';
+    if (operator[decider] === undefined) return;
     try {
-      const answer = await operator.approve({ ...request, run: folder.run }, question.closed.signal);
+      const answer = await operator[decider]({ ...request, run: folder.run }, question.closed.signal);
       // In JavaScript an answer can be anything. Only `true` and a complete decision approve.
       const decision: ApprovalDecision = decisionSchema.safeParse(answer).data ?? {
         approved: answer === true,
@@ -43,6 +46,7 @@ export function approvalChannel(
     }
   };
   return {
+    isAttended: operator.approve !== undefined && operator.canAnswer !== false,
     forget: (id) => rm(decisionPath(folder, id), { force: true }),
     open: (request) => {
       if (questions.has(request.id)) return;

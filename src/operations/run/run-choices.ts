@@ -14,6 +14,7 @@ import { lineSchema, type OperationContext } from '../operate.js';
 import { badInput } from '../problem.js';
 import { usualRehearsal } from '../rehearsal/repeat-simulation.js';
 import { refuseForeign } from '../trusted-files.js';
+import { soakMsOf } from './soak-option.js';
 
 /** Whether the text is a URL that can get notifications. */
 export function isWebAddress(text: string): boolean {
@@ -47,6 +48,11 @@ export const ignoreField = {
   ignore: z.array(lineSchema).readonly().default([]),
 };
 
+export const taskLossField = {
+  /** Restart agents without a question, although Mesos tasks of frameworks that do not checkpoint end. */
+  allowTaskLoss: z.boolean().default(false),
+};
+
 /** The checks that an operator can ignore. */
 export const ignorableKinds: readonly TaskKind[] = taskKinds.filter((kind) => taskTraits[kind].ignorable);
 
@@ -68,6 +74,8 @@ export interface RunChoices extends Omit<RunOptions, 'notify'> {
 /** What the operator gave to `resume` or `rollback`. */
 export interface FurtherChoices extends NotifyOptions {
   readonly ignore: readonly string[];
+  readonly allowTaskLoss?: boolean | undefined;
+  readonly soak?: string | 0 | undefined;
 }
 
 /** About ten writes a second, for production ensembles. */
@@ -148,7 +156,11 @@ export async function continuedChoices(
   const ignore = ignoredKinds(given.ignore);
   const ended = before.ignore.filter((kind) => !ignore.includes(kind)).map((kind) => `--ignore ${kind}`);
   const saved = await savedRecipients(folder);
-  const kept = before.backup ? [] : ['--no-backup'];
+  const soakMs = soakMsOf(given.soak);
+  const kept = [
+    ...(before.backup ? [] : ['--no-backup']),
+    ...(before.allowTaskLoss === true ? ['--allow-task-loss'] : []),
+  ];
   const recipient = (kind: RunOptions['notify'][number], name: keyof NotifyOptions): string | undefined => {
     if (given[name] !== undefined || !before.notify.includes(kind)) return given[name];
     if (saved[name] !== undefined) kept.push(`--notify-${kind}`);
@@ -167,7 +179,13 @@ export async function continuedChoices(
     context.say(
       `The previous command had ${ended.join(' ')}. That applied only to it: add it again if you still need it.`,
     );
-  return { ...before, ignore, notify };
+  return {
+    ...before,
+    ...(given.allowTaskLoss === true ? { allowTaskLoss: true } : {}),
+    ...(soakMs === undefined ? {} : { soakMs }),
+    ignore,
+    notify,
+  };
 }
 
 /** For a run of Succession 0.1.0, which did not record its options. */

@@ -3,6 +3,7 @@
 import type { AgentsProgress } from '../../engine/contract/task-data-dcos.js';
 import type { TaskPlace, TaskProgress } from '../../engine/contract/task-data.js';
 import type { RunState, TaskState } from '../../engine/journal/run-state.js';
+import { isSoakRequest, withSoakTask } from '../../engine/journal/soak-state.js';
 import { type PlannedTaskRow, placeText, plannedTaskRows } from '../plan/task-wording.js';
 
 /** A task with all its parts. */
@@ -20,7 +21,10 @@ export interface TaskRow {
 
 /** In the plan's order. Tasks that the plan does not contain, such as those of a rollback, come last. */
 export function taskRows(state: RunState): readonly TaskRow[] {
-  const rows = plannedTaskRows(state.plan.plannedTasks);
+  const { plannedTasks: planned } = state.plan;
+  const rows = plannedTaskRows(
+    planned && { ...planned, afterRun: withSoakTask(planned.afterRun, state.options?.soakMs) },
+  );
   const known = new Set(rows.map(keyOf));
   const begun = new Map<string, readonly TaskState[]>();
   for (const task of state.tasks) begun.set(keyOf(task), [...(begun.get(keyOf(task)) ?? []), task]);
@@ -28,10 +32,10 @@ export function taskRows(state: RunState): readonly TaskRow[] {
     ...rows.map((row) =>
       row.kind === 'settle'
         ? quietRow(row, state)
-        : rowOf(placeText(row.place), row.sentence, begun.get(keyOf(row)) ?? []),
+        : rowOf(placeText(row.place), row.sentence, begun.get(keyOf(row)) ?? [], state),
     ),
     ...[...begun].flatMap(([key, parts]) =>
-      known.has(key) ? [] : [rowOf('', parts[0]?.sentence ?? '', parts)],
+      known.has(key) ? [] : [rowOf('', parts[0]?.sentence ?? '', parts, state)],
     ),
   ];
 }
@@ -56,10 +60,12 @@ function quietRow({ place, sentence }: PlannedTaskRow, { approvals, stages }: Ru
   };
 }
 
-function rowOf(when: string, sentence: string, parts: readonly TaskState[]): TaskRow {
+function rowOf(when: string, sentence: string, parts: readonly TaskState[], state: RunState): TaskRow {
   const done = parts.flatMap((part) => part.done ?? []);
   const [first] = parts;
-  const isOver = first !== undefined && done.length >= (first.part?.count ?? 1);
+  // The soak has as many parts as it needs. Only earlier releases counted them, and made no request.
+  const soak = first?.kind === 'soak' ? state.approvals.find(isSoakRequest) : undefined;
+  const isOver = soak === undefined ? done.length >= (first?.part?.count ?? 1) : soak.given !== null;
   return {
     when,
     sentence,

@@ -10,6 +10,7 @@ import {
   type StepState,
   stepTookMs,
 } from '../../engine/journal/run-state.js';
+import { isSoakRequest, pendingSoak } from '../../engine/journal/soak-state.js';
 import type { Services } from '../../engine/observe/cluster-snapshot.js';
 import type { GateProgress } from '../../engine/gate/wait-for-gate.js';
 import { blocksText } from '../text/document-text.js';
@@ -76,7 +77,9 @@ export function liveFrame(
   return fitted(lines, rows).map((line) => clipped(line, columns));
 }
 
-function interruptLine({ pausing }: LiveView): string {
+function interruptLine({ state, pausing }: LiveView): string {
+  if (!pausing && pendingSoak(state) !== undefined)
+    return 'Ctrl-C pauses the soak; `succession resume` continues it.';
   return pausing
     ? 'The run pauses after this step. Press Ctrl-C again to stop now.'
     : 'Ctrl-C pauses the run after this step; twice stops it now.';
@@ -128,7 +131,8 @@ function approvalLines({ state, now }: LiveView, width: number, palette: Palette
   const pending = state.approvals.find((approval) => approval.given === null);
   if (pending === undefined || state.status !== 'running') return [];
   const until = untilWords(pending.until, now);
-  const title = `${until === null ? 'Waits for approval' : 'Quiet time'}: ${pending.question}`;
+  const wait = isSoakRequest(pending) ? 'Soak' : 'Quiet time';
+  const title = `${until === null ? 'Waits for approval' : wait}: ${pending.question}`;
   const about = [...pending.about, ...(until === null ? [] : [until])];
   return [
     ...weighed(
@@ -157,9 +161,16 @@ function taskLines({ state, task, now }: LiveView, palette: Palette): readonly s
   ];
 }
 
+/** Whether the last sample of the gate has met every condition. */
+export function allConditionsHold({ conditions }: GateProgress): boolean {
+  return conditions.every(({ state }) => state === 'pass');
+}
+
 /** The gate, in as many lines as it needs. */
-function gateLines({ gate }: LiveView, width: number, palette: Palette): readonly string[] {
+function gateLines({ state, gate }: LiveView, width: number, palette: Palette): readonly string[] {
   if (gate === null) return [];
+  // The times of the gate start again every minute, and say nothing about the soak.
+  if (pendingSoak(state) !== undefined && allConditionsHold(gate)) return ['All conditions hold.', ''];
   const alarmed = gate.conditions.some((condition) => condition.state === 'alarm');
   const lines = wrapped(gateLine(gate), '  ', 'gate: ', width);
   return [...(alarmed ? lines.map((line) => palette.bad(line)) : lines), ''];

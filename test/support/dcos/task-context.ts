@@ -35,6 +35,8 @@ export function testTask(outputs: TaskOutputs = {}): {
     progress: (progress) => said.push(progress),
     journal: { tasks: () => [], append: () => Promise.resolve() },
     pauseRequested: () => false,
+    allowsTaskLoss: false,
+    ask: () => Promise.resolve({ kind: 'unanswered' }),
     watchEnsemble: () => Promise.resolve({ kind: 'interrupted' }),
   };
   return { context, said };
