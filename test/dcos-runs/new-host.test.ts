@@ -1,4 +1,5 @@
 // A broken new host stops a run before any master is stopped. A rebuilt master keeps its name resolution.
+// The command that a refusal prints empties a used host.
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../src/output/report/report.js';
@@ -79,5 +80,37 @@ describe.skipIf(lacking !== null)('new hosts of DC/OS 1.9.10', () => {
     expect(end.status, end.err).toBe(0);
     expect(reportSchema.parse(JSON.parse(end.out)).verifiedWrites?.lost).toBe(0);
     expect(await lab.on(two, 'cat /etc/resolv.conf')).toBe('nameserver 172.31.16.198\n');
+  });
+
+  test('a used host is refused once, and the printed command makes it ready', async () => {
+    // As after an install by hand that was given up: DC/OS runs, with a server list that lacks the host.
+    await freshHost(lab, newHost);
+    await lab.on(newHost, 'mkdir -p /var/lib/dcos && echo key >/var/lib/dcos/.dcos-bootstrap-ca-psk');
+    const url = await lab.on(two, 'cat /etc/mesosphere/setup-flags/repository-url');
+    await lab.on(
+      newHost,
+      `curl -fsSo /tmp/install.sh ${url.trim()}/dcos_install.sh && bash /tmp/install.sh master`,
+    );
+    await lab.on(
+      newHost,
+      'for i in $(seq 240); do [ -e /var/lib/dcos/exhibitor/conf/zoo.cfg ] && exit 0; sleep 0.5; done; exit 1',
+    );
+    await lab.on(newHost, "printf 'nameserver 198.51.100.1\\n' >/etc/resolv.conf");
+    const change = ['--replace', `${three}=${newHost}`] as const;
+    const planned = await lab.cli('plan', ...change, '--details');
+    expect(planned.status, planned.err).toBe(0);
+    expect(planned.out).toContain('/etc/systemd/system/dcos.target.wants');
+
+    const apply = ['apply', await lab.plan(...change), '--yes', '--ignore', 'audit'] as const;
+    const refused = await lab.cli(...apply);
+    expect(refused.status, refused.err).toBe(5);
+    expect(refused.err).toContain('leftover-data');
+    const [, command = 'false'] = /run there: (.*)$/m.exec(refused.err) ?? [];
+    await lab.on(newHost, command);
+
+    const end = await lab.cli(...apply, '--output', 'json');
+    expect(end.status, end.err).toBe(0);
+    expect(reportSchema.parse(JSON.parse(end.out)).verifiedWrites?.lost).toBe(0);
+    expect(await lab.on(newHost, 'cat /var/lib/dcos/.dcos-bootstrap-ca-psk')).toBe('key\n');
   });
 });

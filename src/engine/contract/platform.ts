@@ -1,6 +1,6 @@
 // The port between the engine and a kind of cluster: observations of hosts, and actions on them.
 
-import type { Address } from '../../model/ensemble.js';
+import type { Address, Ensemble } from '../../model/ensemble.js';
 import type { RoundTrip, ServiceObservation } from '../../model/server-report.js';
 import type { Plan } from '../../planner/plan.js';
 import type { Action } from './action.js';
@@ -9,6 +9,7 @@ import type { HostProblem } from './host-problem.js';
 import type { HostObservation, HostQuestions, HostUnknown, SeedObservation } from './observation.js';
 import type { TaskOutputs } from './task-data.js';
 import type { TaskKind } from './task-kinds.js';
+import type { NewHostFinding } from './used-host.js';
 
 /**
  * `unknown` is neither success nor failure. After a broken SSH connection, for example, the script can have done nothing, a
@@ -63,6 +64,15 @@ export interface Platform {
    * Read-only, and takes at most 30 s. A platform without this method runs its checks in a preflight task.
    */
   checkHosts?(plan: PlannedSteps, signal: AbortSignal): Promise<readonly HostProblem[]>;
+  /**
+   * The hosts among `added` that are not empty or do not answer. `ours`: the members before the plan. Read-only. Without
+   * this method, only what `observeHost` reports shows that a host is used.
+   */
+  findUsedHosts?(
+    added: readonly Address[],
+    ours: Ensemble,
+    signal: AbortSignal,
+  ): Promise<readonly NewHostFinding[]>;
   /**
    * The platform's own conditions for a gate, such as a recovered Mesos registrar. Changes no file and no server, and takes at
    * most 30 s.

@@ -11,6 +11,7 @@ import {
 import { familyOf, hasRollingChangeBug, type ZooKeeperFamily } from '../../model/family.js';
 import { acceptsConnections } from '../../model/member-condition.js';
 import { serverReports } from '../../model/server-report.js';
+import { formatList } from '../../model/wording.js';
 import type { Plan, Stage } from '../../planner/plan.js';
 import { rulesOf, startedBy } from '../../planner/stage-state.js';
 import { changesRunningList } from '../../planner/verify/check-plan.js';
@@ -19,6 +20,7 @@ import type { Failure } from '../contract/failure.js';
 import { notReady, readinessOf } from '../contract/host-problem.js';
 import type { HostObservation } from '../contract/observation.js';
 import type { Platform } from '../contract/platform.js';
+import { type UsedHost, usedHostRemedy } from '../contract/used-host.js';
 import { unplannedVersion } from './check-versions.js';
 import {
   type ClusterSnapshot,
@@ -63,8 +65,36 @@ export async function preflight(
   ];
   // A new machine can have the address of one that is gone. That host is observed like any other.
   const gone = plan.gone.filter((address) => !plan.stages.some((stage) => stage.fresh.includes(address)));
-  const failure = checkSnapshot(plan, await takeSnapshot(platform, addresses, signal, gone));
+  const general = checkSnapshot(plan, await takeSnapshot(platform, addresses, signal, gone));
+  // The platform knows more about a used host than the snapshot shows, and reports all such hosts at once.
+  const findings =
+    general === null || general.code === 'leftover-data'
+      ? await platform.findUsedHosts?.(addedHosts(plan), plan.from, signal)
+      : [];
+  const used = (findings ?? []).filter((finding) => finding.kind !== 'unknown');
+  const failure = used.length > 0 ? notEmpty(used) : general;
   return failure && { kind: 'refused', failure };
+}
+
+function notEmpty(hosts: readonly UsedHost[]): Failure {
+  const names = formatList(hosts.map(({ address }) => address));
+  return {
+    code: 'leftover-data',
+    responsible: 'operator',
+    message:
+      hosts.length === 1 ? `the new member ${names} is not empty` : `the new members ${names} are not empty`,
+    seen: hosts.map(({ address, seen }) => `${address} ${seen}`),
+    expected: 'no earlier installation on a new member',
+    next: hosts.map((host) => `${host.address}: ${usedHostRemedy(host)}`),
+  };
+}
+
+/** Hosts that get a server from the plan, and have none in the ensemble now. */
+export function addedHosts(plan: Plan): readonly Address[] {
+  return [...new Set([...plan.stages.flatMap(({ fresh }) => fresh), ...newObservers(plan)])].filter(
+    (address) =>
+      [plan.from, plan.observers?.from ?? []].every((servers) => idOf(servers, address) === undefined),
+  );
 }
 
 /** Hosts that the plan adds as observers, and that have no other role before or during the run. */
@@ -80,9 +110,7 @@ export function checkSnapshot(plan: Plan, snapshot: ClusterSnapshot): Failure | 
   const [stage] = plan.stages;
   const family = familyOf(plan.zookeeper);
   if (stage === undefined || family === undefined) return null;
-  const added = [...plan.stages.flatMap(({ fresh }) => fresh), ...newObservers(plan)].filter((address) =>
-    [plan.from, plan.observers?.from ?? []].every((servers) => idOf(servers, address) === undefined),
-  );
+  const added = addedHosts(plan);
   const firstOfAdded = (check: (address: Address) => Failure | null): Failure | null =>
     added.map(check).find((failure) => failure !== null) ?? null;
   return (

@@ -3,6 +3,8 @@
 import { notReady, readinessOf } from '../../engine/contract/host-problem.js';
 import type { ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
+import type { NewHostFinding } from '../../engine/contract/used-host.js';
+import { addedHosts } from '../../engine/observe/preflight.js';
 import { plannedTasksOf } from '../../engine/tasks/planned-tasks.js';
 import { compareVersions } from '../../model/change/upgrade.js';
 import { type Address, addressesIn, idOf, noObservers } from '../../model/ensemble.js';
@@ -232,10 +234,14 @@ async function checkReadiness(
   observers: readonly KnownObserver[],
   stop: AbortSignal,
 ): Promise<{ readonly areReady: boolean; readonly lines: readonly string[] }> {
-  const problems = await withTransport(cluster, (transport) =>
-    within(30_000, stop, async (signal) =>
-      cluster.platformOver(transport, observers).checkHosts?.(plan, signal),
-    ),
+  const [problems, findings = []] = await withTransport(cluster, (transport) =>
+    within(30_000, stop, (signal) => {
+      const platform = cluster.platformOver(transport, observers);
+      return Promise.all([
+        platform.checkHosts?.(plan, signal),
+        platform.findUsedHosts?.(addedHosts(plan), plan.from, signal),
+      ]);
+    }),
   );
   const { kind, faults, hints } = readinessOf(problems ?? []);
   if (kind === 'not-ready') {
@@ -243,10 +249,24 @@ async function checkReadiness(
     throw new ProblemError({ kind: 'not-ready', failure });
   }
   const lines = [
+    ...findings.map(newHostNote),
     ...faults.map(({ host, seen, remedy }) => `${host} is not ready: ${seen}. Before apply, ${remedy}.`),
     ...hints.map(({ host, seen, remedy }) => `${host} ${seen}; ${remedy}.`),
   ];
   return { areReady: kind === 'ready', lines };
+}
+
+/** A note is broken into lines, so it has no command that the operator would copy. */
+function newHostNote(finding: NewHostFinding): string {
+  const { address } = finding;
+  switch (finding.kind) {
+    case 'removable':
+      return `${address} ${finding.seen}. apply refuses this host, and prints the command that empties it.`;
+    case 'in-use':
+      return `${address} ${finding.seen}. apply refuses this host: check the address.`;
+    case 'unknown':
+      return `It is not known whether the new host ${address} is empty: ${finding.reason}. It must answer before apply.`;
+  }
 }
 
 /** Throws when the changed configuration of the platform can't be rolled out. */

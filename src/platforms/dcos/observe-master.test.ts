@@ -96,7 +96,7 @@ describe('a master is observed as', () => {
     [
       'unclean with a DC/OS that this tool did not install',
       { ...empty, dcos: true },
-      { running: false, hasData: true, remarks: [expect.stringContaining('/opt/mesosphere') as string] },
+      { running: false, hasData: true, remarks: [expect.stringContaining('files of a DC/OS') as string] },
     ],
     [
       'fenced',

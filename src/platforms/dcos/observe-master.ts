@@ -145,10 +145,7 @@ function remarksOn(
   change: UnfinishedChange | null,
 ): readonly string[] {
   return compact([
-    !running &&
-      !answer.data &&
-      hasForeignDcos(answer) &&
-      'has files of an earlier DC/OS in /opt/mesosphere or /etc/mesosphere',
+    !running && !answer.data && hasForeignDcos(answer) && 'has files of a DC/OS that no run has installed',
     answer.progress !== '' && `a package activation was interrupted: ${answer.progress}`,
     change !== null &&
       `its configuration has the server list ${describeEnsemble(change.to)}; ZooKeeper last started with ${describeEnsemble(change.from)}`,

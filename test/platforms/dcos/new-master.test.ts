@@ -129,12 +129,6 @@ const faults: readonly Fault[] = [
     remedy: /overlay2/,
   },
   {
-    name: 'an earlier DC/OS',
-    cause: () => host.put('/opt/mesosphere/active/x', ''),
-    seen: /\/opt\/mesosphere/,
-    remedy: /uninstall/,
-  },
-  {
     name: 'a used port that dcos_install.sh finds',
     cause: () => host.put('/proc/net/tcp', socket(80, 'listens')),
     seen: /port 80$/,

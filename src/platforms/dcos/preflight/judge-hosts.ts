@@ -189,7 +189,8 @@ const remedies: readonly (readonly [check: RegExp, remedy: string])[] = [
 
 /**
  * Faults of a host that an install will make a master. `earlier`: what the run does with an earlier DC/OS
- * there. The earlier DC/OS uses space itself, and its name servers end with it.
+ * there; `checkUsedHosts` reports one that is refused. The earlier DC/OS uses space itself, and its name servers end
+ * with it.
  */
 export function newMasterFaults(
   reading: NewMasterReading | HostUnknown,
@@ -203,11 +204,6 @@ export function newMasterFaults(
   return [
     ...commonFaults(reading, isFresh ? installBytes : upgradeBytes),
     ...faultsOn(address, [
-      [
-        !isFresh && earlier === 'refused',
-        `has a DC/OS already: ${installed.join(', ')}`,
-        'check the address, or use a fresh host. Only if this one belongs to no cluster, remove DC/OS: /opt/mesosphere/bin/pkgpanda uninstall, then delete these paths',
-      ],
       [
         detected !== address && detected !== detectedLater,
         `genconf/ip-detect prints '${detected}', expected ${address}`,

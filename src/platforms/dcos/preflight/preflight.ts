@@ -12,11 +12,13 @@ import { checkHosts } from './check-hosts.js';
 import { checkNetwork } from './check-network.js';
 import { checkStores } from './check-stores.js';
 import { checkAuthorityKey, checkIdentity, checkTlsPort } from './check-certificates.js';
+import { checkUsedHosts } from './used-hosts.js';
 import { type Preflight, preflightOf } from './check-subject.js';
 
 const checks: readonly Check<Preflight>[] = [
   // First: the log shows the first notes, and these name the agents that are down.
   checkHosts,
+  checkUsedHosts,
   checkEnsemble,
   checkNetwork,
   checkIdentity,
