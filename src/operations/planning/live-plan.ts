@@ -10,6 +10,7 @@ import { compareVersions } from '../../model/change/upgrade.js';
 import { type Address, addressesIn, idOf, noObservers } from '../../model/ensemble.js';
 import { familyOf } from '../../model/family.js';
 import { formatList } from '../../model/wording.js';
+import { withDuration } from '../../output/plan/timetable.js';
 import { silenceWords } from '../../output/status/silence.js';
 import type { MeasuredElections } from '../../planner/durations.js';
 import { makePlan } from '../../planner/plan-change.js';
@@ -17,6 +18,7 @@ import type { Plan } from '../../planner/plan.js';
 import type { PlannedTasks } from '../../planner/planned-tasks.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import type { PlanRequest } from '../../planner/request.js';
+import { dcosVersion } from '../../platforms/dcos/versions.js';
 import type { LiveCluster, PlannedHost } from '../../platforms/live-cluster.js';
 import { clientNotes } from '../cluster/client-notes.js';
 import { within, withTransport } from '../cluster/cluster.js';
@@ -72,7 +74,8 @@ export async function planLive(
       ? undefined
       : await (await import('./matching-master-list.js')).matchingMasterList(configuration, live.current);
   const measured = await measuredElections(context.home, versionFor(request, live));
-  const { kind, plan } = planRequested(context, request, live, measured, listed);
+  const serviceGate = dcosVersion(named?.cluster.platformVersion ?? '')?.bootstrapGate;
+  const { kind, plan } = planRequested(context, request, { ...live, serviceGate }, measured, listed);
   const unexplained = unexplainedSilence(request, live);
   const assumesHealth = unexplained.length + closed.length > 0;
   const notes = [
@@ -82,7 +85,7 @@ export async function planLive(
     ...(live.unchecked ?? []),
   ];
   if (named === null || plan.stages.length === 0)
-    return { planned: { kind, plan, notes, assumesHealth }, snapshot, readyAtMs: null };
+    return { planned: { kind, plan: withDuration(plan), notes, assumesHealth }, snapshot, readyAtMs: null };
   const unlisted = unlistedHosts(plan, named.cluster);
   if (unlisted.length > 0)
     throw badInput(
@@ -95,7 +98,7 @@ export async function planLive(
   const plannedTasks = await tasksOfRun(cluster, configured, observers);
   const planned = {
     kind,
-    plan: plannedTasks === undefined ? configured : { ...configured, plannedTasks },
+    plan: withDuration(plannedTasks === undefined ? configured : { ...configured, plannedTasks }),
     notes: [...notes, ...(await clientNotes(cluster, plan, signal)), ...lines],
     assumesHealth,
   };
@@ -124,7 +127,7 @@ function versionFor(request: ChangeRequest, live: PlanningFacts): string {
 export function planRequested(
   context: OperationContext,
   request: ChangeRequest,
-  live: PlanningFacts,
+  live: PlanningFacts & Pick<PlanRequest, 'serviceGate'>,
   measured?: MeasuredElections,
   listed?: readonly Address[],
 ): Pick<Planned, 'kind' | 'plan'> {
@@ -159,6 +162,7 @@ export function planRequested(
     candidates: request.candidate,
     down: [...new Set([...addresses(request.down, kind, '--down'), ...gone, ...(live.down ?? [])])],
     gone,
+    serviceGate: live.serviceGate ?? namedDcos(request)?.bootstrapGate,
     observers: (live.observers ?? []).map(({ id, address }) => ({ id, address })),
     ...(live.versions === undefined ? {} : { versions: live.versions }),
     ...(measured === undefined ? {} : { measured }),

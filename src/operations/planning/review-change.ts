@@ -6,6 +6,7 @@ import type { ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
 import { observersIn } from '../../engine/observe/observers.js';
 import { describeEnsemble, idOf } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
+import { withDuration } from '../../output/plan/timetable.js';
 import { unmonitoredWords } from '../../output/status/silence.js';
 import { confirmedRisks } from '../../planner/confirmed-risks.js';
 import type { Plan } from '../../planner/plan.js';
@@ -169,7 +170,7 @@ async function withTrueTasks(
     ...differenceLine('Not in this run', listed, real),
     ...differenceLine('Not in the plan file', real, listed),
   );
-  return { ...plan, plannedTasks };
+  return withDuration({ ...plan, plannedTasks });
 }
 
 /** Such as `backup before the run`. */
