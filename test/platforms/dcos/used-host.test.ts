@@ -102,7 +102,7 @@ test('all paths of a fenced master are listed, and one command empties it', asyn
   for (const path of operatorFiles) host.put(path, 'x');
   const { seen, status } = await typeRemedy();
   expect(status).toBe(0);
-  expect(seen.match(/\/[^ ,]+/g)?.sort()).toEqual([
+  expect(seen.match(/(?<= )\/[^ ,]+/g)?.sort()).toEqual([
     '/etc/mesosphere/roles',
     '/etc/systemd/system/dcos.target',
     '/etc/systemd/system/dcos.target.wants',
@@ -116,7 +116,7 @@ test('all paths of a fenced master are listed, and one command empties it', asyn
 
 test('paths that the operator has deleted are not listed', async () => {
   host.put('/etc/systemd/system/dcos.target', '');
-  expect((await typeRemedy()).seen.match(/\/[^ ,]+/g)).toEqual(['/etc/systemd/system/dcos.target']);
+  expect((await typeRemedy()).seen.match(/(?<= )\/[^ ,]+/g)).toEqual(['/etc/systemd/system/dcos.target']);
 });
 
 test('a former master that still runs is stopped, and gets name servers that work', async () => {

@@ -67,7 +67,7 @@ async function checkConfigured(job: ConfigurationJob): Promise<TaskReading> {
   if (state?.configSha !== sha)
     return {
       kind: 'to-do',
-      evidence: [`this task has not generated a configuration from the present ${file}`],
+      evidence: [`this task has not run the generator with the present ${file}`],
     };
   const { configuration } = state;
   const reading = await (configuration.upgradeUrl === '' ? checkMasters : checkServed)(job, configuration);

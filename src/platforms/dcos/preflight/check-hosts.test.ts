@@ -59,7 +59,7 @@ test('an agent whose faults are ignored is not counted among those that are well
     clientThrough: () => async () => ({ kind: 'refused', reason: '' }) as const,
     loginFailure: async () => null,
   };
-  const plan = { from, down: [], stages: [] };
+  const plan = { from, down: [], stages: [{ number: 1, from, ensemble: from.slice(0, 2), fresh: [] }] };
   const { notes } = await checkHosts(preflightOf({ cluster, transport }, plan, testTask().context, noMesos));
   expect(notes).toContain('DC/OS 1.9.10 runs on 3 masters and 1 agent');
   expect(notes.join('\n')).not.toContain('enough masters');

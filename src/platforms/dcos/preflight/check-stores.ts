@@ -20,7 +20,7 @@ export async function checkStores(preflight: Preflight): Promise<CheckResult> {
   const healthy = [...(cockroach ? ['CockroachDB'] : []), ...(etcd && !isEtcdOff ? ['etcd'] : [])];
   return checked(faults, [
     ...(plan.down.length === 0
-      ? [`every master is a member of ${healthy.join(' and ')}, and no fault is reported there`]
+      ? [`every master is a member, and no fault is reported: ${healthy.join(' and ')}`]
       : []),
     ...blocked.map((line) => `${line}; it can't start until the run replaces ${blockers.join(', ')}`),
     ...cockroachNodes.map(

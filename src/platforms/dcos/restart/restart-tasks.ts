@@ -60,7 +60,7 @@ async function checkNew(job: ConfigurationJob, change: NewConfiguration): Promis
   if (state?.configSha !== sha)
     return {
       kind: 'to-do',
-      evidence: [`this task has not generated a configuration from the present ${job.file}`],
+      evidence: [`this task has not run the generator with the present ${job.file}`],
     };
   const changes = change.changes.map(({ key, before, after }) => `${key}: ${before} → ${after}`);
   return checkServed(job, state.configuration, changes);
