@@ -293,6 +293,6 @@ export function tasksOfRun(
 ): Promise<PlannedTasks | undefined> {
   return withTransport(cluster, async (transport) => {
     const runTasks = cluster.runTasks(transport, plan, observers);
-    return runTasks === null ? undefined : plannedTasksOf(runTasks, plan.stages);
+    return runTasks === null ? undefined : plannedTasksOf(runTasks, plan.stages, plan.soakMs);
   });
 }

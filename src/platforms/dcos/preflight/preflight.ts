@@ -5,6 +5,7 @@ import type { NewConfiguration } from '../../../planner/plan.js';
 import type { ListedPlan } from '../agents/agent-rounds.js';
 import { checkBootstrapAuthority } from '../certificates/bootstrap-authority.js';
 import type { DcosHosts } from '../cluster-file.js';
+import { checkOperatorFiles } from '../operator-files/check-files.js';
 import type { MesosAccess } from '../services/mesos-access.js';
 import { checkGenconf } from './check-genconf.js';
 import { checkEnsemble } from './check-ensemble.js';
@@ -19,6 +20,7 @@ const checks: readonly Check<Preflight>[] = [
   // First: the log shows the first notes, and these name the agents that are down.
   checkHosts,
   checkUsedHosts,
+  checkOperatorFiles,
   checkEnsemble,
   checkNetwork,
   checkIdentity,

@@ -14,6 +14,7 @@ import { jsonIn } from '../../json-text.js';
 import { mapConcurrent } from '../../map-concurrent.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { readBootstrapConfig } from '../configuration/genconf-files.js';
+import { mesosWorkDir } from '../mesos-work-dir.js';
 import { observeMaster } from '../observe-master.js';
 import { masterLibrary, resolversLibrary } from '../shell-libraries.js';
 import type { Preflight } from './check-subject.js';
@@ -66,7 +67,7 @@ export async function findUsedHosts(
     resolversLibrary,
     // `check_preexisting_dcos` in gen/build_deploy/bash.py of dcos/dcos.
     readUsedHost({
-      work_dir: z.string().catch('').parse(content['mesos_master_work_dir']),
+      work_dir: mesosWorkDir(content, version),
       allows_folder: !/^1\.(?:9|10)\b/.test(version),
     }),
   );
