@@ -41,8 +41,10 @@ export async function checkBuild(
   const answer = await runOnBootstrap(job, tagScript(bootstrap));
   if (answer.kind === 'unknown') return unknown(answer.reason);
   const tag = answer.values.get('tag') ?? '';
-  if (isBuildOfMasters(tag, masters))
-    return { kind: 'done', evidence: [`the generator and the masters have the same build: ${tag}`] };
+  if (isBuildOfMasters(tag, masters)) {
+    const compared = masters.filter(({ versionFile }) => versionFile !== '').map(({ address }) => address);
+    return { kind: 'done', evidence: [`the generator has the same build as ${compared.join(', ')}: ${tag}`] };
+  }
   const unit = `succession-${context.id}-version`;
   const end = await runGenerator(job, unit, versionScript(bootstrap));
   if (end.kind === 'unknown') return unknown(end.reason);
