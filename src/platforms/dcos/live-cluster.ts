@@ -78,7 +78,8 @@ function liveDcos(cluster: DcosCluster, completeFile: string): LiveCluster {
     runTasks: (transport, plan) => dcosTasks({ cluster, transport }, plan),
     withNewConfiguration: (transport, plan, signal) =>
       withNewConfiguration({ cluster, transport, signal }, plan),
-    serviceStatus: (transport, signal, signalFor) => serviceStatus({ cluster, transport, signal }, signalFor),
+    serviceStatus: (transport, signal, signalFor, masters = cluster.masters) =>
+      serviceStatus({ cluster: { ...cluster, masters }, transport, signal }, signalFor),
     openAgents: (transport, earlier, signal) => openAgents({ cluster, transport, signal }, earlier),
     clientsOf: null,
     audit: (transport, members, signal) =>

@@ -71,7 +71,9 @@ describe('the tasks around restarts', () => {
     const tasks = dcosTasks({ cluster, transport: nowhere }, { ...plan, stages: [first] });
     expect(ids(tasks.beforeRun())).toEqual(['preflight', 'checks', 'backup']);
     expect(ids([...tasks.beforeStage(stage), ...tasks.afterStage(stage, null)])).toEqual(around);
-    expect(ids(tasks.afterRun([stage]))).toEqual(['soak.1', 'soak.2', 'end.checks']);
+    expect(ids(tasks.afterRun([stage]))).toEqual([]);
+    expect(tasks.soakMs).toBe(400_000);
+    expect(ids(tasks.afterSoak?.([stage]) ?? [])).toEqual(['end.checks']);
   });
 });
 
@@ -93,7 +95,8 @@ describe('the tasks around the stages', () => {
       '2.decommission',
       '2.agents',
     ]);
-    expect(ids(plannedTasks.afterRun(stages))).toEqual(['dns', 'soak.1', 'soak.2', 'end.checks']);
+    expect(ids(plannedTasks.afterRun(stages))).toEqual(['dns']);
+    expect(ids(plannedTasks.afterSoak?.(stages) ?? [])).toEqual(['end.checks']);
   });
 
   test('a rebuild without a change of the server list has the same tasks, and none for agents', () => {
@@ -258,6 +261,7 @@ describe('the databases and checks', () => {
         ...around4.beforeStage(undoes),
         ...around4.afterStage(undoes, null),
         ...around4.afterRun([undoes]),
+        ...(around4.afterSoak?.([undoes]) ?? []),
       ];
       return tasks.map((task) => `${task.id}: ${task.sentence}`);
     };
@@ -285,7 +289,7 @@ describe('the databases and checks', () => {
       },
     );
     await around5
-      .afterRun([undoes])
+      .afterSoak?.([undoes])
       .find((task) => task.id === 'end.checks')
       ?.check(testTask().context);
     expect(checked).toEqual(['10.0.0.1', '10.0.0.2', '10.0.0.3']);

@@ -27,7 +27,6 @@ import { dnsTask } from './dns.js';
 import { preflightTask } from './preflight/preflight.js';
 import { tasksBeforeRestarts } from './restart/restart-tasks.js';
 import { type MesosAccess, mesosAccess } from './services/mesos-access.js';
-import { soakTasks } from './services/soak.js';
 import { storesOf } from './databases/stores.js';
 import { compact } from '../compact.js';
 import { exhibitorTlsTask } from './certificates/exhibitor-tls-task.js';
@@ -49,8 +48,10 @@ export function dcosTasks(hosts: DcosHosts, plan: Pick<Plan, 'from' | 'down' | '
   const change = first === undefined ? null : newConfigurationOf(first);
   const notIn = (ensemble: Ensemble): readonly Address[] =>
     without(addressesIn(plan.from, ...plan.stages.map((stage) => stage.ensemble)), ensemble);
+  const reachedBy = (finished: readonly Stage[]): Ensemble => finished.at(-1)?.ensemble ?? last;
   return {
     settleMs: cluster.settleMs,
+    soakMs: cluster.soakMs ?? defaultSoakMs,
     beforeRun: () =>
       compact([
         preflightTask(hosts, access, plan, change),
@@ -75,22 +76,16 @@ export function dcosTasks(hosts: DcosHosts, plan: Pick<Plan, 'from' | 'down' | '
       const what = `the ${newConfigurationOf(stage) === null ? 'former' : 'new'} configuration`;
       return [...after, agentsTask(hosts, access, stage.number, what)];
     },
-    afterRun: (finished: readonly Stage[]) => {
-      const reached = finished.at(-1)?.ensemble ?? last;
-      return compact([
-        cluster.dns !== undefined &&
-          !isRestart &&
-          dnsTask(cluster.dns, { masters: addressesIn(reached), left: notIn(reached) }),
-        ...soakTasks(cluster.soakMs ?? defaultSoakMs),
-        checksTask(hosts, {
-          id: 'end.checks',
-          masters: addressesIn(reached).filter(
-            (address) =>
-              !plan.down.includes(address) || finished.some(({ fresh }) => fresh.includes(address)),
-          ),
-          waits: true,
-        }),
-      ]);
+    afterRun: (finished) => {
+      if (cluster.dns === undefined || isRestart) return [];
+      const reached = reachedBy(finished);
+      return [dnsTask(cluster.dns, { masters: addressesIn(reached), left: notIn(reached) })];
+    },
+    afterSoak: (finished) => {
+      const masters = addressesIn(reachedBy(finished)).filter(
+        (address) => !plan.down.includes(address) || finished.some(({ fresh }) => fresh.includes(address)),
+      );
+      return [checksTask(hosts, { id: 'end.checks', masters, waits: true })];
     },
   };
 }
