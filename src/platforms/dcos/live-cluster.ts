@@ -24,6 +24,8 @@ import { serviceStatus } from './services/service-status.js';
 import { clusterVersion } from './versions.js';
 import { connectorOver } from '../tunnels/cluster-connector.js';
 import type { Transport } from '../../remote/transport.js';
+import { operatorFileProblems } from './operator-files/check-files.js';
+import { findUsedHosts } from './preflight/used-hosts.js';
 
 /** `tickTime` in DC/OS (`packages/exhibitor/extra/start_exhibitor.py` in dcos/dcos). */
 const tickMs = 2000;
@@ -103,6 +105,8 @@ function dcosPlatform(hosts: DcosHosts): Platform {
     observeService: (address, signal) =>
       observeService(address, reach.clientPort(address), { signal, access: reach.access }),
     observeHost: (address, signal) => observeMaster({ transport, signal }, address),
+    findUsedHosts: (added, ours, signal) => findUsedHosts({ ...hosts, signal }, added, ours),
+    checkHosts: (plan, signal) => operatorFileProblems({ ...hosts, signal, plan }),
     perform: (action: Action, context) => performOnMaster(hosts, action, context),
     furtherConditions: async (moment, signal) =>
       judgeMasters(version, moment, await readMasterServices({ ...hosts, signal }, access, moment)),
