@@ -134,6 +134,15 @@ describe('a record belongs to the planned task at its own place', () => {
     expect(lefts).toEqual(lefts.map((_ms, minute) => (60 - minute) * minuteMs + 30_000));
   });
 
+  test('the soak has the length of --soak, also in a run without other tasks', () => {
+    const chosen = { ...stateAfter(12), plan: { ...plan, soakMs: 15 * minuteMs }, tasks: [] };
+    expect(remainingMs(chosen, startedAt)).toBe(15 * minuteMs);
+    const load = { clients: 1, pauseMs: 100 };
+    const options = { backup: true, ignore: [], load, notify: [], soakMs: 5 * minuteMs };
+    expect(remainingMs({ ...chosen, options }, startedAt)).toBe(5 * minuteMs);
+    expect(timetable(chosen.plan, null).soakMs).toBe(15 * minuteMs);
+  });
+
   test('a soak that has ended early counts no more', () => {
     const tasks = [task('soak', startedAt, minuteMs), task('checks', startedAt + minuteMs, null)];
     expect(left(12, tasks, startedAt + minuteMs)).toBe(30_000);

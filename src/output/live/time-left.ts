@@ -2,6 +2,7 @@
 
 import type { Stage } from '../../planner/plan.js';
 import { isRollback, type RunState, type TaskState } from '../../engine/journal/run-state.js';
+import { isSoakRequest, soakLeftMs, withSoakTask } from '../../engine/journal/soak-state.js';
 import type { TaskPlace } from '../../engine/contract/task-data.js';
 import { stepsOf } from '../dashboard/plan-path.js';
 import { timesOf } from '../report/run-times.js';
@@ -62,11 +63,14 @@ function isBare({ purpose, plan, stages, tasks }: RunState): boolean {
   return purpose !== 'apply' || (plan.plannedTasks === undefined && stages.length > 0 && tasks.length === 0);
 }
 
-/** The plan has no tasks for a rollback, except those at its end. */
+const noTasks: PlannedTasks = { beforeRun: [], stages: [], afterRun: [] };
+
+/** The plan has no tasks for a rollback, except those at its end. `resume --soak` changes the soak. */
 function plannedTasksInRun(state: RunState): PlannedTasks {
-  if (isBare(state)) return { beforeRun: [], stages: [], afterRun: [] };
-  const { plan, undoes } = state;
-  const plannedTasks = plan.plannedTasks ?? usualPlannedTasks(plan);
+  const { plan, undoes, options, purpose } = state;
+  if (purpose !== 'apply') return noTasks;
+  const listed = isBare(state) ? noTasks : (plan.plannedTasks ?? usualPlannedTasks(plan));
+  const plannedTasks = { ...listed, afterRun: withSoakTask(listed.afterRun, options?.soakMs ?? plan.soakMs) };
   return isRollback({ undoes }) ? { ...plannedTasks, beforeRun: [], stages: [] } : plannedTasks;
 }
 
@@ -102,18 +106,25 @@ function recordsOf(
 }
 
 function taskPart(state: RunState, task: PlannedTask, pieces: readonly TaskState[], now: number): PlanPart {
-  const own = timesOf([state]);
   const isOpen = pieces.some((piece) => piece.done === null);
+  if (task.kind === 'soak')
+    return {
+      begun: pieces.length > 0,
+      open: isOpen,
+      leftMs: soakLeftMs(state, taskTime(task, null).ms, now),
+    };
+  const own = timesOf([state]);
   const spentMs = pieces.reduce((sum, { done, startedAt }) => sum + (done?.tookMs ?? now - startedAt), 0);
   const fullMs = taskTime(task, isOpen ? null : own).ms;
-  // Only tasks with a planned duration have several parts.
-  const isOver = pieces.length > 0 && !isOpen && task.ms === undefined;
+  const isOver = pieces.length > 0 && !isOpen;
   return { begun: pieces.length > 0, open: isOpen, leftMs: isOver ? 0 : Math.max(0, fullMs - spentMs) };
 }
 
 /** The plan counts one quiet time for each stage; a run can add more. */
 function quietPart({ approvals }: RunState, task: PlannedTask, stage: number | null, now: number): PlanPart {
-  const quiet = approvals.filter(({ subject }) => subject.kind === 'quiet-time' && subject.stage === stage);
+  const quiet = approvals
+    .filter((approval) => !isSoakRequest(approval))
+    .filter(({ subject }) => subject.kind === 'quiet-time' && subject.stage === stage);
   const pending = quiet.find((approval) => approval.given === null);
   if (pending !== undefined)
     return { begun: true, open: true, leftMs: Math.max(0, (pending.until ?? now) - now) };

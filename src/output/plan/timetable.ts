@@ -4,6 +4,7 @@ import { sameEnsemble } from '../../model/ensemble.js';
 import type { Plan, Stage } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { type TaskKind, taskTraits } from '../../engine/contract/task-kinds.js';
+import { withSoakTask } from '../../engine/journal/soak-state.js';
 import type { StepKind } from '../../model/stage.js';
 import type { PlannedTasks, PlannedTask } from '../../planner/planned-tasks.js';
 
@@ -92,9 +93,9 @@ export function taskTime(
 }
 
 /** The usual tasks of the platform, for a plan that does not list its own. */
-export function usualPlannedTasks({ platform, stages }: Plan): PlannedTasks {
+export function usualPlannedTasks({ platform, stages, soakMs }: Plan): PlannedTasks {
   const { usualTasks: usual } = traitsOf(platform);
-  if (usual === null) return { beforeRun: [], stages: [], afterRun: [] };
+  if (usual === null) return { beforeRun: [], stages: [], afterRun: withSoakTask([], soakMs) };
   return {
     beforeRun: usual.beforeRun,
     stages: stages.map((stage) => ({
@@ -104,7 +105,7 @@ export function usualPlannedTasks({ platform, stages }: Plan): PlannedTasks {
         ...(hasOtherList(stage) && stage === stages.at(-1) ? usual.afterLastListChange : []),
       ],
     })),
-    afterRun: usual.afterRun,
+    afterRun: withSoakTask(usual.afterRun, soakMs),
   };
 }
 

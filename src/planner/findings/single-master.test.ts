@@ -41,7 +41,7 @@ test.each([
 });
 
 test.each([
-  ['a replacement with two faults', '246', '256', { faults: 2 }],
+  ['a rebuild with two faults', '246', '', { change: edits({ rebuild: hosts('2') }), faults: 2 }],
   ['a ZooKeeper that DC/OS does not have', '246', '247', { zookeeper: '3.5.5' }],
   ['a reconfiguration', '246', '247', { reconfigure: true }],
   ['a reconfiguration of a later ZooKeeper', '246', '247', { reconfigure: true, zookeeper: '3.5.5' }],
