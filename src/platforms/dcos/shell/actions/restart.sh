@@ -80,5 +80,11 @@ while has_old_processes; do
 done
 [ -z "$restarted_units" ] || say did "the former processes of these units have ended:$restarted_units"
 
-start_all
-await_zookeeper "$list"
+# start_all takes more than a second, so it comes last if the new Exhibitor waits for its request.
+if exhibitor_runs; then
+  await_zookeeper "$list"
+  start_all
+else
+  start_all
+  await_zookeeper "$list"
+fi
