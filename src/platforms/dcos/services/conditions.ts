@@ -13,6 +13,7 @@ import type { Condition } from '../../../engine/contract/expectation.js';
 import type { GateMoment } from '../../../engine/contract/platform.js';
 import type { DcosVersion } from '../versions.js';
 import { compact } from '../../compact.js';
+import { mesosLeaderOf } from './mesos-leader.js';
 
 /** Answers of the running members. */
 export interface MasterReadings {
@@ -163,7 +164,8 @@ function logsRecovered(
     ...missing.map(({ address, fault }) => `${address}: ${fault}`),
     later.length > 0 && `not possible yet: ${later.join(', ')} (services or logs wait for other masters)`,
   ]).join('; ');
-  return condition('mesos-logs', missing.length === 0 ? 'pass' : 'wait', seen);
+  const state = missing.length === 0 ? 'pass' : 'wait';
+  return { ...condition('mesos-logs', state, seen), mesosLeader: mesosLeaderOf(masters) };
 }
 
 function oneElected(running: readonly Address[], { masters }: MasterReadings): Condition {
