@@ -16,8 +16,12 @@ export function explainFailure(
       `disable dcos.target and dcos-setup on ${host}`,
     ],
     leftovers: [
-      `${host} has an earlier DC/OS or its data`,
-      `check the address, or use a fresh host. Only if ${host} belongs to no cluster: save the data that you need, and uninstall DC/OS`,
+      `${host} has files of an earlier DC/OS: ${detail}`,
+      `check the address, or use a fresh host. Only if ${host} belongs to no cluster: save the data that you need, stop its dcos-* units, and delete these paths`,
+    ],
+    wipe: [
+      `the wipe of ${host} is incomplete: ${detail}; nothing was installed`,
+      `find out on ${host} what keeps these paths, such as a mount or a read-only disk`,
     ],
     'installed-otherwise': [
       `${host} runs a DC/OS that this step did not install`,

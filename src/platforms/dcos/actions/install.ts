@@ -4,9 +4,12 @@ import { describeEnsemble, idOf } from '../../../model/ensemble.js';
 import { shellFile, type ShellPart, shellScript } from '../../../remote/shell-file.js';
 import { portLibrary } from '../../hosts/blocked-ports.js';
 import { failed } from '../../outcome.js';
+import { withExhibitorCertificates } from '../certificates/exhibitor-tls-task.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { readGenconfFiles } from '../configuration/genconf-files.js';
 import { authorityKeyPath } from '../enterprise-places.js';
+import { mesosWorkDir } from '../mesos-work-dir.js';
+import { copyOperatorFiles } from '../operator-files/copy-files.js';
 import {
   ipDetectLibrary,
   masterLibrary,
@@ -28,6 +31,7 @@ const install = shellFile(new URL('../shell/actions/install.sh', import.meta.url
   'leftovers',
   'electing_members',
   'authority_key',
+  'moved_work_dir',
 ]);
 
 /** All shell functions that install.sh calls. */
@@ -73,6 +77,8 @@ export async function installMaster(
     return failed(`there is no ip-detect on ${bootstrap.address}`, 'restore the file in genconf/');
   const electing = await electingMembers({ transport, signal }, ensemble, address);
   if (electing.kind === 'failed') return failed(electing.reason, electing.remedy);
+  const files = await copyOperatorFiles({ transport, signal }, address, electing.members);
+  if (files.kind !== 'done') return files;
   const script = shellScript(
     installLibraries,
     install({
@@ -84,6 +90,7 @@ export async function installMaster(
       leftovers: leftovers === 'keep' ? 'refuse' : leftovers,
       electing_members: electing.members,
       authority_key: (outputs.authorityKey ?? null) === null ? '' : authorityKeyPath,
+      moved_work_dir: mesosWorkDir(genconf.content, cluster.dcos.version),
     }),
   );
   const outcome = await runHostAction(
@@ -91,5 +98,10 @@ export async function installMaster(
     { address, unitSuffix: 'install', script, stdin: ipDetect, timeoutMs: installMs },
     context,
   );
-  return { ...outcome, evidence: [...electing.evidence, ...outcome.evidence] };
+  const evidence = [...electing.evidence, ...files.evidence, ...outcome.evidence];
+  return withExhibitorCertificates(
+    { ...hosts, signal },
+    { address, masters: electing.members },
+    { ...outcome, evidence },
+  );
 }

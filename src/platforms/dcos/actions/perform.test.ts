@@ -150,6 +150,7 @@ const members =
   (elects: { readonly status?: number; readonly stdout?: string }): Answer =>
   ({ host, command }) => {
     if (host === '127.0.0.10') return { stdout: genconf };
+    if (command.includes('isIntact')) return { stdout: 'isIntact=no\n' };
     return command.includes('say elections') ? elects : {};
   };
 const electing = 'exhibitor=runs\nzookeeper=runs\nelections=open\n';

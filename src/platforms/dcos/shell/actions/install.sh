@@ -19,6 +19,7 @@
 : "${electing_members?}" # The addresses of the members whose election port is open (a list).
 : "${authority_key?}"    # The path of the key of the operator's certificate authority; empty if DC/OS uses
                          # its own.
+: "${moved_work_dir?}"   # mesos_master_work_dir of config.yaml; empty if Mesos has its usual folder.
 
 has_own_stamp() {
   [ "$(cat "$stamp_file" 2>/dev/null)" = "$stamp" ]
@@ -89,12 +90,13 @@ if has_own_stamp && has_started; then
   exit 0
 fi
 
-if has_data || has_dcos; then
+earlier_paths=$(dcos_leftovers "$moved_work_dir")
+if has_data || [ -n "$earlier_paths" ]; then
   if ! has_own_stamp; then
-    [ "$leftovers" = wipe ] || fail leftovers 'DC/OS'
+    [ "$leftovers" = wipe ] || fail leftovers "${earlier_paths:-$data $log}"
     ! exhibitor_runs || fail installed-otherwise 'Exhibitor runs'
   fi
-  wipe
+  wipe "$moved_work_dir"
 fi
 
 [ -z "$authority_key" ] || require_authority_key
