@@ -1,7 +1,10 @@
 // Two of five machines are lost with their disks, and a remaining member has rebooted, on a version whose services wait
 // for all masters. On a restarted member only ZooKeeper runs. The only remedy is to replace both dead masters. Until
 // the second is back, no service can be checked.
+//
+// The operator has added files to the masters, and config.yaml moves the work folder of Mesos.
 
+import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../src/output/report/report.js';
@@ -19,6 +22,15 @@ const [booted, , rebuilt, , dead] = masters;
 const newMember = '172.31.31.70';
 const after = [...masters.filter((one) => one !== dead), newMember];
 
+const workDir = '/data/mesos';
+const added = {
+  '/var/lib/dcos/marathon/environment': 'JAVA_OPTS=-Xmx8g',
+  '/var/lib/dcos/metronome/environment': 'JAVA_OPTS=-Xmx2g',
+  '/etc/mesosphere/mesos/master.env': 'MESOS_OFFER_TIMEOUT=30secs',
+};
+/** Each master has its own address in this file. */
+const ofOneHost = '/etc/mesosphere/backup.env';
+
 describe.skipIf(whyNoHosts() !== null)(`two of five masters of DC/OS ${version} are dead`, () => {
   let lab: DcosLab;
   beforeAll(async () => {
@@ -31,7 +43,11 @@ describe.skipIf(whyNoHosts() !== null)(`two of five masters of DC/OS ${version} 
       privateAgents: ['172.31.20.11'],
       security: 'permissive',
       timing: { cockroachFillMs: 5000 },
+      config: { mesos_master_work_dir: workDir },
     });
+    for (const master of masters)
+      for (const [path, text] of Object.entries({ ...added, [ofOneHost]: `HOST=${master}` }))
+        await lab.on(master, `mkdir -p ${dirname(path)} && echo ${text} >${path} && chmod 640 ${path}`);
   });
   afterAll(() => lab.end());
 
@@ -39,6 +55,13 @@ describe.skipIf(whyNoHosts() !== null)(`two of five masters of DC/OS ${version} 
     const ask = `exec 3<>/dev/tcp/${master}/2181 && echo srvr >&3 && timeout 5 cat <&3`;
     for (let said = ''; !said.includes('Mode:'); await sleep(2000))
       said = await lab.on(master, `bash -c '${ask}'`).catch(() => '');
+  }
+
+  async function expectAddedFiles(master: string): Promise<void> {
+    for (const [path, text] of Object.entries(added))
+      expect(await lab.on(master, `stat -c %a ${path} && cat ${path}`)).toBe(`640\n${text}\n`);
+    const mesos = '$(systemctl show -p MainPID dcos-mesos-master | cut -d = -f 2)';
+    expect(await lab.on(master, `cat /proc/${mesos}/environ`)).toContain('MESOS_OFFER_TIMEOUT=30secs');
   }
 
   test('both are replaced, no write is lost, and the databases are complete', async () => {
@@ -70,6 +93,11 @@ describe.skipIf(whyNoHosts() !== null)(`two of five masters of DC/OS ${version} 
     const evidence = (id: string): string =>
       report.tasks.find((task) => task.id === id)?.evidence.join('\n') ?? 'none';
     expect(evidence('preflight')).toMatch(new RegExp(`services .*${dead}`));
+    for (const master of [newMember, rebuilt]) {
+      await expectAddedFiles(master);
+      expect(evidence('preflight')).toContain(`${master} does not get ${ofOneHost}`);
+    }
+    expect(end.out + end.err).not.toContain('-Xmx8g');
     expect(evidence('1.decommission')).toBe('none');
     expect(evidence('2.decommission')).toContain('CockroachDB: all ranges');
     const nodes = await lab.on(
@@ -87,5 +115,21 @@ describe.skipIf(whyNoHosts() !== null)(`two of five masters of DC/OS ${version} 
         'registrar/log/ensemble_size': masters.length,
       });
     }
+  });
+
+  test("a living master is rebuilt with the operator's files, and without its old log of Mesos", async () => {
+    const log = `${workDir}/replicated_log`;
+    await lab.on(
+      booted,
+      `ls -d ${log} && mkdir ${log}.succession-1 && touch ${log}.succession-1/LOG /data/mesos/notes`,
+    );
+    const { stages } = await lab.change('--rebuild', booted);
+    expect(stages.flatMap(({ steps }) => steps.flatMap((step) => step.evidence)).join()).not.toContain(
+      'Traceback',
+    );
+    await expectAddedFiles(booted);
+    expect(await lab.on(booted, `cat ${ofOneHost}; ls ${workDir}`)).toBe(
+      `HOST=${booted}\nnotes\nreplicated_log\n`,
+    );
   });
 });
