@@ -4,10 +4,16 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import * as z from 'zod';
 import type { NewHostFinding } from '../../../src/engine/contract/used-host.js';
 import { describeEnsemble, sortedEnsemble } from '../../../src/model/ensemble.js';
+import { commonFields, operate } from '../../../src/operations/operate.js';
+import { changeFields } from '../../../src/operations/planning/change-request.js';
+import { planLive } from '../../../src/operations/planning/live-plan.js';
+import { parseDcosFile } from '../../../src/platforms/dcos/live-cluster.js';
 import { observeMaster } from '../../../src/platforms/dcos/observe-master.js';
 import { findUsedHosts } from '../../../src/platforms/dcos/preflight/used-hosts.js';
+import type { LiveCluster } from '../../../src/platforms/live-cluster.js';
 import type { Transport } from '../../../src/remote/transport.js';
 import { type FakeHost, fakeHost } from '../../support/dcos/fake-host.js';
 import { testCluster } from '../../support/dcos/task-context.js';
@@ -194,4 +200,56 @@ test('a host that does not exist yet is unknown', async () => {
   expect(await find('1.9.10', '10.0.0.9')).toEqual([
     { kind: 'unknown', address: '10.0.0.9', reason: 'no route' },
   ]);
+});
+
+/** What `plan` returns for the replacement of the third master. No port of any host is asked. */
+async function planFor(address: string) {
+  const parsed = parseDcosFile(JSON.stringify(testCluster), 'succession.yaml');
+  const opened = parsed.ok ? await parsed.value.open(signal) : parsed;
+  if (!opened.ok) return expect.fail(JSON.stringify(opened));
+  const cluster: LiveCluster = {
+    ...opened.value,
+    transport: () => transport,
+    withHosts: async () => cluster,
+    platformOver: (...over) => ({
+      ...opened.value.platformOver(...over),
+      checkHosts: async () => [],
+      observeService: async (master) => ({
+        port: 'open',
+        zxid: '0x100000001',
+        epoch: 1,
+        serverId: null,
+        syncedFollowers: null,
+        ensemble: null,
+        evidence: '',
+        version: '3.4.8',
+        leaderUptimeMs: null,
+        digestMismatches: null,
+        address: master,
+        mode: master === '10.0.0.1' ? 'leader' : 'follower',
+      }),
+    }),
+  };
+  const schema = z.object({ ...commonFields, ...changeFields });
+  return operate(
+    schema,
+    { home: host.folder, replace: [`10.0.0.3=${address}`] },
+    {},
+    async (context, request) => {
+      const named = { file: 'succession.yaml', cluster };
+      return (await planLive(context, { ...request, platform: 'dcos' }, named)).planned;
+    },
+  );
+}
+
+test('plan names the paths of a used host, and still plans for a host that does not exist yet', async () => {
+  master(formerList);
+  expect(await planFor(newHost)).toMatchObject({
+    kind: 'planned',
+    notes: [expect.stringMatching(/^10\.0\.0\.4 .*dcos\.target\.wants, \/var\/lib\/dcos\/exhibitor\./)],
+  });
+  expect(await planFor('10.0.0.9')).toMatchObject({
+    kind: 'planned',
+    notes: [expect.stringMatching(/not known .*10\.0\.0\.9 .*no route/)],
+  });
 });
