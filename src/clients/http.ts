@@ -20,6 +20,9 @@ export type HttpAnswer<T> =
       readonly status?: number;
     };
 
+/** The size limit of an answer whose request sets none. */
+export const usualAnswerBytes: number = 32 * 1024 * 1024;
+
 /** One request. No `reason` holds the secrets. */
 export interface HttpOptions {
   readonly timeoutMs: number;
@@ -113,7 +116,7 @@ export async function requestText(url: string, options: HttpOptions): Promise<Ht
     try {
       const stream = protocol === 'https:' ? secured(link.stream, server, options.authority) : link.stream;
       const response = await responseTo(url, { stream, defaultPort }, options, limit);
-      return await bodyOf(response, options.maxBytes ?? 32 * 1024 * 1024);
+      return await bodyOf(response, options.maxBytes ?? usualAnswerBytes);
     } catch (error) {
       if (stop.aborted) return { kind: 'silent', reason: 'stopped' };
       const message = error instanceof Error ? error.message : String(error);

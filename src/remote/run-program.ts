@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process';
 import { StringDecoder } from 'node:string_decoder';
 import type { CommandOptions, CommandResult, UnknownCause } from './transport.js';
 
-/** A program that prints more is killed. No command of ours prints nearly as much. */
-const outputLimitBytes = 16 * 1024 * 1024;
+/** A program that prints more is killed, unless its caller has set `maxBytes`. */
+const usualMaxBytes = 16 * 1024 * 1024;
 
 /** A program with its input. */
 export interface ProgramRun extends CommandOptions {
@@ -22,7 +22,7 @@ export type ProgramEnd = CommandResult & { readonly stdout: string; readonly std
  * daemon in another session survives. Never throws.
  */
 export function runProgram(run: ProgramRun): Promise<ProgramEnd> {
-  const { program, signal, timeoutMs, heldBack, silenceMs, onLine } = run;
+  const { program, signal, timeoutMs, heldBack, silenceMs, onLine, maxBytes = usualMaxBytes } = run;
   if (signal.aborted) return Promise.resolve(unknown('stopped before it was run', 'stopped'));
   return new Promise((resolve) => {
     const child = spawn(program, run.args, {
@@ -79,7 +79,7 @@ export function runProgram(run: ProgramRun): Promise<ProgramEnd> {
     const collect = (chunks: Buffer[]) => (chunk: Buffer) => {
       if (!isInputHeldBack) silence?.refresh();
       bytes += chunk.length;
-      if (bytes > outputLimitBytes) giveUp(`printed more than ${outputLimitBytes} bytes`);
+      if (bytes > maxBytes) giveUp(`printed more than ${maxBytes} bytes`);
       else chunks.push(chunk);
     };
     child.stdout.on('data', collect(stdout));

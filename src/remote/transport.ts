@@ -25,6 +25,8 @@ export interface CommandOptions {
   readonly isSingle?: boolean;
   /** ms without any output after which the outcome is `unknown`; absent: no such limit. */
   readonly silenceMs?: number;
+  /** Bytes of output after which the outcome is `unknown`. Default: 16 MiB. */
+  readonly maxBytes?: number;
   /** Called when the host is ready and gets the command. Nothing has run before that. */
   readonly onStart?: () => void;
   /** Called with each line of the standard output as it arrives. */

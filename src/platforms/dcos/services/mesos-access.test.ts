@@ -7,6 +7,7 @@ import { text } from 'node:stream/consumers';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { listening } from '../../../../test/support/network/local-servers.js';
 import { testCluster } from '../../../../test/support/dcos/task-context.js';
+import { queryAgentList } from '../../../clients/mesos-inventory.js';
 import { queryMesosMaster } from '../../../clients/mesos.js';
 import type { Transport } from '../../../remote/transport.js';
 import type { DcosCluster } from '../cluster-file.js';
@@ -40,6 +41,7 @@ beforeAll(async () => {
     const end = (status: number, document: unknown): void => {
       response.writeHead(status).end(JSON.stringify(document));
     };
+    if (request.url === '/slaves') return end(200, { slaves: [], padding: 'x'.repeat(33 * 1024 * 1024) });
     if (request.url !== '/acs/api/v1/auth/login') {
       const isKnown = request.headers.authorization === `token=${token}`;
       end(isKnown ? 200 : 401, { 'master/elected': 1, 'registrar/log/recovered': 1 });
@@ -100,6 +102,11 @@ test('simultaneous requests share one login, and repeat it when the token has ex
   expect(again.map((answer) => answer.kind)).toEqual(['answered', 'answered']);
   expect(logins.length).toBe(2);
   expect(await access.loginFailure([master], never)).toBeNull();
+});
+
+test('the list of agents can exceed the usual size of an answer, as without strict security', async () => {
+  const options = { timeoutMs: 20_000, signal: never, port, ask: accessOf().clientThrough([master]) };
+  expect(await queryAgentList(master, options)).toEqual({ kind: 'answered', value: [] });
 });
 
 test('a wrong password is sent once, and is in no message', async () => {

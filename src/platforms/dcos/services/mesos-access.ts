@@ -74,12 +74,11 @@ export function mesosAccess(hosts: DcosHosts, loginPort = 443): MesosAccess {
   };
   return {
     clientThrough: (through) => async (url, schema, options) => {
-      const { timeoutMs, signal } = options;
       for (let isRetry = false; ; isRetry = true) {
-        const given = await tokenFrom(through, signal);
+        const given = await tokenFrom(through, options.signal);
         if (given.kind !== 'given') return { kind: 'forbidden', reason: given.reason };
         const { authority, token } = given;
-        const question = { authority, authorization: `token=${token}`, timeoutMs, signal };
+        const question = { ...options, authority, authorization: `token=${token}` };
         const answer = await askThrough(through)(url.replace(/^http:/, 'https:'), schema, question);
         if (isRetry || answer.kind !== 'forbidden' || answer.status !== 401) return answer;
         await forget(given);
