@@ -17,7 +17,18 @@ export function queryMesosAgent(
   return requestService(address, agentPort, 'metrics/snapshot', agentMetricsSchema, options);
 }
 
-/** The state of an agent and its tasks. `forbidden`: the agent requires a token (strict security). */
+/** A task of a framework that does not checkpoint. A restart of its agent ends it. */
+export interface EndingTask {
+  /** The name of the framework. */
+  readonly framework: string;
+  readonly frameworkId: string;
+  readonly id: string;
+}
+
+/**
+ * The state of an agent and its tasks. `forbidden`: the agent requires a token (strict security). `silent`: no
+ * answer came, so the agent can be running.
+ */
 export type AgentReading =
   | {
       readonly kind: 'known';
@@ -26,20 +37,27 @@ export type AgentReading =
       /** Null: the metrics were not read. */
       readonly registered: boolean | null;
       readonly uptimeMs: number | null;
-      /** Ids of the tasks that run. */
+      /** Ids of the running tasks of frameworks that checkpoint. */
       readonly tasks: readonly string[];
+      /** The tasks of all other frameworks, also those that are about to start. */
+      readonly ending: readonly EndingTask[];
       /** Ids of tasks that finished, or that their framework killed, as far as the agent remembers. */
       readonly ended: readonly string[];
     }
-  | { readonly kind: 'forbidden' | 'unknown'; readonly reason: string };
+  | { readonly kind: 'forbidden' | 'silent' | 'unknown'; readonly reason: string };
 
 const taskSchema = z.object({ id: z.string(), state: z.string() });
 /** Each executor has both lists, also a command executor (`src/slave/http.cpp`, Mesos 1.2 to 1.10). */
 const executorSchema = z.object({
   tasks: z.array(taskSchema),
   completed_tasks: z.array(taskSchema),
+  queued_tasks: z.array(z.object({ id: z.string() })).default([]),
 });
 const frameworkSchema = z.object({
+  id: z.string().optional(),
+  name: z.string().default(''),
+  /** Mesos always writes it. */
+  checkpoint: z.boolean().optional(),
   executors: z.array(executorSchema).default([]),
   completed_executors: z.array(executorSchema).default([]),
 });
@@ -51,6 +69,18 @@ const stateSchema = z.object({
 
 function runningTasks({ tasks }: z.infer<typeof executorSchema>): readonly string[] {
   return tasks.filter((task) => task.state === 'TASK_RUNNING').map((task) => task.id);
+}
+
+const liveStates = new Set(['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING', 'TASK_KILLING']);
+
+function endingOf({ id, name, executors }: z.infer<typeof frameworkSchema>): readonly EndingTask[] {
+  const frameworkId = id ?? name;
+  return executors
+    .flatMap(({ tasks, queued_tasks: queued }) => [
+      ...tasks.filter(({ state }) => liveStates.has(state)),
+      ...queued,
+    ])
+    .map((task) => ({ framework: name || frameworkId, frameworkId, id: task.id }));
 }
 
 function endedOf(framework: z.infer<typeof frameworkSchema>): readonly string[] {
@@ -73,11 +103,14 @@ export async function observeAgent(
   if (state.kind !== 'answered') return failedReading(state);
   if (metrics !== null && metrics.kind !== 'answered') return failedReading(metrics);
   const { id, frameworks, completed_frameworks: completed } = state.value;
-  const tasks = frameworks.flatMap(({ executors }) => executors.flatMap(runningTasks));
+  const tasks = frameworks
+    .filter(({ checkpoint }) => checkpoint !== false)
+    .flatMap(({ executors }) => executors.flatMap(runningTasks));
+  const ending = frameworks.filter(({ checkpoint }) => checkpoint === false).flatMap(endingOf);
   const ended = [...frameworks, ...completed].flatMap(endedOf);
-  return { kind: 'known', id, registered: null, uptimeMs: null, ...metrics?.value, tasks, ended };
+  return { kind: 'known', id, registered: null, uptimeMs: null, ...metrics?.value, tasks, ending, ended };
 }
 
 function failedReading({ kind, reason }: Exclude<HttpAnswer<unknown>, { kind: 'answered' }>): AgentReading {
-  return { kind: kind === 'forbidden' ? 'forbidden' : 'unknown', reason };
+  return { kind: kind === 'forbidden' || kind === 'silent' ? kind : 'unknown', reason };
 }

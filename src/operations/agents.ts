@@ -4,18 +4,21 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as z from 'zod';
 import type { HostProblem } from '../engine/contract/host-problem.js';
-import type { AgentResult, AgentsLeft } from '../engine/contract/task-data-dcos.js';
+import type { AgentsLeft } from '../engine/contract/task-data-dcos.js';
+import type { TaskAnswer, TaskQuestion } from '../engine/contract/task-question.js';
 import { addressesIn } from '../model/ensemble.js';
 import { invariant } from '../model/invariant.js';
 import { countWords } from '../model/wording.js';
 import type { AgentsReport } from '../output/status/agents.js';
 import { type JournalledRound, journalledRound } from '../platforms/dcos/agents/agents-journal.js';
 import type {
+  AgentEnd,
   AgentsContext,
   ClusterAgents,
   EarlierRuns,
   RoundEnd,
 } from '../platforms/dcos/agents/cluster-agents.js';
+import { endingLines } from '../platforms/dcos/agents/ending-tasks.js';
 import type { LiveCluster } from '../platforms/live-cluster.js';
 import { zookeeperLock } from '../platforms/zookeeper/cluster-lock.js';
 import { pause } from '../remote/pause.js';
@@ -35,6 +38,8 @@ import { version } from './version.js';
 const requestSchema = z.strictObject({
   ...commonFields,
   cluster: lineSchema.optional(),
+  /** End Mesos tasks of frameworks that do not checkpoint, without a question. */
+  allowTaskLoss: z.boolean().default(false),
   work: z.discriminatedUnion('kind', [
     /** List the agents that are not done, and change nothing. */
     z.strictObject({ kind: z.literal('check') }),
@@ -58,6 +63,8 @@ interface AgentsOperator extends Operator {
   readonly beforeRound: () => void;
   /** Decides whether the agents are updated. Nothing has been changed before the answer. */
   readonly confirmRound: (review: RoundReview) => Promise<boolean>;
+  /** Asks whether agents can restart although that ends tasks. Without it, these agents are left. */
+  readonly confirmTaskLoss?: (question: TaskQuestion) => Promise<TaskAnswer>;
   /**
    * Shows the result. Only then does the journal close the round, so that after a crash the next round
    * reports the same agents again. `clusterFile`: the file that the operation has used.
@@ -78,6 +85,7 @@ interface Round {
   readonly cluster: string;
   readonly agents: ClusterAgents;
   readonly journal: JournalledRound;
+  readonly allowTaskLoss: boolean;
 }
 
 /** Checks or updates the agents of a DC/OS cluster, or exports the script that updates them. */
@@ -85,38 +93,46 @@ export function workOnAgents(
   options: z.input<typeof requestSchema>,
   operator: AgentsOperator,
 ): Promise<AgentsOutcome | Failed> {
-  return operate(requestSchema, options, operator, async (context, { cluster: named, work }) => {
-    const file = clusterFile(context, named);
-    const cluster = await readCluster(file, context.signal);
-    const { openAgents } = cluster;
-    if (openAgents === undefined)
-      throw badInput(`${file} is not a DC/OS cluster.`, '  Only DC/OS has agents.');
-    const doWork = async (append: AppendRecord): Promise<AgentsOutcome> => {
-      const rounds = await earlierRounds(context.home, cluster.name);
-      const earlier = await earlierRuns(context.home, cluster.name, rounds);
-      if (work.kind !== 'check') await refuseDuringRun(context, cluster, earlier);
-      operator.beforeRound();
-      return withTransport(cluster, async (transport) => {
-        const opened = await openAgents(transport, earlier, context.signal);
-        if (opened.kind === 'problem') throw notReadyError(opened.problem);
-        const agents = opened.value;
-        if (work.kind === 'export') return exportTo(context, work.folder, agents);
-        const remembered = [...earlier.known, ...earlier.left];
-        const start = {
-          package: agents.package,
-          version,
-          now: Date.now(),
-          remembered,
-          untouched: agents.untouched,
-        };
-        const journal = journalledRound(rounds, start, append);
-        return doRound({ context, operator, file, cluster: cluster.name, agents, journal }, work.kind);
-      });
-    };
-    return work.kind === 'update'
-      ? withAgentsJournal(context.home, cluster.name, doWork)
-      : doWork(refuseRecord);
-  });
+  return operate(
+    requestSchema,
+    options,
+    operator,
+    async (context, { cluster: named, work, allowTaskLoss }) => {
+      const file = clusterFile(context, named);
+      const cluster = await readCluster(file, context.signal);
+      const { openAgents } = cluster;
+      if (openAgents === undefined)
+        throw badInput(`${file} is not a DC/OS cluster.`, '  Only DC/OS has agents.');
+      const doWork = async (append: AppendRecord): Promise<AgentsOutcome> => {
+        const rounds = await earlierRounds(context.home, cluster.name);
+        const earlier = await earlierRuns(context.home, cluster.name, rounds);
+        if (work.kind !== 'check') await refuseDuringRun(context, cluster, earlier);
+        operator.beforeRound();
+        return withTransport(cluster, async (transport) => {
+          const opened = await openAgents(transport, earlier, context.signal);
+          if (opened.kind === 'problem') throw notReadyError(opened.problem);
+          const agents = opened.value;
+          if (work.kind === 'export') return exportTo(context, work.folder, agents);
+          const remembered = [...earlier.known, ...earlier.left];
+          const start = {
+            package: agents.package,
+            version,
+            now: Date.now(),
+            remembered,
+            untouched: agents.untouched,
+          };
+          const journal = journalledRound(rounds, start, append);
+          return doRound(
+            { context, operator, file, cluster: cluster.name, agents, journal, allowTaskLoss },
+            work.kind,
+          );
+        });
+      };
+      return work.kind === 'update'
+        ? withAgentsJournal(context.home, cluster.name, doWork)
+        : doWork(refuseRecord);
+    },
+  );
 }
 
 function refuseRecord(): never {
@@ -168,6 +184,12 @@ async function exportTo(
     ...notes,
   );
   if (down.length > 0) context.warn(`${down.length} of them down:`, ...linesOf(down));
+  const ending = await agents.endingTasks();
+  if (ending.length > 0)
+    context.warn(
+      'Where the script restarts one of these agents, it ends these tasks without a question:',
+      ...endingLines(ending).map((line) => `  ${line}`),
+    );
   context.say('Run the script as root on each host. `succession agents --check` then shows the outcome.');
   return { kind: 'exported' };
 }
@@ -177,17 +199,19 @@ async function doRound(round: Round, work: 'check' | 'update'): Promise<AgentsOu
   const { context, operator, cluster, agents, journal } = round;
   const { addresses, updateScript } = agents;
   const ports = agentsContext(round);
-  const checked: AgentResult[] = [];
+  const checked: AgentEnd[] = [];
   await agents.inspect(ports, async (result) => void checked.push(result));
   const open = checked.filter(({ result }) => result !== 'done');
-  const silent = open.filter(({ isReached }) => !isReached);
+  const stopped = open.filter(({ result }) => result === 'skipped');
+  const silent = open.filter((end) => end.result !== 'skipped' && !end.isReached);
+  const updated = open.length - stopped.length - silent.length;
   const asFound = {
     left: [...open.map(({ agent, seen }) => ({ agent, seen })), ...agents.untouched],
     total: addresses.length + agents.untouched.length,
   };
   if (work === 'check' || context.signal.aborted) return report(round, asFound, 'left-unchanged');
   journal.inspected(checked);
-  if (silent.length === open.length && !journal.isContinued) {
+  if (updated === 0 && !journal.isContinued) {
     await journal.log.listed(addresses, agents.down);
     await journal.reported('done');
     return report(round, asFound, 'left-unchanged');
@@ -195,8 +219,9 @@ async function doRound(round: Round, work: 'check' | 'update'): Promise<AgentsOu
   if (updateScript.kind === 'problem') throw notReadyError(updateScript.problem);
   if (agents.down.length > 0) context.warn('Down in Mesos:', ...linesOf(agents.down));
   if (silent.length > 0) context.warn('Unreachable:', ...linesOf(silent));
+  if (stopped.length > 0) context.warn('Stopped, and left as they are:', ...linesOf(stopped));
   const { isContinued } = journal;
-  const review = { cluster, isContinued, updated: open.length - silent.length, total: addresses.length };
+  const review = { cluster, isContinued, updated, total: addresses.length };
   if (!(await operator.confirmRound(review))) return { kind: 'declined' };
   const end = await agents.update(ports);
   if (end.outcome.kind !== 'done') context.warn(`Stopped: ${end.outcome.reason}`, `  ${end.outcome.remedy}`);
@@ -218,13 +243,19 @@ function report(
   return { kind: left.length === 0 ? 'done' : ifLeft };
 }
 
-function agentsContext({ context, operator, file, journal }: Round): AgentsContext {
+function agentsContext({ context, operator, file, journal, allowTaskLoss }: Round): AgentsContext {
   return {
     id: journal.id,
     clusterFile: file,
     elapsedMs: () => performance.now(),
     sleep: pause,
-    progress: (progress) => context.emit({ kind: 'task', progress }),
+    allowsTaskLoss: allowTaskLoss,
+    ask: async (question) => (await operator.confirmTaskLoss?.(question)) ?? { kind: 'unanswered' },
+    // The terminal shows only a sample of the progress. A note names tasks, and must not get lost.
+    progress: (progress) =>
+      progress.kind === 'note'
+        ? context.warn(`Note: ${progress.text}`)
+        : context.emit({ kind: 'task', progress }),
     agentLog: {
       ...journal.log,
       ended: async (end) => {

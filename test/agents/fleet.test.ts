@@ -1,5 +1,6 @@
 // The agents' script and `succession agents` on hosts with a real sshd.
 
+import { execFileSync } from 'node:child_process';
 import { chmodSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -55,7 +56,8 @@ describe.skipIf(process.getuid?.() !== 0)('a fleet of agents', { timeout: 300_00
     const summary = JSON.stringify({
       slaves: [dead, forgotten].map((one) => ({ pid: `slave(1)@${one}:5051` })),
     });
-    const history = 'dcos/dcos-history/hour/2026-01-01T00:00:00.000000.state-summary.json';
+    const now = execFileSync('date', ['+%Y-%m-%dT%H:%M:%S.000000'], { encoding: 'utf8' }).trim();
+    const history = `dcos/dcos-history/hour/${now}.state-summary.json`;
     fleet.put('127.2.0.3', history, JSON.stringify(summary));
     fleet.register(fleet.agents.filter((one) => one !== dead && one !== forgotten));
     const round = await prepareRound(fleet, { agentsRollout: { failureBudget: 2 } });
@@ -89,6 +91,24 @@ describe.skipIf(process.getuid?.() !== 0)('a fleet of agents', { timeout: 300_00
     // An agent that is finished can leave the cluster.
     fleet.harm(dead, 'dead');
     expect(await agents('--check')).toMatchObject({ status: 0, left: [] });
+  });
+
+  test('`agents --yes` ends no task and starts no stopped agent; the printed command ends the task', async () => {
+    fleet = await startFleet(3);
+    const [batch = '', stopped = ''] = fleet.agents;
+    fleet.put(batch, 'batch-task');
+    fleet.put(stopped, 'stopped');
+    fleet.release();
+    fleet.clusterFile();
+    const first = await agents('--yes');
+    expect(first, first.output).toMatchObject({ status: 4, left: [batch, stopped] });
+    expect(first.output).toContain(`${batch}: job.1 of batch`);
+    expect(fleet.agents.map(fleet.upgrades)).toEqual([0, 0, 1]);
+    const printed = /to end them later: \S+ agents (.*)/.exec(first.output)?.[1]?.split(' ') ?? [];
+    const second = await agents(...printed);
+    expect(second, second.output).toMatchObject({ status: 4, left: [stopped] });
+    expect(second.output).toContain('1 task ended, as allowed: job.1 of batch');
+    expect(fleet.agents.map(fleet.upgrades)).toEqual([1, 0, 1]);
   });
 
   test('a killed `agents` keeps its failures and its budget; a second process is refused', async () => {

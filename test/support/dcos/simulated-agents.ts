@@ -1,12 +1,16 @@
 // Simulated agents and Mesos in virtual time. The round itself is real, down to its transport and its HTTP requests.
+//
+// As in DC/OS, an upgrade starts a stopped Mesos agent, and ends the tasks of a framework that does not checkpoint.
+// The scripts do not run here: agent-script.test.ts runs them in a real shell.
 
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type RequestJson, type HttpAnswer, parseBody } from '../../../src/clients/http.js';
 import type { TaskProgress } from '../../../src/engine/contract/task-data.js';
 import type { AgentEvent, AgentResult, AgentsLeft } from '../../../src/engine/contract/task-data-dcos.js';
 import type { TaskContext } from '../../../src/engine/contract/task.js';
+import type { TaskAnswer, TaskQuestion } from '../../../src/engine/contract/task-question.js';
 import { priorityQueue } from '../../../src/planner/search/priority-queue.js';
-import { agentsTask } from '../../../src/platforms/dcos/agents/agents.js';
+import { agentsTask, interimAgentsTask } from '../../../src/platforms/dcos/agents/agents.js';
 import { type DcosCluster, rolloutSchema } from '../../../src/platforms/dcos/cluster-file.js';
 import type { CommandOptions, CommandResult } from '../../../src/remote/transport.js';
 import { testCluster, testTask } from './task-context.js';
@@ -23,9 +27,13 @@ export interface SimulatedAgent {
   id: string;
   tasks: readonly string[];
   finished: readonly string[];
+  /** Tasks of the framework `batch`, which does not checkpoint. */
+  batchTasks: readonly string[];
+  /** Someone has stopped its Mesos agent. */
+  isStopped: boolean;
   upgradeMs: number;
-  /** `refuses`: SSH only. `dead`: every port. `stuck`: its script prints nothing any more. */
-  trouble: 'docker' | 'upgrade' | 'refuses' | 'dead' | 'stuck' | null;
+  /** `refuses`: SSH only. `dead`: every port. `stuck`: its script prints nothing any more. `busy`: Mesos only. */
+  trouble: 'docker' | 'upgrade' | 'refuses' | 'dead' | 'stuck' | 'busy' | null;
   /** How Mesos lists it. */
   listed: 'active' | 'inactive' | 'history' | 'no' | 'no-address';
   /** Further effects of an update. */
@@ -53,6 +61,12 @@ export class SimulatedAgents {
   known: readonly string[] = [];
   /** The output `agentsLeft` of an earlier task. */
   left: AgentsLeft = [];
+  /** Whether further stages follow the round. */
+  isInterim = false;
+  allowsTaskLoss = false;
+  readonly questions: TaskQuestion[] = [];
+  /** The operator. By default there is none. */
+  answer: () => TaskAnswer = () => ({ kind: 'unanswered' });
   onShell?: (agent: SimulatedAgent) => void;
   onResult?: (result: AgentResult) => void;
   onProgress?: (progress: TaskProgress) => void;
@@ -74,6 +88,8 @@ export class SimulatedAgents {
       rack,
       id: `id-${address}`,
       trouble: null,
+      batchTasks: [],
+      isStopped: false,
       listed: 'active',
       ...state,
     };
@@ -98,7 +114,7 @@ export class SimulatedAgents {
     const agentsRollout = rolloutSchema.parse(rollout);
     const cluster = { ...testCluster, agents: { private: [], public: [], ...agents }, agentsRollout };
     const transport = { run: this.#run, close: () => Promise.resolve() };
-    const task = agentsTask(
+    const task = (this.isInterim ? interimAgentsTask : agentsTask)(
       { cluster, transport },
       { clientThrough: () => this.#ask, loginFailure: async () => null },
       1,
@@ -109,6 +125,11 @@ export class SimulatedAgents {
       sleep: this.#sleep,
       progress: (progress) => this.onProgress?.(progress),
       pauseRequested: () => this.isPausing,
+      allowsTaskLoss: this.allowsTaskLoss,
+      ask: async (question) => {
+        this.questions.push(question);
+        return this.answer();
+      },
       journal: {
         tasks: () => [
           {
@@ -182,8 +203,10 @@ export class SimulatedAgents {
       return { kind: 'unknown', cause: 'unreachable', reason: 'no connection' };
     agent.shells += 1;
     options.onStart?.();
-    if (agent.isUpdated || !command.includes('systemd-run'))
-      return exited(0, [...lookAt(agent), agent.kept ?? '']);
+    const isUpdate = command.includes('systemd-run');
+    if (isUpdate && agent.isStopped) return exited(20, [...lookAt(agent), 'failed=stopped', 'detail=']);
+    if (agent.isUpdated || !isUpdate) return exited(0, [...lookAt(agent), agent.kept ?? '']);
+    if (/^may_restart=no$/m.test(command)) return exited(20, [...lookAt(agent), 'failed=tasks', 'detail=']);
     if (agent.trouble === 'docker')
       return exited(20, ['failed=docker', 'detail=docker ps ends with status 127']);
     this.atWork.add(agent);
@@ -201,7 +224,8 @@ export class SimulatedAgents {
     const { hostname, pathname } = new URL(url);
     const answer = (value: object) => parseBody(JSON.stringify(value), schema);
     const agent = this.#byAddress.get(hostname);
-    if (agent?.trouble === 'dead') return this.#sleep(10_000).then(() => silent);
+    if (agent?.trouble === 'dead' || agent?.trouble === 'busy') return this.#sleep(10_000).then(() => silent);
+    if (agent?.isStopped === true) return { kind: 'refused', reason: 'refuses the connection' };
     if (agent !== undefined)
       return answer(
         pathname === '/state' ? stateOf(agent) : { 'slave/registered': 1, 'slave/uptime_secs': 5 },
@@ -225,17 +249,19 @@ function endOf(agent: SimulatedAgent, command: string, { onLine }: CommandOption
   if (agent.trouble === 'dead') return { kind: 'unknown', cause: 'lost', reason: 'the connection broke' };
   if (agent.trouble === 'upgrade') return exited(20, ['failed=upgrade', 'detail=status 7']);
   agent.isUpdated = true;
+  agent.batchTasks = [];
   agent.onUpdate?.(agent);
   // A copy: a slice would keep the whole script in memory.
   agent.kept = Buffer.from(`before=${/^before='(.*)'/.exec(command)?.[1]}`).toString();
-  return exited(0, [...lookAt(agent), agent.kept]);
+  return exited(0, [...lookAt(agent), agent.kept, 'did=upgrade']);
 }
 
-function lookAt({ isUpdated, id }: SimulatedAgent): readonly string[] {
+function lookAt({ isUpdated, id, isStopped }: SimulatedAgent): readonly string[] {
   const name = isUpdated ? target.package : 'dcos-config--setup_a';
   return [
     'dockerFault=',
     `agentId=${id}`,
+    `stopped=${isStopped ? 'yes' : 'no'}`,
     `masters=${JSON.stringify(masters)}`,
     `package=${name}`,
     'activeSeconds=10',
@@ -258,10 +284,20 @@ function slaveOf({ id, address, listed, rack }: SimulatedAgent): object {
   return { id, pid: `slave(1)@${address}:5051`, active: listed === 'active', attributes: { rack } };
 }
 
-function stateOf({ id, tasks, finished }: SimulatedAgent): object {
+function stateOf({ id, tasks, finished, batchTasks }: SimulatedAgent): object {
   const executor = {
     tasks: tasks.map((one) => ({ id: one, state: 'TASK_RUNNING' })),
     completed_tasks: finished.map((one) => ({ id: one, state: 'TASK_FINISHED' })),
   };
-  return { id, frameworks: [{ executors: [executor] }] };
+  const batch = batchTasks.map((one) => ({
+    tasks: [{ id: one, state: 'TASK_RUNNING' }],
+    completed_tasks: [],
+  }));
+  return {
+    id,
+    frameworks: [
+      { id: 'f-0', name: 'marathon', checkpoint: true, executors: [executor] },
+      ...(batch.length === 0 ? [] : [{ id: 'f-1', name: 'batch', checkpoint: false, executors: batch }]),
+    ],
+  };
 }

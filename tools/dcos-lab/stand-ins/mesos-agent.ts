@@ -1,14 +1,17 @@
 // Stand-in for the Mesos agent: it registers, and has tasks that survive its restart.
+// `POST /succession-lab/batch-task` adds a task of the framework `batch`. That framework does not checkpoint, so
+// its tasks end with this process.
 //
 // Like the original, it finds the leader in the ZooKeeper of the masters in `master_list`, as zk-1.zk to zk-5.zk.
 // Without a live master in that list, it loses the leader.
 //
 // Differs from DC/OS (Mesos 1.2.3, 1.5, 1.8 and 1.10):
-// - Its tasks are processes that it starts by itself. They never end, and each is an executor.
+// - Its tasks are processes that it starts by itself. None ends by itself, and each is an executor.
 // - It reads ZooKeeper and reports to the master at intervals, instead of a watch and the pings of the master.
 // - It registers with a request of its own.
 // - It answers while it recovers its tasks, where the original has status 503.
 
+import { spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { masterList, ownAddress, say, thisHost } from './host/host.js';
@@ -38,6 +41,7 @@ let checkpoint = readCheckpoint(checkpointPath);
 let leader: Leader | null = null;
 let registeredWith: string | null = null;
 let saidMs = 0;
+const batchTasks = new Set<number>();
 
 await keepTasks();
 const enrolled = host.security === 'strict' ? await enrol(host, address) : null;
@@ -73,7 +77,12 @@ async function lookForLeader(): Promise<Leader | null> {
 }
 
 async function register(to: Leader): Promise<void> {
-  const word = { id: checkpoint.id, address, role, tasks: livingTasks(checkpoint.tasks).length };
+  const word = {
+    id: checkpoint.id,
+    address,
+    role,
+    tasks: livingTasks(checkpoint.tasks).length + batchTasks.size,
+  };
   const reply = await ask(
     `${enrolled === null ? 'http' : 'https'}://${to.address}:${to.port}/succession-lab/agent`,
     {
@@ -105,8 +114,10 @@ function answer(call: Call): Answer {
       return json({
         'slave/registered': registeredWith === null ? 0 : 1,
         'slave/uptime_secs': (performance.now() - startedMs) / 1000,
-        'slave/tasks_running': tasks.length,
+        'slave/tasks_running': tasks.length + batchTasks.size,
       });
+    case '/succession-lab/batch-task':
+      return call.method === 'POST' ? json({ pid: startBatchTask() }) : plain('', 405);
     case '/state':
     case '/state.json':
       return json({
@@ -121,20 +132,30 @@ function answer(call: Call): Answer {
           work_dir: '/var/lib/mesos/slave',
         },
         frameworks: [
-          {
-            id: 'marathon',
-            name: 'marathon',
-            executors: tasks.map((pid) => {
-              const id = `task.${pid}`;
-              return { id, tasks: [{ id, state: 'TASK_RUNNING' }], queued_tasks: [], completed_tasks: [] };
-            }),
-            completed_executors: [],
-          },
+          frameworkOf('marathon', true, tasks),
+          ...(batchTasks.size === 0 ? [] : [frameworkOf('batch', false, [...batchTasks])]),
         ],
       });
     default:
       return plain('', 404);
   }
+}
+
+/** `cat` ends when its standard input closes, and so with this process. Returns its pid. */
+function startBatchTask(): number {
+  const child = spawn('cat', { stdio: ['pipe', 'ignore', 'ignore'] });
+  const pid = child.pid ?? 0;
+  batchTasks.add(pid);
+  child.once('exit', () => batchTasks.delete(pid));
+  return pid;
+}
+
+function frameworkOf(name: string, checkpoints: boolean, pids: readonly number[]): object {
+  const executors = pids.map((pid) => {
+    const id = `task.${pid}`;
+    return { id, tasks: [{ id, state: 'TASK_RUNNING' }], queued_tasks: [], completed_tasks: [] };
+  });
+  return { id: name, name, checkpoint: checkpoints, executors, completed_executors: [] };
 }
 
 /** The hosts of `zk-1.zk` to `zk-5.zk`. Spartan distributes these names over the first five masters. */

@@ -6,6 +6,7 @@
 // - The logs have another format on the disk and between masters. They are never truncated, and get an entry at intervals.
 // - A leader also ends when it can't write to the overlay's log. In the original, only the overlay waits.
 // - Agents in the registry that do not return stay there. The original marks them as unreachable after ten minutes.
+// - A stopped agent stays active until its removal. The original notices the closed connection.
 // - ZooKeeper is read at intervals, not with watches.
 
 import { randomUUID } from 'node:crypto';
@@ -14,7 +15,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { quorumOf } from '../../../src/model/ensemble.js';
 import { giveUp, ownAddress, readText, say, thisHost } from './host/host.js';
 import { zooKeeperSession } from './host/zookeeper-session.js';
-import { type Agents, agentsFrom, dropUnheard, hear, returned } from './mesos/agents.js';
+import { type Agents, agentsFrom, dropUnheard, hear, removalGapMs, returned } from './mesos/agents.js';
 import type { Broadcast } from './mesos/coordinator.js';
 import { openReplica } from './mesos/log-file.js';
 import { askReplica, type LogName, logPath, requestFrom } from './mesos/log-wire.js';
@@ -41,6 +42,7 @@ const lookMs = host.timing('mesosLookMs', 1000);
 const retryMs = host.timing('logRetryMs', 1000);
 /** MESOS_MAX_SLAVE_PING_TIMEOUTS=20, with 15 s each. */
 const agentLimitMs = host.timing('mesosAgentMs', 300_000);
+const removalMs = removalGapMs(process.env['MESOS_SLAVE_REMOVAL_RATE_LIMIT']);
 /** Writes an entry at this interval, so that a test can detect a lost one. The original writes only changes. */
 const entryMs = host.timing('mesosEntryMs', 30_000);
 
@@ -172,7 +174,7 @@ async function within(what: string, attempt: () => Promise<boolean>): Promise<vo
 }
 
 function keepRegistry(known: Agents): void {
-  for (const lost of dropUnheard(known, performance.now(), agentLimitMs)) {
+  for (const lost of dropUnheard(known, performance.now(), agentLimitMs, removalMs)) {
     unreachable += 1;
     say(`agent ${lost} is unreachable`);
     void append('registrar', `remove ${lost}`);
@@ -256,6 +258,7 @@ function metrics(): Readonly<Record<string, number>> {
     uptimeSeconds: (performance.now() - startedMs) / 1000,
     activeAgents: active.length,
     unreachableAgents: unreachable,
+    removals: agents?.removals ?? { scheduled: 0, canceled: 0 },
     tasks: active.reduce((sum, { tasks }) => sum + tasks, 0),
     registrar: { recovered: logs.registrar.recovered(), replicas: present.registrar.length },
     overlay: { recovered: logs.overlay.recovered(), replicas: present.overlay.length },

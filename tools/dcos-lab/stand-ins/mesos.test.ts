@@ -1,4 +1,4 @@
-import { rmSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -80,7 +80,15 @@ test('three masters recover their logs, and one that lost its disk; an agent kee
   const before = await json(`${agent}:5051`, 'state');
   expect(before).toMatchObject({ master_hostname: leader, frameworks: [{ executors: [{}] }] });
   tasks = [Number(JSON.stringify(before['frameworks']).match(/"task\.(\d+)"/)?.[1])];
+  const started = await fetch(`http://${agent}:5051/succession-lab/batch-task`, { method: 'POST' });
+  const { pid } = (await started.json()) as { pid: number };
+  expect(await json(`${agent}:5051`, 'state')).toMatchObject({
+    frameworks: [{ checkpoint: true }, { checkpoint: false, executors: [{ id: `task.${pid}` }] }],
+  });
   await hosts.stop(agent, 'mesos-agent');
+  // A process that has ended has no command line, also before its parent collects it.
+  const commandLine = `/proc/${pid}/cmdline`;
+  await eventually(async () => existsSync(commandLine) && readFileSync(commandLine).length > 0, false);
   hosts.start(agent, 'mesos-agent');
   await eventually(() => json(`${agent}:5051`, 'metrics/snapshot'), { 'slave/registered': 1 });
   const { id, frameworks } = before;

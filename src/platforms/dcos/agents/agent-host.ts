@@ -29,6 +29,8 @@ const hostSchema = z.object({
   activeSeconds: printed.count.default(0),
   /** The id that Mesos has on disk; empty: none. */
   agentId: printed.text,
+  /** Whether someone has stopped its Mesos agent. */
+  stopped: printed.flag.default(false),
   /** `/opt/mesosphere/etc/master_list`. */
   masters: printed.text.transform(masterListIn),
   ...checksSchema,
@@ -76,7 +78,8 @@ export function agentFaults(
     faults.push(`its master_list is ${host.masters.join(', ') || 'empty'}`);
   if (host.dockerFault !== '') faults.push(host.dockerFault);
   faults.push(...(host.checks?.faults ?? []).map((fault) => `node check: ${fault}`));
-  if (mesos.kind === 'unknown') faults.push(`its Mesos agent does not answer: ${mesos.reason}`);
+  if (mesos.kind === 'unknown' || mesos.kind === 'silent')
+    faults.push(`its Mesos agent does not answer: ${mesos.reason}`);
   else if (mesos.kind === 'forbidden' && !strict) faults.push('its Mesos agent requires a token');
   else if (mesos.kind === 'known') {
     const activeMs = host.activeSeconds * 1000 + laterMs;

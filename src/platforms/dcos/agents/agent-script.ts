@@ -16,6 +16,7 @@ const inspectAgentFile = shellFile(new URL('./shell/inspect-agent.sh', import.me
   'check_tool',
   'is_strict',
   'clock_error_s',
+  'own_stop_file',
 ]);
 const upgradeUnitFile = shellFile(new URL('./shell/upgrade-unit.sh', import.meta.url), [
   'folder',
@@ -97,6 +98,7 @@ function inspectionLibrary(cluster: DcosCluster, target: AgentTarget): ShellPart
       check_tool: clusterVersion(cluster).checkTool,
       is_strict: cluster.dcos.security === 'strict',
       clock_error_s: clockErrorMs / 1000,
+      own_stop_file: `${stateRoot}/${unit}.stopped`,
     }),
   ];
 }

@@ -3,16 +3,24 @@
 import * as z from 'zod';
 import type { AgentReading } from '../../../clients/mesos-agent.js';
 import type { AgentResult } from '../../../engine/contract/task-data-dcos.js';
+import { countWords } from '../../../model/wording.js';
+import { compact } from '../../compact.js';
 import type { AgentHost } from './agent-host.js';
+import { endingTaskWords, firstOf } from './ending-tasks.js';
 
 /**
  * The Mesos id and the Mesos tasks of an agent before its update. `by` names the round and the try that read
- * them. `id` is null if the agent did not answer.
+ * them. `id` is null if the agent did not answer. `ending`: the tasks whose end the operator has allowed.
+ * They are not in `tasks`, and never count as lost.
  */
 export const beforeSchema = z.object({
   by: z.string(),
   id: z.string().nullable(),
   tasks: z.array(z.string()).readonly(),
+  ending: z
+    .array(z.object({ framework: z.string(), frameworkId: z.string(), id: z.string() }))
+    .readonly()
+    .default([]),
 });
 
 export type AgentBefore = z.infer<typeof beforeSchema>;
@@ -36,14 +44,19 @@ export function judgeTasks(
   losses: Losses,
 ): AgentResult {
   const lost = lostTasks(before, mesos);
-  const total = before.tasks.length;
+  const total = mesos.kind === 'known' ? before.tasks.length : 0;
   const counts = { agent: host.address, isReached: true, tasks: total, lostTasks: lost.length };
   const failed = (seen: string): AgentResult => ({ ...counts, result: 'failed', seen, remedy });
   losses.tasks += total;
   losses.lostTasks += lost.length;
   const seenId = otherId(before, host, mesos);
-  if (seenId !== null) return failed(`it has the new id ${seenId}, before ${before.id}: its tasks are lost`);
-  const seen = lost.length === 0 ? '' : `it lost ${lost.length} of ${total} tasks: ${lost.join(', ')}`;
+  const ended = endedByRestart(before, mesos);
+  const seen = compact([
+    seenId !== null && `it has the new id ${seenId}, before ${before.id}`,
+    lost.length > 0 && `it lost ${lost.length} of ${total} tasks: ${firstOf(lost)}`,
+    ended.length > 0 && `${countWords(ended.length, 'task')} ended, as allowed: ${endingTaskWords(ended)}`,
+  ]).join('; ');
+  if (seenId !== null) return failed(seen);
   if (isTooMuch(lost.length, total, losses.share)) return failed(seen);
   if (lost.length > 0 && isTooMuch(losses.lostTasks, losses.tasks, losses.share))
     return failed(`${seen}; all updated agents together lost ${losses.lostTasks} of ${losses.tasks}`);
@@ -65,6 +78,13 @@ function otherId(before: AgentBefore, host: AgentHost, mesos: AgentReading): str
 function lostTasks(before: AgentBefore, mesos: AgentReading): readonly string[] {
   if (mesos.kind !== 'known') return [];
   return before.tasks.filter((task) => !mesos.tasks.includes(task) && !mesos.ended.includes(task));
+}
+
+function endedByRestart({ ending }: AgentBefore, mesos: AgentReading): AgentBefore['ending'] {
+  if (mesos.kind !== 'known') return [];
+  return ending.filter(
+    (task) => !mesos.ending.some(({ frameworkId, id }) => frameworkId === task.frameworkId && id === task.id),
+  );
 }
 
 /** One task can always be lost, unless the share is 0. */

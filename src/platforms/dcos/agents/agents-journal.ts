@@ -8,6 +8,7 @@ import type { Outcome } from '../../../engine/contract/platform.js';
 import type { AgentResult, AgentsLeft } from '../../../engine/contract/task-data-dcos.js';
 import type { JournalRecord, RunEvent } from '../../../engine/journal/events.js';
 import type { AgentLog } from './agent-log.js';
+import type { AgentEnd } from './cluster-agents.js';
 
 /**
  * An older round is not continued: too many Mesos tasks have ended by themselves since, and would count as
@@ -84,7 +85,7 @@ export interface JournalledRound {
   /**
    * Takes the results of the inspection of all agents. Call it before the round lists them. Writes nothing.
    */
-  inspected(inspections: readonly AgentResult[]): void;
+  inspected(inspections: readonly AgentEnd[]): void;
   /** Call it when the operator has the report. After `done`, the next call begins a new round. */
   reported(result: Outcome['kind']): Promise<void>;
 }
@@ -127,7 +128,12 @@ export function journalledRound(
   return {
     id,
     isContinued: earlier !== null,
-    inspected: (inspections) => {
+    inspected: (ends) => {
+      const inspections = ends.map((end): AgentResult =>
+        end.result === 'skipped'
+          ? { agent: end.agent, seen: end.seen, tasks: 0, lostTasks: 0, ...notTried }
+          : end,
+      );
       const last = new Map(earlier?.results.map(({ agent, result }) => [agent, result]));
       // An inspection does not show lost Mesos tasks. An agent that the round has listed can have been
       // upgraded without a result. So it gets the update script even if it seems done: that prints its former

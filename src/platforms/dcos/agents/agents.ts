@@ -6,7 +6,9 @@ import type { RoundEnd } from './cluster-agents.js';
 import type { DcosHosts } from '../cluster-file.js';
 import type { MesosAccess } from '../services/mesos-access.js';
 import { agentLogOfTask } from './agent-log.js';
-import { runRound } from './round.js';
+import { type RoundPlace, runRound } from './round.js';
+
+const newList = 'the new list of masters';
 
 /**
  * Gives every agent the newest configuration. `stage`: number of the stage before. `what`: names the change
@@ -16,7 +18,22 @@ export function agentsTask(
   hosts: DcosHosts,
   access: MesosAccess,
   stage: number,
-  what = 'the new list of masters',
+  what: string = newList,
+): Task {
+  return roundTask(hosts, access, stage, what, 'last');
+}
+
+/** The round between two stages, without which the next stages would take the agents' masters away. */
+export function interimAgentsTask(hosts: DcosHosts, access: MesosAccess, stage: number): Task {
+  return roundTask(hosts, access, stage, newList, 'interim');
+}
+
+function roundTask(
+  hosts: DcosHosts,
+  access: MesosAccess,
+  stage: number,
+  what: string,
+  kind: RoundPlace['kind'],
 ): Task {
   let last: RoundEnd | null = null;
   const id = `${stage}.agents`;
@@ -37,7 +54,8 @@ export function agentsTask(
       const left = context.outputs.agentsLeft?.map(({ agent }) => agent) ?? [];
       const sources = { ...hosts, signal: context.signal, access, masters: target.masters, left };
       const agentLog = agentLogOfTask(id, context.journal, context.pauseRequested);
-      last = await runRound({ ...sources, target, context: { ...context, agentLog } }, agentLog.known());
+      const round = { ...sources, target, context: { ...context, agentLog } };
+      last = await runRound(round, agentLog.known(), kind === 'last' ? { kind } : { kind, run: context.run });
       return last.outcome;
     },
   };

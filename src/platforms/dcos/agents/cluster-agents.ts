@@ -7,14 +7,25 @@ import type { AgentResult, AgentsLeft } from '../../../engine/contract/task-data
 import type { Address } from '../../../model/ensemble.js';
 import { quote } from '../../../remote/quote.js';
 import type { AgentLog, UnfinishedAgents } from './agent-log.js';
+import type { EndingOnAgent } from './ending-tasks.js';
 
 /** What a round over the agents needs, inside or outside of a run. */
 export interface AgentsContext extends Pick<
   TaskContext,
-  'id' | 'clusterFile' | 'elapsedMs' | 'sleep' | 'progress'
+  'id' | 'clusterFile' | 'elapsedMs' | 'sleep' | 'progress' | 'allowsTaskLoss' | 'ask'
 > {
   readonly agentLog: AgentLog;
 }
+
+/** An agent that is not done, and that a round leaves as it is on purpose. It is no failure. */
+export type SkippedAgent = { readonly result: 'skipped'; readonly agent: Address; readonly seen: string } & (
+  | { readonly reason: 'stopped' }
+  /** Its restart would end these tasks, and the operator has not agreed to that. */
+  | { readonly reason: 'tasks'; readonly tasks: EndingOnAgent['tasks'] }
+);
+
+/** How the update or the inspection of one agent ended. */
+export type AgentEnd = AgentResult | SkippedAgent;
 
 /** The command that finishes the agents that a run has left out. */
 export function agentsCommandLine(clusterFile: string): string {
@@ -42,7 +53,9 @@ export interface ClusterAgents {
   /** The script that updates an agent, or why no agent can be updated. */
   readonly updateScript: OrProblem<string>;
   /** Finds out for each agent whether it is done. Changes nothing. */
-  inspect(context: AgentsContext, onResult: (result: AgentResult) => Promise<void>): Promise<void>;
+  inspect(context: AgentsContext, onResult: (result: AgentEnd) => Promise<void>): Promise<void>;
+  /** The tasks on active agents that a restart would end. Changes nothing. */
+  endingTasks(): Promise<readonly EndingOnAgent[]>;
   update(context: AgentsContext): Promise<RoundEnd>;
 }
 

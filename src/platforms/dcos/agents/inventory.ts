@@ -80,11 +80,15 @@ export async function readInventory(
   const all = new Map<Address, Agent>();
   const missing = (addresses: readonly Address[], role: Agent['role'], source: string): void => {
     const attributes = role === 'slave_public' ? { public_ip: 'true' } : {};
-    const down = `Mesos does not list it; known from ${source}`;
+    const down = `${typeof listed === 'string' ? 'the list of Mesos was not read' : 'Mesos does not list it'}; known from ${source}`;
     for (const address of addresses) all.set(address, { address, role, attributes, down });
   };
   const valuesOf = (name: string): readonly string[] => history.flatMap((answer) => valuesIn(answer, name));
-  missing([...(sources.left ?? []).filter((agent) => isIPv4(agent)), ...earlier], null, 'an earlier look');
+  missing(
+    [...(sources.left ?? []).filter((agent) => isIPv4(agent)), ...earlier],
+    null,
+    'an earlier inventory',
+  );
   missing(
     valuesOf('agent').filter((agent) => isIPv4(agent)),
     null,
@@ -125,7 +129,7 @@ export async function readInventory(
     trouble: typeof listed === 'string' ? listed : null,
     notes: compact([
       wanted.length < all.size &&
-        `agents.only and agents.except leave out ${all.size - wanted.length} of ${all.size} agents`,
+        `the cluster file leaves out ${all.size - wanted.length} of ${all.size} agents (agents.only or agents.except)`,
       ...untouched.map(({ agent, seen }) => `${agent}: ${seen}`),
       ...history.map(
         (answer, index) =>
@@ -136,7 +140,7 @@ export async function readInventory(
 }
 
 const doubtful =
-  'not touched: Mesos has forgotten its attributes, and agents.except can mean it; name it in agents.private, .public or .except';
+  'not touched: its attributes are not known, and agents.except can mean it; name it in agents.private, .public or .except';
 const withoutAddress =
   'Mesos has no address of it; wait until it registers, or list its address in the cluster file';
 
@@ -196,6 +200,11 @@ export function addressesOf({ agents }: Inventory): readonly Address[] {
   return agents.map(({ address }) => address);
 }
 
+/** The addresses of the agents that are active in Mesos. */
+export function activeAmong(agents: readonly Agent[]): readonly Address[] {
+  return agents.filter(({ down }) => down === null).map(({ address }) => address);
+}
+
 /** The agents that are down, with the reasons. */
 export function downIn({ agents }: Inventory): AgentsLeft {
   return agents.flatMap(({ address, down }) => (down === null ? [] : [{ agent: address, seen: down }]));
@@ -209,7 +218,8 @@ export function agentReach({ transport, signal }: HostReach): HostReach {
 /**
  * Which of the `silent` agents, which SSH does not reach, are dead: a master does not reach their Mesos port
  * either. The others still run tasks, and only this machine is cut off from them. The list of Mesos can't
- * tell the difference, because its rate limit for removals keeps a dead rack active for hours.
+ * tell the difference, because a dead agent stays in it for 5 minutes. Up to DC/OS 1.11, the rate limit for
+ * removals keeps a dead rack there for hours.
  */
 export async function deadAmong(
   sources: AgentSources,

@@ -16,7 +16,8 @@ import { mapConcurrent } from '../../map-concurrent.js';
 import { type MesosAccess, mesosAccess } from '../services/mesos-access.js';
 import type { AgentTarget } from './agent-host.js';
 import { agentScript } from './agent-script.js';
-import { addressesOf, downIn, readInventory } from './inventory.js';
+import { findEndingTasks } from './ending-tasks.js';
+import { activeAmong, addressesOf, downIn, readInventory } from './inventory.js';
 import { inspectAgents, runRound } from './round.js';
 
 type Hosts = DcosHosts & HostReach;
@@ -53,13 +54,14 @@ export async function openAgents(hosts: Hosts, earlier: EarlierRuns): Promise<Or
     updateScript: upgradeUrl.kind === 'ok' ? ok(exported(hosts, target)) : upgradeUrl,
     inspect: (context, onResult) =>
       inspectAgents({ ...sources, target, context }, inventory.agents, onResult),
+    endingTasks: async () => (await findEndingTasks(sources, activeAmong(inventory.agents))).found,
     update: (context) => {
       // With `external: true`, runs leave the agents to another program. This command updates them anyway.
       const own = {
         ...cluster,
         agentsRollout: cluster.agentsRollout && { ...cluster.agentsRollout, external: false },
       };
-      return runRound({ ...sources, cluster: own, target, context }, addresses);
+      return runRound({ ...sources, cluster: own, target, context }, addresses, { kind: 'last' });
     },
   });
 }
@@ -68,6 +70,7 @@ function exported({ cluster }: Hosts, target: AgentTarget): string {
   return `#!/bin/sh
 # Written by \`succession agents --export\` for the cluster ${cluster.name}. Run it as root on each agent, as often as you like.
 # Exit status 0: the agent has the configuration below and is healthy. Export again after each change of the masters.
+# It leaves a stopped Mesos agent as it is. It does not ask before a restart ends tasks of frameworks that do not checkpoint.
 ${agentScript(cluster, target)}`;
 }
 

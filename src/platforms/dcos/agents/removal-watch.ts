@@ -1,6 +1,9 @@
-// Pauses a round while Mesos gives up agents. It removes only one in 20 minutes
-// (`MESOS_SLAVE_REMOVAL_RATE_LIMIT` of DC/OS), so the tasks of the others are not started elsewhere: further
-// restarts of agents would add to the damage.
+// Pauses a round while Mesos gives up agents: the round itself can be the cause, and the tasks of these agents
+// need the other agents.
+//
+// Up to DC/OS 1.11, Mesos removes one such agent in 20 minutes, and from 1.12.0 on 100 a minute
+// (`MESOS_SLAVE_REMOVAL_RATE_LIMIT` in gen/dcos-config.yaml). The watch counts an agent when Mesos schedules its
+// removal, which is before that limit applies. So it works alike in all versions.
 
 import { findMesosLeader, type MesosLeader } from '../../../clients/mesos-inventory.js';
 import { countWords } from '../../../model/wording.js';
@@ -40,6 +43,7 @@ export function removalWatch({ access, masters, signal, context }: AgentRound): 
     if (askedAt >= quietAt || leader.removals < accepted) accepted = leader.removals;
     last = leader;
     const count = leader.removals - accepted;
-    return (reason = count === 0 ? null : `Mesos has given up ${countWords(count, 'agent')} a moment ago`);
+    return (reason =
+      count === 0 ? null : `Mesos has given up ${countWords(count, 'agent')} during this round`);
   };
 }

@@ -3,6 +3,7 @@
 import type { AgentResult, AgentsProgress } from '../../../engine/contract/task-data-dcos.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { Losses } from './agent-tasks.js';
+import type { AgentEnd, SkippedAgent } from './cluster-agents.js';
 import type { Agent } from './inventory.js';
 import { countOf, type Rollout } from './roll-out.js';
 
@@ -23,6 +24,8 @@ export class Tally {
   readonly open: Map<Address, AgentResult> = new Map();
   /** With what was observed: lost tasks within the limit. */
   readonly done: Map<Address, string> = new Map();
+  /** The journal has no result for these, so the next process examines them again. */
+  readonly skipped: Map<Address, SkippedAgent> = new Map();
   agents: readonly Agent[];
   #harmed = 0;
   /** How many results `done` or `failed` a later result has replaced. Most agents have no entry. */
@@ -45,10 +48,11 @@ export class Tally {
   }
 
   /** `tookMs`: for the estimate of the time left. */
-  add(result: AgentResult, tookMs?: number): void {
+  add(result: AgentEnd, tookMs?: number): void {
     const before = this.open.get(result.agent);
-    this.#harmed += Number(isHarmed(result)) - Number(before !== undefined && isHarmed(before));
-    if (tookMs !== undefined) {
+    if (before !== undefined && isHarmed(before)) this.#harmed -= 1;
+    if (result.result !== 'skipped' && isHarmed(result)) this.#harmed += 1;
+    if (tookMs !== undefined && result.result !== 'skipped') {
       this.#timed.count += 1;
       this.#timed.ms += tookMs;
     }
@@ -56,7 +60,9 @@ export class Tally {
     if (tries > 0) this.#replaced.set(result.agent, tries);
     this.open.delete(result.agent);
     this.done.delete(result.agent);
-    if (result.result === 'done') this.done.set(result.agent, result.seen);
+    this.skipped.delete(result.agent);
+    if (result.result === 'skipped') this.skipped.set(result.agent, result);
+    else if (result.result === 'done') this.done.set(result.agent, result.seen);
     else this.open.set(result.agent, result);
   }
 
@@ -68,7 +74,7 @@ export class Tally {
 
   /** Whether the agent has no result yet. */
   isNew({ address }: Agent): boolean {
-    return !this.done.has(address) && !this.open.has(address);
+    return !this.done.has(address) && !this.open.has(address) && !this.skipped.has(address);
   }
 
   /** How many agents can fail in all. */
@@ -90,7 +96,7 @@ export class Tally {
   }
 
   progress(note?: string): AgentsProgress {
-    const left = this.agents.length - this.done.size - this.open.size;
+    const left = this.agents.length - this.done.size - this.open.size - this.skipped.size;
     const { count, ms } = this.#timed;
     const waves = Math.ceil(left / countOf(this.rollout.concurrency, this.agents.length, 1));
     return {
@@ -98,7 +104,7 @@ export class Tally {
       total: this.agents.length,
       done: this.done.size,
       atWork: [...this.atWork],
-      faults: Array.from(this.open.values(), ({ agent, seen }) => ({ agent, seen })),
+      faults: [...this.open.values(), ...this.skipped.values()].map(({ agent, seen }) => ({ agent, seen })),
       leftMs: count === 0 ? null : (ms / count) * waves,
       ...(note === undefined ? {} : { note }),
     };

@@ -8,12 +8,14 @@ import { quote } from '../../../remote/quote.js';
 import type { CommandResult } from '../../../remote/transport.js';
 import { hostLines } from '../../hosts/shell-report.js';
 import { jsonIn } from '../../json-text.js';
-import type { AgentsContext } from './cluster-agents.js';
+import type { AgentEnd, AgentsContext, SkippedAgent } from './cluster-agents.js';
 import { clusterVersion } from '../versions.js';
 import { agentFaults, type AgentHost, agentHostIn, type AgentTarget } from './agent-host.js';
 import { agentInspectionScript, agentScriptMs, agentSilenceMs, settleMs } from './agent-script.js';
 import { type AgentBefore, beforeSchema, isWhole, judgeTasks, type Losses } from './agent-tasks.js';
+import { endingTaskWords } from './ending-tasks.js';
 import { agentReach, type AgentSources } from './inventory.js';
+import type { TaskConsent } from './task-consent.js';
 
 /** What a round over the agents needs. */
 export interface AgentRound extends AgentSources {
@@ -32,6 +34,8 @@ export interface Update {
    */
   readonly earlierTries: number;
   readonly say: (line: string) => void;
+  /** Without it, no task of a framework that does not checkpoint is ended. */
+  readonly consent?: TaskConsent;
 }
 
 /** A healthy agent gets this long to report its tasks. Executors that connect later are lost. */
@@ -40,7 +44,7 @@ const missedMs = 30_000;
 const lostMs = 120_000;
 const pollMs = 5_000;
 
-const readLog = 'read `journalctl -u dcos-mesos-slave` on the agent';
+const readLog = "read `journalctl -u 'dcos-mesos-slave*'` on the agent";
 /** For each code of the script: what comes before its detail, and the remedy. */
 const failures: Readonly<Record<string, readonly [seen: string, remedy: string]>> = {
   role: ['nothing was changed: ', 'name it in agents.except of the cluster file'],
@@ -52,13 +56,18 @@ const failures: Readonly<Record<string, readonly [seen: string, remedy: string]>
 };
 
 /** Never rejects. Only a lost connection takes a further shell, which finds the same unit. */
-export async function updateAgent(round: AgentRound, agent: Address, update: Update): Promise<AgentResult> {
+export async function updateAgent(round: AgentRound, agent: Address, update: Update): Promise<AgentEnd> {
   const { context, signal } = round;
   const mesos = await mesosOf(round, agent, 'tasks');
   const by = update.earlierTries === 0 ? context.id : `${context.id}/${update.earlierTries}`;
-  const own: AgentBefore = { by, id: null, tasks: [] };
-  if (mesos.kind === 'known') Object.assign(own, { id: mesos.id, tasks: mesos.tasks });
-  const script = `before=${quote(JSON.stringify(own))}\n${update.script}`;
+  const objection = objectionTo(round, agent, mesos, update);
+  const own: AgentBefore =
+    mesos.kind === 'known'
+      ? { by, id: mesos.id, tasks: mesos.tasks, ending: objection === null ? mesos.ending : [] }
+      : { by, id: null, tasks: [], ending: [] };
+  const script = `before=${quote(JSON.stringify(own))}
+may_restart=${objection === null ? 'yes' : 'no'}
+${update.script}`;
   const until = context.elapsedMs() + agentScriptMs;
   let heardAt: number | null = null;
   const onStart = (): void => void (heardAt = context.elapsedMs());
@@ -71,7 +80,10 @@ export async function updateAgent(round: AgentRound, agent: Address, update: Upd
     const timeoutMs = Math.max(1, until - context.elapsedMs());
     const options = { timeoutMs, silenceMs: agentSilenceMs, signal, onStart, onLine };
     const end = await agentReach(round).transport.run(agent, script, options);
-    if (end.kind === 'exited') return judgeEnd(round, agent, end, own, update);
+    if (end.kind === 'exited') {
+      const isHeldBack = hostLines(end.stdout).some(([key, code]) => key === 'failed' && code === 'tasks');
+      return isHeldBack && objection !== null ? objection : judgeEnd(round, agent, end, own, update);
+    }
     if (heardAt === null) return notReached(agent, end.reason);
     const now = context.elapsedMs();
     if (signal.aborted || end.cause === 'timeout' || now - heardAt >= lostMs || now >= until) {
@@ -82,19 +94,39 @@ export async function updateAgent(round: AgentRound, agent: Address, update: Upd
   }
 }
 
+/** Why the agent must not restart, as its result in case it needs a restart. Null: it can restart. */
+function objectionTo(
+  { context }: AgentRound,
+  agent: Address,
+  mesos: AgentReading,
+  { consent }: Update,
+): AgentEnd | null {
+  if ((mesos.kind === 'silent' || mesos.kind === 'forbidden') && !context.allowsTaskLoss) {
+    const seen = `nothing was changed: it is not known which tasks a restart would end, because its Mesos agent does not list them: ${mesos.reason}`;
+    const remedy =
+      'check that its port 5051 answers, under strict security to the superuser; --allow-task-loss restarts it anyway';
+    return { ...plainResult(agent, 'unknown', seen, remedy), isReached: false };
+  }
+  if (mesos.kind !== 'known' || mesos.ending.length === 0 || consent?.covers(agent, mesos.ending) === true)
+    return null;
+  const seen = `not restarted, because that needs an approval or --allow-task-loss: it would end ${endingTaskWords(mesos.ending)}`;
+  return { result: 'skipped', reason: 'tasks', agent, seen, tasks: mesos.ending };
+}
+
 async function judgeEnd(
   round: AgentRound,
   agent: Address,
   end: CommandResult & { readonly kind: 'exited' },
   own: AgentBefore,
   { losses }: Update,
-): Promise<AgentResult> {
+): Promise<AgentEnd> {
   const { context, signal } = round;
   const { values, host } = readEnd(round, agent, end);
   if ('result' in host) return host;
   const kept = beforeSchema.safeParse(jsonIn(values.get('before') ?? '')).data;
   // An earlier process of this try could have started the unit. The host has then kept the older state.
   const known = kept?.by === own.by ? { ...kept, id: kept.id ?? (values.get('idBefore') || null) } : own;
+  const wasRead = (kept?.by === own.by ? kept : own).id !== null;
   const inspectedAt = context.elapsedMs();
   // The script has read the metrics, unless they need a token.
   const parts = round.cluster.dcos.security === 'strict' ? 'all' : 'tasks';
@@ -106,40 +138,56 @@ async function judgeEnd(
     healthySince = faults.length > 0 ? null : (healthySince ?? now);
     if (healthySince === null) {
       if (now - inspectedAt >= settleMs) return plainResult(agent, 'failed', faults.join('; '), readLog);
-    } else if (isWhole(known, host, mesos) || now - healthySince >= missedMs)
-      return judgeTasks(known, host, mesos, losses);
+    } else if (isWhole(known, host, mesos) || now - healthySince >= missedMs) {
+      const result = judgeTasks(known, host, mesos, losses);
+      if (values.get('did') !== 'upgrade' || (wasRead && mesos.kind === 'known')) return result;
+      const note = `its tasks were not compared: Mesos did not list them ${wasRead ? 'after' : 'before'} the update`;
+      return { ...result, seen: result.seen === '' ? note : `${result.seen}; ${note}` };
+    }
     await context.sleep(pollMs, signal);
   }
 }
 
 /** Whether an agent is done. `failed`: it is not. Read-only; never rejects. */
-export async function inspectAgent(round: AgentRound, agent: Address): Promise<AgentResult> {
+export async function inspectAgent(round: AgentRound, agent: Address): Promise<AgentEnd> {
   const { cluster, target, context, signal } = round;
   const options = { timeoutMs: 150_000, signal };
   const end = await agentReach(round).transport.run(agent, agentInspectionScript(cluster, target), options);
   if (end.kind === 'unknown') return notReached(agent, end.reason);
   const { host } = readEnd(round, agent, end);
   if ('result' in host) return host;
-  const { faults } = await faultsOf(round, host, context.elapsedMs(), 'all');
-  return faults.length === 0
-    ? plainResult(agent, 'done', '', '')
-    : plainResult(agent, 'failed', faults.join('; '), 'run the exported script on it');
+  if (host.stopped) return stoppedAgent(round, host);
+  const { mesos, faults } = await faultsOf(round, host, context.elapsedMs(), 'all');
+  if (faults.length === 0) return plainResult(agent, 'done', '', '');
+  const ending = mesos.kind === 'known' ? mesos.ending : [];
+  const cost = ending.length === 0 ? [] : [`its restart would end ${endingTaskWords(ending, Infinity)}`];
+  return plainResult(agent, 'failed', [...faults, ...cost].join('; '), 'run the exported script on it');
+}
+
+function stoppedAgent({ target }: AgentRound, host: AgentHost): SkippedAgent {
+  const seen =
+    host.package === target.package
+      ? 'its Mesos agent is stopped, and was not started; it has the configuration of the masters'
+      : 'its Mesos agent is stopped, and an update would start it, so nothing was changed; start it before you update it';
+  return { result: 'skipped', reason: 'stopped', agent: host.address, seen };
 }
 
 /** `host`: its last state, or the result if the script has failed. */
 function readEnd(
-  { cluster }: AgentRound,
+  round: AgentRound,
   agent: Address,
   { status, stdout, stderr }: CommandResult & { readonly kind: 'exited' },
-): { readonly values: ReadonlyMap<string, string>; readonly host: AgentHost | AgentResult } {
+): { readonly values: ReadonlyMap<string, string>; readonly host: AgentHost | AgentEnd } {
   const lines = hostLines(stdout);
   const values = new Map(lines);
-  const host = agentHostIn(agent, lines, clusterVersion(cluster).checkTool);
+  const host = agentHostIn(agent, lines, clusterVersion(round.cluster).checkTool);
   if (status === 0)
     return {
       values,
       host: host.kind === 'known' ? host : plainResult(agent, 'unknown', host.reason, readLog),
     };
+  if (values.get('failed') === 'stopped' && host.kind === 'known')
+    return { values, host: stoppedAgent(round, host) };
   const [seen, remedy] = ownProperty(failures, values.get('failed') ?? '') ?? ['', readLog];
   const detail =
     values.get('detail') ?? `the script ended with status ${status}: ${stderr.trim().slice(-300)}`;

@@ -7,6 +7,7 @@ export interface MasterFigures {
   readonly uptimeSeconds: number;
   readonly activeAgents: number;
   readonly unreachableAgents: number;
+  readonly removals: { readonly scheduled: number; readonly canceled: number };
   readonly tasks: number;
   readonly registrar: LogFigures;
   readonly overlay: LogFigures;
@@ -32,6 +33,8 @@ export function masterMetrics(
     'master/slaves_disconnected': 0,
     'master/slaves_inactive': 0,
     ...(version.ensembleSize ? { 'master/slaves_unreachable': figures.unreachableAgents } : {}),
+    'master/slave_unreachable_scheduled': figures.removals.scheduled,
+    'master/slave_unreachable_canceled': figures.removals.canceled,
     'master/recovery_slave_removals': 0,
     'master/tasks_running': figures.tasks,
     'registrar/queued_operations': 0,

@@ -1,13 +1,18 @@
 import { expect, test } from 'vitest';
 import { dcosVersion } from '../../../../src/platforms/dcos/versions.js';
-import { agentsFrom, dropUnheard, hear } from './agents.js';
+import { agentsFrom, dropUnheard, hear, removalGapMs } from './agents.js';
 import { masterMetrics } from './master-metrics.js';
 
 function keysOf(version: string): readonly string[] {
   const facts = dcosVersion(version) ?? expect.fail(version);
   const log = { recovered: true, replicas: 5 };
   const figures = { elected: true, uptimeSeconds: 1, activeAgents: 0, unreachableAgents: 0, tasks: 0 };
-  const metrics = masterMetrics(facts, { ...figures, registrar: log, overlay: log });
+  const metrics = masterMetrics(facts, {
+    ...figures,
+    removals: { scheduled: 0, canceled: 0 },
+    registrar: log,
+    overlay: log,
+  });
   return Object.keys(metrics).filter((key) => key.includes('/log/'));
 }
 
@@ -44,3 +49,19 @@ test('an agent in the registry returns with its id, and is removed after a long 
   expect(dropUnheard(agents, 315_001, 300_000)).toEqual(['A']);
   expect(agents.active.size).toBe(0);
 });
+
+test.each([
+  ['1/20mins', [], { scheduled: 3, canceled: 1 }],
+  ['100/1mins', ['B', 'C'], { scheduled: 3, canceled: 0 }],
+])(
+  'with the limit %s, three silent agents are scheduled at once, and removed in turn',
+  (rate, later, counts) => {
+    const agents = agentsFrom([]);
+    const word = { address: '10.0.0.1', role: 'slave', tasks: 2 };
+    for (const id of ['A', 'B', 'C']) hear(agents, { ...word, id }, 0, 100);
+    expect(dropUnheard(agents, 300_001, 300_000, removalGapMs(rate))).toEqual(['A']);
+    expect(dropUnheard(agents, 302_000, 300_000, removalGapMs(rate))).toEqual(later);
+    hear(agents, { ...word, id: 'C' }, 303_000, 403);
+    expect(agents.removals).toMatchObject(counts);
+  },
+);

@@ -10,6 +10,7 @@
 : "${check_tool?}"     # The program that runs the node checks in this version of DC/OS.
 : "${is_strict?}"      # yes or no: whether DC/OS runs with strict security.
 : "${clock_error_s?}"  # By how many seconds the measured ages of configuration and Mesos can be wrong.
+: "${own_stop_file?}"  # The file with the state of the Mesos unit after an upgrade that failed.
 
 # The request to Mesos goes to this host itself, so a proxy from the environment must not get it.
 no_proxy='*'
@@ -53,6 +54,29 @@ check_mesos() {
     fault='its Mesos agent has not restarted'
 }
 
+# Prints what systemd knows about the unit of the Mesos agent, with the time of its last stop.
+mesos_unit_state() {
+  mesos_unit=dcos-mesos-slave
+  [ ! -e /etc/mesosphere/roles/slave_public ] || mesos_unit=dcos-mesos-slave-public
+  systemctl show -p LoadState -p ActiveState -p Job -p InactiveEnterTimestampMonotonic \
+    "$mesos_unit.service" 2>/dev/null
+}
+
+# Sets `stopped` to yes if someone has stopped the Mesos agent, and otherwise to no.
+# systemd restarts the unit after every crash (Restart=always, StartLimitInterval=0), so it is inactive or
+# failed only after a stop. It does not count if its start is queued, as after a boot, or if it was an upgrade
+# of Succession that stopped it and then failed.
+check_stopped() {
+  unit_state=$(mesos_unit_state)
+  stopped=no
+  case $unit_state in
+    *LoadState=not-found* | *Job=[1-9]*) ;;
+    *ActiveState=inactive* | *ActiveState=failed*)
+      [ "$unit_state" = "$(cat "$own_stop_file" 2>/dev/null)" ] || stopped=yes
+      ;;
+  esac
+}
+
 # Sets `fault` if the node checks of DC/OS fail. A host without the program passes.
 # 3dt exits with 1 for an unhealthy unit. Later programs exit with 1 for a warning, which passes.
 check_node() {
@@ -65,12 +89,15 @@ check_node() {
 
 # Prints the state of the agent for agent-host.ts, which takes the key dockerFault as the start of a state.
 # Sets `fault` to the last thing that is wrong, or to nothing if the agent is done.
-# Also sets `docker_fault`, `package` (the active configuration) and `agent_id` (the id that Mesos has on
-# disk).
+# Also sets `docker_fault`, `stopped`, `package` (the active configuration) and `agent_id` (the id that Mesos
+# has on disk).
 # shellcheck disable=SC2034 # update-agent.sh reads these variables.
 inspect_agent() {
   report_docker
   fault=$docker_fault
+
+  check_stopped
+  say stopped "$stopped"
 
   link_name /var/lib/mesos/slave/meta/slaves/latest
   agent_id=$target

@@ -1,7 +1,7 @@
 # Gives one agent the configuration of its masters. Exit status 0 means that the agent is done.
 #
 # 1. Wait for any other copy of this script, and for an upgrade that an earlier copy has started.
-# 2. Inspect the agent. If it is done, end here.
+# 2. Inspect the agent. If it is done, end here. Also end if someone has stopped it: an upgrade would start it.
 # 3. Start upgrade-unit.sh as a systemd unit, and wait for its end.
 # 4. Inspect the agent until it is healthy, and remove the files of the unit.
 #
@@ -11,6 +11,9 @@
 # it before an upgrade and prints it at every end, until another try upgrades the agent. So a process of
 # Succession that resumes after a crash can still compare the tasks with those before the upgrade.
 # The host must keep the line that long, because it can't know when the journal has the result.
+#
+# The caller sets `may_restart=no` if a restart would end Mesos tasks without the operator's consent. The
+# script then begins no upgrade, but still waits for one that has begun.
 
 . ./inspect-agent.sh
 : "${state_root?}"      # The folder for the files of Succession on this host.
@@ -21,6 +24,7 @@
 
 folder=$state_root/$unit
 before=${before-}
+may_restart=${may_restart-yes}
 
 # end CODE DETAIL, or end '' WHAT_WAS_DONE
 # Reports the result, removes the files of the unit, and ends the script. It prints first: if the connection
@@ -81,6 +85,8 @@ await_unit() {
   status=
   read -r status 2>/dev/null <"$folder/status"
   systemctl stop "$unit.service" >/dev/null 2>&1
+  # The upgrade stops Mesos before it activates the new packages. The next try must know who stopped it.
+  if [ "$status" = 0 ]; then rm -f "$own_stop_file"; else mesos_unit_state >"$own_stop_file"; fi
 }
 
 # A successful unit does not prove that the agent works: on DC/OS 1.9.10 the upgrade only starts the services.
@@ -109,7 +115,9 @@ main() {
   if [ "$unit_package" != "$wanted_package" ] ||
     { [ "$status" = 0 ] && [ "$package" != "$wanted_package" ]; }; then
     [ ! -d "$folder" ] || rm -rf "$folder"
+    [ "$stopped" = no ] || end stopped 'its Mesos agent is stopped, and an upgrade would start it'
     [ -n "$fault" ] || end '' 'nothing'
+    [ "$may_restart" = yes ] || end tasks 'a restart can end Mesos tasks'
     [ -z "$docker_fault" ] || end docker "$docker_fault"
     store_before
     { mkdir "$folder" && echo "$wanted_package" >"$folder/package"; } || end host "can't write to $folder"
