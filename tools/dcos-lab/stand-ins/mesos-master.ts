@@ -55,8 +55,9 @@ const session = zooKeeperSession(() => [host.local], 10_000);
 const cache: NodeCache = new Map();
 const present: Record<LogName, readonly string[]> = { registrar: [], overlay: [] };
 const logs: Readonly<Record<LogName, ReplicatedLog>> = {
-  registrar: openLog('registrar', 'replicated_log'),
-  overlay: openLog('overlay', 'overlay_replicated_log'),
+  registrar: openLog('registrar', join(workDir, 'replicated_log')),
+  // MESOS_WORK_DIR does not move it: `replicated_log_dir` in etc/overlay/config/master.json.
+  overlay: openLog('overlay', host.path('/var/lib/dcos/mesos/master/overlay_replicated_log')),
 };
 const writing: Record<LogName, Promise<unknown>> = {
   registrar: Promise.resolve(),
@@ -77,7 +78,7 @@ else {
   const { certificate, key } = strict.server;
   await serve(address, port, guarded(strict.cluster.secret, answer), { key, cert: certificate });
 }
-say(`master ${id} at ${address}:${port}, quorum ${quorum}, logs below ${workDir}`);
+say(`master ${id} at ${address}:${port}, quorum ${quorum}, work folder ${workDir}`);
 for (const log of ['registrar', 'overlay'] as const) void recoverLog(log);
 for (;;) {
   await lookAtZooKeeper();
@@ -90,7 +91,7 @@ function openLog(name: LogName, folder: string): ReplicatedLog {
     present[name]
       .filter((peer) => peer !== `${address}:${port}`)
       .map((peer) => askReplica(peer, name, request, scheme));
-  return replicatedLog(openReplica(join(workDir, folder)), quorum, others);
+  return replicatedLog(openReplica(folder), quorum, others);
 }
 
 async function recoverLog(name: LogName): Promise<void> {
