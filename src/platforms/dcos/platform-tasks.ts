@@ -11,7 +11,7 @@ import {
   postponedTo,
   renewedBy,
 } from './agents/agent-rounds.js';
-import { agentsTask } from './agents/agents.js';
+import { agentsTask, interimAgentsTask } from './agents/agents.js';
 import { hasAgents } from './agents/inventory.js';
 import { auditTask } from './audit/audit-cluster.js';
 import { authorityTask, removeAuthorityTask } from './certificates/authority-task.js';
@@ -191,6 +191,8 @@ function tasksAfter(
   return compact([
     ...(isBlocked ? [] : services),
     temporary.length > 0 && mayHaveAuthority(cluster) && removeAuthorityTask(hosts, number, temporary),
-    hasAgents(cluster) && needsAgentRound(plan, stage, next) && agentsTask(hosts, access, number),
+    hasAgents(cluster) &&
+      needsAgentRound(plan, stage, next) &&
+      (next === null ? agentsTask : interimAgentsTask)(hosts, access, number),
   ]);
 }
