@@ -52,7 +52,7 @@ export function queryAgentList(
 }
 
 /** The leader, and how many agents it has given up since its start: those removed, and those that wait for their removal. */
-export interface MesosLeader {
+export interface ElectedMaster {
   readonly address: string;
   readonly removals: number;
 }
@@ -61,7 +61,7 @@ export interface MesosLeader {
 export async function findMesosLeader(
   masters: readonly string[],
   options: ServiceOptions,
-): Promise<MesosLeader | { readonly reason: string }> {
+): Promise<ElectedMaster | { readonly reason: string }> {
   const reasons: string[] = [];
   const schema = z.record(z.string(), z.number());
   for (const address of masters) {

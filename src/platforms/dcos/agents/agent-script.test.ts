@@ -12,6 +12,11 @@ import { addressesOf, readInventory } from './inventory.js';
 
 const { signal } = testTask().context;
 
+const stoppedAt = (time: number) => `ActiveState=inactive\nInactiveEnterTimestampMonotonic=${time}\n`;
+
+const ago = (minutes: number) =>
+  execFileSync('date', ['-d', `-${minutes} min`, '+%Y-%m-%dT%H:%M:%S.000000'], { encoding: 'utf8' }).trim();
+
 function newHost() {
   const host = fakeHost();
   onTestFinished(host.end);
@@ -63,7 +68,6 @@ describe('the script for an agent', () => {
   });
 
   test('tries again where its own upgrade has stopped Mesos, but not after a later stop', async () => {
-    const stoppedAt = (time: number) => `ActiveState=inactive\nInactiveEnterTimestampMonotonic=${time}\n`;
     const { host, update } = agentWith('slave', 'ActiveState=active', `printf '${stoppedAt(5)}' >state`);
     expect([await update(), await update()]).toEqual(['upgrade', 'upgrade']);
     host.put('/state', stoppedAt(9));
@@ -83,8 +87,6 @@ test('only the last hour of dcos-history adds agents', async () => {
     host.put(path, JSON.stringify(JSON.stringify({ slaves: [{ pid: `slave(1)@${agent}:5051` }] })));
     return join(host.folder, path);
   };
-  const ago = (minutes: number) =>
-    execFileSync('date', ['-d', `-${minutes} min`, '+%Y-%m-%dT%H:%M:%S.000000'], { encoding: 'utf8' }).trim();
   put(ago(50), '10.0.9.1');
   put(ago(70), '10.0.9.2');
   put('2020-06-01T10_00_00', '10.0.9.9');

@@ -12,6 +12,8 @@ const no = () => ({ kind: 'declined', by: 'ada' }) as const;
 const updated = (fleet: SimulatedAgents) => fleet.all.map(({ isUpdated }) => isUpdated);
 const asked = (fleet: SimulatedAgents) => fleet.questions.map(({ about }) => about.join('\n'));
 
+const task = (id: string, state = 'TASK_RUNNING') => ({ id, state });
+
 /** Three agents. The first, which is the canary, runs two tasks that its restart ends. */
 function withBatch(): SimulatedAgents {
   const fleet = new SimulatedAgents(3);
@@ -121,7 +123,6 @@ describe('tasks of a framework that does not checkpoint', () => {
     // The list of masters stays, so no agent restarts.
     ['10.0.0.3', []],
   ])('are named by the preflight of a run that ends with the master %s', async (third, notes) => {
-    const task = (id: string, state = 'TASK_RUNNING') => ({ id, state });
     const executor = {
       tasks: [task('job.1'), task('job.2', 'TASK_STAGING'), task('job.0', 'TASK_FINISHED')],
       queued_tasks: [{ id: 'job.3' }],

@@ -5,7 +5,7 @@
 // (`MESOS_SLAVE_REMOVAL_RATE_LIMIT` in gen/dcos-config.yaml). The watch counts an agent when Mesos schedules its
 // removal, which is before that limit applies. So it works alike in all versions.
 
-import { findMesosLeader, type MesosLeader } from '../../../clients/mesos-inventory.js';
+import { findMesosLeader, type ElectedMaster } from '../../../clients/mesos-inventory.js';
 import { countWords } from '../../../model/wording.js';
 import type { AgentRound } from './update-agent.js';
 
@@ -22,7 +22,7 @@ export const watchMs = 5_000;
  * don't count.
  */
 export function removalWatch({ access, masters, signal, context }: AgentRound): () => Promise<string | null> {
-  let last: MesosLeader | null = null;
+  let last: ElectedMaster | null = null;
   /** The count without the removals that pause the round. */
   let accepted = 0;
   let quietAt = 0;
