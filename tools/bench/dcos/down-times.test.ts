@@ -17,12 +17,12 @@ test('a server is down from the closed port until it serves, and not during an e
       'follower',
     ] as const),
   );
-  expect(timeDown(samples, 0, 9000)).toBe(3000);
+  expect(timeDown(samples, 0, 9000)).toEqual({ closedMs: 1000, notServingMs: 3000 });
 });
 
 test('an earlier restart does not count, and a server that does not return is down until the end', () => {
   const samples = eachSecond(...(['closed', 'leader', 'closed'] as const));
-  expect(timeDown(samples, 500, 9000)).toBe(7000);
+  expect(timeDown(samples, 500, 9000)).toEqual({ closedMs: 7000, notServingMs: 7000 });
   expect(timeDown(samples, 2500, 9000)).toBeNull();
 });
 

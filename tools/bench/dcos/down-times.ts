@@ -7,22 +7,31 @@ export interface Sample<Value> {
   readonly value: Value;
 }
 
+/** Both times begin when the client port closes. */
+export interface DownTime {
+  /** Until the port is open again. */
+  readonly closedMs: number;
+  /** Until the server is a leader or a follower again. It can have to wait for the upgrade of another master. */
+  readonly notServingMs: number;
+}
+
 /**
- * How long one ZooKeeper was down in the upgrade that began at `fromMs`: from the closing of its port until it serves again, in
- * ms. An election does not count, because the port stays open. A server that never returns is down until `endMs`. Null: the
- * port was never seen to close.
+ * How long one ZooKeeper was down in the upgrade that began at `fromMs`. An election does not count, because the port stays
+ * open. A server that never returns is down until `endMs`. Null: the port was never seen to close.
  */
 export function timeDown(
   samples: readonly Sample<ZooKeeperState['kind']>[],
   fromMs: number,
   endMs: number,
-): number | null {
+): DownTime | null {
   const closed = samples.find(({ atMs, value }) => atMs >= fromMs && value === 'closed');
   if (closed === undefined) return null;
-  const serving = samples.find(
-    ({ atMs, value }) => atMs > closed.atMs && (value === 'leader' || value === 'follower'),
-  );
-  return (serving?.atMs ?? endMs) - closed.atMs;
+  const open = samples.filter(({ atMs, value }) => atMs > closed.atMs && value !== 'closed');
+  const serving = open.find(({ value }) => value !== 'not-serving');
+  return {
+    closedMs: (open[0]?.atMs ?? endMs) - closed.atMs,
+    notServingMs: (serving?.atMs ?? endMs) - closed.atMs,
+  };
 }
 
 /** The time in which no master led, in ms. The value of a sample holds until the next sample of the same master. */

@@ -48,7 +48,7 @@ const figures: JobFigures = {
     histories.map(({ leadsMesos }) => leadsMesos),
     endMs,
   ),
-  downMs: outcome.upgrades.flatMap(({ address, atMs }) => {
+  downTimes: outcome.upgrades.flatMap(({ address, atMs }) => {
     const samples = histories.find((history) => history.address === address)?.zooKeeper ?? [];
     return timeDown(samples, atMs, endMs) ?? [];
   }),

@@ -2,6 +2,7 @@
 
 import { duration } from '../../../src/model/duration.js';
 import { median } from '../measure.js';
+import type { DownTime } from './down-times.js';
 import type { JobName } from './jobs.js';
 import type { Outcome } from './workplace.js';
 
@@ -13,7 +14,7 @@ export interface JobFigures {
   readonly withoutWritesMs: number;
   readonly withoutMesosMs: number;
   /** How long ZooKeeper was down in each upgrade of a master. */
-  readonly downMs: readonly number[];
+  readonly downTimes: readonly DownTime[];
   readonly tookMs: number;
 }
 
@@ -25,7 +26,8 @@ const columns = [
   'longest gap',
   'without writes',
   'without a Mesos leader',
-  'ZooKeeper down: median, maximum',
+  'ZooKeeper down',
+  'until it serves',
   'duration',
 ];
 
@@ -34,7 +36,7 @@ const line = (cells: readonly (string | number)[]): string => `| ${cells.join(' 
 export const tableHead: string = line(columns) + line(columns.map(() => '---'));
 
 export function tableRow(job: JobName, figures: JobFigures, outcome: Outcome): string {
-  const { downMs } = figures;
+  const { downTimes } = figures;
   const notes = notesOf(outcome);
   return line([
     `\`${job}\``,
@@ -44,9 +46,16 @@ export function tableRow(job: JobName, figures: JobFigures, outcome: Outcome): s
     duration(figures.longestGapMs),
     duration(figures.withoutWritesMs) + notes.withoutWrites,
     duration(figures.withoutMesosMs) + notes.withoutMesos,
-    downMs.length === 0 ? '–' : `${duration(median(downMs))}, ${duration(Math.max(...downMs))}`,
+    medianAndMaximum(downTimes.map(({ closedMs }) => closedMs)),
+    medianAndMaximum(downTimes.map(({ notServingMs }) => notServingMs)),
     duration(figures.tookMs) + notes.took,
   ]);
+}
+
+function medianAndMaximum(timesMs: readonly number[]): string {
+  return timesMs.length === 0
+    ? '–'
+    : `${duration(median(timesMs))}, at most ${duration(Math.max(...timesMs))}`;
 }
 
 /** What stands in parentheses after a measured figure. */
