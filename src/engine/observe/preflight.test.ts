@@ -145,9 +145,10 @@ test('an edit of all files is accepted where no member has started since', async
 test('the first refusal has what the platform knows about a used host, with its command', async () => {
   const trial = await exampleTrial(trials, 'one of three replaced', '3.8.0');
   trial.cluster.servers.server(host(25)).hasFiles = true;
-  const findUsedHosts = async (added: readonly string[]) =>
-    added.map((address) => ({ kind: 'removable', address, seen: 'has /a, /b', command: 'rm -rf /a /b' }));
-  Object.assign(trial.cluster.platform, { findUsedHosts });
+  Object.assign(trial.cluster.platform, {
+    findUsedHosts: async (added: readonly string[]) =>
+      added.map((address) => ({ kind: 'removable', address, seen: 'has /a, /b', command: 'rm -rf /a /b' })),
+  });
   expect(await trial.start()).toMatchObject({
     kind: 'refused',
     failure: {

@@ -214,7 +214,7 @@ async function planFor(address: string) {
     platformOver: (...over) => ({
       ...opened.value.platformOver(...over),
       checkHosts: async () => [],
-      observeService: async (master) => ({
+      observeService: async (member) => ({
         port: 'open',
         zxid: '0x100000001',
         epoch: 1,
@@ -225,8 +225,8 @@ async function planFor(address: string) {
         version: '3.4.8',
         leaderUptimeMs: null,
         digestMismatches: null,
-        address: master,
-        mode: master === '10.0.0.1' ? 'leader' : 'follower',
+        address: member,
+        mode: member === '10.0.0.1' ? 'leader' : 'follower',
       }),
     }),
   };

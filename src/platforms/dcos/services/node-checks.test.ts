@@ -13,6 +13,19 @@ import { judgeChecks } from './node-checks.js';
 
 const report = (document: unknown): string => JSON.stringify(document);
 
+/** The evidence of the task for one master, whose checks end with this status and report. */
+const evidenceFor = async (status: number, document: unknown) => {
+  const stdout = `checkStatus=${status}\ncheckOutput=${report(document)}\n`;
+  const transport = {
+    run: async () => ({ kind: 'exited', status: 0, stdout, stderr: '' }) as const,
+    close: async () => undefined,
+  };
+  const cluster = { ...testCluster, dcos: { ...testCluster.dcos, version: '1.13.9' } };
+  const task = checksTask({ cluster, transport }, { id: 'checks', masters: ['10.0.0.1'], waits: false });
+  const reading = await task.check(testTask().context);
+  return reading.kind === 'done' ? reading.evidence.join('\n') : expect.fail(reading.kind);
+};
+
 describe('the checks of a node', () => {
   test('3dt prints a line for each unhealthy unit', () => {
     expect(judgeChecks('3dt', 0, '').faults).toEqual([]);
@@ -64,17 +77,6 @@ describe('the checks of a node', () => {
   });
 
   test('the task does not say that the checks pass if it has ignored one, or has no results', async () => {
-    const evidenceFor = async (status: number, document: unknown) => {
-      const stdout = `checkStatus=${status}\ncheckOutput=${report(document)}\n`;
-      const transport = {
-        run: async () => ({ kind: 'exited', status: 0, stdout, stderr: '' }) as const,
-        close: async () => undefined,
-      };
-      const cluster = { ...testCluster, dcos: { ...testCluster.dcos, version: '1.13.9' } };
-      const task = checksTask({ cluster, transport }, { id: 'checks', masters: ['10.0.0.1'], waits: false });
-      const reading = await task.check(testTask().context);
-      return reading.kind === 'done' ? reading.evidence.join('\n') : expect.fail(reading.kind);
-    };
     expect(await evidenceFor(0, { status: 0, checks: {} })).toMatch(/passes on 10\.0\.0\.1$/);
     const under = { cockroachdb_replication: { output: 'under', status: 2 } };
     expect(await evidenceFor(2, { status: 2, checks: under })).not.toContain('passes');
