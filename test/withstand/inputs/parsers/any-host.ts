@@ -71,6 +71,7 @@ export const hostParsers: readonly Parser[] = [
         'actions/electing-members',
         'actions/fence',
         'restart/read-change',
+        'mesos-work-dir',
         'audit/audit-cluster',
       ].map((name) => `platforms/dcos/${name}`),
     ],

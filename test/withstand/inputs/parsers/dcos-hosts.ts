@@ -26,6 +26,9 @@ import { mesosAccess } from '../../../../src/platforms/dcos/services/mesos-acces
 import { judgeChecks } from '../../../../src/platforms/dcos/services/node-checks.js';
 import { testCluster, testTask } from '../../../support/dcos/task-context.js';
 import { answering, linesOf, type Parser, printing, reporting } from '../parser.js';
+import { sortedEnsemble } from '../../../../src/model/ensemble.js';
+import { copyOperatorFiles } from '../../../../src/platforms/dcos/operator-files/copy-files.js';
+import { findUsedHosts } from '../../../../src/platforms/dcos/preflight/used-hosts.js';
 
 /** A round whose hosts report this text. */
 function roundWith(text: string): AgentRound {
@@ -255,6 +258,47 @@ export const dcosParsers: readonly Parser[] = [
       const hosts = { ...apps, cluster, transport: { ...pods, run } };
       const answer = await askMarathon(hosts, mesosAccess(hosts), 'a');
       return answer.kind === 'answered' && marathonFindings(answer.value, ['10.0.0.1']);
+    },
+  },
+  {
+    name: 'files that the operator added to a master',
+    files: inDcos('operator-files/read-files', 'operator-files/copy-files'),
+    seeds: [
+      linesOf(
+        'isIntact=no',
+        `files=${'a'.repeat(64)} 17 no /var/lib/dcos/marathon/environment`,
+        `references=${'a'.repeat(64)} /opt/a.jar`,
+        'others=unit /etc/systemd/system/dcos-x.service',
+        'content=eA==',
+        'access=644 root root',
+      ),
+    ],
+    parse: (text) => {
+      const [master, empty] = [printing(text), printing('isIntact=no\n')];
+      const run: typeof master.transport.run = (host, script, options) =>
+        (host === 'new' ? empty : master).transport.run(host, script, options);
+      return copyOperatorFiles({ ...master, transport: { ...master.transport, run } }, 'new', ['a']);
+    },
+  },
+  {
+    name: 'leftovers on a used host',
+    files: inDcos('preflight/used-hosts'),
+    seeds: [
+      linesOf(
+        'paths=/opt/mesosphere',
+        'units=dcos-exhibitor.service',
+        'zookeeper=no',
+        'enabled=no',
+        'data=yes',
+        'list=1:10.0.0.1',
+        'needsResolvers=yes',
+        'resolverSettings=search a',
+        'resolvers=10.0.0.53',
+      ),
+    ],
+    parse: async (text) => {
+      const masters = sortedEnsemble(cluster.masters);
+      return (await findUsedHosts({ ...reporting(text), cluster }, ['10.0.0.4'], masters))[0];
     },
   },
   {

@@ -30,6 +30,7 @@ import { replaceList } from '../../../../src/platforms/yaml-list.js';
 import { parseZookeeperFile } from '../../../../src/platforms/zookeeper/live-cluster.js';
 import { linesOf, type Parser, refusing } from '../parser.js';
 import { dcosFile } from './dcos-hosts.js';
+import { parseDuration } from '../../../../src/model/typed-duration.js';
 
 const ensemble = [{ id: 1, address: 'a' }];
 const step = {
@@ -111,6 +112,12 @@ export const operatorParsers: readonly Parser[] = [
     files: ['model/change/setting'],
     seeds: ['tickTime=3000'],
     parse: (text) => parseSetting(text, 'place'),
+  },
+  {
+    name: 'duration in an option',
+    files: ['model/typed-duration'],
+    seeds: ['15m', '1h 30 min', '1.5h'],
+    parse: parseDuration,
   },
   {
     name: 'version in an option',
