@@ -62,6 +62,8 @@ async function check(host = fresh, version = '1.13.9') {
   const subject = { ...reach, cluster, plan: { from, down: [], stages } } as never;
   return checkOperatorFiles(subject);
 }
+const named = async (host: string) =>
+  (await check(host)).notes.map((note) => /\/[^,]+/.exec(note)?.[0] ?? '').sort();
 const about = (lines: readonly string[], path: string) => lines.filter((line) => line.includes(path));
 
 test('a new master gets the files of all masters with their modes, and no content is shown', async () => {
@@ -153,8 +155,6 @@ test('what is never copied is named, and for a rebuild only what the rebuild del
     put(masters, path, '');
   put(masters, '/var/lib/dcos/marathon/environment.ip.marathon', '');
   for (const host of masters) symlinkSync(root, at(host, link));
-  const named = async (host: string) =>
-    (await check(host)).notes.map((note) => /\/[^,]+/.exec(note)?.[0] ?? '').sort();
   expect(await named(fresh)).toEqual([...kept, extras, link].sort());
   expect(await named(outgoing)).toEqual([extras, link]);
 });

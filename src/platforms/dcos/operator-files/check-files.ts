@@ -118,9 +118,12 @@ function outgoingHints(
     );
 }
 
+function has({ others }: HostFiles, path: string): boolean {
+  return others.some((other) => other.path === path);
+}
+
 /** One hint for each path that is never copied, and that this plan loses. */
 function otherHints(masters: readonly HostFiles[], installed: readonly HostFiles[]): readonly HostProblem[] {
-  const has = ({ others }: HostFiles, path: string): boolean => others.some((other) => other.path === path);
   return otherKinds.flatMap((kind) => {
     const { lostBy, what, remedy } = otherPlaces[kind];
     const paths = masters.flatMap(({ others }) => others.filter((other) => other.kind === kind));

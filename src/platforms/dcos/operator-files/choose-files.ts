@@ -7,7 +7,7 @@ import type { HostFiles, OperatorFile } from './read-files.js';
 const mostBytes = 1024 * 1024;
 
 /** Why a file is not copied. */
-export type Obstacle =
+export type CopyObstacle =
   /** Each group of masters has another content; `without` have no such file. */
   | {
       readonly kind: 'differs';
@@ -22,7 +22,7 @@ export type Obstacle =
 
 export interface FileChoice {
   readonly copied: readonly OperatorFile[];
-  readonly withheld: readonly { readonly path: string; readonly obstacle: Obstacle }[];
+  readonly withheld: readonly { readonly path: string; readonly obstacle: CopyObstacle }[];
 }
 
 /**
@@ -38,7 +38,7 @@ export function chooseFiles(
 ): FileChoice {
   if (host.isIntact) return { copied: [], withheld: [] };
   const copied: OperatorFile[] = [];
-  const withheld: { path: string; obstacle: Obstacle }[] = [];
+  const withheld: { path: string; obstacle: CopyObstacle }[] = [];
   const byPath = new Map(masters.flatMap(({ files }) => files.map((file) => [file.path, file] as const)));
   for (const [path, file] of byPath) {
     const obstacle = obstacleOf(file, masters);
@@ -57,7 +57,7 @@ export function fileAt({ files }: HostFiles, path: string): OperatorFile | undef
   return files.find((file) => file.path === path);
 }
 
-function obstacleOf({ path, bytes }: OperatorFile, masters: readonly HostFiles[]): Obstacle | null {
+function obstacleOf({ path, bytes }: OperatorFile, masters: readonly HostFiles[]): CopyObstacle | null {
   const having = (digest: string | undefined): readonly Address[] =>
     masters.filter((master) => fileAt(master, path)?.digest === digest).map(({ address }) => address);
   const digests = new Set(masters.flatMap((master) => fileAt(master, path)?.digest ?? []));
@@ -90,7 +90,7 @@ function withoutUnmetNeeds({ copied, withheld }: FileChoice, missing: readonly s
 /** What was seen and what helps. `seen` follows the address of the new master. */
 export function obstacleWords(
   path: string,
-  obstacle: Obstacle,
+  obstacle: CopyObstacle,
 ): { readonly seen: string; readonly remedy: string } {
   const withheld = (reason: string, remedy = 'if it needs the file, write it there yourself') => ({
     seen: `does not get ${path}, because ${reason}`,
