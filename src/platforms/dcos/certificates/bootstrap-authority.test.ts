@@ -198,9 +198,10 @@ describe('the preflight', () => {
   });
 });
 
-describe('the task before a stage', () => {
-  const task = () => exhibitorTlsTask(hosts, 1, { masters, newMembers: [newMember] });
+const task = () => exhibitorTlsTask(hosts, 1, { masters, newMembers: [newMember] });
+const noAnswer = () => Promise.resolve({ kind: 'unknown', reason: 'dead' } as const);
 
+describe('the task before a stage', () => {
   test('copies the key, which appears in no command or output', async () => {
     const { context, said } = testTask();
     const told = [await task().check(context), await task().perform(context), await task().check(context)];
@@ -229,8 +230,7 @@ describe('the task before a stage', () => {
   });
 
   test('is not done while no master answers', async () => {
-    const run = () => Promise.resolve({ kind: 'unknown', reason: 'dead' } as const);
-    hosts = { ...hosts, transport: { ...hosts.transport, run } };
+    hosts = { ...hosts, transport: { ...hosts.transport, run: noAnswer } };
     expect(await task().check(testTask().context)).toMatchObject({ kind: 'to-do' });
   });
 });
