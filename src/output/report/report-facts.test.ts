@@ -109,3 +109,15 @@ test('the summary speaks of Mesos only if the gates have asked it, and says what
   const unseen = { ...report, mesos: { ...mesos, leaderlessMs: 0 } };
   expect(serviceOf(unseen)).toMatch(/never saw Mesos without a leading master .* 12\.0 s it is not known/);
 });
+
+test('the summary says how much of the run was soak, and who ended it', () => {
+  const piece = { ...at(withIgnored.tasks, 0), kind: 'soak', tookMs: 150_000 } as const;
+  const changeOf = (via: string) => {
+    const given = { at: finished.endedAt, by: 'cy@ops', via, from: '' };
+    const approvals = [{ id: 'soak', question: '', about: [], requestedAt: finished.startedAt, given }];
+    return reportFacts({ ...finished, tasks: [piece, piece], approvals })[0]?.more;
+  };
+  expect(changeOf('command')).toContain('5 min 00 s of that was the soak, which cy@ops ended early');
+  expect(changeOf('timer')).toContain('5 min 00 s of that was the soak;');
+  expect(reportFacts(finished)[0]?.more).not.toContain('soak');
+});

@@ -5,6 +5,7 @@ import { duration } from '../../model/duration.js';
 import { gapTime } from '../plan/time-wording.js';
 import { clientWords } from '../plan/wording.js';
 import { formerWords } from '../../engine/contract/connected-clients.js';
+import { isSoakRequest } from '../../engine/journal/soak-state.js';
 import { responsibleWords } from '../status/failure-text.js';
 import type { Fact } from '../text/document.js';
 import type { RunReport } from './report.js';
@@ -23,13 +24,15 @@ export function reportFacts(report: RunReport): readonly Fact[] {
 
 type Answer = Omit<Fact, 'label'>;
 
-function changeAnswer({ status, stages, stagesPlanned, tookMs, resumes, deviations }: RunReport): Answer {
+function changeAnswer(report: RunReport): Answer {
+  const { status, stages, stagesPlanned, tookMs, resumes, deviations } = report;
   const done = stages.filter((stage) => stage.endedAt !== null).length;
   const steps = stages.flatMap((stage) => stage.steps).length;
   const isDone = status === 'finished';
   const version = stages.at(-1)?.upgrade?.to;
   const notes = [
     `${countWords(steps, 'step')} in ${duration(tookMs)}, one host at a time`,
+    ...soakNotes(report),
     ...(isDone && version !== undefined ? [`all members run ZooKeeper ${version}`] : []),
     ...(resumes === 0 ? [] : [`resumed ${countWords(resumes, 'time')}`]),
     ...(deviations.length === 0 ? [] : [`${countWords(deviations.length, 'deviation')} from the plan`]),
@@ -38,6 +41,15 @@ function changeAnswer({ status, stages, stagesPlanned, tookMs, resumes, deviatio
     text: `${isDone ? '' : `${capital(status)}: `}${done} of ${countWords(stagesPlanned, 'stage')} done`,
     more: `${notes.join('; ')}.`,
   };
+}
+
+/** For how long the soak has watched, and who ended it early. Empty before the soak. */
+function soakNotes({ tasks, approvals }: RunReport): readonly string[] {
+  const watchedMs = tasks.reduce((sum, { kind, tookMs }) => sum + (kind === 'soak' ? (tookMs ?? 0) : 0), 0);
+  if (watchedMs === 0) return [];
+  const given = approvals.find(isSoakRequest)?.given ?? null;
+  const ended = given === null || given.via === 'timer' ? '' : `, which ${given.by} ended early`;
+  return [`${duration(watchedMs)} of that was the soak${ended}`];
 }
 
 function serviceAnswer(report: RunReport): Answer {
