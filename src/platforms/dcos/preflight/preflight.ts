@@ -3,6 +3,7 @@ import { type Check, runChecks } from '../../../engine/contract/host-check.js';
 import { notReady, readinessOf } from '../../../engine/contract/host-problem.js';
 import type { NewConfiguration } from '../../../planner/plan.js';
 import type { ListedPlan } from '../agents/agent-rounds.js';
+import { checkEndingTasks } from '../agents/check-ending-tasks.js';
 import { checkBootstrapAuthority } from '../certificates/bootstrap-authority.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { checkOperatorFiles } from '../operator-files/check-files.js';
@@ -17,7 +18,8 @@ import { checkUsedHosts } from './used-hosts.js';
 import { type Preflight, preflightOf } from './check-subject.js';
 
 const checks: readonly Check<Preflight>[] = [
-  // First: the log shows the first notes, and these name the agents that are down.
+  // First: the log shows the first notes, and these name the tasks that would end and the agents that are down.
+  checkEndingTasks,
   checkHosts,
   checkUsedHosts,
   checkOperatorFiles,
