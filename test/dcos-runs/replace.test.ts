@@ -5,9 +5,11 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { z } from 'zod';
 import { reportSchema } from '../../src/output/report/report.js';
+import { statusSchema } from '../../src/output/status/status.js';
 import { whyNoHosts } from '../../tools/dcos-lab/lab/requirements.js';
 import { parseDcosClusterFile } from '../../src/platforms/dcos/cluster-file.js';
 import { allCases } from '../support/all-cases.js';
+import type { CommandEnd } from '../support/commands/command.js';
 import { bootstrap, type DcosLab, dcosLab } from '../support/dcos-lab/dcos-lab.js';
 import { dropConnections } from '../support/dcos-lab/dcos-trouble.js';
 
@@ -84,12 +86,20 @@ describe.skipIf(lacking !== null)(
     describe('a master is replaced while clients write', () => {
       let report: z.infer<typeof reportSchema>;
       let agentBefore: string;
+      let statusInSoak: CommandEnd;
+      let leastSoakMs: number;
       const agentFiles = 'ls /var/lib/mesos/slave/meta; cat /var/lib/mesos/slave/meta/agent.json';
       beforeAll(async () => {
         agentBefore = await lab.on(agent, agentFiles);
-        const running = lab.begin('apply', plan, '--yes', '--ignore', 'audit');
+        const running = lab.begin('apply', plan, '--yes', '--ignore', 'audit', '--soak', '1h');
         await running.tells(/ 1\.\d+ update (\S+):/);
         expect(dropConnections(lab)).toBeGreaterThan(0);
+        await running.tells(/(to end the soak now)/);
+        const soakSeenMs = performance.now();
+        statusInSoak = await lab.cli('status', '--output', 'json');
+        leastSoakMs = performance.now() - soakSeenMs;
+        const approval = await lab.cli('approve', '--yes');
+        expect(approval.status, approval.err).toBe(0);
         const end = await running.end;
         expect(end.status, end.err).toBe(0);
         report = reportSchema.parse(JSON.parse((await lab.cli('show', '--output', 'json')).out));
@@ -144,7 +154,10 @@ describe.skipIf(lacking !== null)(
 
       test('the quiet time begins when all services of the masters run', () => {
         const last = report.stages.flatMap((stage) => stage.steps).at(-1);
-        expect(report.approvals).toMatchObject([{ id: `settle-${last?.id}`, given: { via: 'timer' } }]);
+        expect(report.approvals).toMatchObject([
+          { id: `settle-${last?.id}`, given: { via: 'timer' } },
+          { id: 'soak' },
+        ]);
       });
 
       test('certificates and checks pass on the new master', () => {
@@ -156,15 +169,22 @@ describe.skipIf(lacking !== null)(
         expect(await lab.on(agent, agentFiles)).toBe(agentBefore);
       });
 
-      test.runIf(allCases)('`agents` finishes an agent after the run', async () => {
+      test.runIf(allCases)('`agents` leaves a stopped agent stopped', async () => {
         const run = (option: string) => lab.cli('agents', '--cluster', lab.clusterFile, option);
         await lab.on(agent, 'systemctl stop dcos-mesos-slave');
         expect(await run('--check')).toMatchObject({
           status: 5,
           out: expect.stringContaining(agent) as string,
         });
-        const end = await run('--yes');
-        expect(end.status, end.out + end.err).toBe(0);
+        expect(await run('--yes')).toMatchObject({
+          status: 5,
+          out: expect.stringContaining('is stopped') as string,
+        });
+        expect(await lab.on(agent, 'systemctl show -p ActiveState dcos-mesos-slave')).toMatch(
+          /=(inactive|failed)/,
+        );
+        await lab.on(agent, 'systemctl start dcos-mesos-slave');
+        await expect.poll(async () => (await run('--check')).status, { timeout: 120_000 }).toBe(0);
         expect(await lab.on(agent, agentFiles)).toBe(agentBefore);
       });
 
@@ -172,9 +192,20 @@ describe.skipIf(lacking !== null)(
         expect(await lab.on(bootstrap, 'cat /etc/succession-lab/dns/names')).toContain(newMember);
       });
 
-      test('the cluster is watched for the soak time, then checked again', () => {
+      test('during the soak, status shows the present masters and their leader', () => {
+        expect(statusInSoak.status, statusInSoak.err).toBe(0);
+        const status = statusSchema.parse(JSON.parse(statusInSoak.out));
+        const masters = [one, two, newMember];
+        expect(status.members.map(({ address }) => address).sort()).toEqual(masters);
+        expect(masters).toContain(status.leader);
+        expect(status).toMatchObject({ change: { left: [three] } });
+        expect(status.services?.members.map(({ address }) => address)).toContain(newMember);
+      });
+
+      test('the cluster is watched until `approve` ends the soak, then checked again', () => {
+        expect(report.approvals.at(-1)).toMatchObject({ id: 'soak', given: { via: 'command' } });
         expect(tasks().slice(-2)).toEqual(['soak.1', 'end.checks']);
-        expect(report.tasks.at(-2)?.tookMs).toBeGreaterThanOrEqual(2000);
+        expect(report.tasks.at(-2)?.tookMs).toBeGreaterThanOrEqual(leastSoakMs);
       });
     });
 
