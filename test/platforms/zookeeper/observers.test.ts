@@ -158,7 +158,7 @@ test('a zoo.cfg of an observer that can’t be rewritten is found before the fir
     reason: '',
     steps: [],
   };
-  const plan = { from, gone: [], stages: [stage] };
+  const plan = { from, down: [], gone: [], stages: [stage] };
   const faults = async (known: KnownObserver): Promise<readonly string[] | undefined> => {
     const platform = zookeeperPlatform(fake.cluster, localTransport(), [known]);
     return (await platform.checkHosts?.(plan, never))?.map(({ host }) => host);
