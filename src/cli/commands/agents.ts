@@ -1,5 +1,6 @@
 import { type Command, Option } from 'commander';
-import { countWords } from '../../model/wording.js';
+import type { TaskAnswer, TaskQuestion } from '../../engine/contract/task-question.js';
+import { capital, countWords } from '../../model/wording.js';
 import { type RoundReview, workOnAgents } from '../../operations/agents.js';
 import { badInput } from '../../operations/problem.js';
 import { taskProgressText } from '../../output/live/task-progress-text.js';
@@ -8,6 +9,7 @@ import { agentsCommandLine } from '../../platforms/dcos/agents/cluster-agents.js
 import { exitStatus } from '../exit-status.js';
 import { EnvironmentCommand } from '../options/environment-command.js';
 import { clusterOption } from '../options/file-options.js';
+import { taskLossOption } from '../options/run-options.js';
 import { answersYes, declinedError } from '../run/consent.js';
 import { operatorInterrupts } from '../run/interrupts.js';
 import { printResult, viewsOf } from '../terminal/print-result.js';
@@ -19,6 +21,7 @@ interface AgentsOptions {
   readonly check?: true;
   readonly export?: string;
   readonly yes?: true;
+  readonly allowTaskLoss?: true;
 }
 
 /** In ms, between two lines of progress. */
@@ -35,7 +38,8 @@ export function agentsCommand(program: Program): Command {
         'check',
       ),
     )
-    .option('-y, --yes', 'do not ask before the first change')
+    .option('-y, --yes', 'do not ask before the first change; does not include ending tasks')
+    .addOption(taskLossOption())
     .example('Finish agents that were down during a run', 'succession agents --cluster succession.yaml')
     .example(
       'Update them with your own program',
@@ -57,12 +61,24 @@ async function work(context: CommandContext, options: AgentsOptions): ReturnType
   const { name, onEvent: printEvent } = terminalOperator(context);
   const interrupts = operatorInterrupts();
   let saidAt = 0;
+  let hasQuit = false;
+  const confirmTaskLoss = async ({ question, about }: TaskQuestion): Promise<TaskAnswer> => {
+    if (!context.terminal.canPrompt) return { kind: 'unanswered' };
+    context.warn(...about);
+    // Ctrl-C at the question ends the round: agents can have been changed already.
+    const isYes = await answersYes(context.terminal, capital(question.replace(/\?$/, ''))).catch(() => null);
+    hasQuit = isYes === null;
+    return isYes === null
+      ? { kind: 'unanswered' }
+      : { kind: isYes ? 'approved' : 'declined', by: context.by };
+  };
   try {
     return await workOnAgents(
       {
         home: context.home,
         signal: interrupts.signal,
         cluster: options.cluster,
+        allowTaskLoss: options.allowTaskLoss,
         work:
           options.export === undefined
             ? { kind: options.check ? 'check' : 'update' }
@@ -70,7 +86,8 @@ async function work(context: CommandContext, options: AgentsOptions): ReturnType
       },
       {
         name,
-        isPauseRequested: interrupts.pauseRequested,
+        isPauseRequested: () => hasQuit || interrupts.pauseRequested(),
+        confirmTaskLoss,
         beforeRound: () => {
           saidAt = performance.now();
           interrupts.listen(context.warn);

@@ -49,9 +49,9 @@ function warnOfAgents({ warn }: CommandContext, state: RunState): void {
   const { agentsLeft = [] } = outputsOf(state);
   if (agentsLeft.length === 0) return;
   warn(
-    `${countWords(agentsLeft.length, 'agent')} left out or down:`,
+    `${countWords(agentsLeft.length, 'agent')} not updated or down:`,
     ...agentsLeft.map(({ agent, seen }) => `  ${agent}: ${seen}`),
-    `Finish them when they are back: ${agentsCommandLine(state.clusterFile)}`,
+    `Finish them later: ${agentsCommandLine(state.clusterFile)}`,
   );
 }
 
