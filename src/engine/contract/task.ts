@@ -97,8 +97,6 @@ export interface Task {
   readonly sentence: string;
   /** Set when several tasks are one piece of work for the operator. */
   readonly part?: TaskPart;
-  /** Set for a task that only waits for a fixed time, so that the plan can show this time. */
-  readonly lastsMs?: number;
   /** Finds out whether the task is done. Changes nothing. */
   check(context: TaskContext): Promise<TaskReading>;
   /** Does the work that is left, and reports progress during long waits. */

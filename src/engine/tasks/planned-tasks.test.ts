@@ -44,9 +44,11 @@ test('a plan lists the tasks of its run in their places, and the parts of one ta
       },
       afterRun: () => [
         task('dns', 'a, b'),
-        task('soak', 'watch', { lastsMs: 300_000, part: { number: 1, count: 2 } }),
-        task('soak', 'watch', { lastsMs: 60_000, part: { number: 2, count: 2 } }),
+        task('observers', 'update', { part: { number: 1, count: 2 } }),
+        task('observers', 'update', { part: { number: 2, count: 2 } }),
       ],
+      soakMs: 360_000,
+      afterSoak: () => [task('checks', 'check')],
     },
     [stage, { ...stage, number: 2, from: to, ensemble: from }],
   );
@@ -59,7 +61,9 @@ test('a plan lists the tasks of its run in their places, and the parts of one ta
     ],
     afterRun: [
       { kind: 'dns', sentence: 'a, b' },
-      { kind: 'soak', sentence: 'watch', ms: 360_000 },
+      { kind: 'observers', sentence: 'update' },
+      { kind: 'soak', sentence: 'watch the ensemble for 6 min', ms: 360_000 },
+      { kind: 'checks', sentence: 'check' },
     ],
   });
 });

@@ -33,13 +33,9 @@ function quietTimeTask({ settleMs = 0 }: RunTasks): readonly PlannedTask[] {
   return [{ kind: 'settle', sentence, ms: settleMs }];
 }
 
-/** A task in several parts, such as a soak, is listed once, with the duration of all its parts. */
+/** A task in several parts, such as the update of the observers, is listed once. */
 function plannedTasksIn(tasks: readonly Task[]): readonly PlannedTask[] {
-  return tasks.flatMap((task) => {
-    const { kind, sentence, part, lastsMs } = task;
-    if (part !== undefined && part.number > 1) return [];
-    const parts = part === undefined ? [task] : tasks.filter((other) => other.kind === kind);
-    const ms = parts.reduce((sum, other) => sum + (other.lastsMs ?? 0), 0);
-    return [{ kind, sentence, ...(lastsMs === undefined ? {} : { ms }) }];
-  });
+  return tasks
+    .filter(({ part }) => (part?.number ?? 1) === 1)
+    .map(({ kind, sentence }) => ({ kind, sentence }));
 }
