@@ -3,9 +3,9 @@
 import * as z from 'zod';
 import { withReachabilityMonitor } from '../clients/reachability-monitor.js';
 import type { ClusterStatus } from '../output/status/status.js';
-import { skippingCluster } from '../platforms/skip-unreachable.js';
 import { deadline } from './cluster/cluster.js';
 import { clusterFile, readCluster } from './cluster/cluster-file.js';
+import { localRuns } from './cluster/local-runs.js';
 import { isHealthy, readStatus } from './cluster/read-status.js';
 import { commonFields, lineSchema, operate } from './operate.js';
 import type { Operator } from './operator.js';
@@ -27,8 +27,13 @@ export type StatusOutcome =
 export function status(options: StatusOptions = {}, operator: Operator = {}): Promise<StatusOutcome> {
   return operate(requestSchema, options, operator, (context, request) =>
     withReachabilityMonitor(deadline(60_000, context.signal), async (monitor) => {
-      const cluster = await readCluster(clusterFile(context, request.cluster), context.signal, monitor);
-      const found = await readStatus(skippingCluster(cluster, monitor), context.signal);
+      const file = clusterFile(context, request.cluster);
+      const cluster = await readCluster(file, context.signal, monitor);
+      const found = await readStatus(cluster, {
+        stop: context.signal,
+        monitor,
+        runs: localRuns(context, file),
+      });
       return { kind: isHealthy(found) ? 'healthy' : 'unhealthy', status: found } as const;
     }),
   );

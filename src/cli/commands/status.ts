@@ -28,7 +28,7 @@ export function statusCommand(program: Program): Command {
       const context = program.context(command);
       const outcome = unlessFailed(
         context,
-        await status({ cluster: options.cluster }, terminalOperator(context)),
+        await status({ cluster: options.cluster, home: context.home }, terminalOperator(context)),
       );
       printResult(context, outcome.status, viewsOf(statusDocument(outcome.status)));
       if (outcome.kind !== 'healthy') program.end(exitStatus.notAsExpected);

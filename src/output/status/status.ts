@@ -1,17 +1,19 @@
 // The status of a cluster: its members, their services, and contradictions between them.
 
 import * as z from 'zod';
-import { type Ensemble, idOf } from '../../model/ensemble.js';
+import { type Ensemble, idOf, sameEnsemble } from '../../model/ensemble.js';
 import { familyOf } from '../../model/family.js';
+import { formatList } from '../../model/wording.js';
 import { conditionOf } from '../../model/member-condition.js';
 import { conflictKinds, ensembleConflicts } from '../../engine/observe/ensemble-conflicts.js';
-import { ensembleHealth } from '../../engine/observe/ensemble-health.js';
+import { type EnsembleHealth, ensembleHealth, type Writes } from '../../engine/observe/ensemble-health.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
 import { observersIn } from '../../engine/observe/observers.js';
 import { type ServiceStatus, serviceStatusSchema } from '../../engine/contract/service-status.js';
 import type { ServerReport, ServiceObservation } from '../../model/server-report.js';
 import { reconfigurableHost, type ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
 import { type Document, list, type Span, span, table } from '../text/document.js';
+import type { ChangeUnderWay } from './change-under-way.js';
 import { conflictWords, failureToleranceWords } from './health-wording.js';
 import { closedPort, silenceWords, unmonitoredWords } from './silence.js';
 import { halfGrownLines } from './standalone-wording.js';
@@ -34,7 +36,7 @@ const memberSchema = z.object({
   enabled: z.boolean().nullable(),
   /** Why the host or the server did not answer; null when both did. */
   noAnswer: z.string().nullable(),
-  /** A code that is equal for all hosts that fail in the same way, such as `unreachable`. */
+  /** A code that is equal for all hosts that fail in the same way, such as `unreachable`. `busy`: a step changes the host. */
   noAnswerCause: z.string().optional(),
 });
 
@@ -66,6 +68,18 @@ export const statusSchema = z.object({
   members: z.array(memberSchema).readonly(),
   /** The run that holds the lock of the cluster. */
   run: z.string().nullable(),
+  /** Set while a run changes the cluster. `members` omits the hosts that take no part at this moment. */
+  change: z
+    .object({
+      run: z.string(),
+      /** Hosts that the run adds, and that do not serve yet. Only the journal of the run names all of them. */
+      joining: z.array(z.string()).readonly(),
+      /** Former members and observers: the server list lacks them, and no server runs there. */
+      left: z.array(z.string()).readonly(),
+      /** Whether the cluster file has other members than the server list in force. */
+      isFileOutdated: z.boolean(),
+    })
+    .optional(),
   /**
    * Why no run can take the lock, and the remedy. Absent: the lock was read, or the cluster did not answer.
    */
@@ -76,14 +90,16 @@ export const statusSchema = z.object({
 
 export type ClusterStatus = z.infer<typeof statusSchema>;
 
-/** The status of a cluster. During a change, the server list of the leader counts, not `expected`. */
+/** The status of a cluster. During a change, the server list of the leader counts, not that of the file. */
 export function clusterStatus(
   cluster: string,
-  expected: Ensemble,
+  filed: Ensemble,
   snapshot: ClusterSnapshot,
   run: string | null,
   services: ServiceStatus | null,
+  change: ChangeUnderWay | null = null,
 ): ClusterStatus {
+  const expected = change?.settled ?? filed;
   const reports = [...snapshot.services.values()].map((service) => reportOf(service, snapshot));
   const version = [...snapshot.services.values()].find((service) => service.version !== null)?.version;
   const running = [...snapshot.hosts.values()].flatMap((host) =>
@@ -93,7 +109,7 @@ export function clusterStatus(
     groups: running.find(({ groups }) => groups !== undefined)?.groups,
     family: familyOf(version ?? '') ?? '3.5.4',
     expected,
-    next: expected,
+    next: change?.next ?? expected,
     reconfigures: reconfigurableHost(snapshot) !== null,
   };
   const health = ensembleHealth(
@@ -108,17 +124,56 @@ export function clusterStatus(
   const members = [...snapshot.services.values()].map((service) =>
     memberStatus(service, snapshot, ensemble, observers),
   );
+  const { joining, left } = change === null ? { joining: [], left: [] } : absentHosts(change, members);
+  const takesPart = ({ id, address, running }: MemberStatus): boolean =>
+    id !== null || running === true || ![...joining, ...left].includes(address);
+  const writes = change === null ? health.writes : writesDuringChange(health, snapshot);
+  const isFileOutdated = !sameEnsemble(ensemble, filed);
   return {
     schema: 'succession.status/1',
     cluster,
     leader: others.length > 0 ? null : leader,
-    failureTolerance: health.failureTolerance ?? -1,
-    writes: health.writes,
-    conflicts: ensembleConflicts(reports, health, run === null ? expected : null),
-    members: members.sort((a, b) => (a.id ?? Infinity) - (b.id ?? Infinity)),
+    failureTolerance: health.failureTolerance ?? (writes === 'yes' ? 0 : -1),
+    writes,
+    conflicts: ensembleConflicts(reports, health, run === null && change === null ? filed : null),
+    members: members.filter(takesPart).sort((a, b) => (a.id ?? Infinity) - (b.id ?? Infinity)),
     run,
+    ...(change === null ? {} : { change: { run: change.run, joining, left, isFileOutdated } }),
     ...(services === null ? {} : { services }),
   };
+}
+
+/**
+ * During a change, the leader can have a follower that no observed server list names: if zk4 replaces zk2, it
+ * votes under the id 2 while zk1 and zk3 still list zk2. Only the leader's count shows such a follower.
+ */
+function writesDuringChange(
+  { writes, leaders, serving, quorum }: EnsembleHealth,
+  { services }: ClusterSnapshot,
+): Writes {
+  const [leader] = leaders;
+  if (writes !== 'no' || leader === undefined || leaders.length > 1) return writes;
+  const followers = services.get(leader)?.syncedFollowers ?? null;
+  if (followers === null) return 'unknown';
+  return followers + 1 > serving.length && followers + 1 >= quorum ? 'yes' : 'no';
+}
+
+/** The hosts that do not serve because the run has not added them yet, or has removed them. */
+function absentHosts(
+  { coming, former, next }: ChangeUnderWay,
+  members: readonly MemberStatus[],
+): { readonly joining: readonly string[]; readonly left: readonly string[] } {
+  const rows = new Map(members.map((member) => [member.address, member]));
+  const hasJoined = (address: string): boolean => {
+    const mode = rows.get(address)?.mode ?? null;
+    // A new voter copies the data as an observer first.
+    return mode === 'observer' ? idOf(next, address) === undefined : mode !== null;
+  };
+  const hasLeft = (address: string): boolean => {
+    const { id = null, mode = null, running = null } = rows.get(address) ?? {};
+    return id === null && mode === null && running !== true && !coming.includes(address);
+  };
+  return { joining: coming.filter((address) => !hasJoined(address)), left: former.filter(hasLeft) };
 }
 
 /**
@@ -175,7 +230,8 @@ function silenceOf(
   snapshot: ClusterSnapshot,
 ): Pick<MemberStatus, 'noAnswer' | 'noAnswerCause'> {
   const host = snapshot.hosts.get(service.address);
-  if (host?.kind === 'unknown') return { noAnswer: host.reason, noAnswerCause: host.cause };
+  if (host?.kind === 'unknown')
+    return { noAnswer: host.reason, noAnswerCause: host.obstacle === 'busy' ? 'busy' : host.cause };
   const closed = closedPort(service, snapshot);
   if (closed !== null) return { noAnswer: closed.reason, noAnswerCause: closed.cause };
   // A port that times out needs no note here: its host has answered that no server runs.
@@ -184,7 +240,8 @@ function silenceOf(
   return { noAnswer: needsNote ? service.evidence : null };
 }
 
-function roleWithoutMode({ running, observer, speaksTls, noAnswer }: MemberStatus): string {
+function roleWithoutMode({ running, observer, speaksTls, noAnswer, noAnswerCause }: MemberStatus): string {
+  if (noAnswerCause === 'busy') return 'being changed';
   if (speaksTls === true) return 'unknown: the client port speaks TLS';
   const state = running === null || noAnswer !== null ? 'unknown' : running ? 'not serving' : 'stopped';
   return observer === true ? `observer, ${state}` : state;
@@ -195,7 +252,7 @@ export function statusDocument(status: ClusterStatus): Document {
   return {
     title: statusTitle(status),
     blocks: [
-      list(healthNotes(status)),
+      list([...healthNotes(status), ...changeNotes(status)]),
       table(
         ['id', 'address', 'role', 'epoch', 'version', 'starts at boot', ...serviceNames(status.services)],
         statusRows(status),
@@ -213,13 +270,13 @@ function statusTitle({ cluster, members, writes }: ClusterStatus): string {
   return `${cluster}: ${leaders.map(({ address }) => address).join(' and ')} ${leaders.length === 1 ? 'leads' : 'lead'}`;
 }
 
-function statusRows({ members, services }: ClusterStatus): readonly (readonly (string | number)[])[] {
+function statusRows({ members, services, change }: ClusterStatus): readonly (readonly (string | number)[])[] {
   const names = serviceNames(services);
   const states = new Map(services?.members.map((member) => [member.address, member.states]));
   return members.map((member) => [
     member.id ?? '-',
     member.address,
-    member.mode ?? roleWithoutMode(member),
+    member.mode ?? (change?.joining.includes(member.address) ? 'not joined yet' : roleWithoutMode(member)),
     member.epoch ?? '-',
     member.version ?? '-',
     member.enabled === null ? '-' : member.enabled ? 'yes' : 'no',
@@ -253,9 +310,24 @@ function healthNotes({
   ];
 }
 
+function changeNotes({ run, change }: ClusterStatus): readonly string[] {
+  if (change === undefined) return [];
+  const { joining, left, isFileOutdated } = change;
+  const have = (hosts: readonly string[]): string =>
+    `${formatList(hosts)} ${hosts.length === 1 ? 'has' : 'have'}`;
+  return [
+    ...(run === null ? [`The journal of run ${change.run} tells which members to expect.`] : []),
+    ...(left.length === 0 ? [] : [`${have(left)} left the ensemble.`]),
+    ...(joining.length === 0 ? [] : [`${have(joining)} not joined yet.`]),
+    ...(isFileOutdated
+      ? ['The cluster file still has the former members. A run updates its own file when it finishes.']
+      : []),
+  ];
+}
+
 /** A run passes through this state. On DC/OS, Exhibitor writes the server list. */
-function halfGrownNotes({ members, run, services }: ClusterStatus): readonly Span[] {
-  if (run !== null || services !== undefined) return [];
+function halfGrownNotes({ members, run, change, services }: ClusterStatus): readonly Span[] {
+  if (run !== null || change !== undefined || services !== undefined) return [];
   const voters = members.filter(({ id, observer }) => id !== null && observer !== true);
   return halfGrownLines(voters).map((line) => span('warn', line));
 }
@@ -268,9 +340,12 @@ function serviceNotes(status: ClusterStatus): readonly Span[] {
     ),
     ...silenceWords(
       status.members.flatMap(({ address, noAnswer: reason, noAnswerCause: cause, mode }) =>
-        reason === null ? [] : [{ address, reason, cause, serves: mode !== null }],
+        reason === null || cause === 'busy' ? [] : [{ address, reason, cause, serves: mode !== null }],
       ),
     ).map((words) => span('warn', words)),
+    ...status.members.flatMap(({ address, noAnswer, noAnswerCause }) =>
+      noAnswerCause === 'busy' ? [span('strong', `${address} is being changed: ${noAnswer ?? ''}`)] : [],
+    ),
     ...unmonitoredWords(
       status.members.map(({ monitored, ...member }) => ({ ...member, isMonitored: monitored !== false })),
     ).map((words) => span('warn', words)),
