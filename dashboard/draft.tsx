@@ -9,7 +9,7 @@ import { Sections } from '../src/output/html/blocks.js';
 import { Commands } from '../src/output/html/commands.js';
 import { verdictBadges } from '../src/output/html/parts.js';
 import { mesosSentences, soakSentences } from '../src/output/plan/time-wording.js';
-import { roundTime, soakMsOf } from '../src/output/plan/timetable.js';
+import { roundTime, plannedSoakMs } from '../src/output/plan/timetable.js';
 import { isExplored, planTitle, proofWords, serviceWords, settingWords } from '../src/output/plan/wording.js';
 import type { Plan } from '../src/planner/plan.js';
 import { CopyCommand } from './copy.js';
@@ -50,7 +50,7 @@ export function DraftPage({
           details={[
             ...(isUnsafe ? ['Do not run this plan: it breaks a safety rule.'] : []),
             ...(hasCost
-              ? [serviceWords(plan), ...mesosSentences(plan, 'full'), ...soakSentences(soakMsOf(plan))]
+              ? [serviceWords(plan), ...mesosSentences(plan, 'full'), ...soakSentences(plannedSoakMs(plan))]
               : []),
           ]}
           tiles={hasCost ? planTiles(plan, draft.totalMs) : []}

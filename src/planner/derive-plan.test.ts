@@ -36,26 +36,27 @@ test('replaces edited values by derived ones, and names each difference', () => 
   );
 });
 
+const replacing = (addresses: readonly string[]) =>
+  planFrom({
+    ...dcosRequest,
+    serviceGate: 'own',
+    leader: '10.0.0.6',
+    current: sortedEnsemble(['10.0.0.2', '10.0.0.4', '10.0.0.6']),
+    change: { kind: 'target', addresses },
+  });
+
+const asEarlier = (plan: ReturnType<typeof replacing>, more = {}) => {
+  const { withoutMesosLeaderMs: _mesos, ifStartRefused: _refused, ...expected } = plan.expected;
+  return { ...plan, expected: { ...expected, ...more } };
+};
+
 describe('a plan for DC/OS', () => {
-  const replacing = (addresses: readonly string[]) =>
-    planFrom({
-      ...dcosRequest,
-      serviceGate: 'own',
-      leader: '10.0.0.6',
-      current: sortedEnsemble(['10.0.0.2', '10.0.0.4', '10.0.0.6']),
-      change: { kind: 'target', addresses },
-    });
   const withGaps = replacing(['10.0.0.1', '10.0.0.4', '10.0.0.6']);
-  const asEarlier = (plan: typeof withGaps, more = {}) => {
-    const { withoutMesosLeaderMs: _mesos, ifStartRefused: _refused, ...expected } = plan.expected;
-    return { ...plan, expected: { ...expected, ...more } };
-  };
 
   test('is derived with the gate of its version', () => {
-    expect(derivePlan(withGaps)).toEqual({
-      plan: expect.objectContaining({ expected: withGaps.expected }),
-      differences: [],
-    });
+    const { plan, differences } = derivePlan(withGaps);
+    expect(plan.expected).toEqual(withGaps.expected);
+    expect(differences).toEqual([]);
   });
 
   test('of an earlier release stays as it is if it keeps the quorum', () => {

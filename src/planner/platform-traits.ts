@@ -66,6 +66,11 @@ export interface SupervisedTiming {
   readonly refused: StartTimes;
   /** How much longer an installation takes than a restart. */
   readonly installMs: number;
+  /**
+   * What large packages or a slow network add to an installation. The duration of a plan includes it. Beside the
+   * time without a leading Mesos master, plans name it separately.
+   */
+  readonly slowInstallMs: number;
   /** A step `stop` or `fence`. */
   readonly stopMs: number;
   /** From the moment at which a Mesos master may start until it can lead. */

@@ -71,7 +71,7 @@ function listOf(
 }
 
 /** `unknown`: no master says that it leads, but one that runs has not answered. */
-export type MesosLeader = 'elected' | 'none' | 'unknown';
+export type MesosLeadership = 'elected' | 'none' | 'unknown';
 
 /** The result of one check of a gate, for one sample. */
 export interface Condition {
@@ -89,5 +89,5 @@ export interface Condition {
   /** The servers that keep the condition from passing. */
   readonly about: readonly Address[];
   /** Whether a Mesos master led in this sample. At most one condition of a sample says that, and only on DC/OS. */
-  readonly mesosLeader?: MesosLeader;
+  readonly mesosLeader?: MesosLeadership;
 }

@@ -1,24 +1,24 @@
 import { expect, test } from 'vitest';
 import { exampleTrial } from '../../../test/support/run-model/model-plans.js';
 import { trialsFolder } from '../../../test/support/run-model/model-run.js';
-import type { Condition, MesosLeader } from '../contract/expectation.js';
+import type { Condition, MesosLeadership } from '../contract/expectation.js';
 import { emptyTally, mesosTimesOf, restartTally, withSample } from './mesos-tally.js';
 
 const trials = trialsFolder();
 
-function saying(mesosLeader: MesosLeader): readonly Condition[] {
+function saying(mesosLeader: MesosLeadership): readonly Condition[] {
   return [{ code: 'mesos', label: '', state: 'pass', seen: '', failureCode: null, about: [], mesosLeader }];
 }
 
 /** Samples by the second in which they were taken. */
-function tallyOf(samples: Record<number, MesosLeader>, before = emptyTally) {
+function tallyOf(samples: Record<number, MesosLeadership>, before = emptyTally) {
   return Object.entries(samples).reduce(
     (tally, [second, leader]) => withSample(tally, saying(leader), Number(second) * 1000),
     before,
   );
 }
 
-test.each<[string, Record<number, MesosLeader>, number, number]>([
+test.each<[string, Record<number, MesosLeadership>, number, number]>([
   ['a gap within a gate', { 0: 'elected', 1: 'none', 2: 'none', 3: 'elected' }, 2000, 0],
   ['an action between two leaders', { 0: 'elected', 30: 'elected' }, 0, 30_000],
   ['an action in which the leader is lost', { 0: 'elected', 30: 'none', 31: 'elected' }, 1000, 30_000],
@@ -47,5 +47,7 @@ test.each([true, false])('a run journals the times only if its gates ask Mesos: 
   const steps = trial.records.filter((record) => record.kind === 'step-done');
   expect(steps.length).toBeGreaterThan(2);
   for (const { mesos, tookMs } of steps)
-    expect(mesos).toEqual(asks ? { leaderlessMs: expect.closeTo(tookMs, -3), unknownMs: 0 } : undefined);
+    expect(mesos && [Math.round(Math.abs(mesos.leaderlessMs - tookMs) / 1000), mesos.unknownMs]).toEqual(
+      asks ? [0, 0] : undefined,
+    );
 });

@@ -3,14 +3,14 @@
 // A gate asks about once a second, but nobody asks while an action runs on a host. Example: a master leads before
 // the action, and one leads 30 s later. Mesos can have had no leader in between, so these 30 s are unknown.
 
-import type { Condition, MesosLeader } from '../contract/expectation.js';
+import type { Condition, MesosLeadership } from '../contract/expectation.js';
 import type { MesosTimes } from '../journal/events.js';
 
 /** The last sample, and the time in each state up to it, in ms. */
 export interface MesosTally {
   /** Null before the first sample. `atMs` is by `elapsedMs`. */
-  readonly last: { readonly leader: MesosLeader; readonly atMs: number } | null;
-  readonly ms: Readonly<Record<MesosLeader, number>>;
+  readonly last: { readonly leader: MesosLeadership; readonly atMs: number } | null;
+  readonly ms: Readonly<Record<MesosLeadership, number>>;
 }
 
 export const emptyTally: MesosTally = { last: null, ms: { elected: 0, none: 0, unknown: 0 } };

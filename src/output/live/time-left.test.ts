@@ -1,11 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { plan, records, stateAfter } from '../../../test/support/run-model/sample-run.js';
 import type { TaskState, RunState } from '../../engine/journal/run-state.js';
+import { taskTraits } from '../../engine/contract/task-kinds.js';
+import { traitsOf } from '../../planner/platform-traits.js';
 import { remainingMs } from './time-left.js';
 import { timetable } from '../plan/timetable.js';
 
 const startedAt = stateAfter(1).startedAt;
 const minuteMs = 60_000;
+const dcosTraits = traitsOf('dcos');
 
 function task(kind: TaskState['kind'], atMs: number, tookMs: number | null): TaskState {
   const ended = { at: atMs + (tookMs ?? 0), evidence: [], outputs: {}, ignoredBy: null };
@@ -30,7 +33,7 @@ test('at its start a run takes as long as its plan says', () => {
 test('a fast step does not shorten the estimate of slower ones', () => {
   // Stopped in 700 ms, fenced not yet: an installation, an update twice, and the hour's watch are still to come.
   const left = remainingMs(lookedAt(stateAfter(5)), startedAt + 5000);
-  expect(left).toBeGreaterThan(60 * minuteMs + 10 * minuteMs);
+  expect(left).toBeGreaterThan(60 * minuteMs + dcosTraits.stepMs.install + 2 * dcosTraits.stepMs.update);
   expect(left).toBeLessThan(timetable(plan, null).totalMs);
 });
 
@@ -76,8 +79,14 @@ test('a quiet time counts until its end', () => {
   expect(remainingMs(resting, startedAt + minuteMs)).toBe(steps + settleMs - minuteMs);
 });
 
+const planned = (kind: string) => ({ kind, sentence: '' });
+
+const at = (when: TaskState['place']['when'], record: TaskState): TaskState => ({
+  ...record,
+  place: { when, stage: when.endsWith('stage') ? 1 : null },
+});
+
 describe('a record belongs to the planned task at its own place', () => {
-  const planned = (kind: string) => ({ kind, sentence: '' });
   const soak = { ...planned('soak'), ms: 60 * minuteMs };
   const plannedTasks = {
     beforeRun: [planned('checks'), planned('backup')],
@@ -91,10 +100,6 @@ describe('a record belongs to the planned task at its own place', () => {
   };
   const withTasks = { ...plan, plannedTasks };
   const totalMs = timetable(withTasks, null).totalMs;
-  const at = (when: TaskState['place']['when'], record: TaskState): TaskState => ({
-    ...record,
-    place: { when, stage: when.endsWith('stage') ? 1 : null },
-  });
   const left = (count: number, tasks: readonly TaskState[], now = startedAt): number =>
     remainingMs({ ...stateAfter(count), plan: withTasks, tasks }, now);
 
@@ -114,7 +119,7 @@ describe('a record belongs to the planned task at its own place', () => {
   });
 
   test('a run without tasks before its first stage keeps the later ones', () => {
-    expect(left(3, [])).toBeGreaterThan(90 * minuteMs);
+    expect(left(3, [])).toBeGreaterThan(soak.ms + 2 * taskTraits.agents.estimateMs);
   });
 
   test.each([

@@ -2,6 +2,7 @@
 
 import { countWords } from '../../model/wording.js';
 import type { Plan } from '../../planner/plan.js';
+import { traitsOf } from '../../planner/platform-traits.js';
 import { assumedServiceGate } from '../../planner/supervised/mesos-masters.js';
 import { awaitedInstallations } from '../../planner/supervised/outages.js';
 import { roundTime } from './timetable.js';
@@ -18,12 +19,13 @@ export function mesosSentences(plan: Plan, extent: 'short' | 'full'): readonly s
   if (ms === 0)
     return [extent === 'short' ? 'Mesos: keeps its leading master' : 'Mesos keeps its leading master.'];
   const installations = awaitedInstallations(plan.stages, plan.serviceGate ?? assumedServiceGate);
+  const slowMs = installations * (traitsOf(plan.platform).supervised?.slowInstallMs ?? 0);
   const refusedMs = ifStartRefused?.withoutMesosLeaderMs ?? ms;
   const isLonger = gapTime(refusedMs) !== gapTime(ms);
   if (extent === 'short') {
     const notes = [
       ...(isLonger ? [`${gapTime(refusedMs)} if Exhibitor refuses`] : []),
-      ...(installations > 0 ? ['longer if DC/OS installs slowly'] : []),
+      ...(installations > 0 ? [`${gapTime(slowMs)} more if DC/OS installs slowly`] : []),
     ];
     return [
       `Mesos: about ${gapTime(ms)} without a leading master${notes.length > 0 ? ` (${notes.join('; ')})` : ''}`,
@@ -33,7 +35,7 @@ export function mesosSentences(plan: Plan, extent: 'short' | 'full'): readonly s
     `Expect about ${gapTime(ms)} without a leading Mesos master${isLonger ? ` (${gapTime(refusedMs)} if Exhibitor refuses)` : ''}.`,
     ...(installations > 0
       ? [
-          `Mesos waits for ${countWords(installations, 'installation')} of DC/OS, so slow hosts or downloads add to that.`,
+          `Mesos waits for ${countWords(installations, 'installation')} of DC/OS, so slow hosts or downloads can add about ${gapTime(slowMs)}.`,
         ]
       : []),
   ];

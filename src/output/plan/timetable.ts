@@ -59,13 +59,13 @@ export function timetable(plan: Plan, measured: MeasuredTimes | null): Timetable
   return {
     rows,
     totalMs: rows.reduce((sum, row) => sum + row.ms, 0),
-    soakMs: soakMsOf(plan),
+    soakMs: plannedSoakMs(plan),
     source: rows.some((row) => row.measured > 0) ? (measured?.source ?? null) : null,
   };
 }
 
 /** The length of the soak at the end of the run; 0 without one. */
-export function soakMsOf(plan: Plan): number {
+export function plannedSoakMs(plan: Plan): number {
   const { afterRun } = plan.plannedTasks ?? usualPlannedTasks(plan);
   return afterRun.reduce((sum, task) => sum + (task.kind === 'soak' ? taskTime(task, null).ms : 0), 0);
 }

@@ -95,8 +95,9 @@ test('the report names the clients of removed members, and the data from before 
   });
 });
 
+const serviceOf = (report: RunReport) => reportFacts(report).find(({ label }) => label === 'Service')?.more;
+
 test('the summary speaks of Mesos only if the gates have asked it, and says what they missed', () => {
-  const serviceOf = (report: RunReport) => reportFacts(report).find(({ label }) => label === 'Service')?.more;
   expect(finished).not.toHaveProperty('mesos');
   expect(serviceOf(finished)).not.toContain('Mesos');
   const step = at(records, 4);

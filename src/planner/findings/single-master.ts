@@ -22,7 +22,7 @@ export function singleMasterReason(
     return {
       message:
         'Mesos can’t grow from one master. With three, a new master copies the replicated log only from a quorum of 2 masters that have it, and only one has it.',
-      remedy: `Install a new cluster with ${target.length} masters, and move your services to it. The only way that Mesos documents deletes its log, with its records of agents, quotas and maintenance. Succession does not do that.`,
+      remedy: `Install a new cluster with ${target.length} masters, and move your services to it. Mesos’ own guide only offers to delete the log, which loses the records of agents, quotas and maintenance. Succession does not do that.`,
     };
   if (target.length === 1)
     return {

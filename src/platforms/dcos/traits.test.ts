@@ -10,6 +10,7 @@ import {
 import { supervisedSettings } from '../../engine/contract/settings.js';
 import { sortedEnsemble } from '../../model/ensemble.js';
 import type { PlanRequest } from '../../planner/request.js';
+import { dcosTraits } from './traits.js';
 
 const hosts = (digits: string) => digits.split('').map((digit) => `10.0.0.${digit}`);
 
@@ -95,4 +96,10 @@ test('a plain ensemble has no figures about Mesos or Exhibitor', () => {
   const expected = expectedFor('246', '247', zookeeperRequest);
   expect(expected).not.toHaveProperty('withoutMesosLeaderMs');
   expect(expected).not.toHaveProperty('ifStartRefused');
+});
+
+test('steps take as long as in the lab, apart from the allowance for slow installations', () => {
+  const { stepMs, supervised } = dcosTraits;
+  expectNear(stepMs.update, 47_000, 1.5);
+  expectNear(stepMs.install - (supervised?.slowInstallMs ?? 0), 55_000, 1.5);
 });

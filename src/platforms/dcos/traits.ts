@@ -1,8 +1,8 @@
 import type { PlatformTraits, SupervisedTiming } from '../../planner/platform-traits.js';
 
 /**
- * How long DC/OS takes to bring a master back, in ms. Plans compute the time without writes and the time without
- * a leading Mesos master from these values (`planner/supervised/outages.ts`).
+ * How long DC/OS takes to bring a master back, in ms. Plans compute from these values the duration of steps, the
+ * time without writes, and the time without a leading Mesos master (`planner/supervised/outages.ts`).
  *
  * "Measured" means: in a lab with the real scripts and pkgpanda of DC/OS 1.9.10, ZooKeeper 3.4.8 with almost no
  * data, and the real Exhibitor (dcos/exhibitor f665447) with its checks every 30 s.
@@ -14,8 +14,10 @@ const timing: SupervisedTiming = {
   // Measured: Exhibitor starts ZooKeeper at its first check, and reports that at its second, after 60.5 s. With
   // the election, clients could not write for 34.4 s and 36.1 s.
   refused: { zookeeperMs: 33_000, reportedMs: 64_000 },
-  // An estimate for the lab, whose packages are small. Plans say that slow installations add to their figure.
+  // An estimate for the lab, whose packages are small.
   installMs: 15_000,
+  // An allowance, not measured: a real master downloads and unpacks about 1 GB.
+  slowInstallMs: 120_000,
   // An estimate: a script that stops or disables the units, and the observation after it.
   stopMs: 5000,
   // Half of `RestartSec=15` in dcos-mesos-master.service, and the election among the Mesos masters.
@@ -26,6 +28,11 @@ const timing: SupervisedTiming = {
   holdMs: 10_000,
   leaderlessHoldMs: 120_000,
 };
+
+// The steps with their gates. The gate after a restart waits for the Mesos master, and then holds.
+const stopStepMs = timing.stopMs + timing.holdMs;
+const restartStepMs = timing.asked.reportedMs + timing.mesosStartMs + timing.holdMs;
+const installStepMs = timing.installMs + timing.slowInstallMs + restartStepMs;
 
 const checks = { kind: 'checks', sentence: 'run the health checks of DC/OS on the masters' };
 
@@ -54,19 +61,18 @@ export const dcosTraits: PlatformTraits = {
     rehearsalTimes: false,
     limits: 'extended',
   },
-  // Scripts restart all services of a host, Exhibitor checks every 30 s, and an install unpacks all packages.
   stepMs: {
-    // DC/OS has no seeds.
+    stop: stopStepMs,
+    fence: stopStepMs,
+    install: installStepMs,
+    update: restartStepMs,
+    start: restartStepMs,
+    restart: restartStepMs,
+    // DC/OS has no seeds and no reconfiguration.
     seed: 0,
-    stop: 60_000,
-    fence: 30_000,
-    install: 600_000,
-    update: 180_000,
-    start: 120_000,
-    restart: 120_000,
-    join: 600_000,
-    add: 15_000,
-    remove: 15_000,
+    join: 0,
+    add: 0,
+    remove: 0,
   },
   supervised: timing,
   usualTasks: {
