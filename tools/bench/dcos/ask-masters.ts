@@ -7,6 +7,7 @@ import { requestJson } from '../../../src/clients/http.js';
 import { parseServerAnswer } from '../../../src/clients/zookeeper/four-letter-answers.js';
 import { sendFourLetterWord } from '../../../src/clients/zookeeper/four-letter.js';
 import type { Address } from '../../../src/model/ensemble.js';
+import { withLimit } from '../../../src/time/limit.js';
 import { signal } from '../measure.js';
 
 const timeoutMs = 2000;
@@ -42,10 +43,14 @@ export async function exhibitorSays(address: Address): Promise<string | null> {
 /** Only an elected master that has read its registry answers `/slaves` itself. The others redirect, or answer 503. */
 export async function leadsMesos(address: Address): Promise<boolean> {
   try {
-    const options = { redirect: 'manual', signal: AbortSignal.timeout(timeoutMs) } as const;
-    const response = await fetch(`http://${address}:5050/slaves`, options);
-    await response.body?.cancel();
-    return response.status === 200;
+    return await withLimit({ limitMs: timeoutMs }, async (limit) => {
+      const response = await fetch(`http://${address}:5050/slaves`, {
+        redirect: 'manual',
+        signal: limit.signal,
+      });
+      await response.body?.cancel();
+      return response.status === 200;
+    });
   } catch {
     return false;
   }

@@ -45,7 +45,7 @@ const parsed = z
 if (!parsed.success) refuse(z.prettifyError(parsed.error));
 const { job: chosenJobs, by: chosenWays, labs, 'check-ms': checkMs } = parsed.data;
 const lacking = whyNoHosts();
-if (lacking !== null) refuse(`This machine can't run the lab of DC/OS hosts: ${lacking}`);
+if (lacking !== null) refuse(`No lab: ${lacking.reason}.\n  ${lacking.remedy}`);
 
 const waiting = chosenJobs.flatMap((name) => chosenWays.map((way) => ({ name, way })));
 // The signal also ends the running measurements. This process stays, to take their labs down.
