@@ -15,7 +15,7 @@ import { type Failed, refuseIfAborted } from './problem.js';
 import { concludeRun, type RunOutcome } from './run/conclude-run.js';
 import { beginRun } from './run/drive-run.js';
 import { ignoredKinds, ignoreField, notifyFields, productionLoad, taskLossField } from './run/run-choices.js';
-import { soakField, soakMsOf, withSoak } from './run/soak-option.js';
+import { soakField, chosenSoakMs, withSoak } from './run/soak-option.js';
 import { makeStateFolder } from './state-folder.js';
 
 const requestSchema = z.strictObject({
@@ -58,7 +58,7 @@ const hostCheckValidMs = 10_000;
 export function apply(options: ApplyOptions, operator: Operator = {}): Promise<ApplyOutcome> {
   return operate(requestSchema, options, operator, async (context, request): Promise<ApplyOutcome> => {
     const ignore = ignoredKinds(request.ignore);
-    const soakMs = soakMsOf(request.soak);
+    const soakMs = chosenSoakMs(request.soak);
     const change = await reviewChange(context, request);
     if (change.kind !== 'ready') return { ...change, plan: withSoak(change.plan, soakMs) };
     const { cluster, readyAtMs } = change;

@@ -8,7 +8,7 @@ import { changeFields, memberFields } from './planning/change-request.js';
 import { planLive } from './planning/live-plan.js';
 import { inputSchema } from './planning/plan-file.js';
 import { badInput, type Failed } from './problem.js';
-import { soakField, soakMsOf, withSoak } from './run/soak-option.js';
+import { soakField, chosenSoakMs, withSoak } from './run/soak-option.js';
 
 const requestSchema = z.strictObject({
   ...commonFields,
@@ -28,7 +28,7 @@ export type PlanOutcome = Planned | Failed;
 /** Plans a change and proves the plan. With a cluster file it also checks the hosts. It changes nothing. */
 export function plan(options: PlanOptions, operator: Operator = {}): Promise<PlanOutcome> {
   return operate(requestSchema, options, operator, async (context, request) => {
-    const soakMs = soakMsOf(request.soak);
+    const soakMs = chosenSoakMs(request.soak);
     const listsMembers = request.current !== undefined || request.ensemble !== undefined;
     if (listsMembers && request.cluster !== undefined)
       throw badInput(

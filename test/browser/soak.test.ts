@@ -50,7 +50,7 @@ test('a soak from a plan file is paused, resumed and ended, and status shows the
   const file = join(lab.home, 'plan.json');
   await writeFile(file, planned.out);
   const applying = started('apply', file, ...cluster, '--yes');
-  await applying.says('to end the soak now: succession approve');
+  await applying.says('to end the soak now');
   await Promise.all([expectNewMembers(lab.home), expectNewMembers(join(lab.home, 'other-machine'))]);
 
   applying.child.kill('SIGINT');

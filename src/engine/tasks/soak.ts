@@ -11,6 +11,7 @@ import type { ApprovalRequest } from '../contract/approvals.js';
 import type { Failure } from '../contract/failure.js';
 import type { WatchEnd } from '../contract/task.js';
 import { decisionPlaceWords, givenWords, seenLines } from '../journal/event-wording.js';
+import type { RunState } from '../journal/run-state.js';
 import {
   isSoakRequest,
   soakedMs,
@@ -32,26 +33,13 @@ const over: WaitEnd = { kind: 'continue' };
 /** Watches the ensemble of the last `stage` for the rest of the soak. A rehearsal has no soak. */
 export async function soak(run: Run, stage: Stage): Promise<WaitEnd> {
   const state = run.log.state();
-  const lengthMs = state.purpose === 'apply' ? soakLengthMs(state, run.runTasks?.soakMs ?? 0) : 0;
+  if (state.purpose !== 'apply') return over;
+  const lengthMs = soakLengthMs(state, run.runTasks?.soakMs ?? 0);
   const leftMs = (): number => lengthMs - soakedMs(run.log.state());
-  const given = state.approvals.find(isSoakRequest)?.given ?? null;
-  if (leftMs() <= 0 || (given !== null && given.via !== 'timer')) return closeSoak(run, lengthMs);
+  if (leftMs() <= 0 || isEndedByPerson(state)) return closeSoak(run, lengthMs);
   if (run.signal.aborted) return { kind: 'ended', end: pausedBy('abort') };
   if (run.pauseRequested()) return paused('paused by the operator before the soak');
-  const request: ApprovalRequest = {
-    id,
-    subject: {
-      kind: 'quiet-time',
-      stage: stage.number,
-      step: state.stages.at(-1)?.steps.at(-1)?.step.id ?? '',
-    },
-    question: 'end the soak now?',
-    about: [
-      `the change is complete; the run only watches the ensemble, for ${typedDuration(lengthMs)} in all`,
-      'yes ends the soak and finishes the run, no pauses the run',
-    ],
-    until: run.now() + leftMs(),
-  };
+  const request = requestOf(state, stage, lengthMs, run.now() + leftMs());
   await run.approvalChannel?.forget(id);
   await run.log.append({ kind: 'approval-requested', ...request });
   run.approvalChannel?.open(request);
@@ -65,6 +53,28 @@ export async function soak(run: Run, stage: Stage): Promise<WaitEnd> {
   } finally {
     run.approvalChannel?.close(id);
   }
+}
+
+function isEndedByPerson({ approvals }: RunState): boolean {
+  const given = approvals.find(isSoakRequest)?.given ?? null;
+  return given !== null && given.via !== 'timer';
+}
+
+function requestOf(state: RunState, stage: Stage, lengthMs: number, until: number): ApprovalRequest {
+  return {
+    id,
+    subject: {
+      kind: 'quiet-time',
+      stage: stage.number,
+      step: state.stages.at(-1)?.steps.at(-1)?.step.id ?? '',
+    },
+    question: 'end the soak now?',
+    about: [
+      `the change is complete; the run only watches the ensemble, for ${typedDuration(lengthMs)} in all`,
+      'yes ends the soak and finishes the run, no pauses the run',
+    ],
+    until,
+  };
 }
 
 /** Watches and journals one piece. Null: nothing has interrupted it. */

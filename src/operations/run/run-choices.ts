@@ -14,7 +14,7 @@ import { lineSchema, type OperationContext } from '../operate.js';
 import { badInput } from '../problem.js';
 import { usualRehearsal } from '../rehearsal/repeat-simulation.js';
 import { refuseForeign } from '../trusted-files.js';
-import { soakMsOf } from './soak-option.js';
+import { chosenSoakMs } from './soak-option.js';
 
 /** Whether the text is a URL that can get notifications. */
 export function isWebAddress(text: string): boolean {
@@ -156,7 +156,7 @@ export async function continuedChoices(
   const ignore = ignoredKinds(given.ignore);
   const ended = before.ignore.filter((kind) => !ignore.includes(kind)).map((kind) => `--ignore ${kind}`);
   const saved = await savedRecipients(folder);
-  const soakMs = soakMsOf(given.soak);
+  const soakMs = chosenSoakMs(given.soak);
   const kept = [
     ...(before.backup ? [] : ['--no-backup']),
     ...(before.allowTaskLoss === true ? ['--allow-task-loss'] : []),

@@ -17,7 +17,7 @@ export const soakField = {
 const maxDays = 7;
 
 /** The length in ms, or undefined without the option. Throws bad input for a text that is no duration. */
-export function soakMsOf(soak: string | 0 | undefined): number | undefined {
+export function chosenSoakMs(soak: string | 0 | undefined): number | undefined {
   if (soak === undefined) return undefined;
   const soakMs = parseDuration(String(soak));
   if (soakMs === null)

@@ -125,8 +125,8 @@ export function clusterStatus(
     memberStatus(service, snapshot, ensemble, observers),
   );
   const { joining, left } = change === null ? { joining: [], left: [] } : absentHosts(change, members);
-  const takesPart = ({ id, address, running }: MemberStatus): boolean =>
-    id !== null || running === true || ![...joining, ...left].includes(address);
+  const takesPart = (member: MemberStatus): boolean =>
+    member.id !== null || member.running === true || ![...joining, ...left].includes(member.address);
   const writes = change === null ? health.writes : writesDuringChange(health, snapshot);
   const isFileOutdated = !sameEnsemble(ensemble, filed);
   return {
@@ -310,11 +310,13 @@ function healthNotes({
   ];
 }
 
+function have(hosts: readonly string[]): string {
+  return `${formatList(hosts)} ${hosts.length === 1 ? 'has' : 'have'}`;
+}
+
 function changeNotes({ run, change }: ClusterStatus): readonly string[] {
   if (change === undefined) return [];
   const { joining, left, isFileOutdated } = change;
-  const have = (hosts: readonly string[]): string =>
-    `${formatList(hosts)} ${hosts.length === 1 ? 'has' : 'have'}`;
   return [
     ...(run === null ? [`The journal of run ${change.run} tells which members to expect.`] : []),
     ...(left.length === 0 ? [] : [`${have(left)} left the ensemble.`]),
