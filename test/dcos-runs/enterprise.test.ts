@@ -145,7 +145,14 @@ describe.skipIf(lacking !== null)('a closed cluster of 2.1.2', () => {
   test('gives a master that lost its disk the preshared key and a certificate again', async () => {
     await lab.order('wipe', newMember);
     await lab.order('start', newMember);
-    await lab.change('--gone', newMember, '--rebuild', newMember);
+    const rebuild = await lab.plan('--gone', newMember, '--rebuild', newMember);
+    // The preflight refuses until the ZooKeeper session of the lost Mesos master has expired.
+    const untilMs = performance.now() + 120_000;
+    let end = await lab.cli('apply', rebuild, ...agreed);
+    while (/Stopped \(preflight\)[^]*Mesos/.test(end.err) && performance.now() < untilMs)
+      end = await lab.cli('apply', rebuild, ...agreed);
+    expect(end.status, end.err).toBe(0);
+    expect(reportSchema.parse(JSON.parse(end.out)).verifiedWrites?.lost).toBe(0);
     await expectExhibitorKeys(newMember);
   });
 });

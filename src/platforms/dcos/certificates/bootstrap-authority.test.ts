@@ -257,12 +257,12 @@ describe('a master that was installed without certificates', () => {
   test('holds up the check after the stage until it has them', async () => {
     const all = [...masters, newMember];
     for (const host of all) write(host, '/var/lib/dcos/cluster-id', 'id');
-    const task = certificatesTask(hosts, { stage: 1, masters: all, newMembers: [newMember] });
-    expect(await task.check(testTask().context)).toEqual({
+    const after = certificatesTask(hosts, { stage: 1, masters: all, newMembers: [newMember] });
+    expect(await after.check(testTask().context)).toEqual({
       kind: 'to-do',
       evidence: [expect.stringContaining(`${newMember}: it has no ${exhibitorArtifacts}`)],
     });
     certify(newMember);
-    expect(await task.check(testTask().context)).toMatchObject({ kind: 'done' });
+    expect(await after.check(testTask().context)).toMatchObject({ kind: 'done' });
   });
 });
