@@ -53,6 +53,7 @@ export const leftToAll = [
     // By default: systemd with 3.4, zkServer.sh with 3.8 and TLS, and Docker Compose with 3.9.
     tests: ['docker, ZooKeeper 3.', 'supervisord, ZooKeeper 3.'],
   },
+  { file: 'test/browser/soak.test.ts' },
   { file: 'test/existing-ensembles/failed-inputs.test.ts' },
   { file: 'test/existing-ensembles/new-host-faults.test.ts' },
   { file: 'test/existing-ensembles/one-host.test.ts' },
