@@ -176,3 +176,12 @@ test('a new master on which Mesos cannot create its work folder is not ready, fr
   expect((await check()).problems).toMatchObject([{ kind: 'new-member-fault', host: fresh }]);
   expect((await check(fresh, '1.10.11')).problems).toEqual([]);
 });
+
+test('a link that leads nowhere on the new master is named, and does not stop the install', async () => {
+  put(masters, marathon, 'JAVA_OPTS=-Xmx8g');
+  mkdirSync(dirname(at(fresh, marathon)), { recursive: true });
+  symlinkSync('deleted', at(fresh, marathon));
+  const warning = expect.stringContaining(`${marathon} is a link that leads nowhere`);
+  expect((await check()).notes).toEqual([warning]);
+  expect(await copy()).toEqual({ kind: 'done', evidence: [warning] });
+});

@@ -17,6 +17,8 @@ export type CopyObstacle =
   | { readonly kind: 'names-host'; readonly host: Address }
   | { readonly kind: 'too-large'; readonly bytes: number }
   | { readonly kind: 'needs'; readonly paths: readonly string[] }
+  /** On the new master, the file or a folder above it is a link that leads nowhere. */
+  | { readonly kind: 'broken-link'; readonly link: string }
   /** The new master has the file with another content than all other masters. */
   | { readonly kind: 'has-own' };
 
@@ -43,7 +45,9 @@ export function chooseFiles(
   for (const [path, file] of byPath) {
     const obstacle = obstacleOf(file, masters);
     const own = fileAt(host, path);
-    if (own === undefined && obstacle === null) copied.push(file);
+    const link = host.brokenLinks.find((broken) => `${path}/`.startsWith(`${broken}/`));
+    if (link !== undefined) withheld.push({ path, obstacle: { kind: 'broken-link', link } });
+    else if (own === undefined && obstacle === null) copied.push(file);
     else if (own === undefined && obstacle !== null) withheld.push({ path, obstacle });
     // Where the masters differ, an own file is the operator's answer to that.
     else if (obstacle === null && own?.digest !== file.digest)
@@ -111,6 +115,11 @@ export function obstacleWords(
       return withheld(
         `the file mentions ${obstacle.paths.join(', ')}, which this host lacks`,
         'provide these paths before the install, or write the file there yourself',
+      );
+    case 'broken-link':
+      return withheld(
+        `${obstacle.link} is a link that leads nowhere there`,
+        'delete the link before the install',
       );
     case 'has-own':
       return {

@@ -34,6 +34,8 @@ export interface HostFiles {
   /** The host has DC/OS and has not lost /var/lib/dcos: if it lacks a file, the operator gave it none. */
   readonly isIntact: boolean;
   readonly files: readonly OperatorFile[];
+  /** Links in the {@link copiedPlaces} that lead nowhere. No copy can take their names. */
+  readonly brokenLinks: readonly string[];
   readonly others: readonly { readonly kind: OtherKind; readonly path: string }[];
 }
 
@@ -55,10 +57,12 @@ const filesSchema = z
     isIntact: printed.flag,
     files: lines(3, z.array(z.string()).pipe(z.tuple([digest, z.string().regex(/^\d+$/), z.string(), path]))),
     references: lines(1, z.array(z.string()).pipe(z.tuple([digest, path]))),
+    brokenLinks: printed.texts.pipe(z.array(path)),
     others: lines(1, z.array(z.string()).pipe(z.tuple([z.string().pipe(z.enum(otherKinds)), path]))),
   })
-  .transform(({ isIntact, files, references, others }) => ({
+  .transform(({ isIntact, files, references, brokenLinks, others }) => ({
     isIntact,
+    brokenLinks,
     files: files.map(([sum, bytes, namesHost, file]) => ({
       path: file,
       digest: sum,

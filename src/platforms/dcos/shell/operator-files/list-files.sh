@@ -37,15 +37,16 @@ report_file() {
   esac
 }
 
-# Links count as the files to which they lead.
-files_to_copy() {
+# find_in_places TYPE: links count as what they lead to, so the type `l` finds only links that lead nowhere.
+find_in_places() {
+  file_type=$1
   eval "set -- $patterns"
   for pattern do
     for place in $pattern; do
       case $place in
         /etc/mesosphere/roles | /etc/mesosphere/setup-flags | /etc/mesosphere/setup-packages) ;;
         /etc/mesosphere/manual_host_users) ;;
-        *) find -L "$place" -maxdepth 4 -type f ! -name '*.succession-new' 2>/dev/null ;;
+        *) find -L "$place" -maxdepth 4 -type "$file_type" ! -name '*.succession-new' 2>/dev/null ;;
       esac
     done
   done
@@ -84,11 +85,12 @@ report_others() {
 # A name without a dot, such as `master`, is too often an ordinary word.
 own_name=$(grep -sF . /proc/sys/kernel/hostname)
 if has_dcos && [ -e /var/lib/dcos/cluster-id ]; then say isIntact yes; else say isIntact no; fi
-found=$(files_to_copy | head -n $((most_files + 1)))
+found=$(find_in_places f | head -n $((most_files + 1)))
 [ "$(printf '%s\n' "$found" | wc -l)" -le "$most_files" ] ||
   fail "there are more than $most_files files in $patterns"
 printf '%s\n' "$found" | while IFS= read -r path; do
   [ ! -f "$path" ] || report_file "$path"
 done || exit 20
+find_in_places l | head -n "$most_files" | sed 's/^/brokenLinks=/'
 report_others
 exit 0
