@@ -165,6 +165,7 @@ describe('the preflight', () => {
     ],
     ['only some masters have certificates', () => remove(second, exhibitorArtifacts), `but not on ${second}`],
     ['only the host would get a certificate', () => [withoutTls(), (caKey = '')], 'would use TLS'],
+    ['only the host would get one, when the CA runs', () => [withoutTls(), server.close()], 'would use TLS'],
     ['only the host has certificates', () => [withoutTls(), certify(newMember)], 'would use TLS'],
     [
       'TLS is required, but not in use',

@@ -273,10 +273,12 @@ async function withoutTls(
   const own = await readCaFile(hosts, address, presharedKeyPath);
   const answer = own.kind === 'unknown' ? own : await askBootstrapCa(hosts, address, ca, own.text);
   if (answer.kind === 'unknown') return silent(answer);
-  if (answer.kind !== 'accepted') return ready;
+  // A CA that does not answer yet proves nothing, because the generator starts it before the install.
+  const isSilent = answer.kind === 'unusable' && answer.cause === 'silent';
+  if (answer.kind !== 'accepted' && !isSilent) return ready;
   return fault(
     address,
-    `its Exhibitor would use TLS with a certificate from ${ca.url}, but ${others}`,
+    `its Exhibitor would use TLS with a certificate from ${ca.url}${isSilent ? ' once the generator has started that CA' : ''}, but ${others}`,
     `create the empty folder ${exhibitorArtifacts} on this host, so that DC/OS requests no certificate, or ${secureFirst}`,
   );
 }
