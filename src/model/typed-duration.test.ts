@@ -11,13 +11,12 @@ test.each([
   ['1.5h', 5_400_000],
   ['1h30m', 5_400_000],
   ['1 hour 30 minutes', 5_400_000],
-  ['250ms', 250],
 ])('%s is %i ms, also after it was printed', (text, ms) => {
   expect(parseDuration(text)).toBe(ms);
   expect(parseDuration(typedDuration(ms))).toBe(ms);
 });
 
-test.each(['', '15', '-5m', 'm', '1h30', '5 weeks', '1e3s', '1,5h', '15m;', '9'.repeat(400) + 'h'])(
+test.each(['', '15', '15ms', '-5m', 'm', '1h30', '5 weeks', '1e3s', '1,5h', '15m;', '9'.repeat(400) + 'h'])(
   '"%s" is no duration',
   (text) => expect(parseDuration(text)).toBeNull(),
 );

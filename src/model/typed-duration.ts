@@ -1,7 +1,6 @@
 // Durations as people type them: `0`, `90s`, `15m`, `1h30m`.
 
 const unitsMs = [
-  [['ms'], 1],
   [['s', 'sec', 'secs', 'second', 'seconds'], 1000],
   [['m', 'min', 'mins', 'minute', 'minutes'], 60_000],
   [['h', 'hr', 'hrs', 'hour', 'hours'], 3_600_000],

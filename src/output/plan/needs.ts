@@ -23,6 +23,10 @@ export function needsOf(plan: Plan): readonly Need[] {
   if (last === undefined) return [];
   const { added, removed } = clientAddresses(plan);
   const clients = clientWords(added, removed);
+  const agentsQuestion =
+    usualTasks?.afterLastListChange.some(({ kind }) => kind === 'agents') === true
+      ? ', or the restart of an agent would end tasks that do not checkpoint'
+      : '';
   return [
     ...consentNeeds(plan).map((what) => ({ when: 'before the run', what })),
     {
@@ -33,7 +37,7 @@ export function needsOf(plan: Plan): readonly Need[] {
     { when: 'at the start', what: confirmation(plan) },
     {
       when: 'during the run',
-      what: 'Keep an operator reachable. The run needs no answers, unless you start it with `--approve stages` or `--approve steps`. When it stops, it changes nothing more and says who must act.',
+      what: `Keep an operator reachable. The run needs no answers, unless you start it with \`--approve stages\` or \`--approve steps\`${agentsQuestion}. When it stops, it changes nothing more and says who must act.`,
     },
     ...(usualTasks?.afterRun.some(({ kind }) => kind === 'dns') === true && !onlyRestarts(stages)
       ? [

@@ -25,7 +25,7 @@ export function mesosSentences(plan: Plan, extent: 'short' | 'full'): readonly s
   if (extent === 'short') {
     const notes = [
       ...(isLonger ? [`${gapTime(refusedMs)} if Exhibitor refuses`] : []),
-      ...(installations > 0 ? [`${gapTime(slowMs)} more if DC/OS installs slowly`] : []),
+      ...(installations > 0 ? [`slow installations can add ${gapTime(slowMs)}`] : []),
     ];
     return [
       `Mesos: about ${gapTime(ms)} without a leading master${notes.length > 0 ? ` (${notes.join('; ')})` : ''}`,
