@@ -81,11 +81,6 @@ export interface TaskContext {
   readonly ask: (question: TaskQuestion) => Promise<TaskAnswer>;
   /** Shows the operator how far the task is. */
   readonly progress: (progress: TaskProgress) => void;
-  /**
-   * Waits until the ensemble meets every condition of a gate, and then watches it for `stableForMs`. The
-   * watch tolerates a short break of a condition, and fails on a break that lasts.
-   */
-  readonly watchEnsemble: (stableForMs: number) => Promise<WatchEnd>;
 }
 
 /** One piece of work around the stages. */

@@ -12,7 +12,7 @@ import type { Plan } from '../../planner/plan.js';
 import type { ApprovalScope } from '../contract/approvals.js';
 import type { ClusterLock, LockHolder } from '../contract/cluster-lock.js';
 import { doTasks } from '../tasks/run-tasks.js';
-import type { Task, WatchEnd } from '../contract/task.js';
+import type { Task } from '../contract/task.js';
 import type { TaskPlace } from '../contract/task-data.js';
 import { type Run, recordEnd, type RunEnd, type RunLog } from '../run/run.js';
 import { execute, areWritesVerified } from '../loop/run-plan.js';
@@ -112,7 +112,7 @@ export async function startRun(ports: RunPorts, request: NewRun): Promise<Lifecy
       await abandonUnbegun(ports, home, log.state());
       const lock = heldLock(ports, holder, true);
       const run = { ...ports, log, lock };
-      const tasksEnd = await doTasks(run, beforeRun, ports.runTasks?.beforeRun() ?? [], nothingToWatch);
+      const tasksEnd = await doTasks(run, beforeRun, ports.runTasks?.beforeRun() ?? []);
       if (tasksEnd.kind === 'failed') {
         await lock.release();
         return removeFolder(folder, { kind: 'refused', failure: tasksEnd.failure });
@@ -129,9 +129,6 @@ async function stopBeforeLock(log: RunLog, failure: Failure): Promise<RunEnd> {
 }
 
 const beforeRun: TaskPlace = { when: 'before-run', stage: null };
-
-/** Before the run there is no ensemble of a stage to watch. */
-const nothingToWatch = (): Promise<WatchEnd> => Promise.resolve({ kind: 'interrupted' });
 
 /** Continues the journal whose state is `before`, or creates it. The log keeps the state up to date with each record. */
 async function openLog(
@@ -210,7 +207,7 @@ async function checkAgain(ports: RunPorts, folder: RunFolder, state: RunState): 
 
 async function continueRun(run: Run, ports: RunPorts): Promise<RunEnd> {
   await run.log.append({ kind: 'run-resumed', ...aboutProcess(ports) });
-  const tasksEnd = await doTasks(run, beforeRun, beforeRunOf(run), nothingToWatch);
+  const tasksEnd = await doTasks(run, beforeRun, beforeRunOf(run));
   if (tasksEnd.kind === 'failed') return recordEnd(run, { kind: 'stopped', failure: tasksEnd.failure });
   if (tasksEnd.kind === 'interrupted') return pauseBeforeStages(run);
   return execute(run);

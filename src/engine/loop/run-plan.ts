@@ -5,7 +5,6 @@ import { addressesIn } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
 import type { Task } from '../contract/task.js';
 import type { TaskPlace } from '../contract/task-data.js';
-import { watchEnsemble } from '../gate/wait-for-stage.js';
 import { writing } from '../journal/journal.js';
 import type { RunState } from '../journal/run-state.js';
 import { type Run, endOfTakeover, pausedBy, recordEnd, type RunEnd } from '../run/run.js';
@@ -109,9 +108,7 @@ async function prepareStage(run: Run, stage: Stage, memory: Memory): Promise<Run
 }
 
 async function runTasks(run: Run, stage: Stage, place: TaskPlace, tasks: readonly Task[]): Promise<RunEnd> {
-  const end = await showServicesDuring(run, stage, () =>
-    doTasks(run, place, tasks, (stableForMs) => watchEnsemble(run, stage, stableForMs)),
-  );
+  const end = await showServicesDuring(run, stage, () => doTasks(run, place, tasks));
   switch (end.kind) {
     case 'done':
       return finished;

@@ -4,7 +4,7 @@ import { Crash } from '../../../test/support/run-model/model-platform.js';
 import { exampleTrial, planFor } from '../../../test/support/run-model/model-plans.js';
 import { type Trial, trialsFolder } from '../../../test/support/run-model/model-run.js';
 import { agentLogOfTask } from '../../platforms/dcos/agents/agent-log.js';
-import type { Task, TaskReading, RunTasks, WatchEnd } from '../contract/task.js';
+import type { Task, TaskReading, RunTasks } from '../contract/task.js';
 import type { TaskKind } from '../contract/task-kinds.js';
 import type { Outcome } from '../contract/platform.js';
 
@@ -286,28 +286,5 @@ describe('tasks', () => {
       result: 'unknown',
       done: { evidence: ['despite: no hook'] },
     });
-  });
-
-  test('a watch reports only an ensemble that fails', async () => {
-    const seen: WatchEnd[] = [];
-    const trial = await trialWith((work) => ({
-      ...plannedTasks(work),
-      afterRun: () => [
-        task(work, 'soak', 'soak', {
-          perform: async ({ watchEnsemble }) => {
-            seen.push(await watchEnsemble(200_000));
-            trial.cluster.servers.halt(trial.plan.to[0]?.address ?? '');
-            seen.push(await watchEnsemble(200_000));
-            work.done.add('soak');
-            return acted;
-          },
-        }),
-      ],
-    }));
-    await trial.start();
-    expect(seen).toMatchObject([
-      { kind: 'held', longestBreakMs: 0, elections: 0 },
-      { kind: 'failed', failure: { code: 'member-down' } },
-    ]);
   });
 });

@@ -41,16 +41,11 @@ type RunOfTasks = Pick<
 const MAX_TRIES = 3;
 
 /** Runs the tasks of one place in their order, and skips those that are done. */
-export async function doTasks(
-  run: RunOfTasks,
-  place: TaskPlace,
-  tasks: readonly Task[],
-  watchEnsemble: TaskContext['watchEnsemble'],
-): Promise<TasksEnd> {
+export async function doTasks(run: RunOfTasks, place: TaskPlace, tasks: readonly Task[]): Promise<TasksEnd> {
   for (const task of tasks) {
     if (isDone(run.log.state(), task)) continue;
     if (run.signal.aborted || run.pauseRequested()) return { kind: 'interrupted' };
-    const end = await doTask(run, place, task, watchEnsemble);
+    const end = await doTask(run, place, task);
     if (end.kind !== 'done') return end;
   }
   return { kind: 'done' };
@@ -62,7 +57,7 @@ export function evidenceOf(outcome: Outcome): readonly string[] {
 }
 
 /** The part of a task's context that does not depend on when and how the engine calls the task. */
-export function contextOf(run: RunOfTasks, { id }: Task): Omit<TaskContext, 'progress' | 'watchEnsemble'> {
+export function contextOf(run: RunOfTasks, { id }: Task): Omit<TaskContext, 'progress'> {
   const { signal, now, elapsedMs, sleep, pauseRequested } = run;
   const state = run.log.state();
   return {
@@ -85,12 +80,7 @@ function isDone({ tasks }: RunState, { id }: Task): boolean {
   return tasks.some((known) => known.id === id && known.done !== null);
 }
 
-async function doTask(
-  run: RunOfTasks,
-  place: TaskPlace,
-  task: Task,
-  watchEnsemble: TaskContext['watchEnsemble'],
-): Promise<TasksEnd> {
+async function doTask(run: RunOfTasks, place: TaskPlace, task: Task): Promise<TasksEnd> {
   const { id, kind, sentence, part } = task;
   // Progress is only shown, with one exception: the records of a task keep its last progress over agents.
   let agents: AgentsProgress | undefined;
@@ -100,7 +90,6 @@ async function doTask(
       if (progress.kind === 'agents') agents = progress;
       run.onTaskProgress?.(progress);
     },
-    watchEnsemble,
   };
   const startedAt = run.elapsedMs();
   await run.log.append({ kind: 'task-intent', id, task: kind, place, part, sentence });

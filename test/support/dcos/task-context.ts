@@ -37,7 +37,6 @@ export function testTask(outputs: TaskOutputs = {}): {
     pauseRequested: () => false,
     allowsTaskLoss: false,
     ask: () => Promise.resolve({ kind: 'unanswered' }),
-    watchEnsemble: () => Promise.resolve({ kind: 'interrupted' }),
   };
   return { context, said };
 }

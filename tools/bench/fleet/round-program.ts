@@ -50,7 +50,6 @@ const end = await withConnections(() => {
     },
     { when: 'after-stage', stage: 1 },
     [agentsTask(hosts, mesosAccess(hosts), 1)],
-    () => Promise.resolve({ kind: 'interrupted' }),
   );
 });
 await journal.close();

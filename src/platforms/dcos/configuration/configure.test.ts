@@ -50,7 +50,6 @@ function inRun(task: Task, outputs: TaskOutputs = {}) {
     elapsedMs: () => performance.now(),
     sleep: () => Promise.resolve(),
     progress: () => undefined,
-    watchEnsemble: () => Promise.resolve({ kind: 'interrupted' }),
   };
   return { check: () => task.check(context), perform: () => task.perform(context) };
 }
