@@ -181,7 +181,7 @@ test('a link that leads nowhere on the new master is named, and does not stop th
   put(masters, marathon, 'JAVA_OPTS=-Xmx8g');
   mkdirSync(dirname(at(fresh, marathon)), { recursive: true });
   symlinkSync('deleted', at(fresh, marathon));
-  const warning = expect.stringContaining(`${marathon} is a link that leads nowhere`);
+  const warning: unknown = expect.stringContaining(`${marathon} is a link that leads nowhere`);
   expect((await check()).notes).toEqual([warning]);
   expect(await copy()).toEqual({ kind: 'done', evidence: [warning] });
 });
