@@ -17,6 +17,9 @@ const closedConnection: Known = {
   text: (host) => `${host} closed the connection before the command started: read the log of sshd there`,
 };
 
+/** What `ssh` prints if the shared connection has as many sessions as sshd allows. */
+export const sessionRefused = /Session open refused/i;
+
 const knownFailures: readonly Known[] = [
   {
     pattern: /Bad configuration option|Bad owner or permissions on|Can't open user config file/i,
@@ -77,7 +80,7 @@ const knownFailures: readonly Known[] = [
       `(a key with a passphrase must be in the agent)`,
   },
   {
-    pattern: /Session open refused/i,
+    pattern: sessionRefused,
     cause: 'unreachable',
     text: (host) => `sshd on ${host} allows no further session: raise MaxSessions`,
   },
@@ -96,7 +99,10 @@ export function explainSshFailure(host: string, port: number | undefined, stderr
   // With zk1 behind a jump host, `open failed: … Connection refused` is the jump host's report about zk1. But
   // `Permission denied`, followed by a closed connection, comes from the login to the jump host itself.
   const isOfJumpHost =
-    isClosedAtOnce(stderr) && !stderr.includes('open failed') && known !== closedConnection;
+    isClosedAtOnce(stderr) &&
+    !stderr.includes('open failed') &&
+    known.pattern !== sessionRefused &&
+    known !== closedConnection;
   const text = isOfJumpHost
     ? `the login to the jump host of ${host} failed: make \`ssh ${host}\` work without a question`
     : known.text(host, port);

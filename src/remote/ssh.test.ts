@@ -89,6 +89,15 @@ describe.skipIf(sshdMissing !== null)('ssh transport', () => {
   });
   afterAll(() => sshd.end());
 
+  test('more commands at once than sshd allows sessions wait for each other', async () => {
+    const transport = transportWith();
+    const numbers = Array.from({ length: 14 }, (_, index) => index);
+    const results = await Promise.all(
+      numbers.map((n) => transport.run(host, `sleep 2; echo ${n}`, patient())),
+    );
+    expect(results).toMatchObject(numbers.map((n) => ({ kind: 'exited', stdout: `${n}\n` })));
+  });
+
   test('gives the status, both outputs, and the standard input to the command', async () => {
     const result = await transportWith().run(host, 'cat; echo oops >&2; exit 7', {
       ...patient(),

@@ -1,10 +1,18 @@
 import { randomBytes } from 'node:crypto';
 import { inTime } from '../time/limit.js';
+import { pause } from './pause.js';
 import { runProgram } from './run-program.js';
 import { commandArguments, loginLimitMs, sshEnvironment, type SshSettings } from './ssh-arguments.js';
 import { wrapCommand, unwrapOutputs } from './ssh-command.js';
 import { sshMasters } from './ssh-masters.js';
-import { explainSshFailure, lastLines, nameFailure, sudoRefusal, type SshFailure } from './ssh-outcome.js';
+import {
+  explainSshFailure,
+  lastLines,
+  nameFailure,
+  sessionRefused,
+  sudoRefusal,
+  type SshFailure,
+} from './ssh-outcome.js';
 import { sshTunnels } from './ssh-tunnels.js';
 import { sudoLines } from './sudo-password.js';
 import type { CommandOptions, CommandResult, Transport } from './transport.js';
@@ -53,7 +61,7 @@ export function sshTransport(settings: SshSettings): Transport {
     }
     const master = await whileConnecting(masters.open(host), options);
     if (master.kind !== 'open') return master;
-    const first = await attempt(master.socket);
+    const first = await inFreeSession(() => attempt(master.socket), left());
     if (first.kind !== 'no-connection') return first;
     // The connection died unnoticed. Nothing was run, so it is safe to try once more.
     const again = await whileConnecting(masters.reopen(host), left());
@@ -68,6 +76,28 @@ export function sshTransport(settings: SshSettings): Transport {
     return masters.close();
   };
   return { run, tunnels, close };
+}
+
+/** For how long a command waits for a free session, and the time between two attempts. */
+const sessionWaitMs = 10_000;
+const sessionPollMs = 200;
+
+/**
+ * sshd allows 10 sessions in one connection (`MaxSessions`), and the checks before a run can have more commands for one host
+ * at once. A refused command has run nothing, so it is sent again until another command has ended.
+ */
+async function inFreeSession(
+  attempt: () => Promise<Attempt>,
+  { timeoutMs, signal }: CommandOptions,
+): Promise<Attempt> {
+  const lastAttemptAt = performance.now() + Math.min(sessionWaitMs, timeoutMs / 2);
+  for (;;) {
+    const result = await attempt();
+    const isRefused = result.kind === 'no-connection' && sessionRefused.test(result.stderr);
+    if (!isRefused || performance.now() >= lastAttemptAt) return result;
+    await pause(sessionPollMs, signal);
+    if (signal.aborted) return stopped;
+  }
 }
 
 /**
