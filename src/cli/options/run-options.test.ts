@@ -12,7 +12,7 @@ const journalled = {
   settings: '--tick',
   approvals: '--approve',
   simulation: '--simulate --seed --simulate-faults',
-  options: '--no-backup --ignore --clients --pause --notify-command --notify-url',
+  options: '--no-backup --ignore --clients --pause --notify-command --notify-url --soak --allow-task-loss',
   force: '--force',
 };
 
