@@ -7,7 +7,13 @@ import type { AgentResult, AgentsLeft } from '../../../engine/contract/task-data
 import type { Address } from '../../../model/ensemble.js';
 import { quote } from '../../../remote/quote.js';
 import type { AgentLog, UnfinishedAgents } from './agent-log.js';
-import type { EndingOnAgent } from './ending-tasks.js';
+import type { EndingTask } from '../../../clients/mesos-agent.js';
+
+/** An agent with at least one task that its restart ends. */
+export interface EndingOnAgent {
+  readonly agent: Address;
+  readonly tasks: readonly EndingTask[];
+}
 
 /** What a round over the agents needs, inside or outside of a run. */
 export interface AgentsContext extends Pick<

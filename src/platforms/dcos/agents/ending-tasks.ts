@@ -7,13 +7,8 @@ import { type EndingTask, observeAgent } from '../../../clients/mesos-agent.js';
 import type { Address } from '../../../model/ensemble.js';
 import { countWords } from '../../../model/wording.js';
 import { mapConcurrent } from '../../map-concurrent.js';
+import type { EndingOnAgent } from './cluster-agents.js';
 import type { AgentSources } from './inventory.js';
-
-/** An agent with at least one task that its restart ends. */
-export interface EndingOnAgent {
-  readonly agent: Address;
-  readonly tasks: readonly EndingTask[];
-}
 
 /** Texts name at most this many agents, frameworks, or tasks of one agent. They count the others. */
 const mostNamed = 10;

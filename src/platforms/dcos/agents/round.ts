@@ -9,7 +9,7 @@ import { compact } from '../../compact.js';
 import { type AgentEnd, agentsCommandLine, type RoundEnd } from './cluster-agents.js';
 import { mapConcurrent } from '../../map-concurrent.js';
 import { agentScript } from './agent-script.js';
-import { endingNote, type EndingOnAgent, findEndingTasks, firstOf } from './ending-tasks.js';
+import { endingNote, findEndingTasks, firstOf } from './ending-tasks.js';
 import {
   activeAmong,
   addressesOf,
@@ -24,6 +24,7 @@ import { rollOut, rolloutOf } from './roll-out.js';
 import { isHarmed, Tally } from './tally.js';
 import { TaskConsent } from './task-consent.js';
 import { inspectAgent, type AgentRound, updateAgent } from './update-agent.js';
+import type { EndingOnAgent } from './cluster-agents.js';
 
 /** After a pause of this length the round stops. */
 const maxPauseMs = 1_800_000;

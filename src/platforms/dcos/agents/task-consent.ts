@@ -4,7 +4,8 @@ import type { EndingTask } from '../../../clients/mesos-agent.js';
 import type { Address } from '../../../model/ensemble.js';
 import { countWords } from '../../../model/wording.js';
 import { type AgentsContext, agentsCommandLine } from './cluster-agents.js';
-import { endingCountWords, endingLines, endingNote, type EndingOnAgent } from './ending-tasks.js';
+import { endingCountWords, endingLines, endingNote } from './ending-tasks.js';
+import type { EndingOnAgent } from './cluster-agents.js';
 
 /** The answers that this process has got. After a crash the round asks again, about the tasks that run then. */
 export class TaskConsent {
