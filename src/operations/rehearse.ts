@@ -8,6 +8,7 @@ import { commonFields, operate, type OperationContext } from './operate.js';
 import type { Operator, Planned } from './operator.js';
 import { changeFields, currentEnsemble, memberFields } from './planning/change-request.js';
 import { namedDcos } from './planning/dcos-version.js';
+import { withDuration } from '../output/plan/timetable.js';
 import { planRequested } from './planning/live-plan.js';
 import { inputName, planInputSchema, readPlanFile } from './planning/plan-file.js';
 import { planToRun } from './planning/plan-to-run.js';
@@ -82,7 +83,9 @@ function planForLab(
 ): Pick<Planned, 'kind' | 'plan'> {
   const whileStopped = request.upgradeTo === undefined ? request.whileStopped : labInstallCommand;
   const change = { ...request, whileStopped, zookeeper: version ?? undefined };
-  return planRequested(context, change, { current: currentEnsemble(request) });
+  const planned = planRequested(context, change, { current: currentEnsemble(request) });
+  // The same plan as that of `plan`, so that both have one fingerprint.
+  return { ...planned, plan: withDuration(planned.plan) };
 }
 
 function checkSimulationFields({ simulate, seed, simulateFaults }: Request): void {
