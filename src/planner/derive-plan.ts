@@ -10,6 +10,7 @@ import { stepFindings } from './findings/step-findings.js';
 import { prepareStages } from './verify/verify-plan.js';
 import { playSteps } from './predict/predict.js';
 import { restartWorkOf } from './work/stage-work.js';
+import { slowElectionFindings, slowElections } from './slow-elections.js';
 
 /** A plan with derived values, and the values in the file that differ. */
 export interface DerivedPlan {
@@ -19,7 +20,7 @@ export interface DerivedPlan {
 }
 
 /** Rules of the findings that follow from the steps alone. */
-const derivedRules = ['full-stop', 'quorum-gap', 'low-failure-tolerance', 'own-command'];
+const derivedRules = ['full-stop', 'quorum-gap', 'low-failure-tolerance', 'slow-election', 'own-command'];
 
 /**
  * Derives everything that follows from the stages and steps: failure tolerances, leaders, serving members,
@@ -51,7 +52,7 @@ export function derivePlan(plan: Plan, measured?: MeasuredElections): DerivedPla
     );
     stages.push({ ...stage, renumbered: moved, steps });
   }
-  const basis = { platform: plan.platform, serviceGate: plan.serviceGate, family };
+  const basis = { platform: plan.platform, serviceGate: plan.serviceGate, gone: plan.gone, family };
   const own = expectedOf(stages, { ...basis, measured: undefined });
   differences.push(...differencesAt('expected', comparablePart(own, plan.expected), plan.expected));
   const derived = expectedOf(stages, { ...basis, measured });
@@ -63,10 +64,9 @@ export function derivePlan(plan: Plan, measured?: MeasuredElections): DerivedPla
   const commands = [...new Set(stages.flatMap((stage) => restartWorkOf(stage)?.whileStopped ?? []))].map(
     ownCommandFinding,
   );
-  return {
-    plan: { ...plan, stages, expected, findings: [...commands, ...stepFindings(stages), ...others] },
-    differences,
-  };
+  const slow = slowElectionFindings(slowElections(stages, plan.gone, family));
+  const findings = [...commands, ...stepFindings(stages), ...slow, ...others];
+  return { plan: { ...plan, stages, expected, findings }, differences };
 }
 
 /** The derived values that the file must agree with. */

@@ -2,9 +2,10 @@
 
 import { familyOf, type ZooKeeperFamily } from '../model/family.js';
 import type { Expected, Plan, Stage, Step } from './plan.js';
-import { type PlatformTraits, traitsOf } from './platform-traits.js';
+import { type PlatformTraits, type StartTimes, traitsOf } from './platform-traits.js';
+import { slowElectionMs, slowElections } from './slow-elections.js';
 import { assumedServiceGate } from './supervised/mesos-masters.js';
-import { outagesOf } from './supervised/outages.js';
+import { type Outages, outagesOf } from './supervised/outages.js';
 import { isByReconfiguration, upgradeWorkOf } from './work/stage-work.js';
 
 /**
@@ -41,7 +42,7 @@ export const fullStopMs = 5000;
 const handOverMs = 400;
 
 /** What the expected times depend on, besides the stages. */
-export interface TimeBasis extends Pick<Plan, 'platform' | 'serviceGate'> {
+export interface TimeBasis extends Pick<Plan, 'platform' | 'serviceGate' | 'gone'> {
   readonly family: ZooKeeperFamily;
   readonly measured: MeasuredElections | undefined;
 }
@@ -49,19 +50,24 @@ export interface TimeBasis extends Pick<Plan, 'platform' | 'serviceGate'> {
 /** The expected times without service of all stages together. */
 export function expectedTimes(
   stages: readonly Stage[],
-  { platform, serviceGate: gate = assumedServiceGate, family, measured }: TimeBasis,
+  { platform, serviceGate: gate = assumedServiceGate, gone, family, measured }: TimeBasis,
 ): Pick<Expected, 'unavailableMs' | 'withoutMesosLeaderMs' | 'ifStartRefused'> {
   const traits = traitsOf(platform);
   const { supervised: timing } = traits;
+  const usualMs = measured?.electionMs ?? electionMs[family];
+  const delayMs = slowElections(stages, gone, family).length * Math.max(0, slowElectionMs - usualMs);
   if (timing === null)
     return {
-      unavailableMs: stages.reduce((sum, stage) => sum + unavailableMs(stage, family, traits, measured), 0),
+      unavailableMs: stages.reduce(
+        (sum, stage) => sum + unavailableMs(stage, family, traits, measured),
+        delayMs,
+      ),
     };
-  const basis = { timing, gate, electionMs: measured?.electionMs ?? electionMs[family] };
-  return {
-    ...outagesOf(stages, { ...basis, start: timing.asked }),
-    ifStartRefused: outagesOf(stages, { ...basis, start: timing.refused }),
+  const outagesWith = (start: StartTimes): Outages => {
+    const outages = outagesOf(stages, { timing, gate, electionMs: usualMs, start });
+    return { ...outages, unavailableMs: outages.unavailableMs + delayMs };
   };
+  return { ...outagesWith(timing.asked), ifStartRefused: outagesWith(timing.refused) };
 }
 
 /** Whether the time without writes depends on how soon Exhibitor starts ZooKeeper. */

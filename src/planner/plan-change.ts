@@ -39,6 +39,7 @@ import { stepFindings } from './findings/step-findings.js';
 import { upgradeFindings, upgradeObstacles } from './findings/upgrade-findings.js';
 import { membershipChange } from './route/transition.js';
 import { unreachableFindings } from './route/unreachable.js';
+import { slowElectionFindings, slowElections } from './slow-elections.js';
 
 /** Default number of faults that each stage must tolerate: one server can always fail. */
 const usualFaults = 1;
@@ -102,6 +103,7 @@ function planFor(request: PlanRequest, change: Change): PlanResult {
     const findings = [
       ...proofFindings(proof),
       ...stepFindings(stages),
+      ...slowElectionFindings(slowElections(stages, request.gone ?? [], settingOf(request).family)),
       ...upgradeFindings(stages),
       ...services,
       ...admissionFindings(stages),
@@ -223,8 +225,8 @@ function alternative(request: PlanRequest, goal: Goal, needs: readonly Consent[]
 }
 
 function expectedFor(request: PlanRequest, stages: readonly Stage[]): Expected {
-  const { platform, serviceGate, measured } = request;
-  return expectedOf(stages, { platform, serviceGate, measured, family: settingOf(request).family });
+  const { platform, serviceGate, gone = [], measured } = request;
+  return expectedOf(stages, { platform, serviceGate, gone, measured, family: settingOf(request).family });
 }
 
 /** `A and B wiped and rebuilt, 3 stages, about 3 s without writes`. */

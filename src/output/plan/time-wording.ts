@@ -24,7 +24,7 @@ export function mesosSentences(plan: Plan, extent: 'short' | 'full'): readonly s
   const isLonger = gapTime(refusedMs) !== gapTime(ms);
   if (extent === 'short') {
     const notes = [
-      ...(isLonger ? [`${gapTime(refusedMs)} if Exhibitor refuses`] : []),
+      ...(isLonger ? [`${gapTime(refusedMs)} if Exhibitor refuses to start ZooKeeper at once`] : []),
       ...(installations > 0 ? [`slow installations can add ${gapTime(slowMs)}`] : []),
     ];
     return [
@@ -32,7 +32,7 @@ export function mesosSentences(plan: Plan, extent: 'short' | 'full'): readonly s
     ];
   }
   return [
-    `Expect about ${gapTime(ms)} without a leading Mesos master${isLonger ? ` (${gapTime(refusedMs)} if Exhibitor refuses)` : ''}.`,
+    `Expect about ${gapTime(ms)} without a leading Mesos master${isLonger ? ` (${gapTime(refusedMs)} if Exhibitor refuses to start ZooKeeper at once)` : ''}.`,
     ...(installations > 0
       ? [
           `Mesos waits for ${countWords(installations, 'installation')} of DC/OS, so slow hosts or downloads can add about ${gapTime(slowMs)}.`,

@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import { type Ensemble, idOf, sameEnsemble } from '../../model/ensemble.js';
 import { familyOf } from '../../model/family.js';
-import { formatList } from '../../model/wording.js';
+import { firstOf, formatList } from '../../model/wording.js';
 import { conditionOf } from '../../model/member-condition.js';
 import { conflictKinds, ensembleConflicts } from '../../engine/observe/ensemble-conflicts.js';
 import { type EnsembleHealth, ensembleHealth, type Writes } from '../../engine/observe/ensemble-health.js';
@@ -369,6 +369,5 @@ function registrationLine({
 }: ServiceStatus['registrations'][number]): Span {
   const line = `Registered ${hosts}: ${registered} of ${listed}`;
   if (unregistered.length === 0) return span('good', `${line}.`);
-  const more = unregistered.length > maxNamed ? ` and ${unregistered.length - maxNamed} more` : '';
-  return span('warn', `${line}; not ${unregistered.slice(0, maxNamed).join(', ')}${more}.`);
+  return span('warn', `${line}; not ${firstOf(unregistered, maxNamed)}.`);
 }

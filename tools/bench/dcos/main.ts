@@ -90,7 +90,7 @@ async function measureOnNewLab(name: JobName, way: Way): Promise<void> {
       recordFolder,
       String(checkMs),
     ]);
-    if (values.keep !== undefined) await saveJournals(lab, job, recordFolder);
+    if (values.keep !== undefined) await saveLogs(lab, job, recordFolder);
     if (status !== 0) throw new Error(`the measurement ended with exit status ${status ?? 'none'}`);
   } finally {
     await lab.end();
@@ -113,8 +113,12 @@ function labFileFor({ masters, change }: Job): object {
   };
 }
 
-async function saveJournals(lab: HostsLab, job: Job, folder: string): Promise<void> {
-  const command = 'journalctl -q --no-pager -o short-precise -u dcos-exhibitor -u dcos-mesos-master';
+async function saveLogs(lab: HostsLab, job: Job, folder: string): Promise<void> {
+  const commands = {
+    'journal.log': 'journalctl -q --no-pager -o short-precise -u dcos-exhibitor -u dcos-mesos-master',
+    'zookeeper.log': 'cat /var/lib/dcos/exhibitor/zookeeper/zookeeper.out',
+  };
   for (const master of finalMasters(job))
-    writeFileSync(join(folder, `${master}.log`), await lab.on(master, command).catch(String));
+    for (const [name, command] of Object.entries(commands))
+      writeFileSync(join(folder, `${master}.${name}`), await lab.on(master, command).catch(String));
 }

@@ -3,10 +3,10 @@
 import * as z from 'zod';
 import type { AgentReading } from '../../../clients/mesos-agent.js';
 import type { AgentResult } from '../../../engine/contract/task-data-dcos.js';
-import { countWords } from '../../../model/wording.js';
+import { countWords, firstOf } from '../../../model/wording.js';
 import { compact } from '../../compact.js';
 import type { AgentHost } from './agent-host.js';
-import { endingTaskWords, firstOf } from './ending-tasks.js';
+import { endingTaskWords } from './ending-tasks.js';
 
 /**
  * The Mesos id and the Mesos tasks of an agent before its update. `by` names the round and the try that read

@@ -5,7 +5,7 @@
 
 import { type EndingTask, observeAgent } from '../../../clients/mesos-agent.js';
 import type { Address } from '../../../model/ensemble.js';
-import { countWords } from '../../../model/wording.js';
+import { countWords, firstOf } from '../../../model/wording.js';
 import { mapConcurrent } from '../../map-concurrent.js';
 import type { EndingOnAgent } from './cluster-agents.js';
 import type { AgentSources } from './inventory.js';
@@ -30,12 +30,6 @@ export async function findEndingTasks(
   };
   const found = (await mapConcurrent(agents, read, maxRequests)).flat();
   return { found, unread };
-}
-
-/** `a, b and 3 more`. */
-export function firstOf(names: readonly string[], most: number = mostNamed): string {
-  const named = names.slice(0, most).join(', ');
-  return names.length > most ? `${named} and ${names.length - most} more` : named;
 }
 
 /** `job.1, job.2 of batch; etl.7 of spark`. */

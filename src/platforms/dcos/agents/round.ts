@@ -4,12 +4,12 @@
 import type { Outcome } from '../../../engine/contract/platform.js';
 import type { AgentResult } from '../../../engine/contract/task-data-dcos.js';
 import type { Address } from '../../../model/ensemble.js';
-import { countWords } from '../../../model/wording.js';
+import { countWords, firstOf } from '../../../model/wording.js';
 import { compact } from '../../compact.js';
 import { type AgentEnd, agentsCommandLine, type RoundEnd } from './cluster-agents.js';
 import { mapConcurrent } from '../../map-concurrent.js';
 import { agentScript } from './agent-script.js';
-import { endingNote, findEndingTasks, firstOf } from './ending-tasks.js';
+import { endingNote, findEndingTasks } from './ending-tasks.js';
 import {
   activeAmong,
   addressesOf,

@@ -2,6 +2,7 @@
 
 import type { Address } from '../../../model/ensemble.js';
 import type { HostFiles, OperatorFile } from './read-files.js';
+import { firstOf } from '../../../model/wording.js';
 
 /** Settings are far smaller. The content passes through the memory of this process. */
 const mostBytes = 1024 * 1024;
@@ -131,6 +132,5 @@ export function obstacleWords(
 
 /** Up to ten paths, and the number of further ones. A folder of certificates can have hundreds. */
 export function pathsInWords(files: readonly { readonly path: string }[]): string {
-  const shown = files.slice(0, 10).map(({ path }) => path);
-  return `${shown.join(', ')}${files.length > shown.length ? ` and ${files.length - shown.length} more` : ''}`;
+  return firstOf(files.map(({ path }) => path));
 }
