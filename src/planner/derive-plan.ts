@@ -10,7 +10,6 @@ import { stepFindings } from './findings/step-findings.js';
 import { prepareStages } from './verify/verify-plan.js';
 import { playSteps } from './predict/predict.js';
 import { restartWorkOf } from './work/stage-work.js';
-import { slowElectionFindings, slowElections } from './slow-elections.js';
 
 /** A plan with derived values, and the values in the file that differ. */
 export interface DerivedPlan {
@@ -64,8 +63,7 @@ export function derivePlan(plan: Plan, measured?: MeasuredElections): DerivedPla
   const commands = [...new Set(stages.flatMap((stage) => restartWorkOf(stage)?.whileStopped ?? []))].map(
     ownCommandFinding,
   );
-  const slow = slowElectionFindings(slowElections(stages, plan.gone, family));
-  const findings = [...commands, ...stepFindings(stages), ...slow, ...others];
+  const findings = [...commands, ...stepFindings(stages, plan.gone, family), ...others];
   return { plan: { ...plan, stages, expected, findings }, differences };
 }
 

@@ -39,7 +39,6 @@ import { stepFindings } from './findings/step-findings.js';
 import { upgradeFindings, upgradeObstacles } from './findings/upgrade-findings.js';
 import { membershipChange } from './route/transition.js';
 import { unreachableFindings } from './route/unreachable.js';
-import { slowElectionFindings, slowElections } from './slow-elections.js';
 
 /** Default number of faults that each stage must tolerate: one server can always fail. */
 const usualFaults = 1;
@@ -102,8 +101,7 @@ function planFor(request: PlanRequest, change: Change): PlanResult {
     const services = request.stageFindings?.(stages) ?? [];
     const findings = [
       ...proofFindings(proof),
-      ...stepFindings(stages),
-      ...slowElectionFindings(slowElections(stages, request.gone ?? [], settingOf(request).family)),
+      ...stepFindings(stages, request.gone ?? [], settingOf(request).family),
       ...upgradeFindings(stages),
       ...services,
       ...admissionFindings(stages),

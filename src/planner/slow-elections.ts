@@ -4,13 +4,19 @@
 // (`QuorumCnxManager.toSend`; changed by ZOOKEEPER-3756 in 3.5.8). A machine without power neither accepts nor
 // refuses a connection. So a server that lists such a machine waits 3 to 5 s in each round of votes, while the
 // next rounds queue up. A new machine at that address, or a running host without a server, refuses at once.
+//
+// Example: zk6 replaces the lost zk3, and the leader zk5 restarts while only zk4 has the new server list. A quorum
+// of three then needs the vote of zk1 or zk2, and both still wait for zk3.
 
 import { type Address, addressesIn, type Ensemble, quorumOf } from '../model/ensemble.js';
 import type { ZooKeeperFamily } from '../model/family.js';
-import { formatList, secondsWords } from '../model/wording.js';
-import type { Finding, Stage, Step } from './plan.js';
+import type { Stage, Step } from './plan.js';
+import { notRebuiltYet } from './stage-state.js';
 
-/** Time without writes in such an election, in ms. `npm run bench:dcos -- --job recover` has measured it. */
+/**
+ * Time without writes in such an election, in ms. Measured with five members of 3.4.8
+ * (`npm run bench:dcos -- --job recover`), and assumed for other sizes.
+ */
 export const slowElectionMs = 20_000;
 
 /** A step whose election needs the vote of a server that lists the lost machines `silent`. */
@@ -26,7 +32,7 @@ export function slowElections(
   family: ZooKeeperFamily,
 ): readonly SlowElection[] {
   if (family === '3.5.4') return [];
-  const lost = gone.filter((address) => !stages.some(({ fresh }) => fresh.includes(address)));
+  const lost = notRebuiltYet(gone, stages);
   const lostIn = (list: Ensemble): readonly Address[] =>
     addressesIn(list).filter((one) => lost.includes(one));
   return stages.flatMap(({ from, ensemble, steps }) =>
@@ -41,23 +47,4 @@ export function slowElections(
       return silent.length === 0 || quick >= quorumOf(ensemble.length) ? [] : [{ step, silent }];
     }),
   );
-}
-
-/** One warning for all slow elections. Empty if there are none. */
-export function slowElectionFindings(elections: readonly SlowElection[]): readonly Finding[] {
-  const silent = [...new Set(elections.flatMap((election) => election.silent))];
-  if (silent.length === 0) return [];
-  const steps = formatList(elections.map(({ step }) => step.id));
-  const [add, remove] = ['add', 'del'].map((verb) =>
-    silent.map((address) => `ip route ${verb} unreachable ${address}`).join('; '),
-  );
-  return [
-    {
-      rule: 'slow-election',
-      severity: 'warning',
-      subject: formatList(silent),
-      message: `An election can take about ${secondsWords(slowElectionMs)} in ${elections.length === 1 ? 'step' : 'steps'} ${steps}: ZooKeeper 3.4 waits for ${formatList(silent)} in each round of votes.`,
-      remedy: `To avoid the wait, run \`${add}\` on the other members before the change, and \`${remove}\` after it.`,
-    },
-  ];
 }

@@ -1,14 +1,20 @@
 // Findings about steps that tolerate no failure or interrupt the service.
 
-import { formatList } from '../../model/wording.js';
+import { formatList, secondsWords } from '../../model/wording.js';
 import type { Finding, Stage, Step } from '../plan.js';
-import { quorumOf } from '../../model/ensemble.js';
+import { type Address, quorumOf } from '../../model/ensemble.js';
+import type { ZooKeeperFamily } from '../../model/family.js';
+import { type SlowElection, slowElectionMs, slowElections } from '../slow-elections.js';
 
 /**
- * One warning for steps without a quorum, and one for steps with five or more members that tolerate no
- * failure.
+ * One warning for steps without a quorum, one for steps with five or more members that tolerate no failure, and
+ * one for elections that a lost machine delays. `gone`: the members whose machines are lost.
  */
-export function* stepFindings(stages: readonly Stage[]): Iterable<Finding> {
+export function* stepFindings(
+  stages: readonly Stage[],
+  gone: readonly Address[],
+  family: ZooKeeperFamily,
+): Iterable<Finding> {
   const rolling = stages.filter((stage) => !stage.fullStop);
   const gaps = rolling.flatMap((stage) => stage.steps.filter((step) => step.failureTolerance < 0));
   const critical = rolling
@@ -39,6 +45,21 @@ export function* stepFindings(stages: readonly Stage[]): Iterable<Finding> {
       message: `One more failure would stop ZooKeeper during ${stepIdWords(critical)}.`,
       remedy: 'Start only when every member is healthy, and do not pause within these steps.',
     };
+  const slow = slowElections(stages, gone, family);
+  if (slow.length > 0) yield slowElectionFinding(slow);
+}
+
+function slowElectionFinding(elections: readonly SlowElection[]): Finding {
+  const silent = [...new Set(elections.flatMap((election) => election.silent))];
+  const routes = (verb: 'add' | 'del'): string =>
+    silent.map((address) => `ip route ${verb} unreachable ${address}`).join('; ');
+  return {
+    rule: 'slow-election',
+    severity: 'warning',
+    subject: formatList(silent),
+    message: `An election can take about ${secondsWords(slowElectionMs)} in ${stepIdWords(elections.map(({ step }) => step))}: ZooKeeper 3.4 waits for ${formatList(silent)} in each round of votes.`,
+    remedy: `To avoid the wait, run \`${routes('add')}\` on the other members before the change, and \`${routes('del')}\` after it.`,
+  };
 }
 
 /** Failures that the smaller of the stage's two ensembles tolerates. */
