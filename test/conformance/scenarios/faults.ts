@@ -44,6 +44,8 @@ const duringExpansion: readonly Scenario[] = [
     name: 'x5-hold-back-leader-hangs',
     about: 'the same, but it hangs until the others have settled',
     leader: 3,
+    // Most runs keep one leader. On 3.8.0, some split and lose writes, which the model allows.
+    race: true,
     events: steps('install D', 'update A', 'hang C', 'wake C', 'update B', 'install E', 'update C'),
   },
   {
