@@ -102,8 +102,15 @@ async function settle({ directory, file, version }: DcosInstallation): Promise<s
   const until = Date.now() + settleLimitSeconds * 1000;
   for (const master of masters) {
     const leftSeconds = Math.max(1, Math.ceil((until - Date.now()) / 1000));
-    const words = [leftSeconds, version.overlayRecovered, masters.length, master, dcos.security].map(String);
-    const trouble = await must(directory, master, `bash -s ${quote(...words)}`, settleScript);
+    const words = [
+      leftSeconds,
+      version.overlayRecovered,
+      masters.length,
+      master,
+      dcos.security,
+      version.etcd,
+    ];
+    const trouble = await must(directory, master, `bash -s ${quote(...words.map(String))}`, settleScript);
     if (trouble !== undefined) return trouble;
   }
   return undefined;
@@ -111,7 +118,7 @@ async function settle({ directory, file, version }: DcosInstallation): Promise<s
 
 /** Uses the certificate of Exhibitor and the token of Mesos if the cluster has them. */
 const settleScript = `
-limit=$1 overlay=$2 count=$3 own=$4 security=$5
+limit=$1 overlay=$2 count=$3 own=$4 security=$5 has_etcd=$6
 exhibitor() {
   folder=${exhibitorArtifacts}
   if [ -e "$folder" ]; then
@@ -134,6 +141,8 @@ look() {
   metrics 2>/dev/null |
     /usr/bin/jq -e --arg overlay "$overlay" '.["registrar/log/recovered"] == 1 and .[$overlay] == 1' >/dev/null ||
     { echo "$own: Mesos' logs have not recovered"; return 1; }
+  # The masters join etcd one after the other, which can take longer than all the rest.
+  [ "$has_etcd" = false ] || systemctl -q is-active dcos-etcd || { echo "$own: etcd has not started"; return 1; }
 }
 until_at=$((SECONDS + limit))
 until why=$(look); do
