@@ -43,9 +43,18 @@ describe.skipIf(lacking !== null)('five masters of DC/OS 1.9.10', () => {
     }
   }
 
-  test('a new machine replaces a machine that was lost with its disk', async () => {
+  async function statusShows(pattern: RegExp): Promise<void> {
+    await expect.poll(async () => (await lab.cli('status')).out, { timeout: 120_000 }).toMatch(pattern);
+  }
+
+  test('a new machine replaces the leading Mesos master, which was lost with its disk', async () => {
+    // The oldest contender leads.
+    for (const other of first.slice(0, 4)) await lab.on(other, 'systemctl restart dcos-mesos-master');
+    await statusShows(/(?:serving +recovered\n.*){4}elected, recovered/);
     await lab.order('kill', '172.31.31.63');
     expect((await lab.cli('status')).out).toContain('172.31.31.63 does not answer');
+    // Another master is elected when the session of the lost one has expired, after 10 s. Until then, a run is refused.
+    await statusShows(/elected, recovered/);
     const gone = ['--gone', '172.31.31.63', '--replace', '172.31.31.63=172.31.31.70'];
     expectRunbookEnding(await apply('dead machine replaced', ...gone));
     await agentsHold([...first.slice(0, 4), '172.31.31.70']);
