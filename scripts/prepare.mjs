@@ -1,7 +1,7 @@
 // Makes the content of the package: the build, the types and the manual pages. npm runs this script before it packs a
 // folder, which it also does to install from a git URL.
 
-import { lstatSync, mkdirSync, readlinkSync, realpathSync, rmSync } from 'node:fs';
+import { lstatSync, mkdirSync, readdirSync, readFileSync, readlinkSync, realpathSync, rmSync } from 'node:fs';
 import { basename, isAbsolute, join } from 'node:path';
 import process from 'node:process';
 import { build } from './build.mjs';
@@ -18,8 +18,22 @@ if (isAbsolute(process.env['npm_package_resolved'] ?? '')) {
   // tsc does not delete the types of sources that are gone.
   rmSync(join(root, 'dist', 'types'), { recursive: true, force: true });
   runTool('tsc', '-b', 'src', '--noCheck');
+  keepPublicTypes();
   runTool('tsx', 'scripts/man.mjs');
   replaceGlobalLink();
+}
+
+/** Deletes all that tsc has written, except the declarations that those of the library import, directly or not. */
+function keepPublicTypes() {
+  const folder = join(root, 'dist', 'types');
+  const reached = new Set([join(folder, 'index.d.ts')]);
+  for (const path of reached)
+    for (const [, target] of readFileSync(path, 'utf8').matchAll(/['"](\.[./\w-]+)\.js['"]/g))
+      reached.add(join(path, '..', `${target}.d.ts`));
+  for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
+    const path = join(folder, name);
+    if (!reached.has(path) && lstatSync(path).isFile()) rmSync(path);
+  }
 }
 
 /** @param {string} name @param {readonly string[]} args */
