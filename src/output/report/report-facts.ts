@@ -125,7 +125,8 @@ function dataAnswer({ run, verifiedWrites, total, tasks }: RunReport): Answer {
   };
 }
 
-function toDoAnswer({ run, status, failure, purpose, tasks, hosts, stages }: RunReport): Answer {
+function toDoAnswer(report: RunReport): Answer {
+  const { run, status, failure, tasks } = report;
   if (failure !== null)
     return {
       text: `${failure.responsible === 'operator' ? 'The operator' : capital(responsibleWords[failure.responsible])} must act`,
@@ -153,14 +154,18 @@ function toDoAnswer({ run, status, failure, purpose, tasks, hosts, stages }: Run
       break;
   }
   const ignored = tasks.filter((task) => task.ignoredBy !== null);
-  if (ignored.length > 0)
-    return {
-      text: `Repair ${countWords(ignored.length, 'ignored check')}`,
-      more: ignored
-        .map((task) => `${capital(task.sentence)} (ignored by ${task.ignoredBy ?? ''}).`)
-        .join(' '),
-      tone: 'warn',
-    };
+  const usual = toDoAfterChange(report);
+  if (ignored.length === 0) return usual;
+  const checks = ignored.map((task) => `${capital(task.sentence)} (ignored by ${task.ignoredBy ?? ''}).`);
+  const further = usual.text === 'Nothing' ? [] : [`${usual.text}: ${usual.more ?? ''}`];
+  return {
+    text: `Repair ${countWords(ignored.length, 'ignored check')}`,
+    more: [...checks, ...further].join(' '),
+    tone: 'warn',
+  };
+}
+
+function toDoAfterChange({ purpose, tasks, hosts, stages }: RunReport): Answer {
   if (purpose !== 'apply') return { text: 'Nothing', more: `The ${purpose} changed no cluster.` };
   const version = stages.at(-1)?.upgrade?.to;
   if (version !== undefined)
