@@ -3,10 +3,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { format } from 'prettier';
-import { failuresPage } from '../src/output/status/failure-pages.js';
+import { checksPage, failuresPage } from '../src/output/status/failure-pages.js';
 import { root } from './checkout.mjs';
 
-writeFileSync(
-  join(root, 'docs', 'reference', 'failures.md'),
-  await format(failuresPage(), { parser: 'markdown', singleQuote: true, printWidth: 110 }),
-);
+for (const [name, page] of Object.entries({ 'failures.md': failuresPage(), 'checks.md': checksPage() }))
+  writeFileSync(
+    join(root, 'docs', 'reference', name),
+    await format(page, { parser: 'markdown', singleQuote: true, printWidth: 110 }),
+  );

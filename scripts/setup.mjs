@@ -28,6 +28,7 @@ const systemPrograms = {
   mvn: 'maven',
   javac: 'default-jdk-headless',
   spin: 'spin',
+  jq: 'jq',
   'ansible-playbook': 'ansible-core python3-venv',
   clush: 'clustershell',
   gcc: 'gcc libc6-dev',

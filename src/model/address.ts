@@ -132,3 +132,8 @@ function shortest(groups: readonly string[]): string {
   const start = runs.find((run) => run[0] === longest)?.index ?? 0;
   return `${text.slice(0, start).replace(/:$/, '')}::${text.slice(start + longest.length).replace(/^:/, '')}`;
 }
+
+/** Whether the address is no host name. */
+export function isIpAddress(address: string): boolean {
+  return /^[\d.]+$/.test(address) || canonicalIpv6(address) !== undefined;
+}

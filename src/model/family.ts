@@ -48,3 +48,11 @@ export function hasRollingChangeBug(version: string): boolean {
   if (!match) return false;
   return match[1] === '5' ? Number(match[2]) <= 8 : Number(match[2]) <= 1;
 }
+
+/**
+ * Whether a server resolves the name of a peer again after its start. 3.4.6 and earlier, and 3.5.0, never do
+ * (ZOOKEEPER-1506).
+ */
+export function resolvesNamesAgain(version: string): boolean {
+  return !/^3\.(?:4\.[0-6]|5\.0)(?!\d)/.test(version);
+}

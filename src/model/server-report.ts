@@ -55,6 +55,8 @@ export interface ServiceObservation extends ServerReport {
   readonly digestMismatches: number | null;
   /** The approximate size of all data; absent or null: not known. */
   readonly dataBytes?: number | null;
+  /** Absent or null: not known. */
+  readonly nodeCount?: number | null;
   /** Requests of its clients that it has not answered yet; absent or null: not known. */
   readonly outstanding?: number | null;
   /**
@@ -70,7 +72,9 @@ export interface ServiceObservation extends ServerReport {
  */
 export type RoundTrip =
   | { readonly kind: 'passed' }
-  | { readonly kind: 'failed'; readonly address: Address; readonly reason: string };
+  | { readonly kind: 'failed'; readonly address: Address; readonly reason: string }
+  /** A setting of the server forbids the write, so another attempt would fail too. */
+  | { readonly kind: 'refused'; readonly address: Address; readonly reason: string; readonly remedy: string };
 
 /** Keeps the reported part of each observation. */
 export function serverReports(services: ReadonlyMap<Address, ServerReport>): readonly ServerReport[] {

@@ -22,6 +22,12 @@ export function countWords(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }
 
+/** `64 MB`, `1.5 GB`, in the units of 1024 that Java and `df -h` use. */
+export function bytesWords(bytes: number): string {
+  const megabytes = bytes / 1024 ** 2;
+  return megabytes < 1024 ? `${Math.round(megabytes)} MB` : `${Number((megabytes / 1024).toFixed(1))} GB`;
+}
+
 /** Whole and half seconds: `1.5 s`. */
 export function secondsWords(ms: number): string {
   return `${Number((ms / 1000).toFixed(1))} s`;

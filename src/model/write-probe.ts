@@ -25,6 +25,8 @@ export const writeProbeReadingSchema = z.object({
   interruptedMs: ms.optional(),
   /** Why the write probe does not write now, or can't reach a server. Absent while it writes. */
   held: z.string().optional(),
+  /** Why a server refuses the writes, and the remedy. Absent: no client was refused since its last write. */
+  refusal: z.string().optional(),
 });
 /** The figures of a write probe since its start. */
 export type WriteProbeReading = Readonly<z.infer<typeof writeProbeReadingSchema>>;

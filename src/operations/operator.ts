@@ -47,6 +47,8 @@ export interface AnnotatedPlan {
   readonly notes: readonly string[];
   /** Whether a member does not respond to this machine, and the plan assumes that it is healthy. */
   readonly assumesHealth: boolean;
+  /** Why `apply` would not start now, a clause each. Absent: the plan was made without a cluster. */
+  readonly notReady?: readonly string[];
 }
 
 /** `unreachable`: no plan is safe; the findings and alternatives of `plan` say why, and what helps. */

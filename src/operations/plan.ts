@@ -37,7 +37,7 @@ export function plan(options: PlanOptions, operator: Operator = {}): Promise<Pla
       );
     const file = listsMembers ? undefined : (request.cluster ?? foundClusterFile(context));
     const named = file === undefined ? null : { file, cluster: await readCluster(file, context.signal) };
-    const { planned } = await planLive(context, request, named, request.configuration);
+    const { planned } = await planLive(context, request, named, 'plan', request.configuration);
     return { ...planned, plan: withSoak(planned.plan, soakMs) };
   });
 }

@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import { withReachabilityMonitor } from '../clients/reachability-monitor.js';
 import type { ClusterStatus } from '../output/status/status.js';
-import { deadline } from './cluster/cluster.js';
+import { deadline, deepCheckLimitMs } from './cluster/cluster.js';
 import { clusterFile, readCluster } from './cluster/cluster-file.js';
 import { localRuns } from './cluster/local-runs.js';
 import { isHealthy, readStatus } from './cluster/read-status.js';
@@ -15,26 +15,33 @@ const requestSchema = z.strictObject({
   ...commonFields,
   /** The cluster file. Default: `succession.yaml` in the current folder. */
   cluster: lineSchema.optional(),
+  /** Also verify the newest snapshot and the transaction logs of each member. */
+  deep: z.boolean().default(false),
 });
 
 export type StatusOptions = z.input<typeof requestSchema>;
 
-/** `healthy`: clients can write, and the members agree. `unhealthy` includes that this is not known. */
+/** `healthy`: clients can write, and the members agree, also in their data. `unhealthy` includes that this is not known. */
 export type StatusOutcome =
   { readonly kind: 'healthy' | 'unhealthy'; readonly status: ClusterStatus } | Failed;
 
 /** Observes a cluster. It changes nothing, and does not wait long for hosts that are unreachable. */
 export function status(options: StatusOptions = {}, operator: Operator = {}): Promise<StatusOutcome> {
   return operate(requestSchema, options, operator, (context, request) =>
-    withReachabilityMonitor(deadline(60_000, context.signal), async (monitor) => {
-      const file = clusterFile(context, request.cluster);
-      const cluster = await readCluster(file, context.signal, monitor);
-      const found = await readStatus(cluster, {
-        stop: context.signal,
-        monitor,
-        runs: localRuns(context, file),
-      });
-      return { kind: isHealthy(found) ? 'healthy' : 'unhealthy', status: found } as const;
-    }),
+    withReachabilityMonitor(
+      deadline(request.deep ? deepCheckLimitMs : 60_000, context.signal),
+      async (monitor) => {
+        const file = clusterFile(context, request.cluster);
+        const cluster = await readCluster(file, context.signal, monitor);
+        const found = await readStatus(cluster, {
+          stop: context.signal,
+          monitor,
+          depth: request.deep ? 'deep' : 'quick',
+          say: context.say,
+          runs: localRuns(context, file),
+        });
+        return { kind: isHealthy(found) ? 'healthy' : 'unhealthy', status: found } as const;
+      },
+    ),
   );
 }

@@ -39,6 +39,7 @@ import { stepFindings } from './findings/step-findings.js';
 import { upgradeFindings, upgradeObstacles } from './findings/upgrade-findings.js';
 import { membershipChange } from './route/transition.js';
 import { unreachableFindings } from './route/unreachable.js';
+import { staleAddressFindings, withNewAddresses } from './route/stale-addresses.js';
 
 /** Default number of faults that each stage must tolerate: one server can always fail. */
 const usualFaults = 1;
@@ -105,6 +106,7 @@ function planFor(request: PlanRequest, change: Change): PlanResult {
       ...upgradeFindings(stages),
       ...services,
       ...admissionFindings(stages),
+      ...staleAddressFindings(request, stages),
       ...seedFindings(request, stages),
       ...noted,
     ];
@@ -161,7 +163,7 @@ function voterStages(request: PlanRequest, goal: Goal, setting: StageOptions): B
     );
     if (!route) break;
     const transitions = route.stages.map((stage) => membershipChange(stage, 'restart'));
-    const built = buildStages(withAdmission(request, transitions), setting);
+    const built = buildStages(withNewAddresses(request, withAdmission(request, transitions)), setting);
     if (built.kind === 'built') {
       const end = built.stages.at(-1)?.ensemble ?? current;
       invariant(sameEnsemble(end, goal.target), `a route ends at the target: ${describeEnsemble(end)}`);

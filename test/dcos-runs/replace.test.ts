@@ -80,6 +80,8 @@ describe.skipIf(lacking !== null)(
       expect(end.status, end.err).toBe(5);
       expect(end.err).toMatch(/Marathon app [^\n]*172\.31\.31\.133/);
       expect(end.err).toContain('--ignore audit');
+      const dry = await lab.cli('apply', plan, '--dry-run');
+      expect(dry.out).toMatch(/^Not ready: addresses of masters that leave/);
       expect(await lab.on(one, 'cat /opt/mesosphere/etc/exhibitor')).toContain(`3:${three}`);
     });
 

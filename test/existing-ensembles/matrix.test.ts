@@ -8,6 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { whyNoHosts } from '../../tools/dcos-lab/lab/requirements.js';
 import { reportSchema } from '../../src/output/report/report.js';
 import { serverListValues } from '../../src/output/report/server-list-values.js';
+import { statusSchema } from '../../src/output/status/status.js';
 import { allCases } from '../support/all-cases.js';
 import type { CommandEnd } from '../support/commands/command.js';
 import { type HostsLab, hostsLab } from '../support/dcos-lab/hosts-lab.js';
@@ -125,6 +126,7 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
     do status = await lab.cli('status', '--cluster', file);
     while (status.status !== 0);
     expect(status.out).toContain(' leads');
+    await expectNoFalseAlarm(file);
     if (combination.manager === 'zkServer.sh') await lab.on(old, keepRunning);
     if (combination.manager === 'Kafka') await lab.on(first, startKafkaAtBoot);
     // An election of 3.4 can interrupt the service, which needs more than `--yes`.
@@ -163,6 +165,15 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
     }
     do status = await lab.cli('status', '--cluster', file);
     while (status.status !== 0);
+  }
+
+  /** Two kinds of advice are true: the members differ in their service manager, and the certificates last 20 days. */
+  async function expectNoFalseAlarm(file: string): Promise<void> {
+    const { out } = await lab.cli('status', '--cluster', file, '--deep', '--output', 'json');
+    const { checks } = statusSchema.parse(JSON.parse(out));
+    expect(
+      checks?.findings.filter(({ code }) => !['members-differ', 'certificate-ends'].includes(code)),
+    ).toEqual([]);
   }
 
   /** A second server beside the follower copies the data, with the same Java options, account and credentials. */

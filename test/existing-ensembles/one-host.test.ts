@@ -186,7 +186,8 @@ runuser -u zookeeper -- /usr/share/zookeeper/bin/zkServer.sh start zoo${id}.cfg`
       );
     const cli = `cd /srv/localhost; ${checkout}/bin/succession`;
     await on(`mkdir /srv/localhost; ${cli} init localhost`);
-    expect(JSON.parse(await on(`${cli} status --output json`))).toMatchObject({ failureTolerance: 1 });
+    const status = await on(`${cli} status --output json`);
+    expect(JSON.parse(status), status).toMatchObject({ failureTolerance: 1 });
     // The other lines stay as they are, with the shared address.
     await on(`${cli} apply --remove 127.0.0.3 --yes --confirm zookeeper`);
     expect(await on('grep server /etc/zookeeper/conf/zoo2.cfg')).toBe(

@@ -106,6 +106,10 @@ test('a command that fails on the second member leaves only that one down, and r
   expect(apply.status, apply.err).toBe(4);
   expect(apply.err).toContain('no space left');
   expect((await servers()).filter(([process]) => process === null)).toHaveLength(1);
+  // The run has stopped that member on purpose.
+  const status = await run(lab.home, 'status', '--cluster', lab.lab.clusterFile);
+  expect(status.out).toContain("holds the cluster's lock");
+  expect(status.out).not.toContain('start it');
   const end = await run(lab.home, 'resume', '-o', 'json');
   expect(end.status, end.err).toBe(0);
   expect(JSON.parse(end.out)).toMatchObject({ status: 'finished', verifiedWrites: { lost: 0 } });

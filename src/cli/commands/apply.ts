@@ -77,7 +77,7 @@ export function applyCommand(program: Program): Command {
       const context = program.context(self);
       const { operator, signal } = runOperator(context);
       const confirm = async (review: Review): Promise<Confirmation> => {
-        await showPlan(context, review.plan, { notes: review.notes, assumesHealth: review.assumesHealth });
+        await showPlan(context, review.plan, review);
         return promptForConsent(context.terminal, review, options, confirmedCommand(self, review.cluster));
       };
       const { cluster, dryRun, backup, ignore, approve, notifyCommand, notifyUrl } = options;

@@ -12,9 +12,11 @@ import type { Program } from '../terminal/terminal.js';
 export function statusCommand(program: Program): Command {
   return new EnvironmentCommand('status')
     .description(
-      'Show id, role and epoch of each member, and how many failures the ensemble tolerates. For DC/OS also show Exhibitor, Mesos and the agents.',
+      'Show id, role and epoch of each member, and how many failures the ensemble tolerates. Check that each member could start again, and has the same data. For DC/OS also show Exhibitor, Mesos and the agents.',
     )
     .addOption(clusterOption())
+    .option('--deep', 'also verify the newest snapshot and the transaction logs of each member')
+    .option('--details', 'show each finding of each host')
     .example(
       'Show the leader and the failure tolerance, with succession.yaml in the current folder',
       'succession status',
@@ -23,14 +25,19 @@ export function statusCommand(program: Program): Command {
       'Print the failure tolerance for a monitor',
       'succession status --cluster succession.yaml -o json | jq .failureTolerance',
     )
-    .note('Exit status: 0 clients can write and the members agree; 5 otherwise, or not known.')
-    .action(async (options: { cluster?: string }, command: Command) => {
+    .note(
+      'Exit status: 0 clients can write and the members agree, also in their data; 5 otherwise, or not known.',
+    )
+    .action(async (options: { cluster?: string; deep?: boolean; details?: boolean }, command: Command) => {
       const context = program.context(command);
       const outcome = unlessFailed(
         context,
-        await status({ cluster: options.cluster, home: context.home }, terminalOperator(context)),
+        await status(
+          { cluster: options.cluster, deep: options.deep, home: context.home },
+          terminalOperator(context),
+        ),
       );
-      printResult(context, outcome.status, viewsOf(statusDocument(outcome.status)));
+      printResult(context, outcome.status, viewsOf(statusDocument(outcome.status, options.details)));
       if (outcome.kind !== 'healthy') program.end(exitStatus.notAsExpected);
     });
 }

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { failureCodes } from '../../engine/contract/failure.js';
+import { checkCodes } from '../../engine/contract/member-checks.js';
 import { buildProgram } from '../program.js';
 import { processTerminal } from '../terminal/terminal.js';
 import { offersFor } from './offers.js';
@@ -157,6 +158,9 @@ test('every command offers its own options and those of the program', async () =
   }
 });
 
-test('explain offers every failure code', async () => {
-  expect(await offersFor(program, ['explain', ''], () => Promise.resolve([]))).toEqual(failureCodes);
+test('explain offers the code of every failure and check', async () => {
+  expect(await offersFor(program, ['explain', ''], () => Promise.resolve([]))).toEqual([
+    ...failureCodes,
+    ...checkCodes,
+  ]);
 });

@@ -15,10 +15,11 @@ import type { CommandContext } from '../terminal/terminal.js';
 export async function printPlan(
   context: CommandContext,
   plan: Plan,
-  about: Pick<SummaryContext, 'notes' | 'next' | 'assumesHealth'> = {},
+  about: Pick<SummaryContext, 'notes' | 'next' | 'assumesHealth' | 'notReady'> = {},
 ): Promise<void> {
   const measured = context.output === 'json' ? null : await measuredTimes(context.home, plan);
-  if (context.output !== 'text') context.say(...(about.notes ?? []));
+  const obstacles = (about.notReady ?? []).map((obstacle) => `Not ready: ${obstacle}`);
+  if (context.output !== 'text') context.say(...obstacles, ...(about.notes ?? []));
   printResult(context, plan, {
     text: (value, palette, columns) => planView(context, value, palette, { ...about, measured, columns }),
     markdown: (value) => planMarkdown(value, measured),
@@ -30,7 +31,7 @@ export async function printPlan(
 export async function showPlan(
   context: CommandContext,
   plan: Plan,
-  about: Pick<SummaryContext, 'assumesHealth'> & { readonly notes: readonly string[] },
+  about: Pick<SummaryContext, 'assumesHealth' | 'notReady'> & { readonly notes: readonly string[] },
 ): Promise<void> {
   const { terminal, palette } = context;
   if (context.output === 'json' && !terminal.canPrompt) return context.say(...about.notes);

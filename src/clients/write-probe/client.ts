@@ -1,6 +1,7 @@
 import { invariant } from '../../model/invariant.js';
 import { bucketPath, type WriteEntry, writePath } from './ledger.js';
-import { type ClientReach, loadAccess, serverReach } from '../zookeeper/access.js';
+import { type ClientReach, loadAccess, ownNode, serverReach } from '../zookeeper/access.js';
+import { accessRemedy } from '../zookeeper/access-remedy.js';
 import { createNode, makeNode, statNode } from '../zookeeper/client.js';
 import { type Connection, newSession, openConnection } from '../zookeeper/connection.js';
 import { hasCode, ZooKeeperError } from '../zookeeper/error.js';
@@ -50,6 +51,7 @@ export class WriteProbeClient {
   #attemptAtMs = performance.now();
   /** Since when all earlier attempts have met a broken tunnel; null: the last one has not. */
   #cutOffAtMs: number | null = null;
+  #refusal: string | undefined;
 
   constructor(options: WriteProbeClientOptions, addresses: readonly string[]) {
     invariant(addresses.length > 0, 'a write probe has a server to talk to');
@@ -88,6 +90,11 @@ export class WriteProbeClient {
     return last !== null && last.toMs >= this.#attemptAtMs ? Math.max(last.fromMs, this.#attemptAtMs) : null;
   }
 
+  /** Why a setting of a server has refused this client since its last write, and the remedy. */
+  refusal(): string | undefined {
+    return this.#refusal;
+  }
+
   /** Ends the current pause. */
   wake(): void {
     this.#endPause?.();
@@ -111,12 +118,13 @@ export class WriteProbeClient {
         await this.#pause(this.#options.pauseMs('write'));
       } catch (error) {
         if (!(error instanceof ZooKeeperError)) throw error;
+        const remedy = accessRemedy(error, ownNode(this.#options));
+        if (remedy !== null) this.#refusal = `${this.#via}: ${error.message}. ${remedy}`;
         const brokenAtMs = this.#breakInAttempt();
         this.#cutOffAtMs = brokenAtMs === null ? null : (this.#cutOffAtMs ?? brokenAtMs);
-        if (error.code === 'SESSIONEXPIRED') {
-          this.#session = newSession();
-          this.#connection?.disconnect();
-        }
+        if (error.code === 'SESSIONEXPIRED') this.#session = newSession();
+        // A member with other data can lack the parents of our nodes for good.
+        if (hasCode(error, 'SESSIONEXPIRED', 'NONODE')) this.#connection?.disconnect();
         await this.#pause(this.#options.pauseMs('failure') / this.#addresses.length);
       }
     }
@@ -174,6 +182,7 @@ export class WriteProbeClient {
       const { zxid } = await createNode(connection, path, Buffer.alloc(0), 'persistent');
       this.#record('acknowledged', number, `0x${zxid.toString(16)}`);
       this.#cutOffAtMs = null;
+      this.#refusal = undefined;
       this.#attemptAtMs = performance.now();
       return zxid;
     } catch (error) {

@@ -5,6 +5,7 @@ import { type ClientReach, ownNode, serverReach } from '../zookeeper/access.js';
 import { createNode, makeNode, statNode, syncServer } from '../zookeeper/client.js';
 import { type Connection, newSession, openConnection } from '../zookeeper/connection.js';
 import { hasCode } from '../zookeeper/error.js';
+import { accessRemedy } from '../zookeeper/access-remedy.js';
 
 const limitMs = 10_000;
 
@@ -25,7 +26,11 @@ export function roundTrip(
     const at = async (address: string, work: () => Promise<unknown>): Promise<void> => {
       if (failure !== undefined) return;
       await work().catch((error: unknown) => {
-        failure ??= { kind: 'failed', address, reason: reasonOf(error, limit) };
+        const [reason, remedy] = [reasonOf(error, limit), accessRemedy(error, ownNode(reach))];
+        failure ??=
+          remedy === null
+            ? { kind: 'failed', address, reason }
+            : { kind: 'refused', address, reason, remedy };
       });
     };
     const open = async (address: string): Promise<void> => {

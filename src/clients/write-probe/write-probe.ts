@@ -146,7 +146,9 @@ export class RunningWriteProbe {
       : this.#cutOffMs() > 0 && this.#cutOffDueAt !== null
         ? 'the write probe is cut off: the SSH connections to the members are interrupted'
         : undefined;
-    return { ...written, readsMissing, sinceLastWriteMs, longestGapMs, unavailableMs, interruptedMs, held };
+    const [refusal] = this.#clients.flatMap((client) => client.refusal() ?? []);
+    const times = { sinceLastWriteMs, longestGapMs, unavailableMs, interruptedMs };
+    return { ...written, readsMissing, ...times, held, refusal };
   }
 
   /** Writes all entries to the ledger file. */

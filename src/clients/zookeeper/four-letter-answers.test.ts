@@ -82,12 +82,12 @@ function readLines(...lines: readonly string[]): unknown {
 
 describe('parseServerAnswer', () => {
   test.each([
-    ['3.4.8', server348, { version: '3.4.8', zxid: '0x100000004', mode: 'follower' }],
-    ['3.8.0', server38, { version: '3.8.0', zxid: '0x100000000', mode: 'leader' }],
+    ['3.4.8', server348, { version: '3.4.8', zxid: '0x100000004', mode: 'follower', nodeCount: 4 }],
+    ['3.8.0', server38, { version: '3.8.0', zxid: '0x100000000', mode: 'leader', nodeCount: 5 }],
     [
       'read-only mode',
       server38.replace('leader', 'read-only'),
-      { version: '3.8.0', zxid: '0x100000000', mode: null },
+      { version: '3.8.0', zxid: '0x100000000', mode: null, nodeCount: 5 },
     ],
   ])('reads the answer of %s', (_, text, value) => {
     expect(parseServerAnswer(text)).toEqual({ kind: 'parsed', value: { ...value, outstanding: 0 } });
@@ -150,6 +150,11 @@ describe('parseMonitorAnswer', () => {
       { ...none, digestMismatches: 0, peerState: 'following - broadcast' },
     ],
     ['figures with a fraction', monitor348.replace('followers\t2', 'followers\t2.0'), { ...none, ...two }],
+    [
+      'a large figure of the provider for Prometheus',
+      'zk_version\t3.6\nzk_approximate_data_size\t1.25E7\n',
+      { ...none, dataBytes: 12_500_000 },
+    ],
     ['a figure that is none', 'zk_version\t3.6\nzk_digest_mismatches_count\tnull\n', none],
   ])('reads %s', (_, text, value) => {
     expect(parseMonitorAnswer(text)).toEqual({ kind: 'parsed', value });

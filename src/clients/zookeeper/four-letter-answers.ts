@@ -22,6 +22,8 @@ export interface ServerAnswer {
   readonly mode: Mode | null;
   /** Requests that the server has not answered yet; null: not reported. */
   readonly outstanding: number | null;
+  /** Null: not reported. */
+  readonly nodeCount: number | null;
 }
 
 /** `mntr`: the figures that a gate needs. Null: not reported by this version or role. */
@@ -55,6 +57,7 @@ export function parseServerAnswer(text: string): Parsed<ServerAnswer> {
     const zxid = /^Zxid: (0x[0-9a-f]{1,16})$/m.exec(text)?.[1];
     const mode = /^Mode: (\S+)$/m.exec(text)?.[1];
     const outstanding = /^Outstanding: (\d{1,9})$/m.exec(text)?.[1];
+    const nodeCount = /^Node count: (\d{1,12})$/m.exec(text)?.[1];
     if (version === null) return unreadable('no version', text);
     if (zxid === undefined) return unreadable('no zxid', text);
     if (mode === undefined) return unreadable('no mode', text);
@@ -65,6 +68,7 @@ export function parseServerAnswer(text: string): Parsed<ServerAnswer> {
         zxid,
         mode: modes.find((known) => known === mode) ?? null,
         outstanding: outstanding === undefined ? null : Number(outstanding),
+        nodeCount: nodeCount === undefined ? null : Number(nodeCount),
       },
     };
   });
@@ -115,9 +119,9 @@ export function parseMonitorAnswer(text: string): Parsed<MonitorAnswer> {
   });
 }
 
-/** Some releases write counts as `2.0`. */
+/** With the metrics provider for Prometheus, a server writes counts as `2.0` and `1.2E7`. */
 function figure(text: string, key: (typeof monitorKeys)[number]): number | null {
-  const value = new RegExp(`^${key}\\t(\\d+(?:\\.\\d+)?)$`, 'm').exec(text)?.[1];
+  const value = new RegExp(`^${key}\\t(\\d+(?:\\.\\d+(?:E\\d\\d?)?)?)$`, 'm').exec(text)?.[1];
   return value === undefined ? null : Math.round(Number(value));
 }
 

@@ -108,6 +108,7 @@ export async function observeService(
     digestMismatches: monitor?.digestMismatches ?? null,
     dataBytes: monitor?.dataBytes ?? null,
     outstanding,
+    nodeCount: parsedValue(server)?.nodeCount ?? null,
     isMonitored: answers.monitor?.kind !== 'not-allowed',
     evidence: isTls
       ? `the client port speaks TLS: ${tlsRemedy}`

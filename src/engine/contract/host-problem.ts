@@ -81,10 +81,11 @@ export function notReady(faults: readonly HostProblem[], expected: string): Fail
   const linesOf = (key: 'seen' | 'remedy'): readonly string[] => [
     ...new Set(faults.map((fault) => `${fault.host}: ${fault[key]}`)),
   ];
+  const [first = '', ...further] = linesOf('seen');
   return {
     code: 'preflight',
     responsible: 'operator',
-    message: `the cluster is not ready: ${faults.length === 1 ? 'one thing is' : `${faults.length} things are`} wrong`,
+    message: `the cluster is not ready: ${first}${further.length === 0 ? '' : ` (and ${further.length} more)`}`,
     seen: linesOf('seen'),
     expected,
     next: linesOf('remedy'),

@@ -6,6 +6,7 @@ import type { Plan } from '../../planner/plan.js';
 import type { Action } from './action.js';
 import type { Condition, Expectation } from './expectation.js';
 import type { HostProblem } from './host-problem.js';
+import type { CheckRequest, MemberChecks } from './member-checks.js';
 import type { HostObservation, HostQuestions, HostUnknown, SeedObservation } from './observation.js';
 import type { TaskOutputs } from './task-data.js';
 import type { TaskKind } from './task-kinds.js';
@@ -43,7 +44,7 @@ export interface GateMoment {
   readonly services: ReadonlyMap<Address, ServiceObservation>;
 }
 
-export type PlannedSteps = Pick<Plan, 'from' | 'down' | 'gone' | 'quorumKerberos' | 'stages'>;
+export type PlannedSteps = Pick<Plan, 'from' | 'down' | 'gone' | 'observers' | 'quorumKerberos' | 'stages'>;
 
 /**
  * A kind of cluster. A platform observes and acts on one host at a time, and leaves the order of steps and all rules of safety
@@ -64,6 +65,11 @@ export interface Platform {
    * Read-only, and takes at most 30 s. A platform without this method runs its checks in a preflight task.
    */
   checkHosts?(plan: PlannedSteps, signal: AbortSignal): Promise<readonly HostProblem[]>;
+  /**
+   * Whether the members could start again and survive an election, whether they have the same data, and why one does not
+   * serve. It changes no file and no node. Only a deep check takes longer than 30 s.
+   */
+  checkMembers?(request: CheckRequest, signal: AbortSignal): Promise<MemberChecks>;
   /**
    * The hosts among `added` that are not empty or do not answer. `ours`: the members before the plan. Read-only. Without
    * this method, only what `observeHost` reports shows that a host is used.

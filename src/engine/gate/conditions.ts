@@ -262,8 +262,10 @@ function writesFlow(writeProbe: WriteProbeReading): Condition {
   }
   if (writeProbe.held !== undefined) return condition('writes', 'wait', writeProbe.held);
   const since = writeProbe.sinceLastWriteMs;
-  if (since === null) return condition('writes', 'wait', 'none yet');
-  return since <= FRESH_WRITE_MS
-    ? condition('writes', 'pass', `last one ${since} ms ago`)
-    : condition('writes', 'wait', `none for ${duration(since)}`);
+  if (since !== null && since <= FRESH_WRITE_MS)
+    return condition('writes', 'pass', `last one ${since} ms ago`);
+  // To wait does not help against a quota or a missing login.
+  if (writeProbe.refusal !== undefined)
+    return alarm('writes', 'gate-limit', `the write probe is refused by ${writeProbe.refusal}`, []);
+  return condition('writes', 'wait', since === null ? 'none yet' : `none for ${duration(since)}`);
 }

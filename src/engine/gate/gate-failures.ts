@@ -2,7 +2,7 @@
 
 import type { Address } from '../../model/ensemble.js';
 import { hasNoPath } from '../../model/member-condition.js';
-import { serverReports } from '../../model/server-report.js';
+import { type RoundTrip, serverReports } from '../../model/server-report.js';
 import type { Failure, FailureCode } from '../contract/failure.js';
 import { conditionByPort, type Services } from '../observe/cluster-snapshot.js';
 import type { Condition } from '../contract/expectation.js';
@@ -36,15 +36,15 @@ export function alarmed(
     code,
     message: `${seen}${forMs > 0 ? ` (for ${(forMs / 1000).toFixed(1)} s)` : ''}`,
     expected: expectedByCode[code ?? 'gate-limit'] ?? 'the condition holds',
-    next:
-      code === 'two-leaders'
-        ? ['restart and update nothing before one of them has stopped', CORRECT]
-        : code === 'seed-failed'
-          ? [
-              `correct what is wrong on ${about.join(' and ')}: what its log reports, its certificate, or its firewall. No member was changed`,
-            ]
-          : [CORRECT],
+    next: remedyOfAlarm(code, about),
   });
+}
+
+function remedyOfAlarm(code: FailureCode | null, about: readonly Address[]): readonly string[] {
+  if (code === 'two-leaders') return ['restart and update nothing before one of them has stopped', CORRECT];
+  if (code === 'seed-failed')
+    return [`correct what this message and the log on ${about.join(' and ')} report. No member was changed`];
+  return code === 'gate-limit' ? ['correct what this message names'] : [CORRECT];
 }
 
 const expectedByCode: Partial<Record<FailureCode, string>> = {
@@ -94,10 +94,10 @@ export function stalled(
 }
 
 /** The conditions pass, but a write through one server fails. */
-export function writeRefused(reason: string, services: Services): Failure {
+export function writeRefused(trip: Exclude<RoundTrip, { kind: 'passed' }>, services: Services): Failure {
   return gateFailure(services, {
-    message: `a write through each server failed: ${reason}`,
+    message: `a write through each server failed: ${trip.address}: ${trip.reason}`,
     expected: 'a node that is written through one server can be read through the next one after a sync',
-    next: [CORRECT],
+    next: [trip.kind === 'refused' ? trip.remedy : CORRECT],
   });
 }

@@ -146,8 +146,8 @@ export async function waitForGate(
         const trip = await writeThroughEach(ports.platform, sample.expectation, signal);
         state = afterWriteTest(state, trip);
         if (trip.kind === 'passed') continue;
-        if (sample.atMs - state.movedAt >= settings.gateLimitMs)
-          return failedAt(sample, writeRefused(`${trip.address}: ${trip.reason}`, sample.services));
+        if (trip.kind === 'refused' || sample.atMs - state.movedAt >= settings.gateLimitMs)
+          return failedAt(sample, writeRefused(trip, sample.services));
         break;
       }
     }

@@ -95,7 +95,7 @@ export async function startRun(ports: RunPorts, request: NewRun): Promise<Lifecy
     const home = dirname(dirname(folder.path));
     if (before.kind === 'held' && !(await releaseEnded(ports, home, before.by)))
       return removeFolder(folder, { kind: 'locked', by: before.by });
-    const unexpected = await preflight(ports.platform, plan, ports.signal, request.areHostsReady);
+    const unexpected = await preflight(ports.platform, plan, ports.signal, request.areHostsReady, ports.note);
     if (unexpected?.kind === 'refused') return removeFolder(folder, unexpected);
     const { journal, log } = await openLog(ports, folder.journal, null);
     return withJournalClosed(journal, async () => {
@@ -196,7 +196,7 @@ export async function resumeRun(ports: RunPorts, folder: RunFolder): Promise<Lif
 async function checkAgain(ports: RunPorts, folder: RunFolder, state: RunState): Promise<LifecycleEnd | null> {
   const holder = await ports.lock.holder(ports.signal);
   if (holder.kind === 'held' && holder.by.run !== state.run) return { kind: 'locked', by: holder.by };
-  const unexpected = await preflight(ports.platform, state.plan, ports.signal);
+  const unexpected = await preflight(ports.platform, state.plan, ports.signal, false, ports.note);
   if (unexpected?.kind !== 'stopped') return unexpected;
   const { journal, log } = await openLog(ports, folder.journal, state);
   return withJournalClosed(journal, async () => {

@@ -1,15 +1,18 @@
 // Executes a plan: for each stage its approval, the tasks before it, its steps and the tasks after it. At the end the
 // run verifies every acknowledged write and releases the cluster's lock. `run-stage.ts` has the loop over the steps.
 
-import { addressesIn } from '../../model/ensemble.js';
+import { type Address, addressesIn, idOf } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
+import { goneIn } from '../../planner/stage-state.js';
 import type { Task } from '../contract/task.js';
 import type { TaskPlace } from '../contract/task-data.js';
 import { writing } from '../journal/journal.js';
-import type { RunState } from '../journal/run-state.js';
+import { type RunState, stoppedHosts } from '../journal/run-state.js';
+import { withCauses } from '../observe/failure-causes.js';
 import { type Run, endOfTakeover, pausedBy, recordEnd, type RunEnd } from '../run/run.js';
 import { awaitStageApproval, needsStageApproval, showServicesDuring } from '../tasks/wait-for-approval.js';
 import { doTasks } from '../tasks/run-tasks.js';
+import { checkMembersAgain, ignoringDataOf } from './check-again.js';
 import { soak } from '../tasks/soak.js';
 import { verifyWrites } from '../tasks/verify-writes.js';
 import { emptyMemory, type Memory } from './memory.js';
@@ -78,33 +81,59 @@ async function runEnding(run: Run, last: Stage, stages: readonly Stage[]): Promi
 }
 
 async function runWithTasks(
-  run: Run,
+  given: Run,
   stage: Stage,
   next: Stage | undefined,
   memory: Memory,
 ): Promise<RunEnd> {
-  const isOpen = !isDone(run.log.state(), stage);
-  const prepared = isOpen ? await prepareStage(run, stage, memory) : finished;
-  if (prepared.kind !== 'finished') return prepared;
+  const isOpen = !isDone(given.log.state(), stage);
+  const prepared: Prepared = isOpen
+    ? await prepareStage(given, stage, memory)
+    : { kind: 'ready', run: given };
+  if (prepared.kind === 'ended') return prepared.end;
+  const { run } = prepared;
   const tasksAfter = run.runTasks?.afterStage(stage, next?.ensemble ?? null) ?? [];
   const defersStability = tasksAfter.length === 0 && beginsWithCopy(next);
   return checkDuringLastGate(run, tasksAfter, async ({ tasks, lastGateRun }) => {
     const end = isOpen ? await runStage(run, { stage, memory, lastGateRun, defersStability }) : finished;
-    if (end.kind !== 'finished') return end;
+    if (end.kind !== 'finished') return explained(run, stage, end);
     return runTasks(run, stage, { when: 'after-stage', stage: stage.number }, tasks);
   });
 }
 
-/** Waits for the approval of the stage, and does the tasks before it. */
-async function prepareStage(run: Run, stage: Stage, memory: Memory): Promise<RunEnd> {
+/** `run`: the run as the stage must use it. */
+type Prepared =
+  { readonly kind: 'ready'; readonly run: Run } | { readonly kind: 'ended'; readonly end: RunEnd };
+
+/** Waits for the approval of the stage, checks the members, and does the tasks before it. */
+async function prepareStage(run: Run, stage: Stage, memory: Memory): Promise<Prepared> {
   if (needsStageApproval(run.log.state(), stage)) {
     const approval = await awaitStageApproval(run, stage);
-    if (approval.kind === 'ended') return approval.end;
+    if (approval.kind === 'ended') return approval;
   }
   const tasks = run.runTasks?.beforeStage(stage) ?? [];
-  return prepareDuringFirstGate(run, { stage, tasks, memory }, () =>
-    runTasks(run, stage, { when: 'before-stage', stage: stage.number }, tasks),
-  );
+  return prepareDuringFirstGate(run, { stage, tasks, memory }, async (): Promise<Prepared> => {
+    const checked = await checkMembersAgain(run, stage);
+    if (checked.kind === 'stopped') return { kind: 'ended', end: checked };
+    const ready = ignoringDataOf(run, checked.withOtherData);
+    const end = await runTasks(ready, stage, { when: 'before-stage', stage: stage.number }, tasks);
+    return end.kind === 'finished' ? { kind: 'ready', run: ready } : { kind: 'ended', end };
+  });
+}
+
+/** The end of a stage, with the cause for each server that should serve and does not. */
+async function explained({ log, platform, signal }: Run, stage: Stage, end: RunEnd): Promise<RunEnd> {
+  if (end.kind !== 'stopped') return end;
+  const state = log.state();
+  const steps = state.stages.find(({ number }) => number === stage.number)?.steps ?? [];
+  const hasStarted = (address: Address): boolean =>
+    idOf(stage.from, address) !== undefined || steps.some(({ step }) => step.host === address);
+  const absent = [
+    ...stoppedHosts(state),
+    ...goneIn(state.plan, stage).filter((host) => !stage.fresh.includes(host)),
+  ];
+  const expected = addressesIn(stage.ensemble).filter((host) => hasStarted(host) && !absent.includes(host));
+  return { ...end, failure: await withCauses(platform, end.failure, expected, signal) };
 }
 
 async function runTasks(run: Run, stage: Stage, place: TaskPlace, tasks: readonly Task[]): Promise<RunEnd> {

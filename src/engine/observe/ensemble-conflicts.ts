@@ -59,7 +59,7 @@ export function ensembleConflicts(
     });
   if (leader !== undefined && expected !== null && idOf(expected, leader.address) === undefined)
     conflicts.push({ kind: 'unlisted-leader', about: [leader.address], found: null });
-  return [...conflicts, ...lists, ...otherEpochs(followers, leader?.epoch ?? null)];
+  return [...conflicts, ...lists, ...otherEpochs(followers, leader)];
 }
 
 /** Leaves out standalone servers, because each of them reports the id 0, whatever its `myid` is. */
@@ -84,13 +84,19 @@ function otherLists(reports: readonly ServerReport[], expected: Ensemble): reado
   return [...found].map(([text, about]) => ({ kind: 'server-list', about, found: text }));
 }
 
+/**
+ * A follower can report an earlier epoch until the first transaction of the new one. With `localSessionsEnabled`,
+ * that can take long, because a new session is no transaction.
+ */
 function otherEpochs(
   followers: readonly ServerReport[],
-  leaderEpoch: number | null,
+  leader: ServerReport | undefined,
 ): readonly EnsembleConflict[] {
+  const leaderEpoch = leader?.epoch ?? null;
   if (leaderEpoch === null) return [];
+  const hasNoTransaction = BigInt(leader?.zxid ?? -1) === BigInt(leaderEpoch) << 32n;
   return followers.flatMap(({ address, epoch }) =>
-    epoch === null || epoch === leaderEpoch
+    epoch === null || epoch === leaderEpoch || (hasNoTransaction && epoch < leaderEpoch)
       ? []
       : [{ kind: 'epoch', about: [address], found: String(epoch) }],
   );

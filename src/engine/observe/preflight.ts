@@ -29,6 +29,8 @@ import {
   reconfigurableHost,
   takeSnapshot,
 } from './cluster-snapshot.js';
+import { withCauses } from './failure-causes.js';
+import { checkPlanMembers } from './member-problems.js';
 import { readState } from './observe-stage.js';
 import { inOtherEnsemble, remarksOf } from './state-failures.js';
 
@@ -52,28 +54,63 @@ export async function preflight(
   plan: Plan,
   signal: AbortSignal,
   areReady = false,
+  say?: (text: string) => void,
 ): Promise<PreflightEnd | null> {
-  const found = areReady ? [] : ((await platform.checkHosts?.(plan, signal)) ?? []);
-  const readiness = readinessOf(found);
+  const [ofMembers, ofHosts = []] = areReady
+    ? []
+    : await Promise.all([
+        checkPlanMembers(platform, plan, { depth: 'deep', say }, signal),
+        platform.checkHosts?.(plan, signal),
+      ]);
+  const readiness = readinessOf([...(ofMembers?.problems ?? []), ...ofHosts]);
   if (readiness.kind !== 'ready') {
     const kind = readiness.kind === 'new-members-not-ready' ? 'stopped' : 'refused';
     return { kind, failure: notReady(readiness.faults, 'hosts that are ready for every step of the plan') };
   }
+  const failure = await planMisfit(platform, plan, await snapshotFor(platform, plan, signal), signal);
+  return failure && { kind: 'refused', failure };
+}
+
+/** Observes all hosts of the plan, except those that `known` has. */
+export async function snapshotFor(
+  platform: Platform,
+  plan: Plan,
+  signal: AbortSignal,
+  known: ClusterSnapshot | null = null,
+): Promise<ClusterSnapshot> {
   const addresses = [
     ...addressesIn(plan.from, ...plan.stages.map((stage) => stage.ensemble)),
     ...newObservers(plan),
   ];
   // A new machine can have the address of one that is gone. That host is observed like any other.
   const gone = plan.gone.filter((address) => !plan.stages.some((stage) => stage.fresh.includes(address)));
-  const general = checkSnapshot(plan, await takeSnapshot(platform, addresses, signal, gone));
+  const unknown = addresses.filter((address) => known?.services.has(address) !== true);
+  const further = await takeSnapshot(platform, unknown, signal, gone);
+  const ofPlan = <T>(earlier: ReadonlyMap<Address, T> = new Map()): readonly (readonly [Address, T])[] =>
+    [...earlier].filter(([address]) => addresses.includes(address));
+  return {
+    services: new Map([...ofPlan(known?.services), ...further.services]),
+    hosts: new Map([...ofPlan(known?.hosts), ...further.hosts]),
+  };
+}
+
+/** The first difference between the snapshot and what the plan assumes, or null. Read-only. */
+export async function planMisfit(
+  platform: Platform,
+  plan: Plan,
+  snapshot: ClusterSnapshot,
+  signal: AbortSignal,
+): Promise<Failure | null> {
+  const general = checkSnapshot(plan, snapshot);
   // The platform knows more about a used host than the snapshot shows, and reports all such hosts at once.
   const findings =
     general === null || general.code === 'leftover-data'
       ? await platform.findUsedHosts?.(addedHosts(plan), plan.from, signal)
       : [];
   const used = (findings ?? []).filter((finding) => finding.kind !== 'unknown');
-  const failure = used.length > 0 ? notEmpty(used) : general;
-  return failure && { kind: 'refused', failure };
+  if (used.length > 0) return notEmpty(used);
+  const members = addressesIn(plan.from).filter((address) => !plan.down.includes(address));
+  return general && withCauses(platform, general, members, signal);
 }
 
 function notEmpty(hosts: readonly UsedHost[]): Failure {
@@ -90,7 +127,7 @@ function notEmpty(hosts: readonly UsedHost[]): Failure {
 }
 
 /** Hosts that get a server from the plan, and have none in the ensemble now. */
-export function addedHosts(plan: Plan): readonly Address[] {
+function addedHosts(plan: Plan): readonly Address[] {
   return [...new Set([...plan.stages.flatMap(({ fresh }) => fresh), ...newObservers(plan)])].filter(
     (address) =>
       [plan.from, plan.observers?.from ?? []].every((servers) => idOf(servers, address) === undefined),

@@ -7,10 +7,15 @@ import type { LiveCluster } from '../../platforms/live-cluster.js';
 import type { Transport } from '../../remote/transport.js';
 import { refuseIfAborted } from '../problem.js';
 
-/** All addresses of the cluster and the plan. Members of the target come first: they outlast the run. */
+/**
+ * All addresses of the cluster and the plan. Members of the target come first, because they outlast the run. Among them
+ * come first those that keep their disk, because a rebuild can be the remedy for wrong data.
+ */
 export function knownAddresses(cluster: LiveCluster, plan: Plan | null): readonly Address[] {
   const planned = plan === null ? [] : [plan.to, plan.from, ...plan.stages.map((stage) => stage.ensemble)];
-  const members = [...planned, cluster.ensemble].flat().map((member) => member.address);
+  const kept =
+    plan?.to.filter(({ address }) => !plan.stages.some(({ fresh }) => fresh.includes(address))) ?? [];
+  const members = [kept, ...planned, cluster.ensemble].flat().map((member) => member.address);
   return [...new Set([...members, ...cluster.hosts.listed])];
 }
 
@@ -67,3 +72,6 @@ export function withoutBackup(cluster: LiveCluster): LiveCluster {
     },
   };
 }
+
+/** For the checks that read the snapshots and logs of all members. Each host has a shorter limit of its own. */
+export const deepCheckLimitMs: number = 2 * 3_600_000;

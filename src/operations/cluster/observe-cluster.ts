@@ -45,6 +45,8 @@ export interface PlanningFacts {
   readonly versions?: ReadonlyMap<Address, string>;
   /** Members whose server does not run. */
   readonly down?: readonly Address[];
+  /** Those of `down` that have neither data nor a `myid`. */
+  readonly empty?: readonly Address[];
   /** Members that do not answer: neither the server nor its host. */
   readonly silent?: readonly Address[];
   /** Members whose server answers, but not their host. */
@@ -112,6 +114,20 @@ function halfGrown({ ensemble, platform }: LiveCluster, snapshot: ClusterSnapsho
   );
 }
 
+/** What is probably wrong if `odd` has another server list than the cluster file: the side with fewer members. */
+function wrongPlace(
+  { ensemble, membersKey }: LiveCluster,
+  { hosts }: ClusterSnapshot,
+  odd: Address,
+  file: string,
+): string {
+  const agreeing = ensemble.filter(({ address }) => {
+    const host = hosts.get(address);
+    return host?.kind === 'observed' && host.ensemble !== null && sameEnsemble(host.ensemble, ensemble);
+  });
+  return 2 * agreeing.length > ensemble.length ? `the server list on ${odd}` : `\`${membersKey}\` in ${file}`;
+}
+
 /** The state of a live cluster. Throws when it does not match the cluster file. */
 export async function planningFacts(
   cluster: LiveCluster,
@@ -129,7 +145,7 @@ export async function planningFacts(
         `${member.address} has the server list ${describeEnsemble(list)}, but ${file} says ${describeEnsemble(cluster.ensemble)}.`,
         ...serverLines(snapshot.services.values()).map((line) => `  ${line}`),
         ...nameLines(snapshot, cluster.ensemble, member.address, file).map((line) => `  ${line}`),
-        `  Correct \`${cluster.membersKey}\` in ${file}, or complete the unfinished change: succession runs`,
+        `  Correct ${wrongPlace(cluster, snapshot, member.address, file)}, or complete the unfinished change: succession runs`,
       );
     }
   }
@@ -174,6 +190,10 @@ export async function planningFacts(
       return (service && closedPort(service, snapshot)) ?? [];
     }),
     unchecked: unmonitoredWords([...snapshot.services.values()]),
+    empty: addressesIn(cluster.ensemble).filter((address) => {
+      const host = snapshot.hosts.get(address);
+      return host?.kind === 'observed' && !host.running && !host.hasData && host.serverId === null;
+    }),
     down: addressesIn(cluster.ensemble).filter((address) => {
       const host = snapshot.hosts.get(address);
       return host?.kind === 'observed' && !host.running;

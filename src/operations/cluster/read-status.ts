@@ -5,34 +5,42 @@ import type { ServiceStatus } from '../../engine/contract/service-status.js';
 import type { ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
 import { parseAddress } from '../../model/address.js';
 import { type Address, addressesIn, addressOf, type Member } from '../../model/ensemble.js';
-import { type ClusterStatus, clusterStatus } from '../../output/status/status.js';
+import { type ClusterStatus, clusterStatus, withChecks } from '../../output/status/status.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import type { LiveCluster } from '../../platforms/live-cluster.js';
 import { skippingCluster } from '../../platforms/skip-unreachable.js';
 import { zookeeperLock } from '../../platforms/zookeeper/cluster-lock.js';
 import { pause } from '../../remote/pause.js';
 import { refuseIfAborted } from '../problem.js';
-import { deadline, withTransport } from './cluster.js';
+import { deadline, deepCheckLimitMs, withTransport } from './cluster.js';
 import { type LocalRuns, noLocalRuns } from './local-runs.js';
 import { conflictRecheckMs, observeCluster } from './observe-cluster.js';
 import { type Survey, surveyCluster, type SurveyPorts } from './survey-cluster.js';
+import type { MemberChecks } from '../../engine/contract/member-checks.js';
 
 /** What `status` has besides the cluster. With `monitor`, it does not wait for unreachable hosts. */
 interface StatusSources {
   readonly stop?: AbortSignal;
   readonly monitor?: ReachabilityMonitor;
   readonly runs?: LocalRuns;
+  /** Default: `quick`. */
+  readonly depth?: 'quick' | 'deep';
+  readonly say?: (text: string) => void;
 }
 
 /** Observes the present members, and observes them again if they contradict each other. */
 export async function readStatus(filed: LiveCluster, sources: StatusSources = {}): Promise<ClusterStatus> {
   const { stop, runs = noLocalRuns } = sources;
-  const { readServices, ...live } = livePorts(filed, sources);
+  const { readServices, readChecks, ...live } = livePorts(filed, sources);
   const { name, ensemble, hosts } = filed;
   const survey = (): Promise<Survey> =>
     surveyCluster({ ...live, ...runs }, { ensemble, hosts: hosts.listed });
-  // The members are usually those of the file, so the question for their services need not wait.
-  const [first, filedServices] = await Promise.all([survey(), readServices(addressesIn(ensemble))]);
+  // The members are usually those of the file, so the questions for their services and their checks need not wait.
+  const [first, filedServices, filedChecks] = await Promise.all([
+    survey(),
+    readServices(addressesIn(ensemble)),
+    readChecks(addressesIn(ensemble)),
+  ]);
   refuseIfAborted(stop);
   let status = statusOf(name, ensemble, first);
   if (status.conflicts.length > 0) {
@@ -44,7 +52,13 @@ export async function readStatus(filed: LiveCluster, sources: StatusSources = {}
   );
   const areFiled = voters.every((address) => hosts.listed.includes(address));
   const services = areFiled ? filedServices : await readServices(voters);
+  const servers = status.members.flatMap(({ id, address }) =>
+    id === null || status.change?.joining.includes(address) === true ? [] : [address],
+  );
+  const areChecked = servers.toSorted().join() === addressesIn(ensemble).toSorted().join();
+  const checks = areChecked ? filedChecks : await readChecks(servers);
   refuseIfAborted(stop);
+  if (checks !== undefined) status = withChecks(status, status.run === null ? checks : duringRun(checks));
   if (services === null) return status;
   const shown = services.members.filter(({ address }) =>
     status.members.some((row) => row.address === address),
@@ -63,17 +77,25 @@ export function statusOf(
   return { ...clusterStatus(name, filed, snapshot, run, null, change), ...refusal };
 }
 
-/** Whether clients can write, and the members agree. */
-export function isHealthy({ writes, conflicts }: ClusterStatus): boolean {
-  return writes === 'yes' && conflicts.length === 0;
+/** A run stops members on purpose. The advice to start such a member again could give two servers one id. */
+function duringRun(checks: MemberChecks): MemberChecks {
+  return { ...checks, findings: checks.findings.filter(({ code }) => code !== 'cause-unknown') };
+}
+
+/** Whether clients can write, and the members agree, also in their data. */
+export function isHealthy({ writes, conflicts, checks }: ClusterStatus): boolean {
+  const differ = checks?.findings.some(({ effect }) => effect === 'other-data') === true;
+  return writes === 'yes' && conflicts.length === 0 && !differ;
 }
 
 interface LivePorts extends Omit<SurveyPorts, keyof LocalRuns> {
   /** Null on a platform without other services. */
   readonly readServices: (members: readonly Address[]) => Promise<ServiceStatus | null>;
+  /** Undefined on a platform without checks. */
+  readonly readChecks: (members: readonly Address[]) => Promise<MemberChecks | undefined>;
 }
 
-function livePorts(filed: LiveCluster, { stop, monitor }: StatusSources): LivePorts {
+function livePorts(filed: LiveCluster, { stop, monitor, depth = 'quick', say }: StatusSources): LivePorts {
   let cluster = filed;
   const over = (listed: readonly Address[]): LiveCluster => {
     const part = { ...cluster, hosts: { ...cluster.hosts, listed } };
@@ -90,6 +112,13 @@ function livePorts(filed: LiveCluster, { stop, monitor }: StatusSources): LivePo
     },
     observe: (addresses): Promise<ClusterSnapshot> => observeCluster(over(addresses), stop),
     readLock: (members) => zookeeperLock(cluster.reach, members).holder(deadline(3000, stop)),
+    readChecks: (members) => {
+      const part = over(members);
+      const signal = deadline(depth === 'deep' ? deepCheckLimitMs : 30_000, stop);
+      return withTransport(part, async (transport) =>
+        part.platformOver(transport, []).checkMembers?.({ depth, members, say }, signal),
+      );
+    },
     readServices: async (members) => {
       const part = over(members);
       const { serviceStatus } = part;

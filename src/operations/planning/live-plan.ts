@@ -1,14 +1,12 @@
 // Plans the change that a request names, for a running cluster or for members that the request lists.
 
-import { notReady, readinessOf } from '../../engine/contract/host-problem.js';
+import { notReady } from '../../engine/contract/host-problem.js';
 import type { ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
-import type { NewHostFinding } from '../../engine/contract/used-host.js';
-import { addedHosts } from '../../engine/observe/preflight.js';
 import { plannedTasksOf } from '../../engine/tasks/planned-tasks.js';
 import { compareVersions } from '../../model/change/upgrade.js';
 import { type Address, addressesIn, idOf, noObservers } from '../../model/ensemble.js';
-import { familyOf } from '../../model/family.js';
+import { familyOf, resolvesNamesAgain } from '../../model/family.js';
 import { formatList } from '../../model/wording.js';
 import { withDuration } from '../../output/plan/timetable.js';
 import { silenceWords } from '../../output/status/silence.js';
@@ -32,6 +30,8 @@ import { version } from '../version.js';
 import { addresses, type ChangeRequest, currentEnsemble, requestedChange } from './change-request.js';
 import { checkAgrees, namedDcos, namedStageFindings } from './dcos-version.js';
 import type { Input } from './plan-file.js';
+import { checkReadiness } from './check-readiness.js';
+import { isIpAddress } from '../../model/address.js';
 
 /** A cluster file and the cluster that it describes. */
 export interface NamedCluster {
@@ -58,6 +58,7 @@ export async function planLive(
   context: OperationContext,
   given: ChangeRequest,
   named: NamedCluster | null,
+  purpose: 'plan' | 'apply',
   configuration?: Input,
 ): Promise<LivePlan> {
   const { signal } = context;
@@ -93,16 +94,19 @@ export async function planLive(
       '  Add the address and the directory, then try again. With `transport: local`, each host must be on this machine.',
     );
   const cluster = await withPlannedHosts(named.cluster, plan);
-  const { areReady, lines } = await checkReadiness(cluster, plan, observers, signal);
   const configured = await withNewConfiguration(cluster, plan, signal);
+  const subject = { file: named.file, cluster, plan: configured, observers, snapshot };
+  const readiness = await checkReadiness(context, subject, purpose);
+  if (readiness.refusal !== null) throw new ProblemError({ kind: 'not-ready', failure: readiness.refusal });
   const plannedTasks = await tasksOfRun(cluster, configured, observers);
   const planned = {
     kind,
     plan: withDuration(plannedTasks === undefined ? configured : { ...configured, plannedTasks }),
-    notes: [...notes, ...(await clientNotes(cluster, plan, signal)), ...lines],
+    notes: [...notes, ...(await clientNotes(cluster, plan, signal)), ...readiness.notes],
     assumesHealth,
+    notReady: readiness.obstacles,
   };
-  return { planned, snapshot, readyAtMs: areReady ? performance.now() : null };
+  return { planned, snapshot, readyAtMs: readiness.areHostsReady ? performance.now() : null };
 }
 
 /**
@@ -140,7 +144,12 @@ export function planRequested(
     );
   }
   const stageFindings = live.stageFindings ?? namedStageFindings(request);
-  const gone = addresses(request.gone, kind, '--gone');
+  const rebuilt = addresses(request.rebuild, kind, '--rebuild');
+  // Where members never resolve a name again, an empty host can be a new machine that they would not find.
+  const renewed = resolvesNamesAgain(zookeeper)
+    ? []
+    : (live.empty ?? []).filter((host) => rebuilt.includes(host) && !isIpAddress(host));
+  const gone = [...new Set([...addresses(request.gone, kind, '--gone'), ...renewed])];
   const [leader] =
     request.leader === undefined ? [live.leader ?? null] : addresses([request.leader], kind, '--leader');
   const planRequest: PlanRequest = {
@@ -226,51 +235,6 @@ function silenceNotes(
           `No response from ${formatList(unexplained)}; the plan assumes that ${unexplained.length === 1 ? 'it is' : 'they are'} healthy. For a lost machine, add --gone ADDRESS.`,
         ]),
   ];
-}
-
-/**
- * A line for each hint, and for each fault of a new member, which the operator can correct before `apply`.
- * Throws for other faults.
- */
-async function checkReadiness(
-  cluster: LiveCluster,
-  plan: Plan,
-  observers: readonly KnownObserver[],
-  stop: AbortSignal,
-): Promise<{ readonly areReady: boolean; readonly lines: readonly string[] }> {
-  const [problems, findings = []] = await withTransport(cluster, (transport) =>
-    within(30_000, stop, (signal) => {
-      const platform = cluster.platformOver(transport, observers);
-      return Promise.all([
-        platform.checkHosts?.(plan, signal),
-        platform.findUsedHosts?.(addedHosts(plan), plan.from, signal),
-      ]);
-    }),
-  );
-  const { kind, faults, hints } = readinessOf(problems ?? []);
-  if (kind === 'not-ready') {
-    const failure = notReady(faults, 'hosts that are ready for every step of the plan');
-    throw new ProblemError({ kind: 'not-ready', failure });
-  }
-  const lines = [
-    ...findings.map(newHostNote),
-    ...faults.map(({ host, seen, remedy }) => `${host} is not ready: ${seen}. Before apply, ${remedy}.`),
-    ...hints.map(({ host, seen, remedy }) => `${host} ${seen}; ${remedy}.`),
-  ];
-  return { areReady: kind === 'ready', lines };
-}
-
-/** A note is broken into lines, so it has no command that the operator would copy. */
-function newHostNote(finding: NewHostFinding): string {
-  const { address } = finding;
-  switch (finding.kind) {
-    case 'removable':
-      return `${address} ${finding.seen}. apply refuses this host, and prints the command that empties it.`;
-    case 'in-use':
-      return `${address} ${finding.seen}. apply refuses this host: check the address.`;
-    case 'unknown':
-      return `It is not known whether the new host ${address} is empty: ${finding.reason}. It must answer before apply.`;
-  }
 }
 
 /** Throws when the changed configuration of the platform can't be rolled out. */

@@ -35,6 +35,7 @@ import {
 } from './live-plan.js';
 import { type Input, inputName, readPlanFile } from './plan-file.js';
 import { planToRun } from './plan-to-run.js';
+import { checkReadiness } from './check-readiness.js';
 
 interface ReviewRequest extends Omit<ChangeRequest, 'platform'> {
   readonly cluster?: string | undefined;
@@ -67,13 +68,14 @@ export async function reviewChange(
   const file = clusterFile(context, request.cluster);
   const described = await readCluster(file, context.signal);
   const named = { file, cluster: request.backup ? described : withoutBackup(described) };
+  const purpose = request.dryRun ? 'plan' : 'apply';
   const {
     planned,
     snapshot: atPlanning,
     readyAtMs,
   } = given === null
-    ? await planLive(context, { ...request, platform: described.platform }, named)
-    : await provedPlan(context, given, named);
+    ? await planLive(context, { ...request, platform: described.platform }, named, purpose)
+    : await provedPlan(context, given, named, purpose);
   const cluster = await withPlannedHosts(named.cluster, planned.plan);
   if (planned.plan.stages.length === 0 || request.dryRun) return planned;
 
@@ -88,12 +90,13 @@ export async function reviewChange(
     ...observerNotes(observers, cluster.hosts.listed),
     ...unmonitoredWords([...(snapshot?.services.values() ?? [])]),
   ]);
-  const { assumesHealth } = planned;
+  const { assumesHealth, notReady = [] } = planned;
   const review = {
     cluster: cluster.name,
     plan,
     notes: [...notes],
     assumesHealth,
+    notReady,
     risks: confirmedRisks(plan),
   };
   return { kind: 'ready', review, file, cluster, observers, snapshot, readyAtMs };
@@ -104,6 +107,7 @@ async function provedPlan(
   context: OperationContext,
   given: { readonly name: string; readonly plan: Plan },
   { file, cluster }: NamedCluster,
+  purpose: 'plan' | 'apply',
 ): Promise<LivePlan> {
   const faults = [...misfits(given.plan, cluster, file)];
   if (faults.length > 0)
@@ -115,10 +119,18 @@ async function provedPlan(
   const plan = planToRun(context, given.name, given.plan, measured);
   const notes = await clientNotes(cluster, given.plan, context.signal);
   // The plan assumes nothing about silent members: the checks before the first step wait for all members.
+  const planned = { kind: kindOf(plan), plan, notes, assumesHealth: false };
+  if (plan.stages.length === 0) return { planned, snapshot: null, readyAtMs: null };
+  const hasObservers = traitsOf(cluster.platform).capabilities.observers;
+  const snapshot = hasObservers ? await observeCluster(cluster, context.signal) : null;
+  const observers = snapshot === null ? [] : observersIn(snapshot, cluster.ensemble);
+  const subject = { file, cluster: await withPlannedHosts(cluster, plan), plan, observers, snapshot };
+  // The run itself refuses hosts that are not ready.
+  const readiness = await checkReadiness(context, subject, purpose);
   return {
-    planned: { kind: kindOf(plan), plan, notes, assumesHealth: false },
-    snapshot: null,
-    readyAtMs: null,
+    planned: { ...planned, notes: [...notes, ...readiness.notes], notReady: readiness.obstacles },
+    snapshot,
+    readyAtMs: readiness.areHostsReady ? performance.now() : null,
   };
 }
 

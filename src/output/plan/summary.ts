@@ -28,6 +28,8 @@ export interface SummaryContext {
   readonly notes?: readonly string[];
   /** Whether a member does not respond, and the plan assumes that it is healthy. */
   readonly assumesHealth?: boolean;
+  /** Why `apply` would not start now. */
+  readonly notReady?: readonly string[];
   readonly next?: NextCommand | null;
   /** Width of the window. */
   readonly columns?: number;
@@ -41,9 +43,12 @@ const maxIds = 9;
 
 /** The summary of any plan for up to nine members, in at most `summaryLimit` lines. */
 export function summaryLines(plan: Plan, palette: Palette, about: SummaryContext = {}): readonly string[] {
-  const { notes = [], next = null, columns = textColumns } = about;
+  const { notes = [], notReady = [], next = null, columns = textColumns } = about;
   const text = (...blocks: readonly Block[]): readonly string[] => blocksText(blocks, '', palette, columns);
-  const end = next === null ? [] : ['', `${next.purpose}:`, `  ${next.command}`];
+  const end =
+    next === null
+      ? []
+      : ['', `${next.purpose}${notReady.length > 0 ? ' when all is ready' : ''}:`, `  ${next.command}`];
   const isPlanned = plan.stages.length > 0;
   const items = [...notes.map(warning), ...(isPlanned ? warningsOf(plan) : remediesOf(plan))].map((item) =>
     text(list([item])),
@@ -79,15 +84,22 @@ function fitting(items: readonly (readonly string[])[], limit: number): readonly
 /** Verdict, change and cost. */
 export function plannedBlocks(
   plan: Plan,
-  { measured = null, assumesHealth = false }: SummaryContext,
+  { measured = null, assumesHealth = false, notReady: [obstacle] = [] }: SummaryContext,
 ): readonly Block[] {
   const steps = plan.stages.flatMap((stage) => stage.steps);
   const { elections, unavailableMs } = plan.expected;
   const times = timetable(plan, measured);
-  const place = plan.cluster === null ? '' : ` on ${plan.cluster}`;
+  const change = `${changeWords(plan)}${plan.cluster === null ? '' : ` on ${plan.cluster}`}`;
   return [
-    paragraph([verdict(plan, assumesHealth), span('strong', `: ${changeWords(plan)}${place}`)]),
-    paragraph(proofSentence(plan)),
+    ...(obstacle === undefined
+      ? [
+          paragraph([verdict(plan, assumesHealth), span('strong', `: ${change}`)]),
+          paragraph(proofSentence(plan)),
+        ]
+      : [
+          paragraph([span('bad', 'Not ready'), span('strong', `: ${obstacle}`)]),
+          paragraph(`When that is corrected, the plan is: ${change}. ${proofSentence(plan)}`),
+        ]),
     list(serviceSentences(steps)),
     settingsTable(plan) ?? changeTable(plan),
     list([

@@ -12,21 +12,32 @@ import { type Section, list, numbered, paragraph, span } from '../text/document.
 import { responsibleWords } from './failure-text.js';
 import { runFailures } from '../../engine/failures/run-failures.js';
 import { taskFailures } from '../../engine/failures/task-failures.js';
+import { type CheckCode, checkCodes, isCheckCode } from '../../engine/contract/member-checks.js';
+import { checkPage } from '../../engine/failures/check-pages.js';
+
+/** The codes of failures and of checks. */
+export const explainedCodes: readonly ExplainedCode[] = [...failureCodes, ...checkCodes];
+
+type ExplainedCode = FailureCode | CheckCode;
+
+function entryOf(code: ExplainedCode): FailureEntry {
+  return isCheckCode(code) ? checkPage(code) : failureCatalogue[code];
+}
 
 /** `succession.explanation/1`: what `explain` prints. */
 export const explanationSchema = failureEntrySchema.extend({
   schema: z.literal('succession.explanation/1'),
-  code: z.enum(failureCodes),
+  code: z.enum(explainedCodes),
 });
 
 /** One entry as data. */
-export function explanationOf(code: FailureCode): z.infer<typeof explanationSchema> {
-  return { schema: 'succession.explanation/1', code, ...failureCatalogue[code] };
+export function explanationOf(code: ExplainedCode): z.infer<typeof explanationSchema> {
+  return { schema: 'succession.explanation/1', code, ...entryOf(code) };
 }
 
 /** One entry, as `explain` prints it. */
-export function explanationDocument(code: FailureCode): Section {
-  const { meaning, cause, responsible, evidence, remedy } = failureCatalogue[code];
+export function explanationDocument(code: ExplainedCode): Section {
+  const { meaning, cause, responsible, evidence, remedy } = entryOf(code);
   return {
     title: code,
     blocks: [
@@ -53,9 +64,19 @@ export function failuresPage(): string {
   ].join('\n\n');
 }
 
+/** The page of the checks. */
+export function checksPage(): string {
+  return [
+    '<!-- `npm run docs` writes this page from src/engine/failures/check-pages.ts: change it there. -->',
+    '# Checks of the members',
+    '`status`, `plan` and `apply` make these checks. [Check an ensemble](../how-to/check-an-ensemble.md) says what each kind of finding means for them. The codes are stable (`.checks.findings[].code` in the JSON of `status`). `succession explain CODE` also describes the evidence.',
+    documentMarkdown({ blocks: [], sections: checkCodes.map(pageEntry) }),
+  ].join('\n\n');
+}
+
 /** One entry in as few lines as possible. The run and `succession explain` describe the evidence. */
-function pageEntry(code: FailureCode): Section {
-  const { meaning, cause, responsible, remedy } = failureCatalogue[code];
+function pageEntry(code: ExplainedCode): Section {
+  const { meaning, cause, responsible, remedy } = entryOf(code);
   const who = responsible === 'cluster' ? [] : [` Responsible: ${responsibleWords[responsible]}.`];
   return {
     title: code,

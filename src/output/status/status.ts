@@ -17,6 +17,8 @@ import type { ChangeUnderWay } from './change-under-way.js';
 import { conflictWords, failureToleranceWords } from './health-wording.js';
 import { closedPort, silenceWords, unmonitoredWords } from './silence.js';
 import { halfGrownLines } from './standalone-wording.js';
+import { type MemberChecks, memberChecksSchema } from '../../engine/contract/member-checks.js';
+import { findingBlocks, weakMembers, weaknessNotes } from './check-findings.js';
 
 /** One host of `status`, as JSON. */
 const memberSchema = z.object({
@@ -49,8 +51,8 @@ export const statusSchema = z.object({
   /** Null: no leader, or several. */
   leader: z.string().nullable(),
   /**
-   * How many further servers can fail, at least: members that do not answer do not count. -1: no quorum, or
-   * unknown.
+   * How many further servers can fail, at least. Members do not count if they do not answer, have other data, or
+   * could not survive an election and start again. -1: no quorum, or unknown.
    */
   failureTolerance: z.int().min(-1),
   /** Whether clients can write. */
@@ -84,6 +86,8 @@ export const statusSchema = z.object({
    * Why no run can take the lock, and the remedy. Absent: the lock was read, or the cluster did not answer.
    */
   lockRefusal: z.string().optional(),
+  /** What the checks of the members have found. Absent: they did not run. */
+  checks: memberChecksSchema.optional(),
   /** The services of the platform beside ZooKeeper; absent for a plain ensemble. */
   services: serviceStatusSchema.optional(),
 });
@@ -141,6 +145,15 @@ export function clusterStatus(
     ...(change === null ? {} : { change: { run: change.run, joining, left, isFileOutdated } }),
     ...(services === null ? {} : { services }),
   };
+}
+
+/** The status with these checks. Its failure tolerance no longer counts the voters that they found weak. */
+export function withChecks(status: ClusterStatus, checks: MemberChecks): ClusterStatus {
+  const weak = status.members.filter(
+    ({ address, mode }) => mode !== null && mode !== 'observer' && weakMembers(checks).includes(address),
+  );
+  const { failureTolerance: serving } = status;
+  return { ...status, failureTolerance: serving < 0 ? serving : Math.max(0, serving - weak.length), checks };
 }
 
 /**
@@ -248,7 +261,7 @@ function roleWithoutMode({ running, observer, speaksTls, noAnswer, noAnswerCause
 }
 
 /** What `status` prints. */
-export function statusDocument(status: ClusterStatus): Document {
+export function statusDocument(status: ClusterStatus, details = false): Document {
   return {
     title: statusTitle(status),
     blocks: [
@@ -258,6 +271,7 @@ export function statusDocument(status: ClusterStatus): Document {
         statusRows(status),
       ),
       list([...halfGrownNotes(status), ...serviceNotes(status)]),
+      ...(status.checks === undefined ? [] : findingBlocks(status.checks, details)),
     ],
   };
 }
@@ -292,6 +306,7 @@ function healthNotes({
   members,
   run,
   lockRefusal,
+  checks,
 }: ClusterStatus): readonly Span[] {
   const unreachable = members.filter(
     ({ id, observer, running, mode, noAnswer }) =>
@@ -304,6 +319,7 @@ function healthNotes({
   );
   return [
     span(tone, text),
+    ...(checks === undefined ? [] : weaknessNotes(checks)),
     ...conflicts.map((conflict) => span('bad', conflictWords(conflict))),
     ...(run === null ? [] : [span('strong', `Run ${run} holds the cluster's lock.`)]),
     ...(lockRefusal === undefined ? [] : [span('warn', `No run can take the lock. ${lockRefusal}.`)]),

@@ -1,6 +1,7 @@
 // What the operator must know about an upgrade: what prevents it, what it changes, and how far it can go
 // back.
 
+import { badRelease } from '../../model/change/bad-releases.js';
 import { changesToAdapt, defaultsChangedBy, trustsEmptyKey } from '../../model/change/release-notes.js';
 import { endsWayBack } from '../../model/change/upgrade.js';
 import type { Fault } from '../../model/fault.js';
@@ -37,6 +38,19 @@ export function* upgradeObstacles(request: PlanRequest): Iterable<Fault> {
 export function* upgradeFindings(stages: readonly Stage[]): Iterable<Finding> {
   const wayBack = upgradeWayBack(stages);
   if (wayBack === null) return;
+  const rounds = upgradeRoundsIn(stages);
+  for (const { to } of rounds.map(({ versions }) => versions)) {
+    const bad = badRelease(to);
+    if (bad === undefined) continue;
+    const message = `ZooKeeper ${to} ${bad.fault}. Choose ${bad.instead}.`;
+    yield {
+      rule: 'bad-release',
+      severity: 'warning',
+      subject: to,
+      message,
+      remedy: 'Name that release in --upgrade-to.',
+    };
+  }
   yield {
     rule: 'upgrade-way-back',
     severity: 'warning',
@@ -45,7 +59,6 @@ export function* upgradeFindings(stages: readonly Stage[]): Iterable<Finding> {
     remedy:
       'To test your clients after each version, add --approve stages. Keep the packages of the former versions.',
   };
-  const rounds = upgradeRoundsIn(stages);
   const added = rounds.flatMap((round, index) => linesAddedBy(round, rounds[index + 1]));
   if (added.length > 0)
     yield {

@@ -26,6 +26,7 @@ import { connectorOver } from '../tunnels/cluster-connector.js';
 import type { Transport } from '../../remote/transport.js';
 import { operatorFileProblems } from './operator-files/check-files.js';
 import { findUsedHosts } from './preflight/used-hosts.js';
+import { checkMasters } from './check-masters.js';
 
 /** `tickTime` in DC/OS (`packages/exhibitor/extra/start_exhibitor.py` in dcos/dcos). */
 const tickMs = 2000;
@@ -101,9 +102,15 @@ function dcosPlatform(hosts: DcosHosts): Platform {
   const version = clusterVersion(cluster);
   const access = mesosAccess(hosts);
   const reach = reachOver(transport);
+  const observe: Platform['observeService'] = (address, signal) =>
+    observeService(address, reach.clientPort(address), { signal, access: reach.access });
   return {
-    observeService: (address, signal) =>
-      observeService(address, reach.clientPort(address), { signal, access: reach.access }),
+    observeService: observe,
+    checkMembers: (request, signal) =>
+      checkMasters(
+        { transport, signal, reach, observeService: (address) => observe(address, signal) },
+        request,
+      ),
     observeHost: (address, signal) => observeMaster({ transport, signal }, address),
     findUsedHosts: (added, ours, signal) => findUsedHosts({ ...hosts, signal }, added, ours),
     checkHosts: (plan, signal) => operatorFileProblems({ ...hosts, signal, plan }),

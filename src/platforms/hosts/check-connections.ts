@@ -45,15 +45,35 @@ export async function checkConnections(
         { direction: { from: peer, to: added }, isToNewMember: true },
       ]),
   );
-  const problems = await mapConcurrent(
+  const results = await mapConcurrent(
     attempts,
     async ({ direction, isToNewMember }) => {
       const { path, ports, firewallRemedy } = needs(direction, isToNewMember);
-      return connectionProblems(direction, await obstacleOn(hosts, path, ports, sleep), firewallRemedy);
+      return { direction, firewallRemedy, obstacle: await obstacleOn(hosts, path, ports, sleep) };
     },
     maxConcurrent,
   );
-  return problems.flat();
+  // If none of several members knows the name, the name is wrong, and not the members.
+  const unknown = newMembers.flatMap(({ added }) => {
+    const toAdded = results.filter(({ direction }) => direction.to === added);
+    return toAdded.length > 1 && toAdded.every(({ obstacle }) => obstacle.kind === 'unresolved')
+      ? [added]
+      : [];
+  });
+  return [
+    ...[...new Set(unknown)].map((name) =>
+      hostFault(
+        name,
+        'no member can resolve this name',
+        'check its spelling, or add it to DNS or to /etc/hosts on each member',
+      ),
+    ),
+    ...results
+      .filter(({ direction: { from, to } }) => !unknown.includes(from) && !unknown.includes(to))
+      .flatMap(({ direction, obstacle, firewallRemedy }) =>
+        connectionProblems(direction, obstacle, firewallRemedy),
+      ),
+  ];
 }
 
 /** What `obstacle` means for the host `from`: nothing, one fault, or one hint if the host can't measure. */

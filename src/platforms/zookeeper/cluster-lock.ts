@@ -29,7 +29,7 @@ import {
   type Unanswered,
 } from '../../engine/contract/cluster-lock.js';
 import { withLimit } from '../../time/limit.js';
-import { accessRemedy } from './credentials.js';
+import { accessRemedy } from '../../clients/zookeeper/access-remedy.js';
 import { jsonIn } from '../json-text.js';
 
 /** Persistent: the lock of a killed run stays until the run is resumed or abandoned. */

@@ -1,7 +1,6 @@
 // The credentials of the scheme `digest`: for reconfigurations, and for nodes that others must not change.
 // Secret: no argument, journal or message contains them.
 
-import { hasCode } from '../../clients/zookeeper/error.js';
 import type { Cluster } from './cluster-file.js';
 import { readSecretFile } from '../secret-file.js';
 
@@ -31,18 +30,4 @@ export async function credentialsFor(
   } catch (error) {
     return { kind: 'unreadable', reason: error instanceof Error ? error.message : String(error) };
   }
-}
-
-/**
- * What this client lacks to write its own nodes below `node`, or null if the error has another cause. The
- * other members would refuse the client too.
- */
-export function accessRemedy(error: unknown, node: string): string | null {
-  if (hasCode(error, 'NOAUTH'))
-    return `Name a file with NAME:PASSWORD in zookeeper.credentialsFile, or create ${node} with the ACL world:anyone:cdrwa, or name a node with this ACL in security.node`;
-  if (hasCode(error, 'SESSIONCLOSEDREQUIRESASLAUTH'))
-    return 'Clients must log in with SASL. Name your principal in security.kerberos or, if the servers use DigestLoginModule, a file with NAME:PASSWORD in security.saslFile';
-  return hasCode(error, 'AUTHFAILED')
-    ? 'Correct `security` and zookeeper.credentialsFile in the cluster file'
-    : null;
 }

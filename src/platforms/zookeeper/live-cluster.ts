@@ -23,6 +23,7 @@ import { joinTasks } from './join-tasks.js';
 import { serverListTasks } from './server-list/list-tasks.js';
 import { trialTasks } from './standalone/trial-task.js';
 import { zookeeperPlatform } from './platform.js';
+import { withOwnUnits } from './discover/own-units.js';
 
 /** Parses the file of a plain ensemble. */
 export const parseZookeeperFile: ParseFile = (text, fileName) => {
@@ -68,7 +69,8 @@ export function liveZookeeper(cluster: Cluster): LiveCluster {
       const further = withHosts(cluster, hosts);
       const added = further.hosts.slice(cluster.hosts.length).map(({ address }) => address);
       const { signal } = new AbortController();
-      return liveZookeeper(await withContainerNames({ cluster: further, transport, signal }, added));
+      const named = await withContainerNames({ cluster: further, transport, signal }, added);
+      return liveZookeeper(await withOwnUnits({ cluster: named, transport, signal }, added));
     },
     completeFile: renderClusterFile(cluster),
     stageFindings: null,

@@ -5,6 +5,7 @@ import { observeService, type Refusals } from '../../clients/zookeeper/observe-s
 import { type ClientReach, ownNode, serverReach } from '../../clients/zookeeper/access.js';
 import { removeTree } from '../../clients/zookeeper/node-tree.js';
 import { roundTrip } from '../../clients/write-probe/round-trip.js';
+import type { ServiceObservation } from '../../model/server-report.js';
 import type { Transport } from '../../remote/transport.js';
 import type { WriteProbe } from '../../engine/contract/write-probe.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
@@ -20,6 +21,7 @@ import { perform } from './perform.js';
 import { checkPlannedHosts } from './preflight/check-hosts.js';
 import { newMembersReached } from './preflight/new-members-reached.js';
 import type { Action } from '../../engine/contract/action.js';
+import { checkPlainMembers } from './health/check-plain-members.js';
 
 /** The engine's port for a plain ensemble. `observers`: the server lists of new members contain them. */
 export function zookeeperPlatform(
@@ -36,19 +38,24 @@ export function zookeeperPlatform(
   const refused = new Map<Address, Refusals>();
   const reached = new Map<Address, string>();
   const serverRuns = watchStart();
+  /** The settings tell where the admin server is. `readSettings` runs if they are needed, and not known yet. */
+  const observe = async (
+    address: Address,
+    signal: AbortSignal,
+    readSettings?: () => Promise<unknown>,
+  ): Promise<ServiceObservation> => {
+    const findSettings = async (): Promise<ReadonlyMap<string, string>> => {
+      if (!settings.has(address)) await readSettings?.();
+      return settings.get(address) ?? usualSettings;
+    };
+    const refusals: Refusals = refused.get(address) ?? new Map();
+    refused.set(address, refusals);
+    const { access } = reach;
+    const options = { signal, access, findSettings, refusals, nameServer: namesFor(cluster, address) };
+    return { ...(await observeService(reach.dial(address), reach.clientPort(address), options)), address };
+  };
   const platform: Platform = {
-    observeService: async (address, signal) => {
-      const findSettings = async (): Promise<ReadonlyMap<string, string>> =>
-        settings.get(address) ?? usualSettings;
-      const refusals: Refusals = refused.get(address) ?? new Map();
-      refused.set(address, refusals);
-      const { access } = reach;
-      const options = { signal, access, findSettings, refusals, nameServer: namesFor(cluster, address) };
-      return {
-        ...(await observeService(reach.dial(address), reach.clientPort(address), options)),
-        address,
-      };
-    },
+    observeService: (address, signal) => observe(address, signal),
     observeHost: async (address, signal, questions) => {
       const reading = observeHost({ cluster, transport, signal }, address, questions);
       const found = reading.then((answer) =>
@@ -66,6 +73,10 @@ export function zookeeperPlatform(
     checkHosts: (plan, signal) =>
       checkPlannedHosts({ cluster, transport, signal }, plan, observers, (address) =>
         platform.observeService(address, signal),
+      ),
+    checkMembers: (request, signal) =>
+      checkPlainMembers({ cluster, transport, signal }, request, (address) =>
+        observe(address, signal, () => platform.observeHost(address, signal)),
       ),
     furtherConditions: async (moment, signal) => {
       const hosts = { cluster, transport, signal };

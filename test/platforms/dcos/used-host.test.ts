@@ -202,18 +202,21 @@ test('a host that does not exist yet is unknown', async () => {
   ]);
 });
 
-/** What `plan` returns for the replacement of the third master. No port of any host is asked. */
+/** What `plan` returns for the replacement of the third master. No port of these hosts is asked. */
 async function planFor(address: string) {
   const parsed = parseDcosFile(JSON.stringify(testCluster), 'succession.yaml');
   const opened = parsed.ok ? await parsed.value.open(signal) : parsed;
   if (!opened.ok) return expect.fail(JSON.stringify(opened));
   const cluster: LiveCluster = {
     ...opened.value,
+    // No server listens there, so the lock is unknown.
+    reach: { dial: () => '127.0.0.1', clientPort: () => 1 },
     transport: () => transport,
     withHosts: async () => cluster,
     platformOver: (...over) => ({
       ...opened.value.platformOver(...over),
       checkHosts: async () => [],
+      checkMembers: async () => ({ isDeep: true, dataCompared: 'nothing', findings: [] }),
       observeService: async (member) => ({
         port: 'open',
         zxid: '0x100000001',
@@ -227,6 +230,7 @@ async function planFor(address: string) {
         digestMismatches: null,
         address: member,
         mode: member === '10.0.0.1' ? 'leader' : 'follower',
+        ...(member === address ? { port: 'refused', mode: null, version: null } : {}),
       }),
     }),
   };
@@ -237,7 +241,7 @@ async function planFor(address: string) {
     {},
     async (context, request) => {
       const named = { file: 'succession.yaml', cluster };
-      return (await planLive(context, { ...request, platform: 'dcos' }, named)).planned;
+      return (await planLive(context, { ...request, platform: 'dcos' }, named, 'apply')).planned;
     },
   );
 }
@@ -250,6 +254,6 @@ test('plan names the paths of a used host, and still plans for a host that does 
   });
   expect(await planFor('10.0.0.9')).toMatchObject({
     kind: 'planned',
-    notes: [expect.stringMatching(/not known .*10\.0\.0\.9 .*no route/)],
+    notReady: [expect.stringMatching(/10\.0\.0\.9.*no route/)],
   });
 });

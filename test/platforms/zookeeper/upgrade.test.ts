@@ -78,8 +78,7 @@ test.each([
   { from: '3.4.14', lines: '', found: [] },
   { from: '3.4.14', lines: 'reconfigEnabled=true', found: [/ignores reconfigEnabled/] },
   { from: '3.4.14', lines: 'multiAddress.enabled=true', found: [/multiAddress/] },
-  { from: '3.5.7', lines: '', found: [/no snapshot/] },
-  { from: '3.5.7', lines: 'snapshot.trust.empty=true', found: [] },
+  { from: '3.5.7', lines: 'multiAddress.enabled=true', found: [/multiAddress/] },
 ])('before an upgrade from $from with "$lines": $found', async ({ from, lines, found }) => {
   expect(await faultsOf(from, lines)).toEqual(found.map((text): unknown => expect.stringMatching(text)));
 });

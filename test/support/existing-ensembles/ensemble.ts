@@ -128,7 +128,8 @@ function configurationOf(
 const ask = `timeout 10 bash -c 'exec 3<>/dev/tcp/127.0.0.1/2181; printf srvr >&3; cat <&3'`;
 const askSecurely = 'printf srvr | timeout 10 openssl s_client -quiet -connect 127.0.0.1:2281';
 
-function waitServing(question: string): string {
+/** A command that ends when the server on its host serves, and fails after two minutes. */
+export function waitServing(question: string = ask): string {
   return `n=0
 until ${question} 2>/dev/null | grep -q ^Mode; do n=$((n + 1)); [ $n -lt 300 ] || exit 1; sleep 0.4; done`;
 }

@@ -187,7 +187,9 @@ systemctl enable --quiet ${bootUnit}`,
     // Only the environment of the running servers names the file for logins.
     start: `runuser -u zookeeper -- env JAVA_TOOL_OPTIONS="$(cat /etc/zookeeper/tool-options)" \\
   /usr/share/zookeeper/bin/zkServer.sh start`,
-    stop: `rm -f /etc/systemd/system/${bootUnit} /etc/systemd/system/*.wants/${bootUnit}
+    // A new member is started by its unit.
+    stop: `systemctl stop ${bootUnit} 2>/dev/null
+rm -f /etc/systemd/system/${bootUnit} /etc/systemd/system/*.wants/${bootUnit}
 [ ! -e ${configurationPath} ] || runuser -u zookeeper -- /usr/share/zookeeper/bin/zkServer.sh stop
 while pgrep -f '[Q]uorumPeerMain'; do sleep 0.1; done`,
   },

@@ -13,6 +13,8 @@ export function serverProcess(changes: Partial<ServerProcess> = {}): ServerProce
     arguments: ['java', '-Dzookeeper.log.dir=/var/log/zookeeper', '-Xmx1g'],
     environment: [],
     javaEnv: '',
+    kafkaScript: '',
+    newJavaHome: '',
     isContainer: false,
     ownNetwork: '',
     container: '',

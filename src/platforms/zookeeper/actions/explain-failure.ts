@@ -5,11 +5,13 @@ import type { HostView } from '../host/host-view.js';
  * of the cluster file. `code` is undefined if the script ended without `fail`.
  */
 export function explainScriptFailure(
-  { address }: HostView,
+  { address, configurationPath }: HostView,
   code: string | undefined,
   detail: string,
 ): { readonly reason: string; readonly remedy: string } {
   const readLog = `read the log of the server on ${address} and correct what it reports`;
+  const afterCommand = `the server on ${address} was not started: after the command of --while-stopped,`;
+  const restoreData = `restore the data and resume. Or end the run with succession runs --abandon, and run succession apply --rebuild ${address}. Do not start the server by hand`;
   const known = {
     leftovers: [
       `${detail} on ${address} holds the data of an earlier ZooKeeper`,
@@ -30,6 +32,17 @@ export function explainScriptFailure(
       `the command of --while-stopped failed, so the server on ${address} was not started: ${detail}`,
       'correct what the command reports, then resume: the run repeats it. To undo the step, roll back',
     ],
+    'lost-configuration': [
+      `${afterCommand} ${configurationPath} is missing. Before the command, that file was ${detail}`,
+      `copy ${detail} and the files beside it to ${configurationPath} on ${address}, and into the same new folder on the other members. Then resume, or roll back`,
+    ],
+    'changed-list': [
+      `${afterCommand} ${configurationPath} has another server list: ${detail.trim() || 'none'}`,
+      `restore the server lines in ${configurationPath}, as on the other members. A package can have replaced that file. Then resume`,
+    ],
+    'lost-id': [`${afterCommand} ${detail} is missing or has another id`, `restore ${detail}, then resume`],
+    'lost-data': [`${afterCommand} ${detail} has no data`, restoreData],
+    'lost-files': [`${afterCommand} version-2 has no file ${detail}.* any more`, restoreData],
     'no-snapshot': [
       `${detail} on ${address} has no snapshot, so the server would not start again. It was not stopped`,
       `restart the server on ${address}: it writes a snapshot when it joins`,

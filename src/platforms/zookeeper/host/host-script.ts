@@ -1,7 +1,7 @@
 // Builds scripts for a host of a plain ensemble from the files in ../shell.
 
 import { shellFile, type ShellPart, shellScript } from '../../../remote/shell-file.js';
-import { serverLibrary } from '../../hosts/shell-report.js';
+import { logErrorsLibrary, serverLibrary } from '../../hosts/shell-report.js';
 import { systemdUnit } from '../managers/systemd.js';
 import type { HostView } from './host-view.js';
 
@@ -46,7 +46,7 @@ export function hostScript(host: HostView, ...parts: readonly ShellPart[]): stri
 
 /** server-log.sh: reads the log of the server. */
 export function serverLogLibrary({ commands }: HostView): ShellPart {
-  return serverLogFile({ journal_unit: systemdUnit(commands.start) ?? '' });
+  return [logErrorsLibrary, serverLogFile({ journal_unit: systemdUnit(commands.start) ?? '' })];
 }
 
 /** connections.sh: reads and closes the connections of the server. */

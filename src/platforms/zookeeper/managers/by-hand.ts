@@ -1,4 +1,5 @@
-// Servers that an operator started by hand: with `zkServer.sh start`, or with a command line of Java.
+// Servers that an operator started by hand: with `zkServer.sh start`, with Kafka's script, or with a command
+// line of Java.
 //
 // A run starts such a server as it runs: with the same account, working folder, umask and variables. These
 // values become a part of the cluster file. So if a password is among them, the run refuses the server.
@@ -32,8 +33,8 @@ export const bootLibrary: ShellPart = [systemdLibrary, findBootFile({})];
 
 /** How an operator started a server. */
 interface ManualStart {
-  /** `command`: with Java itself, or with another script that runs Java, such as that of Kafka. */
-  readonly kind: 'zkServer.sh' | 'command';
+  /** `kafka`: with `zookeeper-server-start`. `command`: with Java itself, or with a script that was not found. */
+  readonly kind: 'zkServer.sh' | 'kafka' | 'command';
   /** `NAME=value` of the variables that the next start needs. */
   readonly environment: readonly string[];
 }
@@ -43,7 +44,9 @@ export function byHand(server: ServerProcess): DetectedService {
   const start = manualStartOf(server);
   if (start.kind === 'unknown') return start;
   const { startsAtBoot } = server;
-  const program = start.kind === 'command' ? server.arguments[0] : server.zkServer;
+  const program = { command: server.arguments[0], kafka: server.kafkaScript, 'zkServer.sh': server.zkServer }[
+    start.kind
+  ];
   const reboot = startsAtBoot.length === 0 ? 'nothing starts it' : `${formatList(startsAtBoot)} starts it`;
   return knownService(`${program}, by hand. After a reboot, ${reboot}`, (configuration) =>
     commands(server, start, configuration),
@@ -70,10 +73,12 @@ export function manualStartOf(server: ServerProcess): ManualStart | UnknownServi
       'set ssh.user or ssh.sudo',
     );
   // Only `zkServer.sh` reads `java.env`.
-  const environment = neededEnvironment(server.environment, isScript ? server.javaEnv : '');
-  const copied = [...(isScript ? [] : server.arguments), ...environment];
+  const needed = neededEnvironment(server.environment, isScript ? server.javaEnv : '');
+  const kind = isScript ? 'zkServer.sh' : server.kafkaScript === '' ? 'command' : 'kafka';
+  const environment = kind === 'command' ? needed : withNewJava(needed, server.newJavaHome);
+  const copied = [...(kind === 'command' ? server.arguments : []), ...environment];
   const secret = copied.find((text) => secretValue.test(text));
-  if (secret === undefined) return { kind: isScript ? 'zkServer.sh' : 'command', environment };
+  if (secret === undefined) return { kind, environment };
   const name = /^[^=:]*/.exec(secret)?.[0];
   return isScript
     ? unknownService(
@@ -84,6 +89,20 @@ export function manualStartOf(server: ServerProcess): ManualStart | UnknownServi
         `${name} of the server holds a password`,
         `write it into ${configuration}, and start the server without this option`,
       );
+}
+
+/** A script takes its Java from `JAVA_HOME`. After a new login, the operator's own start would have the new value. */
+function withNewJava(environment: readonly string[], javaHome: string): readonly string[] {
+  if (javaHome === '') return environment;
+  return [...environment.filter((text) => !text.startsWith('JAVA_HOME=')), `JAVA_HOME=${javaHome}`];
+}
+
+/** Whether `start` runs Java with the arguments that the server has now, so that it finds no new Java or jar. */
+export function repeatsCommandLine({ isByHand, start }: ServiceCommands): boolean {
+  return (
+    isByHand === true &&
+    /\borg\.apache\.zookeeper\.server\.\S*Main\b/.test(start.slice(0, start.indexOf('\nfi')))
+  );
 }
 
 /** Whether this argument is the class with the main function. The path of `zoo.cfg` follows it. */
@@ -117,7 +136,7 @@ function neededEnvironment(environment: readonly string[], javaEnv: string): rea
 function isRead(variable: string, javaEnv: string): boolean {
   const name = variable.slice(0, variable.indexOf('='));
   return (
-    /^(?:_?JAVA|JDK|JVM|SERVER_JVM|ZK|ZOO|JMX|KAFKA|CLASSPATH$)/.test(name) ||
+    /^(?:_?JAVA|JDK|JVM|SERVER_JVM|ZK|ZOO|JMX|KAFKA|(?:CLASSPATH|LOG_DIR|EXTRA_ARGS)$)/.test(name) ||
     new RegExp(`\\$\\{?${name}\\b`).test(javaEnv)
   );
 }
@@ -151,7 +170,7 @@ function commands(
   { kind, environment }: ManualStart,
   configuration: string,
 ): ServiceCommands {
-  const { zkServer, installer } = server;
+  const { zkServer, kafkaScript, installer } = server;
   const running = findServer(configuration);
   const variables = quoteBraces(...environment, `ZOOCFGDIR=${dirname(configuration)}`);
   const asServer = (command: string): string =>
@@ -159,23 +178,27 @@ function commands(
   const script = (verb: string): string =>
     asServer(`exec ${quote(zkServer, verb, basename(configuration))} </dev/null`);
   const kill = `! pid=$(${running}\n) || kill "$pid"`;
-  const { start, stop, ready } =
-    kind === 'command'
-      ? {
-          start: asServer(inBackground(server, configuration)),
-          stop: kill,
-          ready: javaReady(server, environment),
-        }
-      : {
-          start: script('start'),
-          // `start-foreground` writes no file with the process id, so `zkServer.sh stop` finds no server.
-          stop: `${script('stop')}\n${kill}`,
-          ready: readyCommand(
-            `test -x ${quote(zkServer)}`,
-            zkServer,
-            installer || copyRemedy(dirname(dirname(zkServer))),
-          ),
-        };
+  const scriptReady = (path: string): string =>
+    readyCommand(`test -x ${quote(path)}`, path, installer || copyRemedy(dirname(dirname(path))));
+  const { start, stop, ready } = {
+    command: () => ({
+      start: asServer(inBackground(server, configuration)),
+      stop: kill,
+      ready: javaReady(server, environment),
+    }),
+    // Kafka's script for the stop ends every server on the host.
+    kafka: () => ({
+      start: asServer(`exec setsid ${quote(kafkaScript, '-daemon', configuration)} </dev/null`),
+      stop: kill,
+      ready: scriptReady(kafkaScript),
+    }),
+    'zkServer.sh': () => ({
+      start: script('start'),
+      // `start-foreground` writes no file with the process id, so `zkServer.sh stop` finds no server.
+      stop: `${script('stop')}\n${kill}`,
+      ready: scriptReady(zkServer),
+    }),
+  }[kind]();
   const boot = [bootLibrary, initScriptLibrary, switchBootFile({ zoo_cfg: configuration })];
   return {
     ...processCommands({ start, stop, running, afterCrash: { kind: 'stale-pid' } }),

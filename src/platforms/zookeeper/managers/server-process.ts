@@ -47,6 +47,10 @@ export const processSchema = z.object({
   ancestors: printed.texts,
   /** The `zkServer.sh` of its distribution. */
   zkServer: printed.text,
+  /** The `zookeeper-server-start` of Kafka that has started it; empty: none. */
+  kafkaScript: printed.text.default(''),
+  /** `JAVA_HOME` in a login profile that was changed after the start of the server; empty: none. */
+  newJavaHome: printed.text.default(''),
   /** Scripts in `/etc/init.d` that name ZooKeeper and report a running service. */
   initScripts: printed.texts,
   /** `MANAGER OUTPUT` for each service manager that has a `probe`. */

@@ -37,7 +37,7 @@ function unitOf({ pid, groups, mainPid, ancestors }: ServerProcess): string | nu
 /** The service of a unit. `runningFor` gives the command `running` for a `zoo.cfg`. */
 export function unitService(
   unit: string,
-  { installer, serviceFile }: ServerProcess,
+  { installer, serviceFile }: Pick<ServerProcess, 'installer' | 'serviceFile'>,
   runningFor: (configuration: string) => string,
 ): KnownService {
   const name = quote(unit);
@@ -74,5 +74,13 @@ export function unitService(
  * can write it into the cluster file, which has no key for the unit.
  */
 export function systemdUnit(command: string): string | undefined {
-  return /\bsystemctl\s+(?:-\S+\s+)*[a-z-]+\s+(?:-\S+\s+)*([\w@.:-]+)/.exec(command)?.[1];
+  const [, line = ''] = /\bsystemctl\s+([^\n;|&)]*)/.exec(command) ?? [];
+  const words = line.split(/\s+/);
+  const [, unit = ''] = words.filter(
+    (word, index) => !word.startsWith('-') && !optionWithValue.test(words[index - 1] ?? ''),
+  );
+  return /^[\w@.:-]+/.exec(unit)?.[0];
 }
+
+/** These options of `systemctl` take the next word, as in `systemctl show -p MainPID zookeeper`. */
+const optionWithValue = /^(?:-[pPsn]|--(?:property|signal|lines|job-mode|kill-whom?))$/;

@@ -30,6 +30,12 @@ import {
   readResources,
   rebootHints,
 } from './read-resources.js';
+import { formatList } from '../../../model/wording.js';
+import { isDefect } from '../../../engine/contract/member-checks.js';
+import { restartedObservers } from '../../../engine/observe/member-problems.js';
+import { readNewHost } from '../health/read-member.js';
+import { rightFindings } from '../health/start-checks.js';
+import { repeatsCommandLine } from '../managers/by-hand.js';
 
 /** The hosts of a plan, by what the plan does with them. */
 interface PlannedHosts {
@@ -62,6 +68,7 @@ const checks: readonly Check<Subject>[] = [
   ({ hosts, plan, files, planned }) => checked(listFaults(hosts.cluster, plan, files, planned.observers)),
   checkCredentials,
   checkCommands,
+  checkFurtherRights,
   checkResources,
   async ({ hosts, plan, observed }) => checked(await upgradeFaults(hosts, plan, observed)),
   async ({ hosts, plan, observed }) => checked(await growthFaults(hosts, plan, observed)),
@@ -177,14 +184,38 @@ async function checkCredentials({ hosts, plan }: Subject): Promise<CheckResult> 
   return checked([hostFault('this machine', credentials.reason, remedy)]);
 }
 
+/** The checks of the members ask for our rights on new hosts and on members that run. This asks on the other hosts. */
+async function checkFurtherRights({ hosts, plan, planned, observed }: Subject): Promise<CheckResult> {
+  const stopped = observed.filter(
+    ({ address, running }) =>
+      !running && planned.members.includes(address) && planned.changed.includes(address),
+  );
+  const observers = planned.observers.filter((address) => !restartedObservers(plan).includes(address));
+  const views = [...stopped.map(({ address }) => address), ...observers].flatMap(
+    (address) => hostView(hosts.cluster, address) ?? [],
+  );
+  const readings = await Promise.all(views.map((view) => readNewHost(hosts, view)));
+  const findings = readings.flatMap((reading) => (reading === null ? [] : rightFindings(reading)));
+  return checked(
+    findings.filter(isDefect).map(({ host, seen, remedy }) => hostFault(host ?? '', seen, remedy)),
+  );
+}
+
 /** The run knows how to stop and start each server that it changes. */
 function checkCommands({ hosts, planned: { changed, observers } }: Subject): CheckResult {
-  return checked(
-    [...new Set([...changed, ...observers])].flatMap((address) => {
-      const unknown = hostView(hosts.cluster, address)?.commands.unknown;
-      return unknown === undefined ? [] : [hostFault(address, unknown.reason, unknown.remedy)];
-    }),
+  const views = [...new Set([...changed, ...observers])].flatMap(
+    (host) => hostView(hosts.cluster, host) ?? [],
   );
+  const repeated = views.filter(({ commands }) => repeatsCommandLine(commands)).map(({ address }) => address);
+  const seen =
+    'will start with the command line of the running server, so a new Java or new jars take no effect';
+  const remedy = 'to use a script instead, write the key `commands` into the cluster file';
+  return checked([
+    ...views.flatMap(({ address, commands: { unknown } }) =>
+      unknown === undefined ? [] : [hostFault(address, unknown.reason, unknown.remedy)],
+    ),
+    ...(repeated.length > 0 ? [hostHint(formatList(repeated), seen, remedy)] : []),
+  ]);
 }
 
 /**

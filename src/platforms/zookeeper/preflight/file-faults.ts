@@ -146,6 +146,15 @@ export function contradictions(
       `extendedTypesEnabled allows no server id above 254, and the plan has ${describeEnsemble([largest])}`,
       'plan with a smaller id, as in --target 1:A,2:B,3:C',
     );
+  // `FastLeaderElection.lookForLeader`: with this setting, a server without data neither gives nor takes votes.
+  if (
+    settings.get('db.autocreate') === 'false' &&
+    stages.some(({ from, ensemble }) => from.length === 1 && ensemble.length > 1)
+  )
+    report(
+      'with db.autocreate=false, an empty server does not vote, so a single server would find no quorum with it',
+      'remove this line until the ensemble has grown',
+    );
   const unknown = stages
     .flatMap((stage) => stage.fresh)
     .find((fresh) => !servers.some((server) => server.address === fresh));

@@ -15,7 +15,6 @@ const readResourcesFile = shellFile(new URL('./shell/read-resources.sh', import.
   'account',
   'programs',
   'units',
-  'sudo_commands',
   'ready_command',
   'is_by_hand',
 ]);
@@ -53,8 +52,6 @@ const answerSchema = z.object({
   missing: names,
   /** What the host lacks to start the service, and the remedy; empty: nothing. */
   unready: names,
-  /** Service commands that `sudo` does not allow without a password. */
-  denied: names,
   /** The account of the running server; empty when none runs. */
   account: printed.text,
   /** Whether the account of the other members' servers exists; true when it is not known. */
@@ -86,11 +83,6 @@ function programOf(command: string): string | undefined {
   return /^\s*((?:'[^']*'|\\'|[\w./@%+,:-])+)(?=\s|$)/.exec(command)?.[1];
 }
 
-/** The command after `sudo`; undefined when only a shell can find it, as in a text of several lines. */
-function afterSudo(command: string): string | undefined {
-  return /^\s*sudo[ \t]([\w./@%+,:= \t-]+)\s*$/.exec(command)?.[1]?.trim();
-}
-
 function script(host: HostView, account: string): string {
   const { start, stop, running, enable, disable, enabled, ready, isByHand } = host.commands;
   const foundIn = (find: (command: string) => string | undefined): readonly string[] => [
@@ -104,7 +96,6 @@ function script(host: HostView, account: string): string {
       programs: foundIn(programOf).join(' '),
       // `ready` looks for the unit itself, and knows a better remedy.
       units: ready === undefined ? foundIn(systemdUnit) : [],
-      sudo_commands: foundIn(afterSudo),
       ready_command: ready ?? ':',
       is_by_hand: isByHand === true,
     }),
@@ -117,7 +108,7 @@ const logBytes = 64 * MiB;
 
 /** The faults of a host that the run changes. `zoo.cfg`, `myid` and their copies need a few KiB. */
 export function hostFaults(reading: HostReading): readonly HostProblem[] {
-  const { address: host, user, missing, denied, configuration, data } = reading;
+  const { address: host, user, missing, configuration, data } = reading;
   const faults = [configuration, data].flatMap((place) => placeFaults(reading, place, MiB));
   if (missing.length > 0)
     faults.push(
@@ -125,14 +116,6 @@ export function hostFaults(reading: HostReading): readonly HostProblem[] {
         host,
         `${user} finds no ${missing.join(', no ')} there`,
         'install what is missing, or correct `commands` in the cluster file',
-      ),
-    );
-  if (denied.length > 0)
-    faults.push(
-      hostFault(
-        host,
-        `${user} can't run '${denied.join("', '")}' without a password`,
-        'allow it in sudoers with NOPASSWD, or set ssh.sudo in the cluster file',
       ),
     );
   return faults;

@@ -10,6 +10,7 @@ import type { HostView } from '../host/host-view.js';
 import { javaOptions } from '../host/java-options.js';
 import { ownValue } from '../server-list/own-value.js';
 import { settingsIn } from '../server-list/properties.js';
+import { storesInUse } from '../../health/check-files.js';
 
 /** A path, and the setting or Java option that names it. */
 interface NamedFile {
@@ -20,13 +21,12 @@ interface NamedFile {
 /** `ClientX509Util` and `QuorumX509Util`: `ssl.keyStore.location`, `ssl.quorum.trustStore.passwordPath`. */
 const storeKey = /^ssl\.(?:quorum\.)?(?:key|trust)Store\.(?:location|passwordPath)$/;
 
-/** The key stores and trust stores in a `zoo.cfg`. ZooKeeper reads them only with a secure port or `sslQuorum`. */
+/** The key stores and trust stores that a server with this `zoo.cfg` loads. */
 function storesIn(zooCfg: string): readonly NamedFile[] {
   const settings = settingsIn(zooCfg);
-  const isOn = (key: string): boolean => settings.get(key)?.toLowerCase() === 'true';
-  const quorum = isOn('sslQuorum') || isOn('portUnification');
+  const used = storesInUse(settings);
   return [...settings].flatMap(([name, path]) => {
-    const isUsed = name.startsWith('ssl.quorum.') ? quorum : settings.has('secureClientPort');
+    const isUsed = used.includes(name.startsWith('ssl.quorum.') ? 'ssl.quorum.' : 'ssl.');
     return storeKey.test(name) && isUsed && path !== '' ? [{ name, path }] : [];
   });
 }

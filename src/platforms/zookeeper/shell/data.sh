@@ -75,8 +75,9 @@ prepare_disk() {
     sync
     say did "wiped $data"
   fi
-  make_folder "$data" "$data_owner"
-  make_folder "$log" "$log_owner"
+  # With zookeeper.datadir.autocreate=false, a server does not create version-2 itself.
+  make_folder "$data/version-2" "$data_owner"
+  make_folder "$log/version-2" "$log_owner"
   for file in "$configuration" ${dynamic:+"$dynamic"}; do
     make_folder "$(dirname "$file")" "$configuration_folder_owner"
   done

@@ -88,16 +88,24 @@ write_copy() {
   "$container_program" cp -a "$configuration" "$container_name:$path_in_container" && sync
 }
 
-# Scripts change a file in a mounted folder on the host, because there they can replace it atomically. The
-# official image has no volume for zoo.cfg, so they work on a copy of that file.
-if [ -n "$container_name" ]; then
+data_in_container=$data
+log_in_container=$log
+
+# Sets `data` and `log` to the folders on the host. Call it again after the container was replaced.
+find_folders() {
   if [ "$container_is_recreated" = no ]; then
     format='{{.State.Pid}}{{range .Mounts}}{{println}}{{.Destination}}={{.Source}}{{end}}'
     container_mounts=$("$container_program" inspect -f "$format" "$container_name" 2>/dev/null)
     found_pid=${container_mounts%%[!0-9]*}
   fi
-  data=$(on_host "$data")
-  log=$(on_host "$log")
+  data=$(on_host "$data_in_container")
+  log=$(on_host "$log_in_container")
+}
+
+# Scripts change a file in a mounted folder on the host, because there they can replace it atomically. The
+# official image has no volume for zoo.cfg, so they work on a copy of that file.
+if [ -n "$container_name" ]; then
+  find_folders
   path_in_container=$configuration
   if ! configuration=$(on_host "$path_in_container"); then
     copy=$(mktemp -d) || fail write 'no temporary folder'

@@ -20,7 +20,7 @@ release=$(cat "${java%/*}/../release" "${java%/*}/../../release" 2>/dev/null |
   grep '^JAVA_VERSION=' | head -n 1)
 say java "${release:-$java}"
 
-if has_file "$data" snapshot; then say hasSnapshot yes; else say hasSnapshot no; fi
+say realConfiguration "$(readlink -f "$configuration")"
 
 if [ "$(readlink -f "$data")" != "$(readlink -f "$log")" ] &&
   { has_file "$data" log || has_file "$log" snapshot; }; then

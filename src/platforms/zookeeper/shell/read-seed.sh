@@ -21,7 +21,9 @@ if [ -n "$(second_stamp)" ]; then
   say log "$(log_end "$second/server.log" <"$second/server.log")"
 else
   if alive; then say running yes; else say running no; fi
-  say connection "$(leader_connection "$pid" network "$quorum_port" "$election_port")"
+  # With this setting, an observer copies the data from that port of a follower.
+  source_port=$(sed -n 's/^[[:space:]]*observerMasterPort[[:space:]]*=[[:space:]]*\([1-9][0-9]*\).*/\1/p' "$configuration" 2>/dev/null | tail -n 1)
+  say connection "$(leader_connection "$pid" network "${source_port:-$quorum_port}" "$election_port")"
   say epoch ''
   say log "$(server_log)"
 fi

@@ -31,16 +31,64 @@ save_configuration_once() {
   ) || exit
 }
 
+# Reads a zoo.cfg, and prints the keys that make up its server list.
+list_keys() {
+  sed -nE 's/^[[:space:]]*(server\.[0-9]+|dynamicConfigFile)[[:space:]=:].*/\1/p' | sort -u | tr '\n' ' '
+}
+
+# Prints which of the words `snapshot` and `log` begin the name of a data file.
+data_kinds() {
+  for kind in snapshot log; do
+    for entry in "$data/version-2/$kind".* "$log/version-2/$kind".*; do
+      if [ -f "$entry" ]; then echo "$kind"; break; fi
+    done
+  done
+}
+
+# The proof assumes that the server returns with its server list, its id and its data. An empty server could
+# help to elect a leader that lacks writes.
+#
+# It runs in a subshell, because it looks at other folders if the command has moved the data.
+# shellcheck disable=SC2030
+require_what_it_had() (
+  if [ -n "$container_name" ]; then
+    find_folders
+    # The start creates a container that the command has removed.
+    [ -n "$container_mounts" ] || exit 0
+  fi
+  # A container can write its zoo.cfg at its start.
+  if [ -z "$copy" ]; then
+    [ -e "$configuration" ] || fail lost-configuration "$real_configuration"
+    [ "$(list_keys <"$configuration")" = "$(decode "$zoo_cfg" | list_keys)" ] || fail changed-list "$(list_keys <"$configuration")"
+    for key in dataDir dataLogDir; do
+      pattern="s/^[[:space:]]*${key}[[:space:]]*=[[:space:]]*\(\/.*[^[:space:]]\).*/\1/p"
+      folder=$(sed -n "$pattern" "$configuration" | tail -n 1)
+      if [ -z "$folder" ] || [ "$folder" = "$(decode "$zoo_cfg" | sed -n "$pattern" | tail -n 1)" ]; then continue; fi
+      [ "$key" = dataLogDir ] || [ "$log" != "$data" ] || log=$(on_host "$folder")
+      if [ "$key" = dataDir ]; then data=$(on_host "$folder"); else log=$(on_host "$folder"); fi
+    done
+  fi
+  [ "$needs_data" = no ] || has_data || fail lost-data "$data/version-2"
+  for kind in $former_kinds; do
+    data_kinds | grep -qx "$kind" || fail lost-files "$kind"
+  done
+  read_id
+  # A standalone server needs no myid, and a container can write it at its start.
+  [ -n "$copy" ] || [ -z "$(list_keys <"$configuration")" ] || [ "$id" = "$(decode "$myid")" ] || fail lost-id "$data/myid"
+)
+
 run_operator_command() {
   run_command while-stopped "$while_stopped"
   say did 'ran the command of --while-stopped'
   # The scripts of a package can start the server. It stops again, so that it reads all changes.
   ! alive || stop_server
+  require_what_it_had || exit
 }
 
 read_new_files
 [ "$is_repeated" = no ] || rm -f "$stamp_file"
 
+# shellcheck disable=SC2031 # `data` is meant to keep its value.
 if ! has_stamp; then
   [ "$needs_snapshot" = no ] || require_snapshot
   [ -z "$save_as" ] || save_configuration_once
@@ -48,7 +96,11 @@ if ! has_stamp; then
     zoo_cfg=$(base64 <"$data/$restore_from" | tr -d '\n')
   fi
   write_configuration
+  real_configuration=$(readlink -f "$configuration")
+  # Only a standalone server that has never had a client runs without files.
+  if has_data || ! alive; then needs_data=yes; else needs_data=no; fi
   stop_server
+  former_kinds=$(data_kinds)
   [ -z "$while_stopped" ] || run_operator_command
   # Last: if the script is killed above, the next attempt repeats the work.
   write_file "$stamp_file" "$stamp"

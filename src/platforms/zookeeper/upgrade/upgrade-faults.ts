@@ -4,13 +4,8 @@ import * as z from 'zod';
 import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
 import type { PlannedSteps } from '../../../engine/contract/platform.js';
 import { adminPlaceIn } from '../../../clients/zookeeper/admin-server.js';
-import { formerDefaults, trustsEmptyKey } from '../../../model/change/release-notes.js';
-import {
-  compareVersions,
-  crosses,
-  needsSnapshotSince,
-  type VersionStep,
-} from '../../../model/change/upgrade.js';
+import { formerDefaults } from '../../../model/change/release-notes.js';
+import { crosses, type VersionStep } from '../../../model/change/upgrade.js';
 import { settingsOf, upgradeWorkOf } from '../../../planner/work/stage-work.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { printed, readServer } from '../../hosts/run-script.js';
@@ -21,6 +16,8 @@ import { type HostView, hostView } from '../host/host-view.js';
 import type { ObservedServer } from '../host/observe-host.js';
 import { settingsOfServer } from '../host/java-options.js';
 import { connectorOver } from '../../tunnels/cluster-connector.js';
+import { repeatsCommandLine } from '../managers/by-hand.js';
+import { releaseFolderHints } from './release-folder.js';
 
 const readBeforeUpgradeFile = shellFile(new URL('../shell/read-before-upgrade.sh', import.meta.url));
 
@@ -29,7 +26,8 @@ const answerSchema = z.object({
    * The line `JAVA_VERSION` of the runtime of the server, or else the path of its program. Empty: unknown.
    */
   java: printed.text,
-  hasSnapshot: printed.flag,
+  /** The path of `zoo.cfg` without links. */
+  realConfiguration: printed.text,
   /** Whether the logs are in the folder of the snapshots, or the reverse. */
   isSwapped: printed.flag,
 });
@@ -53,6 +51,7 @@ export async function upgradeFaults(
     return [
       ...(crosses(step, '3.5.0') ? await leaving34Problems(hosts, upgrade) : []),
       ...startProblems(upgrade),
+      ...releaseFolderHints(host, reading.realConfiguration, step.from, first.whileStopped ?? ''),
     ];
   });
   return (await Promise.all(found)).flat();
@@ -109,10 +108,10 @@ function startProblems({ host, step, reading, settings }: ServerUpgrade): readon
       'multiAddress.enabled is on, but servers before 3.6 can’t elect with it',
       'set it only after the upgrade',
     );
-  if (compareVersions(step.from, needsSnapshotSince) >= 0 && !reading.hasSnapshot && !isOn(trustsEmptyKey))
+  if (repeatsCommandLine(host.commands) && host.commands.start.includes(`zookeeper-${step.from}`))
     add(
-      `${host.dataDirectory}/version-2 has no snapshot, so the server would not start again`,
-      `plan it with --set ${trustsEmptyKey}=true, or rebuild this member first: succession apply --rebuild ${host.address}`,
+      `a restart repeats the command line of the server, which names the jars of ZooKeeper ${step.from}`,
+      'write the key `commands` into the cluster file, with the script that starts the server',
     );
   if (reading.isSwapped)
     add(

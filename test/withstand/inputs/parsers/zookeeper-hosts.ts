@@ -12,7 +12,7 @@ import { withContainerNames } from '../../../../src/platforms/zookeeper/discover
 import { memberOn, serversOf } from '../../../../src/platforms/zookeeper/discover/found-member.js';
 import { readServers } from '../../../../src/platforms/zookeeper/discover/read-servers.js';
 import { commandsFor, detectService } from '../../../../src/platforms/zookeeper/managers/registry.js';
-import { hostView } from '../../../../src/platforms/zookeeper/host/host-view.js';
+import { clientReach, hostView } from '../../../../src/platforms/zookeeper/host/host-view.js';
 import { javaOptions, lackingOptions } from '../../../../src/platforms/zookeeper/host/java-options.js';
 import { observeHost } from '../../../../src/platforms/zookeeper/host/observe-host.js';
 import { ownershipOn } from '../../../../src/platforms/zookeeper/host/ownership.js';
@@ -25,6 +25,15 @@ import { judgeGrowth } from '../../../../src/platforms/zookeeper/standalone/grow
 import { javaFaults } from '../../../../src/platforms/zookeeper/upgrade/upgrade-faults.js';
 import { quote } from '../../../../src/remote/quote.js';
 import { linesOf, type Parser, reporting } from '../parser.js';
+import { checkMasters } from '../../../../src/platforms/dcos/check-masters.js';
+import { whyNotServing } from '../../../../src/platforms/health/causes.js';
+import { fileContentFindings } from '../../../../src/platforms/health/check-files.js';
+import { dataFolderFindings } from '../../../../src/platforms/health/data-folders.js';
+import { withOwnUnits } from '../../../../src/platforms/zookeeper/discover/own-units.js';
+import { fileMismatches } from '../../../../src/platforms/zookeeper/health/file-checks.js';
+import { readMember } from '../../../../src/platforms/zookeeper/health/read-member.js';
+import { settingFindings } from '../../../../src/platforms/zookeeper/health/setting-checks.js';
+import { startFindings } from '../../../../src/platforms/zookeeper/health/start-checks.js';
 
 const file = parseClusterFile(
   JSON.stringify({
@@ -49,6 +58,22 @@ const cluster = file.value;
 const host = hostView(cluster, 'a');
 if (host === undefined) throw new Error('the cluster has no host a');
 const hostsWith = (text: string) => ({ ...reporting(text), cluster });
+
+const notServing = (address: string) =>
+  ({
+    address,
+    port: 'open',
+    mode: null,
+    zxid: null,
+    epoch: null,
+    serverId: null,
+    syncedFollowers: null,
+    ensemble: null,
+    evidence: '',
+    version: null,
+    leaderUptimeMs: null,
+    digestMismatches: null,
+  }) as const;
 
 const zooCfg = 'dataDir=/d␊server.1=a:1:2␊server.2=b:1:2␊';
 const common = {
@@ -183,7 +208,6 @@ export const zookeeperParsers: readonly Parser[] = [
         ...['configuration', 'data', 'log'].map((key) => `${key}=yes yes no zk 9 /d`),
         'missing=a|b',
         'unready=',
-        'denied=',
         'account=zk',
         'hasAccount=yes',
         'hasJava=no',
@@ -195,6 +219,75 @@ export const zookeeperParsers: readonly Parser[] = [
     parse: async (text) => {
       const reading = await readResources(reporting(text), host, 'zk');
       return reading.kind === 'known' && hostFaults(reading);
+    },
+  },
+  {
+    name: 'what the next start of a member depends on',
+    files: [
+      ...inZookeeper('health/read-member', 'discover/own-units'),
+      'platforms/health/check-files',
+      'platforms/dcos/check-masters',
+    ],
+    seeds: [
+      linesOf(
+        'process=b/7/9',
+        'enabled=',
+        'myid=1',
+        `configuration+=${zooCfg}`,
+        'dynamicName=',
+        'dynamicPath=',
+        'dynamic=',
+        'outdated=',
+        'stamp=',
+        'data=yes',
+        'upSeconds=9',
+        'listSeconds=9',
+        'user=root',
+        'disk=9000000 9999999 99 ext4 /d',
+        'currentEpoch=1',
+        'acceptedEpoch=1',
+        'logs=1',
+        'snapshots=1',
+        'snapshotBytes=9',
+        'allSnapshotBytes=9',
+        'account=zk',
+        'options=-Xmx1g␊-Djute.maxbuffer=9␊',
+
+        'openLog=found /d/log.1',
+        'access=folder /d',
+        'logSource=l',
+        'error=CRC check failed',
+        'listens=0100007F:0F30',
+
+        'ownAddress=10.0.0.1',
+        'localAddress=10.0.0.1',
+        'gone=/j|/u',
+        'result=good 9',
+        'unitFile=/u.service',
+      ),
+    ],
+    parse: async (text) => {
+      const hosts = hostsWith(text);
+      const request = { depth: 'deep', members: ['a'], added: ['c'] } as const;
+      const observeService = async (address: string) => notServing(address);
+      await checkMasters(
+        { ...hosts, reach: clientReach(cluster), observeService },
+        { ...request, depth: 'causes' },
+      );
+      await withOwnUnits(
+        { ...hosts, cluster: { ...cluster, commands: { ...cluster.commands, isByHand: true } } },
+        ['c'],
+      );
+      const member = await readMember(hosts, notServing('a'), {});
+      if (member.kind === 'unknown') return false;
+      return [
+        whyNotServing(member),
+        ...dataFolderFindings(member),
+        ...fileMismatches([member]),
+        ...startFindings(member),
+        ...settingFindings([member]),
+        ...(await fileContentFindings(hosts, member, request)),
+      ];
     },
   },
   {

@@ -42,6 +42,7 @@ describe() {
   say_unit
   say_ancestors
   say_zk_server
+  [ "$id" = 0 ] || [ -n "$root" ] || say_script_start
   say_init_scripts
   eval "say_probes $manager_probes"
   for name in $(boot_services "$root$file"; boot_files); do
@@ -145,6 +146,24 @@ say_zk_server() {
   script=$(tr '\0:' '\n\n' 2>/dev/null <"/proc/$id/cmdline" | sed -n 's|^\(/.*/bin\)/\.\./.*|\1/zkServer.sh|p' | head -n 1)
   for script in "$script" /usr/share/zookeeper/bin/zkServer.sh ''; do [ ! -x "$root$script" ] || [ -d "$root$script" ] || break; done
   say zkServer "$script"
+}
+
+# Kafka's scripts put paths such as /opt/kafka/bin/../libs on the class path, which name their own folder.
+say_script_start() {
+  # shellcheck disable=SC2020 # Both characters become a line break.
+  bin=$(tr '\0:' '\n\n' 2>/dev/null <"/proc/$id/cmdline" | sed -nE 's#^([^-].*/bin|bin|\./bin|\.)/\.\./.*\.jar$#\1#p; s#^(/.*/bin)/\.\./.*/\*$#\1#p' | head -n 1)
+  case $bin in '' | /*) ;; *) bin=$folder/$bin ;; esac
+  for name in "$bin/zookeeper-server-start.sh" "$bin/zookeeper-server-start"; do
+    if [ -n "$bin" ] && [ -x "$name" ]; then say kafkaScript "$name"; break; fi
+  done
+  started_at=$(process_name "$id" | awk -F / -v now="$(date +%s)" '{ getline up <"/proc/uptime"; printf "%.0f", now - up + $3 / 100 + 1 }')
+  # Only a plain path counts, because root must not run a profile. A later file overrides an earlier one.
+  home=$(getent passwd "$(stat -c %u "/proc/$id")" | cut -d : -f 6)
+  for name in /etc/environment /etc/profile /etc/profile.d/*.sh "$home/.profile" "$home/.bash_profile"; do
+    value=$(sed -nE "s/^[[:space:]]*(export[[:space:]]+)?JAVA_HOME=[\"']?(\/[A-Za-z0-9_.+\/-]+)[\"']?[[:space:]]*\$/\2/p" "$name" 2>/dev/null | tail -n 1)
+    [ -n "$value" ] || continue
+    if [ "$(stat -L -c %Z "$name")" -gt "$started_at" ] && [ -x "$value/bin/java" ]; then say newJavaHome "$value"; else say newJavaHome ''; fi
+  done
 }
 
 # For a running server: the scripts that name ZooKeeper and whose `status` succeeds. For a stopped one: those

@@ -6,7 +6,6 @@
 : "${account?}"       # The account that runs the other members' servers. Empty if it is not known.
 : "${programs?}"      # The programs of the service commands, as words of a shell.
 : "${units?}"         # A list of the systemd units that the service commands name.
-: "${sudo_commands?}" # A list of the commands that the service commands give to sudo.
 : "${ready_command?}" # `commands.ready` of the cluster file.
 : "${is_by_hand?}"    # yes if no service manager starts the server.
 
@@ -51,15 +50,6 @@ say missing "$missing"
 
 unready=$(sh -c "$ready_command" 2>&1 </dev/null) && unready=
 say unready "$unready"
-
-# `sudo -l` does not run the command. It fails if the command is forbidden or needs a password.
-denied=
-eval "set -- $sudo_commands"
-for command do
-  # shellcheck disable=SC2086 # The command has only plain words.
-  sudo -n -l $command >/dev/null 2>&1 </dev/null || denied="$denied|sudo $command"
-done
-say denied "$denied"
 
 if [ -n "$container_name" ]; then
   # The image has the account and the Java.

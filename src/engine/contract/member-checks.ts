@@ -1,0 +1,136 @@
+// What the checks of the members find. `status`, `plan` and `apply` use the same checks.
+
+import * as z from 'zod';
+import type { Address } from '../../model/ensemble.js';
+
+/**
+ * What a finding means, the worst first.
+ *
+ * - `other-data`: the member serves other data than the rest.
+ * - `no-election`: the member would not survive the next election, and would not start again.
+ * - `no-start`: the member would not start again, or would start without a part of its data.
+ * - `no-run`: the member is healthy, but Succession can't change or observe it.
+ * - `cause`: why a member does not serve.
+ * - `advice`: it works today, and can cause trouble later.
+ * - `unchecked`: the check could not be made, so its result is unknown.
+ */
+export const checkEffects = [
+  'other-data',
+  'no-election',
+  'no-start',
+  'no-run',
+  'cause',
+  'advice',
+  'unchecked',
+] as const;
+
+export type CheckEffect = (typeof checkEffects)[number];
+
+/** The code of each check is stable. `../failures/check-pages.ts` explains them. */
+const effectOfCode = {
+  'data-differ': 'other-data',
+  'data-unwritable': 'no-election',
+  'disk-full': 'no-election',
+  'program-missing': 'no-start',
+  'files-differ': 'no-start',
+  'key-store': 'no-start',
+  'epoch-files': 'no-start',
+  'damaged-data': 'no-start',
+  'no-snapshot': 'no-start',
+  'own-address': 'no-start',
+  'no-right': 'no-run',
+  'no-answer': 'no-run',
+  'unsupported-setting': 'no-run',
+  'not-serving': 'cause',
+  'waits-for-others': 'cause',
+  'cause-unknown': 'cause',
+  'bad-release': 'advice',
+  'certificate-ends': 'advice',
+  'disk-low': 'advice',
+  'no-autopurge': 'advice',
+  'data-in-tmp': 'advice',
+  'small-heap': 'advice',
+  'program-changed': 'advice',
+  'members-differ': 'advice',
+  'even-voters': 'advice',
+} as const satisfies Readonly<Record<string, CheckEffect>>;
+
+export type CheckCode = keyof typeof effectOfCode;
+
+export function isCheckCode(code: string): code is CheckCode {
+  return Object.hasOwn(effectOfCode, code);
+}
+
+export const checkCodes: readonly CheckCode[] = Object.keys(effectOfCode).filter(isCheckCode);
+
+const memberFindingSchema = z.object({
+  code: z.enum(checkCodes),
+  effect: z.enum(checkEffects),
+  /** Null: the finding is about the whole ensemble. */
+  host: z.string().nullable(),
+  /** The evidence. */
+  seen: z.string(),
+  /** What to do, as an instruction. */
+  remedy: z.string(),
+  /** Lines of the server's log that show it. */
+  log: z.array(z.string()).readonly(),
+});
+
+export type MemberFinding = Readonly<z.infer<typeof memberFindingSchema>>;
+
+/** The result of all checks. */
+export const memberChecksSchema = z.object({
+  /** Whether the checks have also read the newest snapshot and the transaction logs of each member. */
+  isDeep: z.boolean(),
+  /** What was compared between the members. Equal counts of nodes do not prove equal data. */
+  dataCompared: z.enum(['digests', 'node-counts', 'nothing']),
+  /** The worst first. */
+  findings: z.array(memberFindingSchema).readonly(),
+});
+
+export type MemberChecks = Readonly<z.infer<typeof memberChecksSchema>>;
+
+/** Which hosts to check, and how thoroughly. */
+export interface CheckRequest {
+  /** `causes` only explains members that do not serve. `deep` also reads snapshots and transaction logs. */
+  readonly depth: 'causes' | 'quick' | 'deep';
+  /** Voters and observers. */
+  readonly members: readonly Address[];
+  /** Hosts that will get a server. */
+  readonly added?: readonly Address[];
+  /** Lines of `zoo.cfg` that a plan writes before the next start of each member. */
+  readonly settings?: Readonly<Record<string, string>>;
+  /** Gets a sentence before and after a check that takes long. */
+  readonly say?: ((text: string) => void) | undefined;
+}
+
+/** What the check `code` has found on `host`. */
+export function memberFinding(
+  code: CheckCode,
+  host: Address | null,
+  seen: string,
+  remedy: string,
+  log: readonly string[] = [],
+): MemberFinding {
+  return { code, effect: effectOfCode[code], host, seen, remedy, log };
+}
+
+/** The check `code` could not be made on `host`. */
+export function unchecked(
+  code: CheckCode,
+  host: Address | null,
+  seen: string,
+  remedy: string,
+): MemberFinding {
+  return { code, effect: 'unchecked', host, seen, remedy, log: [] };
+}
+
+/** Whether the ensemble can't rely on this member after a failure. */
+export function weakensMember({ effect }: MemberFinding): boolean {
+  return effect === 'other-data' || effect === 'no-election' || effect === 'no-start';
+}
+
+/** Whether the finding can keep a run from beginning. */
+export function isDefect(finding: MemberFinding): boolean {
+  return weakensMember(finding) || finding.effect === 'no-run';
+}

@@ -1,0 +1,195 @@
+// What each check of the members looks at, and what to do. Text in simple Markdown.
+
+import type { FailureEntry } from '../contract/failure.js';
+import type { CheckCode } from '../contract/member-checks.js';
+
+const rebuild = 'Run `succession apply --rebuild HOST`. The member gets the data of the others.';
+
+const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
+  'data-differ': {
+    meaning: 'A member serves other data than the rest. If it becomes the leader, it can spread them.',
+    cause: 'A restore on one member, a start of empty servers beside it, or a fault of ZooKeeper.',
+    evidence:
+      'From 3.6: the count of digest mismatches grows with each transaction. Digests cover paths, data and versions, but not ACLs. Without digests: the number of nodes at one zxid, which misses most differences.',
+    remedy: ['Read the nodes that matter to you on each member, and decide which data are right.', rebuild],
+  },
+  'data-unwritable': {
+    meaning:
+      "The account of the server can't use `version-2`. The server runs on, but can't store its epoch at the next election.",
+    cause:
+      'A playbook has changed the owner, somebody has started the server as root, or the disk is read-only.',
+    evidence:
+      'The first folder or file that a process with the account and the groups of the server may not use.',
+    remedy: ['Run the printed `chown`. The server needs no restart.'],
+  },
+  'disk-full': {
+    meaning: 'The disk has no room for the next snapshot and log, or no inodes.',
+    cause: 'Old snapshots and logs that nothing deletes, or another program.',
+    evidence: 'The free space beside the largest snapshot and 64 MB for a log.',
+    remedy: [
+      'Free space. Remove old snapshots and logs only with `zkCleanup.sh`, which keeps what a start needs.',
+    ],
+  },
+  'program-missing': {
+    meaning:
+      'The next start needs a program, a Java or a jar that no longer exists, or a unit that systemd does not load.',
+    cause: 'An update has removed the folder of the former Java or release.',
+    evidence:
+      'A path of the running process that is gone, and the unit, script or command that still names it.',
+    remedy: [
+      'Correct the path in the named file, or install the files again, or link the old path to the new one.',
+    ],
+  },
+  'files-differ': {
+    meaning: "`zoo.cfg` or `myid` can't be read, or would not start the server that runs now.",
+    cause: 'An edit after the last start.',
+    evidence: 'The file, and what is wrong in it.',
+    remedy: ['Correct the file. The server needs no restart.'],
+  },
+  'key-store': {
+    meaning:
+      "The server's account can't load a key store, a trust store or the JAAS file, or its certificate has expired.",
+    cause: 'A renewal that changed the owner or the password, or no renewal.',
+    evidence:
+      "The answer of the server's own Java. Of a BCFKS store and a JAAS file, only the right to read is checked.",
+    remedy: ['Correct the file. After a new certificate, run `succession apply --restart HOST`.'],
+  },
+  'epoch-files': {
+    meaning:
+      '`currentEpoch` or `acceptedEpoch` has no number, or does not fit the data. ZooKeeper refuses to start then.',
+    cause: 'A full disk, a restore beside old epoch files, or an edit.',
+    evidence: 'Both numbers, and the epoch of the last transaction.',
+    remedy: [rebuild],
+  },
+  'damaged-data': {
+    meaning:
+      'The newest snapshot or a log after it is damaged or deleted. The next start fails, or misses transactions.',
+    cause: 'A fault of the disk, a full disk, or a job that deletes logs by their age.',
+    evidence:
+      'The file and the place. Only `status --deep`, `plan` and `apply` read the files: they verify each checksum, and that no zxid is missing. Snapshots that Snappy has compressed are not read.',
+    remedy: [rebuild],
+  },
+  'no-snapshot': {
+    meaning: 'The member has logs but no snapshot. From 3.5.3, ZooKeeper refuses to start then.',
+    cause: 'Deleted snapshots, or an unfinished upgrade from 3.4.',
+    evidence: 'The files in `version-2`.',
+    remedy: [
+      rebuild,
+      'Only if the logs are complete from the first transaction on: restart with `--set snapshot.trust.empty=true`.',
+    ],
+  },
+  'own-address': {
+    meaning:
+      'The server would open its election port and its quorum port at an address that no other member reaches.',
+    cause: 'Debian and Ubuntu write the name of the host as 127.0.1.1 into `/etc/hosts`.',
+    evidence: 'The IPv4 address that the host, or the container, finds for the name in its own server line.',
+    remedy: ['Correct `/etc/hosts` or DNS, or set `quorumListenOnAllIPs=true`.'],
+  },
+  'no-right': {
+    meaning: 'The account that Succession logs in with may not stop and start the server.',
+    cause: 'It may use `sudo` only for some commands, or not at all.',
+    evidence: 'The answer of `sudo -l`, of polkit, or of `kill -0`. Nothing is tried.',
+    remedy: ['Set `ssh.sudo` in the cluster file, or write the printed `commands` into it.'],
+  },
+  'no-answer': {
+    meaning:
+      "The client port accepts connections, but gives no usable answer. A run can't observe this member.",
+    cause: 'Too many connections (`maxClientCnxns`, `maxCnxns`), or a TLS setting that refuses this machine.',
+    evidence: 'What the port has answered, twice.',
+    remedy: ['Close connections or raise the limit, or correct `security` in the cluster file.'],
+  },
+  'unsupported-setting': {
+    meaning: "A setting with which a run can't work.",
+    cause:
+      '`leaderServes=no`, `oraclePath`, or `localSessionsEnabled` without `localSessionsUpgradingEnabled`.',
+    evidence: '`zoo.cfg`, the Java options of the server, and `--set`.',
+    remedy: ['Change the setting, and restart the members by hand, one at a time and the leader last.'],
+  },
+  'not-serving': {
+    meaning: 'A member does not serve, and its log or its sockets say why.',
+    cause: 'The finding names it.',
+    evidence: 'The line of the log, from the last start that had errors.',
+    remedy: [
+      'Follow the printed remedy. If the server is stopped then, run `succession apply --restart HOST`.',
+    ],
+  },
+  'waits-for-others': {
+    meaning: "A member runs without a leader, and can't connect to the election port of others.",
+    cause:
+      '"Connection refused": no server listens there. "Timed out" or "no route": the host is off, the address is old, or a firewall is in between.',
+    evidence: 'The last attempt for each peer in its log.',
+    remedy: ['Repair the named members first, or the network to them.'],
+  },
+  'cause-unknown': {
+    meaning: 'A member does not serve, and its log has no message that Succession knows.',
+    cause: 'Not known. Somebody can have stopped it.',
+    evidence: 'Its last errors, if there are any.',
+    remedy: ['Read the whole log of the server.'],
+  },
+  'bad-release': {
+    meaning: 'The member runs a release with a serious fault that only this release has.',
+    cause: '3.4.11 (ZOOKEEPER-2960), 3.6.0 (ZOOKEEPER-3758) or 3.9.3 (ZOOKEEPER-4925).',
+    evidence: 'The version that the server reports.',
+    remedy: ['Upgrade with `succession apply --upgrade-to`.'],
+  },
+  'certificate-ends': {
+    meaning: 'A certificate in a key store ends within 30 days.',
+    cause: 'It has not been renewed.',
+    evidence: 'The earliest end in the chain, by the clock of the host.',
+    remedy: ['Renew it, then run `succession apply --restart HOST`.'],
+  },
+  'disk-low': {
+    meaning: 'Less than a tenth of the disk is free, and that is less than 5 GB or 20 snapshots.',
+    cause: 'Old snapshots and logs, or another program.',
+    evidence: 'The free and the total space.',
+    remedy: ['Free space, or enlarge the disk.'],
+  },
+  'no-autopurge': {
+    meaning: 'Snapshots and logs pile up until the disk is full.',
+    cause: 'ZooKeeper deletes none by default.',
+    evidence: 'No `autopurge.purgeInterval`, and 20 snapshots or more.',
+    remedy: ['Run `succession apply --restart --set autopurge.purgeInterval=1`.'],
+  },
+  'data-in-tmp': {
+    meaning:
+      'The data are in `/tmp`, in `/var/tmp` or on a tmpfs. A reboot or a cleaning job can delete them.',
+    cause: 'The sample settings of ZooKeeper and Kafka have such a `dataDir`.',
+    evidence: 'The real path of `version-2`, and its file system.',
+    remedy: [
+      'On one member at a time: stop the server, move the folder, correct `zoo.cfg`, and start the server.',
+    ],
+  },
+  'small-heap': {
+    meaning: 'The data take more than a third of the heap.',
+    cause: 'The data have grown.',
+    evidence: '`-Xmx` beside the size of the data and 400 bytes for each node. This is an estimate.',
+    remedy: ['Raise `-Xmx`, then run `succession apply --restart`.'],
+  },
+  'program-changed': {
+    meaning:
+      'The server runs from a Java or from jars that have been removed. Nothing is known to name them any more.',
+    cause: 'An update without a restart.',
+    evidence: 'The path that is gone.',
+    remedy: ['Restart one member while all others are healthy, to see that the new files work.'],
+  },
+  'members-differ': {
+    meaning:
+      'The members differ in their account, in what starts them, in their release, or in a setting that all should share.',
+    cause: 'A repair by hand, or a change that was not finished.',
+    evidence: 'The difference from most members.',
+    remedy: [
+      'Make the members alike. A server that was started by hand as root needs `chown` before its unit can start it.',
+    ],
+  },
+  'even-voters': {
+    meaning: 'Four voters tolerate one failure, as three do. Two tolerate none.',
+    cause: 'An unfinished change of the size.',
+    evidence: 'The server list.',
+    remedy: ['Add or remove one member.'],
+  },
+};
+
+/** The page of a check. */
+export function checkPage(code: CheckCode): FailureEntry {
+  return { ...pages[code], responsible: 'cluster' };
+}

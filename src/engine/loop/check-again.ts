@@ -1,0 +1,70 @@
+// Checks the members again before each stage, because hours can have passed since the preflight.
+
+import type { Address } from '../../model/ensemble.js';
+import type { Stage } from '../../planner/plan.js';
+import { goneIn } from '../../planner/stage-state.js';
+import type { Failure } from '../contract/failure.js';
+import { notReady, readinessOf } from '../contract/host-problem.js';
+import { hasBegun, isRollback } from '../journal/run-state.js';
+import { checkPlanMembers } from '../observe/member-problems.js';
+import type { Run } from '../run/run.js';
+
+/** `withOtherData`: members that the plan will wipe or remove, and whose data differ from those of the rest. */
+export type MembersChecked =
+  | { readonly kind: 'ready'; readonly withOtherData: readonly Address[] }
+  | { readonly kind: 'stopped'; readonly failure: Failure };
+
+/**
+ * No defect stops a rollback, or a stage that has already changed a member. A member can be down then, and to stop the
+ * run would keep it down.
+ */
+export async function checkMembersAgain(
+  { log, platform, signal }: Run,
+  stage: Stage,
+): Promise<MembersChecked> {
+  const state = log.state();
+  const steps = state.stages.find(({ number }) => number === stage.number)?.steps ?? [];
+  const hasChangedMember = hasBegun(state, stage) && steps.some(({ step }) => step.kind !== 'seed');
+  if (isRollback(state) || hasChangedMember) return { kind: 'ready', withOtherData: [] };
+  const stages = state.plan.stages.filter(({ number }) => number >= stage.number);
+  const rest = { ...state.plan, from: stage.from, gone: goneIn(state.plan, stage), stages };
+  const { problems, withOtherData } = await checkPlanMembers(platform, rest, { depth: 'quick' }, signal);
+  const { faults } = readinessOf(problems);
+  if (faults.length === 0 || signal.aborted) return { kind: 'ready', withOtherData };
+  return { kind: 'stopped', failure: notReady(faults, `members that are ready for stage ${stage.number}`) };
+}
+
+/**
+ * The same run, which does not rely on the data of `hosts`. Example: zk1 has an empty tree, and the stage rebuilds it.
+ * Until zk1 has stopped, no write through it succeeds, and the digests of the members can't agree. The gate would
+ * wait for the very defect that the stage repairs.
+ */
+export function ignoringDataOf(run: Run, hosts: readonly Address[]): Run {
+  if (hosts.length === 0) return run;
+  const { platform, writeProbe, log } = run;
+  const isStopped = (host: Address): boolean =>
+    log
+      .state()
+      .stages.some(
+        ({ steps, endedAt }) =>
+          endedAt === null && steps.some(({ step }) => step.host === host && step.kind === 'stop'),
+      );
+  const ignored = (): readonly Address[] => hosts.filter((host) => !isStopped(host));
+  const others = (addresses: readonly Address[]): readonly Address[] => {
+    const rest = addresses.filter((address) => !ignored().includes(address));
+    return rest.length === 0 ? addresses : rest;
+  };
+  return {
+    ...run,
+    writeProbe: { ...writeProbe, moveTo: (addresses) => writeProbe.moveTo(others(addresses)) },
+    platform: {
+      ...platform,
+      roundTrip: (addresses, signal) => platform.roundTrip(others(addresses), signal),
+      observeService: async (address, signal) => {
+        const service = await platform.observeService(address, signal);
+        // If such a member leads, all others count mismatches.
+        return ignored().length === 0 ? service : { ...service, digestMismatches: null };
+      },
+    },
+  };
+}

@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import { dcosRequest, planFrom } from '../../../test/support/run-model/plan-request.js';
+import type { Change } from '../../model/change.js';
+import { type CheckCode, memberFinding } from '../contract/member-checks.js';
+import { problemsOf } from './member-problems.js';
+
+const [zk1, zk2, zk3, zk4] = ['10.0.0.1', '10.0.0.2', '10.0.0.3', '10.0.0.4'] as const;
+const current = [zk1, zk2, zk3].map((address, index) => ({ id: index + 1, address }));
+const planOf = (change: Change) =>
+  planFrom({
+    ...dcosRequest,
+    platform: 'zookeeper',
+    idPolicy: 'explicit',
+    zookeeper: '3.8.0',
+    leader: zk3,
+    current,
+    change,
+  });
+const plans = {
+  'rebuild zk1': planOf({ kind: 'edits', replace: [], add: [], remove: [], rebuild: [zk1] }),
+  'rebuild the leader': planOf({ kind: 'edits', replace: [], add: [], remove: [], rebuild: [zk3] }),
+  'replace zk1': planOf({ kind: 'target', addresses: [zk4, zk2, zk3] }),
+  'replace the leader': planOf({ kind: 'target', addresses: [zk1, zk2, zk4] }),
+};
+
+test.each<[keyof typeof plans, Record<string, CheckCode>, readonly string[]]>([
+  ['rebuild zk1', { [zk1]: 'damaged-data' }, []],
+  ['replace zk1', { [zk1]: 'program-missing' }, []],
+  // A rebuild starts the same program again, and a replacement must stop the server.
+  ['rebuild zk1', { [zk1]: 'program-missing' }, [zk1]],
+  ['replace zk1', { [zk1]: 'no-right' }, [zk1]],
+  ['rebuild zk1', { [zk2]: 'damaged-data' }, [zk2]],
+  ['rebuild zk1', { [zk2]: 'no-right' }, []],
+  // Two defective members are repaired one after the other, unless the first repair needs the second member.
+  ['rebuild zk1', { [zk1]: 'damaged-data', [zk2]: 'damaged-data' }, []],
+  ['replace zk1', { [zk1]: 'damaged-data', [zk2]: 'damaged-data' }, [zk2]],
+  ['rebuild the leader', { [zk3]: 'damaged-data', [zk2]: 'damaged-data' }, []],
+  ['rebuild the leader', { [zk3]: 'damaged-data', [zk2]: 'data-unwritable' }, [zk2]],
+  // The new member would copy the data of the leader.
+  ['replace the leader', { [zk3]: 'data-differ' }, [zk3]],
+  ['rebuild the leader', { [zk3]: 'data-differ' }, []],
+  ['replace zk1', { [zk1]: 'data-differ' }, []],
+  ['rebuild zk1', { [zk2]: 'small-heap' }, []],
+])('%s with %o is blocked by %o', (name, defects, blocking) => {
+  const findings = Object.entries(defects).map(([host, code]) => memberFinding(code, host, 'seen', 'remedy'));
+  const faults = problemsOf(plans[name], findings).filter(({ kind }) => kind !== 'hint');
+  expect(faults.map(({ host }) => host)).toEqual(blocking);
+});

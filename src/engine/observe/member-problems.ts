@@ -1,0 +1,152 @@
+// Decides which findings of the members' checks keep a plan from running.
+//
+// A defect blocks every plan, with one exception: the operator must be able to repair it with Succession. So a
+// plan that rebuilds or removes a defective member may run, as long as it does not depend on such a member.
+
+import { type Address, addressesIn, idOf, sameEnsemble } from '../../model/ensemble.js';
+import { formatList } from '../../model/wording.js';
+import type { Stage, Step } from '../../planner/plan.js';
+import { isByReconfiguration, restartWorkOf, settingsOf } from '../../planner/work/stage-work.js';
+import { hostFault, hostHint, type HostProblem, ofNewMember } from '../contract/host-problem.js';
+import {
+  type CheckCode,
+  type CheckRequest,
+  isDefect,
+  type MemberFinding,
+} from '../contract/member-checks.js';
+import type { PlannedSteps, Platform } from '../contract/platform.js';
+
+/** The stages that are still to run, and the members before the first of them. */
+type RemainingPlan = Pick<PlannedSteps, 'from' | 'gone' | 'observers' | 'stages'>;
+
+interface PlanMembers {
+  readonly problems: readonly HostProblem[];
+  /** The members whose data differ from those of the rest. */
+  readonly withOtherData: readonly Address[];
+}
+
+/** Runs the checks of the members for these stages. Read-only. */
+export async function checkPlanMembers(
+  platform: Pick<Platform, 'checkMembers'>,
+  plan: RemainingPlan,
+  { depth, say }: Pick<CheckRequest, 'depth' | 'say'>,
+  signal: AbortSignal,
+): Promise<PlanMembers> {
+  const { from, gone, stages } = plan;
+  const restarts = stages.flatMap((stage) => restartWorkOf(stage) ?? []);
+  const present = new Set([
+    ...addressesIn(from),
+    ...restarts.flatMap(({ servers }) => servers),
+    ...restartedObservers(plan),
+  ]);
+  const members = [...present].filter((address) => !gone.includes(address));
+  const added = [...new Set(stages.flatMap(({ fresh }) => fresh))].filter((host) => !members.includes(host));
+  const settings = restarts[0] === undefined ? {} : settingsOf(restarts[0].config);
+  const checks = await platform.checkMembers?.({ depth, members, added, settings, say }, signal);
+  const findings = checks?.findings ?? [];
+  return {
+    problems: problemsOf(plan, findings, added),
+    withOtherData: findings.flatMap(({ effect, host }) => (effect === 'other-data' ? (host ?? []) : [])),
+  };
+}
+
+/** The observers that stay with their data, and restart because the voters change. */
+export function restartedObservers({
+  observers,
+  stages,
+}: Pick<RemainingPlan, 'observers' | 'stages'>): readonly Address[] {
+  const changesList = stages.some(
+    (stage) => !isByReconfiguration(stage) && !sameEnsemble(stage.from, stage.ensemble),
+  );
+  if (observers === undefined || !changesList) return [];
+  const { from, to, rebuilt = [] } = observers;
+  return addressesIn(from).filter((address) => idOf(to, address) !== undefined && !rebuilt.includes(address));
+}
+
+/** The pure part of {@link checkPlanMembers}. `added`: the hosts that are no members yet. */
+export function problemsOf(
+  plan: Pick<RemainingPlan, 'observers' | 'stages'>,
+  findings: readonly MemberFinding[],
+  added: readonly Address[] = [],
+): readonly HostProblem[] {
+  const { stages } = plan;
+  const defects = findings.filter(isDefect);
+  const isRepair = defects.some((defect) => repairOf(stages, defect) !== null);
+  const problems = defects.flatMap((defect): readonly HostProblem[] => {
+    const { code, host, seen, remedy } = defect;
+    const fault = hostFault(host ?? 'the ensemble', `${seen} (${code})`, remedy);
+    if (host !== null && added.includes(host)) return [ofNewMember(fault)];
+    const repair = repairOf(stages, defect);
+    const isNeeded = dependsOn(stages, defect, repair);
+    if (repair !== null) return isNeeded ? [neededUntil(repair, fault)] : [];
+    if (isNeeded || restartedObservers(plan).includes(fault.host)) return [fault];
+    return isRepair || code === 'no-right'
+      ? [hostHint(fault.host, `has a defect: ${fault.seen}`, remedy)]
+      : [fault];
+  });
+  return [...problems, ...uncheckedHints(findings), ...adviceHints(findings)];
+}
+
+/** Example: to remove zk4 from four members, the others restart one by one, and each restart needs the vote of zk4. */
+function neededUntil({ id, host }: Step, fault: HostProblem): HostProblem {
+  const remedy = `${fault.remedy}. Or stop its server and plan again: this plan needs ${host} until step ${id}, and a plan without it can have an outage`;
+  return { ...fault, remedy };
+}
+
+/** These defects are in the data folders, which a rebuild replaces. */
+const repairedByRebuild: readonly CheckCode[] = [
+  'data-differ',
+  'data-unwritable',
+  'disk-full',
+  'epoch-files',
+  'damaged-data',
+  'no-snapshot',
+];
+
+/** The step that stops the defective server for good, or before it starts with an empty disk. */
+function repairOf(stages: readonly Stage[], { code, host }: MemberFinding): Step | null {
+  if (host === null || code === 'no-right') return null;
+  const stage = stages.find(
+    ({ from, ensemble, fresh }) =>
+      idOf(from, host) !== undefined &&
+      (idOf(ensemble, host) === undefined || (fresh.includes(host) && repairedByRebuild.includes(code))),
+  );
+  const isRepairStep = (step: Step): boolean =>
+    step.host === host && ['stop', 'remove', 'fence', 'install'].includes(step.kind);
+  return stage?.steps.find(isRepairStep) ?? null;
+}
+
+/** Whether the plan restarts the defective member before `repair`, needs it in an election, or copies its other data. */
+function dependsOn(stages: readonly Stage[], { host, effect }: MemberFinding, repair: Step | null): boolean {
+  const all = stages.flatMap(({ steps }) => steps);
+  const steps = repair === null ? all : all.slice(0, all.indexOf(repair));
+  const isRestarted =
+    steps.some((step) => step.host === host && step.kind !== 'seed') ||
+    stages.some((stage) => host !== null && restartWorkOf(stage)?.servers.includes(host) === true);
+  // The seed of a rebuilt leader deletes its copy.
+  const isCopied =
+    effect === 'other-data' &&
+    steps.some((step) => step.kind === 'seed' && step.leader === host && step.host !== host);
+  const needsVote = effect === 'no-election' || effect === 'other-data';
+  return (
+    isRestarted ||
+    isCopied ||
+    (needsVote &&
+      steps.some(({ elections, serving }) => elections > 0 && host !== null && serving.includes(host)))
+  );
+}
+
+/** `status` says how the data were compared. A plan mentions only what it could not check on a host. */
+function uncheckedHints(findings: readonly MemberFinding[]): readonly HostProblem[] {
+  return findings.flatMap(({ effect, host, seen, remedy }) =>
+    effect === 'unchecked' && host !== null ? [hostHint(host, `was not fully checked: ${seen}`, remedy)] : [],
+  );
+}
+
+/** One hint for all advice, so that it does not push the warnings about the change itself off the screen. */
+function adviceHints(findings: readonly MemberFinding[]): readonly HostProblem[] {
+  const codes = [...new Set(findings.flatMap(({ effect, code }) => (effect === 'advice' ? [code] : [])))];
+  if (codes.length === 0) return [];
+  const seen = `can run into trouble later (${formatList(codes)})`;
+  return [hostHint('The ensemble', seen, '`succession status` has the details')];
+}

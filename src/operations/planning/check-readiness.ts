@@ -1,0 +1,158 @@
+// Finds out whether `apply` would start a plan now, with the checks that `apply` itself makes. Read-only.
+
+import type { Failure } from '../../engine/contract/failure.js';
+import { type HostProblem, notReady, readinessOf } from '../../engine/contract/host-problem.js';
+import type { KnownObserver } from '../../engine/contract/observer.js';
+import type { Platform } from '../../engine/contract/platform.js';
+import type { Task, TaskContext } from '../../engine/contract/task.js';
+import { type TaskKind, taskTraits } from '../../engine/contract/task-kinds.js';
+import { type ClusterSnapshot, servingOf } from '../../engine/observe/cluster-snapshot.js';
+import { checkPlanMembers } from '../../engine/observe/member-problems.js';
+import { planMisfit, snapshotFor } from '../../engine/observe/preflight.js';
+import { idOf } from '../../model/ensemble.js';
+import type { Plan } from '../../planner/plan.js';
+import type { LiveCluster } from '../../platforms/live-cluster.js';
+import { zookeeperLock } from '../../platforms/zookeeper/cluster-lock.js';
+import { pause } from '../../remote/pause.js';
+import { deepCheckLimitMs, within, withTransport } from '../cluster/cluster.js';
+import type { OperationContext } from '../operate.js';
+
+/** A plan and its cluster, which has all hosts of the plan. */
+interface PlannedCluster {
+  readonly file: string;
+  readonly cluster: LiveCluster;
+  readonly plan: Plan;
+  readonly observers: readonly KnownObserver[];
+  /** What the members have reported a moment ago. Null: they were not asked. */
+  readonly snapshot: ClusterSnapshot | null;
+}
+
+interface PlanReadiness {
+  /** Set if a present member is not ready. Then the operator needs no plan, but a repair. */
+  readonly refusal: Failure | null;
+  /** Whether the checks of the hosts have passed, so that a run that begins at once need not repeat them. */
+  readonly areHostsReady: boolean;
+  /** Why `apply` would not start, a clause each. */
+  readonly obstacles: readonly string[];
+  /** Remedies and hints, a sentence each. */
+  readonly notes: readonly string[];
+}
+
+/**
+ * @param purpose with `apply`, the checks that a platform makes in the first task of a run are left to that run.
+ */
+export function checkReadiness(
+  { signal: stop, say }: OperationContext,
+  { file, cluster, plan, observers, snapshot: known }: PlannedCluster,
+  purpose: 'plan' | 'apply',
+): Promise<PlanReadiness> {
+  return withTransport(cluster, async (transport) => {
+    const platform = cluster.platformOver(transport, observers);
+    const [ofHosts = [], ofMembers, snapshot] = await Promise.all([
+      within(30_000, stop, async (signal) => platform.checkHosts?.(plan, signal)),
+      within(deepCheckLimitMs, stop, (signal) =>
+        checkPlanMembers(platform, plan, { depth: 'deep', say }, signal),
+      ),
+      within(30_000, stop, (signal) => snapshotFor(platform, plan, signal, known)),
+    ]);
+    const { kind, faults, hints } = readinessOf([...ofMembers.problems, ...ofHosts]);
+    const tasks = purpose === 'plan' ? (cluster.runTasks(transport, plan, observers)?.beforeRun() ?? []) : [];
+    const failure =
+      kind === 'ready'
+        ? await within(
+            180_000,
+            stop,
+            async (signal) =>
+              (await startObstacle(cluster, platform, plan, snapshot, signal)) ??
+              (await taskObstacle(tasks, file, signal)),
+          )
+        : null;
+    return {
+      refusal:
+        kind === 'not-ready' ? notReady(faults, 'hosts that are ready for every step of the plan') : null,
+      areHostsReady: kind === 'ready',
+      obstacles: failure === null ? faults.map(({ host, seen }) => `${host}: ${seen}`) : [failure.message],
+      notes: [
+        ...new Set(faults.map(faultNote)),
+        ...(failure === null ? [] : [failureNote(failure)]),
+        ...hints.map(({ host, seen, remedy }) => `${host} ${seen}; ${remedy}.`),
+      ],
+    };
+  });
+}
+
+/** The part of a failure that a plan shows. */
+type Obstacle = Pick<Failure, 'message' | 'next'> & Partial<Pick<Failure, 'code' | 'seen'>>;
+
+function faultNote({ host, seen, remedy }: HostProblem): string {
+  return `${host} is not ready: ${seen}. Before apply, ${remedy}.`;
+}
+
+/** A note is broken into lines, so it has no long command that the operator would copy. */
+function failureNote({ code, seen = [], next }: Obstacle): string {
+  return code === 'leftover-data' && seen.length > 0
+    ? `${seen.join('; ')}. Check the address. apply refuses such a host before any change, and prints what empties it.`
+    : `Before apply: ${next.join('; ')}.`;
+}
+
+/** A run that holds the lock explains a cluster that does not fit the plan, so that run is named first. */
+async function startObstacle(
+  { reach }: LiveCluster,
+  platform: Platform,
+  plan: Plan,
+  snapshot: ClusterSnapshot,
+  stop: AbortSignal,
+): Promise<Obstacle | null> {
+  const misfit = await planMisfit(platform, plan, snapshot, stop);
+  // A new host that serves belongs to another ensemble.
+  const serving = servingOf(snapshot.services).filter((address) => idOf(plan.from, address) !== undefined);
+  if (serving.length === 0) return misfit;
+  const limitMs = misfit === null ? 30_000 : 3000;
+  const lock = await within(limitMs, stop, (signal) => zookeeperLock(reach, serving).holder(signal));
+  switch (lock.kind) {
+    case 'free':
+      return misfit;
+    case 'held':
+      return {
+        message: `run ${lock.by.run} holds the cluster's lock`,
+        next: ['end that run: see succession runs'],
+      };
+    case 'unknown':
+      return misfit ?? { message: "the cluster's lock can't be read", next: [lock.reason] };
+  }
+}
+
+/** With these tasks, a run on DC/OS checks the cluster before its first change. */
+const checkingKinds: readonly TaskKind[] = ['preflight', 'checks', 'audit'];
+
+/** The first of these tasks that would stop the run. */
+async function taskObstacle(
+  tasks: readonly Task[],
+  file: string,
+  signal: AbortSignal,
+): Promise<Obstacle | null> {
+  const context: TaskContext = {
+    run: 'plan',
+    clusterFile: file,
+    id: 'plan-preflight',
+    outputs: {},
+    journal: { tasks: () => [], append: () => Promise.resolve() },
+    pauseRequested: () => false,
+    signal,
+    now: Date.now,
+    elapsedMs: () => performance.now(),
+    sleep: pause,
+    // The run asks about tasks that would end. They do not keep it from starting.
+    allowsTaskLoss: true,
+    ask: () => Promise.resolve({ kind: 'unanswered' }),
+    progress: () => undefined,
+  };
+  for (const task of tasks.filter(({ kind }) => checkingKinds.includes(kind))) {
+    const reading = await task.check(context);
+    if (reading.kind !== 'refused') continue;
+    const { message, seen, next } = reading.failure;
+    const ignore = taskTraits[task.kind].ignorable === true ? [`or add --ignore ${task.kind}`] : [];
+    return { message: [message, ...seen.slice(0, 1)].join(': '), next: [...next, ...ignore] };
+  }
+  return null;
+}

@@ -1,0 +1,84 @@
+// What the checks of the members have found, in the words of `status`.
+
+import { type MemberChecks, type MemberFinding, weakensMember } from '../../engine/contract/member-checks.js';
+import { countWords, formatList } from '../../model/wording.js';
+import { type Block, list, type Span, span, verbatim } from '../text/document.js';
+
+/** The members that the failure tolerance does not count, although they serve. */
+export function weakMembers({ findings }: MemberChecks): readonly string[] {
+  return [...new Set(findings.filter(weakensMember).flatMap(({ host }) => host ?? []))];
+}
+
+const consequences = {
+  'other-data': ['has other data', 'have other data'],
+  'no-election': ['would not survive an election', 'would not survive an election'],
+  'no-start': ["can't start again as it is", "can't start again as they are"],
+} as const;
+
+/** One sentence for each way in which members are weak. */
+export function weaknessNotes({ findings }: MemberChecks): readonly Span[] {
+  const named = new Set<string>();
+  return Object.entries(consequences).flatMap(([effect, [one, several]]) => {
+    const hosts = findings.flatMap((finding) => (finding.effect === effect ? (finding.host ?? []) : []));
+    const further = [...new Set(hosts)].filter((host) => !named.has(host));
+    for (const host of further) named.add(host);
+    if (further.length === 0) return [];
+    return [span('bad', `${formatList(further)} ${further.length === 1 ? one : several}.`)];
+  });
+}
+
+const labels: Readonly<Record<MemberFinding['effect'], Span>> = {
+  'other-data': span('bad', 'Defect'),
+  'no-election': span('bad', 'Defect'),
+  'no-start': span('bad', 'Defect'),
+  'no-run': span('warn', 'Blocks changes'),
+  cause: span('bad', 'Does not serve'),
+  advice: span('warn', 'Advice'),
+  unchecked: span('dim', 'Not checked'),
+};
+
+/** So many fit on one screen below the table of three members. */
+const shownGroups = 3;
+
+/** The findings, the worst first. Without `details`, each check shows only its first host in full. */
+export function findingBlocks(checks: MemberChecks, details: boolean): readonly Block[] {
+  const groups = new Map<string, MemberFinding[]>();
+  for (const [index, finding] of checks.findings.entries()) {
+    const key = details || finding.effect === 'cause' ? String(index) : `${finding.effect} ${finding.code}`;
+    groups.set(key, [...(groups.get(key) ?? []), finding]);
+  }
+  const all = [...groups.values()];
+  const shown = details ? all : all.slice(0, shownGroups);
+  const hidden = all.slice(shown.length).flatMap(([first]) => first?.code ?? []);
+  const closing = [
+    ...(hidden.length === 0 ? [] : [`Also found: ${formatList([...new Set(hidden)])}. Add --details.`]),
+    scopeSentence(checks),
+  ];
+  return [...shown.flatMap(blocksOf), list(closing)];
+}
+
+/** The remedy is not wrapped, because people copy commands from it. */
+function blocksOf([first, ...others]: readonly MemberFinding[]): readonly Block[] {
+  if (first === undefined) return [];
+  const { effect, code, host, seen, remedy, log } = first;
+  const further = [...new Set(others.flatMap((other) => other.host ?? []))].filter((other) => other !== host);
+  const same = others.filter((other) => other.host === host).length;
+  const also = [
+    ...(same === 0 ? [] : [` And ${countWords(same, 'more finding')}.`]),
+    ...(further.length === 0 ? [] : [` Also on ${formatList(further)}.`]),
+  ].join('');
+  return [
+    list([[labels[effect], ` (${code}): ${host === null ? '' : `${host}: `}${seen}.${also}`]]),
+    verbatim([...log.map((line) => `  log: ${line}`), `  next: ${remedy}`]),
+  ];
+}
+
+const comparisons: Readonly<Record<MemberChecks['dataCompared'], string>> = {
+  digests: 'The data were compared by their digests.',
+  'node-counts': 'The data were compared only by the number of znodes: these servers report no digests.',
+  nothing: 'The data of the members were not compared.',
+};
+
+function scopeSentence({ dataCompared, isDeep }: MemberChecks): string {
+  return `${comparisons[dataCompared]} ${isDeep ? 'Snapshots and logs were read.' : '--deep also reads snapshots and logs.'}`;
+}

@@ -1,0 +1,164 @@
+// Checks key stores, snapshots and transaction logs with java/CheckFiles.java. Their content stays on the host.
+
+import * as z from 'zod';
+import {
+  type CheckRequest,
+  memberFinding,
+  type MemberFinding,
+  unchecked,
+} from '../../engine/contract/member-checks.js';
+import { bytesWords, countWords } from '../../model/wording.js';
+import { shellFile, shellScript } from '../../remote/shell-file.js';
+import { type HostReach, printed, readHost } from '../hosts/run-script.js';
+import { checkFilesClass } from './java/check-files-class.js';
+import { asServerLibrary, type CheckedMember, isSettingOn, rebuildRemedy } from './read-server.js';
+
+const runJavaFile = shellFile(new URL('./shell/run-java.sh', import.meta.url));
+const checkFilesFile = shellFile(new URL('./shell/check-files.sh', import.meta.url), ['run_java']);
+
+/** An answer of the program. */
+interface FileResult {
+  readonly kind: 'good' | 'bad' | 'unknown';
+  readonly text: string;
+}
+
+const resultsSchema = z.object({
+  result: printed.texts.pipe(
+    z.array(
+      z
+        .string()
+        .transform((line) => ({ kind: line.split(' ')[0], text: line.replace(/^\w+ ?/, '') }))
+        .pipe(z.object({ kind: z.enum(['good', 'bad', 'unknown']), text: z.string() })),
+    ),
+  ),
+});
+
+/** A request to the program, and what its answer means. */
+interface FileRequest {
+  readonly fields: readonly string[];
+  readonly judge: (result: FileResult) => readonly MemberFinding[];
+}
+
+/** A slow disk reads 10 MB a second, and the logs can be as large as several snapshots. */
+const limitMs = { quick: 10_000, deep: 1_800_000 };
+/** The operator is told when a member has more data than this. */
+const longReadBytes = 50e6;
+
+/** Checks the files of a running server. It starts Java only if there is something to check. */
+export async function fileContentFindings(
+  hosts: HostReach,
+  member: CheckedMember,
+  { depth, say }: Pick<CheckRequest, 'depth' | 'say'>,
+): Promise<readonly MemberFinding[]> {
+  const { address, host, shell } = member;
+  const isDeep = depth === 'deep';
+  const requests = [...keyRequests(member), ...(isDeep ? [dataRequest(member)] : [])];
+  if (requests.length === 0 || host.access === undefined) return [];
+  const isLong = isDeep && host.snapshotBytes > longReadBytes;
+  if (isLong)
+    say?.(`${address}: checking a snapshot of ${bytesWords(host.snapshotBytes)} and the logs after it`);
+  const program = checkFilesFile({ run_java: shellScript(runJavaFile({})) });
+  // Passwords travel on the standard input.
+  const stdin = [checkFilesClass, ...requests.flatMap(({ fields }) => fields)]
+    .map((field) => `${field.replaceAll(/[\r\n]/g, ' ')}\n`)
+    .join('');
+  const answer = await readHost(hosts, shell.dial, shell.script(asServerLibrary, program), resultsSchema, {
+    stdin,
+    timeoutMs: isDeep ? limitMs.deep : limitMs.quick,
+  });
+  if (isLong) say?.(`${address}: the check of its files has ended`);
+  if (answer.kind === 'known' && answer.result.length === requests.length)
+    return answer.result.flatMap((result, index) => requests[index]?.judge(result) ?? []);
+  const reason = answer.kind === 'known' ? 'it gave no answer' : answer.reason;
+  const seen = `the server's Java could not check its files: ${reason}`;
+  const remedy = `let ${host.account} run Java and create a temporary folder`;
+  return [unchecked(isDeep ? 'damaged-data' : 'key-store', address, seen, remedy)];
+}
+
+function dataRequest({ address, paths, settings }: CheckedMember): FileRequest {
+  // `BinaryInputArchive.checkLength`: from 3.5.7, a server reads records of twice `jute.maxbuffer`.
+  const bufferBytes = Number(settings.get('jute.maxbuffer')) || 0xf_ff_ff;
+  const extraBytes = Number(settings.get('jute.maxbuffer.extrasize')) || bufferBytes;
+  const longest = Math.min(2 ** 31 - 1, bufferBytes + Math.max(1024, extraBytes));
+  return {
+    fields: ['data', `${paths.data}/version-2`, `${paths.log}/version-2`, String(longest)],
+    judge: ({ kind, text }) => {
+      if (kind === 'good') return [];
+      return kind === 'bad'
+        ? [memberFinding('damaged-data', address, text, rebuildRemedy(address))]
+        : [unchecked('damaged-data', address, text, 'check these files by hand')];
+    },
+  };
+}
+
+/** The prefixes of the stores that a server with these settings loads. */
+export function storesInUse(settings: ReadonlyMap<string, string>): readonly string[] {
+  const isAnyOn = (...keys: readonly string[]): boolean => keys.some((key) => isSettingOn({ settings }, key));
+  const forClients = settings.has('secureClientPort') || isAnyOn('client.portUnification');
+  const forServers = isAnyOn('sslQuorum', 'portUnification', 'admin.forceHttps', 'admin.portUnification');
+  return [...(forClients ? ['ssl.'] : []), ...(forServers ? ['ssl.quorum.'] : [])];
+}
+
+function keyRequests(member: CheckedMember): readonly FileRequest[] {
+  const { settings } = member;
+  const stores = storesInUse(settings).flatMap((prefix) => [`${prefix}keyStore`, `${prefix}trustStore`]);
+  const login = 'java.security.auth.login.config';
+  return [
+    ...stores.flatMap((store) => {
+      const path = pathIn(member, `${store}.location`);
+      return path === '' ? [] : [storeRequest(member, store, path)];
+    }),
+    ...[pathIn(member, login)]
+      .filter((path) => path !== '')
+      .map((path) => ({
+        fields: ['read', path],
+        judge: (result: FileResult) => unusable(member, login, path, result),
+      })),
+  ];
+}
+
+/** The absolute path in a setting. Empty without one, and for names that Java could not open in every locale. */
+function pathIn({ settings, host }: CheckedMember, key: string): string {
+  const path = settings.get(key) ?? '';
+  if (!/^[ -~]+$/.test(path) || /^(?:=|\w+:)/.test(path)) return '';
+  return path.startsWith('/') ? path : `${host.folder}/${path}`;
+}
+
+/** `KeyStoreFileType`: without the setting, the ending of the file names the type. */
+const typeOfEnding: Readonly<Record<string, string>> = { jks: 'JKS', pem: 'PEM', p12: 'PKCS12' };
+/** The operator needs some weeks to get and install a new certificate. */
+const warningDays = 30;
+
+function storeRequest(member: CheckedMember, store: string, path: string): FileRequest {
+  const { address, settings } = member;
+  const type =
+    settings.get(`${store}.type`)?.toUpperCase() || typeOfEnding[path.split('.').at(-1) ?? ''] || '';
+  const password = [settings.get(`${store}.password`) ?? '', pathIn(member, `${store}.passwordPath`)];
+  const remedy = `renew the certificate in ${path}, then run succession apply --restart ${address}`;
+  return {
+    fields: Object.values(typeOfEnding).includes(type) ? ['store', path, type, ...password] : ['read', path],
+    judge: (result) => {
+      // A trust store can have old authorities that nothing uses.
+      if (result.kind !== 'good' || result.text === '' || store.endsWith('trustStore'))
+        return unusable(member, `${store}.location`, path, result);
+      const days = Number(result.text) / 86_400;
+      if (days < 0)
+        return [memberFinding('key-store', address, `the certificate in ${path} has expired`, remedy)];
+      const seen = `the certificate in ${path} ends in ${countWords(Math.floor(days), 'day')}`;
+      return days < warningDays ? [memberFinding('certificate-ends', address, seen, remedy)] : [];
+    },
+  };
+}
+
+function unusable(
+  { address, host }: CheckedMember,
+  key: string,
+  path: string,
+  { kind, text }: FileResult,
+): readonly MemberFinding[] {
+  if (kind === 'good') return [];
+  const seen = `its account ${host.account} can't load ${path} (${key}): ${text}`;
+  return [
+    memberFinding('key-store', address, seen, `restore ${path}, or correct its owner, mode or password`),
+  ];
+}

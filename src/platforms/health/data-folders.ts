@@ -1,0 +1,118 @@
+// Checks the data folders of a running server: rights, space, epoch files and snapshots. Pure.
+
+import { memberFinding, type MemberFinding, unchecked } from '../../engine/contract/member-checks.js';
+import { trustsEmptyKey } from '../../model/change/release-notes.js';
+import { compareVersions, needsSnapshotSince } from '../../model/change/upgrade.js';
+import { bytesWords } from '../../model/wording.js';
+import { quote } from '../../remote/quote.js';
+import { type CheckedMember, isSettingOn, rebuildRemedy } from './read-server.js';
+
+/** A running server keeps its files open, so it notices none of these defects before its next election or start. */
+export function dataFolderFindings(member: CheckedMember): readonly MemberFinding[] {
+  return [checkAccess, checkSpace, epochFileFindings, checkOpenLog, checkSnapshot, checkTemporary].flatMap(
+    (check) => check(member),
+  );
+}
+
+function checkAccess({
+  address,
+  host: { access, account = '', user },
+  paths,
+}: CheckedMember): MemberFinding[] {
+  if (access === undefined) {
+    const seen = `${user} can't act as ${account}, so it is not known whether the server can use its files`;
+    return [unchecked('data-unwritable', address, seen, 'set ssh.sudo in the cluster file')];
+  }
+  const { kind, path } = access;
+  if (kind === 'good') return [];
+  if (kind === 'file') {
+    const remedy = `let ${account} read it: chown ${account} ${quote(path)}, and check its mode`;
+    return [memberFinding('files-differ', address, `its account ${account} can't read ${path}`, remedy)];
+  }
+  const seen = `its account ${account} can't ${kind === 'folder' ? 'write to' : 'use'} ${path}`;
+  const folders = [...new Set([paths.data, paths.log])].map((folder) => quote(folder)).join(' ');
+  const remedy = `run chown -R ${account} ${folders} && chmod -R u+rwX ${folders}, and check that the disk is not mounted read-only`;
+  return [memberFinding('data-unwritable', address, seen, remedy)];
+}
+
+/** ZooKeeper allocates each transaction log in blocks of this size (`preAllocSize`). */
+const logBytes = 64 * 1024 ** 2;
+/** A disk is low below this share of its size, unless it still has room for many snapshots. */
+const low = { share: 0.1, snapshots: 20, leastBytes: 5 * 1024 ** 3 };
+const leastInodes = 10;
+
+/** A server can write a snapshot when it joins, and then begins a new log. */
+function checkSpace({ address, host: { disk, snapshotBytes } }: CheckedMember): MemberFinding[] {
+  const findings = disk.flatMap(({ folder, freeBytes, totalBytes, freeInodes }, index) => {
+    const neededBytes = logBytes + (index === 0 ? snapshotBytes : 0);
+    const remedy = `free space on the disk of ${folder}. Remove old snapshots and logs only with zkCleanup.sh`;
+    const free = `${folder} has ${bytesWords(freeBytes)} free`;
+    if (freeInodes < leastInodes)
+      return [memberFinding('disk-full', address, `${folder} has no free inodes`, remedy)];
+    if (freeBytes < neededBytes) {
+      const seen = `${free}, and the next snapshot and log need ${bytesWords(neededBytes)}`;
+      return [memberFinding('disk-full', address, seen, remedy)];
+    }
+    const enoughBytes = Math.min(
+      totalBytes * low.share,
+      Math.max(low.leastBytes, low.snapshots * snapshotBytes),
+    );
+    return freeBytes >= enoughBytes
+      ? []
+      : [memberFinding('disk-low', address, `${free} of ${bytesWords(totalBytes)}`, remedy)];
+  });
+  return disk[0]?.folder === disk[1]?.folder ? findings.slice(0, 1) : findings;
+}
+
+/**
+ * The rules of `QuorumPeer.loadDataBase`. A missing file counts as the epoch of the last transaction. Of a server that
+ * does not serve, only the form of the files is checked.
+ */
+export function epochFileFindings({
+  address,
+  host,
+  service: { epoch, mode },
+  paths,
+}: CheckedMember): MemberFinding[] {
+  const { currentEpoch, acceptedEpoch } = host;
+  if (mode === 'standalone' || [currentEpoch, acceptedEpoch].includes('unreadable')) return [];
+  const defect = (seen: string): MemberFinding[] => [
+    memberFinding('epoch-files', address, `in ${paths.data}/version-2, ${seen}`, rebuildRemedy(address)),
+  ];
+  for (const [name, text] of Object.entries({ currentEpoch, acceptedEpoch }))
+    if (text !== undefined && !/^\d+\r?$/.test(text)) return defect(`${name} has no number`);
+  if (mode === null || epoch === null) return [];
+  const [current, accepted] = [Number(currentEpoch ?? epoch), Number(acceptedEpoch ?? epoch)];
+  if (current < epoch) return defect(`currentEpoch is ${current}, but the data have reached epoch ${epoch}`);
+  return accepted < current ? defect(`acceptedEpoch is ${accepted}, below currentEpoch ${current}`) : [];
+}
+
+function checkOpenLog({ address, host: { openLog }, paths }: CheckedMember): MemberFinding[] {
+  const [lost] = openLog;
+  if (lost === undefined || openLog.some(({ kind }) => kind === 'found')) return [];
+  if (lost.path.endsWith(' (deleted)')) {
+    const seen = `the transaction log that the server writes has been deleted: ${lost.path.replace(/ \(deleted\)$/, '')}`;
+    return [memberFinding('damaged-data', address, seen, rebuildRemedy(address))];
+  }
+  const seen = `the server writes to ${lost.path}, but its next start reads ${paths.log}/version-2`;
+  const remedy = `set dataDir and dataLogDir in ${paths.configuration} to the folders that the server uses`;
+  return [memberFinding('files-differ', address, seen, remedy)];
+}
+
+function checkSnapshot(member: CheckedMember): MemberFinding[] {
+  const { address, host, service, paths } = member;
+  const needsSnapshot = compareVersions(service.version ?? '3.4', needsSnapshotSince) >= 0;
+  if (!needsSnapshot || host.snapshots > 0 || host.logs === 0 || isSettingOn(member, trustsEmptyKey))
+    return [];
+  const seen = `${paths.data}/version-2 has no snapshot, and ZooKeeper ${service.version} does not start from logs alone`;
+  const remedy = `${rebuildRemedy(address)}. If no snapshot was deleted, you can instead plan with --set ${trustsEmptyKey}=true`;
+  return [memberFinding('no-snapshot', address, seen, remedy)];
+}
+
+function checkTemporary({ address, host: { disk } }: CheckedMember): MemberFinding[] {
+  const place = disk.find(({ folder, type }) => /^(?:\/var)?\/tmp\//.test(folder) || type === 'tmpfs');
+  if (place === undefined) return [];
+  const seen = `its data are in ${place.folder}, which a reboot or a cleaning job can empty`;
+  const remedy = 'move dataDir and dataLogDir to a permanent folder, such as /var/lib/zookeeper';
+  return [memberFinding('data-in-tmp', address, seen, remedy)];
+}

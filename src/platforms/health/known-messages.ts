@@ -1,0 +1,196 @@
+// The messages with which ZooKeeper 3.4 to 3.9, Java and systemd say why a server does not serve.
+//
+// The texts are from the classes that each entry names. A running server logs many other errors whenever a
+// peer restarts, such as "Connection broken", so those are not in the table.
+
+import { quote } from '../../remote/quote.js';
+import { type CheckedMember, rebuildRemedy } from './read-server.js';
+
+interface KnownMessage {
+  /** Matches one error together with its exceptions. */
+  readonly pattern: RegExp;
+  readonly cause: string;
+  readonly remedy: (member: CheckedMember) => string;
+}
+
+const rebuild = ({ address }: CheckedMember): string =>
+  `stop its service, then ${rebuildRemedy(address)}. If a stopped run holds the lock, first end that run with succession runs --abandon`;
+const inZooCfg =
+  (instruction: string) =>
+  ({ paths }: CheckedMember): string =>
+    `${instruction} in ${paths.configuration}`;
+
+function chown({ paths, host: { account = 'ACCOUNT' } }: CheckedMember): string {
+  const folders = [...new Set([paths.data, paths.log])].map((folder) => quote(folder)).join(' ');
+  return `give the data to the account of the service: chown -R ${account} ${folders}`;
+}
+
+/** The first entry that matches any error wins. So a cause comes before the errors that follow from it. */
+export const knownMessages: readonly KnownMessage[] = [
+  // The operating system, in an exception of FileTxnLog, FileSnap or AtomicFileOutputStream.
+  {
+    pattern: /No space left on device|Disk quota exceeded/,
+    cause: 'its disk is full',
+    remedy: ({ paths }) =>
+      `free space on the disk of ${paths.log}, but keep the newest snapshot and the logs after it`,
+  },
+  {
+    pattern: /Read-only file system/,
+    cause: 'its disk is read-only',
+    remedy: ({ paths }) => `read dmesg, and mount the disk of ${paths.data} for writing`,
+  },
+  {
+    pattern: /Too many open files/,
+    cause: 'it has reached its limit of open files',
+    remedy: () => 'raise the limit of its service, such as LimitNOFILE, and restart it',
+  },
+  // FileTxnSnapLog.
+  {
+    pattern:
+      /(?:Cannot write to|Unable to create) (?:data|snap) directory|(?:version-2\S*|myid) \(Permission denied/,
+    cause: "its account can't use its data folder",
+    remedy: chown,
+  },
+  {
+    pattern: /Missing (?:data|snap) directory|dataLogDir \S+ is missing/,
+    cause: 'its data folder does not exist',
+    remedy: ({ paths }) => `mount the disk with ${paths.data} and ${paths.log}`,
+  },
+  {
+    pattern: /Log directory has snapshot files|Snapshot directory has log files/,
+    cause: "snapshots and logs are in each other's folder",
+    remedy: ({ paths }) => `move snapshot.* to ${paths.data}/version-2, and log.* to ${paths.log}/version-2`,
+  },
+  // Java, systemd and zkServer.sh.
+  {
+    pattern:
+      /status=203\/EXEC|Failed at step EXEC|JAVA_HOME is not set|java: (?:command )?not found|java\S*: No such file/,
+    cause: 'its program or its Java does not exist',
+    remedy: () => 'install it again, or correct the path in its service',
+  },
+  {
+    pattern: /status=(?:217\/USER|216\/GROUP|200\/CHDIR)/,
+    cause: 'the account or the working folder of its unit does not exist',
+    remedy: () => 'create it, or correct User=, Group= or WorkingDirectory= in the unit',
+  },
+  {
+    pattern: /Could not find or load main class|NoClassDefFoundError/,
+    cause: 'its class path lacks a jar',
+    remedy: () => 'install the jars of ZooKeeper again, or correct the class path in its service',
+  },
+  {
+    pattern: /UnsupportedClassVersionError/,
+    cause: 'its Java is too old for its jars',
+    remedy: () => 'install a newer Java',
+  },
+  {
+    pattern:
+      /Unrecognized (?:VM )?option|Invalid (?:maximum|initial) heap size|Could not create the Java Virtual/,
+    cause: 'Java refuses one of its options',
+    remedy: () => 'correct that option in its service or in java.env',
+  },
+  {
+    pattern: /Could not reserve enough space|insufficient memory for the Java|killed by the OOM killer/,
+    cause: 'its host has too little memory',
+    remedy: () => 'give the host more memory, or lower -Xmx',
+  },
+  {
+    pattern: /java\.lang\.OutOfMemoryError/,
+    cause: 'it has run out of memory',
+    remedy: () => 'raise its option -Xmx in the service or in java.env, and restart it',
+  },
+  // QuorumPeerConfig and QuorumPeer.
+  {
+    pattern: /myid file is missing/,
+    cause: 'it has no myid',
+    remedy: ({ paths }) =>
+      `check that dataDir=${paths.data} in ${paths.configuration} is right, and that its disk is mounted. If so, write the server id into ${paths.data}/myid`,
+  },
+  {
+    pattern: /serverid \d+ \(removed from the ensemble/,
+    cause: 'a run has removed it from the ensemble',
+    remedy: () => 'leave it stopped, or roll that run back',
+  },
+  {
+    pattern: /serverid .* is not a number|My id -?\d+ not in the peer list/,
+    cause: 'its myid has no id of the server list',
+    remedy: ({ paths }) => `write the number of its server line into ${paths.data}/myid`,
+  },
+  {
+    pattern: /Invalid config, exiting|ConfigException|SSL isn't supported in NIOServerCnxn/,
+    cause: 'ZooKeeper refuses its settings',
+    remedy: inZooCfg('correct what the log line names'),
+  },
+  // Learner. This member can have the only good data, so the remedy must not be a rebuild.
+  {
+    pattern:
+      /Leaders epoch, \d+ is less than accepted epoch|Proposed leader epoch \w+ is less than our accepted/,
+    cause: 'it has seen a later epoch than the leader',
+    remedy: () =>
+      'keep its disk, and compare the data: either the others have lost theirs, or this disk is from another ensemble',
+  },
+  // FileTxnLog, FileSnap, ZKDatabase and QuorumPeer.loadDataBase.
+  {
+    pattern:
+      /CRC check failed|invalid magic number|FileHeader\.deserialize|Committed proposal cached out of order/,
+    cause: 'a transaction log is damaged',
+    remedy: rebuild,
+  },
+  {
+    pattern: /Not able to find valid snapshots|No snapshot found, but there are log entries\. Something/,
+    cause: 'it has no usable snapshot',
+    remedy: rebuild,
+  },
+  {
+    pattern:
+      /is older than the last zxid|epoch, \w+ is less than the (?:current|accepted) epoch|Found \S* in \S+Epoch/,
+    cause: 'its epoch files do not fit its data',
+    remedy: rebuild,
+  },
+  {
+    pattern: /Unreasonable length = \d{1,8}\b/,
+    cause: 'a transaction is larger than its jute.maxbuffer',
+    remedy: () => 'give it the option -Djute.maxbuffer of the other members, or a larger one',
+  },
+  { pattern: /Unable to load database on disk/, cause: "it can't load its data", remedy: rebuild },
+  // ServerCnxnFactory, QuorumCnxManager and Leader. A member serves without its admin server.
+  {
+    pattern: /^(?!.*Problem starting AdminServer).*Address already in use/,
+    cause: 'another program has one of its ports',
+    remedy: () => 'find that program with ss -ltnp, and stop it or change the port',
+  },
+  {
+    pattern: /Cannot assign requested address|Unresolved address/,
+    cause: 'its own address is none of this host',
+    remedy: inZooCfg('correct the name in DNS or /etc/hosts, or its server line or clientPortAddress'),
+  },
+  {
+    pattern: /server with our own ID/,
+    cause: 'another server uses its id',
+    remedy: () => 'compare myid on all members',
+  },
+  // X509Util, ZKTrustManager and the classes in quorum.auth.
+  {
+    pattern: /Failed to create (?:Key|Trust)Manager/,
+    cause: "it can't load its key store or trust store",
+    remedy: inZooCfg('correct the file, or its path or password'),
+  },
+  {
+    pattern: /SSLHandshakeException|Failed to verify (?:both )?host|PKIX path|Blocked insecure connection/,
+    cause: 'its TLS handshake with another member fails',
+    remedy: inZooCfg(
+      'compare sslQuorum with the other members. If it is the same, correct the stores of ssl.quorum',
+    ),
+  },
+  {
+    pattern:
+      /JAAS configuration section|Failed to (?:authenticate|initialize authentication mechanism) using SASL|Authentication failed against server/,
+    cause: 'its SASL login fails',
+    remedy: () => 'correct its JAAS file: the other members must accept its login',
+  },
+  {
+    pattern: /Read timed out.*syncWithLeader/,
+    cause: 'the copy of the data takes longer than initLimit allows',
+    remedy: () => 'raise initLimit on this member and on the leader',
+  },
+];

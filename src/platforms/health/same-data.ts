@@ -1,0 +1,151 @@
+// Compares the data of the members that serve, without reading a node.
+//
+// From 3.6, each transaction carries the digest of the leader's tree, and each member counts the transactions
+// after which its own digest differs. No command tells the present digest. So this check opens and closes a
+// session, which are two transactions, and watches the counts. Older versions report only the number of nodes.
+
+import type { ServerAnswer } from '../../clients/zookeeper/four-letter-answers.js';
+import {
+  type MemberChecks,
+  memberFinding,
+  type MemberFinding,
+  unchecked,
+} from '../../engine/contract/member-checks.js';
+import type { Services } from '../../engine/observe/cluster-snapshot.js';
+import { type DigestTracks, trackDigests } from '../../engine/observe/digest-tracks.js';
+import type { Address } from '../../model/ensemble.js';
+import type { ServiceObservation } from '../../model/server-report.js';
+import { formatList } from '../../model/wording.js';
+
+/** How the comparison reaches the servers. */
+export interface DataPorts {
+  readonly observe: (addresses: readonly Address[]) => Promise<Services>;
+  /** Opens and closes a session through this server. Never rejects. */
+  readonly touch: (address: Address) => Promise<void>;
+  /** Unlike `observe`, this never opens a session, which would be a transaction. Null: no usable answer. */
+  readonly askSrvr: (address: Address) => Promise<ServerAnswer | null>;
+}
+
+type Comparison = Pick<MemberChecks, 'dataCompared' | 'findings'>;
+
+/** `trackDigests` needs four samples for a verdict. A follower can be a transaction behind in some of them. */
+const maxRounds = 10;
+/** The other questions of a command open sessions at the same time. */
+const maxCountAttempts = 20;
+
+/** `first`: what the members have just reported. `withoutDigests`: members with `digest.enabled=false`. */
+export async function compareData(
+  ports: DataPorts,
+  first: Services,
+  withoutDigests: readonly Address[],
+): Promise<Comparison> {
+  const serving = [...first.values()].filter(({ mode }) => mode !== null);
+  const [leader, ...otherLeaders] = serving.filter(({ mode }) => mode === 'leader');
+  if (leader === undefined || otherLeaders.length > 0 || serving.length < 2)
+    return { dataCompared: 'nothing', findings: [] };
+  const haveDigests = serving.every(
+    ({ address, digestMismatches }) => digestMismatches !== null && !withoutDigests.includes(address),
+  );
+  const differing = haveDigests ? await differByDigest(ports, leader.address, serving) : null;
+  if (differing !== null)
+    return { dataCompared: 'digests', findings: digestFindings(differing, leader, serving) };
+  await ports.touch(leader.address);
+  return compareCounts(ports, serving);
+}
+
+/** The members whose digest differs from the leader's. Null: no transaction has shown that for each member. */
+async function differByDigest(
+  { observe, touch }: DataPorts,
+  leader: Address,
+  serving: readonly ServiceObservation[],
+): Promise<readonly Address[] | null> {
+  let tracks: DigestTracks = new Map();
+  for (let round = 0; round < maxRounds; round += 1) {
+    await touch(leader);
+    const services = await observe(serving.map(({ address }) => address));
+    const judged = trackDigests(tracks, services);
+    const isJudged = ({ address, zxid }: ServiceObservation): boolean => {
+      const now = services.get(address);
+      const hasApplied = now?.zxid != null && now.zxid !== zxid && now.digestMismatches !== null;
+      return hasApplied && judged.get(address)?.verdict !== 'unknown';
+    };
+    if (serving.every(isJudged))
+      return [...judged].flatMap(([address, { verdict }]) => (verdict === 'differs' ? [address] : []));
+    tracks = judged;
+  }
+  return null;
+}
+
+function digestFindings(
+  differing: readonly Address[],
+  leader: ServiceObservation,
+  serving: readonly ServiceObservation[],
+): readonly MemberFinding[] {
+  // A majority can be wrong too, for example if it has started empty. The counts help the operator to see that.
+  const counts = `The numbers of nodes are ${formatList(serving.map(({ address, nodeCount }) => `${nodeCount ?? 'unknown'} on ${address}`))}`;
+  // The leader never differs from itself. If all others differ from it, it is probably the odd one.
+  if (differing.length >= 2 && differing.length === serving.length - 1)
+    return [
+      dataDiffer(
+        leader.address,
+        `the digest of its data differs from those of ${formatList(differing)}. ${counts}`,
+      ),
+    ];
+  return differing.map((address) =>
+    dataDiffer(
+      address,
+      `the digest of its data differs from that of the leader ${leader.address}. ${counts}`,
+    ),
+  );
+}
+
+/** `srvr` reads the zxid and the count one after the other. So they count only if two samples are equal. */
+async function compareCounts(
+  { askSrvr }: DataPorts,
+  serving: readonly ServiceObservation[],
+): Promise<Comparison> {
+  const sample = (): Promise<readonly ServiceObservation[]> =>
+    Promise.all(
+      serving.map(async (server) => {
+        const { zxid = null, nodeCount = null } = (await askSrvr(server.address)) ?? {};
+        return { ...server, zxid, nodeCount };
+      }),
+    );
+  let before = await sample();
+  for (let attempt = 0; attempt < maxCountAttempts; attempt += 1) {
+    const [earlier, now] = [before, await sample()];
+    const isStill = now.every(
+      ({ zxid, nodeCount = null }, index) =>
+        nodeCount !== null && nodeCount === earlier[index]?.nodeCount && zxid === earlier[0]?.zxid,
+    );
+    if (isStill) return { dataCompared: 'node-counts', findings: countFindings(now) };
+    before = now;
+  }
+  const seen =
+    'the members report no digests, and they were never at the same transaction for a count of their nodes';
+  const remedy = 'repeat the command while clients write less';
+  return { dataCompared: 'nothing', findings: [unchecked('data-differ', null, seen, remedy)] };
+}
+
+/** From 3.5, each tree also has /zookeeper/config. */
+function lacksConfigNode({ version }: ServiceObservation): boolean {
+  return version?.startsWith('3.4.') === true;
+}
+
+function countFindings(servers: readonly ServiceObservation[]): readonly MemberFinding[] {
+  return servers.flatMap((server) => {
+    const alike = servers.filter((other) => lacksConfigNode(other) === lacksConfigNode(server));
+    const agreeing = alike.filter(({ nodeCount }) => nodeCount === server.nodeCount);
+    if (2 * agreeing.length > alike.length) return [];
+    const others = alike.filter((other) => !agreeing.includes(other));
+    const counts = formatList(others.map(({ address, nodeCount }) => `${address} has ${nodeCount}`));
+    return [
+      dataDiffer(server.address, `it has ${server.nodeCount} nodes at zxid ${server.zxid}, but ${counts}`),
+    ];
+  });
+}
+
+function dataDiffer(address: Address, seen: string): MemberFinding {
+  const remedy = `find out which data are right. To give ${address} the data of the others: succession apply --rebuild ${address}`;
+  return memberFinding('data-differ', address, seen, remedy);
+}

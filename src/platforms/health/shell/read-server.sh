@@ -1,0 +1,58 @@
+# Prints what decides whether a server can start again. Read-only. `serverSchema` in read-server.ts explains
+# each key. The caller sets `data` and `log` to the folders on the host, and `pid`, which is empty without a process.
+
+# shellcheck disable=SC2154 # The caller sets them.
+
+. ./as-server.sh
+: "${try_access?}"   # The text of try-access.sh.
+: "${server_paths?}" # The arguments of try-access.sh, as the server sees them.
+
+# say_disk FOLDER: prints FREE_KIB TOTAL_KIB FREE_INODES TYPE PATH for the folder, if it exists.
+say_disk() {
+  [ -d "$1" ] || return 0
+  # shellcheck disable=SC2046 # Each field becomes one argument.
+  set -- "$(readlink -f "$1")" $(stat -f -c '%a %b %S %d %c %T' "$1")
+  [ $# -ge 7 ] && [ "$3" != 0 ] || return 0
+  # Some file systems, such as Btrfs, have no fixed number of inodes, and report 0 of 0.
+  say disk "$(($2 * $4 / 1024)) $(($3 * $4 / 1024)) $(($6 == 0 ? 1000000 : $5)) $7 $1"
+}
+
+say_epoch() {
+  [ ! -e "$data/version-2/$1" ] || say "$1" "$(head -c 40 "$data/version-2/$1" 2>/dev/null || echo unreadable)"
+}
+
+say_data_files() {
+  find "$data/version-2/" "$log/version-2/" -maxdepth 1 -type f -exec stat -c '%s %n' {} + 2>/dev/null | awk '
+    { name = $NF; sub(/.*\//, "", name) }
+    seen[name]++ { next }
+    name ~ /^log\./ { logs++ }
+    name ~ /^snapshot\./ { snapshots++; all += $1; if ($1 > largest) largest = $1 }
+    END { printf "logs=%d\nsnapshots=%d\nsnapshotBytes=%.0f\nallSnapshotBytes=%.0f\n", logs, snapshots, largest, all }'
+}
+
+say_process() {
+  say account "$(stat -c %U "/proc/$pid")"
+  say state "$(awk '$1 == "State:" { print $2 }' "/proc/$pid/status")"
+  say folder "$(readlink "/proc/$pid/cwd")"
+  {
+    # Java also takes options from these two variables. The command line overrides them.
+    tr '\0' '\n' <"/proc/$pid/environ" | sed -n 's/^\(JAVA_TOOL\|JDK_JAVA\)_OPTIONS=//p' | tr ' ' '\n'
+    tr '\0' '\n' <"/proc/$pid/cmdline"
+  } | grep -E '^-(D|Xmx)' | say64 options
+  # The link of a file that is open for writing has the mode 300.
+  find "/proc/$pid/fd/" -lname '*/version-2/log.*' -perm -200 -exec readlink {} + | while IFS= read -r name; do
+    if [ -e "$log/version-2/${name##*/}" ]; then say openLog "found $name"; else say openLog "lost $name"; fi
+  done
+}
+
+say_disk "$data/version-2"
+say_disk "$log/version-2"
+# ZooKeeper raises acceptedEpoch before currentEpoch. In this order, an election in between is no contradiction.
+say_epoch currentEpoch
+say_epoch acceptedEpoch
+say_data_files
+say user "$(id -un)"
+if [ -n "$pid" ]; then
+  say_process 2>/dev/null
+  if find_account; then eval "as_server \"\$try_access\" $server_paths" </dev/null 2>/dev/null; fi
+fi

@@ -1,0 +1,36 @@
+# Finds the errors in the log of a ZooKeeper server.
+
+# Reads a log, and prints the errors of the last start that had any, the newest last. So a server that starts
+# again and again shows why it ended, although its present start has logged nothing yet. Errors are forgotten
+# when the server begins to serve, or when systemd stops it. A follower of 3.4 does not log that it serves, so
+# the end of an election counts as a start, and its failed connections are forgotten.
+#
+# A line has one error with its exceptions. Of errors that differ only in long numbers, the last one counts.
+# Left out are complaints about connections that read the server's state or that a peer has closed, and lines that can contain secrets:
+# the options of Java, and the content of a transaction.
+log_errors() {
+  awk '
+    function forget() { count = 0; isOld = 0; split("", entry) }
+    /^[ \t]+at .*(FileHeader\.deserialize|syncWithLeader)/ && isOpen { sub(/^[ \t]+/, ""); entry[count] = entry[count] " | " $0 }
+    /^[ \t]/ { next }
+    { gsub(/[Pp]assword=[^ ]*/, "password=...") }
+    /^(Caused by: |(java|javax|org|sun)\.[A-Za-z0-9_.$]*(Exception|Error))/ && (isOpen || isSkipped) {
+      if (isOpen && length(entry[count]) < 1200) entry[count] = entry[count] " | " substr($0, 1, 300)
+      next
+    }
+    { isOpen = 0; isSkipped = 0 }
+    /Picked up [A-Z_]*OPTIONS|First digest mismatch|Len error|[Ss]ession(id:)? ?0x|ZooKeeperServer not running|EndOfStreamException|not in the whitelist|user-level KeeperException|Interrupt(ing SendWorker|ed while waiting for message)|Send worker leaving|Connection broken for id/ { isSkipped = 1; next }
+    /^Stopping |state changed: .* - broadcast|Have quorum of supporters|received UPTODATE/ { forget(); next }
+    /LEADER ELECTION TOOK/ { for (i = 1; i <= count; i++) if (entry[i] ~ /Cannot open .*channel/) entry[i] = ""; isOld = 1; next }
+    /^Start(ed|ing) |Reading configuration from|Starting quorum peer/ { isOld = 1; next }
+    /(^|[^A-Z])(INFO|DEBUG)([^A-Z]|$)/ { next }
+    /status=143|maxCnxns is not configured|No server failure will be tolerated|Non-optimi?al configuration/ { next }
+    /WARN|ERROR|FATAL|FAILED|Exception|Error|Cannot|Could not|Unable|Invalid|Failed|denied|Un(recognized|supported)|status=[1-9]|OOM|Too many|No such file|not found|insufficient memory/ {
+      if (isOld) forget()
+      entry[++count] = substr($0, 1, 400); isOpen = 1
+    }
+    END {
+      for (i = 1; i <= count; i++) { key[i] = entry[i]; sub(/^[^|]* - /, "", key[i]); gsub(/[0-9][0-9][0-9]+/, "", key[i]); last[key[i]] = i }
+      for (i = 1; i <= count; i++) if (last[key[i]] == i && entry[i] != "") print entry[i]
+    }'
+}
