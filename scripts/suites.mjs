@@ -50,10 +50,12 @@ export const leftToAll = [
   // Further variants of a change that the default suite also makes on real servers.
   {
     file: 'test/existing-ensembles/matrix.test.ts',
-    // By default: systemd with 3.4, zkServer.sh with 3.8 and TLS, and Docker Compose with 3.9.
-    tests: ['docker, ZooKeeper 3.', 'supervisord, ZooKeeper 3.'],
+    // By default: systemd with 3.4, and Docker Compose with 3.9.
+    tests: ['docker, ZooKeeper 3.', 'supervisord, ZooKeeper 3.', 'zkServer.sh, ZooKeeper 3.8'],
   },
   { file: 'test/browser/soak.test.ts' },
+  { file: 'test/existing-ensembles/defects.test.ts' },
+  { file: 'test/existing-ensembles/old-layouts.test.ts' },
   { file: 'test/existing-ensembles/failed-inputs.test.ts' },
   { file: 'test/existing-ensembles/jump-host.test.ts' },
   { file: 'test/existing-ensembles/new-host-faults.test.ts' },
@@ -69,9 +71,28 @@ export const leftToAll = [
   { file: 'test/zookeeper-runs/no-commands.test.ts' },
   { file: 'test/zookeeper-runs/rehearsal.test.ts' },
   { file: 'test/zookeeper-runs/secured-reconfigure.test.ts' },
+  { file: 'test/zookeeper-runs/settings.test.ts' },
   { file: 'test/zookeeper-runs/terminal.test.ts' },
   { file: 'test/zookeeper-runs/versions.test.ts' },
   { file: 'test/zookeeper-servers/bounded-nodes.test.ts' },
+
+  // Variants of what the default suite also tests. Each takes half a minute or more.
+  { file: 'test/package.test.ts', tests: ['npm install git+file://… in a project', 'npx git+file://…'] },
+  {
+    file: 'test/zookeeper-runs/reconfigure.test.ts',
+    tests: ['a rehearsal replaces a follower and the leader', 'with a kill at every record of a step'],
+  },
+  { file: 'test/zookeeper-runs/macos.test.ts', tests: ['a replacement is watched, approved, killed'] },
+  { file: 'test/zookeeper-runs/member-returns.test.ts' },
+  {
+    file: 'test/agents/fleet.test.ts',
+    tests: ['remembers a dead agent', 'a second script prints', 'finds the masters of an unfinished run'],
+  },
+
+  // The campaign on real hosts. By default, its faults and its two operators meet simulated servers.
+  { file: 'test/withstand/defects/hosts.test.ts' },
+  { file: 'test/withstand/faults/hosts.test.ts' },
+  { file: 'test/withstand/operators/hosts.test.ts' },
 
   // They compare ZooKeeper with recordings of it, or test other tests. By default, the model meets all recordings.
   { file: 'test/conformance/servers/all-scenarios.test.ts' },

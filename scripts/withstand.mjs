@@ -6,7 +6,7 @@ import { parseArgs } from 'node:util';
 const usage = `Usage: npm run test:withstand [-- OPTION... PART...]
 Crashes, faults, two operators, mutated inputs, and all property tests with new seeds. Tests on real hosts need root.
   PART               beginning of a path in test/withstand, such as crash or faults/hosts, or properties; default: all
-  --short            the short form, as in npm run test:system
+  --short            the short form
   --rounds N         N times as many seeds; default: 1
   --first-round N    begin with the seeds of this round; default: 1
 `;

@@ -7,7 +7,7 @@ import { limitedThread } from './limited.js';
 import { mutatedInput } from './mutate.js';
 import { parsers } from './parsers/all.js';
 
-const inputs = allCases ? 1_000_000 : 20_000;
+const inputs = allCases ? 1_000_000 : 4000;
 
 /** Long repetitions are written as `«piece»×count`. */
 function shortened(text: string): string {
