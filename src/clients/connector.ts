@@ -61,12 +61,15 @@ export function isAccepted(link: Link | NoLink): boolean {
   return link.kind === 'open';
 }
 
-/** The local ports of the direct connections of this process. */
-const ownPorts = new Set<number>();
+/** The local ports of the direct connections of this process, and until when each was open, by `performance.now()`. */
+const ownPorts = new Map<number, number>();
 
-/** Whether a client with this port is this process. Its address does not help: a host can see another one. */
-export function isOwnPort(port: number): boolean {
-  return ownPorts.has(port);
+/**
+ * Whether a client with this port is this process, or has been at any time from `sinceMs` on. Its address does not help: a
+ * host can see another one.
+ */
+export function isOwnPort(port: number, sinceMs: number): boolean {
+  return (ownPorts.get(port) ?? -Infinity) >= sinceMs;
 }
 
 function connectDirectly(
@@ -99,8 +102,8 @@ function connectDirectly(
     signal?.addEventListener('abort', stop, { once: true });
     socket.once('error', fail).once('connect', () => {
       const { localPort = 0 } = socket;
-      ownPorts.add(localPort);
-      socket.once('close', () => ownPorts.delete(localPort));
+      ownPorts.set(localPort, Infinity);
+      socket.once('close', () => ownPorts.set(localPort, performance.now()));
       open(socket);
     });
   });

@@ -14,7 +14,9 @@ import {
   formerWords,
   readingWords,
 } from '../../../engine/contract/connected-clients.js';
+import { directConnector } from '../../../clients/connector.js';
 import { localTransport } from '../../../remote/local.js';
+import type { Transport } from '../../../remote/transport.js';
 import type { ClusterHosts } from '../cluster-file.js';
 import { clientsTasks } from './clients-tasks.js';
 import { parseSocketAddress, readClients } from './read-clients.js';
@@ -64,6 +66,20 @@ test('the clients of a member are counted by address', async () => {
   expect(readingWords(seen)).toBe(
     '2 clients are connected to 10.0.0.2: 127.0.0.8 (2 connections) and 127.0.0.7',
   );
+});
+
+test('an own connection that ends before the answer of the host is no client', async () => {
+  const hosts = await connected([]);
+  const { clientPort } = hosts.cluster.zookeeper;
+  const link = await directConnector.connect('127.0.0.1', clientPort, { timeoutMs: 5000 });
+  const own = link.kind === 'open' ? link.stream : expect.fail(link.kind);
+  const run: Transport['run'] = async (...command) => {
+    const end = await hosts.transport.run(...command);
+    await once(own.destroy(), 'close');
+    return end;
+  };
+  const reading = await readClients({ ...hosts, transport: { ...hosts.transport, run } }, '10.0.0.2');
+  expect(reading).toMatchObject({ connected: { connections: 0 } });
 });
 
 test('connections that end meanwhile do not hide the others', async () => {

@@ -37,12 +37,14 @@ export async function readConnections(hosts: ClusterHosts, member: Address): Pro
   if (host === undefined)
     return { kind: 'unknown', address: member, reason: 'the cluster file has no such host' };
   const script = hostScript(host, listClients({ client_port: host.ports.clientPort }));
+  // A gate can open and close connections while the host is being read.
+  const askedAtMs = performance.now();
   const answer = await readServer(hosts, host, script, answerSchema);
   if (answer.kind === 'unknown') return answer;
   const tunnelPorts = new Set(answer.tunnel.map((end) => parseSocketAddress(end).port));
   const remote = answer.client
     .map(parseSocketAddress)
-    .filter(({ port }) => !isOwnPort(port) && !tunnelPorts.has(port));
+    .filter(({ port }) => !isOwnPort(port, askedAtMs) && !tunnelPorts.has(port));
   return { kind: 'known', clients: remote.map(({ address }) => address) };
 }
 
