@@ -79,7 +79,10 @@ export function statusOf(
 
 /** A run stops members on purpose. The advice to start such a member again could give two servers one id. */
 function duringRun(checks: MemberChecks): MemberChecks {
-  return { ...checks, findings: checks.findings.filter(({ code }) => code !== 'cause-unknown') };
+  const findings = checks.findings.filter(
+    ({ code }) => code !== 'cause-unknown' && code !== 'waits-for-others',
+  );
+  return { ...checks, findings };
 }
 
 /** Whether clients can write, and the members agree, also in their data. */
