@@ -76,7 +76,7 @@ export const leftToAll = [
   { file: 'test/zookeeper-runs/versions.test.ts' },
   { file: 'test/zookeeper-servers/bounded-nodes.test.ts' },
 
-  // Variants of what the default suite also tests. Each takes half a minute or more.
+  // Variants of what the default suite also tests.
   { file: 'test/package.test.ts', tests: ['npm install git+file://… in a project', 'npx git+file://…'] },
   {
     file: 'test/zookeeper-runs/reconfigure.test.ts',

@@ -47,7 +47,7 @@ export interface AnnotatedPlan {
   readonly notes: readonly string[];
   /** Whether a member does not respond to this machine, and the plan assumes that it is healthy. */
   readonly assumesHealth: boolean;
-  /** Why `apply` would not start now, a clause each. Absent: the plan was made without a cluster. */
+  /** Why `apply` would not start now, a clause each. Absent without a cluster, or if there is nothing to change. */
   readonly notReady?: readonly string[];
 }
 

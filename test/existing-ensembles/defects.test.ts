@@ -8,7 +8,7 @@ import { type ClusterStatus, statusSchema } from '../../src/output/status/status
 import { quote } from '../../src/remote/quote.js';
 import { whyNoHosts } from '../../tools/dcos-lab/lab/requirements.js';
 import type { CommandEnd } from '../support/commands/command.js';
-import { type HostsLab, hostsLab } from '../support/dcos-lab/hosts-lab.js';
+import { bareHosts, type HostsLab } from '../support/dcos-lab/hosts-lab.js';
 import { jarsOf, startEnsemble, waitServing } from '../support/existing-ensembles/ensemble.js';
 import { type HiddenDefect, hiddenDefects, leaveFree } from '../support/existing-ensembles/hidden-defects.js';
 import { type NamedHosts, nameHosts } from '../support/existing-ensembles/named-hosts.js';
@@ -60,19 +60,7 @@ describe.skipIf(lacking !== null)(
 
     beforeAll(async () => {
       const jars = await jarsOf('3.8');
-      const shared = [{ here: jars.here, there: jars.there }];
-      const dcos = { version: '1.9.10', variant: 'open' };
-      lab = await hostsLab(
-        {
-          schema: 'succession.hosts-lab/1',
-          name: 'defects',
-          dcos,
-          bootstrap: '10.77.6.10',
-          masters: addresses,
-          shared,
-        },
-        '--bare',
-      );
+      lab = await bareHosts('defects', ['10.77.6.10', ...addresses], [jars]);
       hosts = await nameHosts(lab, addresses);
       const logging = `install -d /etc/zookeeper/conf
 printf '%s\\n' log4j.rootLogger=INFO,out log4j.appender.out=org.apache.log4j.ConsoleAppender \\
@@ -154,7 +142,8 @@ echo 'zookeeper ALL=(root) NOPASSWD: /usr/bin/systemctl * zookeeper.service' >/e
       const own = join(hosts.home, 'own.yaml');
       const access = ['--ssh-config', join(hosts.home, '.ssh', 'config'), '--ssh-user', 'zookeeper'];
       await hosts.cli('init', 'zk1', '--name', 'test', ...access, '--output-file', own);
-      const [usual] = [file, (file = own)];
+      const usual = file;
+      file = own;
       try {
         const [finding] = await findings();
         expect(finding).toMatchObject({ code: 'no-right' });

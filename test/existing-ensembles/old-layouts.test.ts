@@ -1,11 +1,11 @@
-// Two set-ups in which a usual command left a member down: `conf` inside the folder of the release, and a release
+// Two set-ups in which a usual command could leave a member down: `conf` inside the folder of the release, and a release
 // that never resolves a name again.
 
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { whyNoHosts } from '../../tools/dcos-lab/lab/requirements.js';
-import { type HostsLab, hostsLab } from '../support/dcos-lab/hosts-lab.js';
+import { bareHosts, type HostsLab } from '../support/dcos-lab/hosts-lab.js';
 import { jarsOf, startEnsemble, stopEnsemble } from '../support/existing-ensembles/ensemble.js';
 import { type NamedHosts, nameHosts } from '../support/existing-ensembles/named-hosts.js';
 import { configurationPath } from '../support/existing-ensembles/service.js';
@@ -36,19 +36,7 @@ describe.skipIf(lacking !== null)(`old layouts${lacking === null ? '' : ` (${lac
 
   beforeAll(async () => {
     const jars = await Promise.all(['3.4.6', '3.8.6', '3.9.5'].map(jarsOf));
-    const shared = jars.map(({ here, there }) => ({ here, there }));
-    const dcos = { version: '1.9.10', variant: 'open' };
-    lab = await hostsLab(
-      {
-        schema: 'succession.hosts-lab/1',
-        name: 'layouts',
-        dcos,
-        bootstrap: '10.77.7.10',
-        masters: addresses,
-        shared,
-      },
-      '--bare',
-    );
+    lab = await bareHosts('layouts', ['10.77.7.10', ...addresses], jars);
     hosts = await nameHosts(lab, addresses);
   });
 

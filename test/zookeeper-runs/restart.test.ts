@@ -3,7 +3,10 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { listRuns } from '../../src/engine/journal/run-folder.js';
 import { reportSchema } from '../../src/output/report/report.js';
+import { zookeeperLock } from '../../src/platforms/zookeeper/cluster-lock.js';
+import { clientReach } from '../../src/platforms/zookeeper/host/host-view.js';
 import { observeHost } from '../../src/platforms/zookeeper/host/observe-host.js';
 import { transportFor } from '../../src/platforms/transport-for.js';
 import { allCases } from '../support/all-cases.js';
@@ -93,6 +96,34 @@ test.runIf(allCases)(
     expect(report).toMatchObject({ status: 'finished', verifiedWrites: { lost: 0 } });
   },
 );
+
+// A restore from the backup of a run brings its lock back.
+test('plan and apply agree that the lock of a finished run is no obstacle', async () => {
+  const { cluster, clusterFile } = lab.lab;
+  const lock = zookeeperLock(clientReach(cluster), members);
+  const leaveLock = async (id: string, from: string | null): Promise<void> => {
+    const holder = {
+      run: id,
+      owner: 'a@b',
+      since: new Date().toISOString(),
+      token: id,
+      pid: 1,
+      pidSpace: null,
+    };
+    expect(await lock.acquire(holder, from, never)).toEqual({ kind: 'acquired' });
+    await lock.disconnect();
+  };
+  const change = ['--cluster', clusterFile, '--restart', observer];
+  await leaveLock('another', null);
+  expect((await run(lab.home, 'plan', ...change)).out).toMatch(
+    /^Not ready: run another holds the cluster's lock/,
+  );
+  const [finished = expect.fail('no run')] = await listRuns(lab.home);
+  await leaveLock(finished, 'another');
+  expect((await run(lab.home, 'plan', ...change)).out).toMatch(/^Safe/);
+  const end = await run(lab.home, 'apply', ...change, '--yes');
+  expect(end.status, end.err).toBe(0);
+});
 
 test('a command that fails on the second member leaves only that one down, and resume continues with the new setting', async () => {
   const before = await servers();

@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import { status } from '../../operations/status.js';
 import { statusDocument } from '../../output/status/status.js';
 import { exitStatus } from '../exit-status.js';
-import { EnvironmentCommand } from '../options/environment-command.js';
+import { detailsOption, EnvironmentCommand } from '../options/environment-command.js';
 import { clusterOption } from '../options/file-options.js';
 import { printResult, viewsOf } from '../terminal/print-result.js';
 import { terminalOperator, unlessFailed } from '../terminal/terminal-operator.js';
@@ -16,7 +16,7 @@ export function statusCommand(program: Program): Command {
     )
     .addOption(clusterOption())
     .option('--deep', 'also verify the newest snapshot and the transaction logs of each member')
-    .option('--details', 'show each finding of each host')
+    .addOption(detailsOption())
     .example(
       'Show the leader and the failure tolerance, with succession.yaml in the current folder',
       'succession status',
@@ -28,7 +28,7 @@ export function statusCommand(program: Program): Command {
     .note(
       'Exit status: 0 clients can write and the members agree, also in their data; 5 otherwise, or not known.',
     )
-    .action(async (options: { cluster?: string; deep?: boolean; details?: boolean }, command: Command) => {
+    .action(async (options: { cluster?: string; deep?: boolean }, command: Command) => {
       const context = program.context(command);
       const outcome = unlessFailed(
         context,
@@ -37,7 +37,7 @@ export function statusCommand(program: Program): Command {
           terminalOperator(context),
         ),
       );
-      printResult(context, outcome.status, viewsOf(statusDocument(outcome.status, options.details)));
+      printResult(context, outcome.status, viewsOf(statusDocument(outcome.status, context.details)));
       if (outcome.kind !== 'healthy') program.end(exitStatus.notAsExpected);
     });
 }

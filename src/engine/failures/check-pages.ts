@@ -139,7 +139,8 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     remedy: ['Renew it, then run `succession apply --restart HOST`.'],
   },
   'disk-low': {
-    meaning: 'Less than a tenth of the disk is free, and that is less than 5 GB or 20 snapshots.',
+    meaning:
+      'Less than a tenth of the disk is free. This is not reported while at least 5 GB are free and 20 more snapshots fit.',
     cause: 'Old snapshots and logs, or another program.',
     evidence: 'The free and the total space.',
     remedy: ['Free space, or enlarge the disk.'],
@@ -167,7 +168,7 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
   },
   'program-changed': {
     meaning:
-      'The server runs from a Java or from jars that have been removed. Nothing is known to name them any more.',
+      'The server runs from a Java or from jars that have been deleted. Its next start will probably use their successors, but no start has shown that they work.',
     cause: 'An update without a restart.',
     evidence: 'The path that is gone.',
     remedy: ['Restart one member while all others are healthy, to see that the new files work.'],

@@ -77,10 +77,14 @@ export async function releaseEnded(
   home: string,
   { run }: LockHolder,
 ): Promise<boolean> {
-  const folder = runFolder(home, run);
-  const state = await readableRun(folder);
-  if (state === null || !isOver(state)) return false;
-  return (await abandonRun({ ...ports, force: false }, folder, run)).kind === 'abandoned';
+  if (!(await hasEnded(home, run))) return false;
+  return (await abandonRun({ ...ports, force: false }, runFolder(home, run), run)).kind === 'abandoned';
+}
+
+/** Whether the state folder `home` shows this run as finished or abandoned. */
+export async function hasEnded(home: string, run: string): Promise<boolean> {
+  const state = await readableRun(runFolder(home, run));
+  return state !== null && isOver(state);
 }
 
 /**

@@ -5,7 +5,7 @@ import type { Stage } from '../../planner/plan.js';
 import { goneIn } from '../../planner/stage-state.js';
 import type { Failure } from '../contract/failure.js';
 import { notReady, readinessOf } from '../contract/host-problem.js';
-import { hasBegun, isRollback } from '../journal/run-state.js';
+import { isRollback } from '../journal/run-state.js';
 import { checkPlanMembers } from '../observe/member-problems.js';
 import type { Run } from '../run/run.js';
 
@@ -24,7 +24,7 @@ export async function checkMembersAgain(
 ): Promise<MembersChecked> {
   const state = log.state();
   const steps = state.stages.find(({ number }) => number === stage.number)?.steps ?? [];
-  const hasChangedMember = hasBegun(state, stage) && steps.some(({ step }) => step.kind !== 'seed');
+  const hasChangedMember = steps.some(({ step }) => step.kind !== 'seed');
   if (isRollback(state) || hasChangedMember) return { kind: 'ready', withOtherData: [] };
   const stages = state.plan.stages.filter(({ number }) => number >= stage.number);
   const rest = { ...state.plan, from: stage.from, gone: goneIn(state.plan, stage), stages };

@@ -6,6 +6,7 @@ import type { KnownObserver } from '../../engine/contract/observer.js';
 import type { Platform } from '../../engine/contract/platform.js';
 import type { Task, TaskContext } from '../../engine/contract/task.js';
 import { type TaskKind, taskTraits } from '../../engine/contract/task-kinds.js';
+import { hasEnded } from '../../engine/lifecycle/abandon.js';
 import { type ClusterSnapshot, servingOf } from '../../engine/observe/cluster-snapshot.js';
 import { checkPlanMembers } from '../../engine/observe/member-problems.js';
 import { planMisfit, snapshotFor } from '../../engine/observe/preflight.js';
@@ -39,10 +40,12 @@ interface PlanReadiness {
 }
 
 /**
+ * Checks the hosts, the members and the lock. On DC/OS it also makes the checks with which a run begins.
+ *
  * @param purpose with `apply`, the checks that a platform makes in the first task of a run are left to that run.
  */
 export function checkReadiness(
-  { signal: stop, say }: OperationContext,
+  { signal: stop, say, home }: OperationContext,
   { file, cluster, plan, observers, snapshot: known }: PlannedCluster,
   purpose: 'plan' | 'apply',
 ): Promise<PlanReadiness> {
@@ -63,7 +66,7 @@ export function checkReadiness(
             180_000,
             stop,
             async (signal) =>
-              (await startObstacle(cluster, platform, plan, snapshot, signal)) ??
+              (await startObstacle({ reach: cluster.reach, home }, platform, plan, snapshot, signal)) ??
               (await taskObstacle(tasks, file, signal)),
           )
         : null;
@@ -91,13 +94,13 @@ function faultNote({ host, seen, remedy }: HostProblem): string {
 /** A note is broken into lines, so it has no long command that the operator would copy. */
 function failureNote({ code, seen = [], next }: Obstacle): string {
   return code === 'leftover-data' && seen.length > 0
-    ? `${seen.join('; ')}. Check the address. apply refuses such a host before any change, and prints what empties it.`
+    ? `${seen.join('; ')}. Check the address. apply refuses such a host before any change, and says what to do.`
     : `Before apply: ${next.join('; ')}.`;
 }
 
 /** A run that holds the lock explains a cluster that does not fit the plan, so that run is named first. */
 async function startObstacle(
-  { reach }: LiveCluster,
+  { reach, home }: Pick<LiveCluster, 'reach'> & Pick<OperationContext, 'home'>,
   platform: Platform,
   plan: Plan,
   snapshot: ClusterSnapshot,
@@ -113,6 +116,8 @@ async function startObstacle(
     case 'free':
       return misfit;
     case 'held':
+      // `apply` releases the lock of such a run.
+      if (await hasEnded(home, lock.by.run)) return misfit;
       return {
         message: `run ${lock.by.run} holds the cluster's lock`,
         next: ['end that run: see succession runs'],

@@ -77,6 +77,15 @@ test('the report names new members that do not start after a reboot', () => {
   const tasks = [{ ...task, ignoredBy: null, outputs: { withoutBoot: ['10.0.0.4'] } }];
   const answers = reportFacts({ ...finished, purpose: 'apply', tasks });
   expect(answers.find(({ label }) => label === 'To do')?.more).toContain('Nothing on 10.0.0.4 starts');
+  const ignored = reportFacts({
+    ...finished,
+    purpose: 'apply',
+    hosts: [],
+    tasks: [...withIgnored.tasks, ...tasks],
+  });
+  expect(ignored.find(({ label }) => label === 'To do')?.more).toMatch(
+    /ignored by.*Nothing on 10\.0\.0\.4 starts/,
+  );
 });
 
 test('the report names the clients of removed members, and the data from before the run', () => {

@@ -157,10 +157,9 @@ function toDoAnswer(report: RunReport): Answer {
   const usual = toDoAfterChange(report);
   if (ignored.length === 0) return usual;
   const checks = ignored.map((task) => `${capital(task.sentence)} (ignored by ${task.ignoredBy ?? ''}).`);
-  const further = usual.text === 'Nothing' ? [] : [`${usual.text}: ${usual.more ?? ''}`];
   return {
     text: `Repair ${countWords(ignored.length, 'ignored check')}`,
-    more: [...checks, ...further].join(' '),
+    more: [...checks, `Besides that: ${usual.text}.`, usual.more ?? ''].join(' '),
     tone: 'warn',
   };
 }

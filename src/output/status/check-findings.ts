@@ -75,10 +75,12 @@ function blocksOf([first, ...others]: readonly MemberFinding[]): readonly Block[
 
 const comparisons: Readonly<Record<MemberChecks['dataCompared'], string>> = {
   digests: 'The data were compared by their digests.',
-  'node-counts': 'The data were compared only by the number of znodes: these servers report no digests.',
+  'node-counts': 'The data were compared only by the number of znodes, not by digests.',
   nothing: 'The data of the members were not compared.',
 };
 
-function scopeSentence({ dataCompared, isDeep }: MemberChecks): string {
-  return `${comparisons[dataCompared]} ${isDeep ? 'Snapshots and logs were read.' : '--deep also reads snapshots and logs.'}`;
+function scopeSentence({ dataCompared, isDeep, findings }: MemberChecks): string {
+  if (!isDeep) return `${comparisons[dataCompared]} --deep also reads snapshots and logs.`;
+  const exception = findings.some(({ effect }) => effect === 'unchecked') ? ', except as noted above' : '';
+  return `${comparisons[dataCompared]} Snapshots and logs of the running members were read${exception}.`;
 }

@@ -1,8 +1,10 @@
 // Says why a member does not serve, from its log and its sockets. Pure.
 
 import { memberFinding, type MemberFinding } from '../../engine/contract/member-checks.js';
+import { isLoopback } from '../../model/address.js';
 import { conditionOf } from '../../model/member-condition.js';
 import { formatList } from '../../model/wording.js';
+import { parseSocketAddress } from '../hosts/socket-address.js';
 import { knownMessages } from './known-messages.js';
 import type { CheckedMember } from './read-server.js';
 
@@ -51,36 +53,27 @@ function partsWith(line: string, pattern: RegExp): readonly string[] {
   return known === undefined ? [line] : [...new Set([known, ...parts.slice(-1)])];
 }
 
-/** The sockets that listen at this port. */
-function socketsAt({ host }: Pick<CheckedMember, 'host'>, port: number): readonly string[] {
-  return host.listens.filter((socket) =>
-    socket.endsWith(`:${port.toString(16).toUpperCase().padStart(4, '0')}`),
-  );
+/** The addresses at which the server listens on this port. */
+function addressesAt({ host }: Pick<CheckedMember, 'host'>, port: number): readonly string[] {
+  return host.listens
+    .map(parseSocketAddress)
+    .flatMap((socket) => (socket.port === port ? [socket.address] : []));
 }
 
 function otherPortCause(member: CheckedMember): MemberFinding | null {
   const { address, settings, ports, paths } = member;
   const named = Number(settings.get('clientPort'));
-  if (socketsAt(member, named).length === 0 || socketsAt(member, ports.clientPort).length > 0) return null;
+  if (addressesAt(member, named).length === 0 || addressesAt(member, ports.clientPort).length > 0)
+    return null;
   const seen = `it listens for clients at port ${named}, and Succession asks port ${ports.clientPort}`;
   const remedy = `correct clientPort in ${paths.configuration} and restart it, or correct the port in the cluster file`;
   return memberFinding('not-serving', address, seen, remedy);
 }
 
-/** The kernel writes an address in hexadecimal, with the bytes of each 32 bits reversed. */
-function isLoopbackSocket(socket: string): boolean {
-  return /^(?:0{16}FFFF0000)?[0-9A-F]{6}7F:|^0{24}01000000:/.test(socket);
-}
-
 function socketCause({ address, host, ports, shell, paths }: CheckedMember): MemberFinding | null {
-  const sockets = socketsAt({ host }, ports.electionPort);
+  const addresses = addressesAt({ host }, ports.electionPort);
   // In a lab, all servers have addresses of the loopback.
-  if (
-    sockets.length === 0 ||
-    !sockets.every(isLoopbackSocket) ||
-    /^(?:127\.|localhost$|::1$)/.test(shell.dial)
-  )
-    return null;
+  if (addresses.length === 0 || !addresses.every(isLoopback) || isLoopback(shell.dial)) return null;
   const seen = `its election port ${ports.electionPort} listens only at a loopback address, which no other member reaches`;
   const remedy = `correct the line for ${shell.dial} in /etc/hosts, or set quorumListenOnAllIPs=true in ${paths.configuration}. Then restart it`;
   return memberFinding('not-serving', address, seen, remedy);
@@ -120,14 +113,16 @@ function unreachedPeers({ address, host }: CheckedMember): MemberFinding | null 
   );
 }
 
+/** Java's exceptions for a failed connection, each with its words in a finding. */
+const connectionObstacles: readonly (readonly [RegExp, string])[] = [
+  [/UnknownHostException/, 'unknown name'],
+  [/Connection refused/, 'connection refused'],
+  [/No route to host/, 'no route to host'],
+  [/[Cc]onnect timed out/, 'timed out'],
+];
+
 function obstacleIn(line: string): string {
-  if (line.includes('UnknownHostException')) return 'unknown name';
-  return (
-    /Connection refused|No route to host|onnect timed out/
-      .exec(line)?.[0]
-      .replace('onnect ', '')
-      .toLowerCase() ?? 'see the log'
-  );
+  return connectionObstacles.find(([pattern]) => pattern.test(line))?.[1] ?? 'see the log';
 }
 
 /** So many errors fit on a screen. */

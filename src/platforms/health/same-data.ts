@@ -30,7 +30,7 @@ type Comparison = Pick<MemberChecks, 'dataCompared' | 'findings'>;
 
 /** `trackDigests` needs four samples for a verdict. A follower can be a transaction behind in some of them. */
 const maxRounds = 10;
-/** The other questions of a command open sessions at the same time. */
+/** Each write between two samples spoils an attempt, and so does each session that another check opens. */
 const maxCountAttempts = 20;
 
 /** `first`: what the members have just reported. `withoutDigests`: members with `digest.enabled=false`. */
@@ -122,7 +122,7 @@ async function compareCounts(
     before = now;
   }
   const seen =
-    'the members report no digests, and they were never at the same transaction for a count of their nodes';
+    'no digests could be compared, and the members were never at the same transaction for a count of their nodes';
   const remedy = 'repeat the command while clients write less';
   return { dataCompared: 'nothing', findings: [unchecked('data-differ', null, seen, remedy)] };
 }

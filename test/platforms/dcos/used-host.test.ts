@@ -254,6 +254,6 @@ test('plan names the paths of a used host, and still plans for a host that does 
   });
   expect(await planFor('10.0.0.9')).toMatchObject({
     kind: 'planned',
-    notReady: [expect.stringMatching(/10\.0\.0\.9.*no route/)],
+    notReady: ["10.0.0.9 can't be observed: no route"],
   });
 });

@@ -49,6 +49,22 @@ echo "$((1 + 1)) {address}" >{directory}/result`;
   expect(readFileSync(join(fake.home(address), 'result'), 'utf8')).toBe('2 127.0.0.1\n');
 });
 
+test('a server whose logs the command has taken away starts only when they are back', async () => {
+  const fake = fakePlatform();
+  runningMember(fake, address);
+  const data = join(fake.home(address), 'data');
+  put(join(data, 'version-2/snapshot.1'), '');
+  const whileStopped = '[ -e {directory}/taken ] || mv {directory}/data/version-2/log.1 {directory}/taken';
+  const attempt = () => fake.platform.perform({ ...restart, whileStopped }, actionContext(never));
+  const refusal = { kind: 'failed', reason: expect.stringContaining('has no file log.*') as string };
+  expect(await attempt()).toMatchObject(refusal);
+  expect(await attempt()).toMatchObject(refusal);
+  expect(await observed(fake.platform, address)).toMatchObject({ running: false });
+  put(join(data, 'version-2/log.1'), '');
+  expect(await attempt()).toMatchObject({ kind: 'done' });
+  expect(existsSync(join(data, 'succession.expected-files'))).toBe(false);
+});
+
 test('a restart that waited for an earlier one is done', async () => {
   const fake = fakePlatform();
   runningMember(fake, address);

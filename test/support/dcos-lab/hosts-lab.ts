@@ -43,6 +43,20 @@ export function innerProcess({ child }: RunningCommand): number {
   return Number(readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').trim().split(' ')[0]);
 }
 
+/** Starts hosts without DC/OS. The lab calls the first one its bootstrap host. Each sees the folders `shared`. */
+export function bareHosts(
+  name: string,
+  [bootstrap, ...masters]: readonly string[],
+  shared: readonly { readonly here: string; readonly there: string }[],
+): Promise<HostsLab> {
+  const dcos = { version: '1.9.10', variant: 'open' };
+  const folders = shared.map(({ here, there }) => ({ here, there }));
+  return hostsLab(
+    { schema: 'succession.hosts-lab/1', name, dcos, bootstrap, masters, shared: folders },
+    '--bare',
+  );
+}
+
 /** Starts the hosts of a lab file. `--bare` installs nothing on them. */
 export async function hostsLab(file: object, ...options: readonly '--bare'[]): Promise<HostsLab> {
   const home = mkdtempSync(join(tmpdir(), 'succession-hosts-'));

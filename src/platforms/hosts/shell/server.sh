@@ -12,6 +12,15 @@ has_data() {
   return 1
 }
 
+# has_file FOLDER KIND
+# Succeeds if FOLDER has a snapshot or a transaction log. KIND is `snapshot` or `log`.
+has_file() {
+  for entry in "$1/version-2/$2".*; do
+    [ ! -f "$entry" ] || return 0
+  done
+  return 1
+}
+
 # process_name PID
 # Prints BOOT_ID/PID/START, or nothing if the process is gone. Linux uses a process id again, but no later
 # process gets this name. START is field 22 of /proc/PID/stat, in ticks since the boot.

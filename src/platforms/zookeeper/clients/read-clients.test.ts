@@ -17,9 +17,10 @@ import {
 import { directConnector } from '../../../clients/connector.js';
 import { localTransport } from '../../../remote/local.js';
 import type { Transport } from '../../../remote/transport.js';
+import { parseSocketAddress } from '../../hosts/socket-address.js';
 import type { ClusterHosts } from '../cluster-file.js';
 import { clientsTasks } from './clients-tasks.js';
-import { parseSocketAddress, readClients } from './read-clients.js';
+import { readClients } from './read-clients.js';
 
 /** The second member of a cluster has connections from these addresses at a port of its `zoo.cfg`, or of the cluster file. */
 async function connected(

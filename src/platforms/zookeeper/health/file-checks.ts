@@ -100,7 +100,8 @@ function otherList(member: PlainMember, others: readonly PlainMember[]): Mismatc
   // If no member's list can be read, it can be in a form that only Succession does not know.
   if (listFault !== null)
     return others.some((other) => other.listFault === null) ? { seen: listFault, remedy } : null;
-  // A run and a reconfiguration write the list before the server has it. Nobody restarts an observer for a new list.
+  // A run and a reconfiguration write the list before the server has it. An observer does not vote, so its list is
+  // not compared.
   const isWritten = observed.isBehind === true || isSettingOn(member, 'reconfigEnabled');
   if (observed.ensemble === null || isWritten || service.mode === 'observer') return null;
   if (observed.ensemble.length === 0) return { seen: `${paths.configuration} has no server list`, remedy };

@@ -2,14 +2,6 @@
 
 . ./host.sh
 
-# has_file FOLDER KIND: whether FOLDER has a snapshot or a transaction log. KIND is `snapshot` or `log`.
-has_file() {
-  for entry in "$1/version-2/$2".*; do
-    [ ! -f "$entry" ] || return 0
-  done
-  return 1
-}
-
 # The version comes from the file `release` of the Java runtime. Root must not run `java -version`: the
 # account of the server could have replaced that program.
 java=

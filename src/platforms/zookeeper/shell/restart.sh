@@ -13,13 +13,6 @@
 : "${restore_from?}"   # The file in `data` whose content zoo.cfg gets back, if it exists. Empty: none.
 : "${while_stopped?}"  # The command of --while-stopped. Empty: none.
 
-require_snapshot() {
-  for entry in "$data/version-2"/snapshot.*; do
-    [ ! -f "$entry" ] || return 0
-  done
-  fail no-snapshot "$data/version-2"
-}
-
 # Only the first attempt saves zoo.cfg, because a later one finds the changed file. zoo.cfg can contain
 # passwords, so other accounts must not read the saved file.
 save_configuration_once() {
@@ -36,13 +29,9 @@ list_keys() {
   sed -nE 's/^[[:space:]]*(server\.[0-9]+|dynamicConfigFile)[[:space:]=:].*/\1/p' | sort -u | tr '\n' ' '
 }
 
-# Prints which of the words `snapshot` and `log` begin the name of a data file.
-data_kinds() {
-  for kind in snapshot log; do
-    for entry in "$data/version-2/$kind".* "$log/version-2/$kind".*; do
-      if [ -f "$entry" ]; then echo "$kind"; break; fi
-    done
-  done
+# has_kind KIND: whether the server has a file of this kind, which is `snapshot` or `log`.
+has_kind() {
+  has_file "$data" "$1" || has_file "$log" "$1"
 }
 
 # The proof assumes that the server returns with its server list, its id and its data. An empty server could
@@ -69,20 +58,31 @@ require_what_it_had() (
     done
   fi
   [ "$needs_data" = no ] || has_data || fail lost-data "$data/version-2"
-  for kind in $former_kinds; do
-    data_kinds | grep -qx "$kind" || fail lost-files "$kind"
+  for kind in $expected_kinds; do
+    has_kind "$kind" || fail lost-files "$kind"
   done
   read_id
   # A standalone server needs no myid, and a container can write it at its start.
   [ -n "$copy" ] || [ -z "$(list_keys <"$configuration")" ] || [ "$id" = "$(decode "$myid")" ] || fail lost-id "$data/myid"
 )
 
+# The server must keep the kinds of files that it had before the first attempt. Example: the command deletes
+# the logs, so the run stops. `resume` then finds no logs before the command. It learns from the file
+# `succession.expected-files` that there were some, and stops again until the operator has restored them.
+# shellcheck disable=SC2031 # `data` is meant to keep its value.
 run_operator_command() {
+  expected_file=$data/succession.expected-files
+  expected_kinds=
+  for kind in snapshot log; do
+    if has_kind "$kind" || grep -qsw "$kind" "$expected_file"; then expected_kinds="$expected_kinds $kind"; fi
+  done
+  [ -z "$expected_kinds" ] || write_file "$expected_file" "$(echo "$expected_kinds" | base64)"
   run_command while-stopped "$while_stopped"
   say did 'ran the command of --while-stopped'
   # The scripts of a package can start the server. It stops again, so that it reads all changes.
   ! alive || stop_server
   require_what_it_had || exit
+  rm -f "$expected_file"
 }
 
 read_new_files
@@ -90,7 +90,7 @@ read_new_files
 
 # shellcheck disable=SC2031 # `data` is meant to keep its value.
 if ! has_stamp; then
-  [ "$needs_snapshot" = no ] || require_snapshot
+  [ "$needs_snapshot" = no ] || has_file "$data" snapshot || fail no-snapshot "$data/version-2"
   [ -z "$save_as" ] || save_configuration_once
   if [ -n "$restore_from" ] && [ -e "$data/$restore_from" ]; then
     zoo_cfg=$(base64 <"$data/$restore_from" | tr -d '\n')
@@ -100,7 +100,6 @@ if ! has_stamp; then
   # Only a standalone server that has never had a client runs without files.
   if has_data || ! alive; then needs_data=yes; else needs_data=no; fi
   stop_server
-  former_kinds=$(data_kinds)
   [ -z "$while_stopped" ] || run_operator_command
   # Last: if the script is killed above, the next attempt repeats the work.
   write_file "$stamp_file" "$stamp"

@@ -32,10 +32,21 @@ recent_log() {
   fi
 }
 
-# log_end NAME: reads the log with this name from the standard input, and prints a sentence with its last errors.
+# Reads a log, and leaves out stack traces, lines that can contain secrets, and the server's remarks on
+# connections that read its state.
+plain_lines() {
+  grep -vE '^([[:space:]]|$)|Picked up [A-Z_]*OPTIONS|[Pp]assword|First digest mismatch' |
+    grep -vE 'Len error|session 0x0|ZooKeeperServer not running|Processing [a-z]+ command' | uniq
+}
+
+# log_end NAME: reads the log with this name from the standard input, and prints a sentence with its last 5
+# errors. If no line looks like an error, the sentence has the last 5 lines.
 log_end() {
-  errors=$(log_errors | tail -n 5 | sed 's/ | /; /g' | awk '{ printf "%s%s", (NR > 1 ? "; " : ""), $0 }' | tail -c 1500)
-  if [ -n "$errors" ]; then printf '%s ends with: %s' "$1" "$errors"; else printf '%s has no error' "$1"; fi
+  whole_log=$(cat)
+  lines=$(printf '%s\n' "$whole_log" | log_errors)
+  [ -n "$lines" ] || lines=$(printf '%s\n' "$whole_log" | plain_lines)
+  lines=$(printf '%s\n' "$lines" | tail -n 5 | sed 's/ | /; /g' | awk '{ printf "%s%s", (NR > 1 ? "; " : ""), $0 }' | tail -c 1500)
+  if [ -n "$lines" ]; then printf '%s ends with: %s' "$1" "$lines"; else printf '%s has no error' "$1"; fi
 }
 
 # Prints the end of the server's recent log, or what to check if there is none.

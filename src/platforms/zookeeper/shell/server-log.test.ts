@@ -34,10 +34,10 @@ test('the log of a member says why it refused a host, also before thousands of c
 });
 
 test('the end of a log has no Java options of the environment', () => {
-  const log = 'Picked up JAVA_TOOL_OPTIONS: -Dzookeeper.ssl.keyStore.password=secret\nError: no space left\n';
+  const log = 'Picked up JAVA_TOOL_OPTIONS: -Dzookeeper.ssl.keyStore.password=secret\nno space left\n';
   const host = fakeHostView();
   const script = hostScript(host, serverLogLibrary(host), 'log_end server.log');
   expect(execFileSync('sh', ['-c', script], { input: log, encoding: 'utf8' })).toBe(
-    'server.log ends with: Error: no space left',
+    'server.log ends with: no space left',
   );
 });

@@ -6,7 +6,7 @@ import {
   freeSpace,
   lackOfSpace,
 } from '../../../../src/platforms/zookeeper/backup/backup-files.js';
-import { parseSocketAddress } from '../../../../src/platforms/zookeeper/clients/read-clients.js';
+import { parseSocketAddress } from '../../../../src/platforms/hosts/socket-address.js';
 import { parseClusterFile } from '../../../../src/platforms/zookeeper/cluster-file.js';
 import { withContainerNames } from '../../../../src/platforms/zookeeper/discover/container-name.js';
 import { memberOn, serversOf } from '../../../../src/platforms/zookeeper/discover/found-member.js';
@@ -334,7 +334,7 @@ export const zookeeperParsers: readonly Parser[] = [
   },
   {
     name: 'address of a socket',
-    files: inZookeeper('clients/read-clients'),
+    files: [...inZookeeper('clients/read-clients'), 'platforms/hosts/socket-address'],
     seeds: [
       '0100007F:0885',
       '0000000000000000FFFF00000100007F:0885',
