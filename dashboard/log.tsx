@@ -78,6 +78,7 @@ function recordEvidence(record: JournalRecord): readonly string[] {
     case 'reseed':
     case 'stage-done':
     case 'seeds-given-up':
+    case 'members-given-up':
     case 'rollback-started':
     case 'run-paused':
     case 'run-finished':

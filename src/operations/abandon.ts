@@ -4,7 +4,8 @@ import * as z from 'zod';
 import { readableRun, listRuns, runFolder } from '../engine/journal/run-folder.js';
 import type { RunState } from '../engine/journal/run-state.js';
 import { type AbandonPorts, abandonRun } from '../engine/lifecycle/abandon.js';
-import { removeSecondServers } from '../engine/lifecycle/remove-seeds.js';
+import { discardSeeds } from '../engine/lifecycle/remove-seeds.js';
+import { formatList } from '../model/wording.js';
 import { zookeeperLock } from '../platforms/zookeeper/cluster-lock.js';
 import { clearWrites } from '../platforms/zookeeper/platform.js';
 import { pause } from '../remote/pause.js';
@@ -38,7 +39,7 @@ type Ended =
   | { readonly kind: 'lock-released' }
   | { readonly kind: 'already-over' };
 
-/** Abandons a run. The changes that it has made stay. */
+/** Abandons a run. Its changes of members stay, and its seeds are removed. */
 export function abandon(options: z.input<typeof requestSchema>, operator: Operator): Promise<Ended | Failed> {
   return operate(requestSchema, options, operator, abandonRequested);
 }
@@ -88,10 +89,13 @@ async function abandonRequested(
       if (end.was === 'live') return { kind: 'lock-released' };
       if (end.was === 'over') return { kind: 'already-over' };
       if (cluster !== null) await clearWrites(cluster.reach, addresses, { run }, deadline(30_000));
-      if (cluster !== null && state !== null)
-        await withTransport(cluster, (transport) =>
-          removeSecondServers(cluster.platformOver(transport, state.observers), state, deadline(30_000)),
+      if (cluster !== null && state !== null) {
+        const emptied = await withTransport(cluster, (transport) =>
+          discardSeeds(cluster.platformOver(transport, state.observers), state, deadline(60_000)),
         );
+        if (emptied.length > 0)
+          context.say(`The copy of the data on ${formatList(emptied)} is removed. It never had a vote.`);
+      }
       return { kind: 'abandoned', state };
   }
 }

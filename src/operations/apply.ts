@@ -6,13 +6,14 @@ import { approvalScopes } from '../engine/contract/approvals.js';
 import { withSyncTime } from '../engine/contract/settings.js';
 import { newRunName, runFolder } from '../engine/journal/run-folder.js';
 import type { ClusterSnapshot } from '../engine/observe/cluster-snapshot.js';
-import { commonFields, lineSchema, operate, type OperationContext } from './operate.js';
-import type { Confirmation, Operator, Planned, Review } from './operator.js';
+import { commonFields, lineSchema, operate } from './operate.js';
+import type { Operator, Planned } from './operator.js';
 import { changeFields } from './planning/change-request.js';
 import { planInputSchema } from './planning/plan-file.js';
 import { reviewChange } from './planning/review-change.js';
-import { type Failed, refuseIfAborted } from './problem.js';
+import type { Failed } from './problem.js';
 import { concludeRun, type RunOutcome } from './run/conclude-run.js';
+import { type Declined, hasConsent } from './run/consent.js';
 import { beginRun } from './run/drive-run.js';
 import { ignoredKinds, ignoreField, notifyFields, productionLoad, taskLossField } from './run/run-choices.js';
 import { soakField, chosenSoakMs, withSoak } from './run/soak-option.js';
@@ -39,12 +40,6 @@ const requestSchema = z.strictObject({
 
 export type ApplyOptions = z.input<typeof requestSchema>;
 
-/** The operator has not consented to the plan, or not to each of its risks. Nothing was changed. */
-export interface Declined {
-  readonly kind: 'declined';
-  readonly review: Review;
-}
-
 /** `Planned`: no run has started, because of `dryRun` or because the plan has no stages. */
 export type ApplyOutcome = RunOutcome | Planned | Declined | Failed;
 
@@ -63,7 +58,7 @@ export function apply(options: ApplyOptions, operator: Operator = {}): Promise<A
     if (change.kind !== 'ready') return { ...change, plan: withSoak(change.plan, soakMs) };
     const { cluster, readyAtMs } = change;
     const review = { ...change.review, plan: withSoak(change.review.plan, soakMs) };
-    if (!includesRisks(await consentOf(context, review), review)) return { kind: 'declined', review };
+    if (!(await hasConsent(context, review))) return { kind: 'declined', review };
 
     makeStateFolder(context.home);
     const folder = runFolder(context.home, newRunName(Date.now()));
@@ -87,26 +82,6 @@ export function apply(options: ApplyOptions, operator: Operator = {}): Promise<A
     });
     return concludeRun(context, folder, end);
   });
-}
-
-/** The operator's answer. An abort ends the wait for it. */
-async function consentOf({ operator, signal }: OperationContext, review: Review): Promise<Confirmation> {
-  refuseIfAborted(signal);
-  const aborted = new Promise<false>((settle) => {
-    signal.addEventListener('abort', () => settle(false), { once: true });
-  });
-  const consent = await Promise.race([operator.confirm?.(review), aborted]);
-  refuseIfAborted(signal);
-  return consent ?? false;
-}
-
-/**
- * Whether the answer is a consent that covers each risk. In JavaScript an answer can be anything, such as
- * `'no'`.
- */
-function includesRisks(consent: Confirmation, { risks }: Review): boolean {
-  const accepted = consent === true ? [] : consent === false ? null : consent.acceptedRisks;
-  return Array.isArray(accepted) && risks.every(({ kind }) => accepted.includes(kind));
 }
 
 /** The longest time that a member gives a follower to copy the data. Null when no host reports it. */

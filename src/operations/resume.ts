@@ -1,7 +1,10 @@
 // `resume` and `rollback`: continue an unfinished run on its cluster, or on the lab of its rehearsal.
 
 import * as z from 'zod';
+import { isRollback } from '../engine/journal/run-state.js';
 import { resumeRun, rollbackRun } from '../engine/lifecycle/lifecycle.js';
+import { wayBack } from '../engine/lifecycle/way-back.js';
+import type { Direction } from '../engine/loop/ways-on.js';
 import { isWorkedOn } from '../engine/lock/process-lock.js';
 import { ownLab } from '../lab/processes/daemon-client.js';
 import { readCluster } from './cluster/cluster-file.js';
@@ -13,7 +16,9 @@ import { type Failed, notAsExpected, ProblemError } from './problem.js';
 import { labOfRun, removeLab } from './rehearsal/rehearsal-lab.js';
 import { repeatCommand } from './rehearsal/repeat-simulation.js';
 import { concludeRun, type RunOutcome } from './run/conclude-run.js';
+import type { Declined } from './run/consent.js';
 import { driveRun } from './run/drive-run.js';
+import { decideOnLosses, lossFields } from './run/lost-members.js';
 import {
   continuedChoices,
   ignoreField,
@@ -31,6 +36,7 @@ const requestSchema = z.strictObject({
   ...ignoreField,
   ...taskLossField,
   ...soakField,
+  ...lossFields,
   /** The name of the run. Default: the newest unfinished run in `home`. */
   run: lineSchema.optional(),
   /** Continue while no quorum serves, in a copy of `home`. Make sure that no other process drives the run. */
@@ -39,27 +45,28 @@ const requestSchema = z.strictObject({
 
 export type ResumeOptions = z.input<typeof requestSchema>;
 
-export type ResumeOutcome = RunOutcome | Failed;
+/** `Declined` comes only after `down` or `gone`. */
+export type ResumeOutcome = RunOutcome | Declined | Failed;
 
-/** Continues a run that was paused, stopped or killed. The consent to its plan still holds. */
+/** Continues a run that was paused, stopped or killed. The consent to its plan still holds. With `down` or `gone`, it asks `operator.confirm`. */
 export function resume(options: ResumeOptions = {}, operator: Operator = {}): Promise<ResumeOutcome> {
   return operate(requestSchema, options, operator, (context, request) =>
-    continueRun(context, request, resumeRun),
+    continueRun(context, request, 'resume'),
   );
 }
 
 /** Undoes the current stage of an unfinished run: outgoing members return, and new members leave. */
 export function rollback(options: ResumeOptions = {}, operator: Operator = {}): Promise<ResumeOutcome> {
   return operate(requestSchema, options, operator, (context, request) =>
-    continueRun(context, request, rollbackRun),
+    continueRun(context, request, 'rollback'),
   );
 }
 
 async function continueRun(
   context: OperationContext,
   request: z.output<typeof requestSchema>,
-  work: typeof resumeRun,
-): Promise<RunOutcome> {
+  direction: Direction,
+): Promise<RunOutcome | Declined> {
   const folder = await chooseOpenRun(context, request.run);
   const clusterFile = clusterFileOfRun(folder);
   const state = await readRun(folder);
@@ -68,7 +75,13 @@ async function continueRun(
   if (state.status === 'finished' || state.status === 'abandoned') {
     // The process of a rehearsal can have died before it could end the lab.
     if (isRehearsal) await removeLab(context, lab);
-    return concludeRun(context, folder, { kind: 'already-over', state });
+    const over = await concludeRun(context, folder, { kind: 'already-over', state });
+    const isTooLate =
+      direction === 'rollback' &&
+      state.status === 'finished' &&
+      state.purpose === 'apply' &&
+      !isRollback(state);
+    return isTooLate ? { kind: 'refused', run: folder.run, failure: wayBack(state) } : over;
   }
   if (state.simulation !== null)
     throw notAsExpected(
@@ -87,12 +100,17 @@ async function continueRun(
     const cluster = await readCluster(clusterFile, context.signal);
     const choices = await continuedChoices(context, folder, state, request);
     // An operation that finds the run busy changes nothing, not even its recipients.
-    if (!(await isWorkedOn(folder.path))) await saveRecipients(folder, request);
-    const { plan, settings, observers } = state;
+    if (await isWorkedOn(folder.path)) return { kind: 'busy', run: folder.run };
+    const losses = await decideOnLosses(context, { cluster, state }, direction, request);
+    if (losses.kind === 'declined') return losses;
+    if (losses.kind === 'refused') return { ...losses, run: folder.run };
+    await saveRecipients(folder, request);
+    const { plan, settings, observers } = losses.state;
+    const work = direction === 'resume' ? resumeRun : rollbackRun;
     const end = await driveRun(
       context,
       { folder, plan, settings, choices, servers: { kind: 'live', cluster, observers } },
-      (ports) => work({ ...ports, force: request.force }, folder),
+      (ports) => work({ ...ports, force: request.force, givenUp: losses.givenUp }, folder),
     );
     const outcome = await concludeRun(context, folder, end);
     if (isRehearsal && end.kind === 'finished') await removeLab(context, lab);

@@ -2,6 +2,8 @@
 
 import * as z from 'zod';
 import { withReachabilityMonitor } from '../clients/reachability-monitor.js';
+import { clusterOptionFor } from '../engine/contract/lost-member.js';
+import { commandsAfterStatus } from '../output/status/next-commands.js';
 import type { ClusterStatus } from '../output/status/status.js';
 import { deadline, deepCheckLimitMs } from './cluster/cluster.js';
 import { clusterFile, readCluster } from './cluster/cluster-file.js';
@@ -40,7 +42,9 @@ export function status(options: StatusOptions = {}, operator: Operator = {}): Pr
           say: context.say,
           runs: localRuns(context, file),
         });
-        return { kind: isHealthy(found) ? 'healthy' : 'unhealthy', status: found } as const;
+        const next = commandsAfterStatus(found, cluster.platform, clusterOptionFor(request.cluster ?? ''));
+        const kind = isHealthy(found) ? 'healthy' : 'unhealthy';
+        return { kind, status: next.length === 0 ? found : { ...found, next } } as const;
       },
     ),
   );

@@ -29,6 +29,7 @@ import {
   requestFaults,
   rollingChangeFinding,
 } from './findings/request-findings.js';
+import { halfDoneFindings, halfDoneStages, noOrderFinding } from './half-done.js';
 import { singleMasterReason } from './findings/single-master.js';
 import { refusedNote } from './wording.js';
 import { traitsOf } from './platform-traits.js';
@@ -56,6 +57,7 @@ function unproved(request: PlanRequest): Proof {
 
 /** Plans a change. The same request gives the same plan, byte for byte. */
 export function makePlan(request: PlanRequest): PlanResult {
+  if (request.halfDone !== undefined) return planFor(request, request.change);
   if (request.reconfigure === true) return planFor(request, withFreeIds(request));
   const usual = planFor(request, request.change);
   if (request.quorumKerberos !== true || usual.kind !== 'planned' || servesAlways(usual.plan)) return usual;
@@ -102,6 +104,9 @@ function planFor(request: PlanRequest, change: Change): PlanResult {
     const services = request.stageFindings?.(stages) ?? [];
     const findings = [
       ...proofFindings(proof),
+      ...(request.halfDone === undefined
+        ? []
+        : halfDoneFindings({ ...request, from: current }, request.halfDone)),
       ...stepFindings(stages, request.gone ?? [], settingOf(request).family),
       ...upgradeFindings(stages),
       ...services,
@@ -115,11 +120,18 @@ function planFor(request: PlanRequest, change: Change): PlanResult {
   const alternatives = alternativesTo(request, goal.value);
   const unreachable = { policy: request.idPolicy, current, target, alternatives, candidates: blocks.value };
   const why =
-    found !== null
-      ? [unscheduledFinding(request, found)]
-      : hasRollingChangeBug(request.zookeeper)
-        ? [rollingChangeFinding(request)]
-        : unreachableFindings(unreachable);
+    request.halfDone !== undefined
+      ? [
+          noOrderFinding(
+            { from: current, to: target },
+            found?.kind === 'unscheduled' ? (found.refuted?.counterexample?.events ?? []) : [],
+          ),
+        ]
+      : found !== null
+        ? [unscheduledFinding(request, found)]
+        : hasRollingChangeBug(request.zookeeper)
+          ? [rollingChangeFinding(request)]
+          : unreachableFindings(unreachable);
   const single =
     restarts.length + alternatives.length === 0 ? singleMasterFinding(request, target, found) : null;
   const findings = [...(single === null ? why : [single]), ...noted];
@@ -146,6 +158,8 @@ function attempt(request: PlanRequest, goal: Goal, consents: Consents): BuiltSta
 function voterStages(request: PlanRequest, goal: Goal, setting: StageOptions): BuiltStages | null {
   const { current } = request;
   const { restarts } = goal;
+  if (request.halfDone !== undefined)
+    return halfDoneStages({ from: current, to: goal.target }, request.halfDone, setting);
   if (restarts.length > 0) return restartStages(request, restarts, setting);
   if (request.reconfigure === true) return reconfigureStages(current, goal, setting);
   const isChange = !sameEnsemble(current, goal.target);
@@ -307,7 +321,8 @@ function planOf(
 ): Plan {
   const { observers: before = [] } = request;
   return {
-    schema: 'succession.plan/1',
+    // An earlier release would run such a plan as if all members had the list `from`.
+    schema: request.halfDone === undefined ? 'succession.plan/1' : 'succession.plan/2',
     createdBy: request.createdBy,
     cluster: request.cluster,
     platform: request.platform,
@@ -322,6 +337,7 @@ function planOf(
     to: target,
     ...(before.length + observers.length === 0 ? {} : { observers: { from: before, to: observers } }),
     ...(request.quorumKerberos === true ? { quorumKerberos: true } : {}),
+    ...(request.halfDone === undefined ? {} : { halfDone: request.halfDone }),
     stages,
     proof,
     expected: expectedFor(request, stages),

@@ -136,6 +136,16 @@ export const stageSchema = z.object({
 /** One change between two ensembles, as plans and journals store it. */
 export type Stage = Readonly<z.infer<typeof stageSchema>>;
 
+/** A server at the start of a plan that completes a half-done change. The fields are those of `ServerState`. */
+const halfDoneServerSchema = z.object({
+  address,
+  holds: z.enum(['from', 'to', 'nothing']),
+  running: z.boolean(),
+  fenced: z.boolean(),
+  installed: z.boolean(),
+});
+export type HalfDoneServer = Readonly<z.infer<typeof halfDoneServerSchema>>;
+
 export const findingSchema = z.object({
   /** Stable name in kebab-case, explained in docs/reference/findings.md. */
   rule: z.string(),
@@ -224,7 +234,7 @@ export type Proof = Readonly<z.infer<typeof proofSchema>>;
  * `schemas/plan.json`.
  */
 export const planSchema = z.object({
-  schema: z.literal('succession.plan/1'),
+  schema: z.enum(['succession.plan/1', 'succession.plan/2']),
   createdBy: z.string(),
   /** The name in the cluster file. Null for a plan without one. */
   cluster: z.string().nullable(),
@@ -257,6 +267,11 @@ export const planSchema = z.object({
    * list. Absent: no.
    */
   quorumKerberos: z.literal(true).optional(),
+  /**
+   * The servers of `from` and `to` as they were found, if members had both lists. The only stage then starts from this
+   * state. Such a plan has the version 2. Absent: all members have the list `from`.
+   */
+  halfDone: z.array(halfDoneServerSchema).readonly().optional(),
   stages: z.array(stageSchema).readonly(),
   /** Absent if the platform has no tasks around the stages, or the plan was made without a cluster file. */
   plannedTasks: plannedTasksSchema.optional(),

@@ -3,7 +3,7 @@
 import type { Change } from '../model/change.js';
 import type { Address, Ensemble, Member } from '../model/ensemble.js';
 import type { MeasuredElections } from './durations.js';
-import type { Finding, Plan, ServiceGate, Stage } from './plan.js';
+import type { Finding, HalfDoneServer, Plan, ServiceGate, Stage } from './plan.js';
 
 /** What the steps mean for the other services of a platform. Pure. */
 export type StageFindings = (stages: readonly Stage[]) => readonly Finding[];
@@ -35,6 +35,8 @@ export interface PlanRequest extends Pick<
   readonly versions?: ReadonlyMap<Address, string>;
   /** The present observers. Absent: none. */
   readonly observers?: readonly Member[];
+  /** The servers of `current` and of the target, if members have both lists. Absent: all have `current`. */
+  readonly halfDone?: readonly HalfDoneServer[];
   /** The present list in the order of the configuration file. */
   readonly listed?: readonly Address[];
   /** What the platform adds to the findings about the stages. */

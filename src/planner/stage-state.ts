@@ -28,6 +28,14 @@ export interface StageState extends StageEnsembles, Omit<ObservedState, 'serving
    * Outgoing members that have failed during the run. They start again if that saves an outage. Absent: none.
    */
   readonly startable?: readonly Address[];
+  /** Members that `servers` has as down, although a step must still make that true. Absent: none. */
+  readonly idle?: readonly IdleMember[];
+}
+
+/** A member that does not serve, and the step that it needs before all others. */
+export interface IdleMember {
+  readonly address: Address;
+  readonly step: 'stop' | 'fence';
 }
 
 /**

@@ -29,15 +29,20 @@ export function stageChange(stage: Stage): string {
   }
 }
 
-function membershipWords({ kind, from, ensemble, fresh, fullStop }: Stage): string {
+function membershipWords({ kind, from, ensemble, fresh, fullStop, steps }: Stage): string {
   const gone = missingFrom(ensemble, from);
-  // In a rollback, members return with their own disks.
-  const added = fresh.length > 0 ? fresh : missingFrom(from, ensemble);
+  // `fresh` lacks members that return with their own disks, and those that were lost during the run.
+  const joining = missingFrom(from, ensemble);
+  const added = fresh.length === joining.length ? fresh : joining;
+  const rebuilt = steps.flatMap((step) => (step.kind === 'install' ? [step.host] : []));
   const ids = (hosts: readonly string[], where: typeof from): string =>
     `${hosts.length === 1 ? 'id' : 'ids'} ${formatList(hosts.map((host) => String(idOf(where, host))))}`;
   if (kind === 'replace')
     return `replace ${formatList(gone)} by ${formatList(added)}, ${ids(added, ensemble)}`;
-  if (kind === 'rebuild') return `rebuild ${formatList(fresh)}, ${ids(fresh, ensemble)}`;
+  if (kind === 'rebuild') {
+    const hosts = fresh.length > 0 ? fresh : rebuilt;
+    return `rebuild ${formatList(hosts)}, ${ids(hosts, ensemble)}`;
+  }
   if (kind === 'grow') return `add ${formatList(added)}, ${ids(added, ensemble)}`;
   if (kind === 'shrink') return `remove ${formatList(gone)}, ${ids(gone, from)}`;
   return `renumber${fullStop ? ' with a full stop' : ''}`;

@@ -120,7 +120,7 @@ printf '%s\\n' log4j.rootLogger=INFO,out log4j.appender.out=org.apache.log4j.Con
 
     test('a member at its limit of connections is named at once', async () => {
       const hold =
-        'while :; do for n in $(seq 45); do exec {one}<>/dev/tcp/127.0.0.1/2181; done; sleep 1; done';
+        'while :; do for n in $(seq 45); do exec {one}<>/dev/tcp/127.0.0.1/2181; done; sleep 0.2; done';
       const release = await damage(
         'zk1',
         `systemd-run --unit hog -p LimitNOFILE=60000 bash -c ${quote(hold.replaceAll('$', '$$$$'))}`,

@@ -1,16 +1,22 @@
 // `succession resume` and `succession rollback`: continue an unfinished run, or undo its current stage.
 
 import type { Command } from 'commander';
+import type { Confirmation, Review } from '../../operations/operator.js';
 import { resume, rollback } from '../../operations/resume.js';
 import type { FurtherChoices } from '../../operations/run/run-choices.js';
+import { repeatable } from '../options/change-options.js';
 import { detailsOption, EnvironmentCommand } from '../options/environment-command.js';
 import { ignoreOption, taskLossOption, withNotifyOptions } from '../options/run-options.js';
+import { confirmedCommand } from '../plan/next-command.js';
+import { type ConsentOptions, declinedError, promptForConsent } from '../run/consent.js';
 import { printOutcome } from '../run/print-outcome.js';
 import { runOperator } from '../run/run-operator.js';
 import { unlessFailed } from '../terminal/terminal-operator.js';
 import type { Program } from '../terminal/terminal.js';
 
-interface ContinueOptions extends FurtherChoices {
+interface ContinueOptions extends FurtherChoices, ConsentOptions {
+  readonly down: readonly string[];
+  readonly gone: readonly string[];
   readonly force?: true;
 }
 
@@ -20,6 +26,7 @@ export function resumeCommand(program: Program): Command {
     .description('Continue a run that was paused, stopped or killed. The run checks the cluster first.')
     .example('Continue the newest run', 'succession resume')
     .example('Continue without the rest of the soak', 'succession resume --soak 0')
+    .example('Finish the stage without a lost machine', 'succession resume --gone zk4')
     .example('Continue another run', 'succession resume 20261123-063144-9f3a');
 }
 
@@ -33,6 +40,10 @@ export function rollbackCommand(program: Program): Command {
 function continuing(program: Program, name: string, operation: typeof resume): EnvironmentCommand {
   return withNotifyOptions(new EnvironmentCommand(name))
     .argument('[run]', 'name of the run; default: the newest unfinished run')
+    .addOption(repeatable('--down <A>', 'member that can’t be repaired now: stop it, and go on without it'))
+    .addOption(repeatable('--gone <A>', 'member whose machine is lost and stays off: go on without it'))
+    .option('-y, --yes', 'go on after --down without a question; does not include outages and other risks')
+    .option('--confirm <name>', 'name of the cluster, to accept --gone and outages')
     .addOption(ignoreOption())
     .option('--soak <duration>', 'new length of the soak, including the time already watched; 0 ends it')
     .addOption(taskLossOption())
@@ -46,7 +57,27 @@ function continuing(program: Program, name: string, operation: typeof resume): E
       const { operator, signal } = runOperator(context);
       const { force, ignore, soak, allowTaskLoss, notifyCommand, notifyUrl } = options;
       const choices = { ignore, soak, allowTaskLoss, notifyCommand, notifyUrl };
-      const request = { home: context.home, signal, run, force, ...choices };
-      program.end(await printOutcome(context, unlessFailed(context, await operation(request, operator))));
+      const request = {
+        home: context.home,
+        signal,
+        run,
+        force,
+        down: options.down,
+        gone: options.gone,
+        ...choices,
+      };
+      const confirm = (review: Review): Promise<Confirmation> => {
+        context.warn(...review.notes);
+        return promptForConsent(
+          context.terminal,
+          review,
+          options,
+          confirmedCommand(command, review.cluster),
+          name,
+        );
+      };
+      const outcome = unlessFailed(context, await operation(request, { ...operator, confirm }));
+      if (outcome.kind === 'declined') throw declinedError();
+      program.end(await printOutcome(context, outcome));
     });
 }

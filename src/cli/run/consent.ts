@@ -22,6 +22,7 @@ export async function promptForConsent(
   { cluster, risks }: Review,
   { yes, confirm }: ConsentOptions,
   confirmed: string,
+  command: string = 'apply',
 ): Promise<Confirmation> {
   for (const risk of risks.map(confirmedRiskText)) {
     if (confirm === undefined && !terminal.canPrompt)
@@ -36,7 +37,7 @@ export async function promptForConsent(
   }
   if (risks.length > 0 || yes) return { acceptedRisks: risks.map(({ kind }) => kind) };
   if (!terminal.canPrompt)
-    throw badInput('apply asks a question before it starts, but there is no terminal.', '  Add --yes.');
+    throw badInput(`${command} asks a question before it starts, but there is no terminal.`, '  Add --yes.');
   return answersYes(terminal, `Run this plan on ${cluster}`);
 }
 

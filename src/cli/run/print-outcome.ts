@@ -115,7 +115,7 @@ function explainEnd(context: CommandContext, end: RunOutcome, repeat?: readonly 
       return end.state.status === 'finished' ? exitStatus.done : exitStatus.badInput;
     case 'nothing-to-undo':
       say(
-        `Run ${run} has no incomplete change, and all members serve. There is nothing to undo.`,
+        `Run ${run} has no incomplete change. There is nothing to undo.`,
         `  To end the run: succession runs --abandon ${run}`,
         '  Then you can make a new plan.',
       );

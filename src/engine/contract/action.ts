@@ -214,7 +214,7 @@ export function stampedRestart(
 }
 
 /** The smallest id of a seed. Ensembles have at most 9 members, and their ids are usually small. */
-const firstSeedId = 200;
+export const firstSeedId = 200;
 
 /**
  * The server id of the seed on `address`. It is above all other ids of the plan: a server opens election connections only to

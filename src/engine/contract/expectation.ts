@@ -44,12 +44,13 @@ export function expectationOf(
 ): Expectation {
   const running = stageState.servers.filter((server) => server.running);
   const known = stageState.servers.map((server) => server.address);
+  const idle = (stageState.idle ?? []).map(({ address }) => address);
   return {
     serving,
     running: running.map((server) => server.address),
     stopped: [
       ...stageState.servers
-        .filter((server) => !server.running && seedOf(server) === 'none')
+        .filter((server) => !server.running && seedOf(server) === 'none' && !idle.includes(server.address))
         .map((server) => server.address),
       ...others.filter((address) => !known.includes(address)),
     ],

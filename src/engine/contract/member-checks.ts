@@ -1,7 +1,7 @@
 // What the checks of the members find. `status`, `plan` and `apply` use the same checks.
 
 import * as z from 'zod';
-import type { Address } from '../../model/ensemble.js';
+import type { Address, Ensemble } from '../../model/ensemble.js';
 
 /**
  * What a finding means, the worst first.
@@ -100,6 +100,8 @@ export interface CheckRequest {
   readonly added?: readonly Address[];
   /** Lines of `zoo.cfg` that a plan writes before the next start of each member. */
   readonly settings?: Readonly<Record<string, string>>;
+  /** Server lists that the file of a running member may have, because a plan writes that file before the next start. */
+  readonly passingLists?: readonly Ensemble[];
   /** Gets a sentence before and after a check that takes long. */
   readonly say?: ((text: string) => void) | undefined;
 }

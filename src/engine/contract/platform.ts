@@ -44,7 +44,10 @@ export interface GateMoment {
   readonly services: ReadonlyMap<Address, ServiceObservation>;
 }
 
-export type PlannedSteps = Pick<Plan, 'from' | 'down' | 'gone' | 'observers' | 'quorumKerberos' | 'stages'>;
+export type PlannedSteps = Pick<
+  Plan,
+  'from' | 'down' | 'gone' | 'halfDone' | 'observers' | 'quorumKerberos' | 'stages'
+>;
 
 /**
  * A kind of cluster. A platform observes and acts on one host at a time, and leaves the order of steps and all rules of safety

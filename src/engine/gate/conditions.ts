@@ -30,6 +30,7 @@ export function judge(
     allServe(expectation, services),
     oneLeader(services),
     ...common,
+    ...closingConnections(expectation, services),
     synced(expectation, leader),
     sameEpoch(expectation, services),
     configured(expectation, services),
@@ -92,6 +93,7 @@ const labels = {
   'one-leader': 'one leader',
   'no-unexpected-server': 'no unexpected server',
   'members-up': 'members up',
+  answers: 'members answer',
   'synced-followers': 'synced followers',
   'same-epoch': 'same epoch',
   configuration: 'configuration',
@@ -187,6 +189,26 @@ function noMemberDown(expectation: Expectation, services: Services): Condition {
     return { ...condition('members-up', 'wait', found), about: missing };
   }
   return condition('members-up', 'pass', 'all');
+}
+
+/**
+ * An alarm for members that accept connections and close them without an answer, while others serve. A server does that at
+ * its limit of connections, and to wait does not help then. Otherwise no condition.
+ */
+function closingConnections({ serving, host }: Expectation, services: Services): readonly Condition[] {
+  const closing = serving.filter((address) => {
+    const found = conditionByPort(services, address);
+    return address !== host && found.kind === 'unreachable' && found.obstacle === 'unusable-answer';
+  });
+  if (closing.length === 0 || servingOf(services).length === 0) return [];
+  return [
+    alarm(
+      'answers',
+      'member-down',
+      `${closing.join(', ')} accepts connections, but gives no answer`,
+      closing,
+    ),
+  ];
 }
 
 function synced(expectation: Expectation, leader: ServiceObservation | null): Condition {

@@ -14,6 +14,7 @@ import { isReconfigureState } from '../../proof/zookeeper/script.js';
 import { type Expectation, expectationOf } from '../contract/expectation.js';
 import { joinGraceMs } from '../contract/settings.js';
 import type { WatchEnd } from '../contract/task.js';
+import type { StepAction } from '../journal/events.js';
 import { hasBegun, isRollback, observersBefore, type RunState, stepInFlight } from '../journal/run-state.js';
 import { conditionByPort, servingOf } from '../observe/cluster-snapshot.js';
 import { type ObservePorts, observeStage } from '../observe/observe-stage.js';
@@ -58,12 +59,17 @@ function couldElect(stageState: StageState): boolean {
   return running >= Math.min(quorumOf(from.length), quorumOf(to.length));
 }
 
+interface StageWait extends GateWait {
+  /** Whether the next step leaves every running member as it is. */
+  readonly onlyStarts?: boolean;
+}
+
 /** Waits until the ensemble is as predicted for `stageState`. See {@link waitForGate} for the algorithm. */
 export function waitForStage(
   ports: GatePorts & ObservePorts,
   stage: Stage,
   stageState: StageState,
-  wait: GateWait,
+  wait: StageWait,
 ): Promise<GateResult> {
   const state = ports.log.state();
   const step = stepInFlight(state)?.step;
@@ -80,6 +86,7 @@ export function waitForStage(
   const isGivenUp = (address: Address): boolean =>
     isRollback(state) && idOf(stageState.to, address) === undefined;
   const seeds = seedsToAwait(state, stageState);
+  const idle = (stageState.idle ?? []).map(({ address }) => address);
   const expectationAt: ExpectationAt = (leader, services, waitedMs) => {
     // A running server is not always able to join, for example after it has restarted by itself with the old
     // list. So after the time for a start and an election, the prediction starts from those that do serve.
@@ -89,12 +96,18 @@ export function waitForStage(
     );
     const isLate = leader !== null && areAllUp && waitedMs >= joinGraceMs(ports.settings);
     const present = { ...stageState, leader, ...(isLate ? { serving: servingOf(services) } : {}) };
-    const serving = predict(present).serving.filter((address) => !isGivenUp(address));
+    // Example: the stage has stopped zk2, and zk3 runs but never joins. Only the return of zk2 gives zk1 a quorum.
+    const needsReturn =
+      isRollback(state) &&
+      wait.onlyStarts === true &&
+      leader === null &&
+      waitedMs >= joinGraceMs(ports.settings);
+    const serving = needsReturn ? [] : predict(present).serving.filter((address) => !isGivenUp(address));
     return {
       ...expectationOf(stageState, serving, inFlight, others),
       ...seeds,
       startedEmpty,
-      unlistedObservers: [...unlistedObservers, ...followingSeeds(stageState)],
+      unlistedObservers: [...unlistedObservers, ...followingSeeds(stageState), ...idle],
     };
   };
   return waitForGate(ports, expectationAt, wait, ports.signal);
@@ -128,11 +141,18 @@ function followingSeeds({ seeds = [], seedsFollow, servers }: StageState): reado
 /** Seeds must have the data before the first member stops. Later gates and rollbacks don't wait for them. */
 function seedsToAwait(
   state: RunState,
-  { servers }: StageState,
+  { servers, to }: StageState,
 ): Pick<Expectation, 'seeds' | 'secondServers'> {
   const steps = state.stages.findLast((stage) => stage.endedAt === null)?.steps ?? [];
-  const seeds = servers.filter(isSeeded).map((server) => server.address);
-  const hasChanged = steps.some(({ step }) => step.kind !== 'seed' && step.kind !== 'start');
+  const seeds = servers
+    .filter(isSeeded)
+    .map((server) => server.address)
+    .filter((address) => idOf(to, address) !== undefined);
+  const isOfDownMember = ({ kind, host }: StepAction): boolean =>
+    (kind === 'stop' || kind === 'fence') && state.plan.down.includes(host);
+  const hasChanged = steps.some(
+    ({ step }) => step.kind !== 'seed' && step.kind !== 'start' && !isOfDownMember(step),
+  );
   const secondServers = servers
     .filter((server) => seedOf(server) === 'second-server')
     .map((server) => server.address);

@@ -1,6 +1,6 @@
 // The log level and the message of each event of a run. The fields of the events are in events.ts.
 
-import { countWords, clockTime } from '../../model/wording.js';
+import { countWords, clockTime, formatList } from '../../model/wording.js';
 import { duration } from '../../model/duration.js';
 import { type Address, describeEnsemble } from '../../model/ensemble.js';
 import type { Plan, Stage } from '../../planner/plan.js';
@@ -115,6 +115,11 @@ export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
   'seeds-given-up': {
     level: 'info',
     message: ({ by, hosts }) => `${by} removes the server that only copies the data on ${hosts.join(', ')}`,
+  },
+  'members-given-up': {
+    level: 'warning',
+    message: ({ by, members }) =>
+      `${by} lets the run go on without ${formatList(members.map(({ address, condition }) => `${address} (${condition})`))}`,
   },
   'rollback-started': {
     level: 'info',

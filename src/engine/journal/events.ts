@@ -7,6 +7,7 @@
 import * as z from 'zod';
 import { lostWritesSchema } from '../../model/write-probe.js';
 import { failureSchema } from '../contract/failure.js';
+import { lostMemberSchema } from '../contract/lost-member.js';
 import { knownObserverSchema } from '../contract/observer.js';
 import { approvalRequestSchema, approvalScopes, approvalSources } from '../contract/approvals.js';
 import { serverReportSchema } from '../../model/server-report.js';
@@ -137,6 +138,16 @@ export type GateEvidence = Readonly<z.infer<typeof gateEvidenceSchema>>;
 export const mesosTimesSchema = z.object({ leaderlessMs: ms, unknownMs: ms });
 export type MesosTimes = Readonly<z.infer<typeof mesosTimesSchema>>;
 
+/** The operator's decision to go on without members, which `resume` and `rollback` take with `--down` and `--gone`. */
+const givenUpSchema = z.object({
+  members: z.array(lostMemberSchema).readonly(),
+  /** The stage that the run has reached. See `withoutMembers` for what becomes of the later ones. */
+  stage,
+  /** Whether the operator has agreed that the remaining steps of that stage stop the service. */
+  acceptsOutage: z.boolean(),
+});
+export type GivenUp = Readonly<z.infer<typeof givenUpSchema>>;
+
 /** The server lists of the processes that the run has observed for the first time. */
 const loaded = z.array(loadedListSchema).readonly().optional();
 
@@ -156,7 +167,7 @@ function event<Kind extends string, Payload extends z.ZodRawShape>(kind: Kind, p
 /** One line of the journal: an event with its number, its time and the digest of the line before. */
 export const journalRecordSchema = z.discriminatedUnion('kind', [
   event('run-started', {
-    schema: z.literal('succession.journal/1'),
+    schema: z.enum(['succession.journal/1', 'succession.journal/2']),
     version: z.string(),
     run: z.string(),
     purpose: purposeSchema,
@@ -223,6 +234,12 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
   event('stage-done', { stage, ensemble, epoch: z.int().nullable() }),
   /** Before a rollback, the run will remove the seeds on these hosts: servers that only copy the data. */
   event('seeds-given-up', { by: z.string(), hosts: addresses }),
+  /** Releases that know only version 1 of the journal can't read this line, and say so. */
+  event('members-given-up', {
+    schema: z.literal('succession.journal/2'),
+    by: z.string(),
+    ...givenUpSchema.shape,
+  }),
   /** The run gives up the stage `undoes`. The added `stage` leads back to the ensemble before that stage. */
   event('rollback-started', {
     by: z.string(),

@@ -1,6 +1,6 @@
 // Computes the state of a run from its journal. The work is linear in the number of records.
 
-import { observersAtEnd } from '../../planner/observer-changes.js';
+import { endingWith, withoutMembers } from '../../planner/lost-members.js';
 import {
   type ApprovalState,
   isUnderWay,
@@ -10,7 +10,7 @@ import {
   type StepState,
   type TaskState,
 } from './run-state.js';
-import type { JournalRecord, LoadedList } from './events.js';
+import type { GivenUp, JournalRecord, LoadedList } from './events.js';
 import { isSoakRequest } from './soak-state.js';
 
 type Writable<Value> = { -readonly [Key in keyof Value]: Value[Key] };
@@ -106,6 +106,9 @@ function beginRun(record: RecordOf<'run-started'>, at: number): Draft {
     simulation,
     approvalScope,
     undoes: null,
+    lost: [],
+    missedTarget: null,
+    isOutageAccepted: false,
     status: 'running',
     startedAt: at,
     lastAt: at,
@@ -182,6 +185,8 @@ function applyEvent(draft: Draft, record: LaterRecord, at: number): void {
       return;
     case 'seeds-given-up':
       return;
+    case 'members-given-up':
+      return giveUpMembers(draft, record);
     case 'rollback-started':
       draft.options = record.options ?? draft.options;
       withdraw(draft.approvals, isSoakRequest);
@@ -244,21 +249,32 @@ function setStatus(draft: Draft, status: RunState['status'], failure = draft.fai
   draft.failure = failure;
 }
 
+/** The state that a record `members-given-up` would lead to. */
+export function withMembersGivenUp(state: RunState, givenUp: GivenUp): RunState {
+  const draft = draftOf(state);
+  giveUpMembers(draft, givenUp);
+  return stateOf(draft);
+}
+
+function giveUpMembers(draft: Draft, { members, stage, acceptsOutage }: GivenUp): void {
+  const addresses = members.map(({ address }) => address);
+  const plan = withoutMembers(draft.plan, stage, addresses);
+  if (plan.stages.length < draft.plan.stages.length) draft.missedTarget ??= draft.plan.to;
+  draft.plan = plan;
+  draft.lost = [...draft.lost.filter(({ address }) => !addresses.includes(address)), ...members];
+  draft.isOutageAccepted ||= acceptsOutage;
+  // No task waits for an observer that did not serve.
+  draft.observers = draft.observers.map((observer) =>
+    addresses.includes(observer.address) ? { ...observer, served: false } : observer,
+  );
+}
+
 function beginRollback(
   draft: Draft,
   { undoes, stage: back }: RecordOf<'rollback-started'>,
   at: number,
 ): void {
-  const stages = [...draft.plan.stages.filter((stage) => stage.number <= undoes), back];
-  const { observers } = draft.plan;
-  draft.plan = {
-    ...draft.plan,
-    to: back.ensemble,
-    ...(observers === undefined
-      ? {}
-      : { observers: { ...observers, to: observersAtEnd(observers, stages) } }),
-    stages,
-  };
+  draft.plan = endingWith(draft.plan, [...draft.plan.stages.filter((stage) => stage.number <= undoes), back]);
   draft.undoes = undoes;
   setStatus(draft, 'running', null);
   // The stage after `undoes` can have begun, but then it has only seeded new members. It is dropped, because

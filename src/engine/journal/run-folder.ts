@@ -1,7 +1,7 @@
 // The folder of a run on the operator's machine: its name, its files, and whether it is a copy.
 
 import { randomBytes } from 'node:crypto';
-import { readdir, stat, open, readFile } from 'node:fs/promises';
+import { readdir, stat, open, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { hostname } from 'node:os';
 import type { RunState } from './run-state.js';
@@ -111,10 +111,15 @@ export async function markOriginal(folder: RunFolder): Promise<void> {
   });
 }
 
+/** Removes the mark after the run has released the cluster's lock without a change. */
+export async function unmark({ origin }: RunFolder): Promise<void> {
+  await writing(() => rm(origin, { force: true }));
+}
+
 /**
  * - `own`: a process took the cluster's lock while it worked in this very folder.
  * - `copied`: a process took the lock in another folder, and this one is a copy of that.
- * - `none`: no process of this run has had the lock.
+ * - `none`: no process of this run has had the lock, or the run has released it before its first change.
  */
 export type FolderMark = 'own' | 'copied' | 'none';
 

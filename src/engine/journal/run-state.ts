@@ -17,6 +17,7 @@ import type {
   TakenStep,
 } from './events.js';
 import type { ApprovalRequest, ApprovalScope } from '../contract/approvals.js';
+import type { LostMember } from '../contract/lost-member.js';
 import type { KnownObserver } from '../contract/observer.js';
 import type { RecordedTask } from '../contract/task.js';
 import type { TaskPart, TaskPlace } from '../contract/task-data.js';
@@ -100,6 +101,12 @@ export interface RunState extends Pick<
   readonly simulation: SimulationFacts | null;
   /** Set by a rollback: the number of the stage that it undoes. See {@link isRollback}. */
   readonly undoes: number | null;
+  /** The servers that the operator has given up during the run. `plan` has them as gone. */
+  readonly lost: readonly LostMember[];
+  /** The members that the plan would have reached, if a loss has ended it early. Otherwise null. */
+  readonly missedTarget: Ensemble | null;
+  /** Whether the operator has agreed to an outage that the plan did not have, because members were lost. */
+  readonly isOutageAccepted: boolean;
   readonly status: RunStatus;
   readonly startedAt: number;
   readonly lastAt: number;
@@ -187,6 +194,23 @@ export function isRollback({ undoes }: Pick<RunState, 'undoes'>): boolean {
   return undoes !== null;
 }
 
+/** The last stage of which a step or a task has begun, or the stage of a rollback. Undefined before the first one. */
+export function currentStage(state: RunState): Stage | undefined {
+  if (isRollback(state)) return state.plan.stages.at(-1);
+  return state.plan.stages.findLast(
+    (stage) => hasBegun(state, stage) || state.tasks.some(({ place }) => place.stage === stage.number),
+  );
+}
+
+/** Whether the run can have changed a host. The tasks before the run only check, and make backups. */
+export function hasChangedCluster({ stages, tasks, undoes }: RunState): boolean {
+  return (
+    undoes !== null ||
+    stages.some(({ steps, endedAt }) => steps.length > 0 || endedAt !== null) ||
+    tasks.some(({ place }) => place.when !== 'before-run')
+  );
+}
+
 /** Whether the gate before the first step of `stage` has passed. */
 export function hasBegun(state: RunState, stage: Stage): boolean {
   return state.stages.some((begun) => begun.number === stage.number);
@@ -207,9 +231,10 @@ export function reseedsOf(state: RunState, stage: Stage): readonly Address[] {
 
 /**
  * Whether a step of `stage` may leave the ensemble without a quorum. The operator has agreed to an outage
- * only in the stages for which the plan shows one. A rollback always may: a half-changed ensemble would be
+ * only in the stages for which the plan shows one, or after the loss of a member. A rollback always may: a half-changed ensemble would be
  * worse.
  */
 export function acceptsOutage(state: RunState, { fullStop, steps }: Stage): boolean {
-  return fullStop || steps.some((planned) => planned.failureTolerance < 0) || isRollback(state);
+  const isPlanned = fullStop || steps.some((planned) => planned.failureTolerance < 0);
+  return isPlanned || isRollback(state) || state.isOutageAccepted;
 }

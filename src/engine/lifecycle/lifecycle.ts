@@ -16,18 +16,26 @@ import type { Task } from '../contract/task.js';
 import type { TaskPlace } from '../contract/task-data.js';
 import { type Run, recordEnd, type RunEnd, type RunLog } from '../run/run.js';
 import { execute, areWritesVerified } from '../loop/run-plan.js';
+import { withWaysOn } from '../loop/ways-on.js';
 import type { Failure } from '../contract/failure.js';
 import { heldLock, released, resumeWithoutQuorum, unanswered } from '../lock/held-lock.js';
-import type { JournalRecord, Purpose, RunEvent, RunOptions, SimulationFacts } from '../journal/events.js';
+import type {
+  GivenUp,
+  JournalRecord,
+  Purpose,
+  RunEvent,
+  RunOptions,
+  SimulationFacts,
+} from '../journal/events.js';
 import { Journal, type JournalOptions, writing } from '../journal/journal.js';
 import { type JournalFault, readJournal } from '../journal/read-journal.js';
 import { takeLock, pidSpace } from '../lock/living-holder.js';
 import type { KnownObserver } from '../contract/observer.js';
 import { preflight } from '../observe/preflight.js';
-import { type FolderMark, markOriginal, readMark, type RunFolder } from '../journal/run-folder.js';
+import { type FolderMark, markOriginal, readMark, type RunFolder, unmark } from '../journal/run-folder.js';
 import { lockFolder } from '../lock/process-lock.js';
 import { applyRecord, foldJournal } from '../journal/fold-journal.js';
-import { isRollback, type RunState } from '../journal/run-state.js';
+import { hasChangedCluster, isRollback, type RunState } from '../journal/run-state.js';
 import type { RunSettings } from '../contract/settings.js';
 import { abandonUnbegun, releaseEnded } from './abandon.js';
 import { removeSeeds } from './remove-seeds.js';
@@ -39,6 +47,8 @@ export interface RunPorts extends Omit<Run, 'log' | 'lock'> {
   readonly lock: ClusterLock;
   /** `--force`: the operator is sure that no other process works on the run. */
   readonly force?: boolean;
+  /** `--down` and `--gone` of `resume` and `rollback`, as `reviewLosses` has checked them and the operator has agreed. */
+  readonly givenUp?: GivenUp | undefined;
   /** Shows the operator what the run waits for before it continues. */
   readonly note?: (text: string) => void;
   /** This program's version. */
@@ -118,9 +128,21 @@ export async function startRun(ports: RunPorts, request: NewRun): Promise<Lifecy
         return removeFolder(folder, { kind: 'refused', failure: tasksEnd.failure });
       }
       if (tasksEnd.kind === 'interrupted') return pauseBeforeStages(run);
-      return execute(run);
+      return releaseIfUnchanged(run, folder, await execute(run));
     });
   });
+}
+
+/** A run that has stopped before its first change must not keep the lock from the plan that repairs the cause. */
+async function releaseIfUnchanged<End extends LifecycleEnd>(
+  run: Run,
+  folder: RunFolder,
+  end: End,
+): Promise<End> {
+  const state = run.log.state();
+  if (end.kind !== 'stopped' || hasChangedCluster(state)) return end;
+  if ((await run.lock.release()).kind !== 'unknown') await unmark(folder);
+  return end;
 }
 
 async function stopBeforeLock(log: RunLog, failure: Failure): Promise<RunEnd> {
@@ -165,7 +187,7 @@ function aboutProcess({ by, version, commit, options, force }: RunPorts) {
 
 function runStartedEvent(ports: RunPorts, request: NewRun): RunEvent {
   const { folder, purpose, cluster, clusterFile, plan, settings, observers, approvals, simulation } = request;
-  const schema = 'succession.journal/1';
+  const schema = plan.schema === 'succession.plan/1' ? 'succession.journal/1' : 'succession.journal/2';
   const { run } = folder;
   const about = { schema, ...aboutProcess(ports), run, purpose, cluster, clusterFile } as const;
   return { kind: 'run-started', ...about, plan, settings, observers, approvals, simulation };
@@ -187,7 +209,7 @@ export async function resumeRun(ports: RunPorts, folder: RunFolder): Promise<Lif
   return reopen(
     ports,
     folder,
-    (run) => continueRun(run, ports),
+    async (run) => releaseIfUnchanged(run, folder, await continueRun(run, ports)),
     (state) => checkAgain(ports, folder, state),
   );
 }
@@ -197,7 +219,9 @@ async function checkAgain(ports: RunPorts, folder: RunFolder, state: RunState): 
   const holder = await ports.lock.holder(ports.signal);
   if (holder.kind === 'held' && holder.by.run !== state.run) return { kind: 'locked', by: holder.by };
   const unexpected = await preflight(ports.platform, state.plan, ports.signal, false, ports.note);
-  if (unexpected?.kind !== 'stopped') return unexpected;
+  if (unexpected === null) return null;
+  if (unexpected.kind === 'refused')
+    return { kind: 'refused', failure: await withWaysOn(ports, state, unexpected.failure) };
   const { journal, log } = await openLog(ports, folder.journal, state);
   return withJournalClosed(journal, async () => {
     await log.append({ kind: 'run-resumed', ...aboutProcess(ports) });
@@ -229,10 +253,14 @@ export async function rollbackRun(ports: RunPorts, folder: RunFolder): Promise<L
     if (isRollback(state)) return continueRun(run, ports);
     const rollback = await planRollback(run, state);
     if (rollback.kind === 'nothing-to-undo') return (await removeSeeds(run, [])) ?? rollback;
-    if (rollback.kind === 'refused') return rollback;
+    const refused = async (failure: Failure): Promise<LifecycleEnd> => ({
+      kind: 'refused',
+      failure: await withWaysOn(run, state, failure),
+    });
+    if (rollback.kind === 'refused') return refused(rollback.failure);
     const { stage, copies } = rollback;
     const failure = await rollbackObstacle(run, stage);
-    if (failure) return { kind: 'refused', failure };
+    if (failure) return refused(failure);
     const stopped = await removeSeeds(run, copies);
     if (stopped !== null) return stopped;
     await run.log.append({
@@ -267,7 +295,7 @@ async function reopen(
     if (before.status === 'finished' || before.status === 'abandoned')
       return { kind: 'already-over', state: before };
     const mark = await readMark(folder);
-    const isUnbegun = mark === 'none' && before.stages.length + before.tasks.length === 0;
+    const isUnbegun = mark === 'none' && !hasChangedCluster(before);
     const early = isUnbegun ? await unbegun(before) : null;
     return early ?? retakeLock(ports, { folder, before, mark }, work);
   });
@@ -298,16 +326,22 @@ async function retakeLock(
   if (taken.kind === 'free') return { kind: 'refused', failure: released(before.run) };
   if (taken.kind === 'unknown') {
     const verdict = resumeWithoutQuorum(isForced, mark, before, taken);
-    if (verdict.kind === 'refused') return verdict;
+    if (verdict.kind === 'refused')
+      return { ...verdict, failure: await withWaysOn(ports, before, verdict.failure) };
   }
   // Another process can have gone on with this run and deleted the probe's nodes, so the ledger in this folder would report
   // lost writes. After a verification the ledger stays: writes that are known to be lost must not be forgotten.
-  const isLedgerOutdated = (mark === 'copied' || isForced) && before.verifiedWrites === null;
+  const isLedgerOutdated = (mark !== 'own' || isForced) && before.verifiedWrites === null;
   if (isLedgerOutdated) await writing(() => ports.writeProbe.forgetEarlier());
   await markOriginal(folder);
   const { journal, log } = await openLog(ports, folder.journal, before);
   const lock = heldLock(ports, holder, taken.kind === 'acquired');
-  return withJournalClosed(journal, () => work({ ...ports, lock, log }));
+  return withJournalClosed(journal, async () => {
+    const { givenUp, by } = ports;
+    if (givenUp !== undefined)
+      await log.append({ kind: 'members-given-up', schema: 'succession.journal/2', by, ...givenUp });
+    return work({ ...ports, lock, log });
+  });
 }
 
 async function withJournalClosed(journal: Journal, work: () => Promise<LifecycleEnd>): Promise<LifecycleEnd> {

@@ -1,6 +1,8 @@
 // Removes the seeds of a stage that the operator gives up. A seed has only copied data, so no member depends on it.
 
-import type { Address } from '../../model/ensemble.js';
+import { type Address, idOf } from '../../model/ensemble.js';
+import { conditionOf } from '../../model/member-condition.js';
+import { seedContext, seedState } from '../observe/seed-state.js';
 import type { PauseWatch } from '../../time/pause-watch.js';
 import type { Failure } from '../contract/failure.js';
 import { type Run, recordEnd, type RunEnd } from '../run/run.js';
@@ -49,12 +51,36 @@ async function remove(
 }
 
 /** Removes the seeds beside members. A failure is not reported: such a seed removes itself after an hour. */
-export async function removeSecondServers(
+async function removeSecondServers(platform: Platform, state: RunState, signal: AbortSignal): Promise<void> {
+  for (const address of withSecondServer(state)) await platform.removeSecondServer?.(address, signal);
+}
+
+/**
+ * Removes the seeds of an abandoned run, and returns the new members that are empty again. Otherwise their copies would stand
+ * in the way of the next plan. A host is changed only if it shows this run's stamp and the id of a seed.
+ */
+export async function discardSeeds(
   platform: Platform,
   state: RunState,
   signal: AbortSignal,
-): Promise<void> {
-  for (const address of withSecondServer(state)) await platform.removeSecondServer?.(address, signal);
+): Promise<readonly Address[]> {
+  await removeSecondServers(platform, state, signal);
+  const stage = state.plan.stages.find(
+    ({ number }) => number === (state.undoes ?? state.stages.at(-1)?.number),
+  );
+  if (stage === undefined) return [];
+  const context = { stage, seeds: seedContext(state, stage) };
+  const discarded: Address[] = [];
+  for (const address of stage.fresh.filter((host) => idOf(stage.from, host) === undefined)) {
+    const host = await platform.observeHost(address, signal);
+    if (host.kind === 'unknown' || seedState(context, host, conditionOf({})) === null) continue;
+    const outcome = await platform.perform(
+      { kind: 'discard-seed', address },
+      { id: `${state.run}-copy`, outputs: {}, signal },
+    );
+    if (outcome.kind === 'done') discarded.push(address);
+  }
+  return discarded;
 }
 
 /** The members that the open stage has seeded. */

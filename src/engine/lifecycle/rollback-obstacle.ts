@@ -1,6 +1,6 @@
 // Finds out whether a rollback can be completed, before it changes anything.
 
-import { type Address, idOf } from '../../model/ensemble.js';
+import { idOf } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
 import { schedule } from '../../planner/schedule/schedule.js';
 import { goneIn } from '../../planner/stage-state.js';
@@ -16,10 +16,8 @@ import type { Run } from '../run/run.js';
 export async function rollbackObstacle(run: Run, stage: Stage): Promise<Failure | null> {
   // The journal does not have the rollback yet, so the stage is observed as if it had.
   const state: RunState = { ...run.log.state(), undoes: stage.number - 1 };
-  const lost = goneIn(state.plan, stage).filter(
-    (address) => idOf(stage.ensemble, address) !== undefined && idOf(stage.from, address) === undefined,
-  );
-  if (lost.length > 0) return membersAreGone(state, lost);
+  const lost = returnObstacle(state, stage);
+  if (lost !== null) return lost;
   const reading = await observeStage({ ...run, log: { state: () => state } }, stage);
   if (reading.kind === 'refused') return reading.failure;
   const { stageState } = reading;
@@ -33,12 +31,16 @@ export async function rollbackObstacle(run: Run, stage: Stage): Promise<Failure 
 }
 
 /** A machine that is gone can't return. A rollback would stop the new member and get nothing in its place. */
-function membersAreGone(state: RunState, lost: readonly Address[]): Failure {
+export function returnObstacle(state: RunState, stage: Stage): Failure | null {
+  const lost = goneIn(state.plan, stage).filter(
+    (address) => idOf(stage.ensemble, address) !== undefined && idOf(stage.from, address) === undefined,
+  );
+  if (lost.length === 0) return null;
   return {
     code: 'no-schedule',
     responsible: 'operator',
-    message: `no rollback to ${lost.join(' and ')}: by the plan ${lost.length === 1 ? 'this machine is' : 'these machines are'} gone`,
-    seen: lost.map((address) => `${address} is gone`),
+    message: `no rollback to ${lost.join(' and ')}: ${lost.length === 1 ? 'this member was' : 'these members were'} given up`,
+    seen: lost.map((address) => `${address} was named with --gone or --down`),
     expected: 'all members of the ensemble before the stage can serve again',
     next: [],
     commands: [commandToResume(state)],

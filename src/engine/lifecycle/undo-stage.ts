@@ -1,5 +1,6 @@
 // Finds the stage that a rollback undoes, and builds the stage that runs it backwards.
 
+import { missingFrom } from '../../model/change.js';
 import { type Address, addressesIn, idOf, sameEnsemble } from '../../model/ensemble.js';
 import { serverReports } from '../../model/server-report.js';
 import type { ObserverChange, Stage, StageKind } from '../../planner/plan.js';
@@ -20,6 +21,7 @@ import { stampOf } from '../contract/action.js';
 import type { Failure } from '../contract/failure.js';
 import { taskTraits } from '../contract/task-kinds.js';
 import {
+  hostsOfOpenSteps,
   lastSafeEnsemble,
   observersBefore,
   type RunState,
@@ -57,10 +59,13 @@ export async function planRollback(ports: RollbackPorts, state: RunState): Promi
   const gone = last === undefined ? state.plan.gone : goneIn(state.plan, last);
   const members = addressesIn(lastSafeEnsemble(state)).filter((address) => !gone.includes(address));
   const { missing, services } = await membersNotServing(ports, members);
-  if (missing.length === 0) return { kind: 'nothing-to-undo' };
+  const lost = state.lost
+    .map(({ address }) => address)
+    .filter((address) => idOf(lastSafeEnsemble(state), address) !== undefined);
+  if (missing.length + lost.length === 0) return { kind: 'nothing-to-undo' };
   const finished = undoStage(state, 'finished');
   return finished === null
-    ? { kind: 'refused', failure: onlyForward(state, missing, services) }
+    ? { kind: 'refused', failure: onlyForward(state, [...missing, ...lost], services) }
     : { kind: 'stage', stage: finished, copies: [] };
 }
 
@@ -80,8 +85,15 @@ async function undoStageBeforeCopies(ports: RollbackPorts, state: RunState): Pro
     !addressesIn(before.from, before.ensemble).includes(step.host);
   if (!open.steps.every(isCopy)) return null;
   const stage = undoStage({ ...state, stages: state.stages.slice(0, -1) }, 'finished');
-  if (stage === null || (await membersNotServing(ports, before.fresh)).missing.length === 0) return null;
-  return { kind: 'stage', stage, copies: [...new Set(open.steps.map(({ step }) => step.host))] };
+  const joined = missingFrom(before.from, before.ensemble);
+  if (stage === null || (await membersNotServing(ports, joined)).missing.length === 0) return null;
+  const isGone = (host: Address): boolean =>
+    state.lost.some(({ address, condition }) => address === host && condition === 'gone');
+  return {
+    kind: 'stage',
+    stage,
+    copies: [...new Set(open.steps.map(({ step }) => step.host))].filter((host) => !isGone(host)),
+  };
 }
 
 /** Waits for up to `downMs`, so that members that are only in an election do not count. */
@@ -175,7 +187,8 @@ function oppositeWork(state: RunState, stage: Stage): StageWork | null {
 /**
  * If the stage has changed settings or the version, each server whose step has begun restarts with the former ones. After a
  * plain restart no member restarts again: the steps of the rollback only start a member that is stopped. Observers stay on
- * the list even then, because no step starts an observer, and only its restart task does.
+ * the list even then, because no step starts an observer, and only its restart task does. So does a member that has not
+ * served since the operator's command: it gets its former `zoo.cfg` back.
  */
 function oppositeRestarts(state: RunState, stage: Stage, work: RestartWork | UpgradeWork): StageWork {
   const { endedAt = null, steps = [] } = state.stages.find(({ number }) => number === stage.number) ?? {};
@@ -186,7 +199,10 @@ function oppositeRestarts(state: RunState, stage: Stage, work: RestartWork | Upg
     return { ...work, servers, config, versions: { from: work.versions.to, to: work.versions.from } };
   if (work.config.kind !== 'none') return { kind: 'restart', servers, config, whileStopped: null };
   const observers = begun.filter((address) => idOf(stage.ensemble, address) === undefined);
-  return { kind: 'restart', servers: observers, config: work.config, whileStopped: null };
+  const failed = work.whileStopped === null ? [] : hostsOfOpenSteps(state);
+  return failed.length === 0
+    ? { kind: 'restart', servers: observers, config: work.config, whileStopped: null }
+    : { kind: 'restart', servers: [...new Set([...failed, ...observers])], config, whileStopped: null };
 }
 
 /**

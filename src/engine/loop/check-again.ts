@@ -3,13 +3,14 @@
 import type { Address } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
 import { goneIn } from '../../planner/stage-state.js';
+import { restartWorkOf } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
 import { notReady, readinessOf } from '../contract/host-problem.js';
-import { isRollback } from '../journal/run-state.js';
+import { hostsOfOpenSteps, isRollback } from '../journal/run-state.js';
 import { checkPlanMembers } from '../observe/member-problems.js';
 import type { Run } from '../run/run.js';
 
-/** `withOtherData`: members that the plan will wipe or remove, and whose data differ from those of the rest. */
+/** `withOtherData`: members that the stage will wipe, remove or restore, and whose data or answers it can't rely on. */
 export type MembersChecked =
   | { readonly kind: 'ready'; readonly withOtherData: readonly Address[] }
   | { readonly kind: 'stopped'; readonly failure: Failure };
@@ -25,7 +26,16 @@ export async function checkMembersAgain(
   const state = log.state();
   const steps = state.stages.find(({ number }) => number === stage.number)?.steps ?? [];
   const hasChangedMember = steps.some(({ step }) => step.kind !== 'seed');
-  if (isRollback(state) || hasChangedMember) return { kind: 'ready', withOtherData: [] };
+  // The member of the last step can be the reason of a rollback: it serves, for example, but refuses all clients.
+  if (isRollback(state)) {
+    const undone = state.stages.filter(({ number }) => number === state.undoes);
+    const suspects = hostsOfOpenSteps({ ...state, stages: undone });
+    return {
+      kind: 'ready',
+      withOtherData: suspects.filter((host) => restartWorkOf(stage)?.servers.includes(host) === true),
+    };
+  }
+  if (hasChangedMember || state.lost.length > 0) return { kind: 'ready', withOtherData: [] };
   const stages = state.plan.stages.filter(({ number }) => number >= stage.number);
   const rest = { ...state.plan, from: stage.from, gone: goneIn(state.plan, stage), stages };
   const { problems, withOtherData } = await checkPlanMembers(platform, rest, { depth: 'quick' }, signal);
@@ -47,7 +57,7 @@ export function ignoringDataOf(run: Run, hosts: readonly Address[]): Run {
       .state()
       .stages.some(
         ({ steps, endedAt }) =>
-          endedAt === null && steps.some(({ step }) => step.host === host && step.kind === 'stop'),
+          endedAt === null && steps.some(({ step }) => step.host === host && step.kind !== 'seed'),
       );
   const ignored = (): readonly Address[] => hosts.filter((host) => !isStopped(host));
   const others = (addresses: readonly Address[]): readonly Address[] => {

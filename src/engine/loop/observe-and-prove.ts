@@ -6,8 +6,8 @@
 import { type Address, idOf } from '../../model/ensemble.js';
 import { isSeeded } from '../../model/stage.js';
 import type { Stage } from '../../planner/plan.js';
-import { traitsOf } from '../../planner/platform-traits.js';
-import { predictStep } from '../../planner/predict/predict.js';
+import { provedStores } from '../../planner/half-done.js';
+import { predict, predictStep } from '../../planner/predict/predict.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import { schedule } from '../../planner/schedule/schedule.js';
 import type { StageState } from '../../planner/stage-state.js';
@@ -17,6 +17,7 @@ import { holdBefore, observedState, waitForStage } from '../gate/wait-for-stage.
 import type { LoadedList, StepProof } from '../journal/events.js';
 import { isRollback } from '../journal/run-state.js';
 import { wrongVersion } from '../observe/check-versions.js';
+import { servingOf } from '../observe/cluster-snapshot.js';
 import { observeStage } from '../observe/observe-stage.js';
 import { isCopyOutdated } from '../observe/seed-state.js';
 import type { StateReading } from '../observe/stage-reading.js';
@@ -52,6 +53,8 @@ export type Round =
   | { readonly kind: 'outgoing-member-died' }
   /** During the gate, a member with a seed beside it has gained or lost the leadership, which changes its steps. */
   | { readonly kind: 'copy-outdated' }
+  /** A member that counted as down has begun to serve during the gate. */
+  | { readonly kind: 'idle-member-joined' }
   /** Only the data of `host` differ. `rest` is the proof of the stage with `host` starting from an empty disk. */
   | {
       readonly kind: 'data-differ';
@@ -90,9 +93,9 @@ export async function observeAndProve(run: Run, loop: StageLoop): Promise<Round>
   const likelySteps = schedule(stageState);
   if (likelySteps === null) return { kind: 'no-schedule', stageState };
 
-  const [next] = likelySteps;
+  const [next] = [...idleSteps(stageState), ...likelySteps];
   const isDeferred = loop.defersStability && next === undefined && reading.unwritten.length === 0;
-  const stableForMs = isDeferred ? 0 : holdBefore(run, stageState, next);
+  const stableForMs = isDeferred || stageState.idle !== undefined ? 0 : holdBefore(run, stageState, next);
   const gate = await waitAtGate(run, loop, stageState, next, stableForMs);
   if (gate.kind === 'interrupted') return { kind: 'aborted' };
   if (gate.kind === 'failed') return explainFailedGate(run, stage, stageState, gate);
@@ -101,8 +104,27 @@ export async function observeAndProve(run: Run, loop: StageLoop): Promise<Round>
   if (stableForMs > 0) memory.stableEpoch = gate.evidence.epoch;
   if (isDeferred) memory.owedEpoch = gate.evidence.epoch;
   if (isCopyOutdated(stageState, gate.evidence.leader)) return { kind: 'copy-outdated' };
+  if (hasIdleMemberJoined(run, stageState, gate)) return { kind: 'idle-member-joined' };
 
   return proveAfterGate(run, loop, reading, gate);
+}
+
+/** The next step of each member that counts as down, and is not yet. They come before all others, and change no service. */
+export function idleSteps(stageState: StageState): readonly PlannedStep[] {
+  return (stageState.idle ?? []).map(({ address: host, step: kind }) => {
+    const reason =
+      kind === 'stop'
+        ? 'it runs, but does not serve'
+        : 'the run goes on without it, so it must not start again';
+    return { kind, host, reason, ...predict(stageState), elections: 0 };
+  });
+}
+
+/** A member that the operator has given up is stopped in any case. */
+function hasIdleMemberJoined({ log }: Run, { idle = [] }: StageState, { services }: PassedGate): boolean {
+  return idle.some(
+    ({ address }) => servingOf(services).includes(address) && !log.state().plan.gone.includes(address),
+  );
 }
 
 function waitAtGate(
@@ -119,6 +141,9 @@ function waitAtGate(
     heldEpoch: endsRun ? null : memory.stableEpoch,
     owedEpoch: memory.owedEpoch,
     elects: (next?.elections ?? 0) > 0,
+    onlyStarts:
+      next !== undefined &&
+      !stageState.servers.some(({ address, running }) => running && address === next.host),
   });
 }
 
@@ -133,13 +158,14 @@ async function proveAfterGate(
   if (rest.kind === 'none') return { kind: 'no-schedule', stageState: reading.stageState };
   if (rest.kind === 'refuted') return { kind: 'unsafe', failure: rest.failure };
   await recordProgress(run, stage, reading, gate, memory);
+  const remaining = [...idleSteps(stageState), ...rest.steps];
   const round: ProvedRound = {
     kind: 'proved',
     stageState,
     gate,
     loaded: reading.loaded ?? [],
-    remaining: rest.steps,
-    step: rest.steps[0] ?? rewriteStep(stageState, reading.unwritten),
+    remaining,
+    step: remaining[0] ?? rewriteStep(stageState, reading.unwritten),
     proof: { faults: rest.faults, states: rest.states },
     isQuietTimeDue: isQuietTimeDue(run, stage, gate),
   };
@@ -157,7 +183,7 @@ async function proveAfterGate(
 async function prove(run: Run, stage: Stage, stageState: StageState): Promise<ProvedRest> {
   const state = run.log.state();
   // A rollback is proved for ZooKeeper only: the model of the Mesos log has no replica that returns empty.
-  const replicated = isRollback(state) ? (['zookeeper'] as const) : traitsOf(state.plan.platform).replicated;
+  const replicated = isRollback(state) ? (['zookeeper'] as const) : provedStores(state.plan);
   const rules = { stage, faults: state.plan.proof.faults, replicated };
   const rest = await run.proveRest({ ...rules, stageState });
   if (rest.kind === 'proved')

@@ -49,9 +49,14 @@ export async function recordProgress(
 }
 
 /** Whether the host of a step shows the result of that step. */
-function showsResult({ kind, host }: StepAction, { servers, restarts, configuration }: StageState): boolean {
+function showsResult(
+  { kind, host }: StepAction,
+  { servers, restarts, configuration, idle = [] }: StageState,
+): boolean {
   const server = servers.find(({ address }) => address === host);
   if (server === undefined) return false;
+  if (idle.some(({ address, step }) => address === host && (step === 'stop' || kind !== 'stop')))
+    return false;
   switch (kind) {
     case 'stop':
       return !server.running;

@@ -3,11 +3,12 @@
 
 import { type Address, addressesIn, idOf } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
-import { goneIn } from '../../planner/stage-state.js';
+import { goneIn, notRebuiltYet } from '../../planner/stage-state.js';
+import { restartWorkOf } from '../../planner/work/stage-work.js';
 import type { Task } from '../contract/task.js';
 import type { TaskPlace } from '../contract/task-data.js';
 import { writing } from '../journal/journal.js';
-import { type RunState, stoppedHosts } from '../journal/run-state.js';
+import { currentStage, type RunState, stepInFlight, stoppedHosts } from '../journal/run-state.js';
 import { withCauses } from '../observe/failure-causes.js';
 import { type Run, endOfTakeover, pausedBy, recordEnd, type RunEnd } from '../run/run.js';
 import { awaitStageApproval, needsStageApproval, showServicesDuring } from '../tasks/wait-for-approval.js';
@@ -18,6 +19,7 @@ import { verifyWrites } from '../tasks/verify-writes.js';
 import { emptyMemory, type Memory } from './memory.js';
 import { beginsWithCopy, checkDuringLastGate, prepareDuringFirstGate } from './overlap.js';
 import { runStage } from './run-stage.js';
+import { withWaysOn } from './ways-on.js';
 
 const finished: RunEnd = { kind: 'finished' };
 
@@ -32,7 +34,21 @@ export function execute(run: Run): Promise<RunEnd> {
 async function runToEnd(run: Run): Promise<RunEnd> {
   const afterStages = areWritesVerified(run.log.state()) ? finished : await runAndVerify(run);
   const end = afterStages.kind === 'finished' ? await leaveCluster(run) : afterStages;
-  return end.kind === 'finished' || end.kind === 'lock-lost' ? end : recordEnd(run, end);
+  if (end.kind === 'finished' || end.kind === 'lock-lost') return end;
+  if (end.kind === 'paused')
+    return recordEnd(run, { ...end, reason: end.reason + commandNote(run.log.state()) });
+  return recordEnd(run, { ...end, failure: await withWaysOn(run, run.log.state(), end.failure) });
+}
+
+/** To end the operator's command could break a package manager, so a run that stops at once leaves it running. */
+function commandNote(state: RunState): string {
+  const stage = currentStage(state);
+  const step = stepInFlight(state);
+  if (stage === undefined || step === null || step.result === 'done' || step.result === 'failed') return '';
+  const hasCommand = (restartWorkOf(stage)?.whileStopped ?? null) !== null;
+  return hasCommand
+    ? `. The server on ${step.step.host} can be stopped, and the command of --while-stopped can still run there`
+    : '';
 }
 
 /**
@@ -158,10 +174,15 @@ function isDone(state: RunState, stage: Stage): boolean {
  */
 async function leaveCluster(run: Run): Promise<RunEnd> {
   const { purpose, plan } = run.log.state();
+  const gone = notRebuiltYet(plan.gone, plan.stages);
   const lock = await confirmLock(run);
   if (lock.kind !== 'finished') return lock;
   // The lab of a rehearsal is deleted as a whole.
-  if (purpose === 'apply') await run.writeProbe.clear(addressesIn(plan.to), run.signal);
+  if (purpose === 'apply')
+    await run.writeProbe.clear(
+      addressesIn(plan.to).filter((address) => !gone.includes(address)),
+      run.signal,
+    );
   const released = await run.lock.release();
   if (released.kind === 'unknown') {
     const reason = `everything is done, but the cluster's lock could not be released: ${released.reason}`;

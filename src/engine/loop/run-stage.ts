@@ -91,7 +91,8 @@ async function takeNextStep(
   memory.stepBegunMs = run.elapsedMs();
   const result = await takeStep(run, stage, step, round);
   if (result.kind === 'failed') return stopped(result.failure);
-  if (result.kind === 'acted') memory.expectedSteps = round.remaining.slice(1);
+  if (result.kind === 'acted')
+    memory.expectedSteps = round.remaining.slice(round.stageState.idle?.length ?? 1);
   return goOn;
 }
 

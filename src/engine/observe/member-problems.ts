@@ -17,7 +17,7 @@ import {
 import type { PlannedSteps, Platform } from '../contract/platform.js';
 
 /** The stages that are still to run, and the members before the first of them. */
-type RemainingPlan = Pick<PlannedSteps, 'from' | 'gone' | 'observers' | 'stages'>;
+type RemainingPlan = Pick<PlannedSteps, 'from' | 'gone' | 'halfDone' | 'observers' | 'stages'>;
 
 interface PlanMembers {
   readonly problems: readonly HostProblem[];
@@ -36,13 +36,19 @@ export async function checkPlanMembers(
   const restarts = stages.flatMap((stage) => restartWorkOf(stage) ?? []);
   const present = new Set([
     ...addressesIn(from),
+    ...(plan.halfDone ?? []).flatMap(({ address, installed }) => (installed ? [address] : [])),
     ...restarts.flatMap(({ servers }) => servers),
     ...restartedObservers(plan),
   ]);
   const members = [...present].filter((address) => !gone.includes(address));
   const added = [...new Set(stages.flatMap(({ fresh }) => fresh))].filter((host) => !members.includes(host));
   const settings = restarts[0] === undefined ? {} : settingsOf(restarts[0].config);
-  const checks = await platform.checkMembers?.({ depth, members, added, settings, say }, signal);
+  const passingLists =
+    plan.halfDone === undefined ? [] : stages.flatMap((stage) => [stage.from, stage.ensemble]);
+  const checks = await platform.checkMembers?.(
+    { depth, members, added, settings, passingLists, say },
+    signal,
+  );
   const findings = checks?.findings ?? [];
   return {
     problems: problemsOf(plan, findings, added),

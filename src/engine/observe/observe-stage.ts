@@ -22,10 +22,12 @@ import {
   stoppedHosts,
 } from '../journal/run-state.js';
 import { type ClusterSnapshot, takeSnapshot } from './cluster-snapshot.js';
+import { membersToFence, readWithIdleMembers } from './idle-members.js';
 import { readReconfigureState } from './reconfigure-state.js';
 import { readRestartState } from './restart-state.js';
 import { seedContext } from './seed-state.js';
-import type { StageContext, StateReading } from './stage-reading.js';
+import { refusedState, type StageContext, type StateReading } from './stage-reading.js';
+import { hostUnknown } from './state-failures.js';
 
 /** What {@link observeStage} needs from the run. */
 export interface ObservePorts {
@@ -45,16 +47,25 @@ export interface ObservePorts {
  * end by itself, as an election does, it observes again for a limited time: see {@link transientLimitMs}.
  */
 export async function observeStage(ports: ObservePorts, stage: Stage): Promise<StateReading> {
-  const context = stageContext(ports.log.state(), stage);
+  const state = ports.log.state();
+  const context = stageContext(state, stage);
+  const toFence = membersToFence(state, stage);
+  const unasked = context.gone?.filter((address) => !toFence.includes(address));
   const addresses = addressesIn(stage.from, stage.ensemble);
   const startedAtMs = ports.elapsedMs();
   for (;;) {
-    const snapshot = await takeSnapshot(ports.platform, addresses, ports.signal, context.gone);
-    const reading = readState(context, snapshot);
+    const snapshot = await takeSnapshot(ports.platform, addresses, ports.signal, unasked);
+    const reading = silentHost(toFence, snapshot) ?? readWithIdleMembers(state, context, snapshot, readState);
     const limitMs = transientLimitMs(ports.settings, context.openHosts, reading, snapshot);
     if (ports.elapsedMs() - startedAtMs >= limitMs || ports.signal.aborted) return reading;
     await ports.sleep(ports.settings.pollMs, ports.signal);
   }
+}
+
+/** A member that the run must still fence counts as gone, so the readers do not look at its host. */
+function silentHost(addresses: readonly Address[], { hosts }: ClusterSnapshot): StateReading | null {
+  const host = addresses.map((address) => hosts.get(address)).find((one) => one?.kind === 'unknown');
+  return host === undefined ? null : refusedState(hostUnknown(host.address, host.reason));
 }
 
 /** Finds the state of a stage in one snapshot, and refuses a snapshot that matches no state. Pure. */
@@ -68,12 +79,20 @@ function stageContext(state: RunState, stage: Stage): StageContext {
   const { plan } = state;
   const family = familyOf(plan.zookeeper);
   invariant(family !== undefined, `the plan's ZooKeeper version is known: ${plan.zookeeper}`);
-  const doneSteps = state.stages.flatMap(({ steps }) => steps).filter(({ done }) => done !== null);
+  const doneSteps = state.stages
+    .flatMap(({ steps }) => steps)
+    .filter(({ step, done }) => done !== null && step.kind !== 'stop');
   return {
     stage,
     family,
     stamp: stampOf(state.run, stage.number),
-    openHosts: hostsOfOpenSteps(state),
+    openHosts: [
+      ...hostsOfOpenSteps(state),
+      // In a half-done change, somebody else's step can be open on any host.
+      ...(plan.halfDone ?? [])
+        .map(({ address }) => address)
+        .filter((address) => !doneSteps.some(({ step }) => step.host === address)),
+    ],
     stopped: stoppedHosts(state),
     reseeds: reseedsOf(state, stage),
     seeds: seedContext(state, stage),
@@ -89,8 +108,8 @@ function stageContext(state: RunState, stage: Stage): StageContext {
       ? []
       : missingFrom(stage.ensemble, stage.from).filter((address) => !plan.down.includes(address)),
     loaded: state.loaded,
-    // A rollback starts in the middle of the stage that it undoes.
-    begun: hasBegun(state, stage) || isRollback(state),
+    // A rollback and a half-done change start in the middle of a stage.
+    begun: hasBegun(state, stage) || isRollback(state) || plan.halfDone !== undefined,
   };
 }
 

@@ -228,11 +228,23 @@ function notAtStart({ plan, stage, family }: PlanStart, snapshot: ClusterSnapsho
   // An observer that becomes a member runs until the stage begins, so a server on its host is no surprise.
   const openHosts = (observerChangeOf(stage)?.from ?? []).map((observer) => observer.address);
   const planned = { rules: rulesOf(plan, stage), gone: plan.gone, down: startedBy(plan) };
+  const halfDone = plan.halfDone?.map(({ address }) => address);
+  const begun = halfDone !== undefined;
   const reading = readState(
-    { stage, family, stamp: '', openHosts, reseeds: [], loaded: [], begun: false, ...planned },
+    {
+      stage,
+      family,
+      stamp: '',
+      openHosts: halfDone ?? openHosts,
+      reseeds: [],
+      loaded: [],
+      begun,
+      ...planned,
+    },
     snapshot,
   );
   if (reading.kind === 'refused') return reading.failure;
+  if (begun) return null;
   const changes = describeEnsemble(stage.from) !== describeEnsemble(stage.ensemble);
   const moved = reading.stageState.servers.find(
     (server) => changes && server.holds === 'to' && idOf(plan.from, server.address) !== undefined,
@@ -243,7 +255,7 @@ function notAtStart({ plan, stage, family }: PlanStart, snapshot: ClusterSnapsho
     snapshot,
     `${describeEnsemble(plan.from)} on every member`,
     [
-      'resume the run that began this change (`succession runs`), or make a new plan from the present ensemble',
+      'resume the run that began this change (`succession runs`), or follow the commands that `succession status` prints',
     ],
   );
 }

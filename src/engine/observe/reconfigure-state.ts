@@ -49,6 +49,7 @@ export function readReconfigureState(context: StageContext, snapshot: ClusterSna
     to,
     fresh: stage.fresh,
     ...(context.reseeds.length > 0 ? { reseeds: context.reseeds } : {}),
+    ...((context.gone ?? []).length > 0 ? { gone: context.gone ?? [] } : {}),
     fullStop,
     family: context.family,
     ...context.rules,
@@ -103,6 +104,10 @@ function readMember(
   address: Address,
   configuration: Ensemble,
 ): ServerReading {
+  if (context.gone?.includes(address) === true && !context.stage.fresh.includes(address)) {
+    const holds = sideOf(context, address, configuration);
+    return { kind: 'server', server: { address, holds, running: false, fenced: true, installed: true } };
+  }
   const host = snapshot.hosts.get(address);
   if (host?.kind !== 'observed')
     return refusedState(hostUnknown(address, host?.reason ?? 'it was not asked'));
@@ -110,18 +115,22 @@ function readMember(
   // An interrupted step explains both a missing process and an unexpected one.
   if (context.openHosts.includes(address)) return { kind: 'server', server };
   const isStopped = conditionIn(snapshot, address).kind === 'stopped';
-  if (isStopped && mustRun(context, server) && !awaitsStart(context, host))
-    return refusedState(memberDown(host, snapshot));
+  const isExplained = awaitsStart(context, host) || context.stopped?.includes(address) === true;
+  if (isStopped && mustRun(context, server) && !isExplained) return refusedState(memberDown(host, snapshot));
   if (!isStopped && mustBeStopped(context, server))
     return refusedState(unexpectedServer(host, context.stage.from, snapshot));
   return { kind: 'server', server };
 }
 
+function sideOf({ stage }: StageContext, address: Address, configuration: Ensemble): StageSide {
+  if (idOf(configuration, address) === undefined) return 'nothing';
+  return idOf(stage.from, address) === undefined ? 'to' : 'from';
+}
+
 function serverOf(context: StageContext, host: HostObservation, configuration: Ensemble): ServerState {
   const { stage, reseeds } = context;
   const { address, running } = host;
-  const isMember = idOf(configuration, address) !== undefined;
-  const holds: StageSide = !isMember ? 'nothing' : idOf(stage.from, address) === undefined ? 'to' : 'from';
+  const holds = sideOf(context, address, configuration);
   // An observer that becomes a voter keeps its data, so it needs no install.
   const wasObserver = idOf(observerChangeOf(stage)?.from ?? [], address) !== undefined;
   const installed = (wasObserver && !reseeds.includes(address)) || isInstalled(context, host);

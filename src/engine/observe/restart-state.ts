@@ -3,7 +3,7 @@
 import { missingFrom } from '../../model/change.js';
 import { type Address, addressesIn, describeEnsemble, idOf, sameEnsemble } from '../../model/ensemble.js';
 import { type StageSide, type ServerState, withSeed } from '../../model/stage.js';
-import { workOf } from '../../planner/work/stage-work.js';
+import { restartWorkOf, workOf } from '../../planner/work/stage-work.js';
 import type { HostObservation } from '../contract/observation.js';
 import type { LoadedList } from '../journal/events.js';
 import { type ClusterSnapshot, conditionIn, leadersOf, reconfigurableHost } from './cluster-snapshot.js';
@@ -67,8 +67,10 @@ function readMember(context: StageContext, snapshot: ClusterSnapshot, address: A
   const { stage, gone = [] } = context;
   // A new machine can have the address of one that is gone.
   const condition = conditionIn(snapshot, address, stage.fresh.includes(address) ? [] : gone);
-  if (condition.kind === 'gone')
-    return found({ address, running: false, fenced: true, installed: true, holds: 'from' });
+  if (condition.kind === 'gone') {
+    const holds = idOf(stage.from, address) === undefined ? 'nothing' : 'from';
+    return found({ address, running: false, fenced: true, installed: true, holds });
+  }
   const host = snapshot.hosts.get(address);
   if (host?.kind !== 'observed')
     return refusedState(hostUnknown(address, host?.reason ?? 'it was not asked'));
@@ -78,10 +80,25 @@ function readMember(context: StageContext, snapshot: ClusterSnapshot, address: A
   if (isOutgoing) return found(serverOf(context, host, 'from'));
   if (!isInstalled(context, host)) return readBeforeInstall(context, snapshot, host);
   const list = readList(context, snapshot, host);
-  if (list.kind === 'refused') return list;
+  if (list.kind === 'refused')
+    return canRestoreFiles(context, host) ? found(serverOf(context, host, 'from')) : list;
   if (condition.kind === 'stopped' && !mayBeDown(context, address) && !awaitsStart(context, host))
     return refusedState(memberDown(host, snapshot));
   return found(serverOf(context, host, list.inUse));
+}
+
+/**
+ * Whether the step of a rollback repairs the files of this stopped member. Example: the operator's command has switched to a
+ * release that has no `zoo.cfg`. The rollback runs the command with the former version, and brings the saved file back.
+ */
+function canRestoreFiles({ stage, openHosts }: StageContext, { address, running }: HostObservation): boolean {
+  const work = restartWorkOf(stage);
+  return (
+    work?.config.kind === 'restore' &&
+    work.servers.includes(address) &&
+    openHosts.includes(address) &&
+    !running
+  );
 }
 
 /**

@@ -10,7 +10,7 @@ import { seedOf, type ServerState, withSeed } from '../../model/stage.js';
 import type { Stage } from '../../planner/plan.js';
 import type { StageState } from '../../planner/stage-state.js';
 import type { HostObservation } from '../contract/observation.js';
-import { stampOf } from '../contract/action.js';
+import { firstSeedId, stampOf } from '../contract/action.js';
 import type { RunState } from '../journal/run-state.js';
 import type { ClusterSnapshot } from './cluster-snapshot.js';
 
@@ -52,9 +52,12 @@ export function seedState(
   condition: MemberCondition,
 ): ServerState | null {
   const ids = [stage.from, stage.ensemble].map((ensemble) => idOf(ensemble, address));
-  if (stamp !== seeds?.stamp || serverId === null || ids.includes(serverId)) return null;
   const leaves = ids[1] === undefined;
-  const copies = condition.kind === 'serves' || (running && seeds.started.includes(address));
+  // In a half-done change, a host that leaves can have the seed of an abandoned run.
+  const isOurs =
+    stamp === seeds?.stamp || (leaves && stamp !== null && serverId !== null && serverId >= firstSeedId);
+  if (!isOurs || serverId === null || ids.includes(serverId)) return null;
+  const copies = condition.kind === 'serves' || (running && seeds?.started.includes(address) === true);
   const holds = ids[0] === undefined || leaves ? 'nothing' : 'from';
   return withSeed(
     { address, holds, running: false, fenced: false, installed: false },

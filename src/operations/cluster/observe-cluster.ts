@@ -4,12 +4,17 @@ import type { KnownObserver } from '../../engine/contract/observer.js';
 import {
   type Address,
   addressesIn,
+  addressOf,
   describeEnsemble,
   type Ensemble,
   idOf,
   type IdPolicy,
+  type Member,
   sameEnsemble,
 } from '../../model/ensemble.js';
+import { parseAddress } from '../../model/address.js';
+import { isFenced } from '../../engine/observe/stage-reading.js';
+import { maxFurtherHosts, merged } from './survey-cluster.js';
 import { observersIn } from '../../engine/observe/observers.js';
 import {
   leadersOf,
@@ -18,6 +23,7 @@ import {
   type ClusterSnapshot,
 } from '../../engine/observe/cluster-snapshot.js';
 import { serverLines } from '../../engine/journal/event-wording.js';
+import { runningWithoutService } from '../../engine/observe/idle-members.js';
 import { listUnknown } from '../../engine/observe/preflight.js';
 import { failureLines } from '../../output/status/failure-text.js';
 import { conflictWords } from '../../output/status/health-wording.js';
@@ -45,6 +51,10 @@ export interface PlanningFacts {
   readonly versions?: ReadonlyMap<Address, string>;
   /** Members whose server does not run. */
   readonly down?: readonly Address[];
+  /** Members whose server runs, but does not follow the leader. A plan counts them as down. */
+  readonly idle?: readonly Address[];
+  /** The list that the plan leads to, if members have both `current` and this one. */
+  readonly halfDoneTarget?: Ensemble;
   /** Those of `down` that have neither data nor a `myid`. */
   readonly empty?: readonly Address[];
   /** Members that do not answer: neither the server nor its host. */
@@ -128,27 +138,72 @@ function wrongPlace(
   return 2 * agreeing.length > ensemble.length ? `the server list on ${odd}` : `\`${membersKey}\` in ${file}`;
 }
 
-/** The state of a live cluster. Throws when it does not match the cluster file. */
-export async function planningFacts(
+/** Also observes those of `members` that `known` lacks, as far as the cluster can reach them. */
+export async function withFurtherHosts(
   cluster: LiveCluster,
-  file: string,
+  known: ClusterSnapshot,
+  members: readonly Member[],
   stop: AbortSignal,
-): Promise<PlanningFacts> {
+): Promise<ClusterSnapshot> {
+  const unasked = members.filter(
+    (member) => !known.services.has(member.address) && isReachable(cluster, member),
+  );
+  const hosts = [...new Map(unasked.map((member) => [member.address, member])).values()]
+    .slice(0, maxFurtherHosts)
+    .map(({ id, address }) => ({ address, replaces: addressOf(cluster.ensemble, id) ?? null }));
+  if (hosts.length === 0) return known;
+  const wider = await withTransport(cluster, (transport) => cluster.withHosts(hosts, transport));
+  const listed = hosts.map(({ address }) => address);
+  return merged(known, await observeCluster({ ...wider, hosts: { ...wider.hosts, listed } }, stop));
+}
+
+/** A server list is external input. Many members have a wildcard as their own address. */
+export function isReachable({ hosts, platform }: LiveCluster, { address }: Member): boolean {
+  if (hosts.others !== 'allowed' || address === '0.0.0.0' || address === '::') return false;
+  return parseAddress(address, traitsOf(platform).addressKind, 'a server list').ok;
+}
+
+/** Observes the hosts of the cluster file. Throws when no plan is safe, whatever it changes. */
+export async function firstSnapshot(cluster: LiveCluster, stop: AbortSignal): Promise<ClusterSnapshot> {
   const snapshot = await withOneLeader(cluster, stop);
   const [danger, ...remedy] = halfGrown(cluster, snapshot);
   if (danger !== undefined) throw notAsExpected(danger, ...remedy.map((line) => `  ${line}`));
-  for (const member of cluster.ensemble) {
-    const host = snapshot.hosts.get(member.address);
-    const list = host?.kind === 'observed' ? host.ensemble : null;
-    if (list !== null && !sameEnsemble(list, cluster.ensemble)) {
-      throw notAsExpected(
-        `${member.address} has the server list ${describeEnsemble(list)}, but ${file} says ${describeEnsemble(cluster.ensemble)}.`,
-        ...serverLines(snapshot.services.values()).map((line) => `  ${line}`),
-        ...nameLines(snapshot, cluster.ensemble, member.address, file).map((line) => `  ${line}`),
-        `  Correct ${wrongPlace(cluster, snapshot, member.address, file)}, or complete the unfinished change: succession runs`,
-      );
-    }
-  }
+  return snapshot;
+}
+
+/** The error for members with another server list than the cluster file. `ways`: who has which list, and what helps. */
+export function otherListError(
+  cluster: LiveCluster,
+  file: string,
+  snapshot: ClusterSnapshot,
+  ways: readonly string[],
+): Error {
+  const odd = [...snapshot.hosts.values()].find(
+    (host) =>
+      host.kind === 'observed' &&
+      host.ensemble !== null &&
+      !isFenced(host) &&
+      !sameEnsemble(host.ensemble, cluster.ensemble),
+  );
+  const [address, list] = odd?.kind === 'observed' ? [odd.address, odd.ensemble ?? []] : ['A member', null];
+  return notAsExpected(
+    `${address} has ${list === null ? 'another server list' : `the server list ${describeEnsemble(list)}`}, but ${file} says ${describeEnsemble(cluster.ensemble)}.`,
+    ...[
+      ...serverLines(snapshot.services.values()),
+      ...nameLines(snapshot, cluster.ensemble, address, file),
+      `If that is a mistake, correct ${wrongPlace(cluster, snapshot, address, file)}. If a run has begun this change, continue it: succession runs`,
+      ...ways,
+    ].map((line) => `  ${line}`),
+  );
+}
+
+/** What a plan needs to know of a live cluster, whose members have the server list `current`. */
+export function planningFacts(
+  filed: LiveCluster,
+  current: Ensemble,
+  snapshot: ClusterSnapshot,
+): PlanningFacts {
+  const cluster = { ...filed, ensemble: current };
   const unsure = listUnknown(cluster.ensemble, snapshot);
   if (unsure !== null) throw notAsExpected(...failureLines(unsure, plainPalette));
   const leaders = leadersOf(snapshot.services);
@@ -163,6 +218,7 @@ export async function planningFacts(
     return [{ address, reason: host.reason, cause: host.cause, answers }];
   });
   const observers = observersIn(snapshot, cluster.ensemble);
+  const idle = runningWithoutService(snapshot, addressesIn(cluster.ensemble));
   return {
     snapshot,
     platform: cluster.platform,
@@ -185,8 +241,9 @@ export async function planningFacts(
     ),
     silent: unobserved.filter(({ answers }) => !answers).map(({ address }) => address),
     hostsUnobserved: unobserved.filter(({ answers }) => answers),
+    idle,
     closed: addressesIn(cluster.ensemble).flatMap((address) => {
-      const service = snapshot.services.get(address);
+      const service = idle.includes(address) ? undefined : snapshot.services.get(address);
       return (service && closedPort(service, snapshot)) ?? [];
     }),
     unchecked: unmonitoredWords([...snapshot.services.values()]),
@@ -222,7 +279,8 @@ function nameLines(
   };
   for (const { id, address } of ensemble) {
     const found = nameOn(other, id);
-    if (found === null || found.name === address) continue;
+    // Two hosts that answer under their own names are no aliases.
+    if (found === null || found.name === address || hosts.has(found.name)) continue;
     const usual = addressesIn(ensemble)
       // A server's own line can have any name.
       .filter((member) => member !== address)

@@ -3,10 +3,8 @@
 import type { ReachabilityMonitor } from '../../clients/reachability-monitor.js';
 import type { ServiceStatus } from '../../engine/contract/service-status.js';
 import type { ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
-import { parseAddress } from '../../model/address.js';
-import { type Address, addressesIn, addressOf, type Member } from '../../model/ensemble.js';
+import { type Address, addressesIn, addressOf } from '../../model/ensemble.js';
 import { type ClusterStatus, clusterStatus, withChecks } from '../../output/status/status.js';
-import { traitsOf } from '../../planner/platform-traits.js';
 import type { LiveCluster } from '../../platforms/live-cluster.js';
 import { skippingCluster } from '../../platforms/skip-unreachable.js';
 import { zookeeperLock } from '../../platforms/zookeeper/cluster-lock.js';
@@ -14,7 +12,7 @@ import { pause } from '../../remote/pause.js';
 import { refuseIfAborted } from '../problem.js';
 import { deadline, deepCheckLimitMs, withTransport } from './cluster.js';
 import { type LocalRuns, noLocalRuns } from './local-runs.js';
-import { conflictRecheckMs, observeCluster } from './observe-cluster.js';
+import { conflictRecheckMs, isReachable, observeCluster } from './observe-cluster.js';
 import { type Survey, surveyCluster, type SurveyPorts } from './survey-cluster.js';
 import type { MemberChecks } from '../../engine/contract/member-checks.js';
 
@@ -131,10 +129,4 @@ function livePorts(filed: LiveCluster, { stop, monitor, depth = 'quick', say }: 
       );
     },
   };
-}
-
-/** A server list is external input. Many members have a wildcard as their own address. */
-function isReachable({ hosts, platform }: LiveCluster, { address }: Member): boolean {
-  if (hosts.others !== 'allowed' || address === '0.0.0.0' || address === '::') return false;
-  return parseAddress(address, traitsOf(platform).addressKind, 'a server list').ok;
 }

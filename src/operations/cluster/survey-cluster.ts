@@ -4,6 +4,7 @@
 import type { LockView } from '../../engine/contract/cluster-lock.js';
 import type { RunState } from '../../engine/journal/run-state.js';
 import type { ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
+import { mayBeHalfDone } from '../../engine/observe/server-lists.js';
 import { type Address, addressesIn, type Ensemble, type Member, sameEnsemble } from '../../model/ensemble.js';
 import { conditionOf } from '../../model/member-condition.js';
 import { changeByJournal, changeByLists, type ChangeUnderWay } from '../../output/status/change-under-way.js';
@@ -34,7 +35,7 @@ export interface Survey {
 }
 
 /** A damaged server list must not make `status` connect to any number of hosts. */
-const maxFurtherHosts = 30;
+export const maxFurtherHosts = 30;
 
 /** Observes the hosts of the file, those that their server lists name, and those of a run under way. */
 export async function surveyCluster(ports: SurveyPorts, filed: FiledCluster): Promise<Survey> {
@@ -57,7 +58,11 @@ export async function surveyCluster(ports: SurveyPorts, filed: FiledCluster): Pr
   );
   const firstLock = await ports.readLock(sessionHosts(first, filed));
   const state = await runUnderWay(ports, firstLock, filed.ensemble, first);
-  if (state === null && firstLock.kind !== 'held') return { snapshot: first, lock: firstLock, change: null };
+  if (state === null && firstLock.kind !== 'held') {
+    const former = mayBeHalfDone(first, filed.ensemble) ? await membersOfAbandonedRun(ports) : [];
+    const snapshot = await widen(first, (known) => [...former, ...listedOnHosts(known, filed.ensemble)]);
+    return { snapshot, lock: firstLock, change: null };
+  }
   const snapshot = await widen(first, (known) => [
     ...(state === null ? [] : membersOfRun(state)),
     ...listedOnHosts(known, filed.ensemble),
@@ -141,8 +146,18 @@ function membersOfRun(state: RunState): readonly Member[] {
   return [...settled, ...next, ...planned.filter(({ address }) => touched.has(address))];
 }
 
+/** The hosts on which the newest run of this machine can have left a server, if it was abandoned. */
+export async function membersOfAbandonedRun({
+  newestRun,
+}: Pick<SurveyPorts, 'newestRun'>): Promise<readonly Member[]> {
+  const state = await newestRun();
+  const steps = state?.status === 'abandoned' ? state.stages.flatMap((stage) => stage.steps) : [];
+  const started = steps.filter(({ step }) => step.kind === 'install').map(({ step }) => step.host);
+  return state === null ? [] : membersOfRun(state).filter(({ address }) => started.includes(address));
+}
+
 /** Leaves out a further host that is a known one under another name: it would seem to be a second server. */
-function merged(known: ClusterSnapshot, further: ClusterSnapshot): ClusterSnapshot {
+export function merged(known: ClusterSnapshot, further: ClusterSnapshot): ClusterSnapshot {
   const isKnown = (address: Address): boolean => {
     const [host, service] = [further.hosts.get(address), further.services.get(address)];
     if (host?.kind === 'observed')

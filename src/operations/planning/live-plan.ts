@@ -5,7 +5,7 @@ import type { ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
 import { plannedTasksOf } from '../../engine/tasks/planned-tasks.js';
 import { compareVersions } from '../../model/change/upgrade.js';
-import { type Address, addressesIn, idOf, noObservers } from '../../model/ensemble.js';
+import { type Address, addressesIn, type Ensemble, idOf, noObservers } from '../../model/ensemble.js';
 import { familyOf, resolvesNamesAgain } from '../../model/family.js';
 import { formatList } from '../../model/wording.js';
 import { withDuration } from '../../output/plan/timetable.js';
@@ -20,7 +20,16 @@ import { dcosVersion } from '../../platforms/dcos/versions.js';
 import type { LiveCluster, PlannedHost } from '../../platforms/live-cluster.js';
 import { clientNotes } from '../cluster/client-notes.js';
 import { within, withTransport } from '../cluster/cluster.js';
-import { type PlanningFacts, planningFacts } from '../cluster/observe-cluster.js';
+import { planStart } from '../cluster/half-done.js';
+import { localRuns } from '../cluster/local-runs.js';
+import {
+  firstSnapshot,
+  otherListError,
+  type PlanningFacts,
+  planningFacts,
+} from '../cluster/observe-cluster.js';
+import { membersOfAbandonedRun } from '../cluster/survey-cluster.js';
+import { halfDoneServers } from '../../engine/observe/server-lists.js';
 import { observerNotes } from '../cluster/observers.js';
 import { measuredElections } from '../history/measured-times.js';
 import { calculating, type OperationContext } from '../operate.js';
@@ -64,9 +73,7 @@ export async function planLive(
   const { signal } = context;
   if (named !== null) checkAgrees(given, named.cluster.platformVersion, named.file);
   const live: PlanningFacts =
-    named === null
-      ? { current: currentEnsemble(given) }
-      : await planningFacts(named.cluster, named.file, signal);
+    named === null ? { current: currentEnsemble(given) } : await liveFacts(context, given, named);
   const request = { ...given, platform: live.platform ?? given.platform };
   const { observers = [], closed = [], snapshot = null } = live;
   // The module needs the YAML parser, and `plan` without a cluster starts faster without it.
@@ -82,6 +89,10 @@ export async function planLive(
   const notes = [
     ...silenceNotes(unexplained, live),
     ...silenceWords(closed),
+    ...(live.idle ?? []).map(
+      (address) =>
+        `${address} runs, but does not serve. The plan counts it as down, and the run stops it first.`,
+    ),
     ...observerNotes(observers, named?.cluster.hosts.listed ?? []),
     ...(live.unchecked ?? []),
   ];
@@ -107,6 +118,34 @@ export async function planLive(
     notReady: readiness.obstacles,
   };
   return { planned, snapshot, readyAtMs: readiness.areHostsReady ? performance.now() : null };
+}
+
+/** Throws when the members have other server lists than the cluster file, and the request does not lead to one of them. */
+async function liveFacts(
+  context: OperationContext,
+  given: ChangeRequest,
+  named: NamedCluster,
+): Promise<PlanningFacts> {
+  const { cluster, file } = named;
+  const { signal: stop } = context;
+  const change = requestedChange({ ...given, platform: cluster.platform });
+  const former = (): Promise<Ensemble> => membersOfAbandonedRun(localRuns(context, file));
+  const start = await planStart(named, change, await firstSnapshot(cluster, stop), { former, stop });
+  if (start.kind === 'other-lists') throw otherListError(cluster, file, start.snapshot, start.lines);
+  const facts = planningFacts(cluster, start.current, start.snapshot);
+  return start.kind === 'half-done' ? { ...facts, halfDoneTarget: start.target } : facts;
+}
+
+/** The part of a request that starts from the observed servers, if a change was left half done. */
+function halfDoneRequest({
+  snapshot,
+  current,
+  halfDoneTarget: target,
+  idle = [],
+}: PlanningFacts): Partial<Pick<PlanRequest, 'change' | 'halfDone'>> {
+  if (target === undefined || snapshot === undefined) return {};
+  const halfDone = halfDoneServers(snapshot, { from: current, to: target }, idle);
+  return { change: { kind: 'target-with-ids', members: target }, halfDone };
 }
 
 /**
@@ -149,7 +188,10 @@ export function planRequested(
   const renewed = resolvesNamesAgain(zookeeper)
     ? []
     : (live.empty ?? []).filter((host) => rebuilt.includes(host) && !isIpAddress(host));
-  const gone = [...new Set([...addresses(request.gone, kind, '--gone'), ...renewed])];
+  // A run never waits for an observer that does not serve, so the plan needs no word of it.
+  const voters = (texts: readonly string[], option: string): readonly Address[] =>
+    addresses(texts, kind, option).filter((address) => idOf(live.observers ?? [], address) === undefined);
+  const gone = [...new Set([...voters(request.gone, '--gone'), ...renewed])];
   const [leader] =
     request.leader === undefined ? [live.leader ?? null] : addresses([request.leader], kind, '--leader');
   const planRequest: PlanRequest = {
@@ -169,7 +211,9 @@ export function planRequested(
     faults: request.faults,
     spares: addresses(request.spare, kind, '--spare'),
     candidates: request.candidate,
-    down: [...new Set([...addresses(request.down, kind, '--down'), ...gone, ...(live.down ?? [])])],
+    down: [
+      ...new Set([...voters(request.down, '--down'), ...gone, ...(live.down ?? []), ...(live.idle ?? [])]),
+    ],
     gone,
     serviceGate: live.serviceGate ?? namedDcos(request)?.bootstrapGate,
     observers: (live.observers ?? []).map(({ id, address }) => ({ id, address })),
@@ -179,6 +223,7 @@ export function planRequested(
     ...(listed === undefined ? {} : { listed }),
     ...(request.reconfig || live.reconfigure === true ? { reconfigure: true } : {}),
     ...(live.quorumKerberos === true ? { quorumKerberos: true } : {}),
+    ...halfDoneRequest(live),
   };
   const result = calculating(context, (onStage) => makePlan({ ...planRequest, onStage }));
   if (result.kind !== 'invalid') return result;

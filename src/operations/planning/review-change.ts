@@ -153,7 +153,8 @@ function* misfits(plan: Plan, cluster: LiveCluster, file: string): Iterable<stri
   if (unlisted.length > 0)
     yield `The plan needs ${formatList(unlisted)}, but ${file} has no such entry under hosts.`;
   const unknown = plan.from.filter(({ id, address }) => idOf(cluster.ensemble, address) !== id);
-  if (unknown.length > 0)
+  // After a half-done change, the file can have either list. The checks before the run compare the plan with the hosts.
+  if (unknown.length > 0 && plan.halfDone === undefined)
     yield `The plan starts with ${describeEnsemble(unknown)}, but \`${cluster.membersKey}\` in ${file} does not.`;
   if (cluster.idPolicy === 'sorted' && plan.idPolicy !== 'sorted')
     for (const fault of checkPlan({ ...plan, idPolicy: 'sorted' }))

@@ -5,7 +5,7 @@ import type { Failure } from '../../engine/contract/failure.js';
 import type { RunFolder } from '../../engine/journal/run-folder.js';
 import type { RunState } from '../../engine/journal/run-state.js';
 import type { LifecycleEnd } from '../../engine/lifecycle/lifecycle.js';
-import { sameEnsemble } from '../../model/ensemble.js';
+import { type Ensemble, sameEnsemble } from '../../model/ensemble.js';
 import type { RunReport } from '../../output/report/report.js';
 import { upgradeWorkOf } from '../../planner/work/stage-work.js';
 import { loadClusterFile } from '../../platforms/read-cluster.js';
@@ -50,14 +50,14 @@ export async function concludeRun(
     case 'finished':
     case 'stopped': {
       const state = await readRun(folder);
-      await updateClusterFile(context, state);
+      await updateClusterFile(context, folder, state);
       const report = await reportOfRun(folder, state);
       await keepReport(folder, report);
       return { ...end, run, report, state };
     }
     case 'already-over':
       // The process of the run can have died between its last record and this update.
-      await updateClusterFile(context, end.state);
+      await updateClusterFile(context, folder, end.state);
       return { ...end, run };
     case 'paused':
     case 'refused':
@@ -76,18 +76,33 @@ export async function concludeRun(
   }
 }
 
+/** The members in the cluster file when the run began. After an abandoned change, the plan can start from other ones. */
+async function filedAtStart({ signal }: OperationContext, folder: RunFolder): Promise<Ensemble> {
+  const copy = await loadClusterFile(folder.cluster);
+  const cluster = copy.ok ? await copy.value.open(signal) : copy;
+  return cluster.ok ? cluster.value.ensemble : [];
+}
+
 /**
  * Writes the new members or the new version of a finished `apply` into the operator's cluster file. A file
  * whose members have changed since the start of the run stays as it is.
  */
-async function updateClusterFile(context: OperationContext, state: RunState): Promise<void> {
+async function updateClusterFile(
+  context: OperationContext,
+  folder: RunFolder,
+  state: RunState,
+): Promise<void> {
   const { status, purpose, clusterFile, plan } = state;
   if (status !== 'finished' || purpose !== 'apply') return;
   const last = plan.stages.at(-1);
   const version = last === undefined ? undefined : upgradeWorkOf(last)?.versions.to;
   if (version === undefined && sameEnsemble(plan.from, plan.to)) return;
   const known = await loadClusterFile(clusterFile);
-  if (!known.ok || !known.value.hasMembers(plan.from)) return;
+  if (!known.ok) return;
+  const isUnchanged =
+    known.value.hasMembers(plan.from) ||
+    (!known.value.hasMembers(plan.to) && known.value.hasMembers(await filedAtStart(context, folder)));
+  if (!isUnchanged) return;
   const updated = await (version === undefined
     ? known.value.updateMembers(clusterFile, plan.to)
     : known.value.updateVersion?.(clusterFile, version));

@@ -16,6 +16,7 @@ import type { Expected } from '../../planner/plan.js';
 import { stageChange } from '../../planner/wording.js';
 import { type EnsemblePicture, pictureNow } from '../dashboard/ensemble-picture.js';
 import { changeWords, settingLines } from '../plan/wording.js';
+import { repairsAfter } from './repairs.js';
 import { causesOf, type TimedWork, timedWork, type TimeSpan } from './timed-work.js';
 import type {
   AvailabilityReport,
@@ -86,7 +87,7 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
     from: state.plan.from,
     to: state.plan.to,
     reached: lastSafeEnsemble(state),
-    stagesPlanned: state.plan.stages.length,
+    stagesPlanned: (state.missedTarget === null || isRollback(state) ? state.plan : planned).stages.length,
     stages,
     tasks: state.tasks.map(taskReport),
     total: {
@@ -107,6 +108,7 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
       lost: state.verifiedWrites.members.reduce((sum, member) => sum + member.lost, 0),
     },
     deviations: state.deviations.flatMap((deviation) => eventMessage(deviation, state) ?? []),
+    ...(state.lost.length === 0 ? {} : { lost: { members: state.lost, commands: repairsAfter(state) } }),
     failure: state.failure,
     simulation: state.simulation && {
       seed: state.simulation.seed,
@@ -263,15 +265,23 @@ function hostReports(state: RunState, picture: EnsemblePicture | null): RunRepor
     const id = idAfter ?? idBefore ?? idOf(joined ?? [], address);
     if (id === undefined || (taken.length === 0 && idBefore === null && idAfter === null)) return [];
     const wasObserver = idOf(from, address) !== undefined && idAfter === null;
-    const mode =
-      idOf(observers, address) !== undefined ? 'observer' : wasObserver ? null : modes.get(address);
+    const isLost = state.lost.some((member) => member.address === address);
+    const mode = isLost
+      ? null
+      : idOf(observers, address) !== undefined
+        ? 'observer'
+        : wasObserver
+          ? null
+          : modes.get(address);
     return {
       address,
       id,
       idBefore,
       idAfter,
       role: mode === undefined ? 'unknown' : mode === 'standalone' ? 'leader' : (mode ?? 'silent'),
-      isMissing: picture?.servers.some((server) => server.address === address && server.missing) === true,
+      isMissing: isLost
+        ? idAfter !== null
+        : picture?.servers.some((server) => server.address === address && server.missing) === true,
       steps: taken.map(({ step }) => ({ id: step.id, kind: step.kind })),
       tookMs: taken.reduce((sum, step) => sum + (stepTookMs(step) ?? 0), 0),
     };

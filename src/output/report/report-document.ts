@@ -6,7 +6,16 @@ import { programWords, seenLines } from '../../engine/journal/event-wording.js';
 import { corrections, nextCommands, openRun } from '../status/failure-text.js';
 import { documentMarkdown } from '../text/document-markdown.js';
 import { documentPieces } from '../text/document-text.js';
-import { type Document, list, paragraph, reference, type Section, section, span } from '../text/document.js';
+import {
+  type Document,
+  list,
+  paragraph,
+  reference,
+  type Section,
+  section,
+  span,
+  verbatim,
+} from '../text/document.js';
 import { hostText, withValuesAsCode } from '../text/exact-text.js';
 import type { Palette } from '../text/palette.js';
 import { buildReportBody, type ReportSources } from './report-body.js';
@@ -60,6 +69,7 @@ export function reportDocument(
         list((report.simulation?.injected ?? []).map((line) => span('code', line))),
       ),
       ...(extent === 'full' ? referenceSections(report, maxSteps) : []),
+      ...repairSection(report),
     ],
   };
   return withValuesAsCode(document, report.settings ?? []);
@@ -104,6 +114,15 @@ function simulationWords({ seed }: NonNullable<RunReport['simulation']>): string
 /** Which run it was, for what plan, and who started it. */
 function aboutRun({ run, by, startedAt, zookeeper, program, commit }: RunReport): string {
   return `Run ${run}, started by ${by} at ${moment(startedAt)}, ZooKeeper ${zookeeper}, ${programWords(program, commit)}.`;
+}
+
+/** It comes last, where a terminal shows it when the run ends. */
+function repairSection({ status, lost }: RunReport): readonly Section[] {
+  const commands = status === 'finished' ? (lost?.commands ?? []) : [];
+  return section(
+    span('warn', 'Make the ensemble whole'),
+    ...commands.flatMap(({ command, purpose }) => [paragraph(`${capital(purpose)}:`), verbatim([command])]),
+  );
 }
 
 /** What to correct, and the commands that help. HTML has buttons and colours for it. */

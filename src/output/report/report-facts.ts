@@ -155,11 +155,18 @@ function toDoAnswer(report: RunReport): Answer {
   }
   const ignored = tasks.filter((task) => task.ignoredBy !== null);
   const usual = toDoAfterChange(report);
+  const { members = [], commands = [] } = report.lost ?? {};
+  if (commands.length > 0)
+    return {
+      text: 'Make the ensemble whole',
+      more: `The run has gone on without ${formatList(members.map(({ address }) => address))}. The commands are at the end of this report. ${usual.more}`,
+      tone: 'warn',
+    };
   if (ignored.length === 0) return usual;
   const checks = ignored.map((task) => `${capital(task.sentence)} (ignored by ${task.ignoredBy ?? ''}).`);
   return {
     text: `Repair ${countWords(ignored.length, 'ignored check')}`,
-    more: [...checks, `Besides that: ${usual.text}.`, usual.more ?? ''].join(' '),
+    more: [...checks, usual.more].join(' '),
     tone: 'warn',
   };
 }

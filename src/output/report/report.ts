@@ -2,6 +2,7 @@
 
 import * as z from 'zod';
 import { failureSchema } from '../../engine/contract/failure.js';
+import { lostMemberSchema } from '../../engine/contract/lost-member.js';
 import {
   gateEvidenceSchema,
   mesosTimesSchema,
@@ -183,6 +184,13 @@ export const reportSchema = z.object({
     })
     .nullable(),
   deviations: strings,
+  /** The servers that the operator gave up during the run, and the commands that follow from that. Absent: none. */
+  lost: z
+    .object({
+      members: z.array(lostMemberSchema).readonly(),
+      commands: z.array(z.object({ command: z.string(), purpose: z.string() }).readonly()).readonly(),
+    })
+    .optional(),
   failure: failureSchema.nullable(),
   /** Null: the servers were real. `injected`: one line for each fault that occurred. */
   simulation: z.object({ seed: z.int(), faults: count, injected: strings }).nullable(),

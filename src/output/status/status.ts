@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import { type Ensemble, idOf, sameEnsemble } from '../../model/ensemble.js';
 import { familyOf } from '../../model/family.js';
-import { firstOf, formatList } from '../../model/wording.js';
+import { capital, firstOf, formatList } from '../../model/wording.js';
 import { conditionOf } from '../../model/member-condition.js';
 import { conflictKinds, ensembleConflicts } from '../../engine/observe/ensemble-conflicts.js';
 import { type EnsembleHealth, ensembleHealth, type Writes } from '../../engine/observe/ensemble-health.js';
@@ -12,9 +12,11 @@ import { observersIn } from '../../engine/observe/observers.js';
 import { type ServiceStatus, serviceStatusSchema } from '../../engine/contract/service-status.js';
 import type { ServerReport, ServiceObservation } from '../../model/server-report.js';
 import { reconfigurableHost, type ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
-import { type Document, list, type Span, span, table } from '../text/document.js';
+import { type Document, list, paragraph, type Span, span, table, verbatim } from '../text/document.js';
 import type { ChangeUnderWay } from './change-under-way.js';
 import { conflictWords, failureToleranceWords } from './health-wording.js';
+import { heldLists } from '../../engine/observe/server-lists.js';
+import { listLines } from './server-lists.js';
 import { closedPort, silenceWords, unmonitoredWords } from './silence.js';
 import { halfGrownLines } from './standalone-wording.js';
 import { type MemberChecks, memberChecksSchema } from '../../engine/contract/member-checks.js';
@@ -68,6 +70,21 @@ export const statusSchema = z.object({
     )
     .readonly(),
   members: z.array(memberSchema).readonly(),
+  /** Who has which server list, if no run explains that. Absent: all have that of the cluster file. */
+  lists: z
+    .array(
+      z.object({
+        list: z.array(z.object({ id: z.int(), address: z.string() })).readonly(),
+        holders: z.array(z.string()).readonly(),
+      }),
+    )
+    .readonly()
+    .optional(),
+  /** Commands that lead to a whole ensemble. `NEW_HOST` stands for a host that the operator chooses. Absent: none. */
+  next: z
+    .array(z.object({ command: z.string(), purpose: z.string() }))
+    .readonly()
+    .optional(),
   /** The run that holds the lock of the cluster. */
   run: z.string().nullable(),
   /** Set while a run changes the cluster. `members` omits the hosts that take no part at this moment. */
@@ -133,6 +150,7 @@ export function clusterStatus(
     member.id !== null || member.running === true || ![...joining, ...left].includes(member.address);
   const writes = change === null ? health.writes : writesDuringChange(health, snapshot);
   const isFileOutdated = !sameEnsemble(ensemble, filed);
+  const lists = change === null ? heldLists(snapshot, filed) : [];
   return {
     schema: 'succession.status/1',
     cluster,
@@ -141,6 +159,7 @@ export function clusterStatus(
     writes,
     conflicts: ensembleConflicts(reports, health, run === null && change === null ? filed : null),
     members: members.filter(takesPart).sort((a, b) => (a.id ?? Infinity) - (b.id ?? Infinity)),
+    ...(lists.some(({ list: held }) => !sameEnsemble(held, filed)) ? { lists } : {}),
     run,
     ...(change === null ? {} : { change: { run: change.run, joining, left, isFileOutdated } }),
     ...(services === null ? {} : { services }),
@@ -265,13 +284,17 @@ export function statusDocument(status: ClusterStatus, details = false): Document
   return {
     title: statusTitle(status),
     blocks: [
-      list([...healthNotes(status), ...changeNotes(status)]),
+      list([...healthNotes(status), ...listLines(status.lists ?? []), ...changeNotes(status)]),
       table(
         ['id', 'address', 'role', 'epoch', 'version', 'starts at boot', ...serviceNames(status.services)],
         statusRows(status),
       ),
       list([...halfGrownNotes(status), ...serviceNotes(status)]),
       ...(status.checks === undefined ? [] : findingBlocks(status.checks, details)),
+      ...(status.next ?? []).flatMap(({ command, purpose }) => [
+        paragraph(`${capital(purpose)}:`),
+        verbatim([command]),
+      ]),
     ],
   };
 }

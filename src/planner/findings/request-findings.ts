@@ -1,7 +1,7 @@
 // Findings about a request, before planning.
 
 import { emptyQuorumWarning } from '../../model/empty-servers.js';
-import { countWords, formatList } from '../../model/wording.js';
+import { capital, countWords, formatList } from '../../model/wording.js';
 import { type Goal, missingFrom, unsortedIds } from '../../model/change.js';
 import { unknownMember } from '../../model/change/edit-faults.js';
 import { duplicateAddresses, itemPlace } from '../../model/address-sets/address-list.js';
@@ -34,7 +34,8 @@ export function* requestFaults(request: PlanRequest, { target, observers }: Goal
   if (idPolicy === 'sorted' && !sameEnsemble(current, sorted)) yield unsortedIds(current, 'current');
   yield* sizeFaults(platform, 'current', current.length);
   yield* sizeFaults(platform, 'target', target.length);
-  const isMember = (address: Address): boolean => idOf(current, address) !== undefined;
+  const members = request.halfDone === undefined ? current : [...current, ...target];
+  const isMember = (address: Address): boolean => idOf(members, address) !== undefined;
   if (leader !== null && !isMember(leader)) yield unknownMember(current, leader, 'leader');
   for (const [index, address] of down.entries())
     if (!isMember(address)) yield unknownMember(current, address, itemPlace('down', index));
@@ -134,14 +135,31 @@ export function* blockers(request: PlanRequest, { target, observers }: Goal): It
     (quorumKerberos === true && missingFrom(present, observers).length > 0);
   if (changesLists && hasRollingChangeBug(zookeeper))
     yield rollingChangeFinding(request, reconfigure === true);
-  if (missing > 0)
+  // In a half-done change, new members have votes too. The schedule finds out whether these suffice.
+  if (missing > 0 && request.halfDone === undefined)
     yield {
       rule: 'members-lost',
       severity: 'error',
       subject: formatList(lost),
       message: `${lost.length} of ${current.length} members are down, so there is no quorum, and the last write is unknown.`,
-      remedy: `Start at least ${missing} of them with their data, then plan again. ${emptyQuorumWarning}`,
+      remedy: lostQuorumRemedy(request, missing),
     };
+}
+
+/** `missing`: how many members a quorum lacks. Members that are gone can't be started. */
+function lostQuorumRemedy({ down = [], gone = [], change, platform }: PlanRequest, missing: number): string {
+  const canStart = new Set(down.filter((address) => !gone.includes(address))).size >= missing;
+  const replaced = change.kind === 'edits' ? change.replace.filter(({ old }) => gone.includes(old)) : [];
+  const options = [
+    ...gone.map((address) => ` --gone ${address}`),
+    ...replaced.map((item) => ` --replace ${item.old}=${item.new}`),
+  ];
+  const recovery = traitsOf(platform).replicated.includes('mesos-log')
+    ? 'read docs/how-to/lost-quorum-on-dcos.md'
+    : `start anew from the best disk: \`succession recover${options.join('')}\``;
+  return canStart
+    ? `Start at least ${missing} of them with their data, then plan again. ${emptyQuorumWarning} If that is impossible, ${recovery}.`
+    : `${capital(recovery)}. ${emptyQuorumWarning}`;
 }
 
 /**

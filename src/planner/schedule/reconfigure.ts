@@ -8,7 +8,7 @@ import {
   type ReconfigureState,
 } from '../predict/reconfigure.js';
 import { reseedReason } from './reason.js';
-import { isRefused } from '../../proof/zookeeper/topology.js';
+import { isGone, isRefused } from '../../proof/zookeeper/topology.js';
 import type { KeyedSchedule, PlannedStep } from './planned-step.js';
 import type { StepKind, ServerState } from '../../model/stage.js';
 
@@ -43,9 +43,15 @@ export function keyedReconfigure(
   }
 }
 
-function isReconfigured({ configuration, to, servers }: ReconfigureState): boolean {
+function isReconfigured(stageState: ReconfigureState): boolean {
+  const { configuration, to, servers } = stageState;
   const members = servers.filter((server) => idOf(to, server.address) !== undefined);
-  return configuration.length === to.length && members.every((server) => server.running);
+  return (
+    configuration.length === to.length &&
+    members.every(
+      ({ address, running }) => isIn(stageState, address) && (running || isGone(stageState, address)),
+    )
+  );
 }
 
 function choiceKey({ configuration, servers }: ReconfigureState, { kind, host }: Choice): string {
@@ -96,7 +102,8 @@ function stopOrFence(stageState: ReconfigureState, server: ServerState): Choice 
 /** One at a time: the next member joins when the previous one follows. */
 function needsJoin(stageState: ReconfigureState, { address, running }: ServerState): boolean {
   const id = idOf(stageState.to, address);
-  if (running || id === undefined || mustBeListed(stageState, address)) return false;
+  if (running || id === undefined || mustBeListed(stageState, address) || isGone(stageState, address))
+    return false;
   const predecessor = addressOf(stageState.from, id);
   if (predecessor === undefined || predecessor === address) return true;
   const before = stageState.servers.find((server) => server.address === predecessor);
@@ -124,7 +131,7 @@ function bestChange(stageState: ReconfigureState, excluded: ReadonlySet<string>)
     if (isIn(stageState, address)) return id === undefined ? [removalOf(stageState, address)] : [];
     const isFree = id !== undefined && addressOf(stageState.configuration, id) === undefined;
     const canFollow = mustBeListed(stageState, address) ? !stageState.fresh.includes(address) : running;
-    return canFollow && isFree ? [additionOf(stageState, address)] : [];
+    return canFollow && isFree && !isGone(stageState, address) ? [additionOf(stageState, address)] : [];
   });
   const ranked = candidates
     .filter((choice) => choice.kind !== 'remove' || stageState.configuration.length > 2)

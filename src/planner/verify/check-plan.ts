@@ -29,7 +29,31 @@ const maxFaults = 7;
 
 /** All reasons why the plan cannot be applied, in complete sentences. Empty for a valid plan. */
 export function checkPlan(plan: Plan): readonly string[] {
-  return [...forbiddenTexts(plan), ...unsupportedParts(plan), ...contradictionsIn(plan)];
+  return [
+    ...forbiddenTexts(plan),
+    ...unsupportedParts(plan),
+    ...contradictionsIn(plan),
+    ...halfDoneFaults(plan),
+  ];
+}
+
+/** A plan for a half-done change has one stage, which restarts servers, and the state of each server of that stage. */
+export function halfDoneFaults({ schema, from, to, stages, halfDone }: Plan): readonly string[] {
+  if (halfDone === undefined) return [];
+  const [stage, ...others] = stages;
+  const named = halfDone.map(({ address }) => address).toSorted();
+  return [
+    ...(schema === 'succession.plan/2' ? [] : ['A plan with `halfDone` needs the schema succession.plan/2.']),
+    ...(others.length === 0 && stage?.method !== 'reconfigure' && !sameEnsemble(from, to)
+      ? []
+      : ['A plan with `halfDone` has one stage, which changes the server list by restarts.']),
+    ...(named.join() === addressesIn(from, to).toSorted().join()
+      ? []
+      : ['`halfDone` does not name each server of `from` and `to` exactly once.']),
+    ...halfDone
+      .filter(({ address, installed }) => installed && stage?.fresh.includes(address) === true)
+      .map(({ address }) => `\`fresh\` names ${address}, which has data by \`halfDone\`.`),
+  ];
 }
 
 /** Addresses and settings reach `zoo.cfg`. A file must not contain any that the options refuse. */
@@ -113,7 +137,7 @@ function reinstalledMembers(stages: readonly Stage[]): readonly Address[] {
   );
 }
 
-function* stageFaults({ consents, idPolicy }: Plan, stage: Stage): Iterable<string> {
+function* stageFaults({ consents, idPolicy, halfDone }: Plan, stage: Stage): Iterable<string> {
   const { number, from, ensemble, fresh, fullStop } = stage;
   const moved = renumbered(from, ensemble);
   if (moved.length > 0 && !fullStop && !consents.allowRenumber)
@@ -124,7 +148,8 @@ function* stageFaults({ consents, idPolicy }: Plan, stage: Stage): Iterable<stri
   if (idPolicy === 'sorted' && !sameEnsemble(ensemble, sortedEnsemble(addresses)))
     yield `Stage ${number} ends with ids that do not follow the sorted addresses.`;
   const stale = addresses.filter((address) => idOf(from, address) === undefined && !fresh.includes(address));
-  if (stale.length > 0) yield `Stage ${number} adds ${stale.join(', ')} without an empty disk.`;
+  if (stale.length > 0 && halfDone === undefined)
+    yield `Stage ${number} adds ${stale.join(', ')} without an empty disk.`;
 }
 
 function* reconfigureFaults({ zookeeper }: Plan, stage: Stage): Iterable<string> {
@@ -190,7 +215,8 @@ function* contradictionsIn(plan: Plan): Iterable<string> {
     if (stage.number !== index + 1) yield `Stage ${index + 1} of the file has the number ${stage.number}.`;
     const faults = [
       ...fieldFaults(stage),
-      ...memberFaults(stage),
+      // Somebody else has chosen the lists of a half-done change, and its `fresh` names only hosts without data.
+      ...(plan.halfDone === undefined ? memberFaults(stage) : []),
       ...stage.steps.flatMap((step) => stepFault(stage, step) ?? []),
       ...restartFaults(plan, stage),
       ...admissionFaults(plan, stage),

@@ -4,7 +4,7 @@ import { idOf, sameEnsemble, type Address } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
 import { isGone } from '../../proof/zookeeper/topology.js';
 import type { StageState } from '../stage-state.js';
-import { checkPlan } from './check-plan.js';
+import { checkPlan, halfDoneFaults } from './check-plan.js';
 import type { Finding, Plan, Stage } from '../plan.js';
 import { isByRestart, type ServerState, type StepKind } from '../../model/stage.js';
 import { isByReconfiguration } from '../work/stage-work.js';
@@ -31,6 +31,11 @@ export function stageObstacles(stage: Stage, leader: Address | null): readonly F
     message: `Stage ${stage.number} cannot be explored: ${what}.`,
     remedy: 'Name hosts of `from` and `ensemble` only, and steps that fit the method of the stage.',
   }));
+}
+
+/** Why the first state of a half-done change cannot be explored. */
+export function startObstacles(plan: Plan): readonly Finding[] {
+  return halfDoneFaults(plan).length === 0 ? [] : structureFindings(plan);
 }
 
 /**

@@ -7,9 +7,9 @@ import { proveScript, stepsReached } from '../../proof/prove-script.js';
 import type { Script } from '../../proof/zookeeper/script.js';
 import { completionCheck } from '../schedule/can-complete.js';
 import type { Finding, Plan, Stage } from '../plan.js';
-import { traitsOf } from '../platform-traits.js';
+import { provedStores, withServers } from '../half-done.js';
 import { provedSteps, scriptOf } from '../schedule/proved-schedule.js';
-import { stageObstacles } from './verify-findings.js';
+import { stageObstacles, startObstacles } from './verify-findings.js';
 import type { Verdict } from './verification.js';
 import { type StageState, rulesOf, stateAtStart, notRebuiltYet } from '../stage-state.js';
 import { isByReconfiguration } from '../work/stage-work.js';
@@ -33,11 +33,11 @@ export type PreparedStage =
  */
 export function prepareStages(plan: Plan): readonly PreparedStage[] {
   const family = familyOf(plan.zookeeper);
-  const { replicated } = traitsOf(plan.platform);
+  const replicated = provedStores(plan);
   return plan.stages.map((stage, index): PreparedStage => {
     const earlier = plan.stages.slice(0, index);
     const leader = index === 0 ? plan.leader : (earlier.at(-1)?.steps.at(-1)?.leader ?? null);
-    const findings = stageObstacles(stage, leader);
+    const findings = [...stageObstacles(stage, leader), ...startObstacles(plan)];
     if (family === undefined || findings.length > 0) return { kind: 'obstacle', stage, findings };
     const { from, ensemble: to, fresh, fullStop } = stage;
     const start = stateAtStart(
@@ -53,7 +53,8 @@ export function prepareStages(plan: Plan): readonly PreparedStage[] {
       },
       notRebuiltYet(plan.down, earlier),
     );
-    const stageState = isByReconfiguration(stage) ? { ...start, configuration: from } : start;
+    const found = plan.halfDone === undefined ? start : withServers(start, plan.halfDone);
+    const stageState = isByReconfiguration(stage) ? { ...found, configuration: from } : found;
     return { kind: 'task', task: { stage, stageState, replicated } };
   });
 }

@@ -37,13 +37,17 @@ const defaultSoakMs = 3_600_000;
  * The tasks around the stages of `plan`. A stage that undoes another need not be in the plan, so the run can
  * end with another ensemble than the plan.
  */
-export function dcosTasks(hosts: DcosHosts, plan: Pick<Plan, 'from' | 'down' | 'stages'>): RunTasks {
+export function dcosTasks(
+  hosts: DcosHosts,
+  plan: Pick<Plan, 'from' | 'down' | 'halfDone' | 'stages'>,
+): RunTasks {
   const { cluster } = hosts;
   const access = mesosAccess(hosts);
   const last = plan.stages.at(-1)?.ensemble ?? plan.from;
   const blockers = blockedBy(cluster, plan.down);
   const running = addressesIn(plan.from).filter((address) => !plan.down.includes(address));
   const isRestart = plan.stages.some((stage) => restartWorkOf(stage) !== null);
+  const isWhole = plan.halfDone === undefined;
   const [first] = plan.stages;
   const change = first === undefined ? null : newConfigurationOf(first);
   const notIn = (ensemble: Ensemble): readonly Address[] =>
@@ -55,8 +59,10 @@ export function dcosTasks(hosts: DcosHosts, plan: Pick<Plan, 'from' | 'down' | '
     beforeRun: () =>
       compact([
         preflightTask(hosts, access, plan, change),
-        checksTask(hosts, { id: 'checks', masters: running, waits: false, blockedBy: blockers }),
-        !isRestart &&
+        // While the masters have two lists, their services can wait for each other. The checks after the stage cover them.
+        isWhole && checksTask(hosts, { id: 'checks', masters: running, waits: false, blockedBy: blockers }),
+        isWhole &&
+          !isRestart &&
           auditTask(hosts, access, { leaving: notIn(last), down: plan.down, blockedBy: blockers }),
         backupTask(hosts, stayingFirst(plan, running)),
       ]),

@@ -65,7 +65,7 @@ export interface Topology {
   readonly outgoingMembers: ServerSet;
   /** In both lists, and not lost. */
   readonly survivors: ServerSet;
-  /** In `to` only. */
+  /** In `to` only, and not lost. */
   readonly newMembers: ServerSet;
   /** For each new member, the outgoing member whose id it gets; empty for all others. */
   readonly predecessors: readonly ServerSet[];
@@ -142,6 +142,7 @@ export function topologyOf({
   const among = (hosts: readonly Address[]): ServerSet =>
     having((index) => hosts.includes(at(addresses, index)));
   const [renewed, reseeded] = [among(fresh), among(reseeds)];
+  const isLost = (index: number): boolean => isGone({ gone, fresh }, at(addresses, index));
   return {
     family,
     unchanged: sameEnsemble(from, to) && addsObservers !== true && restarts === undefined,
@@ -152,11 +153,8 @@ export function topologyOf({
     views: { from: view('from'), to: view('to') },
     all: having(() => true),
     outgoingMembers: having((index) => ids.to[index] === noId),
-    survivors: having(
-      (index) =>
-        ids.from[index] !== noId && ids.to[index] !== noId && !isGone({ gone, fresh }, at(addresses, index)),
-    ),
-    newMembers: having((index) => ids.from[index] === noId),
+    survivors: having((index) => ids.from[index] !== noId && ids.to[index] !== noId && !isLost(index)),
+    newMembers: having((index) => ids.from[index] === noId && !isLost(index)),
     predecessors: addresses.map((address, index) => {
       const predecessor = addressOf(from, at(ids.to, index));
       return idOf(from, address) !== undefined ||

@@ -3,11 +3,14 @@
 import { existsSync, mkdirSync, mkdtempSync } from 'node:fs';
 import { cp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { afterAll, expect } from 'vitest';
 import { type Address, describeEnsemble, idOf } from '../../../src/model/ensemble.js';
 import type { Plan } from '../../../src/planner/plan.js';
 import type { ApprovalChannel, ApprovalScope } from '../../../src/engine/contract/approvals.js';
+import type { LostMember } from '../../../src/engine/contract/lost-member.js';
+import { reviewLosses } from '../../../src/engine/lifecycle/give-up-members.js';
+import type { Direction } from '../../../src/engine/loop/ways-on.js';
 import type { RunTasks } from '../../../src/engine/contract/task.js';
 import type { TaskKind } from '../../../src/engine/contract/task-kinds.js';
 import type { JournalRecord } from '../../../src/engine/journal/events.js';
@@ -70,14 +73,19 @@ export interface Trial {
   /** The ports of a new process, and what it starts. */
   readonly session: () => readonly [RunPorts, NewRun];
   readonly start: () => Promise<Ending>;
-  readonly resume: () => Promise<Ending>;
-  readonly rollback: () => Promise<Ending>;
+  /** `lost`: the members that the operator names with `--down` and `--gone`. The operator accepts every risk. */
+  readonly resume: (...lost: readonly LostMember[]) => Promise<Ending>;
+  readonly rollback: (...lost: readonly LostMember[]) => Promise<Ending>;
+  /** A run of another plan on the same servers. */
+  readonly next: (plan: Plan) => Trial;
   readonly state: () => Promise<RunState>;
 }
 
 /** Options of a run. */
 export interface TrialOptions {
   readonly down?: readonly Address[];
+  /** Empty hosts for later plans. */
+  readonly spares?: readonly Address[];
   readonly settings?: Partial<RunSettings>;
   readonly prover?: Pick<RunPorts, 'proveRest' | 'proveAhead'>;
 }
@@ -105,8 +113,8 @@ export function trialsFolder(): Trials {
   };
 }
 
-function clusterFor(plan: Plan, down: readonly Address[]): ModelCluster {
-  const newMembers = plan.stages.flatMap((stage) => stage.fresh);
+function clusterFor(plan: Plan, down: readonly Address[], spares: readonly Address[]): ModelCluster {
+  const newMembers = [...plan.stages.flatMap((stage) => stage.fresh), ...spares];
   return modelCluster(
     evenServers({
       version: plan.zookeeper,
@@ -123,8 +131,13 @@ function clusterFor(plan: Plan, down: readonly Address[]): ModelCluster {
 function trialOf(
   plan: Plan,
   folder: RunFolder,
-  { down = [], settings = {}, prover = { proveRest: async (rest) => proveRest(rest) } }: TrialOptions,
-  cluster: ModelCluster = clusterFor(plan, down),
+  {
+    down = [],
+    spares = [],
+    settings = {},
+    prover = { proveRest: async (rest) => proveRest(rest) },
+  }: TrialOptions,
+  cluster: ModelCluster = clusterFor(plan, down, spares),
 ): Trial {
   let known: RunState | null = null;
   const trial: Trial = {
@@ -160,14 +173,25 @@ function trialOf(
       ];
     },
     start: () => ending(() => startRun(...trial.session())),
-    resume: () => ending(() => resumeRun(host(), folder)),
-    rollback: () => ending(() => rollbackRun(host(), folder)),
+    resume: (...lost) => ending(() => goOn('resume', lost)),
+    rollback: (...lost) => ending(() => goOn('rollback', lost)),
+    next: (other) =>
+      trialOf(other, runFolder(dirname(dirname(folder.path)), `${folder.run}-next`), { settings }, cluster),
     state: async () => {
       const reading = await readJournal(folder.journal);
       const state = reading.kind === 'read' ? foldJournal(reading.records) : null;
       if (state === null) throw new Error(`no run in ${folder.path}`);
       return state;
     },
+  };
+  const goOn = async (direction: Direction, lost: readonly LostMember[]): Promise<LifecycleEnd> => {
+    const review =
+      lost.length === 0 ? null : await reviewLosses(host(), await trial.state(), direction, lost);
+    if (review?.kind === 'refused') return review;
+    return (direction === 'resume' ? resumeRun : rollbackRun)(
+      { ...host(), givenUp: review?.givenUp },
+      folder,
+    );
   };
   const { servers, platform, writeProbe } = cluster;
   const host = (): RunPorts => ({

@@ -9,7 +9,9 @@ import { clusterVersion } from '../versions.js';
 export type ListedStage = Pick<Stage, 'number' | 'from' | 'ensemble' | 'fresh'>;
 
 /** The part of a plan that matters here. The agents start with the list `from`. */
-export type ListedPlan = Pick<Plan, 'from' | 'down'> & { readonly stages: readonly ListedStage[] };
+export type ListedPlan = Pick<Plan, 'from' | 'down' | 'halfDone'> & {
+  readonly stages: readonly ListedStage[];
+};
 
 /**
  * Masters of an agent's list that should live throughout a stage. While one of them restarts, the agent uses

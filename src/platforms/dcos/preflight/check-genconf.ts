@@ -44,7 +44,7 @@ export async function checkGenconf(preflight: Preflight): Promise<CheckResult> {
   const different = masters.flatMap((master) =>
     faultsOn(master.address, [
       [
-        packages.size > 1,
+        packages.size > (plan.halfDone === undefined ? 1 : 2),
         `runs the configuration ${master.package ?? 'none'}, and other masters run another one`,
         'finish that change first: run the same dcos_node_upgrade.sh on every master',
       ],

@@ -149,7 +149,12 @@ function expectedNodes(
       (address) =>
         [
           address,
-          { ...common, role: 'master', accepts: () => false, isUpdated: later.includes(address) },
+          {
+            ...common,
+            role: 'master',
+            accepts: () => plan.halfDone !== undefined,
+            isUpdated: later.includes(address),
+          },
         ] as const,
     ),
     ...agents.map(({ address, role }) => [address, { ...common, role: role ?? 'agent', accepts }] as const),

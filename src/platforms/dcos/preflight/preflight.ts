@@ -33,6 +33,9 @@ const checks: readonly Check<Preflight>[] = [
   checkTlsPort,
 ];
 
+/** These expect one server list on all masters. In a half-done change, the first gate checks ZooKeeper, Exhibitor and Mesos. */
+const needingOneList: readonly Check<Preflight>[] = [checkEnsemble, checkStores];
+
 /** Checks every master, agent and new member before the run, and reports all faults at once. Read-only. */
 export function preflightTask(
   hosts: DcosHosts,
@@ -46,7 +49,8 @@ export function preflightTask(
     sentence: 'check every master, agent and new member',
     check: async (context) => {
       const preflight = preflightOf(hosts, plan, context, access, newConfiguration);
-      const { problems, notes, outputs } = await runChecks(checks, preflight);
+      const chosen = checks.filter((check) => plan.halfDone === undefined || !needingOneList.includes(check));
+      const { problems, notes, outputs } = await runChecks(chosen, preflight);
       const { kind, faults } = readinessOf(problems);
       if (kind === 'ready') return { kind: 'done', evidence: notes, outputs };
       const expected = 'every master, agent and new member is as the plan assumes';

@@ -12,6 +12,7 @@ export function explainScriptFailure(
   const readLog = `read the log of the server on ${address} and correct what it reports`;
   const afterCommand = `the server on ${address} was not started: after the command of --while-stopped,`;
   const restoreData = `restore the data and resume. Or end the run with succession runs --abandon, and run succession apply --rebuild ${address}. Do not start the server by hand`;
+  const [pids = '', programs = ''] = detail.split(':').map((part) => part.trim());
   const known = {
     leftovers: [
       `${detail} on ${address} holds the data of an earlier ZooKeeper`,
@@ -20,6 +21,10 @@ export function explainScriptFailure(
     'installed-otherwise': [
       `a server that this step did not install runs on ${address} (process ${detail})`,
       'check the name of the host. Stop that server only if no ensemble and no client uses it',
+    ],
+    'command-runs': [
+      `the command of --while-stopped from an earlier attempt still runs on ${address} (processes ${pids}: ${programs})`,
+      `wait until it has ended. If it hangs, end it on ${address} with: sudo kill ${pids}. Then repeat this command`,
     ],
     busy: [`an earlier script of Succession still runs on ${address}`, 'wait until it has ended'],
     'still-running': [

@@ -5,12 +5,17 @@ import { settingsOf } from '../../../planner/work/stage-work.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { fillTemplate } from '../host/host-view.js';
 import { type ChooseSettings, editedFiles, prepareFiles } from './prepare-files.js';
-import { type ActionTarget, runAndCheckList } from './run-script.js';
+import { type ActionTarget, runAndCheckList, runScript } from './run-script.js';
 
 const restartFile = shellFile(new URL('../shell/restart.sh', import.meta.url), [
   'is_repeated',
   'needs_snapshot',
   'save_as',
+  'restore_from',
+  'while_stopped',
+]);
+
+const undoCommandFile = shellFile(new URL('../shell/undo-command.sh', import.meta.url), [
   'restore_from',
   'while_stopped',
 ]);
@@ -23,7 +28,7 @@ export function restartServer(target: ActionTarget, action: RestartAction): Prom
   const { change, whileStopped } = action;
   return runRestart(target, action, {
     chooseSettings: async () => settingsOf(change),
-    savesConfiguration: change.kind === 'set',
+    savesConfiguration: change.kind === 'set' || (change.kind === 'none' && whileStopped !== null),
     command: fillTemplate(target.host, whileStopped ?? ''),
     isRepeated: false,
   });
@@ -46,6 +51,11 @@ export async function runRestart(
   { address, ensemble, stamp, change, isInUse }: RestartAction | UpgradeAction,
   { chooseSettings, savesConfiguration, command, isRepeated }: RestartDetails,
 ): Promise<Outcome> {
+  if (change.kind === 'restore' && !isInUse) {
+    const undo = undoCommandFile({ restore_from: savedFileName(change.savedBy), while_stopped: command });
+    const undone = await runScript(target, undo, { limitMs: operatorCommandLimitMs });
+    if (undone.kind !== 'done') return undone;
+  }
   const list = { address, ensemble, observers: 'unchanged' } as const;
   const prepared = await prepareFiles(target, list, editedFiles(target, list, chooseSettings));
   if (prepared.kind !== 'files') return prepared;

@@ -8,6 +8,7 @@ import type { RunTasks, Task } from '../../../engine/contract/task.js';
 import { type Ensemble, idOf } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import type { Plan, Stage } from '../../../planner/plan.js';
+import { notRebuiltYet } from '../../../planner/stage-state.js';
 import { observerChangeOf } from '../../../planner/work/stage-work.js';
 import type { Transport } from '../../../remote/transport.js';
 import type { Cluster, ClusterHosts } from '../cluster-file.js';
@@ -20,7 +21,7 @@ import { readClients, readConnections } from './read-clients.js';
 export function clientsTasks(
   cluster: Cluster,
   transport: Transport,
-  plan: Pick<Plan, 'from' | 'to' | 'down' | 'observers'>,
+  plan: Pick<Plan, 'from' | 'to' | 'down' | 'gone' | 'stages' | 'observers'>,
 ): RunTasks {
   const outgoing = outgoingMembers(plan);
   const what = `the clients of ${formatList(outgoing)}`;
@@ -49,7 +50,9 @@ export function clientsTasks(
       // After a rollback, the members have returned.
       const gone = formerClients.filter(({ member }) => idOf(reached, member) === undefined);
       const readings = await Promise.all(
-        reached.map(({ address }) => readConnections(hosts(signal), address)),
+        reached
+          .filter(({ address }) => !notRebuiltYet(plan.gone, plan.stages).includes(address))
+          .map(({ address }) => readConnections(hosts(signal), address)),
       );
       const unknown = readings.find((reading) => reading.kind === 'unknown');
       if (unknown !== undefined)

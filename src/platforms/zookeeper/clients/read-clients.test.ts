@@ -134,7 +134,7 @@ test.each([
 test('of a thousand clients, those are named that have not moved to another member', async () => {
   const { cluster, transport } = await connected(many.slice(3));
   const [leaving, staying] = cluster.ensemble;
-  const plan = { from: cluster.ensemble, to: cluster.ensemble.slice(1), down: [] };
+  const plan = { from: cluster.ensemble, to: cluster.ensemble.slice(1), down: [], gone: [], stages: [] };
   const tasks = clientsTasks(cluster, transport, plan);
   const method = { kind: 'shrink', method: 'restart', fullStop: false } as const;
   const rest = { number: 1, renumbered: [], fresh: [], reason: '', steps: [] };

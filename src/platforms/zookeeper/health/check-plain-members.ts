@@ -32,7 +32,11 @@ export async function checkPlainMembers(
       readMember: (service) => readMember(hosts, service, request),
       ownFindings: (running) => {
         models = running;
-        return [...fileMismatches(running), ...running.flatMap(startFindings), ...settingFindings(running)];
+        return [
+          ...fileMismatches(running, request.passingLists),
+          ...running.flatMap(startFindings),
+          ...settingFindings(running),
+        ];
       },
     },
     request,

@@ -1,7 +1,7 @@
 // Checks whether `zoo.cfg` and `myid` would start the server that runs now. Pure.
 
 import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
-import { describeEnsemble, idOf, sameEnsemble } from '../../../model/ensemble.js';
+import { describeEnsemble, type Ensemble, idOf, sameEnsemble } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import { isSettingOn } from '../../health/read-server.js';
 import { settingsIn } from '../server-list/properties.js';
@@ -10,8 +10,12 @@ import type { PlainMember } from './read-member.js';
 type Mismatch = Pick<MemberFinding, 'seen' | 'remedy'>;
 
 /** The first mismatch of each member, because the later ones often follow from it. */
-export function fileMismatches(members: readonly PlainMember[]): readonly MemberFinding[] {
+export function fileMismatches(
+  members: readonly PlainMember[],
+  passingLists: readonly Ensemble[] = [],
+): readonly MemberFinding[] {
   return members.flatMap((member) => {
+    const isPassing = passingLists.some((list) => sameEnsemble(list, member.observed.ensemble ?? []));
     const others = members.filter((other) => other !== member);
     const isInEnsemble = member.service.mode !== 'standalone' && member.service.mode !== null;
     const found =
@@ -20,7 +24,7 @@ export function fileMismatches(members: readonly PlainMember[]): readonly Member
       (isInEnsemble
         ? (missingKey(member) ??
           otherId(member) ??
-          otherList(member, others) ??
+          (isPassing ? null : otherList(member, others)) ??
           otherQuorumTls(member, others))
         : null);
     return found === null ? [] : [memberFinding('files-differ', member.address, found.seen, found.remedy)];

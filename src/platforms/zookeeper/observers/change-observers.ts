@@ -10,6 +10,7 @@ import type { Stage } from '../../../planner/plan.js';
 import { isByReconfiguration, observerChangeOf } from '../../../planner/work/stage-work.js';
 import {
   isAbsent,
+  isGivenUp,
   listTask,
   type ObserverStage,
   type ObserverWork,
@@ -45,7 +46,9 @@ export function tasksAfterStage(work: ObserverWork, planned: Stage): readonly Ta
   const outgoing = missingFrom(to, from).filter((address) => idOf(stage.ensemble, address) === undefined);
   const newList = stage.isReconfigured ? reconfigureTask(work, stage) : listTask(work, stage);
   return [
-    ...[...rebuilt, ...missingFrom(from, to)].map((address) => startTask(work, stage, address)),
+    ...[...rebuilt, ...missingFrom(from, to)]
+      .filter((address) => !isGivenUp(work, address))
+      .map((address) => startTask(work, stage, address)),
     ...(sameEnsemble(from, to) ? [] : [newList]),
     ...outgoing.map((address) => stopTask(work, stage, address)),
   ];

@@ -6,6 +6,7 @@ import type { KnownObserver, ListedObserver } from '../../../engine/contract/obs
 import type { Platform } from '../../../engine/contract/platform.js';
 import type { Task, TaskContext, TaskReading } from '../../../engine/contract/task.js';
 import type { ObserverChange, Plan, Stage } from '../../../planner/plan.js';
+import { notRebuiltYet } from '../../../planner/stage-state.js';
 import { observerListWords, observerWords } from '../../../planner/wording.js';
 import { readObserver } from './read-observer.js';
 
@@ -18,7 +19,7 @@ export interface ObserverStage extends Pick<Stage, 'number' | 'from' | 'ensemble
 /** What the tasks that change observers need. */
 export interface ObserverWork {
   readonly platform: Platform;
-  readonly plan: Pick<Plan, 'from' | 'observers'>;
+  readonly plan: Pick<Plan, 'from' | 'gone' | 'observers' | 'stages'>;
   /** The observers at the start of the run. One that did not serve then never stops the run. */
   readonly known: readonly KnownObserver[];
   /** Limit for the start of an observer until it serves, in ms. */
@@ -33,7 +34,9 @@ export function listTask(work: ObserverWork, stage: ObserverStage): Task {
   const { platform } = work;
   const { number, ensemble } = stage;
   const { to } = stage.change;
-  const servers = [...ensemble, ...to].map((server) => server.address);
+  const servers = [...ensemble, ...to]
+    .map((server) => server.address)
+    .filter((address) => !isGivenUp(work, address));
   return {
     id: `${number}.observers.list`,
     kind: 'observers',
@@ -64,11 +67,13 @@ export function reconfigureTask(work: ObserverWork, stage: ObserverStage): Task 
   const { from, to } = stage.change;
   const through = ensemble
     .map((member) => member.address)
-    .filter((address) => idOf(stage.from, address) !== undefined);
+    .filter((address) => idOf(stage.from, address) !== undefined && !isGivenUp(work, address));
   const check = async ({ signal }: TaskContext): Promise<TaskReading> => {
     const lists = await Promise.all(through.map((address) => readList(work, address, to, signal)));
     const added = await Promise.all(
-      missingFrom(from, to).map((address) => readObserver(platform, address, ensemble, signal)),
+      missingFrom(from, to)
+        .filter((address) => !isGivenUp(work, address))
+        .map((address) => readObserver(platform, address, ensemble, signal)),
     );
     const isDone =
       lists.every((list) => list.isRight) &&
@@ -150,7 +155,15 @@ async function readList(
   };
 }
 
-/** Whether this observer did not serve when the run began. */
-export function isAbsent({ known }: ObserverWork, address: Address): boolean {
-  return known.some((observer) => observer.address === address && !observer.served);
+/** Whether this observer did not serve when the run began, or was given up since. */
+export function isAbsent(work: ObserverWork, address: Address): boolean {
+  return (
+    isGivenUp(work, address) ||
+    work.known.some((observer) => observer.address === address && !observer.served)
+  );
+}
+
+/** Whether the run goes on without this server. */
+export function isGivenUp({ plan }: ObserverWork, address: Address): boolean {
+  return notRebuiltYet(plan.gone, plan.stages).includes(address);
 }

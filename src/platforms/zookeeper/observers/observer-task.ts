@@ -20,13 +20,15 @@ import type { Platform } from '../../../engine/contract/platform.js';
 export function observerTasks(
   cluster: Cluster,
   transport: Transport,
-  plan: Pick<Plan, 'from' | 'observers' | 'stages'>,
+  plan: Pick<Plan, 'from' | 'gone' | 'observers' | 'stages'>,
   observers: readonly KnownObserver[],
   limitMs: number,
 ): RunTasks {
   const platform = zookeeperPlatform(cluster, transport, observers);
   // `checkObserversTask` reports the observers whose hosts the cluster file lacks.
-  const updated = observers.filter(({ address }) => hostView(cluster, address) !== undefined);
+  const updated = observers.filter(
+    ({ address }) => hostView(cluster, address) !== undefined && !plan.gone.includes(address),
+  );
   const changes = plan.stages.filter(
     (stage) => !sameEnsemble(stage.from, stage.ensemble) || restartedIn(stage, observers).length > 0,
   );

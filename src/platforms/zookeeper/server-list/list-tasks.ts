@@ -9,6 +9,7 @@ import {
   noObservers,
 } from '../../../model/ensemble.js';
 import type { Plan } from '../../../planner/plan.js';
+import { notRebuiltYet } from '../../../planner/stage-state.js';
 import type { Transport } from '../../../remote/transport.js';
 import type { Cluster, ClusterHosts } from '../cluster-file.js';
 import { observeHost } from '../host/observe-host.js';
@@ -22,7 +23,13 @@ import { listOf } from './server-files.js';
 export function serverListTasks(
   cluster: Cluster,
   transport: Transport,
-  { from, to, observers = noObservers }: Pick<Plan, 'from' | 'to' | 'observers'>,
+  {
+    from,
+    to,
+    gone,
+    stages,
+    observers = noObservers,
+  }: Pick<Plan, 'from' | 'to' | 'gone' | 'stages' | 'observers'>,
 ): RunTasks {
   let reached: Ensemble = to;
   const task: Task = {
@@ -30,8 +37,9 @@ export function serverListTasks(
     kind: 'server-list',
     sentence: 'compare the server lists in the files of all members',
     check: async ({ signal }) => {
+      const living = reached.filter(({ address }) => !notRebuiltYet(gone, stages).includes(address));
       const hosts = await Promise.all(
-        reached.map(({ address }) => observeHost({ cluster, transport, signal }, address)),
+        living.map(({ address }) => observeHost({ cluster, transport, signal }, address)),
       );
       const lists = hosts.flatMap((host) => {
         if (host.kind === 'unknown' || host.files === null) return [];
@@ -68,7 +76,7 @@ export function serverListTasks(
       );
       const serverList = [...lines.values()].sort((a, b) => a.id - b.id);
       const evidence = serverList.map(({ id, value }) => `server.${id}=${value}`);
-      const withoutBoot = await newWithoutBoot({ cluster, transport, signal }, from, reached);
+      const withoutBoot = await newWithoutBoot({ cluster, transport, signal }, from, living);
       return {
         kind: 'done',
         evidence,

@@ -3,6 +3,7 @@
 . ./host.sh
 . ./second-server.sh
 . ./files.sh
+. ./service.sh
 
 # Deletes all snapshots and transaction logs. If version-2 is a link to another disk, the link stays.
 remove_data() {
@@ -67,6 +68,8 @@ take_copy() {
 prepare_disk() {
   ! has_stamp || return 0
   ! alive || fail installed-otherwise "$pid"
+  # A service manager can be waiting to start a server again that ends after each start.
+  [ "$1" != wipe ] || stop_server >/dev/null
   end_second "$(decode "$stamp")"
   if has_data; then
     # `entry` is the file that `has_data` has found. It can be in `data` or in `log`.

@@ -6,6 +6,37 @@
 
 . ./host.sh
 
+# The file has the name of the process that runs the command of --while-stopped, while that command runs.
+command_file=$data/succession.command
+
+# Whether the command of an earlier script still runs. Sets `command_pid`.
+command_runs() {
+  read -r command_name 2>/dev/null <"$command_file" || return 1
+  command_pid=${command_name#*/}
+  command_pid=${command_pid%/*}
+  [ -n "$command_pid" ] && [ "$(process_name "$command_pid")" = "$command_name" ] &&
+    ! grep -qs '^State:.Z' "/proc/$command_pid/status"
+}
+
+# process_tree PID: prints the process and all processes below it.
+process_tree() {
+  printf '%s ' "$1"
+  for child in $(grep -ls "^PPid:[[:space:]]*$1\$" /proc/[0-9]*/status | cut -d / -f 3); do process_tree "$child"; done
+}
+
+# The command can be a package manager, so no script ends it. It can run for an hour, so the wait for it is short.
+# Only the names of its programs are printed: their arguments can contain secrets.
+waited=0
+while command_runs; do
+  if [ "$waited" -ge 10 ]; then
+    pids=$(process_tree "$command_pid")
+    programs=$(for one in $pids; do cat "/proc/$one/comm" 2>/dev/null; done | tr '\n' ' ')
+    fail command-runs "$pids: $programs"
+  fi
+  waited=$((waited + 1))
+  sleep 1
+done
+
 locked_folder=$data
 until [ -d "$locked_folder" ]; do
   locked_folder=$(dirname "$locked_folder")

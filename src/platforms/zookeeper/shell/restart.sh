@@ -77,8 +77,10 @@ run_operator_command() {
     if has_kind "$kind" || grep -qsw "$kind" "$expected_file"; then expected_kinds="$expected_kinds $kind"; fi
   done
   [ -z "$expected_kinds" ] || write_file "$expected_file" "$(echo "$expected_kinds" | base64)"
-  run_command while-stopped "$while_stopped"
-  say did 'ran the command of --while-stopped'
+  if [ -n "$while_stopped" ]; then
+    run_command while-stopped "$while_stopped"
+    say did 'ran the command of --while-stopped'
+  fi
   # The scripts of a package can start the server. It stops again, so that it reads all changes.
   ! alive || stop_server
   require_what_it_had || exit
@@ -100,7 +102,10 @@ if ! has_stamp; then
   # Only a standalone server that has never had a client runs without files.
   if has_data || ! alive; then needs_data=yes; else needs_data=no; fi
   stop_server
-  [ -z "$while_stopped" ] || run_operator_command
+  # A rollback runs no command, but must not start a member whose files the command has removed.
+  if [ -n "$while_stopped" ] || { [ -n "$restore_from" ] && [ -e "$data/succession.expected-files" ]; }; then
+    run_operator_command
+  fi
   # Last: if the script is killed above, the next attempt repeats the work.
   write_file "$stamp_file" "$stamp"
 fi

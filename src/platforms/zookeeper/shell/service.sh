@@ -3,6 +3,7 @@
 . ./host.sh
 . ./server-log.sh
 . ./connections.sh
+. ./lock.sh
 . ./files.sh
 
 : "${start_command?}"
@@ -19,8 +20,16 @@ run_command() {
   output=$(mktemp) || fail write 'no temporary file'
   # The command can contain secrets, and all accounts can read the arguments of a process. So it travels in
   # the environment.
-  command=$2 sh -c 'text=$command; unset command; eval "$text"' >"$output" 2>&1 </dev/null 9<&-
-  status=$?
+  if [ "$1" = while-stopped ]; then
+    command=$2 sh -c 'text=$command; unset command; eval "$text"' >"$output" 2>&1 </dev/null 9<&- &
+    { process_name "$!"; echo; } 2>/dev/null >"$command_file"
+    wait "$!"
+    status=$?
+    rm -f "$command_file"
+  else
+    command=$2 sh -c 'text=$command; unset command; eval "$text"' >"$output" 2>&1 </dev/null 9<&-
+    status=$?
+  fi
   text=$(tail -c 1000 "$output")
   rm -f "$output"
   [ "$status" -ne 0 ] || return 0

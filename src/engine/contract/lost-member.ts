@@ -1,0 +1,47 @@
+// A member or observer that the operator gives up in the middle of a run, and the commands that name it.
+
+import * as z from 'zod';
+import { shellWord } from '../../model/shell-word.js';
+import type { Failure } from './failure.js';
+
+/**
+ * - `gone`: its machine never returns. The run does not log in to it any more.
+ * - `down`: its host answers, but its server can't serve. The run stops and fences that server.
+ */
+export const lostMemberSchema = z.object({ address: z.string().min(1), condition: z.enum(['down', 'gone']) });
+
+export type LostMember = Readonly<z.infer<typeof lostMemberSchema>>;
+
+/** A command that helps, and what it does. */
+export type NextCommand = NonNullable<Failure['commands']>[number];
+
+/** ` --gone zk4 --down zk5`. Empty without lost members. */
+export function lossOptions(lost: readonly LostMember[]): string {
+  return lost.map(({ address, condition }) => ` --${condition} ${address}`).join('');
+}
+
+/** ` --cluster FILE`. Empty if the file is not known. */
+export function clusterOptionFor(clusterFile: string): string {
+  return clusterFile === '' ? '' : ` --cluster ${shellWord(clusterFile)}`;
+}
+
+/** The word that the operator replaces by the address of a new host. Several are numbered. */
+function newHostWord(index: number, count: number): string {
+  return count === 1 ? 'NEW_HOST' : `NEW_HOST_${index + 1}`;
+}
+
+/** ` --gone zk4 --replace zk4=NEW_HOST` for each machine that is gone. */
+export function replacementOptions(lost: readonly LostMember[]): string {
+  const gone = lost.filter(({ condition }) => condition === 'gone');
+  return gone
+    .map(({ address }, index) => ` --gone ${address} --replace ${address}=${newHostWord(index, gone.length)}`)
+    .join('');
+}
+
+/** The plan that makes the ensemble whole again: it replaces each machine that is gone, and rebuilds the other servers. */
+export function repairCommand(lost: readonly LostMember[], clusterFile: string): string {
+  const rebuilds = lost.flatMap(({ address, condition }) =>
+    condition === 'down' ? [` --rebuild ${address}`] : [],
+  );
+  return `succession apply${replacementOptions(lost)}${rebuilds.join('')}${clusterOptionFor(clusterFile)}`;
+}

@@ -1,0 +1,202 @@
+// The commands that lead on after a run has stopped or was refused, if a member is lost and may never return.
+
+import { type Address, addressesIn, idOf, noObservers, quorumOf } from '../../model/ensemble.js';
+import { acceptsConnections } from '../../model/member-condition.js';
+import { formatList } from '../../model/wording.js';
+import type { Stage } from '../../planner/plan.js';
+import { traitsOf } from '../../planner/platform-traits.js';
+import { goneIn } from '../../planner/stage-state.js';
+import type { Failure, FailureCode } from '../contract/failure.js';
+import {
+  clusterOptionFor,
+  lossOptions,
+  type LostMember,
+  type NextCommand,
+  repairCommand,
+  replacementOptions,
+} from '../contract/lost-member.js';
+import {
+  currentStage,
+  hasChangedCluster,
+  hostsOfOpenSteps,
+  isRollback,
+  type RunState,
+  stoppedHosts,
+} from '../journal/run-state.js';
+import {
+  type ClusterSnapshot,
+  conditionByPort,
+  conditionIn,
+  leadersOf,
+  takeSnapshot,
+} from '../observe/cluster-snapshot.js';
+import type { ObservePorts } from '../observe/observe-stage.js';
+
+/** The command that continues a run. */
+export type Direction = 'resume' | 'rollback';
+
+/** After these failures, nobody must change the ensemble before a person has looked at it. */
+const needingPerson: readonly FailureCode[] = [
+  'two-leaders',
+  'lost-writes',
+  'lock-lost',
+  'journal-unwritable',
+];
+
+/**
+ * The failure with the commands for the case that the members which do not serve now can't be repaired. `named`: members that
+ * the operator has given up already. Read-only.
+ */
+export async function withWaysOn(
+  { platform, signal }: Pick<ObservePorts, 'platform' | 'signal'>,
+  state: RunState,
+  failure: Failure,
+  named: readonly LostMember[] = [],
+): Promise<Failure> {
+  const stage = currentStage(state) ?? state.plan.stages[0];
+  if (stage === undefined || needingPerson.includes(failure.code) || signal.aborted) return failure;
+  const observers = failure.code === 'observers' ? observersOf(state) : [];
+  const addresses = [...new Set([...addressesIn(stage.from, stage.ensemble), ...observers])];
+  const snapshot = await takeSnapshot(platform, addresses, signal, goneIn(state.plan, stage));
+  const found = addresses
+    .filter((address) => !named.some((member) => member.address === address))
+    .flatMap((address) => lossOf(state, stage, snapshot, address));
+  if (signal.aborted) return failure;
+  const ways =
+    found.length === 0
+      ? waysWithoutLoss(state, failure, snapshot)
+      : waysAfter(state, stage, [...named, ...found]);
+  return ways.length === 0 ? failure : { ...failure, commands: [...ways, ...(failure.commands ?? [])] };
+}
+
+function observersOf({ plan, observers }: RunState): readonly Address[] {
+  const served = observers.filter((observer) => observer.served);
+  const added = (plan.observers ?? noObservers).to.filter(
+    ({ address }) => idOf(observers, address) === undefined,
+  );
+  return addressesIn(served, added);
+}
+
+/** What the operator would have to declare about this server. Empty if it is as the run expects. */
+function lossOf(
+  state: RunState,
+  stage: Stage,
+  snapshot: ClusterSnapshot,
+  address: Address,
+): readonly LostMember[] {
+  const host = snapshot.hosts.get(address);
+  const answers = acceptsConnections(conditionByPort(snapshot.services, address));
+  // The run has not logged in, because the machine should be gone.
+  if (host === undefined) return answers ? [{ address, condition: 'down' }] : [];
+  if (host.kind === 'unknown')
+    return host.obstacle === 'no-answer' && !answers ? [{ address, condition: 'gone' }] : [];
+  const { kind } = conditionIn(snapshot, address);
+  if (kind === 'serves') return [];
+  // A step that fails again and again also shows a broken host.
+  const lastStep = state.stages.at(-1)?.steps.at(-1);
+  if (lastStep?.step.host === address && lastStep.done === null) return [{ address, condition: 'down' }];
+  if (!shouldRun(state, stage, address, host.hasData)) return [];
+  // Without a leader no member serves, so that says nothing about one that runs.
+  const hasLeader = leadersOf(snapshot.services).length > 0;
+  return kind === 'stopped' || hasLeader ? [{ address, condition: 'down' }] : [];
+}
+
+/** False for a member that leaves, and for one that a later step starts. */
+function shouldRun(
+  state: RunState,
+  { from, ensemble, fresh, number }: Stage,
+  address: Address,
+  hasData: boolean,
+): boolean {
+  const isMember = idOf(ensemble, address) !== undefined;
+  if (!isMember) return idOf(from, address) === undefined;
+  const steps = state.stages.find((stage) => stage.number === number)?.steps ?? [];
+  const isTouched =
+    steps.some(({ step }) => step.host === address) || hostsOfOpenSteps(state).includes(address);
+  const awaitsStart =
+    stoppedHosts(state).includes(address) || (idOf(from, address) === undefined && !isTouched);
+  return awaitsStart ? !fresh.includes(address) && !hasData : true;
+}
+
+function waysAfter(state: RunState, stage: Stage, lost: readonly LostMember[]): readonly NextCommand[] {
+  const all = [...state.lost.filter((one) => !lost.some(({ address }) => address === one.address)), ...lost];
+  const isLost = (address: Address): boolean => all.some((member) => member.address === address);
+  const hasNoQuorum = [stage.from, stage.ensemble].every(
+    (list) => addressesIn(list).filter((address) => !isLost(address)).length < quorumOf(list.length),
+  );
+  if (hasNoQuorum) return recovery(state, all);
+  const isPresent = ({ address }: LostMember): boolean => idOf(stage.from, address) !== undefined;
+  if (!hasChangedCluster(state)) {
+    const members = lost.filter(isPresent);
+    if (members.length === 0) return [];
+    return [
+      {
+        command: repairCommand(members, state.clusterFile),
+        purpose: `${ifLost(members)}, first make the ensemble whole`,
+      },
+    ];
+  }
+  if (isRollback(state)) return [wayWithout(state, 'rollback', lost)];
+  const [forward, back] = [wayWithout(state, 'resume', lost), wayWithout(state, 'rollback', lost)];
+  const leaves = (member: LostMember): boolean =>
+    isPresent(member) && idOf(stage.ensemble, member.address) === undefined;
+  if (lost.some(leaves)) return [forward];
+  // A rollback brings a healthy member back in place of a lost new one.
+  const isNew = (member: LostMember): boolean =>
+    !isPresent(member) && idOf(stage.ensemble, member.address) !== undefined;
+  return lost.some(isNew) ? [back, forward] : [forward, back];
+}
+
+/** All members run and have no leader, or the run has given up members and now needs the consent to an outage. */
+function waysWithoutLoss(
+  state: RunState,
+  { code }: Failure,
+  { services }: ClusterSnapshot,
+): readonly NextCommand[] {
+  if (code === 'no-schedule' && state.lost.length > 0 && !isRollback(state))
+    return [wayWithout(state, 'resume', state.lost), wayWithout(state, 'rollback', state.lost)];
+  const isLeaderless = leadersOf(services).length === 0 && code === 'gate-limit' && isRollback(state);
+  return isLeaderless ? recovery(state, state.lost) : [];
+}
+
+/** `succession resume RUN --gone zk4`. */
+export function wayWithout(
+  { run }: RunState,
+  direction: Direction,
+  lost: readonly LostMember[],
+): NextCommand {
+  const what = direction === 'resume' ? 'finish the stage' : 'roll back';
+  return {
+    command: `succession ${direction} ${run}${lossOptions(lost)}`,
+    purpose: `${ifLost(lost)}, ${what} without ${lost.length === 1 ? 'it' : 'them'}`,
+  };
+}
+
+/** What is left if the run can go on in neither direction. */
+export function lastResorts(state: RunState, lost: readonly LostMember[]): readonly NextCommand[] {
+  const abandon = {
+    command: `succession runs --abandon ${state.run}`,
+    purpose:
+      'if the run can’t go on while a quorum serves, end it; `succession status` then names the next command',
+  };
+  return [abandon, ...recovery(state, lost)];
+}
+
+/** On DC/OS, other replicated stores need their own recovery. */
+function recovery({ plan, clusterFile }: RunState, lost: readonly LostMember[]): readonly NextCommand[] {
+  if (traitsOf(plan.platform).replicated.some((store) => store !== 'zookeeper')) return [];
+  return [
+    {
+      command: `succession recover${replacementOptions(lost)}${clusterOptionFor(clusterFile)}`,
+      purpose: 'if no quorum can serve again, start anew from the best disk',
+    },
+  ];
+}
+
+function ifLost(lost: readonly LostMember[]): string {
+  const names = formatList(lost.map(({ address }) => address));
+  const areGone = lost.every(({ condition }) => condition === 'gone');
+  return areGone
+    ? `if ${names} ${lost.length === 1 ? 'is' : 'are'} gone for good`
+    : `if ${names} can’t be repaired now`;
+}

@@ -1,0 +1,121 @@
+// Finds out before planning whether the members still have the server list of the cluster file, and what follows if not.
+
+import { clusterOptionFor } from '../../engine/contract/lost-member.js';
+import {
+  type ClusterSnapshot,
+  leadersOf,
+  reconfigurableHost,
+} from '../../engine/observe/cluster-snapshot.js';
+import { type HeldList, heldLists, mayBeHalfDone } from '../../engine/observe/server-lists.js';
+import { type Change, resolveChange } from '../../model/change.js';
+import {
+  type Address,
+  addressesIn,
+  describeEnsemble,
+  type Ensemble,
+  idOf,
+  sameEnsemble,
+} from '../../model/ensemble.js';
+import { listLines, targetCommands } from '../../output/status/server-lists.js';
+import type { LiveCluster } from '../../platforms/live-cluster.js';
+import { withFurtherHosts } from './observe-cluster.js';
+
+/** Where a plan starts. */
+export type PlanStart = { readonly snapshot: ClusterSnapshot } &
+  /** All members have the server list `current`. With `--target`, it can differ from the cluster file. */
+  (
+    | { readonly kind: 'one-list'; readonly current: Ensemble }
+    /** The requested change leads to one of the two lists that members have. */
+    | { readonly kind: 'half-done'; readonly current: Ensemble; readonly target: Ensemble }
+    /** The lists must be made equal first. `lines` say how. */
+    | { readonly kind: 'other-lists'; readonly lines: readonly string[] }
+  );
+
+/** `first`: what the hosts of the cluster file have reported. `former`: the hosts of an abandoned run on this machine. */
+export async function planStart(
+  { cluster, file }: { readonly cluster: LiveCluster; readonly file: string },
+  change: Change,
+  first: ClusterSnapshot,
+  { former, stop }: { readonly former: () => Promise<Ensemble>; readonly stop: AbortSignal },
+): Promise<PlanStart> {
+  const { ensemble: filed, idPolicy } = cluster;
+  const isTarget = change.kind === 'target' || change.kind === 'target-with-ids';
+  if (!isTarget && !mayBeHalfDone(first, filed)) return { kind: 'one-list', current: filed, snapshot: first };
+  const goal = resolveChange(filed, idPolicy, change);
+  const listed = heldLists(first, filed).flatMap(({ list }) => list);
+  const snapshot = await withFurtherHosts(
+    cluster,
+    first,
+    [...listed, ...(goal.ok ? goal.value.target : []), ...(await former())],
+    stop,
+  );
+  const held = heldLists(snapshot, filed);
+  const [only, ...others] = held.map(({ list }) => list);
+  if (only === undefined || (others.length === 0 && sameEnsemble(only, filed)))
+    return { kind: 'one-list', current: filed, snapshot: first };
+  // Servers that manage their list themselves have one list in force, whatever the file of a stopped one says.
+  const inForce = reconfigurableHost(snapshot) === null ? null : listOfLeader(snapshot);
+  if (inForce !== null && (isTarget || sameEnsemble(inForce, filed)))
+    return { kind: 'one-list', current: inForce, snapshot };
+  const lists = others.length === 0 ? [only, filed] : [only, ...others];
+  const target = lists.find((list) => isMeant(change, list, goal.ok ? goal.value.target : null));
+  const current = lists.find((list) => list !== target);
+  if (
+    target !== undefined &&
+    current !== undefined &&
+    lists.length === 2 &&
+    inForce === null &&
+    isOnlyOfVoters(change)
+  )
+    return { kind: 'half-done', current, target, snapshot };
+  if (isTarget && others.length === 0) return { kind: 'one-list', current: only, snapshot };
+  return { kind: 'other-lists', lines: otherListsLines(held, snapshot, file), snapshot };
+}
+
+function listOfLeader({ services }: ClusterSnapshot): Ensemble | null {
+  return services.get(leadersOf(services)[0] ?? '')?.ensemble ?? null;
+}
+
+/** A target without ids takes those of the list that has its addresses. */
+function isMeant(change: Change, list: Ensemble, resolved: Ensemble | null): boolean {
+  if (change.kind !== 'target') return resolved !== null && sameEnsemble(resolved, list);
+  return (
+    change.addresses.length === list.length &&
+    change.addresses.every((address) => idOf(list, address) !== undefined)
+  );
+}
+
+/** Other changes also lead to the list of the cluster file, but ask for more than that list. */
+function isOnlyOfVoters(change: Change): boolean {
+  if (change.kind !== 'edits') return change.kind !== 'restart';
+  const edits = change.replace.length + change.add.length + change.remove.length;
+  return (
+    edits > 0 &&
+    change.rebuild.length === 0 &&
+    Object.values(change.observers ?? {}).every((hosts) => hosts.length === 0)
+  );
+}
+
+function otherListsLines(
+  held: readonly HeldList[],
+  { hosts }: ClusterSnapshot,
+  file: string,
+): readonly string[] {
+  const silent = addressesIn(...held.map(({ list }) => list)).filter(
+    (address: Address) => hosts.get(address)?.kind !== 'observed',
+  );
+  const commands = targetCommands(
+    held.map(({ list }) => list),
+    silent,
+    clusterOptionFor(file),
+  );
+  return [
+    ...listLines(held),
+    ...commands.map(({ command, purpose }) => `${purpose}: ${command}`),
+    ...(held.length > 2
+      ? [
+          `Correct the lists by hand until at most two are left, for example to ${describeEnsemble(held[0]?.list ?? [])}.`,
+        ]
+      : []),
+  ];
+}
