@@ -28,6 +28,7 @@ export const leftToAll = [
   { file: 'test/dcos-runs/five-masters.test.ts' },
   { file: 'test/dcos-runs/jump-host.test.ts' },
   { file: 'test/dcos-runs/new-host.test.ts' },
+  { file: 'test/dcos-runs/no-dead-end.test.ts' },
   { file: 'test/dcos-runs/resize.test.ts' },
   { file: 'test/dcos-runs/restart.test.ts' },
   { file: 'test/dcos-runs/trouble.test.ts' },
@@ -92,6 +93,7 @@ export const leftToAll = [
   // The campaign on real hosts. By default, its faults and its two operators meet simulated servers.
   { file: 'test/withstand/defects/hosts.test.ts' },
   { file: 'test/withstand/faults/hosts.test.ts' },
+  { file: 'test/withstand/losses/hosts.test.ts' },
   { file: 'test/withstand/operators/hosts.test.ts' },
 
   // They compare ZooKeeper with recordings of it, or test other tests. By default, the model meets all recordings.

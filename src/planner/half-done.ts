@@ -27,23 +27,32 @@ export function halfDoneStages(
     .map(({ address }) => address);
   const kind = kindOf(from, to);
   const seeds = setting.acceptsSeeds && !setting.quorumKerberos ? fresh : [];
-  const attempt = (fullStop: boolean): BuiltStages => {
+  const attempt = (fullStop: boolean, faults: number): BuiltStages => {
     const start = withServers(
       { from, to, fresh, gone, family, leader, fullStop, seeds, servers: [] },
       servers,
     );
     const replicated = storesOfHalfDone(setting.replicated, from, servers);
     const reason = 'members have two server lists: this stage gives all of them the same one';
-    return buildStages([membershipChange({ kind, from, to, fresh }, 'restart')], setting, () => ({
-      fullStop,
-      reason,
-      found: provedSchedule(start, setting.faults, replicated),
-    }));
+    return buildStages(
+      [membershipChange({ kind, from, to, fresh }, 'restart')],
+      { ...setting, faults },
+      () => ({
+        fullStop,
+        reason,
+        found: provedSchedule(start, faults, replicated),
+      }),
+    );
   };
   const mayRoll = changesOneByOne && (kind !== 'renumber' || consents.allowRenumber);
-  const rolling = mayRoll ? attempt(false) : null;
+  const rolling = mayRoll ? attempt(false, setting.faults) : null;
   if (rolling?.kind === 'built') return rolling;
-  if (consents.allowOutage) return attempt(true);
+  if (consents.allowOutage) {
+    // One fault can break a rule before the first step: a stopped server that returns can have the id of a running one. No
+    // order avoids that, and to leave the members as they are is worse. The plan then says that it tolerates no fault.
+    const stopped = attempt(true, setting.faults);
+    return stopped.kind === 'built' ? stopped : attempt(true, 0);
+  }
   return (
     rolling ?? {
       kind: 'unscheduled',

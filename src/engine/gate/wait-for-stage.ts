@@ -60,8 +60,23 @@ function couldElect(stageState: StageState): boolean {
 }
 
 interface StageWait extends GateWait {
-  /** Whether the next step leaves every running member as it is. */
-  readonly onlyStarts?: boolean;
+  /** After so many ms without a leader, the gate no longer expects one. Default: it does until its limit. */
+  readonly leaderlessMs?: number | undefined;
+}
+
+/**
+ * For how long a rollback waits for a leader before the step `next`. Example: the stage has stopped zk2, and zk3 runs but never
+ * joins. Only the return of zk2 gives zk1 a quorum, so the rollback must go on without one. Its steps are proved from
+ * that state too. A step that stops a server waits longer, because it would disturb an election that is only slow.
+ */
+export function leaderlessBefore(
+  { settings, log }: Pick<ObservePorts, 'settings' | 'log'>,
+  { servers }: StageState,
+  next: PlannedStep | undefined,
+): number | undefined {
+  if (next === undefined || !isRollback(log.state())) return undefined;
+  const stopsServer = servers.some(({ address, running }) => running && address === next.host);
+  return stopsServer ? settings.gateLimitMs / 2 : joinGraceMs(settings);
 }
 
 /** Waits until the ensemble is as predicted for `stageState`. See {@link waitForGate} for the algorithm. */
@@ -96,12 +111,7 @@ export function waitForStage(
     );
     const isLate = leader !== null && areAllUp && waitedMs >= joinGraceMs(ports.settings);
     const present = { ...stageState, leader, ...(isLate ? { serving: servingOf(services) } : {}) };
-    // Example: the stage has stopped zk2, and zk3 runs but never joins. Only the return of zk2 gives zk1 a quorum.
-    const needsReturn =
-      isRollback(state) &&
-      wait.onlyStarts === true &&
-      leader === null &&
-      waitedMs >= joinGraceMs(ports.settings);
+    const needsReturn = leader === null && waitedMs >= (wait.leaderlessMs ?? Infinity);
     const serving = needsReturn ? [] : predict(present).serving.filter((address) => !isGivenUp(address));
     return {
       ...expectationOf(stageState, serving, inFlight, others),

@@ -75,7 +75,8 @@ function decideOnStep(situation: Situation, round: ProvedRound): Decision {
   if (step === null) return { kind: 'finish-stage', epoch: gate.evidence.epoch };
   if (interruption !== 'none') return { kind: 'end', end: pausedBy(interruption) };
   const failure =
-    spentBudget(situation) ??
+    // Without a leader, only a further step can bring the service back.
+    (gate.evidence.leader === null ? null : spentBudget(situation)) ??
     endlessRepetition(state, stage, step) ??
     unplannedOutage(state, stage, step, round.remaining) ??
     downgradeStepObstacle(state, stage, step, gate.services);

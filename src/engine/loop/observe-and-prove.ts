@@ -13,7 +13,7 @@ import { schedule } from '../../planner/schedule/schedule.js';
 import type { StageState } from '../../planner/stage-state.js';
 import type { Failure } from '../contract/failure.js';
 import type { GateResult } from '../gate/wait-for-gate.js';
-import { holdBefore, observedState, waitForStage } from '../gate/wait-for-stage.js';
+import { holdBefore, leaderlessBefore, observedState, waitForStage } from '../gate/wait-for-stage.js';
 import type { LoadedList, StepProof } from '../journal/events.js';
 import { isRollback } from '../journal/run-state.js';
 import { wrongVersion } from '../observe/check-versions.js';
@@ -141,9 +141,7 @@ function waitAtGate(
     heldEpoch: endsRun ? null : memory.stableEpoch,
     owedEpoch: memory.owedEpoch,
     elects: (next?.elections ?? 0) > 0,
-    onlyStarts:
-      next !== undefined &&
-      !stageState.servers.some(({ address, running }) => running && address === next.host),
+    leaderlessMs: leaderlessBefore(run, stageState, next),
   });
 }
 

@@ -6,6 +6,7 @@ import { formatList } from '../../model/wording.js';
 import type { Stage } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { goneIn } from '../../planner/stage-state.js';
+import { restartWorkOf } from '../../planner/work/stage-work.js';
 import type { Failure, FailureCode } from '../contract/failure.js';
 import {
   clusterOptionFor,
@@ -15,12 +16,14 @@ import {
   repairCommand,
   replacementOptions,
 } from '../contract/lost-member.js';
+import type { HostObservation } from '../contract/observation.js';
 import {
   currentStage,
   hasChangedCluster,
   hostsOfOpenSteps,
   isRollback,
   type RunState,
+  stepInFlight,
   stoppedHosts,
 } from '../journal/run-state.js';
 import {
@@ -53,7 +56,9 @@ export async function withWaysOn(
   failure: Failure,
   named: readonly LostMember[] = [],
 ): Promise<Failure> {
-  const stage = currentStage(state) ?? state.plan.stages[0];
+  const isOpen = ({ number }: Stage): boolean =>
+    !state.stages.some((begun) => begun.number === number && begun.endedAt !== null);
+  const stage = state.plan.stages.find(isOpen) ?? state.plan.stages.at(-1);
   if (stage === undefined || needingPerson.includes(failure.code) || signal.aborted) return failure;
   const observers = failure.code === 'observers' ? observersOf(state) : [];
   const addresses = [...new Set([...addressesIn(stage.from, stage.ensemble), ...observers])];
@@ -92,24 +97,26 @@ function lossOf(
     return host.obstacle === 'no-answer' && !answers ? [{ address, condition: 'gone' }] : [];
   const { kind } = conditionIn(snapshot, address);
   if (kind === 'serves') return [];
-  // A step that fails again and again also shows a broken host.
-  const lastStep = state.stages.at(-1)?.steps.at(-1);
-  if (lastStep?.step.host === address && lastStep.done === null) return [{ address, condition: 'down' }];
-  if (!shouldRun(state, stage, address, host.hasData)) return [];
+  // A failed action shows a broken host. So does a new member that has not joined after its start.
+  const last = stepInFlight(state);
+  const isNew = idOf(stage.from, address) === undefined && !isRollback(state);
+  if (last?.step.host === address && (last.result === 'failed' || isNew))
+    return [{ address, condition: 'down' }];
+  if (!shouldRun(state, stage, host)) return [];
   // Without a leader no member serves, so that says nothing about one that runs.
   const hasLeader = leadersOf(snapshot.services).length > 0;
   return kind === 'stopped' || hasLeader ? [{ address, condition: 'down' }] : [];
 }
 
-/** False for a member that leaves, and for one that a later step starts. */
+/** False for a member that has left, and for one that a later step starts. */
 function shouldRun(
   state: RunState,
   { from, ensemble, fresh, number }: Stage,
-  address: Address,
-  hasData: boolean,
+  { address, hasData, running }: HostObservation,
 ): boolean {
   const isMember = idOf(ensemble, address) !== undefined;
-  if (!isMember) return idOf(from, address) === undefined;
+  // An outgoing member can stop at any time. But while it runs, the gates wait for it.
+  if (!isMember) return idOf(from, address) === undefined || running;
   const steps = state.stages.find((stage) => stage.number === number)?.steps ?? [];
   const isTouched =
     steps.some(({ step }) => step.host === address) || hostsOfOpenSteps(state).includes(address);
@@ -140,11 +147,13 @@ function waysAfter(state: RunState, stage: Stage, lost: readonly LostMember[]): 
   const [forward, back] = [wayWithout(state, 'resume', lost), wayWithout(state, 'rollback', lost)];
   const leaves = (member: LostMember): boolean =>
     isPresent(member) && idOf(stage.ensemble, member.address) === undefined;
-  if (lost.some(leaves)) return [forward];
+  // Between two stages, the run has nothing to undo, and ends with the members that it has reached.
+  if (lost.some(leaves) || currentStage(state) !== stage) return [forward];
   // A rollback brings a healthy member back in place of a lost new one.
   const isNew = (member: LostMember): boolean =>
     !isPresent(member) && idOf(stage.ensemble, member.address) !== undefined;
-  return lost.some(isNew) ? [back, forward] : [forward, back];
+  // Restarts can wait until the ensemble is whole. Until then, each one costs a vote that is missing.
+  return lost.some(isNew) || restartWorkOf(stage)?.kind === 'restart' ? [back, forward] : [forward, back];
 }
 
 /** All members run and have no leader, or the run has given up members and now needs the consent to an outage. */
@@ -155,7 +164,9 @@ function waysWithoutLoss(
 ): readonly NextCommand[] {
   if (code === 'no-schedule' && state.lost.length > 0 && !isRollback(state))
     return [wayWithout(state, 'resume', state.lost), wayWithout(state, 'rollback', state.lost)];
-  const isLeaderless = leadersOf(services).length === 0 && code === 'gate-limit' && isRollback(state);
+  // A rollback can bring a stopped member back. If that has failed too, no quorum is left.
+  const isLast = (code === 'gate-limit' && isRollback(state)) || code === 'member-down';
+  const isLeaderless = leadersOf(services).length === 0 && isLast;
   return isLeaderless ? recovery(state, state.lost) : [];
 }
 

@@ -77,7 +77,14 @@ export class SimulatedService {
   aim(ensemble: Ensemble): void {
     // If the ensemble manages its list, a configuration on one host does not affect the others.
     if (this.committed !== null || describeEnsemble(this.#lists.to) === describeEnsemble(ensemble)) return;
-    this.#lists = { from: this.#lists.to, to: ensemble };
+    // A rollback can end before any member has had the list `to`.
+    const isInUse = (list: Ensemble): boolean =>
+      [...this.#options.servers.values()].some(
+        ({ process }) => process !== null && !isSeed(process) && sameEnsemble(process.list, list),
+      );
+    const wasGivenUp =
+      !isInUse(this.#lists.to) && isInUse(this.#lists.from) && !sameEnsemble(this.#lists.from, ensemble);
+    this.#lists = { from: wasGivenUp ? this.#lists.from : this.#lists.to, to: ensemble };
   }
 
   /** Name of a list in events: the new, the old or another one. */

@@ -41,15 +41,16 @@ export async function jarsOf(version: string): Promise<Jars> {
   return { here, there, classPath: `${there}/*` };
 }
 
-/** Defines the service on all hosts, and starts it on the first three. Resolves when they serve. */
+/** Defines the service on all hosts, and starts it on the first `size` ones. Resolves when they serve. */
 export async function startEnsemble(
   lab: HostsLab,
   hosts: readonly Address[],
   combination: Combination,
   { classPath }: Jars,
   { settings, files, javaOptions }: Secured,
+  size: number = 3,
 ): Promise<void> {
-  const members = hosts.slice(0, 3);
+  const members = hosts.slice(0, size);
   const prepare = (manager: ServiceManager, index: number): string => {
     const { define, packages = [], configuration = configurationPath } = services[manager];
     const wildcard = /^docker(?!-)/.test(manager) ? index + 1 : null;

@@ -120,7 +120,7 @@ export function broken(servers: SimulatedServers, stage: Stage): string | null {
 
 function couldRun(server: SimulatedServer): boolean {
   if (isSeed(server.process ?? server)) return false;
-  return server.process !== null || (server.enabled && server.list !== null);
+  return server.process !== null || (server.enabled && server.list !== null && server.serverId !== null);
 }
 
 /** Whether two disjoint groups could each satisfy the quorum of every list that one of them has. */

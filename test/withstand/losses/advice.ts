@@ -5,6 +5,8 @@ export interface Answer {
   readonly isDone: boolean;
   /** The commands that it offers, in their order, without `succession`. */
   readonly offered: readonly string[];
+  /** The code of its failure. After another failure, the operator types a command again. */
+  readonly code?: string | undefined;
 }
 
 /** More commands than any way needs: a stop, a refusal in each direction, the end of the run, and a repair. */
@@ -20,13 +22,19 @@ export async function followAdvice(
   look: () => Promise<Answer>,
 ): Promise<{ readonly typed: readonly string[]; readonly isAtEnd: boolean }> {
   const typed: string[] = [];
+  let tried: string[] = [];
   let answer = first;
   while (typed.length < patience) {
-    if (answer.offered.every((command) => typed.includes(command))) answer = await look();
+    if (answer.offered.every((command) => tried.includes(`${command} ${answer.code}`))) answer = await look();
     if (answer.isDone && answer.offered.length === 0) return { typed, isAtEnd: true };
-    const command = answer.offered.find((one) => !typed.includes(one));
+    const command = answer.offered.find((one) => !tried.includes(`${one} ${answer.code}`));
     if (command === undefined) break;
     typed.push(command);
+    // The end of a run frees the lock, so a plan that was refused can work now.
+    tried = [
+      ...tried.filter((one) => !command.startsWith('runs') || !one.startsWith('apply')),
+      `${command} ${answer.code}`,
+    ];
     answer = await type(command);
   }
   return { typed, isAtEnd: false };

@@ -1,4 +1,4 @@
-// The observer: `main.ts NETWORKS ADDRESS…`. It writes through every server and checks the rules until its parent ends.
+// The observer: `main.ts NETWORKS MEMBERS ADDRESS…`. It writes through every server and checks the rules until its parent ends.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { openSession, roleOf, type Session } from './client.js';
@@ -6,8 +6,8 @@ import type { Message } from './messages.js';
 import { processFinder } from './processes.js';
 import { type Findings, type Role, Rules } from './rules.js';
 
-const [networks = '', ...addresses] = process.argv.slice(2);
-const rules = new Rules([1, 2, 3]);
+const [networks = '', size = '', ...addresses] = process.argv.slice(2);
+const rules = new Rules(Array.from({ length: Number(size) }, (_, index) => index + 1));
 const findProcesses = processFinder(networks, addresses);
 const parent = '/observer';
 const pauseMs = 200;
@@ -57,7 +57,9 @@ async function verify(members: readonly string[]): Promise<readonly string[]> {
   const open = (): readonly string[] => members.filter((member) => (asked.get(member) ?? -1) < count);
   const until = performance.now() + verifyLimitMs;
   while (open().length > 0 && performance.now() < until) await sleep(50);
-  const others = findProcesses().filter(({ address, id }) => !members.includes(address) || (id ?? 0) > 3);
+  const others = findProcesses().filter(
+    ({ address, id }) => !members.includes(address) || (id ?? 0) > Number(size),
+  );
   return [
     ...open().map((member) => `all-serve: ${member} takes no write`),
     ...others.map(({ address, id }) => `no-other-server: ${address} runs a server with id ${id}`),

@@ -11,6 +11,7 @@ export function testOnHosts<Scenario>(
   row: string,
   scenarios: readonly (readonly [name: string, Scenario])[],
   attempt: (hosts: Hosts, scenario: Scenario, log: string[]) => Promise<Tried>,
+  furtherHosts: readonly string[] = [],
 ): void {
   const lacking = whyNoHosts();
   const labs = allCases ? [0, 1] : [0];
@@ -19,7 +20,7 @@ export function testOnHosts<Scenario>(
     let hosts: Hosts;
 
     beforeAll(async () => {
-      hosts = await startHosts();
+      hosts = await startHosts(furtherHosts);
     });
 
     afterAll(() => hosts?.end());

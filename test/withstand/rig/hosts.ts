@@ -23,12 +23,14 @@ export const otherMachine = '10.77.3.10';
 
 /** A running lab. */
 export interface Hosts extends HostsLab {
+  /** All hosts that can run a server. */
+  readonly servers: readonly string[];
   /** The folder with the network namespace of each host. */
   readonly networks: string;
   /** The words before a command that runs in the network of this machine. */
   readonly enter: (machine: string) => readonly [string, ...string[]];
-  /** Starts a new ensemble. Returns a new folder with its cluster file. */
-  readonly newEnsemble: () => Promise<{ readonly folder: string; readonly clusterFile: string }>;
+  /** Starts a new ensemble on the first `size` servers, by default three. Returns a new folder with its cluster file. */
+  readonly newEnsemble: (size?: number) => Promise<{ readonly folder: string; readonly clusterFile: string }>;
 }
 
 /** Runs a program on this machine. Rejects when it fails. */
@@ -38,34 +40,38 @@ export async function execute(program: string, ...args: readonly string[]): Prom
 
 const combination = { manager: 'systemd', version: '3.8', security: 'plain' } as const;
 
-/** Needs root. */
-export async function startHosts(): Promise<Hosts> {
+/** Needs root. `further`: more hosts than {@link servers}. */
+export async function startHosts(further: readonly string[] = []): Promise<Hosts> {
+  const all = [...servers, ...further];
   const jars = await jarsOf(combination.version);
   const file = {
     schema: 'succession.hosts-lab/1',
     name: 'withstand',
     dcos: { version: '1.9.10', variant: 'open' },
     bootstrap: otherMachine,
-    masters: servers,
+    masters: all,
     shared: [{ here: jars.here, there: jars.there }],
   };
   const lab = await hostsLab(file, '--bare');
   const daemon = `/proc/${(await liveDaemon(lab.folder))?.pid}`;
   const networks = `${daemon}/root/run/netns`;
-  const firstFile = join(lab.home, 'succession.yaml');
-  const plain = secure('plain', lab.home, servers);
+  let isUsed = false;
+  const plain = secure('plain', lab.home, all);
   // The admin server takes much processor time.
   const settings = [...plain.settings, '4lw.commands.whitelist=*', 'admin.enableServer=false'];
   return {
     ...lab,
+    servers: all,
     networks,
     enter: (machine) => [
       'nsenter',
       `--net=${machine === bastion ? `${daemon}/ns/net` : `${networks}/${machine}`}`,
     ],
-    newEnsemble: async () => {
-      if (existsSync(firstFile)) await stopEnsemble(lab, servers, combination);
-      await startEnsemble(lab, servers, combination, jars, { ...plain, settings });
+    newEnsemble: async (size = members.length) => {
+      const firstFile = join(lab.home, `succession-${size}.yaml`);
+      if (isUsed) await stopEnsemble(lab, all, combination);
+      isUsed = true;
+      await startEnsemble(lab, all, combination, jars, { ...plain, settings }, size);
       if (!existsSync(firstFile)) {
         const access = ['--ssh-config', join(lab.folder, 'ssh_config'), '--output-file', firstFile];
         const init = await lab.cli('init', members[0], '--name', 'test', ...access);
