@@ -23,10 +23,10 @@ describe.skipIf(lacking !== null)('no dead end on DC/OS 1.9.10', () => {
   });
   afterAll(() => lab.end());
 
-  /** Ends the process of a replacement when it says `text`. */
-  async function killedAt(text: string, old: string, fresh: string): Promise<void> {
+  /** Ends the process of a replacement when it has done this step. */
+  async function killedAfter(step: string, old: string, fresh: string): Promise<void> {
     const command = lab.begin('apply', '--replace', `${old}=${fresh}`, ...agreed);
-    await command.says(text);
+    await command.says(`"step-done","id":"${step}"`);
     process.kill(innerProcess(command), 'SIGKILL');
     await command.end;
   }
@@ -55,21 +55,21 @@ describe.skipIf(lacking !== null)('no dead end on DC/OS 1.9.10', () => {
   }
 
   test('a replacement that was abandoned after its first update is undone', async () => {
-    await killedAt('1.3 done', second, spares[0]);
+    await killedAfter('1.3', second, spares[0]);
     await abandon();
     await finishes('apply', '--target', masters.join());
     await expectWhole(...masters);
   });
 
   test('a replacement that was abandoned after its install is finished', async () => {
-    await killedAt('1.4 done', second, spares[1]);
+    await killedAfter('1.4', second, spares[1]);
     await abandon();
     await finishes('apply', '--target', [first, spares[1], third].join());
     await expectWhole(first, spares[1], third);
   });
 
   test('a run goes on without a master that is gone, and its report names the replacement', async () => {
-    await killedAt('1.4 done', spares[1], spares[2]);
+    await killedAfter('1.4', spares[1], spares[2]);
     await lab.order('kill', first);
     const stopped = await lab.cli('resume', '--output', 'json');
     expect(stopped.err).toMatch(new RegExp(`succession resume \\S+ --gone ${first}\n`));

@@ -275,10 +275,9 @@ export function judgeSample(
 ): { readonly decision: GateDecision; readonly progress: GateProgress; readonly next: GateState } {
   const { atMs, services, leader, expectation, copies } = sample;
   const digests = trackDigests(state.digests, services);
-  const movedAt = Math.max(
-    state.movedAt,
-    ...[...copies.values()].filter(hasReceived).map((copy) => copy.movedAt),
-  );
+  // A second server stays connected after its copy. That is no progress, and must not extend the limit.
+  const underWay = [...copies.values()].filter((copy) => hasReceived(copy) && !hasCopied(copy, leader));
+  const movedAt = Math.max(state.movedAt, ...underWay.map((copy) => copy.movedAt));
   const conditions = conditionsOf(sample, digests);
   const holdMs = holdNeededMs(sample, wait);
   const { state: watched, verdict } = watch(

@@ -63,9 +63,14 @@ export async function withWaysOn(
   const observers = failure.code === 'observers' ? observersOf(state) : [];
   const addresses = [...new Set([...addressesIn(stage.from, stage.ensemble), ...observers])];
   const snapshot = await takeSnapshot(platform, addresses, signal, goneIn(state.plan, stage));
-  const found = addresses
+  const suspects = addresses
     .filter((address) => !named.some((member) => member.address === address))
     .flatMap((address) => lossOf(state, stage, snapshot, address));
+  // A member that runs can be waiting for the vote of one that does not. If it is broken too, the next stop names it.
+  const stopped = suspects.filter(
+    ({ address }) => conditionIn(snapshot, address).kind !== 'runs-without-serving',
+  );
+  const found = stopped.length > 0 ? stopped : suspects;
   if (signal.aborted) return failure;
   const ways =
     found.length === 0
@@ -104,8 +109,11 @@ function lossOf(
     return [{ address, condition: 'down' }];
   if (!shouldRun(state, stage, host)) return [];
   // Without a leader no member serves, so that says nothing about one that runs.
-  const hasLeader = leadersOf(snapshot.services).length > 0;
-  return kind === 'stopped' || hasLeader ? [{ address, condition: 'down' }] : [];
+  // And a member can't follow a leader that its server list does not have yet.
+  const canFollow = leadersOf(snapshot.services).some(
+    (leader) => idOf(host.ensemble ?? [], leader) !== undefined,
+  );
+  return kind === 'stopped' || canFollow ? [{ address, condition: 'down' }] : [];
 }
 
 /** False for a member that has left, and for one that a later step starts. */
