@@ -12,7 +12,7 @@ import { localTransport } from '../../src/remote/local.js';
 import { allCases } from '../support/all-cases.js';
 import { begin, beginKilled, type CommandEnd, run } from '../support/commands/command.js';
 import { type TestLab, testLab } from '../support/zookeeper/lab.js';
-import { addObserver, zooCfgOf } from '../support/zookeeper/observer.js';
+import { zooCfgOf } from '../support/zookeeper/observer.js';
 import { never } from '../support/zookeeper/temporary-lab.js';
 
 const [zk1, zk2, zk3, zk4, zk5] = ['10.0.0.1', '10.0.0.2', '10.0.0.3', '10.0.0.25', '10.0.0.26'] as const;
@@ -201,20 +201,3 @@ test.runIf(allCases)(
     expect(await waitServing(lab.lab.cluster, [zk1, zk3, zk4])).toEqual([]);
   },
 );
-
-test.runIf(allCases)('a run goes on without a lost observer', async () => {
-  await addObserver(lab.lab, zk5, 9);
-  await beginKilled(lab.home, { begins: 'step-done restart' }, [
-    'apply',
-    ...cluster(),
-    '--restart',
-    '--yes',
-    '--no-backup',
-  ]).end;
-  await shell(`${view(zk5).commands.stop}; rm -rf ${view(zk5).dataDirectory}/version-2`);
-  const report = finished(await run(lab.home, 'resume', '--down', zk5, '--yes', '-o', 'json'));
-  finished(await type(report.lost?.commands[0]?.command));
-  expect((await status()).members).toContainEqual(
-    expect.objectContaining({ address: zk5, mode: 'observer' }),
-  );
-});

@@ -1,5 +1,6 @@
 // Observes a live cluster: members, leader and versions.
 
+import type { HostObservation } from '../../engine/contract/observation.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
 import {
   type Address,
@@ -55,6 +56,8 @@ export interface PlanningFacts {
   readonly idle?: readonly Address[];
   /** The list that the plan leads to, if members have both `current` and this one. */
   readonly halfDoneTarget?: Ensemble;
+  /** Those of `down` that have no data. */
+  readonly withoutData?: readonly Address[];
   /** Those of `down` that have neither data nor a `myid`. */
   readonly empty?: readonly Address[];
   /** Members that do not answer: neither the server nor its host. */
@@ -219,6 +222,11 @@ export function planningFacts(
   });
   const observers = observersIn(snapshot, cluster.ensemble);
   const idle = runningWithoutService(snapshot, addressesIn(cluster.ensemble));
+  const stoppedWhere = (holds: (host: HostObservation) => boolean): readonly Address[] =>
+    addressesIn(cluster.ensemble).filter((address) => {
+      const host = snapshot.hosts.get(address);
+      return host?.kind === 'observed' && !host.running && holds(host);
+    });
   return {
     snapshot,
     platform: cluster.platform,
@@ -247,14 +255,9 @@ export function planningFacts(
       return (service && closedPort(service, snapshot)) ?? [];
     }),
     unchecked: unmonitoredWords([...snapshot.services.values()]),
-    empty: addressesIn(cluster.ensemble).filter((address) => {
-      const host = snapshot.hosts.get(address);
-      return host?.kind === 'observed' && !host.running && !host.hasData && host.serverId === null;
-    }),
-    down: addressesIn(cluster.ensemble).filter((address) => {
-      const host = snapshot.hosts.get(address);
-      return host?.kind === 'observed' && !host.running;
-    }),
+    withoutData: stoppedWhere(({ hasData }) => !hasData),
+    empty: stoppedWhere(({ hasData, serverId }) => !hasData && serverId === null),
+    down: stoppedWhere(() => true),
   };
 }
 

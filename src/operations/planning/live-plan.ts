@@ -11,7 +11,7 @@ import { formatList } from '../../model/wording.js';
 import { withDuration } from '../../output/plan/timetable.js';
 import { silenceWords } from '../../output/status/silence.js';
 import type { MeasuredElections } from '../../planner/durations.js';
-import { makePlan } from '../../planner/plan-change.js';
+import { planWithEmptyMembers } from '../../planner/empty-members.js';
 import type { Plan } from '../../planner/plan.js';
 import type { PlannedTasks } from '../../planner/planned-tasks.js';
 import { traitsOf } from '../../planner/platform-traits.js';
@@ -225,7 +225,9 @@ export function planRequested(
     ...(live.quorumKerberos === true ? { quorumKerberos: true } : {}),
     ...halfDoneRequest(live),
   };
-  const result = calculating(context, (onStage) => makePlan({ ...planRequest, onStage }));
+  const result = calculating(context, (onStage) =>
+    planWithEmptyMembers({ ...planRequest, onStage }, live.withoutData ?? []),
+  );
   if (result.kind !== 'invalid') return result;
   throw new ProblemError({ kind: 'invalid-change', findings: result.findings });
 }
