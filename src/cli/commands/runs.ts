@@ -32,7 +32,7 @@ interface RunsOptions {
 export function runsCommand(program: Program): Command {
   return new EnvironmentCommand('runs')
     .description('List the runs, or abandon one and release its lock on the cluster.')
-    .option('--abandon <run>', 'abandon this run; its changes stay')
+    .option('--abandon <run>', 'abandon this run; the members stay as they are')
     .addOption(detailsOption())
     .option('--cluster <file>', 'cluster file, for a run of another machine')
     .option('--force', 'with --abandon: also stop a process that drives the run')

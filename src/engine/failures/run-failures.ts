@@ -4,6 +4,9 @@
 import { emptyQuorumWarning, emptyServersGuide } from '../../model/empty-servers.js';
 import type { FailureEntry, RunFailureCode } from '../contract/failure.js';
 
+const goOnWithout =
+  'If the member can’t be repaired now, `succession resume --down HOST` or `succession rollback --down HOST` goes on without it.';
+
 export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
   'not-as-planned': {
     meaning: 'The live cluster is not the one that the plan was made for. Nothing was changed.',
@@ -18,7 +21,10 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
     cause: 'The host is down, SSH fails, or `sudo` refuses. The run never takes silence for health or death.',
     responsible: 'cluster',
     evidence: 'The host, and the error of the connection or the command.',
-    remedy: ['Correct the connection until `ssh HOST true` works.', 'Resume.'],
+    remedy: [
+      'Correct the connection until `ssh HOST true` works, and resume.',
+      'If the machine is lost, switch it off for good, and add `--gone HOST` to `apply`, `resume` or `rollback`.',
+    ],
   },
   'unexpected-configuration': {
     meaning:
@@ -56,8 +62,8 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
     remedy: [
       'Read its log. If it still has its data, start it.',
       `${emptyQuorumWarning} ${emptyServersGuide}`,
-      'Check that it follows: `succession status --cluster FILE`.',
-      'Resume.',
+      'Check that it follows: `succession status --cluster FILE`. Then resume.',
+      goOnWithout,
     ],
   },
   'two-leaders': {
@@ -104,13 +110,15 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
     ],
   },
   'no-way-back': {
-    meaning: 'A rollback to ZooKeeper 3.4 is refused, or stops before it takes the next member down.',
+    meaning:
+      'A rollback is refused because the run has finished, or because it would return to ZooKeeper 3.4.',
     cause:
-      'A server with 3.5 can have led. It can log kinds of transactions that 3.4 can’t read, so a server with 3.4 might not start again.',
+      'Only a new plan undoes a finished run. In an upgrade from 3.4, a server with 3.5 can have led. It can log kinds of transactions that 3.4 can’t read, so a server with 3.4 might not start again.',
     responsible: 'operator',
     evidence: 'One line per server: role, zxid, version.',
     remedy: [
-      'Correct what stopped the run, and resume. If the rollback has begun, end it with `succession runs --abandon`, and upgrade again.',
+      'After a finished run, type the `apply` command that the failure prints.',
+      'In an upgrade, correct what stopped the run, and resume. If the rollback has begun, end it with `succession runs --abandon`, and upgrade again.',
       'To return to 3.4 anyway, restore the backup of the run. All later writes are lost.',
     ],
   },
@@ -136,6 +144,7 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
       'Read the log of the member that the failure names, and correct what it reports.',
       'Resume.',
       'If a new member can’t join: `succession rollback` stops it and starts the former member again.',
+      goOnWithout,
     ],
   },
   'seed-failed': {
