@@ -3,7 +3,7 @@
 // This changes nothing. If the run can go on, the operator is asked, and the lifecycle journals the result as
 // `members-given-up`. From then on the plan has these members as gone, and each step is proved without them.
 
-import { type Address, idOf } from '../../model/ensemble.js';
+import { type Address, idOf, quorumOf } from '../../model/ensemble.js';
 import { acceptsConnections } from '../../model/member-condition.js';
 import { serverReports } from '../../model/server-report.js';
 import { formatList } from '../../model/wording.js';
@@ -11,6 +11,7 @@ import type { ConfirmedRisk } from '../../planner/confirmed-risks.js';
 import type { Plan, Stage } from '../../planner/plan.js';
 import { provedStores } from '../../planner/half-done.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
+import { isGone } from '../../proof/zookeeper/topology.js';
 import type { Failure } from '../contract/failure.js';
 import { lossOptions, type LostMember } from '../contract/lost-member.js';
 import type { GivenUp } from '../journal/events.js';
@@ -97,6 +98,10 @@ async function proveStage(ports: ReviewPorts, state: RunState, stage: Stage): Pr
   const reading = await observeStage({ ...ports, log: { state: () => state } }, stage);
   if (reading.kind === 'refused') return reading;
   const { stageState } = reading;
+  // An order can exist although no quorum serves at its end.
+  const remaining = stage.ensemble.filter(({ address }) => !isGone(stageState, address));
+  if (remaining.length < quorumOf(stage.ensemble.length))
+    return { kind: 'refused', failure: noSchedule(stage, stageState) };
   const replicated = isRollback(state) ? (['zookeeper'] as const) : provedStores(state.plan);
   const rest = proveRest({ stage, stageState, faults: state.plan.proof.faults, replicated });
   if (rest.kind === 'proved') return { kind: 'steps', steps: [...idleSteps(stageState), ...rest.steps] };

@@ -70,7 +70,9 @@ export async function withWaysOn(
   const stopped = suspects.filter(
     ({ address }) => conditionIn(snapshot, address).kind !== 'runs-without-serving',
   );
-  const found = stopped.length > 0 ? stopped : suspects;
+  // The search for an order fails only after the gate has found each member as predicted.
+  const hasPassedGate = failure.code === 'no-schedule' || failure.code === 'refuted';
+  const found = stopped.length > 0 || hasPassedGate ? stopped : suspects;
   if (signal.aborted) return failure;
   const ways =
     found.length === 0
