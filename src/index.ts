@@ -18,6 +18,7 @@ export type { Consents, PlanRequest, RunState } from './compat/library.js';
 
 export { apply, type ApplyOptions, type ApplyOutcome } from './operations/apply.js';
 export { plan, type PlanOptions, type PlanOutcome } from './operations/plan.js';
+export { recover, type RecoverOptions, type RecoverOutcome } from './operations/recover.js';
 export { rehearse, type RehearseOptions, type RehearseOutcome } from './operations/rehearse.js';
 export { resume, type ResumeOptions, type ResumeOutcome, rollback } from './operations/resume.js';
 export { status, type StatusOptions, type StatusOutcome } from './operations/status.js';

@@ -19,6 +19,8 @@ import { usualRehearsal } from './rehearsal/repeat-simulation.js';
 import { downMembers, rehearseSimulated } from './rehearsal/simulate.js';
 import type { Rehearsed } from './rehearsal/rehearsed.js';
 import { notifyFields, type RunChoices } from './run/run-choices.js';
+import { requestedScene } from './recovery/requested-scene.js';
+import { rehearseRecovery } from './recovery/rehearse-recovery.js';
 
 const requestSchema = z.strictObject({
   ...commonFields,
@@ -33,6 +35,8 @@ const requestSchema = z.strictObject({
   clients: z.int().min(1).default(usualRehearsal.clients),
   /** Between two writes of a client. Default: 20. */
   pauseMs: z.int().min(1).default(usualRehearsal.pauseMs),
+  /** Rehearse `recover`: the lab loses the hosts of `gone`, and `replace` names their replacements. */
+  recover: z.boolean().default(false),
   /** Simulate the servers. This is fast, and needs no Java. */
   simulate: z.boolean().default(false),
   /** With `simulate`: the same seed repeats a simulation. Default: 1. */
@@ -57,6 +61,10 @@ async function rehearseRequested(context: OperationContext, request: Request): P
   const { plan: input, tickMs } = request;
   const zookeeper = request.zookeeper ?? namedDcos(request)?.zookeeper ?? null;
   checkSimulationFields(request);
+  const load = { clients: request.clients, pauseMs: request.pauseMs };
+  const choices: RunChoices = { backup: true, ignore: [], load, notify: request };
+  const scene = await requestedScene(request);
+  if (scene !== null) return rehearseRecovery(context, scene, choices);
   const given = input === undefined ? null : planToRun(context, inputName(input), await readPlanFile(input));
   const distribution = request.simulate ? null : await distributionFor(zookeeper ?? given?.zookeeper ?? null);
   const version = distribution?.version ?? zookeeper;
@@ -66,8 +74,6 @@ async function rehearseRequested(context: OperationContext, request: Request): P
   if (kind === 'unreachable' || plan.stages.length === 0)
     return { kind: kind === 'unreachable' ? kind : 'nothing-to-do', plan, notes: [], assumesHealth: false };
 
-  const load = { clients: request.clients, pauseMs: request.pauseMs };
-  const choices: RunChoices = { backup: true, ignore: [], load, notify: request };
   if (distribution !== null)
     return rehearseOnLab(context, plan, { distribution, tickMs, reconfig: request.reconfig }, choices);
   const down = downMembers(plan, request.down);

@@ -12,7 +12,7 @@ import { chooseOpenRun } from './history/choose-run.js';
 import { readRun } from './history/run-report.js';
 import { commonFields, lineSchema, operate, type OperationContext } from './operate.js';
 import type { Operator } from './operator.js';
-import { type Failed, notAsExpected, ProblemError } from './problem.js';
+import { badInput, type Failed, notAsExpected, ProblemError } from './problem.js';
 import { labOfRun, removeLab } from './rehearsal/rehearsal-lab.js';
 import { repeatCommand } from './rehearsal/repeat-simulation.js';
 import { concludeRun, type RunOutcome } from './run/conclude-run.js';
@@ -29,6 +29,8 @@ import {
 import { soakField } from './run/soak-option.js';
 import { makeStateFolder } from './state-folder.js';
 import { clusterFileOfRun } from './trusted-files.js';
+import { resumeRecovery, rollbackRecovery } from '../engine/recovery/recovery-lifecycle.js';
+import { recoveryOf } from '../planner/recovery/recovery-plan.js';
 
 const requestSchema = z.strictObject({
   ...commonFields,
@@ -70,6 +72,7 @@ async function continueRun(
   const folder = await chooseOpenRun(context, request.run);
   const clusterFile = clusterFileOfRun(folder);
   const state = await readRun(folder);
+  const isRecovery = recoveryOf(state.plan) !== null;
   const isRehearsal = state.purpose === 'rehearsal';
   const lab = labOfRun(context.home, folder.run);
   if (state.status === 'finished' || state.status === 'abandoned') {
@@ -87,6 +90,11 @@ async function continueRun(
     throw notAsExpected(
       `Run ${folder.run} is a simulation and can't be continued: its servers ended with its process.`,
       `  repeat: ${repeatCommand(folder, state, state.simulation)}`,
+    );
+  if (isRecovery && request.down.length + request.gone.length > 0)
+    throw badInput(
+      `Run ${folder.run} is a recovery, which can't go on without one of its hosts.`,
+      '  Run `succession recover` again, with --gone for each lost host. It replaces this run.',
     );
   // Another `--home` would not help: no other folder has this run.
   const remedy = '  Make room on that disk, or make the folder writable. Then repeat the command.';
@@ -106,7 +114,8 @@ async function continueRun(
     if (losses.kind === 'refused') return { ...losses, run: folder.run };
     await saveRecipients(folder, request);
     const { plan, settings, observers } = losses.state;
-    const work = direction === 'resume' ? resumeRun : rollbackRun;
+    const [onResume, onRollback] = isRecovery ? [resumeRecovery, rollbackRecovery] : [resumeRun, rollbackRun];
+    const work = direction === 'resume' ? onResume : onRollback;
     const end = await driveRun(
       context,
       { folder, plan, settings, choices, servers: { kind: 'live', cluster, observers } },

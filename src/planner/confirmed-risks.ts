@@ -2,19 +2,21 @@
 
 import type { Address } from '../model/ensemble.js';
 import type { Plan } from './plan.js';
+import { recoveryOf } from './recovery/recovery-plan.js';
 
 /**
  * `gone`: a member that the plan assumes lost can return. `outage`: the service stops during this number of
  * steps. `full-stop`: the run can stop every server at once. `no-faults`: the proof assumes that no server
- * fails.
+ * fails. `recovery`: all servers stop, and writes can be lost.
  */
 export type ConfirmedRisk =
   | { readonly kind: 'gone'; readonly addresses: readonly Address[] }
   | { readonly kind: 'outage'; readonly steps: number }
-  | { readonly kind: 'full-stop' | 'no-faults' };
+  | { readonly kind: 'full-stop' | 'no-faults' | 'recovery' };
 
 /** In the order in which `apply` asks. Empty: `--yes` is enough. */
 export function confirmedRisks({ gone, stages, proof }: Plan): readonly ConfirmedRisk[] {
+  if (recoveryOf({ stages }) !== null) return [{ kind: 'recovery' }];
   const service = serviceRisk(stages, proof);
   return [
     ...(gone.length > 0 ? [{ kind: 'gone', addresses: gone } as const] : []),

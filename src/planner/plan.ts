@@ -4,6 +4,7 @@ import * as z from 'zod';
 import { stepKinds } from '../model/stage.js';
 import { plannedTasksSchema } from './planned-tasks.js';
 import { isPlatform, registeredPlatforms } from './platform-traits.js';
+import { recoverySchema } from './recovery/recovery.js';
 
 const address = z.string().min(1);
 const addresses = z.array(address).readonly();
@@ -58,7 +59,7 @@ export type Step = Readonly<z.infer<typeof stepSchema>>;
 /**
  * Only `renumber` changes the ids of members that stay. `observers` changes no voting member. In `admit`
  * every member restarts with new hosts on its list: with Kerberos between the servers it accepts no others.
- * `restart` changes no list.
+ * `restart` changes no list. In `recover` all servers stop, and get the same data.
  */
 export const stageKindSchema = z.enum([
   'admit',
@@ -69,6 +70,7 @@ export const stageKindSchema = z.enum([
   'renumber',
   'observers',
   'restart',
+  'recover',
 ]);
 export type StageKind = z.infer<typeof stageKindSchema>;
 
@@ -132,6 +134,8 @@ export const stageSchema = z.object({
   restores: z.string().optional(),
   /** How the stage changes the observers. Tasks around the steps make this change. */
   observers: observersSchema.optional(),
+  /** The source of the data and the hosts of a `recover` stage. */
+  recovery: recoverySchema.optional(),
 });
 /** One change between two ensembles, as plans and journals store it. */
 export type Stage = Readonly<z.infer<typeof stageSchema>>;

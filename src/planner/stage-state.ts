@@ -89,6 +89,7 @@ export function rulesOfWork(
   switch (work.kind) {
     case 'membership':
     case 'observers':
+    case 'recovery':
       return admission;
     case 'admit':
       return accepted === 'all' ? {} : { ...admission, addsObservers: true };

@@ -7,6 +7,7 @@ import { formatList, secondsWords } from '../model/wording.js';
 import type { Expected, ObserverChange, Stage } from './plan.js';
 import { type RestartWork, settingsOf, type UpgradeWork, workOf } from './work/stage-work.js';
 import { waitsForExhibitor } from './durations.js';
+import { recoverySourceWords } from './recovery/recovery-wording.js';
 
 /** `replace 10.10.0.158 by 10.10.0.230, id 2`. */
 export function stageChange(stage: Stage): string {
@@ -18,6 +19,8 @@ export function stageChange(stage: Stage): string {
       return observerWords(work.observers).join(' and ');
     case 'admit':
       return `let the members accept ${formatList(work.hosts.map(({ address }) => address))}`;
+    case 'recovery':
+      return `give every server the data from ${recoverySourceWords(work.recovery.source)}`;
     case 'restart':
       return restartWords(work);
     case 'upgrade': {

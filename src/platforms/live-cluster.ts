@@ -15,6 +15,7 @@ import type { Transport } from '../remote/transport.js';
 import type { NotifySettings } from './cluster-keys.js';
 import type { ClusterAgents, EarlierRuns } from './dcos/agents/cluster-agents.js';
 import type { AddressAudit } from './dcos/audit/address-audit.js';
+import type { LocalHistory, RecoveryRequest, RecoverySurvey } from './recovery-request.js';
 
 /** A host that a plan names. */
 export interface PlannedHost {
@@ -101,6 +102,13 @@ export interface LiveCluster {
     earlier: EarlierRuns,
     signal: AbortSignal,
   ) => Promise<OrProblem<ClusterAgents>>;
+  /** Reads the hosts for `recover`. Read-only. Absent: Succession can't recover a cluster of this platform. */
+  readonly surveyRecovery?: (
+    transport: Transport,
+    request: RecoveryRequest,
+    history: LocalHistory,
+    signal: AbortSignal,
+  ) => Promise<RecoverySurvey<LiveCluster>>;
   settingsFor(plan: Plan): RunSettings;
 }
 

@@ -55,6 +55,7 @@ export function runProgram(run: ProgramRun): Promise<ProgramEnd> {
     };
     const giveUp = (reason: string, cause?: UnknownCause): void => {
       killGroup();
+      child.stdin.destroy();
       child.stdout.destroy();
       child.stderr.destroy();
       settle({ ...unknown(reason, cause), ...printed() });
@@ -73,7 +74,12 @@ export function runProgram(run: ProgramRun): Promise<ProgramEnd> {
       clearTimeout(silence);
       silence = allowSilence(silenceMs);
       run.onStart?.();
-      child.stdin.end(run.stdin ?? '');
+      if (run.output !== undefined) child.stdout.off('data', collectOutput).pipe(run.output, { end: false });
+      if (run.input === undefined) child.stdin.end(run.stdin ?? '');
+      else {
+        child.stdin.write(run.stdin ?? '');
+        run.input.pipe(child.stdin);
+      }
     };
 
     const collect = (chunks: Buffer[]) => (chunk: Buffer) => {
@@ -82,7 +88,8 @@ export function runProgram(run: ProgramRun): Promise<ProgramEnd> {
       if (bytes > maxBytes) giveUp(`printed more than ${maxBytes} bytes`);
       else chunks.push(chunk);
     };
-    child.stdout.on('data', collect(stdout));
+    const collectOutput = collect(stdout);
+    child.stdout.on('data', collectOutput);
     child.stderr.on('data', collect(stderr));
     if (onLine !== undefined)
       child.stdout.on(

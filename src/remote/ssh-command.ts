@@ -1,10 +1,11 @@
 // Wraps a command for its way to a host, so that its exit status differs from that of `ssh`.
 
 import { base64, quote } from './quote.js';
-import { shellFile, shellScript } from './shell-file.js';
+import { shellFile, type ShellPart, shellScript } from './shell-file.js';
 import type { SshSettings } from './ssh-arguments.js';
 
 const receiveCommand = shellFile(new URL('./shell/receive-command.sh', import.meta.url), ['succession_mark']);
+const receiveStream = shellFile(new URL('./shell/receive-stream.sh', import.meta.url), ['succession_mark']);
 
 /** `command`: the text for the login shell. It holds no secret, and its length does not depend on the command. */
 export interface WrappedCommand {
@@ -25,14 +26,28 @@ export function wrapCommand(
   stdin: string,
 ): WrappedCommand {
   const [encoded, input] = [base64(command), base64(stdin)];
-  const statements = shellScript(receiveCommand({ succession_mark: mark })).split('\n');
-  // In one line, because csh refuses a newline between quotes.
-  const script = statements.filter((line) => line !== '').join('; ');
   return {
-    command: `exec ${becomeRoot(sudo)}/bin/sh -c ${quote(script)}`,
+    command: loginCommand(sudo, receiveCommand({ succession_mark: mark })),
     payload: `${mark} ${encoded.length} ${input.length}\n${encoded}\n${input}`,
     mark,
   };
+}
+
+/** Like {@link wrapCommand}, for shell/receive-stream.sh. The input of the command follows the payload, as it is. */
+export function wrapStreamCommand(sudo: SshSettings['sudo'], mark: string, command: string): WrappedCommand {
+  const encoded = base64(command);
+  return {
+    command: loginCommand(sudo, receiveStream({ succession_mark: mark })),
+    payload: `${mark} ${encoded.length}\n${encoded}\n`,
+    mark,
+  };
+}
+
+function loginCommand(sudo: SshSettings['sudo'], receiver: ShellPart): string {
+  const statements = shellScript(receiver).split('\n');
+  // In one line, because csh refuses a newline between quotes.
+  const script = statements.filter((line) => line !== '').join('; ');
+  return `exec ${becomeRoot(sudo)}/bin/sh -c ${quote(script)}`;
 }
 
 /** `-k`: `sudo` always reads one line, also when it remembers an earlier password. */

@@ -3,7 +3,7 @@ import { inTime } from '../time/limit.js';
 import { pause } from './pause.js';
 import { runProgram } from './run-program.js';
 import { commandArguments, loginLimitMs, sshEnvironment, type SshSettings } from './ssh-arguments.js';
-import { wrapCommand, unwrapOutputs } from './ssh-command.js';
+import { wrapCommand, wrapStreamCommand, unwrapOutputs } from './ssh-command.js';
 import { sshMasters } from './ssh-masters.js';
 import {
   explainSshFailure,
@@ -134,14 +134,18 @@ async function send(
   options: SendOptions,
 ): Promise<Attempt> {
   const mark = `succession-${randomBytes(8).toString('hex')}`;
-  const wrapped = wrapCommand(settings.sudo, mark, command, options.stdin ?? '');
+  const wrapped =
+    options.input === undefined
+      ? wrapCommand(settings.sudo, mark, command, options.stdin ?? '')
+      : wrapStreamCommand(settings.sudo, mark, command);
   const end = await runProgram({
     ...options,
     program: 'ssh',
     args: commandArguments(settings, host, socket, wrapped.command),
     heldBack: {
       first: sudoLine,
-      until: mark,
+      // Everything after this line goes to `options.output`.
+      until: options.output === undefined ? mark : `${mark}\n`,
       ...(socket === null ? { limitMs: loginLimitMs(settings) } : {}),
     },
     stdin: wrapped.payload,

@@ -1,5 +1,6 @@
 // The port through which commands reach hosts. Implementations: SSH (`ssh.ts`) and this machine (`local.ts`).
 
+import type { Readable, Writable } from 'node:stream';
 import type { Tunnels } from './tunnels.js';
 
 /**
@@ -18,6 +19,10 @@ export type CommandResult =
 export interface CommandOptions {
   /** The command's standard input. Put secrets and file contents here, never into `command`. */
   readonly stdin?: string;
+  /** The standard input instead of `stdin`, for data of any size. It is read only once the command has started. */
+  readonly input?: Readable;
+  /** Gets the standard output instead of the result, for data of any size. The caller ends this stream. */
+  readonly output?: Writable;
   /** ms after which the outcome is `unknown`. */
   readonly timeoutMs: number;
   readonly signal: AbortSignal;

@@ -35,6 +35,7 @@ interface RehearseCommandOptions extends ChangeOptions, NotifyOptions {
   readonly seed?: number;
   readonly simulateFaults?: number;
   readonly counterexample?: true;
+  readonly recover?: true;
   readonly watch?: true;
 }
 
@@ -53,6 +54,10 @@ export function rehearseCommand(program: Program): Command {
     .option('--simulate', 'simulate the servers; fast, and needs no Java')
     .option('--seed <n>', 'seed of the simulation; the same seed repeats it (default 1)', integer(0))
     .option('--simulate-faults <n>', 'random crashes and hangs in the simulation (default 0)', integer(0))
+    .option(
+      '--recover',
+      'rehearse `succession recover`: the hosts of --gone are lost, and --replace names new ones',
+    )
     .option('--counterexample', 'reproduce the failure of an unsafe plan file on real servers')
     .common('--platform', '--current', '--ensemble', ...commonChangeOptions, '--watch', '--simulate')
     .example(
@@ -102,6 +107,7 @@ async function rehearseAndPrint(
     home: context.home,
     tickMs: options.tick,
     pauseMs: options.pause,
+    recover: options.recover,
     signal,
     platform,
     current,

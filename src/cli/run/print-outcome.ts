@@ -113,6 +113,9 @@ function explainEnd(context: CommandContext, end: RunOutcome, repeat?: readonly 
     case 'already-over':
       say(`Run ${run} is already ${end.state.status}. There is nothing to do.`);
       return end.state.status === 'finished' ? exitStatus.done : exitStatus.badInput;
+    case 'recovery-given-up':
+      say(`The recovery ${run} has ended. It had not stopped a server, and had not changed any data.`);
+      return exitStatus.done;
     case 'nothing-to-undo':
       say(
         `Run ${run} has no incomplete change. There is nothing to undo.`,

@@ -6,7 +6,7 @@ import type { Address, Ensemble } from '../../model/ensemble.js';
 /**
  * What a finding means, the worst first.
  *
- * - `other-data`: the member serves other data than the rest.
+ * - `other-data`: the member has other data than the rest.
  * - `no-election`: the member would not survive the next election, and would not start again.
  * - `no-start`: the member would not start again, or would start without a part of its data.
  * - `no-run`: the member is healthy, but Succession can't change or observe it.
@@ -28,6 +28,7 @@ export type CheckEffect = (typeof checkEffects)[number];
 
 /** The code of each check is stable. `../failures/check-pages.ts` explains them. */
 const effectOfCode = {
+  'newer-data': 'other-data',
   'data-differ': 'other-data',
   'data-unwritable': 'no-election',
   'disk-full': 'no-election',

@@ -3,6 +3,7 @@
 import * as z from 'zod';
 import { formerClientsSchema } from './connected-clients.js';
 import { agentsProgressSchema, dcosOutputsSchema } from './task-data-dcos.js';
+import { recoveryChoiceSchema } from '../../planner/recovery/recovery.js';
 
 const address = z.string().min(1);
 const count = z.int().min(0);
@@ -77,6 +78,8 @@ export const taskOutputsSchema = z.object({
   /** New members that will not start after a reboot, although other members do. */
   withoutBoot: z.array(address).readonly().optional(),
   authorityKey,
+  /** The data and the epoch that a recovery gives to all servers. */
+  recoveryChoice: recoveryChoiceSchema.optional(),
 });
 
 export type TaskOutputs = z.infer<typeof taskOutputsSchema>;

@@ -16,6 +16,16 @@ export const taskKinds = [
   'agents',
   'dns',
   'soak',
+  // Only a recovery has these.
+  'claim-hosts',
+  'stop-all',
+  'keep-disks',
+  'compare-disks',
+  'copy-data',
+  'replace-data',
+  'start-all',
+  'compare-data',
+  'release-hosts',
 ] as const;
 
 export type TaskKind = (typeof taskKinds)[number];
@@ -55,4 +65,13 @@ export const taskTraits: Readonly<Record<TaskKind, TaskTraits>> = {
   dns: { estimateMs: 60_000, ignorable: true },
   // The runbook of DC/OS asks for one hour.
   soak: { estimateMs: 3_600_000 },
+  'claim-hosts': { estimateMs: 1000 },
+  'stop-all': { estimateMs: 2000 },
+  'keep-disks': { estimateMs: 1000 },
+  'compare-disks': { estimateMs: 1000 },
+  'copy-data': { estimateMs: 20_000 },
+  'replace-data': { estimateMs: 1000 },
+  'start-all': { estimateMs: 4000 },
+  'compare-data': { estimateMs: 2000 },
+  'release-hosts': { estimateMs: 1000 },
 };

@@ -123,4 +123,8 @@ export interface RunTasks {
   afterSoak?(stages: readonly Stage[]): readonly Task[];
   /** Set if the run must wait and only watch after each changed member (tasks/quiet-time.ts). */
   readonly settleMs?: number | undefined;
+  /** For a recovery, which can't be rolled back: the commands that begin another one instead. Read-only. */
+  otherRecoveries?(
+    state: Pick<TaskContext, 'run' | 'clusterFile' | 'signal'> & { readonly tasks: readonly RecordedTask[] },
+  ): Promise<NonNullable<Failure['commands']>>;
 }

@@ -6,6 +6,19 @@ import type { CheckCode } from '../contract/member-checks.js';
 const rebuild = 'Run `succession apply --rebuild HOST`. The member gets the data of the others.';
 
 const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
+  'newer-data': {
+    meaning:
+      'A member does not serve, and its disk is ahead of the leader. It can have the only good data. No plan runs, because a restart, a rebuild or a removal could destroy them.',
+    cause:
+      'Members with empty or restored disks have elected a leader without it, or it has returned from another ensemble.',
+    evidence:
+      "Its `currentEpoch` or its last zxid is above the leader's. The zxid comes from its newest log or snapshot. A higher `acceptedEpoch` alone does not count.",
+    remedy: [
+      'Do not restart any member: after some elections, this member would join and take the data of the others.',
+      'Decide which data are right. `succession recover --from-disk HOST` gives the data of that host to all members, and keeps a copy of each disk.',
+      'On DC/OS, read `docs/how-to/lost-quorum-on-dcos.md`.',
+    ],
+  },
   'data-differ': {
     meaning: 'A member serves other data than the rest. If it becomes the leader, it can spread them.',
     cause: 'A restore on one member, a start of empty servers beside it, or a fault of ZooKeeper.',

@@ -3,6 +3,7 @@
 
 import type { TaskKind } from '../contract/task-kinds.js';
 import type { FailureEntry } from '../contract/failure.js';
+import { recoveryFailures } from './recovery-failures.js';
 
 export const taskFailures: Readonly<Record<TaskKind, FailureEntry>> = {
   preflight: {
@@ -136,4 +137,5 @@ export const taskFailures: Readonly<Record<TaskKind, FailureEntry>> = {
     evidence: 'The condition, what was observed, and how long it had held before.',
     remedy: ['Correct the cause of the failed condition.', 'Resume. The soak continues.'],
   },
+  ...recoveryFailures,
 };

@@ -118,8 +118,9 @@ function unknown(reason: string): AbandonEnd {
   };
 }
 
-async function recordAbandoned(
-  ports: AbandonPorts,
+/** Journals the end of a run that is not over yet. The caller has its process lock. */
+export async function recordAbandoned(
+  ports: Pick<AbandonPorts, 'now' | 'by'>,
   folder: RunFolder,
   reason: string,
 ): Promise<'open' | 'over'> {

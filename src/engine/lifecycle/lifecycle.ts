@@ -72,6 +72,8 @@ export type LifecycleEnd =
   | { readonly kind: 'no-such-run' }
   | { readonly kind: 'damaged'; readonly fault: JournalFault }
   | { readonly kind: 'nothing-to-undo' }
+  /** `rollback` has ended a recovery that had not stopped a server yet. */
+  | { readonly kind: 'recovery-given-up' }
   | { readonly kind: 'already-over'; readonly state: RunState };
 
 export interface NewRun {
@@ -153,7 +155,7 @@ async function stopBeforeLock(log: RunLog, failure: Failure): Promise<RunEnd> {
 const beforeRun: TaskPlace = { when: 'before-run', stage: null };
 
 /** Continues the journal whose state is `before`, or creates it. The log keeps the state up to date with each record. */
-async function openLog(
+export async function openLog(
   ports: RunPorts,
   file: string,
   before: RunState | null,
@@ -181,11 +183,11 @@ async function openLog(
 }
 
 /** What this process writes about itself into its first record. */
-function aboutProcess({ by, version, commit, options, force }: RunPorts) {
+export function aboutProcess({ by, version, commit, options, force }: RunPorts) {
   return { by, version, commit, options, force: force === true ? force : undefined };
 }
 
-function runStartedEvent(ports: RunPorts, request: NewRun): RunEvent {
+export function runStartedEvent(ports: RunPorts, request: NewRun): RunEvent {
   const { folder, purpose, cluster, clusterFile, plan, settings, observers, approvals, simulation } = request;
   const schema = plan.schema === 'succession.plan/1' ? 'succession.journal/1' : 'succession.journal/2';
   const { run } = folder;
@@ -193,12 +195,12 @@ function runStartedEvent(ports: RunPorts, request: NewRun): RunEvent {
   return { kind: 'run-started', ...about, plan, settings, observers, approvals, simulation };
 }
 
-function holderOf(ports: RunPorts, run: string): LockHolder {
+export function holderOf(ports: RunPorts, run: string): LockHolder {
   const since = new Date(ports.now()).toISOString();
   return { run, owner: ports.by, since, token: randomUUID(), pid: process.pid, pidSpace: pidSpace() };
 }
 
-async function removeFolder(folder: RunFolder, end: LifecycleEnd): Promise<LifecycleEnd> {
+export async function removeFolder(folder: RunFolder, end: LifecycleEnd): Promise<LifecycleEnd> {
   // The caller can still be writing its live file into the folder.
   await rm(folder.path, { recursive: true, maxRetries: 5 });
   return end;
@@ -344,7 +346,10 @@ async function retakeLock(
   });
 }
 
-async function withJournalClosed(journal: Journal, work: () => Promise<LifecycleEnd>): Promise<LifecycleEnd> {
+export async function withJournalClosed(
+  journal: Journal,
+  work: () => Promise<LifecycleEnd>,
+): Promise<LifecycleEnd> {
   try {
     return await work();
   } finally {
@@ -352,7 +357,7 @@ async function withJournalClosed(journal: Journal, work: () => Promise<Lifecycle
   }
 }
 
-async function withProcessLock(
+export async function withProcessLock(
   { lock }: RunPorts,
   folder: RunFolder,
   work: () => Promise<LifecycleEnd>,

@@ -141,6 +141,7 @@ const oppositeOf: Readonly<Record<StageKind, StageKind>> = {
   renumber: 'renumber',
   observers: 'observers',
   restart: 'restart',
+  recover: 'recover',
 };
 
 /** The stage that runs the last one backwards: the outgoing members return with their own disks, and the new ones leave. */
@@ -166,6 +167,8 @@ function undoStage(state: RunState, scope: Scope): Stage | null {
 function oppositeWork(state: RunState, stage: Stage): StageWork | null {
   const work = workOf(stage);
   switch (work.kind) {
+    case 'recovery':
+      return null;
     case 'restart':
     case 'upgrade':
       return oppositeRestarts(state, stage, work);

@@ -85,6 +85,7 @@ function observersAfterUpdate({ state, stage }: Target): readonly Member[] | 'un
     case 'observers':
     case 'restart':
     case 'upgrade':
+    case 'recovery':
       return 'unchanged';
   }
 }
@@ -101,6 +102,7 @@ function restartAction(target: Target): Action {
     case 'membership':
     case 'observers':
     case 'admit':
+    case 'recovery':
       // The server restarts with the old server list, so that another member leads or so that this one can join.
       return { kind: 'switch-list', ...server, observers: 'unchanged', replicas: 'keep' };
   }

@@ -172,7 +172,7 @@ function isDone(state: RunState, stage: Stage): boolean {
  * Deletes the nodes of the write probe and releases the lock. If the release has no answer, the run only pauses: a lock
  * that stays would block every later run, and `resume` releases it.
  */
-async function leaveCluster(run: Run): Promise<RunEnd> {
+export async function leaveCluster(run: Run): Promise<RunEnd> {
   const { purpose, plan } = run.log.state();
   const gone = notRebuiltYet(plan.gone, plan.stages);
   const lock = await confirmLock(run);

@@ -81,6 +81,8 @@ export function problemsOf(
   const problems = defects.flatMap((defect): readonly HostProblem[] => {
     const { code, host, seen, remedy } = defect;
     const fault = hostFault(host ?? 'the ensemble', `${seen} (${code})`, remedy);
+    // It can have the only good data, so no plan counts as its repair.
+    if (code === 'newer-data') return [fault];
     if (host !== null && added.includes(host)) return [ofNewMember(fault)];
     const repair = repairOf(stages, defect);
     const isNeeded = dependsOn(stages, defect, repair);

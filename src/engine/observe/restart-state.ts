@@ -195,6 +195,7 @@ function hasHadStep(
   switch (work.kind) {
     case 'membership':
     case 'observers':
+    case 'recovery':
       return hasNewList;
     case 'admit': {
       // The list at the start counts: with `reconfigEnabled=true`, the file of a running server changes.

@@ -7,6 +7,7 @@ import { type Plan, planSchema } from '../../planner/plan.js';
 import { checkPlan } from '../../planner/verify/check-plan.js';
 import { lineSchema } from '../operate.js';
 import { badInput } from '../problem.js';
+import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 
 /** The path of a file, or its text with a name for messages. */
 export type Input = string | { readonly name: string; readonly text: string };
@@ -48,7 +49,12 @@ export async function readInput(input: Input, remedy: string): Promise<string> {
 /** Reads a plan without a check of its steps. Throws bad input when it is no plan. */
 export async function parsePlanFile(input: Input): Promise<Plan> {
   const text = await readInput(input, 'Name a plan file from `succession plan --output json`.');
-  return planIn(text, inputName(input));
+  const plan = planIn(text, inputName(input));
+  if (recoveryOf(plan) === null) return plan;
+  throw badInput(
+    `${inputName(input)} is the plan of a recovery. It has no steps, and depends on the disks at the moment it was made.`,
+    '  Run it with `succession recover` and the same options, or try it with `succession rehearse`.',
+  );
 }
 
 /** Reads a plan and checks the form of its steps. Throws bad input with the place of the fault. */

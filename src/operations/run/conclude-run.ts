@@ -37,6 +37,8 @@ export type RunOutcome = { readonly run: string } & (
   | { readonly kind: 'already-over'; readonly state: RunState }
   /** For `rollback`: the run has no incomplete stage, and all members serve. */
   | { readonly kind: 'nothing-to-undo' }
+  /** For `rollback`: the run was a recovery that had not stopped a server yet. It has ended. */
+  | { readonly kind: 'recovery-given-up' }
 );
 
 /** Updates the cluster file after a finished run, keeps the report, and returns the outcome. */
@@ -65,6 +67,7 @@ export async function concludeRun(
     case 'locked':
     case 'busy':
     case 'nothing-to-undo':
+    case 'recovery-given-up':
       return { ...end, run };
     case 'no-such-run':
       throw badInput(`There is no run ${run}.`, '  `succession runs` lists them.');

@@ -26,6 +26,9 @@ import { approvalChannel } from './approval-channel.js';
 import { liveFile } from './live-file.js';
 import { notifier } from './notifier.js';
 import { journalOptions, recipientsOf, type RunChoices, saveRecipients } from './run-choices.js';
+import { startRecovery } from '../../engine/recovery/recovery-lifecycle.js';
+import { type Address, addressesIn } from '../../model/ensemble.js';
+import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 
 interface LiveServers {
   readonly kind: 'live';
@@ -76,8 +79,9 @@ export async function beginRun(
     servers.kind === 'live'
       ? { cluster: servers.cluster.name, observers: servers.observers }
       : { cluster: 'simulated', simulation: servers.facts };
+  const start = recoveryOf(run.plan) === null ? startRun : startRecovery;
   return driveRun(context, run, async (ports) =>
-    afterFirstEnd(await startRun(ports, { ...about, ...subject }), ports),
+    afterFirstEnd(await start(ports, { ...about, ...subject }), ports),
   );
 }
 
@@ -135,7 +139,7 @@ function driveLive(
             ...measuring,
             ...prover,
             platform: cluster.platformOver(transport, observers),
-            lock: zookeeperLock(cluster.reach, knownAddresses(cluster, plan)),
+            lock: zookeeperLock(cluster.reach, lockAddresses(cluster, plan)),
             ...(runTasks === null ? {} : { runTasks }),
             ignored: choices.ignore,
             options: journalOptions(choices),
@@ -150,6 +154,13 @@ function driveLive(
       }
     });
   });
+}
+
+/** A gone host can return with an ensemble of its own, so a recovery never asks one for the lock. */
+function lockAddresses(cluster: LiveCluster, plan: Plan): readonly Address[] {
+  const recovery = recoveryOf(plan);
+  if (recovery === null) return knownAddresses(cluster, plan);
+  return [...new Set([...addressesIn(plan.to), ...recovery.survivors])];
 }
 
 function driveSimulated(

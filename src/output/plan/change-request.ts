@@ -119,6 +119,10 @@ function wayBackSentences(work: StageWork, stages: Plan['stages']): readonly str
         ...(rebuilds.length === 0 ? [] : [`A rebuild cannot be rolled back: ${formatList(rebuilds)}.`]),
       ];
     }
+    case 'recovery':
+      return [
+        'Each survivor keeps its former files. `succession recover --from-backup RUN` brings them back.',
+      ];
     case 'restart':
       return [restartWayBack(work.config)];
     case 'upgrade':

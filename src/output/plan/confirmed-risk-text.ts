@@ -10,6 +10,8 @@ export function confirmedRiskText(risk: ConfirmedRisk): string {
       return `The service stops during ${countWords(risk.steps, 'step')} of this plan.`;
     case 'full-stop':
       return 'This plan lets the run stop every server at once.';
+    case 'recovery':
+      return 'This recovery stops every server and replaces its data. Acknowledged writes can be lost.';
     case 'no-faults':
       return 'This plan was proved for 0 faults: if a server fails during the run, writes can be lost.';
   }

@@ -16,6 +16,8 @@ import {
   upgradeWorkOf,
 } from '../../planner/work/stage-work.js';
 import { gapTime } from './time-wording.js';
+import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
+import { recoverySourceWords } from '../../planner/recovery/recovery-wording.js';
 
 /** The whole change: `replace 5 of 5 masters`, `add 2 masters`, `rebuild 1 of 3 servers`, `add the observer zk5`. */
 export function changeWords({
@@ -26,6 +28,9 @@ export function changeWords({
   observers = noObservers,
 }: Pick<Plan, 'platform' | 'from' | 'to' | 'stages' | 'observers'>): string {
   const { memberNoun: noun } = traitsOf(platform);
+  const recovery = recoveryOf({ stages });
+  if (recovery !== null)
+    return `recover ${countWords(to.length, noun)} from ${recoverySourceWords(recovery.source)}`;
   const [oldest, ...newer] = versionsOf(stages);
   if (oldest !== undefined) {
     const through = newer.length > 1 ? ` through ${formatList(newer.slice(0, -1))}` : '';
@@ -221,6 +226,7 @@ export function unavailableBasis({ expected: { measuredStages } }: Plan): string
 /** What the plan does to the service. The plan must have stages. */
 export function serviceWords({ stages, expected }: Plan): string {
   const steps = stages.flatMap((stage) => stage.steps);
+  if (recoveryOf({ stages }) !== null) return 'All servers stop, and writes can be lost.';
   if (steps.length === 0) return 'No voting member restarts, and no election is expected.';
   const least = Math.min(...steps.map((step) => step.failureTolerance));
   const fragile = steps.filter((step) => step.failureTolerance === 0).length;

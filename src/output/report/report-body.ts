@@ -27,6 +27,7 @@ import type {
   WriteFigures,
 } from './report.js';
 import { isByReconfiguration, upgradeWorkOf } from '../../planner/work/stage-work.js';
+import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 
 /** Acknowledged writes over time. Times in ms since the epoch. */
 export interface WriteSamples {
@@ -66,6 +67,7 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
   const planned = begun?.plan ?? state.plan;
   const picture = pictureNow(state, null);
   const settings = settingLines(planned.stages);
+  const recovery = recoveryOf(planned);
   const mesos = observedMesos(records);
   const summary: ReportBody = {
     schema: 'succession.report/1',
@@ -75,6 +77,7 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
     platform: state.plan.platform,
     change: `${isRollback(state) ? `roll back stage ${state.undoes} of the plan to ` : ''}${changeWords(planned)}`,
     ...(settings.length === 0 ? {} : { settings }),
+    ...(recovery === null ? {} : { recovery }),
     program: begun?.version ?? '',
     ...(begun?.commit === undefined ? {} : { commit: begun.commit }),
     by: state.by,

@@ -33,6 +33,7 @@ import {
 import type { RunReport } from './report.js';
 import { backupSection } from './backup-section.js';
 import { serverListSection } from './server-list-values.js';
+import { recoverySections } from '../recovery/recovery-report.js';
 
 /** Puts the journal, its state and the measured figures together. */
 export function buildReport(sources: ReportSources): RunReport {
@@ -63,6 +64,7 @@ export function reportDocument(
       ...failureSection(report),
       ...lostWritesSection(report),
       ...hostsSection(report),
+      ...recoverySections(report),
       ...availabilitySection(report),
       ...section(
         'Injected faults',

@@ -10,9 +10,11 @@ import { responsibleWords } from '../status/failure-text.js';
 import type { Fact } from '../text/document.js';
 import type { RunReport } from './report.js';
 import { unmeasuredWords } from '../status/health-wording.js';
+import { recoveryFacts } from '../recovery/recovery-report.js';
 
 /** Four answers. One that needs attention has a tone. */
 export function reportFacts(report: RunReport): readonly Fact[] {
+  if (report.recovery !== undefined) return recoveryFacts(report, report.recovery, toDoAnswer(report));
   const service = serviceAnswer(report);
   return [
     { label: 'Change', ...changeAnswer(report) },
@@ -215,5 +217,5 @@ function backupWords(run: string, tasks: RunReport['tasks']): string {
     tasks.findLast(({ outputs }) => outputs.backups !== undefined)?.outputs.backups ?? [];
   if (first === undefined) return '';
   const more = others.length === 0 ? '' : `, and on ${countWords(others.length, 'other member')}`;
-  return ` The data from before the run is in ${first.folder} on ${first.host}${more}. To restore it: succession show ${run} --details.`;
+  return ` The data from before the run is in ${first.folder} on ${first.host}${more}. To restore it: succession recover --from-backup ${run}.`;
 }

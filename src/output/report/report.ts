@@ -13,6 +13,7 @@ import { stageKindSchema, versionStepSchema } from '../../planner/plan.js';
 import { taskOutputsSchema } from '../../engine/contract/task-data.js';
 import { lostWritesSchema } from '../../model/write-probe.js';
 import { taskKinds } from '../../engine/contract/task-kinds.js';
+import { recoverySchema } from '../../planner/recovery/recovery.js';
 
 const count = z.int().min(0);
 const time = z.iso.datetime();
@@ -130,6 +131,8 @@ export const reportSchema = z.object({
   change: z.string(),
   /** The lines that the plan writes into `zoo.cfg`, as `KEY=VALUE`. Absent: none. */
   settings: strings.optional(),
+  /** The source of the data and the lost hosts, as the operator confirmed them. Absent: the run is no recovery. */
+  recovery: recoverySchema.optional(),
   /** Version of succession that started the run. */
   program: z.string(),
   /** The commit that this version was built from. Absent for a run of Succession 0.1.0. */

@@ -45,6 +45,7 @@ function whyNow(transition: Transition, context: ExplainedStage): string {
   const { work } = transition;
   switch (work.kind) {
     case 'membership':
+    case 'recovery':
       return whyMembersChange(transition, context);
     case 'observers':
       return 'Observers have no vote, so no voting member restarts.';

@@ -20,6 +20,7 @@ export function changesServerList({ kind, work }: Pick<Transition, 'kind' | 'wor
       return kind !== 'rebuild';
     case 'observers':
     case 'admit':
+    case 'recovery':
       return true;
     case 'restart':
     case 'upgrade':

@@ -29,6 +29,8 @@ const maxFaults = 7;
 
 /** All reasons why the plan cannot be applied, in complete sentences. Empty for a valid plan. */
 export function checkPlan(plan: Plan): readonly string[] {
+  if (plan.stages.some(({ kind, recovery }) => kind === 'recover' || recovery !== undefined))
+    return ['This is the plan of a recovery. Only `succession recover` runs one, from the present disks.'];
   return [
     ...forbiddenTexts(plan),
     ...unsupportedParts(plan),
@@ -174,6 +176,7 @@ const kindsWith: Readonly<Record<OptionalField, readonly StageKind[]>> = {
   newConfiguration: ['restart'],
   // Only the stage that `rollback` writes into a journal has it.
   restores: [],
+  recovery: ['recover'],
   // An observer that becomes a voting member stops being an observer in the stage in which it joins.
   observers: ['observers', 'replace', 'grow', 'renumber'],
 };
@@ -202,6 +205,7 @@ const rulesByKind: Readonly<Record<StageKind, KindRules>> = {
   shrink: { canReconfigure: true, canStopAll: true },
   renumber: { canStopAll: true },
   rebuild: {},
+  recover: { canStopAll: true, steps: [] },
   admit: { needs: 'admits' },
   restart: { needs: 'restarts', steps: ['restart', 'start'] },
   // Its steps only bring back members that are down.
@@ -256,6 +260,8 @@ function listsFit({ kind, from, ensemble }: Stage): boolean {
   const [joining, leaving] = [missingFrom(from, ensemble).length, missingFrom(ensemble, from).length];
   const keepsIds = renumbered(from, ensemble).length === 0;
   switch (kind) {
+    case 'recover':
+      return keepsIds;
     case 'replace':
       return keepsIds && joining > 0 && leaving === joining;
     case 'grow':

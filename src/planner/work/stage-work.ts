@@ -8,8 +8,9 @@
 import type { VersionStep } from '../../model/change/upgrade.js';
 import type { Address, Member } from '../../model/ensemble.js';
 import type { NewConfiguration, ObserverChange, Stage } from '../plan.js';
+import type { Recovery } from '../recovery/recovery.js';
 
-export type StageWork = MembershipWork | ObserversWork | AdmitWork | RestartWork | UpgradeWork;
+export type StageWork = MembershipWork | ObserversWork | AdmitWork | RestartWork | UpgradeWork | RecoveryWork;
 
 /** How a server list changes: each server restarts with the new list, or the running ensemble changes it. */
 export type ListMethod = Stage['method'];
@@ -60,6 +61,12 @@ export interface UpgradeWork extends Omit<RestartWork, 'kind'> {
   readonly versions: VersionStep;
 }
 
+/** All servers stop, get the same data and the new server list, and start. Tasks do this work: it has no steps. */
+export interface RecoveryWork {
+  readonly kind: 'recovery';
+  readonly recovery: Recovery;
+}
+
 /** What happens to the configuration of a server that restarts. */
 export type ConfigChange =
   | { readonly kind: 'none' }
@@ -86,7 +93,8 @@ export type StoredWork = Pick<Stage, 'kind' | 'method' | OptionalField>;
  * fields, those fields decide. `checkPlan` refuses such a plan before a run starts.
  */
 export function workOf(stage: StoredWork): StageWork {
-  const { kind, method, admits, restarts, upgrade, observers } = stage;
+  const { kind, method, admits, restarts, upgrade, observers, recovery } = stage;
+  if (recovery !== undefined) return { kind: 'recovery', recovery };
   if (restarts !== undefined) {
     const round = { servers: restarts, config: configOf(stage), whileStopped: stage.whileStopped ?? null };
     return upgrade === undefined
@@ -120,6 +128,8 @@ function fieldsOf(work: StageWork): Omit<StoredWork, 'kind'> {
       return { method: work.method, ...(work.observers === null ? {} : { observers: work.observers }) };
     case 'admit':
       return { method: 'restart', admits: work.hosts };
+    case 'recovery':
+      return { method: 'restart', recovery: work.recovery };
     case 'restart':
       return { method: 'restart', restarts: work.servers, ...commandField(work), ...configField(work) };
     case 'upgrade': {
@@ -160,6 +170,7 @@ export function isByReconfiguration(stage: StoredWork): boolean {
     case 'admit':
     case 'restart':
     case 'upgrade':
+    case 'recovery':
       return false;
   }
 }
@@ -174,6 +185,7 @@ export function observerChangeOf(stage: StoredWork): ObserverChange | null {
     case 'admit':
     case 'restart':
     case 'upgrade':
+    case 'recovery':
       return null;
   }
 }
@@ -188,6 +200,7 @@ export function restartWorkOf(stage: StoredWork): RestartWork | UpgradeWork | nu
     case 'membership':
     case 'observers':
     case 'admit':
+    case 'recovery':
       return null;
   }
 }

@@ -28,13 +28,22 @@ const paths = {
 const start = [masterLibrary, 'find_zookeeper; pid=$zookeeper_pid'];
 
 export function checkMasters(
-  source: Omit<MemberSource<CheckedMember>, 'readMember' | 'ownFindings'>,
+  source: Omit<MemberSource<CheckedMember>, 'readMember' | 'ownFindings' | 'newerDataRemedy'>,
   request: CheckRequest,
 ): Promise<MemberChecks> {
   return checkMembers(
-    { ...source, readMember: (service) => readMaster(source, service), ownFindings: () => [] },
+    {
+      ...source,
+      readMember: (service) => readMaster(source, service),
+      ownFindings: () => [],
+      newerDataRemedy,
+    },
     request,
   );
+}
+
+function newerDataRemedy(master: string): string {
+  return `do not restart or wipe ${master}, and read docs/how-to/lost-quorum-on-dcos.md`;
 }
 
 async function readMaster(

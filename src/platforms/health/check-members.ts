@@ -15,23 +15,22 @@ import {
   weakensMember,
 } from '../../engine/contract/member-checks.js';
 import type { HostUnknown } from '../../engine/contract/observation.js';
-import type { Services } from '../../engine/observe/cluster-snapshot.js';
+import { leadersOf, type Services } from '../../engine/observe/cluster-snapshot.js';
 import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { bytesWords } from '../../model/wording.js';
 import { pause } from '../../remote/pause.js';
 import { withLimit } from '../../time/limit.js';
-import type { HostReach } from '../hosts/run-script.js';
 import { whyNotServing } from './causes.js';
 import { fileContentFindings } from './check-files.js';
 import { dataFolderFindings, epochFileFindings } from './data-folders.js';
 import type { CheckedMember } from './read-server.js';
 import { compareData } from './same-data.js';
+import { newerDataFindings, type NewerDataPorts } from './newer-data.js';
 
 /** What a platform gives to the checks. `Member` has what its own checks need too. */
-export interface MemberSource<Member extends CheckedMember> extends HostReach {
+export interface MemberSource<Member extends CheckedMember> extends NewerDataPorts {
   readonly reach: ClientReach;
-  readonly observeService: (address: Address) => Promise<ServiceObservation>;
   /** Reads the host, and its log only if the server does not serve. */
   readonly readMember: (service: ServiceObservation) => Promise<(Member & { kind: 'known' }) | HostUnknown>;
   /** The platform's own checks of the members whose server runs. Pure. */
@@ -70,6 +69,7 @@ async function lookOnce<Member extends CheckedMember>(
   const running = members.filter(({ host }) => host.account !== undefined);
   const stopped = members.filter((member) => !running.includes(member));
   const ofHosts = [
+    ...(await newerDataFindings(source, members, leadersOf(services))),
     ...source.ownFindings(running),
     ...running.flatMap(dataFolderFindings),
     ...stopped.flatMap(epochFileFindings),

@@ -1,7 +1,7 @@
 import { type RunSettings, settingsFor, withSyncTime } from '../../engine/contract/settings.js';
 import type { Plan } from '../../planner/plan.js';
 import { editDocument } from '../cluster-document.js';
-import type { LiveCluster, ParseFile } from '../live-cluster.js';
+import type { LiveCluster, ParseFile, PlannedHost } from '../live-cluster.js';
 import { clientReach } from './host/host-view.js';
 import { transportFor } from '../transport-for.js';
 import { type Cluster, parseClusterFile, renderClusterFile, syncTimeMs } from './cluster-file.js';
@@ -24,6 +24,11 @@ import { serverListTasks } from './server-list/list-tasks.js';
 import { trialTasks } from './standalone/trial-task.js';
 import { zookeeperPlatform } from './platform.js';
 import { withOwnUnits } from './discover/own-units.js';
+import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
+import type { Transport } from '../../remote/transport.js';
+import type { AddHosts } from './recovery/read-hosts.js';
+import { recoveryTasks } from './recovery/recovery-tasks.js';
+import { surveyEnsemble } from './recovery/survey.js';
 
 /** Parses the file of a plain ensemble. */
 export const parseZookeeperFile: ParseFile = (text, fileName) => {
@@ -65,12 +70,11 @@ export function liveZookeeper(cluster: Cluster): LiveCluster {
       listed: cluster.hosts.map((host) => host.address),
       others: acceptsHosts(cluster) ? 'allowed' : 'unknown',
     },
-    withHosts: async (hosts, transport) => {
-      const further = withHosts(cluster, hosts);
-      const added = further.hosts.slice(cluster.hosts.length).map(({ address }) => address);
-      const { signal } = new AbortController();
-      const named = await withContainerNames({ cluster: further, transport, signal }, added);
-      return liveZookeeper(await withOwnUnits({ cluster: named, transport, signal }, added));
+    withHosts: async (hosts, transport) => liveZookeeper(await withFurtherHosts(cluster, hosts, transport)),
+    surveyRecovery: async (transport, request, history, signal) => {
+      const addHosts: AddHosts = (known, hosts) => withFurtherHosts(known, hosts, transport);
+      const survey = await surveyEnsemble({ cluster, transport, signal }, addHosts, request, history);
+      return survey.kind === 'ready' ? { ...survey, cluster: liveZookeeper(survey.cluster) } : survey;
     },
     completeFile: renderClusterFile(cluster),
     stageFindings: null,
@@ -79,20 +83,37 @@ export function liveZookeeper(cluster: Cluster): LiveCluster {
     reach: clientReach(cluster),
     transport: () => transportFor(cluster),
     platformOver: (transport, observers) => zookeeperPlatform(cluster, transport, observers),
-    runTasks: (transport, plan, observers) =>
-      joinTasks([
+    runTasks: (transport, plan, observers) => {
+      const recovery = recoveryOf(plan);
+      if (recovery !== null)
+        return recoveryTasks(cluster, transport, plan, recovery, settingsOf(plan).gateLimitMs);
+      return joinTasks([
         clientsTasks(cluster, transport, plan),
         backupTasks(cluster, transport, plan),
         observerTasks(cluster, transport, plan, observers, settingsOf(plan).gateLimitMs),
         serverListTasks(cluster, transport, plan),
         trialTasks(cluster, transport, plan),
-      ]),
+      ]);
+    },
     clientsOf: (transport, members, signal) =>
       Promise.all(members.map((member) => readClients({ cluster, transport, signal }, member))),
     serviceStatus: null,
     audit: null,
     settingsFor: settingsOf,
   };
+}
+
+/** The cluster with these hosts, and with the names that their containers and units have there. */
+async function withFurtherHosts(
+  cluster: Cluster,
+  hosts: readonly PlannedHost[],
+  transport: Transport,
+): Promise<Cluster> {
+  const further = withHosts(cluster, hosts);
+  const added = further.hosts.slice(cluster.hosts.length).map(({ address }) => address);
+  const { signal } = new AbortController();
+  const named = await withContainerNames({ cluster: further, transport, signal }, added);
+  return withOwnUnits({ cluster: named, transport, signal }, added);
 }
 
 /** `tickTime` in ms; by default 2000, as in ZooKeeper's `zoo_sample.cfg`. */

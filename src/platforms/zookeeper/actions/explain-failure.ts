@@ -26,6 +26,21 @@ export function explainScriptFailure(
       `the command of --while-stopped from an earlier attempt still runs on ${address} (processes ${pids}: ${programs})`,
       `wait until it has ended. If it hangs, end it on ${address} with: sudo kill ${pids}. Then repeat this command`,
     ],
+    'other-recovery': [
+      detail === 'none'
+        ? `${address} no longer has the mark of this recovery`
+        : `the recovery ${detail} has taken over ${address}`,
+      'find out who else recovers this ensemble. Only one recovery can continue',
+    ],
+    'runs-again': [
+      `the server on ${address} runs again (process ${detail}), although the recovery has stopped it`,
+      `find out what starts it, and stop it. If it has served meanwhile, begin another recovery`,
+    ],
+    'copy-differs': [
+      `the copy on ${address} differs from its source: ${detail}`,
+      `check the disks of ${address} and of the source. A resumed run copies all files again`,
+    ],
+    'no-copy': [`${detail} on ${address} no longer has the data of this recovery`, 'begin another recovery'],
     busy: [`an earlier script of Succession still runs on ${address}`, 'wait until it has ended'],
     'still-running': [
       `the server on ${address} still runs (process ${detail})`,

@@ -128,11 +128,16 @@ export function copiedFiles({ hosts, host }: ActionTarget, copying: Copying): Ma
   };
 }
 
-/** For the first start of a voter or of a listed observer. */
-export function firstStartFiles(target: ActionTarget, list: ListOfServer, keepsOwnFiles: boolean): MakeFiles {
+/** For the first start of a voter or of a listed observer. `sources`: the servers whose files can be the model. */
+export function firstStartFiles(
+  target: ActionTarget,
+  list: ListOfServer,
+  keepsOwnFiles: boolean,
+  sources: Ensemble = list.ensemble,
+): MakeFiles {
   const { ensemble } = list;
   const adapt = (files: ServerFiles): NewMemberFiles => withObservers(target.hosts.cluster, list, files);
-  return copiedFiles(target, { sources: ensemble, ensemble, keepsOwnFiles, adapt });
+  return copiedFiles(target, { sources, ensemble, keepsOwnFiles, adapt });
 }
 
 /** The files of a new server with the observers of `list`. The server can be one of these observers. */

@@ -1,5 +1,6 @@
 // Runs the script of an action on its host, and turns what the script reports into an outcome.
 
+import type { Readable } from 'node:stream';
 import type { ListedObserver } from '../../../engine/contract/observer.js';
 import type { Outcome } from '../../../engine/contract/platform.js';
 import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
@@ -56,8 +57,11 @@ export interface NewFiles {
   readonly stamp: string;
 }
 
-interface ScriptOptions {
+/** What a script gets besides its own inputs. */
+export interface ScriptOptions {
   readonly newFiles?: NewFiles;
+  /** The standard input of a script without `newFiles`. */
+  readonly input?: Readable;
   /** Whether followers and clients can be connected when the script stops the server. Default: no. */
   readonly isInUse?: boolean;
   /** The owners that new files and folders get. Default: the owner of the folder that contains them. */
@@ -101,10 +105,10 @@ async function execute(
   script: ShellPart,
   options: ScriptOptions,
 ): Promise<{ readonly outcome: Outcome; readonly failureCode?: string | undefined }> {
-  const { newFiles, limitMs: timeoutMs = usualLimitMs } = options;
+  const { newFiles, input, limitMs: timeoutMs = usualLimitMs } = options;
   const text = hostScript(host, librariesFor(host, options), script);
   const stdin = newFiles === undefined ? '' : standardInputOf(newFiles);
-  const result = await transport.run(host.dial, text, { stdin, timeoutMs, signal });
+  const result = await transport.run(host.dial, text, { stdin, timeoutMs, signal, ...(input && { input }) });
   if (result.kind === 'unknown') return { outcome: unknownOn(host, result.reason) };
   const { evidence, code, detail } = actionReport(result);
   if (result.status === 0) return { outcome: { kind: 'done', evidence } };

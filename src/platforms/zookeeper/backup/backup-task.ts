@@ -17,7 +17,7 @@ const listDataFiles = shellFile(new URL('./shell/list-data-files.sh', import.met
 const copyDataFiles = shellFile(new URL('./shell/copy-data-files.sh', import.meta.url), ['backups', 'run']);
 
 /** A folder in `dataDir` and in `dataLogDir`. Servers ignore it, and a wipe by a run leaves it. */
-const folderName = 'succession-backup';
+export const backupsFolder = 'succession-backup';
 /** For a busy disk, and for each byte to copy: 10 MB/s. */
 const timeoutMs = 60_000;
 const copyMsPerByte = 1 / 10_000;
@@ -72,7 +72,8 @@ function judge(attempts: readonly Attempt[]): Awaited<ReturnType<Task['check']>>
   };
 }
 
-function viewOf(cluster: Cluster, address: Address): HostView {
+/** Throws `InvariantError` if the cluster file has no such host. */
+export function viewOf(cluster: Cluster, address: Address): HostView {
   const host = hostView(cluster, address);
   invariant(host !== undefined, `${address} is a host of cluster ${cluster.name}`);
   return host;
@@ -95,7 +96,7 @@ async function keepFiles(hosts: HostReach, host: HostView, { run }: TaskContext)
   const full = lackOfSpace(files, listed.free.map(freeSpace));
   if (full !== null) return fail(full);
   const stdin = files.map(({ name }) => `${name}\n`).join('');
-  const script = hostScript(host, copyDataFiles({ backups: folderName, run }));
+  const script = hostScript(host, copyDataFiles({ backups: backupsFolder, run }));
   const kept = await readHost(hosts, dial, script, keptSchema, {
     timeoutMs: timeoutMs + bytes * copyMsPerByte,
     stdin,
@@ -109,6 +110,6 @@ async function keepFiles(hosts: HostReach, host: HostView, { run }: TaskContext)
       ...(kept.logFolder === kept.folder ? {} : { logFolder: kept.logFolder }),
       bytes,
     },
-    evidence: `${address}: ${megabytes(bytes)} in ${folderName}`,
+    evidence: `${address}: ${megabytes(bytes)} in ${backupsFolder}`,
   };
 }

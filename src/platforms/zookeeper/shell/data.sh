@@ -14,6 +14,14 @@ remove_data() {
   rm -f "$data/initialize"
 }
 
+# Deletes the same files, but keeps the version-2 folders with their owners and modes.
+remove_data_files() {
+  for folder in "$data/version-2" "$log/version-2"; do
+    [ ! -d "$folder" ] || { find "$folder/" -maxdepth 1 -type f -exec rm -f {} + && sync "$folder/"; } || return 1
+  done
+  rm -f "$data/initialize"
+}
+
 # Deletes the dynamic files that the server wrote itself at earlier reconfigurations.
 remove_former_lists() {
   text=$(rm -f "$configuration".dynamic.* 2>&1) || fail write "$text"

@@ -1,0 +1,118 @@
+import type { Command } from 'commander';
+import type { AnnotatedPlan, Confirmation, Review } from '../../operations/operator.js';
+import { recover } from '../../operations/recover.js';
+import type { NotifyOptions } from '../../operations/run/run-choices.js';
+import { invariant } from '../../model/invariant.js';
+import type { NextCommand } from '../../output/plan/summary.js';
+import { recoveryDocument } from '../../output/recovery/recovery-document.js';
+import type { Document } from '../../output/text/document.js';
+import { documentText } from '../../output/text/document-text.js';
+import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
+import { repeatable } from '../options/change-options.js';
+import { EnvironmentCommand } from '../options/environment-command.js';
+import { clusterOption } from '../options/file-options.js';
+import { withNotifyOptions } from '../options/run-options.js';
+import { confirmedCommand } from '../plan/next-command.js';
+import { declinedError, promptForConsent } from '../run/consent.js';
+import { interruptsHint } from '../run/interrupts.js';
+import { printOutcome } from '../run/print-outcome.js';
+import { runOperator } from '../run/run-operator.js';
+import { printResult, viewsOf } from '../terminal/print-result.js';
+import { unlessFailed } from '../terminal/terminal-operator.js';
+import type { Program } from '../terminal/terminal.js';
+import { detailsOption } from '../options/environment-command.js';
+
+interface RecoverCommandOptions extends NotifyOptions {
+  readonly cluster?: string;
+  readonly gone: readonly string[];
+  readonly replace: readonly string[];
+  readonly fromDisk?: string;
+  readonly fromBackup?: string;
+  readonly fromFolder?: string;
+  readonly takeOver: readonly string[];
+  readonly dryRun?: true;
+  readonly confirm?: string;
+}
+
+/** `succession recover`: brings back an ensemble that has lost its quorum, or restores a backup. */
+export function recoverCommand(program: Program): Command {
+  const command = new EnvironmentCommand('recover')
+    .description(
+      'Bring back a plain ensemble that has lost its quorum, or restore a backup. All servers stop, get the same data, and start again. Writes can be lost: the command first shows which transaction is the last one.',
+    )
+    .addOption(clusterOption())
+    .addOption(detailsOption())
+    .addOption(
+      repeatable(
+        '--gone <A>',
+        'host that is lost and stays off; without --replace it leaves the server list',
+      ),
+    )
+    .addOption(repeatable('--replace <OLD=NEW>', 'give the server id of a gone host to a new host'))
+    .option('--from-disk <A>', 'use the data of this host; default: the surviving disk with the newest data')
+    .option('--from-backup <run>', 'use the backup of this run; with --from-disk, the backup on that host')
+    .option('--from-folder <path>', 'use the snapshots and logs in this folder of this machine')
+    .addOption(repeatable('--take-over <run>', 'replace an unfinished recovery that another machine began'))
+    .option('--dry-run', 'show the disks and the plan, and change nothing')
+    .option('--confirm <name>', 'name of the cluster, to accept the outage and the loss of writes')
+    .common(
+      '--cluster',
+      '--gone',
+      '--replace',
+      '--from-disk',
+      '--from-backup',
+      '--from-folder',
+      '--dry-run',
+      '--confirm',
+    )
+    .example(
+      'Two of three hosts are lost for good',
+      'succession recover --gone zk1 --gone zk2 --replace zk1=zk4 --replace zk2=zk5',
+    )
+    .example('All hosts answer, but two have lost their disks', 'succession recover')
+    .example('Go back to the data from before a run', 'succession recover --from-backup 20261223-232427-d8a2')
+    .note(`${interruptsHint} \`succession resume\` continues it.`)
+    .action(async (options: RecoverCommandOptions, self: Command) => {
+      const context = program.context(self);
+      const { terminal, palette } = context;
+      const { operator, signal } = runOperator(context);
+      const confirm = async (review: Review): Promise<Confirmation> => {
+        // With `--output json`, standard error has one JSON value in each line.
+        const isShown =
+          terminal.canPrompt ||
+          options.confirm === undefined ||
+          (context.output !== 'json' && !context.quiet);
+        if (isShown)
+          terminal.err(`${documentText(documentOf(review, null), palette, terminal.size().columns)}\n`);
+        return promptForConsent(terminal, review, options, confirmedCommand(self, review.cluster));
+      };
+      const {
+        cluster,
+        gone,
+        replace,
+        fromDisk,
+        fromBackup,
+        fromFolder,
+        takeOver,
+        dryRun,
+        notifyCommand,
+        notifyUrl,
+      } = options;
+      const wanted = { cluster, gone, replace, fromDisk, fromBackup, fromFolder, takeOver, dryRun };
+      const request = { ...wanted, notifyCommand, notifyUrl, home: context.home, signal };
+      const outcome = unlessFailed(context, await recover(request, { ...operator, confirm }));
+      if (outcome.kind === 'declined') throw declinedError();
+      if ('run' in outcome) return program.end(await printOutcome(context, outcome));
+      const name = outcome.plan.cluster ?? '';
+      const next =
+        options.confirm === undefined ? { purpose: 'Run it', command: confirmedCommand(self, name) } : null;
+      printResult(context, outcome.plan, viewsOf(documentOf(outcome, next)));
+    });
+  return withNotifyOptions(command);
+}
+
+function documentOf({ plan, notes }: AnnotatedPlan, next: NextCommand | null): Document {
+  const recovery = recoveryOf(plan);
+  invariant(recovery !== null, '`recover` plans a recovery');
+  return recoveryDocument(plan, recovery, { notes, next });
+}

@@ -1,0 +1,180 @@
+// Executes a recovery from its first stop on: the platform's tasks, a gate, the cluster's lock, and the last checks.
+
+import { addressesIn } from '../../model/ensemble.js';
+import { invariant } from '../../model/invariant.js';
+import type { Stage } from '../../planner/plan.js';
+import type { ClusterLock, LockHolder } from '../contract/cluster-lock.js';
+import type { Expectation } from '../contract/expectation.js';
+import type { Failure } from '../contract/failure.js';
+import type { Task } from '../contract/task.js';
+import type { TaskPlace } from '../contract/task-data.js';
+import { type GateResult, waitForGate } from '../gate/wait-for-gate.js';
+import { writing } from '../journal/journal.js';
+import { describeHolder, heldLock, unanswered } from '../lock/held-lock.js';
+import { areWritesVerified, leaveCluster } from '../loop/run-plan.js';
+import { withCauses } from '../observe/failure-causes.js';
+import { interruptionOf, pausedBy, recordEnd, type Run, type RunEnd } from '../run/run.js';
+import { doTasks } from '../tasks/run-tasks.js';
+import { verifyWrites } from '../tasks/verify-writes.js';
+import { showServicesDuring } from '../tasks/wait-for-approval.js';
+import { lockAfterStart } from './recovery-lock.js';
+
+/** A run whose `lock` relies on the marks on the hosts. It takes `clusterLock` for `holder` when a quorum serves. */
+export interface RecoveryRun extends Run {
+  readonly clusterLock: ClusterLock;
+  readonly holder: LockHolder;
+}
+
+const finished: RunEnd = { kind: 'finished' };
+
+/** Executes the rest of a recovery, and journals how it has ended. */
+export async function executeRecovery(run: RecoveryRun): Promise<RunEnd> {
+  const [stage] = run.log.state().plan.stages;
+  invariant(stage !== undefined, 'a recovery has a stage');
+  const started = await runTasks(
+    run,
+    stage,
+    { when: 'before-stage', stage: stage.number },
+    tasksUntilStart(run, stage),
+  );
+  const end = started.kind === 'finished' ? await afterStart(run, stage) : started;
+  if (end.kind === 'finished' || end.kind === 'lock-lost') return end;
+  return recordEnd(
+    run,
+    end.kind === 'stopped' ? { ...end, failure: await withOtherRecoveries(run, end.failure) } : end,
+  );
+}
+
+/** The failure with the commands that begin another recovery, unless it has commands of its own. */
+export async function withOtherRecoveries(
+  { runTasks: tasks, log, signal }: Pick<Run, 'runTasks' | 'log' | 'signal'>,
+  failure: Failure,
+): Promise<Failure> {
+  if ((failure.commands ?? []).length > 0) return failure;
+  return { ...failure, commands: (await tasks?.otherRecoveries?.({ ...log.state(), signal })) ?? [] };
+}
+
+/** A server can have ended since an earlier process started it. So each resumed process starts the servers again. */
+function tasksUntilStart({ runTasks: tasks, log }: Run, stage: Stage): readonly Task[] {
+  const state = log.state();
+  const isRepeated = ({ id, kind }: Task): boolean =>
+    kind === 'start-all' && state.tasks.some((task) => task.id === id && task.done !== null);
+  const all = tasks?.beforeStage(stage) ?? [];
+  // The release of the hosts can have ended before its record, and no script runs on a released host.
+  if (state.tasks.some(({ kind }) => kind === 'release-hosts')) return all;
+  return all.map((task) => (isRepeated(task) ? { ...task, id: `${task.id}.${state.resumes}` } : task));
+}
+
+async function afterStart(run: RecoveryRun, stage: Stage): Promise<RunEnd> {
+  const locked = { ...run, lock: heldLock({ ...run, lock: run.clusterLock }, run.holder, true) };
+  if (areWritesVerified(run.log.state())) {
+    const taken = await takeClusterLock(run);
+    return taken.kind === 'finished' ? leaveCluster(locked) : taken;
+  }
+  try {
+    await writing(() => run.writeProbe.start(addressesIn(stage.ensemble)));
+    const end = await untilChecked(run, locked, stage);
+    if (end.kind !== 'finished') return end;
+  } finally {
+    await writing(() => run.writeProbe.stop());
+  }
+  const verified = await verifyWrites(locked);
+  return verified.kind === 'finished' ? leaveCluster(locked) : verified;
+}
+
+/** The lock comes between two gates: as early as a quorum serves, and not only after the hold. */
+async function untilChecked(run: RecoveryRun, locked: Run, stage: Stage): Promise<RunEnd> {
+  const serving = await gate(run, stage, 0);
+  if (serving.kind !== 'passed') return endOfGate(run, stage, serving);
+  const taken = await takeClusterLock(run);
+  if (taken.kind !== 'finished') return taken;
+  const { stages } = run.log.state();
+  if (stages.length === 0)
+    await run.log.append({ kind: 'stage-started', stage: stage.number, ...serving.evidence });
+  if ((stages[0]?.endedAt ?? null) === null) {
+    const stable = await gate(run, stage, run.settings.holdMs);
+    if (stable.kind !== 'passed') return endOfGate(run, stage, stable);
+    await run.log.append({
+      kind: 'stage-done',
+      stage: stage.number,
+      ensemble: stage.ensemble,
+      epoch: stable.evidence.epoch,
+    });
+  }
+  const place = { when: 'after-stage', stage: stage.number } as const;
+  const checked = await runTasks(locked, stage, place, run.runTasks?.afterStage(stage, null) ?? []);
+  if (checked.kind !== 'finished') return checked;
+  return runTasks(locked, stage, { when: 'after-run', stage: null }, run.runTasks?.afterRun([stage]) ?? []);
+}
+
+/** A server reads all its data before it opens a port. This allows for 10 MB/s. */
+const loadMsPerByte = 1 / 10_000;
+
+function gate(run: Run, { ensemble, recovery }: Stage, holdMs: number): Promise<GateResult> {
+  const members = addressesIn(ensemble);
+  const expectation: Expectation = {
+    serving: members,
+    running: members,
+    stopped: recovery?.leftOut ?? [],
+    lists: new Map(members.map((address) => [address, ensemble])),
+    distrusted: [],
+    // Some versions count observers as followers.
+    unlistedObservers: addressesIn(run.log.state().plan.observers?.to ?? []),
+    host: null,
+  };
+  // All servers have just started, so each can refuse connections for a while.
+  const startMs = startGraceMs + (recovery?.source.bytes ?? 0) * loadMsPerByte;
+  const { downMs, gateLimitMs } = run.settings;
+  const settings = { ...run.settings, downMs: downMs + startMs, gateLimitMs: gateLimitMs + startMs };
+  return waitForGate({ ...run, settings }, () => expectation, { holdMs }, run.signal);
+}
+
+/** Java can take this long to start on a busy host. */
+const startGraceMs = 20_000;
+
+async function endOfGate(
+  run: Run,
+  { ensemble }: Stage,
+  result: Exclude<GateResult, { readonly kind: 'passed' }>,
+): Promise<RunEnd> {
+  if (result.kind === 'interrupted') return pausedBy('abort');
+  return {
+    kind: 'stopped',
+    failure: await withCauses(run.platform, result.failure, addressesIn(ensemble), run.signal),
+  };
+}
+
+async function takeClusterLock(run: RecoveryRun): Promise<RunEnd> {
+  const start = run.log.state().tasks.find(({ kind }) => kind === 'replace-data');
+  const taken = await lockAfterStart(
+    { ...run, lock: run.clusterLock },
+    run.holder,
+    start?.done?.at ?? run.now(),
+  );
+  if (run.signal.aborted) return pausedBy('abort');
+  if (taken.kind === 'acquired') return finished;
+  if (taken.kind === 'unknown') return { kind: 'stopped', failure: unanswered(taken) };
+  const { by } = taken;
+  const failure: Failure = {
+    code: 'lock-unknown',
+    responsible: 'operator',
+    message: `the recovered ensemble serves, but another run has its lock: ${describeHolder(by)}`,
+    seen: [`/succession/lock: ${describeHolder(by)}`],
+    expected: 'no other run until the recovery has ended',
+    next: ['let that run finish, then resume the recovery'],
+    commands: [
+      {
+        command: `succession runs --abandon ${by.run} --cluster ${run.log.state().clusterFile}`,
+        purpose: 'or end that run first',
+      },
+    ],
+  };
+  return { kind: 'stopped', failure };
+}
+
+async function runTasks(run: Run, stage: Stage, place: TaskPlace, tasks: readonly Task[]): Promise<RunEnd> {
+  const end = await showServicesDuring(run, stage, () => doTasks(run, place, tasks));
+  if (end.kind === 'done') return finished;
+  if (end.kind === 'failed') return { kind: 'stopped', failure: end.failure };
+  return pausedBy(interruptionOf(run) === 'pause' ? 'pause' : 'abort');
+}

@@ -1,0 +1,63 @@
+// Makes the plan of a recovery from what the hosts report. It changes nothing.
+
+import { plannedTasksOf } from '../../engine/tasks/planned-tasks.js';
+import type { Plan } from '../../planner/plan.js';
+import { traitsOf } from '../../planner/platform-traits.js';
+import { recoveryPlan } from '../../planner/recovery/recovery-plan.js';
+import type { LiveCluster } from '../../platforms/live-cluster.js';
+import type { LocalHistory, RecoveryRequest } from '../../platforms/recovery-request.js';
+import { within, withTransport } from '../cluster/cluster.js';
+import type { OperationContext } from '../operate.js';
+import { badInput, notAsExpected, ProblemError } from '../problem.js';
+import { version } from '../version.js';
+
+/** A recovery that can start if the operator consents. `cluster` has all its hosts. */
+export interface PlannedRecovery {
+  readonly cluster: LiveCluster;
+  readonly plan: Plan;
+  readonly notes: readonly string[];
+}
+
+/** Each question to a host has a shorter limit of its own. */
+const surveyLimitMs = 300_000;
+
+/** Throws if the platform has no recovery. */
+export function requireRecoverable({
+  name,
+  platform,
+  surveyRecovery,
+}: LiveCluster): NonNullable<LiveCluster['surveyRecovery']> {
+  if (surveyRecovery !== undefined) return surveyRecovery;
+  throw notAsExpected(
+    `\`succession recover\` is for plain ZooKeeper ensembles, and ${name} is a cluster of ${traitsOf(platform).title}. Nothing was changed.`,
+    "  Mesos' replicated log and the databases on the masters have quorums of their own, which need their own recovery.",
+    '  Read docs/how-to/lost-quorum-on-dcos.md before you start or wipe a master.',
+  );
+}
+
+/** Throws with the cause and the way on if the recovery can't start. */
+export function planRecovery(
+  { signal: stop }: Pick<OperationContext, 'signal'>,
+  described: LiveCluster,
+  request: RecoveryRequest,
+  history: LocalHistory,
+): Promise<PlannedRecovery> {
+  const surveyRecovery = requireRecoverable(described);
+  return withTransport(described, async (transport) => {
+    const survey = await within(surveyLimitMs, stop, (signal) =>
+      surveyRecovery(transport, request, history, signal),
+    );
+    if (survey.kind === 'bad-input') throw badInput(...survey.lines);
+    if (survey.kind === 'refused') throw new ProblemError({ kind: 'not-ready', failure: survey.failure });
+    const { cluster, to, observers, recovery, notes } = survey;
+    const { name, platform, idPolicy, zookeeperVersion: zookeeper, ensemble: from } = cluster;
+    const about = { createdBy: `succession ${version}`, cluster: name, platform, idPolicy, zookeeper };
+    const plan = recoveryPlan({ ...about, from, to, observers, recovery });
+    const tasks = cluster.runTasks(transport, plan, []);
+    return {
+      cluster,
+      notes,
+      plan: tasks === null ? plan : { ...plan, plannedTasks: plannedTasksOf(tasks, plan.stages) },
+    };
+  });
+}

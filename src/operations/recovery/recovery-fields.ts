@@ -1,0 +1,75 @@
+// The fields of a request that describe a recovery. Each has the name and the meaning of an option of
+// `succession recover`, and messages name that option.
+
+import { resolve } from 'node:path';
+import * as z from 'zod';
+import { parseReplacement } from '../../model/address-sets/address-list.js';
+import { parseAddress } from '../../model/address.js';
+import type { Address } from '../../model/ensemble.js';
+import { runNameSchema } from '../../planner/recovery/recovery.js';
+import type { LostAndNew } from '../../planner/recovery/recovery-plan.js';
+import type { WantedSource } from '../../platforms/recovery-request.js';
+import { lineSchema } from '../operate.js';
+import { addresses } from '../planning/change-request.js';
+import { badInput, valueOf } from '../problem.js';
+
+export const recoveryFields = {
+  /** Hosts that are lost and stay off. One without a replacement leaves the server list. */
+  gone: z.array(lineSchema).readonly().default([]),
+  /** `OLD=NEW` for each gone host whose server id a new host gets. */
+  replace: z.array(lineSchema).readonly().default([]),
+  /** The host whose data all servers get. With `fromBackup`: the host whose backup they get. */
+  fromDisk: lineSchema.optional(),
+  /** The run whose backup all servers get. */
+  fromBackup: runNameSchema.optional(),
+  /** A folder on this machine with the snapshots and logs that all servers get, or with their `version-2`. */
+  fromFolder: lineSchema.min(1).optional(),
+  /** Unfinished recoveries of other machines that will not continue. */
+  takeOver: z.array(runNameSchema).readonly().default([]),
+};
+
+type RecoveryFields = z.output<z.ZodObject<typeof recoveryFields>>;
+
+const kind = 'ip-or-host-name';
+
+/** The lost hosts and their replacements. Throws bad input if the two options contradict each other. */
+export function lostHostsOf(request: Pick<RecoveryFields, 'gone' | 'replace'>): {
+  readonly gone: readonly Address[];
+  readonly replacements: readonly LostAndNew[];
+} {
+  const gone = [...new Set(addresses(request.gone, kind, '--gone'))];
+  const replacements = request.replace.map((text, index): LostAndNew => {
+    const { old: lost, new: added } = valueOf(parseReplacement(text, kind, `--replace, item ${index + 1}`));
+    if (lost === added)
+      throw badInput(
+        `--replace ${text} names one host twice.`,
+        `  If ${lost} answers again with an empty disk, leave out --gone and --replace for it: it gets the data.`,
+      );
+    if (!gone.includes(lost))
+      throw badInput(
+        `--replace ${text}: a recovery replaces only hosts that are gone.`,
+        `  If ${lost} is lost, add --gone ${lost}. Otherwise replace it after the recovery, with succession apply.`,
+      );
+    if (gone.includes(added))
+      throw badInput(`--replace ${text}: --gone names ${added} too.`, '  Name another new host.');
+    return { lost, added };
+  });
+  const named = replacements.flatMap(({ lost, added }) => [lost, added]);
+  const twice = named.find((address, index) => named.indexOf(address) < index);
+  if (twice !== undefined)
+    throw badInput(`--replace names ${twice} twice.`, '  Give each gone host a new host of its own.');
+  return { gone, replacements };
+}
+
+/** Throws bad input if the options name two sources. */
+export function sourceOf({ fromDisk, fromBackup, fromFolder }: RecoveryFields): WantedSource {
+  const host = fromDisk === undefined ? null : valueOf(parseAddress(fromDisk, kind, '--from-disk'));
+  if (fromFolder !== undefined && (host !== null || fromBackup !== undefined))
+    throw badInput(
+      '--from-folder can’t be combined with --from-disk or --from-backup.',
+      '  Name one source for the data.',
+    );
+  if (fromFolder !== undefined) return { kind: 'folder', path: resolve(fromFolder) };
+  if (fromBackup !== undefined) return { kind: 'backup', run: fromBackup, host };
+  return host === null ? { kind: 'best-disk' } : { kind: 'disk', host };
+}

@@ -1,0 +1,114 @@
+// What `succession recover` shows before it asks: the disks, what is kept and what is lost, and the new servers.
+
+import { idOf, quorumOf } from '../../model/ensemble.js';
+import { countWords, formatList } from '../../model/wording.js';
+import type { Plan } from '../../planner/plan.js';
+import { rankedDisks } from '../../planner/recovery/choose-disk.js';
+import type { Disk, Recovery } from '../../planner/recovery/recovery.js';
+import {
+  dataSizeWords,
+  recoverySourceWords,
+  transactionWords,
+} from '../../planner/recovery/recovery-wording.js';
+import type { NextCommand } from '../plan/summary.js';
+import { serverRows } from '../plan/wording.js';
+import {
+  type Block,
+  type Document,
+  type Inline,
+  list,
+  paragraph,
+  section,
+  span,
+  table,
+  verbatim,
+} from '../text/document.js';
+import { clientSentences, neverStartSentences } from './recovery-warnings.js';
+
+/** `notes`: facts about the hosts. `next`: the command that starts the recovery. */
+export function recoveryDocument(
+  plan: Plan,
+  recovery: Recovery,
+  { notes, next }: { readonly notes: readonly string[]; readonly next: NextCommand | null },
+): Document {
+  const { source, takesOver } = recovery;
+  const replaced =
+    takesOver.length === 0 ? [] : [`This replaces the unfinished recovery ${formatList(takesOver)}.`];
+  return {
+    title: `Recover ${plan.cluster ?? 'the ensemble'} from ${recoverySourceWords(source)}`,
+    blocks: [
+      paragraph([
+        span('strong', 'The last transaction that is kept'),
+        ` is ${transactionWords(source.last)}.`,
+      ]),
+      paragraph([span('bad', 'Writes can be lost'), `: ${lossSentences(plan, recovery).join(' ')}`]),
+      list([...replaced, ...notes]),
+    ],
+    sections: [
+      ...section('Surviving disks', diskTable(recovery.disks, recovery.source)),
+      ...section(
+        'Servers',
+        table(
+          ['id', 'now', 'after'],
+          serverRows(plan).map(({ id, before, after }) => [
+            id,
+            before ?? '-',
+            after === before ? span('dim', 'stays') : span('strong', after ?? 'removed'),
+          ]),
+        ),
+        paragraph(
+          `All servers stop, and each keeps its present files as a backup. Then each gets ${dataSizeWords(source.bytes)} of data, a much higher epoch and this server list. Unfinished runs on this cluster end.`,
+        ),
+      ),
+      ...section('What clients will see', list(clientSentences(plan))),
+      ...section('What must never start again', list(neverStartSentences(recovery))),
+      ...(next === null ? [] : section(next.purpose, verbatim([next.command]))),
+    ],
+  };
+}
+
+/** The disks, with a mark on the one that is the source. */
+export function diskTable(disks: readonly Disk[], source: Recovery['source']): Block {
+  const chosen = source.kind === 'disk' || source.kind === 'best-disk' ? source.host : null;
+  const cellsOf = (disk: Disk): readonly Inline[] => {
+    if (disk.kind === 'data') return [disk.epoch, dataSizeWords(disk.bytes), transactionWords(disk.last)];
+    return ['-', '-', disk.kind === 'empty' ? 'no data' : span('warn', `unusable: ${disk.reason}`)];
+  };
+  return table(
+    ['host', 'epoch', 'size', 'last transaction'],
+    disks.map((disk) => [
+      disk.host === chosen ? span('strong', `${disk.host} (source)`) : disk.host,
+      ...cellsOf(disk),
+    ]),
+  );
+}
+
+/** Which writes are lost, as far as the hosts show it. */
+function lossSentences({ from }: Plan, { source, disks, leaders, gone }: Recovery): readonly string[] {
+  const withData = rankedDisks(disks);
+  const sourceHost = source.kind === 'disk' || source.kind === 'best-disk' ? source.host : null;
+  const others = withData.filter(({ host, last }) => host !== sourceHost && last.zxid !== source.last.zxid);
+  const ofLeaders = leaders.map(({ host, zxid, nodeCount }) => {
+    const present = [
+      ...(zxid === null ? [] : [`zxid ${zxid}`]),
+      ...(nodeCount === null ? [] : [countWords(nodeCount, 'znode')]),
+    ];
+    return `A quorum serves now, and ${host} leads${present.length === 0 ? '' : ` with ${formatList(present)}`}.`;
+  });
+  if (source.kind !== 'best-disk') {
+    const replaced =
+      others.length === 0
+        ? ''
+        : ` That includes what only ${formatList(others.map(({ host }) => host))} ${others.length === 1 ? 'has' : 'have'} now.`;
+    return [`Every write that ${recoverySourceWords(source)} lacks will be lost.${replaced}`, ...ofLeaders];
+  }
+  const voters = withData.filter(({ host }) => idOf(from, host) !== undefined).length;
+  if (voters >= quorumOf(from.length))
+    return [
+      `${voters} of ${countWords(from.length, 'member')} still have data, which is a quorum. If their disks are intact, the newest of them has every acknowledged write, but Succession can't prove that.`,
+    ];
+  const lost = gone.length > 0 ? formatList(gone) : 'The members without data';
+  return [
+    `${lost} can have acknowledged later writes. Those are lost, and nobody can tell how many there were.`,
+  ];
+}

@@ -1,0 +1,109 @@
+// The parts of a report that differ for a recovery. It must not claim what the report of a change can: that no
+// write is lost, or for how long clients could not write.
+
+import { duration } from '../../model/duration.js';
+import { countWords, moment } from '../../model/wording.js';
+import type { Recovery, RecoveryChoice } from '../../planner/recovery/recovery.js';
+import { recoverySourceWords, transactionWords } from '../../planner/recovery/recovery-wording.js';
+import type { RunReport } from '../report/report.js';
+import { type Fact, list, type Section, section } from '../text/document.js';
+import { diskTable } from './recovery-document.js';
+import { clientSentences, neverStartSentences } from './recovery-warnings.js';
+
+type Answer = Omit<Fact, 'label'>;
+
+/** The four answers of a report. `usualToDo`: the last answer as any other run would give it. */
+export function recoveryFacts(report: RunReport, recovery: Recovery, usualToDo: Answer): readonly Fact[] {
+  return [
+    { label: 'Change', ...changeAnswer(report) },
+    { label: 'Service', ...serviceAnswer(report) },
+    { label: 'Data', ...dataAnswer(report, recovery) },
+    { label: 'To do', ...toDoAnswer(report, recovery, usualToDo) },
+  ];
+}
+
+/** Empty for the report of another run. */
+export function recoverySections(report: RunReport): readonly Section[] {
+  const { recovery } = report;
+  if (recovery === undefined) return [];
+  const choice = choiceIn(report);
+  const hasReplaced = report.tasks.some(({ kind }) => kind === 'replace-data');
+  return [
+    ...(choice === undefined
+      ? []
+      : section('Disks before the recovery', diskTable(choice.disks, choice.source))),
+    ...(hasReplaced ? section('What clients see', list(clientSentences(report))) : []),
+    ...(hasReplaced ? section('What must never start again', list(neverStartSentences(recovery))) : []),
+  ];
+}
+
+function choiceIn({ tasks }: RunReport): RecoveryChoice | undefined {
+  return tasks.findLast(({ outputs }) => outputs.recoveryChoice !== undefined)?.outputs.recoveryChoice;
+}
+
+function changeAnswer({ status, tasks, tookMs, resumes, to }: RunReport): Answer {
+  const resumed = resumes === 0 ? '' : `; resumed ${countWords(resumes, 'time')}`;
+  if (status === 'finished')
+    return {
+      text: `${countWords(to.length, 'member')} recovered`,
+      more: `It took ${duration(tookMs)}${resumed}.`,
+    };
+  const last = tasks.at(-1);
+  return {
+    text: `Not finished: ${status}`,
+    more: last === undefined ? '' : `Its last task was: ${last.sentence}${resumed}.`,
+  };
+}
+
+function serviceAnswer({ status, stages: [stage], tasks }: RunReport): Answer {
+  if (stage !== undefined) {
+    const more = `All members served, and accepted writes, at ${moment(stage.startedAt)}.`;
+    return status === 'finished'
+      ? { text: 'Clients can write', more }
+      : { text: 'The ensemble has served again', more, tone: 'warn' };
+  }
+  if (tasks.some(({ kind }) => kind === 'start-all'))
+    return {
+      text: 'Not all members have served yet',
+      more: 'The run has begun to start the servers.',
+      tone: 'bad',
+    };
+  return tasks.some(({ kind }) => kind === 'stop-all')
+    ? {
+        text: 'Clients cannot write',
+        more: 'A server that the recovery has stopped does not start by itself.',
+        tone: 'bad',
+      }
+    : { text: 'As before the run', more: 'No server was stopped.' };
+}
+
+function dataAnswer(report: RunReport, recovery: Recovery): Answer {
+  const { run, tasks, verifiedWrites } = report;
+  const replacing = tasks.find(({ kind }) => kind === 'replace-data');
+  if (replacing === undefined) return { text: 'Not changed', more: 'Each server still has its own data.' };
+  const { source } = choiceIn(report) ?? recovery;
+  const hasBackups = tasks.some(({ outputs }) => outputs.backups !== undefined);
+  const kept = hasBackups ? ` The survivors have their former files in succession-backup/${run}.` : '';
+  if (replacing.result !== 'done')
+    return { text: 'Partly replaced', more: `Do not start a server by hand.${kept}`, tone: 'bad' };
+  const lost = verifiedWrites?.lost ?? 0;
+  const probe = lost === 0 ? '' : ` Of the writes since the start of the servers, ${lost} are missing.`;
+  return {
+    text: `Kept up to transaction ${transactionWords(source.last)}`,
+    more: `The data are those of ${recoverySourceWords(source)}. Any later write is lost, and their number is unknown.${probe}${kept}`,
+    tone: lost === 0 ? 'warn' : 'bad',
+  };
+}
+
+function toDoAnswer({ run, status, failure, purpose }: RunReport, { gone }: Recovery, usual: Answer): Answer {
+  if (failure !== null || status === 'running' || purpose !== 'apply') return usual;
+  if (status === 'abandoned')
+    return { text: 'Check the members', more: 'The recovery was given up or replaced.', tone: 'warn' };
+  if (status !== 'finished')
+    return { text: 'Continue the run', more: `succession resume ${run}.`, tone: 'warn' };
+  return {
+    text: gone.length === 0 ? 'Check the clients' : 'Keep the lost hosts off, and check the clients',
+    more: 'The sections below say why.',
+    tone: 'warn',
+  };
+}

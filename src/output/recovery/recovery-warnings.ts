@@ -1,0 +1,51 @@
+// What a recovery means for clients and for the lost hosts. The operator reads it before the run and in its report.
+
+import { missingFrom } from '../../model/change.js';
+import type { Ensemble } from '../../model/ensemble.js';
+import { formatList } from '../../model/wording.js';
+import type { Recovery } from '../../planner/recovery/recovery.js';
+import { clientWords } from '../plan/wording.js';
+
+/** The members before and after a recovery. */
+interface Members {
+  readonly from: Ensemble;
+  readonly to: Ensemble;
+}
+
+/** What clients will see, one or two sentences each. */
+export function clientSentences({ from, to }: Members): readonly string[] {
+  const addresses = clientWords(missingFrom(from, to), missingFrom(to, from));
+  return [
+    'A znode can have an older value than a client has read, and sequence numbers can be given out again. Restart clients that cache data, hold locks or elect leaders.',
+    'Sessions that began after the last transaction have expired. Ephemeral znodes in the data stay until their sessions time out.',
+    ...(to.length === 1
+      ? [
+          'A single server can run standalone, and then has no new epoch: it refuses a client that has seen a later transaction, until that client restarts.',
+        ]
+      : []),
+    ...(addresses === null ? [] : [addresses]),
+  ];
+}
+
+/** The servers that must never start again. Empty if there are none. */
+export function neverStartSentences({
+  gone,
+  leftOut,
+}: Pick<Recovery, 'gone' | 'leftOut'>): readonly string[] {
+  const danger =
+    gone.length > 1
+      ? 'If they return with their disks, they can elect a leader of their own and serve other data. No tool can prevent that.'
+      : 'It has the former server list, and can have the id of another server.';
+  return [
+    ...(gone.length === 0
+      ? []
+      : [
+          `Never start ZooKeeper on ${formatList(gone)} again. ${danger} Erase the data of a lost host before it returns to the network.`,
+        ]),
+    ...(leftOut.length === 0
+      ? []
+      : [
+          `${formatList(leftOut)} ${leftOut.length === 1 ? 'is' : 'are'} not on the new server list. The recovery disables ZooKeeper there: leave it off.`,
+        ]),
+  ];
+}

@@ -1,0 +1,83 @@
+// What the plan of a recovery stores: the hosts that are lost, the disks that survived, and the data that it keeps.
+
+import * as z from 'zod';
+
+const address = z.string().min(1);
+const addresses = z.array(address).readonly();
+const count = z.int().min(0);
+const zxid = z.string().regex(/^0x[0-9a-f]{1,16}$/);
+/** The name of a run becomes the name of a folder on the hosts. */
+export const runNameSchema = z.string().regex(/^\w[\w.-]{0,99}$/, 'It is not the name of a run');
+
+/** The newest transaction in a set of snapshots and logs. */
+export const lastTransactionSchema = z.object({
+  zxid,
+  /** `log`: `at` is the time of the transaction. `snapshot`: no log has it, and `at` is the time of that file. */
+  foundIn: z.enum(['log', 'snapshot']),
+  /** In ms since 1970. */
+  at: z.number().min(0).max(8.64e15),
+});
+export type LastTransaction = Readonly<z.infer<typeof lastTransactionSchema>>;
+
+/** What the `version-2` folders of one host contain. */
+export const diskSchema = z.discriminatedUnion('kind', [
+  z.object({
+    kind: z.literal('data'),
+    host: address,
+    /** `currentEpoch`. Without that file, the epoch of the last transaction. */
+    epoch: count,
+    last: lastTransactionSchema,
+    /** The size of the snapshots and logs that a server needs for its start. */
+    bytes: count,
+  }),
+  z.object({ kind: z.literal('empty'), host: address }),
+  /** It has files, but no server could start from them. */
+  z.object({ kind: z.literal('unusable'), host: address, reason: z.string() }),
+]);
+export type Disk = Readonly<z.infer<typeof diskSchema>>;
+export type DiskWithData = Extract<Disk, { readonly kind: 'data' }>;
+
+const sourceFields = { last: lastTransactionSchema, bytes: count };
+
+/** Where the data come from. `best-disk`: Succession has chosen the host. `disk`: the operator has named it. */
+export const recoverySourceSchema = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('best-disk'), host: address, ...sourceFields }),
+  z.object({ kind: z.literal('disk'), host: address, ...sourceFields }),
+  z.object({ kind: z.literal('backup'), run: runNameSchema, host: address, ...sourceFields }),
+  /** `path` is absolute, on the operator's machine. */
+  z.object({ kind: z.literal('folder'), path: z.string().min(1), ...sourceFields }),
+]);
+export type RecoverySource = Readonly<z.infer<typeof recoverySourceSchema>>;
+
+export const recoverySchema = z.object({
+  source: recoverySourceSchema,
+  /** All hosts of `--gone`. Unlike `Plan.gone`, they can be observers, or new members of an unfinished run. */
+  gone: addresses,
+  /** The hosts that answer, and have or had a server of this ensemble. The run stops all of them. */
+  survivors: addresses,
+  /** Survivors that are not on the new server list, such as the new member of an unfinished run. They stay stopped. */
+  leftOut: addresses,
+  /** The disks of the survivors when the plan was made. */
+  disks: z.array(diskSchema).readonly(),
+  /** The leaders when the plan was made. Empty: the quorum was lost. */
+  leaders: z
+    .array(z.object({ host: address, zxid: z.string().nullable(), nodeCount: count.nullable() }))
+    .readonly(),
+  /** The highest epoch that a disk, a server, a server list or an earlier run has shown. */
+  highestEpoch: count,
+  /** Unfinished recoveries that this one replaces. */
+  takesOver: z.array(runNameSchema).readonly(),
+  /** When the hosts were read, in ms since 1970. */
+  observedAt: z.number().min(0),
+});
+export type Recovery = Readonly<z.infer<typeof recoverySchema>>;
+
+/** What a recovery has decided after it has stopped the survivors. */
+export const recoveryChoiceSchema = z.object({
+  source: recoverySourceSchema,
+  /** The disks of the stopped survivors. */
+  disks: z.array(diskSchema).readonly(),
+  /** The value for `currentEpoch` and `acceptedEpoch` of every server. */
+  epoch: count,
+});
+export type RecoveryChoice = Readonly<z.infer<typeof recoveryChoiceSchema>>;

@@ -1,0 +1,164 @@
+// Checks that each host can do its part of a recovery, before any server stops.
+
+import { join } from 'node:path';
+import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
+import { isDefect } from '../../../engine/contract/member-checks.js';
+import { addressesIn } from '../../../model/ensemble.js';
+import { bytesWords } from '../../../model/wording.js';
+import { type DiskContent, newestFirst, sizeOf } from '../../health/disk/disk-content.js';
+import type { ClusterHosts } from '../cluster-file.js';
+import { readNewHost } from '../health/read-member.js';
+import { rightFindings } from '../health/start-checks.js';
+import { networkFaults } from '../preflight/check-network.js';
+import {
+  accountOf,
+  hostFaults,
+  type HostReading,
+  newMemberFaults,
+  readResources,
+} from '../preflight/read-resources.js';
+import { missingFiles } from '../security/member-files.js';
+import { settingsIn } from '../server-list/properties.js';
+import { openPorts } from '../../hosts/open-ports.js';
+import { connectorOver } from '../../tunnels/cluster-connector.js';
+import type { AnsweringHost } from './read-hosts.js';
+import { recoveredFiles, type RecoveredServers } from './recovered-files.js';
+
+/** The hosts of a recovery, and the data that they get. */
+export interface Targets {
+  readonly servers: RecoveredServers;
+  readonly survivors: readonly AnsweringHost[];
+  /** The hosts of the new server list. */
+  readonly targets: readonly AnsweringHost[];
+  readonly content: DiskContent;
+}
+
+/** Read-only. */
+export async function checkTargets(hosts: ClusterHosts, subject: Targets): Promise<readonly HostProblem[]> {
+  const { servers, survivors, targets, content } = subject;
+  const added = targets.filter((target) => !survivors.includes(target));
+  const all = [...survivors, ...added];
+  const peers = addressesIn(servers.ensemble);
+  const stage = { fresh: added.map(({ address }) => address), ensemble: servers.ensemble };
+  const problems = await Promise.all([
+    checkResources(hosts, subject),
+    networkFaults(hosts, [stage], peers),
+    ...all.map((host) => checkRights(hosts, host)),
+  ]);
+  return [
+    ...all.flatMap(checkObservable),
+    ...targets.flatMap((target) => checkSpace(target, content)),
+    ...problems.flat(),
+  ];
+}
+
+function checkObservable({ address, service, view }: AnsweringHost): readonly HostProblem[] {
+  const { unknown } = view.commands;
+  if (unknown !== undefined) return [hostFault(address, unknown.reason, unknown.remedy)];
+  if (service.speaksTls !== true) return [];
+  const seen = 'its client port speaks only TLS, so the run could not observe the server';
+  return [
+    hostFault(
+      address,
+      seen,
+      'add the key `security` to the cluster file: see docs/how-to/secured-ensembles.md',
+    ),
+  ];
+}
+
+async function checkRights(
+  hosts: ClusterHosts,
+  { address, view }: AnsweringHost,
+): Promise<readonly HostProblem[]> {
+  const reading = await readNewHost(hosts, view);
+  const defects = reading === null ? [] : rightFindings(reading).filter(isDefect);
+  return defects.map(({ seen, remedy }) => hostFault(address, seen, remedy));
+}
+
+/** ZooKeeper allocates each transaction log in blocks of this size (`preAllocSize`). */
+const logBytes = 64 * 1024 ** 2;
+
+/** The host keeps its former files, gets the new ones, and then writes a snapshot and begins a log. */
+function checkSpace(
+  { address, place, content: own }: AnsweringHost,
+  { needed }: DiskContent,
+): readonly HostProblem[] {
+  const [snapshots, logs] = [newestFirst(needed, 'snapshot'), newestFirst(needed, 'log')];
+  const { dataSpace, logSpace } = place;
+  const keptBytes = dataSpace.isApart || logSpace.isApart ? own.allBytes : 0;
+  const forData = sizeOf(snapshots) + (snapshots[0]?.bytes ?? 0) + keptBytes;
+  const forLogs = sizeOf(logs) + logBytes;
+  const needs =
+    dataSpace.device === logSpace.device
+      ? [{ ...dataSpace, bytes: forData + forLogs }]
+      : [
+          { ...dataSpace, bytes: forData },
+          { ...logSpace, bytes: forLogs + keptBytes },
+        ];
+  return needs
+    .filter(({ freeBytes, bytes }) => freeBytes < bytes)
+    .map(({ folder, freeBytes, bytes }) =>
+      hostFault(
+        address,
+        `${folder} has ${bytesWords(freeBytes)} free, and the recovery needs ${bytesWords(bytes)}`,
+        `free space in ${folder}, for example by deleting old backups in succession-backup. Do not delete files in version-2`,
+      ),
+    );
+}
+
+/** Programs, accounts, folders and ports, and the zoo.cfg that each server gets. */
+async function checkResources(hosts: ClusterHosts, subject: Targets): Promise<readonly HostProblem[]> {
+  const { survivors, targets } = subject;
+  const answers = await Promise.all(survivors.map(({ view }) => readResources(hosts, view, '')));
+  const models = answers.filter((answer) => answer.kind === 'known');
+  const ofTargets = await Promise.all(targets.map((target) => checkTarget(hosts, subject, target, models)));
+  return [
+    ...answers.flatMap((answer) =>
+      answer.kind === 'known'
+        ? hostFaults(answer)
+        : [hostFault(answer.address, answer.reason, `check ${answer.address}`)],
+    ),
+    ...ofTargets.flat(),
+  ];
+}
+
+async function checkTarget(
+  hosts: ClusterHosts,
+  { servers, survivors }: Targets,
+  target: AnsweringHost,
+  models: readonly HostReading[],
+): Promise<readonly HostProblem[]> {
+  const { address, view, server } = target;
+  const made = await recoveredFiles({ hosts, host: view, knownObservers: [] }, servers)('as-in-myid');
+  if (made.kind === 'done') return [];
+  if (made.kind !== 'files') return [hostFault(address, made.reason, made.remedy)];
+  const zooCfg = made.files.zooCfg.text;
+  const ofFolders = otherFolders(target, zooCfg);
+  if (survivors.includes(target) && server.hasData) return ofFolders;
+  const account = accountOf(models);
+  const ports = server.running ? [] : Object.values(view.ports);
+  const members = survivors.filter((other) => other !== target).map((other) => other.view);
+  const [reading, usedPorts, ofFiles] = await Promise.all([
+    readResources(hosts, view, account),
+    openPorts(connectorOver(hosts.transport), view.dial, ports, hosts.signal),
+    missingFiles(hosts, view, zooCfg, { members, account }),
+  ]);
+  if (reading.kind === 'unknown') return [hostFault(address, reading.reason, `check ${address}`)];
+  return [...ofFolders, ...hostFaults(reading), ...newMemberFaults(reading, models, usedPorts), ...ofFiles];
+}
+
+/** The recovery would replace the files in one folder, and the server would start from another. */
+function otherFolders({ address, view }: AnsweringHost, zooCfg: string): readonly HostProblem[] {
+  const settings = settingsIn(zooCfg);
+  const folders = [
+    ['dataDirectory', settings.get('dataDir'), view.dataDirectory],
+    ['dataLogDirectory', settings.get('dataLogDir') ?? settings.get('dataDir'), view.dataLogDirectory],
+  ] as const;
+  return folders.flatMap(([key, named, expected]) => {
+    // zoo.cfg is Latin-1 text.
+    const used = Buffer.from(named ?? '', 'latin1').toString('utf8');
+    if (!used.startsWith('/') || join(used, '.') === join(expected, '.')) return [];
+    const seen = `its zoo.cfg uses the folder ${used}, but the cluster file says ${expected}`;
+    return [hostFault(address, seen, `correct paths.${key} in the cluster file`)];
+  });
+}

@@ -1,0 +1,163 @@
+// Finds and reads every host that can have a server of the ensemble.
+//
+// The cluster file is not enough. If the quorum was lost in the middle of a run, a new member is only on the server
+// lists of some survivors, or only in the journal of that run. A running voter that the recovery overlooked could
+// form a second quorum.
+
+import * as z from 'zod';
+import { type Address, addressesIn } from '../../../model/ensemble.js';
+import type { ServiceObservation } from '../../../model/server-report.js';
+import { shellFile } from '../../../remote/shell-file.js';
+import { type DiskOwner, type DiskReading, readDisk } from '../../health/disk/read-disk.js';
+import { printed, readServer } from '../../hosts/run-script.js';
+import type { PlannedHost } from '../../live-cluster.js';
+import type { Cluster, ClusterHosts } from '../cluster-file.js';
+import { hostScript } from '../host/host-script.js';
+import { type HostView, hostView } from '../host/host-view.js';
+import { type ObservedServer, observeHost } from '../host/observe-host.js';
+import { zookeeperPlatform } from '../platform.js';
+
+const readPlaceFile = shellFile(new URL('./shell/read-place.sh', import.meta.url));
+
+/** `isApart`: `version-2` is a link to another file system, so its files can't be kept as hard links. */
+const spaceSchema = printed.text.pipe(z.string().regex(/^\d+ \d+ (?:yes|no) \//)).transform((text) => {
+  const [device = '', kib, apart, ...path] = text.split(' ');
+  return { device, freeBytes: Number(kib) * 1024, isApart: apart === 'yes', folder: path.join(' ') };
+});
+
+/** The name of a run, or empty. It reaches scripts and printed commands. */
+const runOrNone = printed.text.pipe(z.string().regex(/^[\w.-]{0,100}$/));
+
+const placeSchema = z.object({
+  /** The recovery that has marked the host, and the one that has half replaced its data. */
+  claimedBy: runOrNone,
+  replacedBy: runOrNone,
+  dataSpace: spaceSchema,
+  logSpace: spaceSchema,
+  /** The runs of which the host has a backup. */
+  backup: printed.texts,
+});
+
+/** A host that has answered every question. */
+export interface AnsweringHost {
+  readonly kind: 'answers';
+  readonly address: Address;
+  readonly view: HostView;
+  readonly server: ObservedServer;
+  readonly service: ServiceObservation;
+  readonly content: Extract<DiskReading, { readonly kind: 'read' }>;
+  readonly place: Readonly<z.infer<typeof placeSchema>>;
+}
+
+/** `silent`: no command reaches the host. `unreadable`: commands reach it, but can't read its server. */
+export interface MissingHost {
+  readonly kind: 'silent' | 'unreadable';
+  readonly address: Address;
+  readonly reason: string;
+}
+
+export type HostState = AnsweringHost | MissingHost;
+
+/** The cluster with these further hosts, as far as the cluster file accepts any. */
+export type AddHosts = (cluster: Cluster, hosts: readonly PlannedHost[]) => Promise<Cluster>;
+
+/** All hosts but the gone ones. */
+export interface FoundHosts {
+  /** It has all these hosts that commands can reach. */
+  readonly cluster: Cluster;
+  readonly states: ReadonlyMap<Address, HostState>;
+  /** Everything that belongs to this ensemble: in the cluster file, on a survivor's list, or in an unfinished run. */
+  readonly ours: readonly Address[];
+}
+
+/** A list can name a host whose list names a further one. Real ensembles need two rounds at most. */
+const maxRounds = 5;
+
+/** Reads the hosts of the cluster file, `added`, `changed`, and every server on a list of this ensemble. Read-only. */
+export async function findHosts(
+  given: ClusterHosts,
+  addHosts: AddHosts,
+  named: {
+    readonly gone: readonly Address[];
+    readonly added: readonly PlannedHost[];
+    readonly changed: readonly Address[];
+  },
+): Promise<FoundHosts> {
+  const { gone, added, changed } = named;
+  const states = new Map<Address, HostState>();
+  let cluster = await addHosts(given.cluster, added);
+  let ours = [...new Set([...addressesIn(cluster.ensemble), ...changed])];
+  for (let round = 0; round < maxRounds; round += 1) {
+    const wanted = [
+      ...ours,
+      ...added.map(({ address }) => address),
+      ...cluster.hosts.map(({ address }) => address),
+    ];
+    const unread = [...new Set(wanted)].filter((address) => !gone.includes(address) && !states.has(address));
+    if (unread.length === 0) break;
+    cluster = await addHosts(
+      cluster,
+      unread.map((address) => ({ address, replaces: null })),
+    );
+    const hosts = { ...given, cluster };
+    for (const state of await Promise.all(unread.map((address) => readHostState(hosts, address))))
+      states.set(state.address, state);
+    ours = withListed(ours, [...states.values()]);
+  }
+  return { cluster, states, ours };
+}
+
+/** Whether the server list of this host names a server of `ours`. */
+export function listsOneOf({ server }: AnsweringHost, ours: readonly Address[]): boolean {
+  return addressesIn(server.ensemble ?? []).some((address) => ours.includes(address));
+}
+
+/** Adds the servers on the lists of our hosts, and the hosts that could join us. A fenced former member can't. */
+function withListed(ours: readonly Address[], states: readonly HostState[]): Address[] {
+  const listed = states.flatMap((state) => {
+    if (state.kind !== 'answers' || !listsOneOf(state, ours)) return [];
+    const { address, server } = state;
+    const isFenced = !server.running && server.start === 'blocked';
+    if (isFenced && !ours.includes(address) && state.place.claimedBy === '') return [];
+    return [address, ...addressesIn(server.ensemble ?? [], server.observers ?? [])];
+  });
+  return [...new Set([...ours, ...listed])];
+}
+
+/** The server on this host, for {@link readDisk}. */
+export function diskOwnerOf(view: HostView): DiskOwner {
+  return { address: view.address, dial: view.dial, script: (...parts) => hostScript(view, ...parts) };
+}
+
+async function readHostState(hosts: ClusterHosts, address: Address): Promise<HostState> {
+  const view = hostView(hosts.cluster, address);
+  if (view === undefined)
+    return { kind: 'silent', address, reason: 'the cluster file has no such entry under `hosts`' };
+  const [server, service, content, place] = await Promise.all([
+    observeHost(hosts, address),
+    zookeeperPlatform(hosts.cluster, hosts.transport).observeService(address, hosts.signal),
+    readDisk(hosts, diskOwnerOf(view)),
+    readServer(hosts, view, hostScript(view, readPlaceFile({})), placeSchema),
+  ]);
+  if (server.kind === 'unknown') {
+    const isSilent = server.obstacle === 'no-answer' && service.port !== 'open';
+    return { kind: isSilent ? 'silent' : 'unreadable', address, reason: server.reason };
+  }
+  if (content.kind === 'unknown') return { kind: 'unreadable', address, reason: content.reason };
+  if (place.kind === 'unknown') return { kind: 'unreadable', address, reason: place.reason };
+  return {
+    kind: 'answers',
+    address,
+    view,
+    server,
+    service,
+    content: withoutHalfData(content, place.replacedBy),
+    place,
+  };
+}
+
+function withoutHalfData(content: AnsweringHost['content'], replacedBy: string): AnsweringHost['content'] {
+  if (replacedBy === '') return content;
+  const reason = `the recovery ${replacedBy} has ended while it replaced them`;
+  return { ...content, disk: { kind: 'unusable', host: content.disk.host, reason } };
+}

@@ -1,0 +1,14 @@
+# Stops a server. The mark in its myid keeps it down until all servers have the same data, also after a reboot.
+
+. ./claim.sh
+. ../../shell/service.sh
+. ../../shell/data.sh
+
+: "${is_left_out?}" # yes: the server is not on the new server list, and must stay down for good.
+
+require_claim
+block_server
+stop_server
+end_second ''
+remove_second
+[ "$is_left_out" = no ] || fence_server

@@ -1,0 +1,288 @@
+// Everything that `recover` finds out about a plain ensemble before it asks the operator. It changes nothing, and
+// refuses whatever would make the recovery fail after the servers have stopped.
+
+import type { Failure } from '../../../engine/contract/failure.js';
+import { hostFault, type HostProblem, notReady, readinessOf } from '../../../engine/contract/host-problem.js';
+import { otherUse } from '../../../engine/observe/other-ensemble.js';
+import { type Address, addressesIn, type Ensemble, idOf } from '../../../model/ensemble.js';
+import { formatList } from '../../../model/wording.js';
+import { epochOfZxid, maxRecoveryEpoch, recoveryEpoch } from '../../../planner/recovery/choose-disk.js';
+import type { Recovery } from '../../../planner/recovery/recovery.js';
+import { serversAfter } from '../../../planner/recovery/recovery-plan.js';
+import {
+  type LocalHistory,
+  recoverCommandLine,
+  type RecoveryRefusal,
+  type RecoveryRequest,
+  type RecoverySurvey,
+  withFurtherGone,
+} from '../../recovery-request.js';
+import type { Cluster, ClusterHosts } from '../cluster-file.js';
+import { checkGone } from './check-gone.js';
+import { checkTargets } from './check-targets.js';
+import { findSource } from './find-source.js';
+import { type AddHosts, type AnsweringHost, findHosts, type FoundHosts, listsOneOf } from './read-hosts.js';
+
+/** Read-only; never throws because of a host. */
+export async function surveyEnsemble(
+  given: ClusterHosts,
+  addHosts: AddHosts,
+  request: RecoveryRequest,
+  history: LocalHistory,
+): Promise<RecoverySurvey<Cluster>> {
+  const { gone, replacements } = request;
+  const added = replacements.map(({ lost, added: address }) => ({ address, replaces: lost }));
+  const found = await findHosts(given, addHosts, { gone, added, changed: history.changedHosts });
+  const { cluster } = found;
+  const hosts = { ...given, cluster };
+  const answering = [...found.states.values()].filter((state) => state.kind === 'answers');
+  const isAdded = (address: Address): boolean => added.some((host) => host.address === address);
+  // A fenced former member is none of ours. But as a new member it has a disk that the recovery must keep.
+  const survivors = answering.filter(
+    (host) =>
+      found.ours.includes(host.address) ||
+      (isAdded(host.address) && (listsOneOf(host, found.ours) || host.place.claimedBy !== '')),
+  );
+  const before = observersOf(cluster.ensemble, survivors, request);
+  const to = serversAfter(cluster.ensemble, gone, replacements);
+  const observers = { from: before, to: serversAfter(before, gone, replacements) };
+  const targets = answering.filter(({ address }) => idOf([...to, ...observers.to], address) !== undefined);
+  const takesOver = [...new Set([...survivors, ...targets].map(({ place }) => place.claimedBy))].filter(
+    (run) => run !== '',
+  );
+
+  const refusal =
+    wrongOptions(found, request, before, to) ??
+    missingHosts(found, request, isAdded) ??
+    foreignRecovery(
+      request,
+      takesOver.filter((run) => ![...request.takesOver, ...history.runs].includes(run)),
+    ) ??
+    usedHosts(
+      cluster.ensemble,
+      targets.filter((target) => !survivors.includes(target)),
+    );
+  if (refusal !== null) return refusal;
+
+  const leaders = leadersAmong(cluster.ensemble, survivors);
+  const others = answering.filter((host) => !survivors.includes(host));
+  const servers = {
+    ensemble: to,
+    observers: observers.to,
+    survivors: survivors.map(({ address }) => address),
+  };
+  const [ofGone, source] = await Promise.all([
+    checkGone(hosts, request, servers.survivors),
+    findSource(hosts, { request, survivors, others, leaders }),
+  ]);
+  if (ofGone.failure !== null) return { kind: 'refused', failure: ofGone.failure };
+  if (source.kind === 'refused') return source;
+
+  const highestEpoch = Math.max(
+    history.highestEpoch,
+    source.content.highestEpoch,
+    ...survivors.map(highestEpochOn),
+  );
+  const { faults, hints } = readinessOf([
+    ...epochFaults(highestEpoch),
+    ...(await checkTargets(hosts, { servers, survivors, targets, content: source.content })),
+  ]);
+  if (faults.length > 0)
+    return { kind: 'refused', failure: notReady(faults, 'hosts that are ready for the recovery') };
+
+  const recovery = {
+    source: source.source,
+    gone,
+    survivors: servers.survivors,
+    leftOut: survivors.filter((host) => !targets.includes(host)).map(({ address }) => address),
+    disks: survivors.map(({ content }) => content.disk),
+    leaders,
+    highestEpoch,
+    takesOver,
+    observedAt: Date.now(),
+  };
+  const notes = [
+    ...(ofGone.unsure.length === 0
+      ? []
+      : [`${formatList(ofGone.unsure)} could not try whether a gone host answers there: that needs curl.`]),
+    ...hints.map(({ host, seen, remedy }) => `${host} ${seen}; ${remedy}.`),
+  ];
+  return { kind: 'ready', cluster, to, observers, recovery, notes };
+}
+
+/**
+ * The observers on the lists of the members. An observer can also be on its own list only. If a run has started such
+ * a server, it is a seed, and stays out.
+ */
+function observersOf(
+  members: Ensemble,
+  survivors: readonly AnsweringHost[],
+  request: RecoveryRequest,
+): Ensemble {
+  const listed = survivors.flatMap(({ address, server: { observers = [], stamp } }) =>
+    observers.filter((observer) => observer.address !== address || stamp === null),
+  );
+  const observers: Ensemble[number][] = [];
+  for (const observer of listed) {
+    const isTaken = [...members, ...observers].some(
+      ({ id, address }) => id === observer.id || address === observer.address,
+    );
+    if (!isTaken && !request.replacements.some(({ added }) => added === observer.address))
+      observers.push(observer);
+  }
+  return observers.sort((a, b) => a.id - b.id);
+}
+
+/** A member that a package has set up again runs standalone. That is no quorum of this ensemble. */
+export function leadersAmong(
+  members: Ensemble,
+  hosts: readonly Pick<AnsweringHost, 'address' | 'service'>[],
+): Recovery['leaders'] {
+  return hosts
+    .filter(({ service: { mode } }) => mode === 'leader' || (mode === 'standalone' && members.length === 1))
+    .map(({ address, service }) => ({
+      host: address,
+      zxid: service.zxid,
+      nodeCount: service.nodeCount ?? null,
+    }));
+}
+
+/** The version of a dynamic server list is a zxid too. Below its epoch, the servers would ignore each reconfiguration. */
+function highestEpochOn({ content, service, server: { listVersion = null } }: AnsweringHost): number {
+  return Math.max(
+    content.highestEpoch,
+    service.epoch ?? 0,
+    listVersion === null ? 0 : epochOfZxid(listVersion),
+  );
+}
+
+function epochFaults(highestEpoch: number): readonly HostProblem[] {
+  if (recoveryEpoch(highestEpoch) <= maxRecoveryEpoch) return [];
+  const seen = `a survivor or the source has the epoch ${highestEpoch}, and a zxid has no room for a much higher one`;
+  return [
+    hostFault(
+      'the ensemble',
+      seen,
+      'correct the files currentEpoch and acceptedEpoch in version-2 that have this number',
+    ),
+  ];
+}
+
+function wrongOptions(
+  { cluster, ours }: FoundHosts,
+  { gone, replacements }: RecoveryRequest,
+  observers: Ensemble,
+  to: Ensemble,
+): RecoveryRefusal | null {
+  const servers = addressesIn(cluster.ensemble, observers);
+  const listed = cluster.hosts.map(({ address }) => address);
+  const known = `  The servers are ${formatList(servers)}.`;
+  const unknown = gone.find((address) => ![...ours, ...listed].includes(address));
+  if (unknown !== undefined)
+    return wrong(`--gone names ${unknown}, which is no server of this ensemble.`, known);
+  for (const { lost, added } of replacements) {
+    if (!servers.includes(lost))
+      return wrong(`--replace names ${lost}, which is no member in the cluster file and no observer.`, known);
+    if (servers.includes(added))
+      return wrong(`--replace ${lost}=${added}: ${added} is a member already.`, '  Name another host.');
+    if (!listed.includes(added))
+      return wrong(
+        `--replace ${lost}=${added}: the cluster file has no such entry under hosts.`,
+        `  Add ${added} there.`,
+      );
+  }
+  if (to.length === 0)
+    return wrong('All members are gone, and none is replaced.', '  Add --replace OLD=NEW for each new host.');
+  return null;
+}
+
+function wrong(...lines: readonly string[]): RecoveryRefusal {
+  return { kind: 'bad-input', lines };
+}
+
+/** Every server of this ensemble must stop, so each must answer or be declared gone. */
+function missingHosts(
+  { states, ours }: FoundHosts,
+  request: RecoveryRequest,
+  isAdded: (address: Address) => boolean,
+): RecoveryRefusal | null {
+  const missing = [...states.values()]
+    .filter((state) => state.kind !== 'answers')
+    .filter(({ address }) => ours.includes(address) || isAdded(address));
+  if (missing.length === 0) return null;
+  const lost = missing.flatMap(({ kind, address }) =>
+    kind === 'silent' && ours.includes(address) ? [address] : [],
+  );
+  const failure: Failure = {
+    code: 'host-unknown',
+    responsible: 'operator',
+    message: `the recovery needs ${formatList(missing.map(({ address }) => address))}, but can't read the state there`,
+    seen: missing.map(({ address, reason }) => `${address}: ${reason}`),
+    expected: 'every server of the ensemble and every new host answers, or is declared with --gone',
+    next: [
+      'let commands reach these hosts, and repeat the command: a host that you give up can have the newest data',
+      ...(missing.length > lost.length
+        ? ['if a host answers but is beyond repair: switch it off, and declare it with --gone']
+        : []),
+    ],
+    commands:
+      lost.length === 0
+        ? []
+        : [
+            {
+              command: recoverCommandLine(withFurtherGone(request, lost)),
+              purpose: `only if ${formatList(lost)} will never return`,
+            },
+          ],
+  };
+  return { kind: 'refused', failure };
+}
+
+/** `runs`: the recoveries of other state folders that have marked a host. */
+function foreignRecovery(request: RecoveryRequest, runs: readonly string[]): RecoveryRefusal | null {
+  const [run] = runs;
+  if (run === undefined) return null;
+  const command = recoverCommandLine({ ...request, takesOver: [...request.takesOver, ...runs] });
+  const failure: Failure = {
+    code: 'claim-hosts',
+    responsible: 'operator',
+    message: `the recovery ${run} has begun on these hosts, from another machine or state folder, and has not ended`,
+    seen: runs.map((name) => `the file succession.recovery in dataDir names ${name}`),
+    expected: 'one recovery at a time',
+    next: [
+      `find out who runs it. If its process has ended, continue it on that machine: succession resume ${run}`,
+    ],
+    commands: [{ command, purpose: 'or replace it, if it will not continue' }],
+  };
+  return { kind: 'refused', failure };
+}
+
+/** A new host with a server or with data is usually a typing error. */
+function usedHosts(members: Ensemble, added: readonly AnsweringHost[]): RecoveryRefusal | null {
+  const uses = added.flatMap(({ address, server, service, view }) => {
+    const use = otherUse(members, server, service);
+    if (use !== null) return [{ address, ...use }];
+    if (!server.running && !server.hasData) return [];
+    const seen = server.running
+      ? 'runs a server of no known ensemble'
+      : `has the data of an earlier ZooKeeper in ${view.dataDirectory}`;
+    return [
+      {
+        address,
+        seen,
+        remedy:
+          'check the name. Only if nothing needs that server: stop it, and move its version-2 folders away',
+      },
+    ];
+  });
+  if (uses.length === 0) return null;
+  const failure: Failure = {
+    code: 'leftover-data',
+    responsible: 'operator',
+    message: `a new host is not empty: ${formatList(uses.map(({ address }) => address))}`,
+    seen: uses.map(({ address, seen }) => `${address} ${seen}`),
+    expected: 'new hosts without a server and without data',
+    next: uses.map(({ address, remedy }) => `${address}: ${remedy}`),
+  };
+  return { kind: 'refused', failure };
+}
