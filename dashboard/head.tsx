@@ -14,6 +14,8 @@ import { lasting } from './clock.js';
 import { type Alarm, alarmIn } from './now/gate.js';
 import { Head, type Tile } from './page-head.js';
 import type { RunView } from './run-feed.js';
+import { taskRows } from '../src/output/dashboard/task-rows.js';
+import { recoveryOf } from '../src/planner/recovery/recovery-plan.js';
 
 /** The state of a run in words. */
 export interface HeadWords {
@@ -178,7 +180,12 @@ function timeTile(state: RunState, isAlive: boolean, now: number): Tile {
   return [left, isWaiting ? 'left after the approval' : 'left, about'];
 }
 
-function stepsTile({ stages, plan, undoes }: RunState): Tile {
+function stepsTile(state: RunState): Tile {
+  const { stages, plan, undoes } = state;
+  if (recoveryOf(plan) !== null) {
+    const tasks = taskRows(state);
+    return [`${tasks.filter(({ progress }) => progress === 'done').length} of ${tasks.length}`, 'tasks done'];
+  }
   const steps = stages.flatMap((begun) => begun.steps).filter((step) => step.done !== null).length;
   const planned = plan.stages
     .filter(({ number }) => number !== undoes)

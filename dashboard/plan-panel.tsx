@@ -7,9 +7,10 @@ import { duration } from '../src/model/duration.js';
 import { type TaskRow, taskRows } from '../src/output/dashboard/task-rows.js';
 import { Sections } from '../src/output/html/blocks.js';
 import { findingsSection } from '../src/output/plan/findings.js';
-import { costWords, isExplored, proofWords } from '../src/output/plan/wording.js';
+import { costWords, isExplored, proofWords, serviceWords } from '../src/output/plan/wording.js';
 import { type Inline, type Section, section, span, table } from '../src/output/text/document.js';
 import type { Plan } from '../src/planner/plan.js';
+import { recoveryOf } from '../src/planner/recovery/recovery-plan.js';
 import { lasting } from './clock.js';
 import { PlanPath, ShownStep, usePlanWalk } from './plan-path.js';
 
@@ -42,6 +43,7 @@ export function planSections(state: RunState, now: number): readonly Section[] {
 }
 
 function aboutPlan(plan: Plan): string {
+  if (recoveryOf(plan) !== null) return serviceWords(plan);
   return `${capital([...(isExplored(plan) ? [proofWords(plan)] : []), costWords(plan.expected)].join('; '))}.`;
 }
 

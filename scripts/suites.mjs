@@ -48,6 +48,23 @@ export const leftToAll = [
   },
   { file: 'test/existing-ensembles/upgrade.test.ts' },
 
+  // Recoveries. By default, two lost hosts are replaced, with kill -9 and resume.
+  {
+    file: 'test/zookeeper-runs/recover.test.ts',
+    tests: [
+      'at every record',
+      'is recovered',
+      'with reconfigEnabled',
+      'an observer',
+      'serves alone',
+      'a rehearsal',
+    ],
+  },
+  { file: 'test/zookeeper-runs/recover-losing-states.test.ts' },
+  { file: 'test/zookeeper-runs/recover-restore.test.ts' },
+  { file: 'test/zookeeper-runs/recover-trouble.test.ts' },
+  { file: 'test/existing-ensembles/recover.test.ts' },
+
   // Further variants of a change that the default suite also makes on real servers.
   {
     file: 'test/existing-ensembles/matrix.test.ts',
@@ -123,7 +140,6 @@ export const longestFirst = [
   'test/zookeeper-runs/seed.test.ts',
   'test/zookeeper-runs/ssh.test.ts',
   'test/zookeeper-runs/macos.test.ts',
-  'test/zookeeper-servers/restore-backup.test.ts',
   // Without.
   'test/package.test.ts',
   'test/agents/fleet.test.ts',

@@ -6,6 +6,7 @@ import { statusCommandLine } from '../../src/output/dashboard/ensemble-picture.j
 import { Blocks } from '../../src/output/html/blocks.js';
 import { Commands } from '../../src/output/html/commands.js';
 import { changeWords } from '../../src/output/plan/wording.js';
+import { recoveredDataWords } from '../../src/output/recovery/recovery-report.js';
 import { nextCommands } from '../../src/output/status/failure-text.js';
 import { list } from '../../src/output/text/document.js';
 import { CopyCommand } from '../copy.js';
@@ -15,7 +16,7 @@ import type { RunView } from '../run-feed.js';
 export function EndedPanel({ state, report }: RunView): JSX.Element {
   const { run, simulation, status } = state;
   const isOver = status === 'finished' || status === 'abandoned';
-  const { verifiedWrites, total } = report;
+  const { verifiedWrites, total, recovery } = report;
   const statusCommand = statusCommandLine(state);
   return (
     <section class="panel now" aria-labelledby="now-title">
@@ -24,8 +25,11 @@ export function EndedPanel({ state, report }: RunView): JSX.Element {
         blocks={[
           list([
             `${capital(changeWords(state.plan))}: ${countWords(report.stages.filter((stage) => stage.endedAt !== null).length, 'stage')} done.`,
-            ...(total.elections === null ? [] : [`${countWords(total.elections, 'election')}.`]),
-            ...(verifiedWrites === null
+            ...(total.elections === null || recovery !== undefined
+              ? []
+              : [`${countWords(total.elections, 'election')}.`]),
+            ...(recovery === undefined ? [] : [recoveredDataWords(report, recovery)]),
+            ...(verifiedWrites === null || recovery !== undefined
               ? []
               : [`${verifiedWrites.lost} of ${verifiedWrites.acknowledged} acknowledged writes lost.`]),
           ]),

@@ -34,7 +34,7 @@ test('the survivor’s data reach two new hosts, after refusals and a kill -9', 
   expect(resumed.status, resumed.err).toBe(0);
   expect(resumed.out).toContain('Kept up to transaction 0x1000000');
   expect(resumed.out).not.toContain('No write lost');
-  expect(resumed.out).toContain('they can elect a leader of their own');
+  expect(resumed.out).toMatch(/they can elect a leader of\s+their own/);
 
   await lab.expectNodes(after, '/before', 100);
   expect(await lab.epochOn('zk4')).toBeGreaterThan(1000);

@@ -9,7 +9,7 @@ import type { Document } from '../../output/text/document.js';
 import { documentText } from '../../output/text/document-text.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import { repeatable } from '../options/change-options.js';
-import { EnvironmentCommand } from '../options/environment-command.js';
+import { detailsOption, EnvironmentCommand } from '../options/environment-command.js';
 import { clusterOption } from '../options/file-options.js';
 import { withNotifyOptions } from '../options/run-options.js';
 import { confirmedCommand } from '../plan/next-command.js';
@@ -20,7 +20,6 @@ import { runOperator } from '../run/run-operator.js';
 import { printResult, viewsOf } from '../terminal/print-result.js';
 import { unlessFailed } from '../terminal/terminal-operator.js';
 import type { Program } from '../terminal/terminal.js';
-import { detailsOption } from '../options/environment-command.js';
 
 interface RecoverCommandOptions extends NotifyOptions {
   readonly cluster?: string;

@@ -8,6 +8,7 @@ import { stageChange } from '../../planner/wording.js';
 import { givenWords, programWords, stepWords } from './event-wording.js';
 import type { RunEvent, StepAction } from './events.js';
 import { isSoakRequest } from './soak-state.js';
+import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 
 /** `detail` is for events within a stage that go as planned. */
 export type EventLevel = 'detail' | 'info' | 'warning' | 'error';
@@ -133,9 +134,10 @@ export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
   },
   'writes-verified': {
     level: 'info',
-    message: ({ acknowledged, members }) => {
+    message: ({ acknowledged, members }, { plan }) => {
+      const since = recoveryOf(plan) === null ? '' : ' since the servers started,';
       const lost = members.reduce((sum, member) => sum + member.lost, 0);
-      return `${countWords(acknowledged, 'acknowledged write')} looked up on ${countWords(members.length, 'member')}: ${lost} lost`;
+      return `${countWords(acknowledged, 'acknowledged write')}${since} looked up on ${countWords(members.length, 'member')}: ${lost} lost`;
     },
   },
   'run-finished': { level: 'info', message: () => 'finished' },

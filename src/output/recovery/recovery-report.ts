@@ -5,7 +5,7 @@ import { duration } from '../../model/duration.js';
 import { countWords, moment } from '../../model/wording.js';
 import type { Recovery, RecoveryChoice } from '../../planner/recovery/recovery.js';
 import { recoverySourceWords, transactionWords } from '../../planner/recovery/recovery-wording.js';
-import type { RunReport } from '../report/report.js';
+import type { ReportBody, RunReport } from '../report/report.js';
 import { type Fact, list, type Section, section } from '../text/document.js';
 import { diskTable } from './recovery-document.js';
 import { clientSentences, neverStartSentences } from './recovery-warnings.js';
@@ -37,7 +37,13 @@ export function recoverySections(report: RunReport): readonly Section[] {
   ];
 }
 
-function choiceIn({ tasks }: RunReport): RecoveryChoice | undefined {
+/** What has happened to the data, in whole sentences. */
+export function recoveredDataWords(report: ReportBody, recovery: Recovery): string {
+  const { text, more } = dataAnswer(report, recovery);
+  return `Data: ${text}. ${more}`;
+}
+
+function choiceIn({ tasks }: ReportBody): RecoveryChoice | undefined {
   return tasks.findLast(({ outputs }) => outputs.recoveryChoice !== undefined)?.outputs.recoveryChoice;
 }
 
@@ -77,7 +83,7 @@ function serviceAnswer({ status, stages: [stage], tasks }: RunReport): Answer {
     : { text: 'As before the run', more: 'No server was stopped.' };
 }
 
-function dataAnswer(report: RunReport, recovery: Recovery): Answer {
+function dataAnswer(report: ReportBody, recovery: Recovery): Answer {
   const { run, tasks, verifiedWrites } = report;
   const replacing = tasks.find(({ kind }) => kind === 'replace-data');
   if (replacing === undefined) return { text: 'Not changed', more: 'Each server still has its own data.' };

@@ -6,7 +6,7 @@ import { type Inline, type Section, section, span, table } from '../text/documen
 import type { HostReport, RunReport, StepReport } from './report.js';
 
 /** In the order of ids. An outgoing member comes before the new one with its id. */
-export function hostsSection({ hosts, stages }: RunReport): readonly Section[] {
+export function hostsSection({ hosts, stages, recovery }: RunReport): readonly Section[] {
   const steps = stages.flatMap((stage) => stage.steps);
   const rows = hosts.toSorted(
     (a, b) => a.id - b.id || Number(a.idBefore === null) - Number(b.idBefore === null),
@@ -20,10 +20,12 @@ export function hostsSection({ hosts, stages }: RunReport): readonly Section[] {
         host.address,
         stepsWords(host),
         host.tookMs === 0 ? '-' : duration(host.tookMs),
-        hostResult(
-          host,
-          steps.findLast((step) => step.host === host.address),
-        ),
+        recovery?.gone.includes(host.address) === true
+          ? 'gone'
+          : hostResult(
+              host,
+              steps.findLast((step) => step.host === host.address),
+            ),
       ]),
     ),
   );

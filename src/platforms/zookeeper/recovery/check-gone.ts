@@ -40,7 +40,9 @@ export async function checkGone(
 ): Promise<GoneCheck> {
   const [fromHere, fromSurvivors] = await Promise.all([
     Promise.all(request.gone.map((host) => tryFromHere(hosts, host))),
-    Promise.all(request.gone.flatMap((host) => survivors.map((survivor) => tryFrom(hosts, survivor, host)))),
+    Promise.all(
+      request.gone.flatMap((host) => survivors.map((survivor) => tryGoneFrom(hosts, survivor, host))),
+    ),
   ]);
   const signs = [...fromHere.flat(), ...fromSurvivors.flatMap((attempt) => attempt.signs)];
   const unsure = [...new Set(fromSurvivors.flatMap(({ survivor, isSure }) => (isSure ? [] : [survivor])))];
@@ -80,7 +82,8 @@ async function tryCommand(hosts: ClusterHosts, host: Address, dial: string): Pro
   return result.kind === 'exited' || result.cause === 'sudo' ? ['accepts our login over SSH'] : [];
 }
 
-async function tryFrom(
+/** Whether the survivor reaches a port of the gone host. `isSure` is false if the survivor can't try. */
+export async function tryGoneFrom(
   hosts: ClusterHosts,
   survivor: Address,
   host: Address,

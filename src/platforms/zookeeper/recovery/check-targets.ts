@@ -23,6 +23,8 @@ import { openPorts } from '../../hosts/open-ports.js';
 import { connectorOver } from '../../tunnels/cluster-connector.js';
 import type { AnsweringHost } from './read-hosts.js';
 import { recoveredFiles, type RecoveredServers } from './recovered-files.js';
+import { trustsEmptyKey } from '../../../model/change/release-notes.js';
+import { compareVersions, needsSnapshotSince } from '../../../model/change/upgrade.js';
 
 /** The hosts of a recovery, and the data that they get. */
 export interface Targets {
@@ -124,7 +126,7 @@ async function checkResources(hosts: ClusterHosts, subject: Targets): Promise<re
 
 async function checkTarget(
   hosts: ClusterHosts,
-  { servers, survivors }: Targets,
+  { servers, survivors, content }: Targets,
   target: AnsweringHost,
   models: readonly HostReading[],
 ): Promise<readonly HostProblem[]> {
@@ -133,8 +135,8 @@ async function checkTarget(
   if (made.kind === 'done') return [];
   if (made.kind !== 'files') return [hostFault(address, made.reason, made.remedy)];
   const zooCfg = made.files.zooCfg.text;
-  const ofFolders = otherFolders(target, zooCfg);
-  if (survivors.includes(target) && server.hasData) return ofFolders;
+  const ofSettings = [...otherFolders(target, zooCfg), ...lacksSnapshot(hosts, target, zooCfg, content)];
+  if (survivors.includes(target) && server.hasData) return ofSettings;
   const account = accountOf(models);
   const ports = server.running ? [] : Object.values(view.ports);
   const members = survivors.filter((other) => other !== target).map((other) => other.view);
@@ -144,7 +146,7 @@ async function checkTarget(
     missingFiles(hosts, view, zooCfg, { members, account }),
   ]);
   if (reading.kind === 'unknown') return [hostFault(address, reading.reason, `check ${address}`)];
-  return [...ofFolders, ...hostFaults(reading), ...newMemberFaults(reading, models, usedPorts), ...ofFiles];
+  return [...ofSettings, ...hostFaults(reading), ...newMemberFaults(reading, models, usedPorts), ...ofFiles];
 }
 
 /** The recovery would replace the files in one folder, and the server would start from another. */
@@ -161,4 +163,19 @@ function otherFolders({ address, view }: AnsweringHost, zooCfg: string): readonl
     const seen = `its zoo.cfg uses the folder ${used}, but the cluster file says ${expected}`;
     return [hostFault(address, seen, `correct paths.${key} in the cluster file`)];
   });
+}
+
+function lacksSnapshot(
+  { cluster }: ClusterHosts,
+  { address }: AnsweringHost,
+  zooCfg: string,
+  { needed }: DiskContent,
+): readonly HostProblem[] {
+  const { version } = cluster.zookeeper;
+  const startsFromLogs =
+    compareVersions(version, needsSnapshotSince) < 0 || settingsIn(zooCfg).get(trustsEmptyKey) === 'true';
+  if (startsFromLogs || needed.some(({ kind }) => kind === 'snapshot')) return [];
+  const seen = `the source has no complete snapshot, and ZooKeeper ${version} does not start from logs alone`;
+  const remedy = `name another source. If no snapshot was deleted, you can instead add ${trustsEmptyKey}=true to the zoo.cfg of each survivor`;
+  return [hostFault(address, seen, remedy)];
 }

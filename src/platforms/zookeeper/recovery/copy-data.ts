@@ -9,6 +9,7 @@ import { countWords } from '../../../model/wording.js';
 import type { RecoverySource } from '../../../planner/recovery/recovery.js';
 import { dataSizeWords, recoverySourceWords } from '../../../planner/recovery/recovery-wording.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
+import type { CommandResult } from '../../../remote/transport.js';
 import { type DiskContent, type DiskFile, sizeOf } from '../../health/disk/disk-content.js';
 import { readDisk, usedBytesLibrary } from '../../health/disk/read-disk.js';
 import { hostLines } from '../../hosts/shell-report.js';
@@ -178,7 +179,15 @@ async function sendFromHost(
     'exec 3>&1 1>&2',
     hostScript(view, usedBytesLibrary, sendFile({ subfolder, name })),
   );
-  const result = await transport.run(view.dial, script, { output, timeoutMs: transferLimitMs, signal });
+  return sentIn(
+    await transport.run(view.dial, script, { output, timeoutMs: transferLimitMs, signal }),
+    host,
+    name,
+  );
+}
+
+/** Parses what send-file.sh on `host` has printed beside the file `name`. */
+export function sentIn(result: CommandResult, host: Address, name: string): Sent {
   const remedy = `check ${host} and its disk`;
   if (result.kind === 'unknown')
     return { kind: 'unknown', reason: `${host}: ${result.reason}`, evidence: [], remedy };

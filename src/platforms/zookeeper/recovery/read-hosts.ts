@@ -5,11 +5,12 @@
 // form a second quorum.
 
 import * as z from 'zod';
+import type { HostUnknown } from '../../../engine/contract/observation.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { type DiskOwner, type DiskReading, readDisk } from '../../health/disk/read-disk.js';
-import { printed, readServer } from '../../hosts/run-script.js';
+import { type HostReach, type KnownHost, printed, readServer } from '../../hosts/run-script.js';
 import type { PlannedHost } from '../../live-cluster.js';
 import type { Cluster, ClusterHosts } from '../cluster-file.js';
 import { hostScript } from '../host/host-script.js';
@@ -129,6 +130,14 @@ export function diskOwnerOf(view: HostView): DiskOwner {
   return { address: view.address, dial: view.dial, script: (...parts) => hostScript(view, ...parts) };
 }
 
+/** The marks of recoveries, the backups and the free space of a host. Read-only. */
+export function readPlace(
+  hosts: HostReach,
+  view: HostView,
+): Promise<KnownHost<AnsweringHost['place']> | HostUnknown> {
+  return readServer(hosts, view, hostScript(view, readPlaceFile({})), placeSchema);
+}
+
 async function readHostState(hosts: ClusterHosts, address: Address): Promise<HostState> {
   const view = hostView(hosts.cluster, address);
   if (view === undefined)
@@ -137,7 +146,7 @@ async function readHostState(hosts: ClusterHosts, address: Address): Promise<Hos
     observeHost(hosts, address),
     zookeeperPlatform(hosts.cluster, hosts.transport).observeService(address, hosts.signal),
     readDisk(hosts, diskOwnerOf(view)),
-    readServer(hosts, view, hostScript(view, readPlaceFile({})), placeSchema),
+    readPlace(hosts, view),
   ]);
   if (server.kind === 'unknown') {
     const isSilent = server.obstacle === 'no-answer' && service.port !== 'open';

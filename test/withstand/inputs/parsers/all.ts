@@ -5,6 +5,7 @@ import { earlierReleaseParsers } from './earlier-releases.js';
 import { fileParsers } from './files.js';
 import { networkParsers } from './network.js';
 import { operatorParsers } from './operator.js';
+import { recoveryParsers } from './recovery.js';
 import { zookeeperParsers } from './zookeeper-hosts.js';
 
 /** Every parser of external input. coverage.test.ts compares them with the files of `src/`. */
@@ -12,6 +13,7 @@ export const parsers: readonly Parser[] = [
   ...networkParsers,
   ...hostParsers,
   ...zookeeperParsers,
+  ...recoveryParsers,
   ...dcosParsers,
   ...fileParsers,
   ...operatorParsers,
