@@ -112,7 +112,7 @@ test.skipIf(sshdMissing !== null)(
 
     const report = await lab.recover(...lost);
     expect(report.tasks.flatMap(({ outputs }) => outputs.backups ?? [])).toMatchObject([
-      { host: 'zk3', logFolder: expect.any(String) },
+      { host: 'zk3', logFolder: join(logsOf('zk3'), 'succession-backup', report.run) },
     ]);
     await lab.expectNodes(['zk3', 'zk4', 'zk5'], '/before', 100);
     const { value } = await lab.on('zk5', (connection) => readNode(connection, '/large-9'));

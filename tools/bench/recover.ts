@@ -37,6 +37,17 @@ const on = (address: string) => ({ ...serverReach(clientReach(cluster), address)
 const homeOf = (address: string): string => viewOf(cluster, address).directory;
 const saved = join(home, 'saved');
 
+const ssh = (address: string, command: string): string =>
+  quote('ssh', '-F', sshd.configFile, viewOf(cluster, address).dial, command);
+
+const folder = (address: string): string => quote(join(homeOf(address), 'data/version-2'));
+
+const unpack = (address: string): string =>
+  ssh(address, `mkdir -p ${folder(address)} && tar -xf - -C ${folder(address)}`);
+
+const cell = (times: readonly number[]): string =>
+  `${median(times).toFixed(1)} s (${times.map((time) => time.toFixed(1)).join(', ')})`;
+
 async function writeData(): Promise<void> {
   let written = 0;
   await withConnection(on(survivor), async (connection) => {
@@ -59,11 +70,6 @@ async function reset(): Promise<void> {
 
 /** The same files as `recover` copies, with one reading of the source. It checks nothing, and keeps no copy. */
 function script(names: readonly string[]): string {
-  const ssh = (address: string, command: string): string =>
-    quote('ssh', '-F', sshd.configFile, viewOf(cluster, address).dial, command);
-  const folder = (address: string): string => quote(join(homeOf(address), 'data/version-2'));
-  const unpack = (address: string): string =>
-    ssh(address, `mkdir -p ${folder(address)} && tar -xf - -C ${folder(address)}`);
   const zooCfg = readFileSync(join(saved, 'conf/zoo.cfg'), 'utf8');
   const withNewHosts = (text: string): string =>
     lost.reduce(
@@ -143,8 +149,6 @@ try {
     rmSync(state, { recursive: true, force: true });
     byRecover.push(await secondsToFirstWrite(succession, recover));
   }
-  const cell = (times: readonly number[]): string =>
-    `${median(times).toFixed(1)} s (${times.map((time) => time.toFixed(1)).join(', ')})`;
   const row = [
     `${Math.round(sizeOf(disk.needed) / 1e6)} MB`,
     cell(byScript),

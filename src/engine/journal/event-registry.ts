@@ -40,7 +40,9 @@ export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
   'run-started': {
     level: 'info',
     message: ({ purpose, run, cluster, plan }) =>
-      `${purpose} ${run} on ${cluster}: ${countWords(plan.stages.length, 'stage')}`,
+      recoveryOf(plan) === null
+        ? `${purpose} ${run} on ${cluster}: ${countWords(plan.stages.length, 'stage')}`
+        : `${purpose === 'apply' ? 'recovery' : `${purpose} of a recovery`} ${run} on ${cluster}`,
   },
   'run-resumed': { level: 'info', message: (event) => `resumed by ${operatorWords(event)}` },
   'stage-started': {

@@ -40,6 +40,10 @@ test.each<[keyof typeof plans, Record<string, CheckCode>, readonly string[]]>([
   ['replace the leader', { [zk3]: 'data-differ' }, [zk3]],
   ['rebuild the leader', { [zk3]: 'data-differ' }, []],
   ['replace zk1', { [zk1]: 'data-differ' }, []],
+  // It can have the only good data.
+  ['rebuild zk1', { [zk1]: 'newer-data' }, [zk1]],
+  ['replace zk1', { [zk1]: 'newer-data' }, [zk1]],
+  ['rebuild zk1', { [zk1]: 'damaged-data', [zk2]: 'newer-data' }, [zk2]],
   ['rebuild zk1', { [zk2]: 'small-heap' }, []],
 ])('%s with %o is blocked by %o', (name, defects, blocking) => {
   const findings = Object.entries(defects).map(([host, code]) => memberFinding(code, host, 'seen', 'remedy'));

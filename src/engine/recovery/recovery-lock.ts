@@ -7,9 +7,10 @@ import type { LockHolder, LockResult } from '../contract/cluster-lock.js';
 import { type HeldLock, heldLock } from '../lock/held-lock.js';
 import { type LockAccess, readHolder } from '../lock/living-holder.js';
 
+const held = (): ReturnType<HeldLock['confirm']> => Promise.resolve({ kind: 'held' });
+
 /** The lock for the tasks that run without a quorum. It confirms everything, and still notices a suspended process. */
 export function lockByHostMarks(access: LockAccess, holder: LockHolder): HeldLock {
-  const held = (): ReturnType<HeldLock['confirm']> => Promise.resolve({ kind: 'held' });
   return { ...heldLock(access, holder, true), confirm: held, confirmQuickly: held };
 }
 

@@ -70,10 +70,6 @@ export function recoveryDocument(
 /** The disks, with a mark on the one that is the source. */
 export function diskTable(disks: readonly Disk[], source: Recovery['source']): Block {
   const chosen = source.kind === 'disk' || source.kind === 'best-disk' ? source.host : null;
-  const cellsOf = (disk: Disk): readonly Inline[] => {
-    if (disk.kind === 'data') return [disk.epoch, dataSizeWords(disk.bytes), transactionWords(disk.last)];
-    return ['-', '-', disk.kind === 'empty' ? 'no data' : span('warn', `unusable: ${disk.reason}`)];
-  };
   return table(
     ['host', 'epoch', 'size', 'last transaction'],
     disks.map((disk) => [
@@ -81,6 +77,11 @@ export function diskTable(disks: readonly Disk[], source: Recovery['source']): B
       ...cellsOf(disk),
     ]),
   );
+}
+
+function cellsOf(disk: Disk): readonly Inline[] {
+  if (disk.kind === 'data') return [disk.epoch, dataSizeWords(disk.bytes), transactionWords(disk.last)];
+  return ['-', '-', disk.kind === 'empty' ? 'no data' : span('warn', `unusable: ${disk.reason}`)];
 }
 
 /** Which writes are lost, as far as the hosts show it. */

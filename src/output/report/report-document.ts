@@ -65,7 +65,8 @@ export function reportDocument(
       ...lostWritesSection(report),
       ...hostsSection(report),
       ...recoverySections(report),
-      ...availabilitySection(report),
+      // The write probe of a recovery starts with the servers, so it has not measured the outage.
+      ...(report.recovery === undefined ? availabilitySection(report) : []),
       ...section(
         'Injected faults',
         list((report.simulation?.injected ?? []).map((line) => span('code', line))),
@@ -79,7 +80,7 @@ export function reportDocument(
 
 function referenceSections(report: RunReport, maxSteps: number): readonly Section[] {
   return reference(
-    ...stagesSection(report),
+    ...(report.recovery === undefined ? stagesSection(report) : []),
     ...stepsSection(report, maxSteps),
     ...tasksSection(report),
     ...eventsSection(report),

@@ -75,7 +75,7 @@ describe('with the local transport', () => {
       { a: 'cat >/dev/null', b: 'sleep 50' },
       3000,
     );
-    expect(result).toMatchObject({ kind: 'unknown', remedy: expect.stringContaining('to b,') });
+    expect(result).toMatchObject({ kind: 'unknown', remedy: 'check the connection to b, and its disk' });
     expect(bytes).toBeLessThan(8 * 1024 ** 2);
   });
 

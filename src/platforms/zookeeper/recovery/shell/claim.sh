@@ -4,6 +4,7 @@
 # each of its scripts ends at once if that file has another name.
 # shellcheck disable=SC2034 # Other files use the variables.
 
+. ../../shell/host.sh
 . ../../shell/files.sh
 
 : "${run?}" # The name of the run.

@@ -2,6 +2,7 @@
 # so it can't start before all servers are ready. Safe to repeat after a kill at any point.
 # Standard input: see `read_new_files`.
 
+. ../../shell/host.sh
 . ./claim.sh
 . ../../shell/data.sh
 
