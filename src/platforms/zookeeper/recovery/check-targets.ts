@@ -149,8 +149,8 @@ async function checkTarget(
   return [...ofSettings, ...hostFaults(reading), ...newMemberFaults(reading, models, usedPorts), ...ofFiles];
 }
 
-/** The recovery would replace the files in one folder, and the server would start from another. */
-function otherFolders({ address, view }: AnsweringHost, zooCfg: string): readonly HostProblem[] {
+/** The recovery would read and replace the files in one folder, and the server would start from another. */
+export function otherFolders({ address, view }: AnsweringHost, zooCfg: string): readonly HostProblem[] {
   const settings = settingsIn(zooCfg);
   const folders = [
     ['dataDirectory', settings.get('dataDir'), view.dataDirectory],

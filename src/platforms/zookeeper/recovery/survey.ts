@@ -19,7 +19,7 @@ import {
 } from '../../recovery-request.js';
 import type { Cluster, ClusterHosts } from '../cluster-file.js';
 import { checkGone } from './check-gone.js';
-import { checkTargets } from './check-targets.js';
+import { checkTargets, otherFolders } from './check-targets.js';
 import { findSource } from './find-source.js';
 import { type AddHosts, type AnsweringHost, findHosts, type FoundHosts, listsOneOf } from './read-hosts.js';
 
@@ -54,6 +54,7 @@ export async function surveyEnsemble(
   const refusal =
     wrongOptions(found, request, before, to) ??
     missingHosts(found, request, isAdded) ??
+    wrongFolders(survivors) ??
     foreignRecovery(
       request,
       takesOver.filter((run) => ![...request.takesOver, ...history.runs].includes(run)),
@@ -236,6 +237,18 @@ function missingHosts(
           ],
   };
   return { kind: 'refused', failure };
+}
+
+/** This comes before the choice of a source, because a disk that was read in the wrong folder looks empty or old. */
+function wrongFolders(survivors: readonly AnsweringHost[]): RecoveryRefusal | null {
+  // A zoo.cfg without a server list, such as that of a package, is replaced.
+  const listed = survivors.filter(({ server }) => (server.ensemble ?? []).length > 0);
+  const faults = listed.flatMap((host) => otherFolders(host, host.server.files?.zooCfg.text ?? ''));
+  if (faults.length === 0) return null;
+  return {
+    kind: 'refused',
+    failure: notReady(faults, 'the same data folders in zoo.cfg and in the cluster file'),
+  };
 }
 
 /** `runs`: the recoveries of other state folders that have marked a host. */
