@@ -24,8 +24,10 @@ const combinations: readonly Combination[] = [
 describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${lacking.reason})`}`, () => {
   test.each(combinations)('$manager, ZooKeeper $version', async (combination) => {
     const jars = await jarsOf(combination.version);
+    // Only Debian's jars include the command line client.
+    const debian = await jarsOf('3.8');
     const packages = await debianPackages([...(services[combination.manager].packages ?? [])]);
-    const lab = await bareHosts('recover', hosts, [packages, { here: jars.here, there: jars.there }]);
+    const lab = await bareHosts('recover', hosts, [packages, debian, ...(jars.here === debian.here ? [] : [jars])]);
     onTestFinished(() => lab.end());
     const folder = mkdtempSync(join(lab.home, 'combination-'));
     await startEnsemble(lab, hosts, combination, jars, secure('plain', folder, hosts));
@@ -44,7 +46,7 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
     const client = (host: string, command: string): Promise<string> =>
       lab.on(
         survivor,
-        `java -cp '${jars.classPath}' org.apache.zookeeper.ZooKeeperMain -server ${host} ${command} 2>&1`,
+        `java -cp '${debian.classPath}' org.apache.zookeeper.ZooKeeperMain -server ${host} ${command} 2>&1`,
       );
     await client(survivor, 'create /before precious');
 
