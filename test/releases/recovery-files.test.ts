@@ -34,6 +34,9 @@ test('the stored recovery fits the published schemas, and its report names the l
     status: 'finished',
     recovery: { source: { host: 'zk3' }, gone: ['zk1', 'zk2'] },
   });
+  const { status, err } = await succession(home, 'rollback', run);
+  expect([status, err]).toEqual([5, expect.stringContaining(`recover --from-backup ${run}`)]);
+  expect(err).not.toContain('succession apply');
   for (const format of ['text', 'markdown', 'html']) {
     const { out } = await succession(home, 'show', '--details', '-o', format);
     expect(out).toContain('Kept up to transaction 0x100000005');

@@ -5,6 +5,7 @@ import { describeEnsemble, sameEnsemble } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
 import type { Plan } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
+import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import { newSettingsOf, upgradeWorkOf } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
 import { clusterOptionFor, type NextCommand } from '../contract/lost-member.js';
@@ -15,7 +16,9 @@ import type { RunState } from '../journal/run-state.js';
 export function wayBack(state: RunState): Failure {
   const { run, plan, clusterFile } = state;
   const cluster = clusterOptionFor(clusterFile);
-  const returning = missingFrom(plan.to, plan.from);
+  // The former members of a recovery are lost, and must never return.
+  const isRecovery = recoveryOf(plan) !== null;
+  const returning = isRecovery ? [] : missingFrom(plan.to, plan.from);
   const { clearHost } = traitsOf(plan.platform);
   const isUpgrade = plan.stages.some((stage) => upgradeWorkOf(stage) !== null);
   const restore: NextCommand = {
@@ -36,7 +39,7 @@ export function wayBack(state: RunState): Failure {
       ...(isUpgrade ? ['no plan leads to an older version of ZooKeeper'] : []),
     ],
     commands: [
-      ...oppositeOptions(plan, isUpgrade).map(({ options, purpose }) => ({
+      ...(isRecovery ? [] : oppositeOptions(plan, isUpgrade)).map(({ options, purpose }) => ({
         command: `succession apply ${options}${cluster}`,
         purpose,
       })),
