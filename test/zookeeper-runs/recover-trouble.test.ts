@@ -119,3 +119,11 @@ test('a new host with data is refused, and a failed start leads on with resume',
   await lab.expectNodes(after, '/before', 100);
   await lab.expectNodes(after, '/after', 1);
 });
+
+test('resume starts a server again that has ended after its start', async () => {
+  const lab = await withTwoLost();
+  await killedAt(lab, 'task-done start-all', 'recover', ...twoLost);
+  await lab.order('kill', 'zk4', 'zk5');
+  finishedReport(await run(lab.home, 'resume', '-o', 'json'));
+  await lab.expectNodes(after, '/before', 100);
+});

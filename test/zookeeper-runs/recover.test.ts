@@ -47,7 +47,7 @@ test('the survivor’s data reach two new hosts, after refusals and a kill -9', 
   expect(await lab.namesOn('zk3', '/succession')).not.toContain('lock');
 });
 
-test('it survives kill -9 at every record', { timeout: 400_000 }, async () => {
+test('it survives kill -9 at every record', async () => {
   const lab = await losingLab(members, ['zk4', 'zk5']);
   await lab.write('zk3', '/before', 100);
   await lab.order('kill', 'zk1', 'zk2');

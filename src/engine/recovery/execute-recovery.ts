@@ -35,7 +35,7 @@ export async function executeRecovery(run: RecoveryRun): Promise<RunEnd> {
     run,
     stage,
     { when: 'before-stage', stage: stage.number },
-    tasksUntilStart(run, stage),
+    await tasksUntilStart(run, stage),
   );
   const end = started.kind === 'finished' ? await afterStart(run, stage) : started;
   if (end.kind === 'finished' || end.kind === 'lock-lost') return end;
@@ -54,15 +54,21 @@ export async function withOtherRecoveries(
   return { ...failure, commands: (await tasks?.otherRecoveries?.({ ...log.state(), signal })) ?? [] };
 }
 
-/** A server can have ended since an earlier process started it. So each resumed process starts the servers again. */
-function tasksUntilStart({ runTasks: tasks, log }: Run, stage: Stage): readonly Task[] {
-  const state = log.state();
-  const isRepeated = ({ id, kind }: Task): boolean =>
-    kind === 'start-all' && state.tasks.some((task) => task.id === id && task.done !== null);
+/** If a server has ended since an earlier process started it, the start is repeated as a task with a new id. */
+async function tasksUntilStart(
+  { runTasks: tasks, log, platform, signal }: Run,
+  stage: Stage,
+): Promise<readonly Task[]> {
+  const { plan, resumes, tasks: begun } = log.state();
   const all = tasks?.beforeStage(stage) ?? [];
-  // The release of the hosts can have ended before its record, and no script runs on a released host.
-  if (state.tasks.some(({ kind }) => kind === 'release-hosts')) return all;
-  return all.map((task) => (isRepeated(task) ? { ...task, id: `${task.id}.${state.resumes}` } : task));
+  const start = all.find(({ kind }) => kind === 'start-all');
+  const hasStarted = begun.some(({ id, done }) => id === start?.id && done !== null);
+  // No script of a recovery runs on a host that it has released.
+  if (start === undefined || !hasStarted || begun.some(({ kind }) => kind === 'release-hosts')) return all;
+  const servers = addressesIn(plan.to, plan.observers?.to ?? []);
+  const hosts = await Promise.all(servers.map((address) => platform.observeHost(address, signal)));
+  const hasEnded = hosts.some((host) => host.kind === 'observed' && !host.running);
+  return hasEnded ? [...all, { ...start, id: `${start.id}.${resumes}` }] : all;
 }
 
 async function afterStart(run: RecoveryRun, stage: Stage): Promise<RunEnd> {
