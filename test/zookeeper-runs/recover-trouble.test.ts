@@ -127,3 +127,17 @@ test('resume starts a server again that has ended after its start', async () => 
   finishedReport(await run(lab.home, 'resume', '-o', 'json'));
   await lab.expectNodes(after, '/before', 100);
 });
+
+test('the same command replaces an unfinished recovery whose server list is known already', async () => {
+  const lab = await withTwoLost();
+  await killedAt(lab, 'task-done replace-data', 'recover', ...twoLost);
+  // A cluster file without ids gets these members from the hosts.
+  const { cluster, clusterFile } = lab.lab;
+  const ensemble = ['zk4', 'zk5', 'zk3'].map((address, index) => ({ id: index + 1, address }));
+  const hosts = cluster.hosts.filter(({ address }) => after.includes(address));
+  const gone = cluster.hosts.filter((host) => !hosts.includes(host)).map(({ standIn = '' }) => standIn);
+  writeFileSync(clusterFile, renderClusterFile({ ...cluster, ensemble, hosts }));
+  const report = await lab.recover('--gone', gone.join(), '--replace', `${gone[0]}=zk4,${gone[1]}=zk5`);
+  expect(report.reached).toEqual(ensemble);
+  await lab.expectNodes(after, '/before', 100);
+});

@@ -28,7 +28,7 @@ export function programName(
 
 /** Commands in texts for people, such as `succession resume RUN`. Not after a folder. */
 const command =
-  /(?<![\w/.-])succession (?=(?:apply|approve|agents|audit|completion|explain|init|lab|plan|rehearse|resume|rollback|runs|show|status|verify|watch)\b)/g;
+  /(?<![\w/.-])succession (?=(?:apply|approve|agents|audit|completion|explain|init|lab|plan|rehearse|resume|rollback|recover|runs|show|status|verify|watch)\b)/g;
 
 /** The text with commands that work when they are copied into this shell. */
 export function callable(text: string): string {

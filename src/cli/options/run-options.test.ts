@@ -7,7 +7,7 @@ import { processTerminal } from '../terminal/terminal.js';
 const journalled = {
   plan: `--platform --current --ensemble --target --replace --add --remove --rebuild --restart --upgrade-to --while-stopped --set
     --add-observer --promote --demote --down --gone --leader --spare --candidate --zookeeper --dcos --allow-rebuild --allow-renumber
-    --allow-outage --reconfig --faults`,
+    --allow-outage --reconfig --faults --recover --from-disk --from-backup --from-folder --take-over`,
   clusterFile: '--cluster',
   settings: '--tick',
   approvals: '--approve',
@@ -29,7 +29,7 @@ const others = {
 test('each option of a command that drives a run is in the journal, or has a reason not to be', async () => {
   const program = await buildProgram(processTerminal(), () => undefined, null);
   const commands = program.commands.filter((one) =>
-    ['apply', 'rehearse', 'resume', 'rollback'].includes(one.name()),
+    ['apply', 'rehearse', 'resume', 'rollback', 'recover'].includes(one.name()),
   );
   const options = [program, ...commands].flatMap((one) =>
     one.options.filter(({ hidden }) => !hidden).map(({ long }) => long),

@@ -3,6 +3,7 @@
 import { addressesIn } from '../../model/ensemble.js';
 import { invariant } from '../../model/invariant.js';
 import type { Stage } from '../../planner/plan.js';
+import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import type { ClusterLock, LockHolder } from '../contract/cluster-lock.js';
 import type { Expectation } from '../contract/expectation.js';
 import type { Failure } from '../contract/failure.js';
@@ -116,7 +117,8 @@ async function untilChecked(run: RecoveryRun, locked: Run, stage: Stage): Promis
 /** A server reads all its data before it opens a port. This allows for 10 MB/s. */
 const loadMsPerByte = 1 / 10_000;
 
-function gate(run: Run, { ensemble, recovery }: Stage, holdMs: number): Promise<GateResult> {
+function gate(run: Run, { ensemble }: Stage, holdMs: number): Promise<GateResult> {
+  const recovery = recoveryOf(run.log.state().plan);
   const members = addressesIn(ensemble);
   const expectation: Expectation = {
     serving: members,

@@ -27,11 +27,11 @@ import { type AddHosts, type AnsweringHost, findHosts, type FoundHosts, listsOne
 export async function surveyEnsemble(
   given: ClusterHosts,
   addHosts: AddHosts,
-  request: RecoveryRequest,
+  asked: RecoveryRequest,
   history: LocalHistory,
 ): Promise<RecoverySurvey<Cluster>> {
-  const { gone, replacements } = request;
-  const added = replacements.map(({ lost, added: address }) => ({ address, replaces: lost }));
+  const { gone } = asked;
+  const added = asked.replacements.map(({ lost, added: address }) => ({ address, replaces: lost }));
   const found = await findHosts(given, addHosts, { gone, added, changed: history.changedHosts });
   const { cluster } = found;
   const hosts = { ...given, cluster };
@@ -43,6 +43,9 @@ export async function surveyEnsemble(
       found.ours.includes(host.address) ||
       (isAdded(host.address) && (listsOneOf(host, found.ours) || host.place.claimedBy !== '')),
   );
+  const isRepeated = survivors.some(({ place }) => place.claimedBy !== '');
+  const request = isRepeated ? withoutDoneReplacements(asked, cluster.ensemble, survivors) : asked;
+  const { replacements } = request;
   const before = observersOf(cluster.ensemble, survivors, request);
   const to = serversAfter(cluster.ensemble, gone, replacements);
   const observers = { from: before, to: serversAfter(before, gone, replacements) };
@@ -52,7 +55,8 @@ export async function surveyEnsemble(
   );
 
   const refusal =
-    wrongOptions(found, request, before, to) ??
+    // After an unfinished recovery, no server list names the gone hosts any more.
+    wrongOptions(found, isRepeated ? { ...request, gone: [] } : request, before, to) ??
     missingHosts(found, request, isAdded) ??
     wrongFolders(survivors) ??
     foreignRecovery(
@@ -109,6 +113,22 @@ export async function surveyEnsemble(
     ...hints.map(({ host, seen, remedy }) => `${host} ${seen}; ${remedy}.`),
   ];
   return { kind: 'ready', cluster, to, observers, recovery, notes };
+}
+
+/**
+ * An unfinished recovery can have written its server list already. If the cluster file leaves the members or the
+ * observers to the hosts, they then include the new hosts. The same command must still work.
+ */
+function withoutDoneReplacements(
+  request: RecoveryRequest,
+  members: Ensemble,
+  survivors: readonly AnsweringHost[],
+): RecoveryRequest {
+  const listed = addressesIn(members, ...survivors.map(({ server }) => server.observers ?? []));
+  const open = request.replacements.filter(
+    ({ lost, added }) => listed.includes(lost) || !listed.includes(added),
+  );
+  return { ...request, replacements: open };
 }
 
 /**
