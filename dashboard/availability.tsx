@@ -38,7 +38,10 @@ export function WritesBeside(view: RunView & { readonly isAlive: boolean }): JSX
       {report.availability !== null && report.total.acknowledged > 0 && (
         <WritesChart {...wholeRun(report, report.availability)} id="hatch-small" size={SMALL} />
       )}
-      <p class="soft">{writesWords(measured.total)}</p>
+      <p class="soft">
+        {report.recovery === undefined ? '' : 'Since the servers started: '}
+        {writesWords(measured.total)}
+      </p>
     </div>
   );
 }

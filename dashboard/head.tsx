@@ -54,7 +54,9 @@ export function headWords(
     running: ['No process works on this run', ['Resume', 'to continue the run', 'warn', 'now-title']],
     finished: [
       isRollback(state) ? 'Rolled back to the last safe ensemble' : 'The ensemble matches the target',
-      ['Nothing to do', 'the run is complete'],
+      recoveryOf(state.plan) === null
+        ? ['Nothing to do', 'the run is complete']
+        : ['Read the report', 'writes can have been lost', 'warn', 'now-title'],
     ],
     stopped: [
       capital(state.failure?.message ?? 'stopped'),
