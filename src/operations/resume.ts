@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { isRollback } from '../engine/journal/run-state.js';
 import { resumeRun, rollbackRun } from '../engine/lifecycle/lifecycle.js';
 import { wayBack } from '../engine/lifecycle/way-back.js';
-import type { Direction } from '../engine/loop/ways-on.js';
+import type { RunDirection } from '../engine/loop/ways-on.js';
 import { isWorkedOn } from '../engine/lock/process-lock.js';
 import { ownLab } from '../lab/processes/daemon-client.js';
 import { readCluster } from './cluster/cluster-file.js';
@@ -67,7 +67,7 @@ export function rollback(options: ResumeOptions = {}, operator: Operator = {}): 
 async function continueRun(
   context: OperationContext,
   request: z.output<typeof requestSchema>,
-  direction: Direction,
+  direction: RunDirection,
 ): Promise<RunOutcome | Declined> {
   const folder = await chooseOpenRun(context, request.run);
   const clusterFile = clusterFileOfRun(folder);

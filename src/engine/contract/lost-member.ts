@@ -13,7 +13,7 @@ export const lostMemberSchema = z.object({ address: z.string().min(1), condition
 export type LostMember = Readonly<z.infer<typeof lostMemberSchema>>;
 
 /** A command that helps, and what it does. */
-export type NextCommand = NonNullable<Failure['commands']>[number];
+export type OfferedCommand = NonNullable<Failure['commands']>[number];
 
 /** ` --gone zk4 --down zk5`. Empty without lost members. */
 export function lossOptions(lost: readonly LostMember[]): string {

@@ -25,7 +25,7 @@ import { hostUnknown } from '../observe/state-failures.js';
 import { proveRest } from '../run/prove-rest.js';
 import { returnObstacle } from './rollback-obstacle.js';
 import { planRollback } from './undo-stage.js';
-import { type Direction, lastResorts, wayWithout, withWaysOn } from '../loop/ways-on.js';
+import { type RunDirection, lastResorts, wayWithout, withWaysOn } from '../loop/ways-on.js';
 
 type ReviewPorts = Omit<ObservePorts, 'log'>;
 
@@ -46,7 +46,7 @@ type Refusal = { readonly kind: 'refused'; readonly failure: Failure };
 export async function reviewLosses(
   ports: ReviewPorts,
   before: RunState,
-  direction: Direction,
+  direction: RunDirection,
   members: readonly LostMember[],
 ): Promise<LossReview | Refusal> {
   const snapshot = await takeSnapshot(
@@ -80,7 +80,7 @@ export async function reviewLosses(
 
 type Rest = { readonly kind: 'steps'; readonly steps: readonly PlannedStep[] } | Refusal;
 
-async function restWithout(ports: ReviewPorts, state: RunState, direction: Direction): Promise<Rest> {
+async function restWithout(ports: ReviewPorts, state: RunState, direction: RunDirection): Promise<Rest> {
   const forward = currentStage(state);
   if (direction === 'resume' || isRollback(state))
     return forward === undefined ? { kind: 'steps', steps: [] } : proveStage(ports, state, forward);
@@ -112,7 +112,7 @@ async function proveStage(ports: ReviewPorts, state: RunState, stage: Stage): Pr
 async function withOtherWays(
   ports: ReviewPorts,
   state: RunState,
-  direction: Direction,
+  direction: RunDirection,
   members: readonly LostMember[],
   failure: Failure,
 ): Promise<Failure> {
@@ -135,7 +135,7 @@ async function withOtherWays(
 /** The failure if the member is not in the condition that the operator has declared. */
 function contradiction(
   state: RunState,
-  direction: Direction,
+  direction: RunDirection,
   { address, condition }: LostMember,
   { hosts, services }: ClusterSnapshot,
 ): Failure | null {

@@ -8,7 +8,7 @@ import { traitsOf } from '../../planner/platform-traits.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import { newSettingsOf, upgradeWorkOf } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
-import { clusterOptionFor, type NextCommand } from '../contract/lost-member.js';
+import { clusterOptionFor, type OfferedCommand } from '../contract/lost-member.js';
 import { outputsOf } from '../contract/task.js';
 import type { RunState } from '../journal/run-state.js';
 
@@ -21,7 +21,7 @@ export function wayBack(state: RunState): Failure {
   const returning = isRecovery ? [] : missingFrom(plan.to, plan.from);
   const { clearHost } = traitsOf(plan.platform);
   const isUpgrade = plan.stages.some((stage) => upgradeWorkOf(stage) !== null);
-  const restore: NextCommand = {
+  const restore: OfferedCommand = {
     command: `succession recover --from-backup ${run}${cluster}`,
     purpose:
       'only if the change has damaged the data, restore those from before the run; all later writes are lost',

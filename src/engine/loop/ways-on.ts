@@ -12,7 +12,7 @@ import {
   clusterOptionFor,
   lossOptions,
   type LostMember,
-  type NextCommand,
+  type OfferedCommand,
   repairCommand,
   replacementOptions,
 } from '../contract/lost-member.js';
@@ -36,7 +36,7 @@ import {
 import type { ObservePorts } from '../observe/observe-stage.js';
 
 /** The command that continues a run. */
-export type Direction = 'resume' | 'rollback';
+export type RunDirection = 'resume' | 'rollback';
 
 /** After these failures, nobody must change the ensemble before a person has looked at it. */
 const needingPerson: readonly FailureCode[] = [
@@ -135,7 +135,7 @@ function shouldRun(
   return awaitsStart ? !fresh.includes(address) && !hasData : true;
 }
 
-function waysAfter(state: RunState, stage: Stage, lost: readonly LostMember[]): readonly NextCommand[] {
+function waysAfter(state: RunState, stage: Stage, lost: readonly LostMember[]): readonly OfferedCommand[] {
   const all = [...state.lost.filter((one) => !lost.some(({ address }) => address === one.address)), ...lost];
   const isLost = (address: Address): boolean => all.some((member) => member.address === address);
   const hasNoQuorum = [stage.from, stage.ensemble].every(
@@ -171,7 +171,7 @@ function waysWithoutLoss(
   state: RunState,
   { code }: Failure,
   { services }: ClusterSnapshot,
-): readonly NextCommand[] {
+): readonly OfferedCommand[] {
   if (code === 'no-schedule' && state.lost.length > 0 && !isRollback(state))
     return [wayWithout(state, 'resume', state.lost), wayWithout(state, 'rollback', state.lost)];
   // A rollback can bring a stopped member back. If that has failed too, no quorum is left.
@@ -183,9 +183,9 @@ function waysWithoutLoss(
 /** `succession resume RUN --gone zk4`. */
 export function wayWithout(
   { run }: RunState,
-  direction: Direction,
+  direction: RunDirection,
   lost: readonly LostMember[],
-): NextCommand {
+): OfferedCommand {
   const what = direction === 'resume' ? 'finish the stage' : 'roll back';
   return {
     command: `succession ${direction} ${run}${lossOptions(lost)}`,
@@ -194,7 +194,7 @@ export function wayWithout(
 }
 
 /** What is left if the run can go on in neither direction. */
-export function lastResorts(state: RunState, lost: readonly LostMember[]): readonly NextCommand[] {
+export function lastResorts(state: RunState, lost: readonly LostMember[]): readonly OfferedCommand[] {
   const abandon = {
     command: `succession runs --abandon ${state.run}`,
     purpose:
@@ -204,7 +204,7 @@ export function lastResorts(state: RunState, lost: readonly LostMember[]): reado
 }
 
 /** On DC/OS, other replicated stores need their own recovery. */
-function recovery({ plan, clusterFile }: RunState, lost: readonly LostMember[]): readonly NextCommand[] {
+function recovery({ plan, clusterFile }: RunState, lost: readonly LostMember[]): readonly OfferedCommand[] {
   if (traitsOf(plan.platform).replicated.some((store) => store !== 'zookeeper')) return [];
   return [
     {

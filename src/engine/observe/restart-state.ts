@@ -78,11 +78,20 @@ function readMember(context: StageContext, snapshot: ClusterSnapshot, address: A
   if (seed !== null) return found(seed);
   const isOutgoing = idOf(stage.ensemble, address) === undefined;
   if (isOutgoing) return found(serverOf(context, host, 'from'));
-  if (!isInstalled(context, host)) return readBeforeInstall(context, snapshot, host);
+  return (isInstalled(context, host) ? readInstalled : readBeforeInstall)(context, snapshot, host);
+}
+
+/** Reads a member that keeps its disk for the rest of the stage. */
+function readInstalled(
+  context: StageContext,
+  snapshot: ClusterSnapshot,
+  host: HostObservation,
+): ServerReading {
   const list = readList(context, snapshot, host);
   if (list.kind === 'refused')
     return canRestoreFiles(context, host) ? found(serverOf(context, host, 'from')) : list;
-  if (condition.kind === 'stopped' && !mayBeDown(context, address) && !awaitsStart(context, host))
+  const isStopped = conditionIn(snapshot, host.address).kind === 'stopped';
+  if (isStopped && !mayBeDown(context, host.address) && !awaitsStart(context, host))
     return refusedState(memberDown(host, snapshot));
   return found(serverOf(context, host, list.inUse));
 }

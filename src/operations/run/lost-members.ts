@@ -6,7 +6,7 @@ import type { LostMember } from '../../engine/contract/lost-member.js';
 import type { GivenUp } from '../../engine/journal/events.js';
 import type { RunState } from '../../engine/journal/run-state.js';
 import { type LossReview, reviewLosses } from '../../engine/lifecycle/give-up-members.js';
-import type { Direction } from '../../engine/loop/ways-on.js';
+import type { RunDirection } from '../../engine/loop/ways-on.js';
 import { addressesIn } from '../../model/ensemble.js';
 import { countWords, formatList } from '../../model/wording.js';
 import { traitsOf } from '../../planner/platform-traits.js';
@@ -38,7 +38,7 @@ export type LossDecision =
 export async function decideOnLosses(
   context: OperationContext,
   { cluster, state }: { readonly cluster: LiveCluster; readonly state: RunState },
-  direction: Direction,
+  direction: RunDirection,
   request: LossRequest,
 ): Promise<LossDecision> {
   const members = namedMembers(state, request);
@@ -101,7 +101,7 @@ function namedMembers({ run, plan, observers }: RunState, request: LossRequest):
 function consequences(
   before: RunState,
   { givenUp, state, steps }: LossReview,
-  direction: Direction,
+  direction: RunDirection,
 ): readonly string[] {
   const names = formatList(givenUp.members.map(({ address }) => address));
   const omitted = before.plan.stages.length - state.plan.stages.length;

@@ -1,19 +1,19 @@
 // What is left to do after a run that has gone on without a member.
 
-import { clusterOptionFor, type NextCommand, repairCommand } from '../../engine/contract/lost-member.js';
+import { clusterOptionFor, type OfferedCommand, repairCommand } from '../../engine/contract/lost-member.js';
 import { isRollback, type RunState } from '../../engine/journal/run-state.js';
 import { addressesIn, idOf } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
 
 /** The commands that make the ensemble whole, and then reach the target of the plan. Empty if nothing is missing. */
-export function repairsAfter(state: RunState): readonly NextCommand[] {
+export function repairsAfter(state: RunState): readonly OfferedCommand[] {
   const { lost, plan, observers, missedTarget, clusterFile } = state;
   const members = lost.filter(({ address }) => idOf(plan.to, address) !== undefined);
   const lostObservers = lost.filter(
     ({ address }) => idOf(plan.observers?.to ?? observers, address) !== undefined,
   );
   const missing = [...members, ...lostObservers];
-  const commands: NextCommand[] = [];
+  const commands: OfferedCommand[] = [];
   if (missing.length > 0) {
     const verbs = [
       ...new Set(missing.map(({ condition }) => (condition === 'gone' ? 'replace' : 'rebuild'))),

@@ -1,6 +1,10 @@
 // The commands that lead from what `status` has found to a whole ensemble.
 
-import { type LostMember, type NextCommand, replacementOptions } from '../../engine/contract/lost-member.js';
+import {
+  type LostMember,
+  type OfferedCommand,
+  replacementOptions,
+} from '../../engine/contract/lost-member.js';
 import { addressesIn } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
 import { traitsOf } from '../../planner/platform-traits.js';
@@ -12,7 +16,7 @@ export function commandsAfterStatus(
   status: ClusterStatus,
   platform: string,
   clusterOption: string,
-): readonly NextCommand[] {
+): readonly OfferedCommand[] {
   const { members, conflicts, lists = [], writes, leader, checks } = status;
   if (conflicts.some(({ kind }) => kind === 'two-leaders'))
     return [{ command: 'succession explain two-leaders', purpose: 'find out which side to stop' }];
@@ -34,11 +38,7 @@ export function commandsAfterStatus(
     members.every(({ running, noAnswer }) => running !== true || noAnswer === null);
   if (hasLostQuorum) return [...ofRun, ...recovery(platform, gone, clusterOption)];
   // The data of one member are newer than the leader's. Its finding names the only safe commands.
-  if (
-    run !== null ||
-    writes !== 'yes' ||
-    checks?.findings.some(({ code }) => String(code) === 'newer-data') === true
-  )
+  if (run !== null || writes !== 'yes' || checks?.findings.some(({ code }) => code === 'newer-data') === true)
     return ofRun;
   if (lists.length > 0)
     return targetCommands(
@@ -56,7 +56,7 @@ function isSilent({ running, noAnswerCause }: MemberStatus): boolean {
   return running === null && ['unreachable', 'timeout', 'lost'].includes(noAnswerCause ?? '');
 }
 
-function runCommands(run: string, isLockKnown: boolean, clusterOption: string): readonly NextCommand[] {
+function runCommands(run: string, isLockKnown: boolean, clusterOption: string): readonly OfferedCommand[] {
   return [
     { command: `succession resume ${run}`, purpose: 'if no process works on the run, continue it' },
     ...(isLockKnown
@@ -74,7 +74,7 @@ function recovery(
   platform: string,
   gone: readonly LostMember[],
   clusterOption: string,
-): readonly NextCommand[] {
+): readonly OfferedCommand[] {
   const isPlain = traitsOf(platform).replicated.every((store) => store === 'zookeeper');
   return [
     {
@@ -88,7 +88,7 @@ function repairs(
   gone: readonly LostMember[],
   broken: readonly MemberStatus[],
   clusterOption: string,
-): readonly NextCommand[] {
+): readonly OfferedCommand[] {
   const apply = (options: string): string =>
     `succession apply${replacementOptions(gone)}${options}${clusterOption}`;
   const names = formatList([...gone, ...broken].map(({ address }) => address));

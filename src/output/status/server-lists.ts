@@ -1,6 +1,6 @@
 // Who has which server list, and the commands that give all members the same one.
 
-import type { NextCommand } from '../../engine/contract/lost-member.js';
+import type { OfferedCommand } from '../../engine/contract/lost-member.js';
 import type { HeldList } from '../../engine/observe/server-lists.js';
 import { type Address, describeEnsemble, type Ensemble } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
@@ -19,7 +19,7 @@ export function targetCommands(
   lists: readonly Ensemble[],
   silent: readonly Address[],
   clusterOption: string,
-): readonly NextCommand[] {
+): readonly OfferedCommand[] {
   if (lists.length > 2) return [];
   const gone = silent.map((address) => ` --gone ${address}`).join('');
   const condition =

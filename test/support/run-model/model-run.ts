@@ -10,7 +10,7 @@ import type { Plan } from '../../../src/planner/plan.js';
 import type { ApprovalChannel, ApprovalScope } from '../../../src/engine/contract/approvals.js';
 import type { LostMember } from '../../../src/engine/contract/lost-member.js';
 import { reviewLosses } from '../../../src/engine/lifecycle/give-up-members.js';
-import type { Direction } from '../../../src/engine/loop/ways-on.js';
+import type { RunDirection } from '../../../src/engine/loop/ways-on.js';
 import type { RunTasks } from '../../../src/engine/contract/task.js';
 import type { TaskKind } from '../../../src/engine/contract/task-kinds.js';
 import type { JournalRecord } from '../../../src/engine/journal/events.js';
@@ -184,7 +184,7 @@ function trialOf(
       return state;
     },
   };
-  const goOn = async (direction: Direction, lost: readonly LostMember[]): Promise<LifecycleEnd> => {
+  const goOn = async (direction: RunDirection, lost: readonly LostMember[]): Promise<LifecycleEnd> => {
     const review =
       lost.length === 0 ? null : await reviewLosses(host(), await trial.state(), direction, lost);
     if (review?.kind === 'refused') return review;

@@ -31,7 +31,7 @@ import { triedBy } from '../rig/simulated.js';
 import { type Answer, followAdvice, valuesOf } from './advice.js';
 
 const trials = trialsFolder();
-const share = Number(process.env['SHARE'] ?? (allCases ? 1 : 101));
+const share = allCases ? 1 : 101;
 const spare = host(99);
 const { signal } = new AbortController();
 
