@@ -188,14 +188,10 @@ test.runIf(allCases)(
     const [way] = reportSchema.parse(JSON.parse(stopped.out)).failure?.commands ?? [];
     expect(way?.command).toMatch(new RegExp(`^succession resume \\S+ --down ${lost}$`));
     // With three members, each further restart is an outage.
-    expect(await run(lab.home, 'resume', '--down', lost, '--yes')).toMatchObject({
-      status: 2,
-      err: expect.stringContaining('--confirm'),
-    });
-    expect(await run(lab.home, 'resume', '--gone', lost)).toMatchObject({
-      status: 5,
-      err: expect.stringContaining('but it answers'),
-    });
+    const unconfirmed = await run(lab.home, 'resume', '--down', lost, '--yes');
+    expect([unconfirmed.status, unconfirmed.err]).toEqual([2, expect.stringContaining('--confirm')]);
+    const notGone = await run(lab.home, 'resume', '--gone', lost);
+    expect([notGone.status, notGone.err]).toEqual([5, expect.stringContaining('but it answers')]);
     const report = finished(await type(way?.command));
     finished(await type(report.lost?.commands[0]?.command));
     expect(await waitServing(lab.lab.cluster, [zk1, zk3, zk4])).toEqual([]);

@@ -42,6 +42,25 @@ test('the limit of the gate counts from the last progress, but not from another 
   expect(trackSeed(whole, { ...copying, receivedBytes: 1100e6 }, 30_000).movedAt).toBe(20_000);
 });
 
+test('a server that the leader refuses again and again makes no progress, although it receives bytes', () => {
+  const attempts: readonly SeedObservation['connection'][] = [
+    { kind: 'searching' },
+    { kind: 'connected', id: 'second' },
+    { kind: 'connected', id: 'third' },
+  ];
+  const last = attempts.reduce(
+    (track, connection, index) =>
+      trackSeed(track, { ...copying, connection, receivedBytes: (index + 1) * 50e3 }, (index + 1) * 2000),
+    first,
+  );
+  expect(last.movedAt).toBe(0);
+});
+
+test('data that grow after a complete copy are no progress', () => {
+  const whole = trackSeed(first, { ...copying, receivedBytes: 1200e6 }, 10_000);
+  expect(trackSeed(whole, { ...copying, receivedBytes: 1300e6 }, 20_000, 1001e6).movedAt).toBe(10_000);
+});
+
 test('the size is that of all data, where the newest snapshot has only a part of them', () => {
   const early = { ...copying, totalBytes: 1e6 };
   const tracks = new Map([['b', trackSeed(first, early, 10_000, 1000e6)]]);

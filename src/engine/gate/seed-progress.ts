@@ -100,7 +100,9 @@ export function trackSeed(
   const connection: LeaderConnection = answer?.connection ?? { kind: 'unknown' };
   const firstConnection = last.firstConnection ?? (connection.kind === 'connected' ? connection.id : null);
   const gainedBytes = copiedBytes(observation) - last.mostBytes;
-  const hasMoved = gainedBytes > 0 || copiesUncounted(observation, firstConnection);
+  const hasMoved =
+    (gainedBytes > 0 && isSameCopy(before?.observation ?? null, connection)) ||
+    copiesUncounted(observation, firstConnection);
   return {
     at,
     observation,
@@ -122,6 +124,17 @@ function largerSize(first: number | null, second: number | null): number | null 
  */
 function copiedBytes(observation: SeedObservation | null): number {
   return Math.min(observation?.receivedBytes ?? 0, observation?.totalBytes ?? 0);
+}
+
+/**
+ * Whether the bytes since the previous poll can belong to an unfinished copy. A server that the leader refuses also
+ * receives bytes, at each new attempt. And the size of the data grows after a copy, as long as clients write.
+ */
+function isSameCopy(previous: SeedObservation | null, connection: LeaderConnection): boolean {
+  if (previous === null) return true;
+  if ((previous.receivedBytes ?? 0) >= (previous.totalBytes ?? Infinity)) return false;
+  if (connection.kind !== 'connected') return connection.kind === 'unknown';
+  return previous.connection.kind === 'connected' && previous.connection.id === connection.id;
 }
 
 /**

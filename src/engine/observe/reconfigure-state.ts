@@ -23,6 +23,7 @@ import {
   type StageContext,
   type StateReading,
 } from './stage-reading.js';
+import { isGone } from '../../proof/zookeeper/topology.js';
 import { hostUnknown, memberDown, twoLeaders, unexpectedServer } from './state-failures.js';
 
 /** Finds the state of the stage, or refuses with the first observation that matches no state. */
@@ -104,7 +105,7 @@ function readMember(
   address: Address,
   configuration: Ensemble,
 ): ServerReading {
-  if (context.gone?.includes(address) === true && !context.stage.fresh.includes(address)) {
+  if (isGone({ gone: context.gone ?? [], fresh: context.stage.fresh }, address)) {
     const holds = sideOf(context, address, configuration);
     return { kind: 'server', server: { address, holds, running: false, fenced: true, installed: true } };
   }

@@ -54,8 +54,7 @@ export function seedState(
   const ids = [stage.from, stage.ensemble].map((ensemble) => idOf(ensemble, address));
   const leaves = ids[1] === undefined;
   // In a half-done change, a host that leaves can have the seed of an abandoned run.
-  const isOurs =
-    stamp === seeds?.stamp || (leaves && stamp !== null && serverId !== null && serverId >= firstSeedId);
+  const isOurs = stamp === seeds?.stamp || (leaves && isSeedOfAnyRun({ stamp, serverId }));
   if (!isOurs || serverId === null || ids.includes(serverId)) return null;
   const copies = condition.kind === 'serves' || (running && seeds?.started.includes(address) === true);
   const holds = ids[0] === undefined || leaves ? 'nothing' : 'from';
@@ -63,6 +62,11 @@ export function seedState(
     { address, holds, running: false, fenced: false, installed: false },
     copies || leaves ? 'started' : 'interrupted',
   );
+}
+
+/** Whether some run has written this disk, and has given it the id of a seed. */
+export function isSeedOfAnyRun({ stamp, serverId }: Pick<HostObservation, 'stamp' | 'serverId'>): boolean {
+  return stamp !== null && serverId !== null && serverId >= firstSeedId;
 }
 
 /**

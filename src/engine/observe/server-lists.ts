@@ -9,9 +9,9 @@ import {
   sameEnsemble,
 } from '../../model/ensemble.js';
 import type { HalfDoneServer } from '../../planner/plan.js';
-import { firstSeedId } from '../contract/action.js';
 import type { HostObservation } from '../contract/observation.js';
 import { type ClusterSnapshot, leadersOf, servingOf } from './cluster-snapshot.js';
+import { isSeedOfAnyRun } from './seed-state.js';
 import { isFenced } from './stage-reading.js';
 
 /** A server list, and the members that run with it, or would start with it. */
@@ -87,8 +87,7 @@ export function halfDoneServers(
       return { address, holds: before, running: false, fenced: false, installed: true };
     const running = host.running && !down.includes(address);
     const state = { address, running, fenced: isFenced(host) };
-    const isSeed =
-      host.stamp !== null && host.serverId !== idOf(from, address) && (host.serverId ?? 0) >= firstSeedId;
+    const isSeed = isSeedOfAnyRun(host) && host.serverId !== idOf(from, address);
     if (idOf(to, address) === undefined)
       return isSeed
         ? { ...state, running: false, holds: 'nothing', installed: true }
