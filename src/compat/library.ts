@@ -16,7 +16,7 @@ import type { SummaryContext } from '../output/plan/summary.js';
 import type { MeasuredTimes } from '../output/plan/timetable.js';
 import type { Palette } from '../output/text/palette.js';
 import { makePlan as plan } from '../planner/plan-change.js';
-import { type Plan, planSchema } from '../planner/plan.js';
+import { type Finding, type Plan, planSchema, type Stage } from '../planner/plan.js';
 import type { PlanRequest as PlannerRequest, PlanResult } from '../planner/request.js';
 import { checkPlan as check } from '../planner/verify/check-plan.js';
 import { serviceFindings } from '../platforms/dcos/services/service-findings.js';
@@ -37,18 +37,31 @@ export type Consents =
     });
 
 /** A planned change. `parseAddress` has validated all addresses. */
-export interface PlanRequest extends Omit<PlannerRequest, 'consents'> {
+export interface PlanRequest extends Omit<PlannerRequest, 'consents' | 'stageFindings'> {
   readonly consents: Consents;
+  /** What the platform adds to the findings about the stages. */
+  readonly stageFindings?: (stages: readonly ChangeStage[]) => readonly Finding[];
+}
+
+/** `makePlan` never plans a recovery, and the functions of earlier programs do not accept that kind. */
+type ChangeStage = Stage & { readonly kind: Exclude<Stage['kind'], 'recover'> };
+
+function isChangeStage(stage: Stage): stage is ChangeStage {
+  return stage.kind !== 'recover';
 }
 
 /** Plans a change, and proves the plan. Pure. */
-export function makePlan({ consents, ...request }: PlanRequest): PlanResult {
+export function makePlan({ consents, stageFindings, ...request }: PlanRequest): PlanResult {
   const { serviceGate } = request;
   const { allowRenumber, allowOutage } = consents;
   const allowRebuild = (consents.allowCascade ?? consents.allowRebuild) === true;
   const findings: Pick<PlannerRequest, 'stageFindings'> =
     serviceGate === undefined ? {} : { stageFindings: (stages) => serviceFindings(stages, serviceGate) };
-  return plan({ ...findings, ...request, consents: { allowRebuild, allowRenumber, allowOutage } });
+  const own: Pick<PlannerRequest, 'stageFindings'> =
+    stageFindings === undefined
+      ? {}
+      : { stageFindings: (stages) => stageFindings(stages.filter(isChangeStage)) };
+  return plan({ ...findings, ...own, ...request, consents: { allowRebuild, allowRenumber, allowOutage } });
 }
 
 /**
