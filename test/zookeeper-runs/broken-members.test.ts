@@ -104,8 +104,9 @@ test('a half-done replacement is shown, and the printed command finishes it', as
   await beginKilled(lab.home, { begins: 'step-done update' }, args).end;
   const abandoned = (await listRuns(lab.home)).at(-1) ?? '';
   expect(await run(lab.home, 'runs', '--abandon', abandoned)).toMatchObject({ status: 0 });
-  const { lists = [], next = [] } = await status();
+  const { lists = [], next = [], checks } = await status();
   expect(lists.map(({ holders }) => holders.length)).toEqual([1, 2]);
+  expect(JSON.stringify(checks)).not.toContain('--restart');
   const other = await apply('--restart');
   expect(other.status).toBe(5);
   expect(other.err).toContain(next[1]?.command);

@@ -30,6 +30,9 @@ test('the survivor’s data reach two new hosts, after refusals and a kill -9', 
   const args = ['recover', '--cluster', lab.lab.clusterFile, ...twoLost, '--confirm', 'test'];
   const killed = await beginKilled(lab.home, { begins: 'task-acted replace-data' }, args).end;
   expect(killed.signal, killed.err).toBe('SIGKILL');
+  const { out } = await lab.command('status');
+  expect(out).toContain(`succession resume ${(await listRuns(lab.home)).join()}`);
+  expect(out).not.toContain('succession apply');
   const resumed = await run(lab.home, 'resume');
   expect(resumed.status, resumed.err).toBe(0);
   expect(resumed.out).toContain('Kept up to transaction 0x1000000');

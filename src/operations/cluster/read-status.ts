@@ -56,7 +56,7 @@ export async function readStatus(filed: LiveCluster, sources: StatusSources = {}
   const areChecked = servers.toSorted().join() === addressesIn(ensemble).toSorted().join();
   const checks = areChecked ? filedChecks : await readChecks(servers);
   refuseIfAborted(stop);
-  if (checks !== undefined) status = withChecks(status, status.run === null ? checks : duringRun(checks));
+  if (checks !== undefined) status = withChecks(status, adviceFor(status, checks));
   if (services === null) return status;
   const shown = services.members.filter(({ address }) =>
     status.members.some((row) => row.address === address),
@@ -75,10 +75,26 @@ export function statusOf(
   return { ...clusterStatus(name, filed, snapshot, run, null, change), ...refusal };
 }
 
-/** A run stops members on purpose. The advice to start such a member again could give two servers one id. */
-function duringRun(checks: MemberChecks): MemberChecks {
-  const findings = checks.findings.filter(
-    ({ code }) => code !== 'cause-unknown' && code !== 'waits-for-others',
+/** Each check sees only one member. This corrects its advice where the state of the whole ensemble contradicts it. */
+function adviceFor(
+  { run, change, lists, writes, members }: ClusterStatus,
+  checks: MemberChecks,
+): MemberChecks {
+  // A change stops members on purpose. The advice to start such a member again could give two servers one id.
+  if (run !== null || change !== undefined || lists !== undefined) {
+    const findings = checks.findings.filter(
+      ({ code }) => code !== 'cause-unknown' && code !== 'waits-for-others',
+    );
+    return { ...checks, findings };
+  }
+  if (writes === 'yes') return checks;
+  // Without a quorum, `apply` refuses.
+  const stopped = members.filter(({ running }) => running === false).map(({ address }) => address);
+  const remedy = 'if it still has its data, start its service by hand; never start it without data';
+  const findings = checks.findings.map((finding) =>
+    finding.code === 'cause-unknown' && stopped.includes(finding.host ?? '')
+      ? { ...finding, remedy }
+      : finding,
   );
   return { ...checks, findings };
 }

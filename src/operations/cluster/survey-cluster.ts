@@ -8,6 +8,7 @@ import { mayBeHalfDone } from '../../engine/observe/server-lists.js';
 import { type Address, addressesIn, type Ensemble, type Member, sameEnsemble } from '../../model/ensemble.js';
 import { conditionOf } from '../../model/member-condition.js';
 import { changeByJournal, changeByLists, type ChangeUnderWay } from '../../output/status/change-under-way.js';
+import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 
 /** What the cluster file says. */
 export interface FiledCluster {
@@ -91,7 +92,9 @@ async function runUnderWay(
       // The lock can't be read during an election.
       const state = await ports.newestRun();
       const isOver = state?.status === 'finished' || state?.status === 'abandoned';
-      return isOver || state?.stages.length === 0 ? null : state;
+      // A recovery stops the servers before its stage begins.
+      const hasBegun = state !== null && (state.stages.length > 0 || recoveryOf(state.plan) !== null);
+      return hasBegun && !isOver ? state : null;
     }
     case 'free': {
       const leaders = [...snapshot.services.values()].filter(

@@ -357,7 +357,7 @@ function changeNotes({ run, change }: ClusterStatus): readonly string[] {
   if (change === undefined) return [];
   const { joining, left, isFileOutdated } = change;
   return [
-    ...(run === null ? [`The journal of run ${change.run} tells which members to expect.`] : []),
+    ...(run === null ? [`Run ${change.run} has changed the ensemble, and has not ended.`] : []),
     ...(left.length === 0 ? [] : [`${have(left)} left the ensemble.`]),
     ...(joining.length === 0 ? [] : [`${have(joining)} not joined yet.`]),
     ...(isFileOutdated

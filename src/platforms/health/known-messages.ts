@@ -121,13 +121,13 @@ export const knownMessages: readonly KnownMessage[] = [
     cause: 'ZooKeeper refuses its settings',
     remedy: inZooCfg('correct what the log line names'),
   },
-  // Learner. This member can have the only good data, so the remedy must not be a rebuild.
+  // Learner. This member can have the only good data, so a rebuild must not be the first remedy.
   {
     pattern:
       /Leaders epoch, \d+ is less than accepted epoch|Proposed leader epoch \w+ is less than our accepted/,
     cause: 'it has seen a later epoch than the leader',
-    remedy: () =>
-      'keep its disk, and compare the data: either the others have lost theirs, or this disk is from another ensemble',
+    remedy: ({ address }) =>
+      `if newer-data is reported too, keep its disk. Otherwise check that the ensemble serves the data that you expect; then succession apply --rebuild ${address} erases this disk`,
   },
   // FileTxnLog, FileSnap, ZKDatabase and QuorumPeer.loadDataBase.
   {
