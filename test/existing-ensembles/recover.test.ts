@@ -27,7 +27,11 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
     // Only Debian's jars include the command line client.
     const debian = await jarsOf('3.8');
     const packages = await debianPackages([...(services[combination.manager].packages ?? [])]);
-    const lab = await bareHosts('recover', hosts, [packages, debian, ...(jars.here === debian.here ? [] : [jars])]);
+    const lab = await bareHosts('recover', hosts, [
+      packages,
+      debian,
+      ...(jars.here === debian.here ? [] : [jars]),
+    ]);
     onTestFinished(() => lab.end());
     const folder = mkdtempSync(join(lab.home, 'combination-'));
     await startEnsemble(lab, hosts, combination, jars, secure('plain', folder, hosts));

@@ -98,11 +98,10 @@ export function trackSeed(
   };
   const last = before ?? { at, mostBytes: 0, movedAt: at, connectedAt: at, firstConnection: null };
   const connection: LeaderConnection = answer?.connection ?? { kind: 'unknown' };
-  const firstConnection = last.firstConnection ?? (connection.kind === 'connected' ? connection.id : null);
+  const firstConnection = last.firstConnection ?? idOfConnection(connection);
   const gainedBytes = copiedBytes(observation) - last.mostBytes;
   const hasMoved =
-    (gainedBytes > 0 && isSameCopy(before?.observation ?? null, connection)) ||
-    copiesUncounted(observation, firstConnection);
+    (gainedBytes > 0 && isSameCopy(before, connection)) || copiesUncounted(observation, firstConnection);
   return {
     at,
     observation,
@@ -130,11 +129,16 @@ function copiedBytes(observation: SeedObservation | null): number {
  * Whether the bytes since the previous poll can belong to an unfinished copy. A server that the leader refuses also
  * receives bytes, at each new attempt. And the size of the data grows after a copy, as long as clients write.
  */
-function isSameCopy(previous: SeedObservation | null, connection: LeaderConnection): boolean {
+function isSameCopy(before: SeedTrack | undefined, connection: LeaderConnection): boolean {
+  const previous = before?.observation ?? null;
   if (previous === null) return true;
   if ((previous.receivedBytes ?? 0) >= (previous.totalBytes ?? Infinity)) return false;
   if (connection.kind !== 'connected') return connection.kind === 'unknown';
-  return previous.connection.kind === 'connected' && previous.connection.id === connection.id;
+  return idOfConnection(previous.connection) === connection.id;
+}
+
+function idOfConnection(connection: LeaderConnection): string | null {
+  return connection.kind === 'connected' ? connection.id : null;
 }
 
 /**

@@ -21,6 +21,7 @@ command_runs() {
 # process_tree PID: prints the process and all processes below it.
 process_tree() {
   printf '%s ' "$1"
+  # shellcheck disable=SC2013 # Each line is one process id.
   for child in $(grep -ls "^PPid:[[:space:]]*$1\$" /proc/[0-9]*/status | cut -d / -f 3); do process_tree "$child"; done
 }
 
