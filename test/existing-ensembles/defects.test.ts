@@ -42,10 +42,10 @@ describe.skipIf(lacking !== null)(
       const end = await cli('apply', ...change, '--yes', '--no-backup');
       expect(end.status, end.err).toBe(0);
     };
-    const isRefused = async (code: string): Promise<void> => {
+    const isRefused = async (code: string, statuses = [5]): Promise<void> => {
       const before = await processes();
       const end = await cli('apply', '--restart', '--yes');
-      expect(end.status, end.err).toBe(5);
+      expect(statuses, end.err).toContain(end.status);
       expect(end.err).toContain(`(${code})`);
       expect(await processes()).toEqual(before);
     };
@@ -127,7 +127,8 @@ printf '%s\\n' log4j.rootLogger=INFO,out log4j.appender.out=org.apache.log4j.Con
         () => hosts.on('zk1', 'systemctl stop hog'),
       );
       await expect.poll(findings, { timeout: 30_000 }).toMatchObject([{ code: 'no-answer', host: 'zk1' }]);
-      await isRefused('no-answer');
+      // The server closes idle connections, so one check can get through. The check before the stage then stops the run.
+      await isRefused('no-answer', [4, 5]);
       await release();
       await passes('--restart', 'zk1');
     });

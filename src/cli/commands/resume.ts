@@ -40,9 +40,9 @@ export function rollbackCommand(program: Program): Command {
 function continuing(program: Program, name: string, operation: typeof resume): EnvironmentCommand {
   return withNotifyOptions(new EnvironmentCommand(name))
     .argument('[run]', 'name of the run; default: the newest unfinished run')
-    .addOption(repeatable('--down <A>', 'member that can’t be repaired now: stop it, and go on without it'))
-    .addOption(repeatable('--gone <A>', 'member whose machine is lost and stays off: go on without it'))
-    .option('-y, --yes', 'go on after --down without a question; does not include outages and other risks')
+    .addOption(repeatable('--down <A>', 'stop and give up this broken member'))
+    .addOption(repeatable('--gone <A>', 'give up a member that is off for good'))
+    .option('-y, --yes', 'accept --down without a question')
     .option('--confirm <name>', 'name of the cluster, to accept --gone and outages')
     .addOption(ignoreOption())
     .option('--soak <duration>', 'new length of the soak, including the time already watched; 0 ends it')
