@@ -64,7 +64,8 @@ test('each plan of the planner passes, and no stage of it passes as another kind
     }
   };
   fc.assert(fc.property(anyPlan, check), { numRuns: 120, seed: 33 });
-  expect(seen).toEqual(new Set(stageKindSchema.options));
+  // Only `succession recover` plans a recovery.
+  expect(seen).toEqual(new Set(stageKindSchema.exclude(['recover']).options));
 });
 
 test.each<[string, Plan]>([
