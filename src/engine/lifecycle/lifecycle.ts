@@ -333,7 +333,9 @@ async function retakeLock(
   }
   // Another process can have gone on with this run and deleted the probe's nodes, so the ledger in this folder would report
   // lost writes. After a verification the ledger stays: writes that are known to be lost must not be forgotten.
-  const isLedgerOutdated = (mark !== 'own' || isForced) && before.verifiedWrites === null;
+  // A run without a mark has released its lock, or is from the first release, which wrote no marks.
+  const wasReleased = mark === 'none' && !hasChangedCluster(before);
+  const isLedgerOutdated = (mark === 'copied' || wasReleased || isForced) && before.verifiedWrites === null;
   if (isLedgerOutdated) await writing(() => ports.writeProbe.forgetEarlier());
   await markOriginal(folder);
   const { journal, log } = await openLog(ports, folder.journal, before);
