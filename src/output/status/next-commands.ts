@@ -46,10 +46,18 @@ export function commandsAfterStatus(
       silent,
       clusterOption,
     );
-  const broken = missing.filter(
-    ({ running, noAnswer }) => running === false || (running === true && noAnswer === null),
+  return repairs(
+    gone,
+    missing.filter((member) => isBroken(member, status)),
+    clusterOption,
   );
-  return repairs(gone, broken, clusterOption);
+}
+
+/** A server that the leader refuses again and again often closes a connection without an answer. */
+function isBroken({ address, running, noAnswer }: MemberStatus, { checks }: ClusterStatus): boolean {
+  if (running !== true) return running === false;
+  const findings = checks?.findings.filter(({ host }) => host === address) ?? [];
+  return noAnswer === null || findings.some(({ code }) => code === 'no-answer' || code === 'not-serving');
 }
 
 function isSilent({ running, noAnswerCause }: MemberStatus): boolean {
