@@ -52,12 +52,12 @@ export const leftToAll = [
   {
     file: 'test/zookeeper-runs/recover.test.ts',
     tests: [
-      'at every record',
+      'it survives kill -9 at every record',
       'is recovered',
       'with reconfigEnabled',
-      'an observer',
+      'an observer gets the data and the list',
       'serves alone',
-      'a rehearsal',
+      'a rehearsal recovers a lab',
     ],
   },
   { file: 'test/zookeeper-runs/recover-losing-states.test.ts' },
