@@ -151,7 +151,7 @@ test('has the program, its documents and examples; no tests or tools', () => {
       'src/remote/shell/detached-run.sh',
     ]),
   );
-  expect(packed.unpackedSize).toBeLessThan(5_400_000);
+  expect(packed.unpackedSize).toBeLessThan(4_700_000);
 });
 
 test('plans, and proves in threads', () => {

@@ -4,7 +4,6 @@ import { resolve } from 'node:path';
 import * as z from 'zod';
 import { approvalScopes } from '../engine/contract/approvals.js';
 import { withSyncTime } from '../engine/contract/settings.js';
-import { newRunName, runFolder } from '../engine/journal/run-folder.js';
 import type { ClusterSnapshot } from '../engine/observe/cluster-snapshot.js';
 import { commonFields, lineSchema, operate } from './operate.js';
 import type { Operator, Planned } from './operator.js';
@@ -14,10 +13,9 @@ import { reviewChange } from './planning/review-change.js';
 import type { Failed } from './problem.js';
 import { concludeRun, type RunOutcome } from './run/conclude-run.js';
 import { type Declined, hasConsent } from './run/consent.js';
-import { beginRun } from './run/drive-run.js';
+import { announceRun, beginRun } from './run/drive-run.js';
 import { ignoredKinds, ignoreField, notifyFields, productionLoad, taskLossField } from './run/run-choices.js';
 import { soakField, chosenSoakMs, withSoak } from './run/soak-option.js';
-import { makeStateFolder } from './state-folder.js';
 
 const requestSchema = z.strictObject({
   ...commonFields,
@@ -60,9 +58,7 @@ export function apply(options: ApplyOptions, operator: Operator = {}): Promise<A
     const review = { ...change.review, plan: withSoak(change.review.plan, soakMs) };
     if (!(await hasConsent(context, review))) return { kind: 'declined', review };
 
-    makeStateFolder(context.home);
-    const folder = runFolder(context.home, newRunName(Date.now()));
-    await operator.beforeRun?.(folder.run);
+    const folder = await announceRun(context);
     const end = await beginRun(context, {
       purpose: 'apply',
       folder,

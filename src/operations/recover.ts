@@ -2,7 +2,6 @@
 
 import { resolve } from 'node:path';
 import * as z from 'zod';
-import { newRunName, runFolder } from '../engine/journal/run-folder.js';
 import { confirmedRisks } from '../planner/confirmed-risks.js';
 import { clusterFile, readCluster } from './cluster/cluster-file.js';
 import { commonFields, lineSchema, operate } from './operate.js';
@@ -13,9 +12,8 @@ import { planRecovery } from './recovery/plan-recovery.js';
 import { lostHostsOf, recoveryFields, sourceOf } from './recovery/recovery-fields.js';
 import { concludeRun, type RunOutcome } from './run/conclude-run.js';
 import { type Declined, hasConsent } from './run/consent.js';
-import { beginRun } from './run/drive-run.js';
+import { announceRun, beginRun } from './run/drive-run.js';
 import { notifyFields, productionLoad } from './run/run-choices.js';
-import { makeStateFolder } from './state-folder.js';
 
 const requestSchema = z.strictObject({
   ...commonFields,
@@ -52,9 +50,7 @@ export function recover(options: RecoverOptions, operator: Operator = {}): Promi
     if (fields.dryRun) return { kind: 'planned', ...annotated };
     const review = { ...annotated, cluster: cluster.name, risks: confirmedRisks(plan) };
     if (!(await hasConsent(context, review))) return { kind: 'declined', review };
-    makeStateFolder(context.home);
-    const folder = runFolder(context.home, newRunName(Date.now()));
-    await operator.beforeRun?.(folder.run);
+    const folder = await announceRun(context);
     const end = await beginRun(context, {
       purpose: 'apply',
       folder,

@@ -47,8 +47,10 @@ const requestSchema = z.strictObject({
 
 export type ResumeOptions = z.input<typeof requestSchema>;
 
-/** `Declined` comes only after `down` or `gone`. */
-export type ResumeOutcome = RunOutcome | Declined | Failed;
+/** It comes only after `down` or `gone`. Like each other outcome of a run, it names that run. */
+type LossesDeclined = Declined & { readonly run: string };
+
+export type ResumeOutcome = RunOutcome | LossesDeclined | Failed;
 
 /** Continues a run that was paused, stopped or killed. The consent to its plan still holds. With `down` or `gone`, it asks `operator.confirm`. */
 export function resume(options: ResumeOptions = {}, operator: Operator = {}): Promise<ResumeOutcome> {
@@ -68,7 +70,7 @@ async function continueRun(
   context: OperationContext,
   request: z.output<typeof requestSchema>,
   direction: RunDirection,
-): Promise<RunOutcome | Declined> {
+): Promise<RunOutcome | LossesDeclined> {
   const folder = await chooseOpenRun(context, request.run);
   const clusterFile = clusterFileOfRun(folder);
   const state = await readRun(folder);
@@ -110,8 +112,7 @@ async function continueRun(
     // An operation that finds the run busy changes nothing, not even its recipients.
     if (await isWorkedOn(folder.path)) return { kind: 'busy', run: folder.run };
     const losses = await decideOnLosses(context, { cluster, state }, direction, request);
-    if (losses.kind === 'declined') return losses;
-    if (losses.kind === 'refused') return { ...losses, run: folder.run };
+    if (losses.kind !== 'agreed') return { ...losses, run: folder.run };
     await saveRecipients(folder, request);
     const { plan, settings, observers } = losses.state;
     const [onResume, onRollback] = isRecovery ? [resumeRecovery, rollbackRecovery] : [resumeRun, rollbackRun];

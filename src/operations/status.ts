@@ -2,7 +2,6 @@
 
 import * as z from 'zod';
 import { withReachabilityMonitor } from '../clients/reachability-monitor.js';
-import { clusterOptionFor } from '../engine/contract/lost-member.js';
 import { commandsAfterStatus } from '../output/status/next-commands.js';
 import type { ClusterStatus } from '../output/status/status.js';
 import { deadline, deepCheckLimitMs } from './cluster/cluster.js';
@@ -42,7 +41,7 @@ export function status(options: StatusOptions = {}, operator: Operator = {}): Pr
           say: context.say,
           runs: localRuns(context, file),
         });
-        const next = commandsAfterStatus(found, cluster.platform, clusterOptionFor(request.cluster ?? ''));
+        const next = commandsAfterStatus(found, cluster.platform, request.cluster ?? '');
         const kind = isHealthy(found) ? 'healthy' : 'unhealthy';
         return { kind, status: next.length === 0 ? found : { ...found, next } } as const;
       },

@@ -119,19 +119,16 @@ function planFor(request: PlanRequest, change: Change): PlanResult {
   }
   const alternatives = alternativesTo(request, goal.value);
   const unreachable = { policy: request.idPolicy, current, target, alternatives, candidates: blocks.value };
-  const why =
-    request.halfDone !== undefined
-      ? [
-          noOrderFinding(
-            { from: current, to: target },
-            found?.kind === 'unscheduled' ? (found.refuted?.counterexample?.events ?? []) : [],
-          ),
-        ]
-      : found !== null
-        ? [unscheduledFinding(request, found)]
-        : hasRollingChangeBug(request.zookeeper)
-          ? [rollingChangeFinding(request)]
-          : unreachableFindings(unreachable);
+  const why = ((): readonly Finding[] => {
+    if (request.halfDone !== undefined) {
+      const events = found?.kind === 'unscheduled' ? (found.refuted?.counterexample?.events ?? []) : [];
+      return [noOrderFinding({ from: current, to: target }, events)];
+    }
+    if (found !== null) return [unscheduledFinding(request, found)];
+    return hasRollingChangeBug(request.zookeeper)
+      ? [rollingChangeFinding(request)]
+      : unreachableFindings(unreachable);
+  })();
   const single =
     restarts.length + alternatives.length === 0 ? singleMasterFinding(request, target, found) : null;
   const findings = [...(single === null ? why : [single]), ...noted];

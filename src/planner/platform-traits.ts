@@ -40,6 +40,8 @@ export interface Capabilities {
    * The operator can edit server lists by hand, so messages can advise it. On DC/OS, Exhibitor writes them.
    */
   readonly editableServerList: boolean;
+  /** `succession recover` works. It can't where other replicated stores need a recovery of their own, as on DC/OS. */
+  readonly recovery: boolean;
   /** Its clusters can run a plan that was made for another platform, as a test of that plan. */
   readonly foreignPlans: boolean;
   /** A rehearsal on plain servers shows how long the steps take on this platform. */

@@ -51,8 +51,7 @@ function hasOption(owners: readonly Command[], name: string): boolean {
 
 /** The words of a command line after `succession` that the program would refuse. */
 function* unknownWords(line: string): Iterable<string> {
-  // A value right after the name is a list of options, each with a blank in front.
-  const [name = '', ...words] = line.replace(/^([a-z]+)…/, '$1 …').split(' ');
+  const [name = '', ...words] = line.split(' ');
   const command = program.commands.find((one) => one.name() === name);
   if (command === undefined) {
     yield name;

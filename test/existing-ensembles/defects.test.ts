@@ -42,10 +42,10 @@ describe.skipIf(lacking !== null)(
       const end = await cli('apply', ...change, '--yes', '--no-backup');
       expect(end.status, end.err).toBe(0);
     };
-    const isRefused = async (code: string, statuses = [5]): Promise<void> => {
+    const isRefused = async (code: string): Promise<void> => {
       const before = await processes();
       const end = await cli('apply', '--restart', '--yes');
-      expect(statuses, end.err).toContain(end.status);
+      expect(end.status, end.err).toBe(5);
       expect(end.err).toContain(`(${code})`);
       expect(await processes()).toEqual(before);
     };
@@ -119,16 +119,23 @@ printf '%s\\n' log4j.rootLogger=INFO,out log4j.appender.out=org.apache.log4j.Con
     );
 
     test('a member at its limit of connections is named at once', async () => {
-      const hold =
-        'while :; do for n in $(seq 45); do exec {one}<>/dev/tcp/127.0.0.1/2181; done; sleep 0.2; done';
+      // The server closes a connection without a session after some seconds. So each one opens a session, and sends pings.
+      const connect =
+        `0000002c${'00'.repeat(12)}00007530${'00'.repeat(8)}00000010${'00'.repeat(16)}`.replaceAll(
+          /../g,
+          '\\x$&',
+        );
+      const ping = '00000008fffffffe0000000b'.replaceAll(/../g, '\\x$&');
+      const hold = `trap '' PIPE; while :; do for n in $(seq 10); do exec {one}<>/dev/tcp/127.0.0.1/2181; printf '${connect}' >&$one; all="$all $one"; done; for one in $all; do printf '${ping}' >&$one; done 2>/dev/null; sleep 0.5; done`;
       const release = await damage(
         'zk1',
         `systemd-run --unit hog -p LimitNOFILE=60000 bash -c ${quote(hold.replaceAll('$', '$$$$'))}`,
         () => hosts.on('zk1', 'systemctl stop hog'),
       );
       await expect.poll(findings, { timeout: 30_000 }).toMatchObject([{ code: 'no-answer', host: 'zk1' }]);
-      // The server closes idle connections, so one check can get through. The check before the stage then stops the run.
-      await isRefused('no-answer', [4, 5]);
+      await isRefused('no-answer');
+      // It serves its clients, so nothing must advise to erase it.
+      expect((await cli('status')).out).not.toContain('--rebuild');
       await release();
       await passes('--restart', 'zk1');
     });

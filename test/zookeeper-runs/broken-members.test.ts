@@ -62,7 +62,7 @@ async function neverJoins(address: string): Promise<void> {
   await writeFile(join(dataDirectory, 'version-2', 'acceptedEpoch'), '900');
   await shell(commands.start);
   const row = async () => (await status()).members.find((member) => member.address === address);
-  await expect.poll(row, { timeout: 30_000 }).toMatchObject({ running: true, mode: null });
+  await expect.poll(row, { timeout: 30_000 }).toMatchObject({ running: true, mode: null, idle: true });
 }
 
 /** Types a printed command, with the consent to its risks. */

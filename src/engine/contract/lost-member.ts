@@ -30,18 +30,25 @@ function newHostWord(index: number, count: number): string {
   return count === 1 ? 'NEW_HOST' : `NEW_HOST_${index + 1}`;
 }
 
-/** ` --gone zk4 --replace zk4=NEW_HOST` for each machine that is gone. */
-export function replacementOptions(lost: readonly LostMember[]): string {
+/** `--gone zk4 --replace zk4=NEW_HOST` for each machine that is gone. */
+function replacementOptions(lost: readonly LostMember[]): readonly string[] {
   const gone = lost.filter(({ condition }) => condition === 'gone');
-  return gone
-    .map(({ address }, index) => ` --gone ${address} --replace ${address}=${newHostWord(index, gone.length)}`)
-    .join('');
+  return gone.map(
+    ({ address }, index) => `--gone ${address} --replace ${address}=${newHostWord(index, gone.length)}`,
+  );
 }
 
 /** The plan that makes the ensemble whole again: it replaces each machine that is gone, and rebuilds the other servers. */
 export function repairCommand(lost: readonly LostMember[], clusterFile: string): string {
   const rebuilds = lost.flatMap(({ address, condition }) =>
-    condition === 'down' ? [` --rebuild ${address}`] : [],
+    condition === 'down' ? [`--rebuild ${address}`] : [],
   );
-  return `succession apply${replacementOptions(lost)}${rebuilds.join('')}${clusterOptionFor(clusterFile)}`;
+  return (
+    ['succession apply', ...replacementOptions(lost), ...rebuilds].join(' ') + clusterOptionFor(clusterFile)
+  );
+}
+
+/** The recovery that replaces each machine that is gone. */
+export function recoverCommandFor(lost: readonly LostMember[], clusterFile: string): string {
+  return ['succession recover', ...replacementOptions(lost)].join(' ') + clusterOptionFor(clusterFile);
 }

@@ -9,7 +9,6 @@ import { serverReports } from '../../model/server-report.js';
 import { formatList } from '../../model/wording.js';
 import type { ConfirmedRisk } from '../../planner/confirmed-risks.js';
 import type { Plan, Stage } from '../../planner/plan.js';
-import { provedStores } from '../../planner/half-done.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import { isGone } from '../../proof/zookeeper/topology.js';
 import type { Failure } from '../contract/failure.js';
@@ -18,7 +17,7 @@ import type { GivenUp } from '../journal/events.js';
 import { withMembersGivenUp } from '../journal/fold-journal.js';
 import { currentStage, hasChangedCluster, isRollback, type RunState } from '../journal/run-state.js';
 import { noSchedule } from '../loop/decide.js';
-import { idleSteps } from '../loop/observe-and-prove.js';
+import { idleSteps, proofRules } from '../loop/observe-and-prove.js';
 import { type ClusterSnapshot, conditionByPort, takeSnapshot } from '../observe/cluster-snapshot.js';
 import { type ObservePorts, observeStage } from '../observe/observe-stage.js';
 import { hostUnknown } from '../observe/state-failures.js';
@@ -102,8 +101,7 @@ async function proveStage(ports: ReviewPorts, state: RunState, stage: Stage): Pr
   const remaining = stage.ensemble.filter(({ address }) => !isGone(stageState, address));
   if (remaining.length < quorumOf(stage.ensemble.length))
     return { kind: 'refused', failure: noSchedule(stage, stageState) };
-  const replicated = isRollback(state) ? (['zookeeper'] as const) : provedStores(state.plan);
-  const rest = proveRest({ stage, stageState, faults: state.plan.proof.faults, replicated });
+  const rest = proveRest({ ...proofRules(state, stage), stageState });
   if (rest.kind === 'proved') return { kind: 'steps', steps: [...idleSteps(stageState), ...rest.steps] };
   return { kind: 'refused', failure: rest.kind === 'none' ? noSchedule(stage, stageState) : rest.failure };
 }

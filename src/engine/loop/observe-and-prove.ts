@@ -15,7 +15,7 @@ import type { Failure } from '../contract/failure.js';
 import type { GateResult } from '../gate/wait-for-gate.js';
 import { holdBefore, leaderlessBefore, observedState, waitForStage } from '../gate/wait-for-stage.js';
 import type { LoadedList, StepProof } from '../journal/events.js';
-import { isRollback } from '../journal/run-state.js';
+import { isRollback, type RunState } from '../journal/run-state.js';
 import { wrongVersion } from '../observe/check-versions.js';
 import { servingOf } from '../observe/cluster-snapshot.js';
 import { observeStage } from '../observe/observe-stage.js';
@@ -109,6 +109,16 @@ export async function observeAndProve(run: Run, loop: StageLoop): Promise<Round>
   return proveAfterGate(run, loop, reading, gate);
 }
 
+/** What the proof of the remaining steps covers. */
+export function proofRules(
+  state: RunState,
+  stage: Stage,
+): Omit<Parameters<Run['proveRest']>[0], 'stageState'> {
+  // A rollback is proved for ZooKeeper only: the model of the Mesos log has no replica that returns empty.
+  const replicated = isRollback(state) ? (['zookeeper'] as const) : provedStores(state.plan);
+  return { stage, faults: state.plan.proof.faults, replicated };
+}
+
 /** The next step of each member that counts as down, and is not yet. They come before all others, and change no service. */
 export function idleSteps(stageState: StageState): readonly PlannedStep[] {
   return (stageState.idle ?? []).map(({ address: host, step: kind }) => {
@@ -180,9 +190,7 @@ async function proveAfterGate(
 /** Proves the rest of the stage for the faults and stores that the plan was proved for. */
 async function prove(run: Run, stage: Stage, stageState: StageState): Promise<ProvedRest> {
   const state = run.log.state();
-  // A rollback is proved for ZooKeeper only: the model of the Mesos log has no replica that returns empty.
-  const replicated = isRollback(state) ? (['zookeeper'] as const) : provedStores(state.plan);
-  const rules = { stage, faults: state.plan.proof.faults, replicated };
+  const rules = proofRules(state, stage);
   const rest = await run.proveRest({ ...rules, stageState });
   if (rest.kind === 'proved')
     run.proveAhead?.(statesAfter(stageState, rest.steps).map((later) => ({ ...rules, stageState: later })));

@@ -152,7 +152,13 @@ async function explained({ log, platform, signal }: Run, stage: Stage, end: RunE
   return { ...end, failure: await withCauses(platform, end.failure, expected, signal) };
 }
 
-async function runTasks(run: Run, stage: Stage, place: TaskPlace, tasks: readonly Task[]): Promise<RunEnd> {
+/** Does the tasks, and shows the servers of `stage` meanwhile. */
+export async function runTasks(
+  run: Run,
+  stage: Stage,
+  place: TaskPlace,
+  tasks: readonly Task[],
+): Promise<RunEnd> {
   const end = await showServicesDuring(run, stage, () => doTasks(run, place, tasks));
   switch (end.kind) {
     case 'done':

@@ -9,12 +9,11 @@ import { goneIn } from '../../planner/stage-state.js';
 import { restartWorkOf } from '../../planner/work/stage-work.js';
 import type { Failure, FailureCode } from '../contract/failure.js';
 import {
-  clusterOptionFor,
   lossOptions,
   type LostMember,
   type OfferedCommand,
+  recoverCommandFor,
   repairCommand,
-  replacementOptions,
 } from '../contract/lost-member.js';
 import type { HostObservation } from '../contract/observation.js';
 import {
@@ -33,6 +32,7 @@ import {
   leadersOf,
   takeSnapshot,
 } from '../observe/cluster-snapshot.js';
+import { runningWithoutService } from '../observe/idle-members.js';
 import type { ObservePorts } from '../observe/observe-stage.js';
 
 /** The command that continues a run. */
@@ -110,12 +110,15 @@ function lossOf(
   if (last?.step.host === address && (last.result === 'failed' || isNew))
     return [{ address, condition: 'down' }];
   if (!shouldRun(state, stage, host)) return [];
-  // Without a leader no member serves, so that says nothing about one that runs.
-  // And a member can't follow a leader that its server list does not have yet.
-  const canFollow = leadersOf(snapshot.services).some(
-    (leader) => idOf(host.ensemble ?? [], leader) !== undefined,
+  return kind === 'stopped' || failsToFollow(snapshot, host) ? [{ address, condition: 'down' }] : [];
+}
+
+/** False for a member whose server list does not have the leader yet: it can't follow before its own step. */
+function failsToFollow(snapshot: ClusterSnapshot, { address, ensemble }: HostObservation): boolean {
+  const knowsLeader = leadersOf(snapshot.services).some(
+    (leader) => idOf(ensemble ?? [], leader) !== undefined,
   );
-  return kind === 'stopped' || canFollow ? [{ address, condition: 'down' }] : [];
+  return knowsLeader && runningWithoutService(snapshot, [address]).length > 0;
 }
 
 /** False for a member that has left, and for one that a later step starts. */
@@ -203,12 +206,11 @@ export function lastResorts(state: RunState, lost: readonly LostMember[]): reado
   return [abandon, ...recovery(state, lost)];
 }
 
-/** On DC/OS, other replicated stores need their own recovery. */
 function recovery({ plan, clusterFile }: RunState, lost: readonly LostMember[]): readonly OfferedCommand[] {
-  if (traitsOf(plan.platform).replicated.some((store) => store !== 'zookeeper')) return [];
+  if (!traitsOf(plan.platform).capabilities.recovery) return [];
   return [
     {
-      command: `succession recover${replacementOptions(lost)}${clusterOptionFor(clusterFile)}`,
+      command: recoverCommandFor(lost, clusterFile),
       purpose: 'if no quorum can serve again, start anew from the best disk',
     },
   ];

@@ -1,5 +1,6 @@
 // Executes a recovery from its first stop on: the platform's tasks, a gate, the cluster's lock, and the last checks.
 
+import { clusterOptionFor } from '../contract/lost-member.js';
 import { addressesIn } from '../../model/ensemble.js';
 import { invariant } from '../../model/invariant.js';
 import type { Stage } from '../../planner/plan.js';
@@ -8,16 +9,13 @@ import type { ClusterLock, LockHolder } from '../contract/cluster-lock.js';
 import type { Expectation } from '../contract/expectation.js';
 import type { Failure } from '../contract/failure.js';
 import type { Task } from '../contract/task.js';
-import type { TaskPlace } from '../contract/task-data.js';
 import { type GateResult, waitForGate } from '../gate/wait-for-gate.js';
 import { writing } from '../journal/journal.js';
 import { describeHolder, heldLock, unanswered } from '../lock/held-lock.js';
-import { areWritesVerified, leaveCluster } from '../loop/run-plan.js';
+import { areWritesVerified, leaveCluster, runTasks } from '../loop/run-plan.js';
 import { withCauses } from '../observe/failure-causes.js';
-import { interruptionOf, pausedBy, recordEnd, type Run, type RunEnd } from '../run/run.js';
-import { doTasks } from '../tasks/run-tasks.js';
+import { pausedBy, recordEnd, type Run, type RunEnd } from '../run/run.js';
 import { verifyWrites } from '../tasks/verify-writes.js';
-import { showServicesDuring } from '../tasks/wait-for-approval.js';
 import { lockAfterStart } from './recovery-lock.js';
 
 /** A run whose `lock` relies on the marks on the hosts. It takes `clusterLock` for `holder` when a quorum serves. */
@@ -172,17 +170,10 @@ async function takeClusterLock(run: RecoveryRun): Promise<RunEnd> {
     next: ['let that run finish, then resume the recovery'],
     commands: [
       {
-        command: `succession runs --abandon ${by.run} --cluster ${run.log.state().clusterFile}`,
+        command: `succession runs --abandon ${by.run}${clusterOptionFor(run.log.state().clusterFile)}`,
         purpose: 'or end that run first',
       },
     ],
   };
   return { kind: 'stopped', failure };
-}
-
-async function runTasks(run: Run, stage: Stage, place: TaskPlace, tasks: readonly Task[]): Promise<RunEnd> {
-  const end = await showServicesDuring(run, stage, () => doTasks(run, place, tasks));
-  if (end.kind === 'done') return finished;
-  if (end.kind === 'failed') return { kind: 'stopped', failure: end.failure };
-  return pausedBy(interruptionOf(run) === 'pause' ? 'pause' : 'abort');
 }

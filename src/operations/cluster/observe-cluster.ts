@@ -56,8 +56,8 @@ export interface PlanningFacts {
   readonly idle?: readonly Address[];
   /** The list that the plan leads to, if members have both `current` and this one. */
   readonly halfDoneTarget?: Ensemble;
-  /** Those of `down` that have no data. */
-  readonly withoutData?: readonly Address[];
+  /** Those of `down` that can't start as they are: they have no data, or not the present server list. */
+  readonly unstartable?: readonly Address[];
   /** Those of `down` that have neither data nor a `myid`. */
   readonly empty?: readonly Address[];
   /** Members that do not answer: neither the server nor its host. */
@@ -222,6 +222,8 @@ export function planningFacts(
   });
   const observers = observersIn(snapshot, cluster.ensemble);
   const idle = runningWithoutService(snapshot, addressesIn(cluster.ensemble));
+  // With `reconfigEnabled=true`, a server learns the present list from the leader.
+  const reconfigure = reconfigurableHost(snapshot) !== null;
   const stoppedWhere = (holds: (host: HostObservation) => boolean): readonly Address[] =>
     addressesIn(cluster.ensemble).filter((address) => {
       const host = snapshot.hosts.get(address);
@@ -236,7 +238,7 @@ export function planningFacts(
     current: cluster.ensemble,
     leader: leaders.length === 1 ? (leaders[0] ?? null) : null,
     zookeeper: versions[0] ?? cluster.zookeeperVersion,
-    reconfigure: reconfigurableHost(snapshot) !== null,
+    reconfigure,
     quorumKerberos: [...snapshot.hosts.values()].some(
       (host) => host.kind === 'observed' && host.quorumKerberos === true,
     ),
@@ -255,7 +257,9 @@ export function planningFacts(
       return (service && closedPort(service, snapshot)) ?? [];
     }),
     unchecked: unmonitoredWords([...snapshot.services.values()]),
-    withoutData: stoppedWhere(({ hasData }) => !hasData),
+    unstartable: stoppedWhere(
+      ({ hasData, ensemble }) => !hasData || (!reconfigure && !sameEnsemble(ensemble ?? [], current)),
+    ),
     empty: stoppedWhere(({ hasData, serverId }) => !hasData && serverId === null),
     down: stoppedWhere(() => true),
   };

@@ -11,7 +11,7 @@ import { formatList } from '../../model/wording.js';
 import { withDuration } from '../../output/plan/timetable.js';
 import { silenceWords } from '../../output/status/silence.js';
 import type { MeasuredElections } from '../../planner/durations.js';
-import { planWithEmptyMembers } from '../../planner/empty-members.js';
+import { planWithUnstartable } from '../../planner/unstartable-members.js';
 import type { Plan } from '../../planner/plan.js';
 import type { PlannedTasks } from '../../planner/planned-tasks.js';
 import { traitsOf } from '../../planner/platform-traits.js';
@@ -226,7 +226,7 @@ export function planRequested(
     ...halfDoneRequest(live),
   };
   const result = calculating(context, (onStage) =>
-    planWithEmptyMembers({ ...planRequest, onStage }, live.withoutData ?? []),
+    planWithUnstartable({ ...planRequest, onStage }, live.unstartable ?? []),
   );
   if (result.kind !== 'invalid') return result;
   throw new ProblemError({ kind: 'invalid-change', findings: result.findings });

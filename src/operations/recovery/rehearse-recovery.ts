@@ -4,7 +4,6 @@ import { serverReach } from '../../clients/zookeeper/access.js';
 import { makeNode, statNode, syncServer } from '../../clients/zookeeper/client.js';
 import { withConnection } from '../../clients/zookeeper/connection.js';
 import { settingsFor } from '../../engine/contract/settings.js';
-import { newRunName, runFolder } from '../../engine/journal/run-folder.js';
 import { orderServer } from '../../lab/processes/lab.js';
 import { type Address, addressesIn, type Ensemble, type IdPolicy } from '../../model/ensemble.js';
 import { invariant } from '../../model/invariant.js';
@@ -18,9 +17,8 @@ import { badInput } from '../problem.js';
 import { distributionFor, LINGER_MS, rehearsalLab, removeLab } from '../rehearsal/rehearsal-lab.js';
 import type { Rehearsed } from '../rehearsal/rehearsed.js';
 import { concludeRun } from '../run/conclude-run.js';
-import { beginRun } from '../run/drive-run.js';
+import { announceRun, beginRun } from '../run/drive-run.js';
 import type { RunChoices } from '../run/run-choices.js';
-import { makeStateFolder } from '../state-folder.js';
 import { planRecovery } from './plan-recovery.js';
 
 /** The ensemble of the lab, and what happens to it. */
@@ -57,9 +55,7 @@ export async function rehearseRecovery(
   if (survivor === undefined)
     throw badInput('A rehearsal needs a surviving disk.', '  Leave out --gone for one server.');
   const distribution = await distributionFor(scene.zookeeper);
-  makeStateFolder(context.home);
-  const folder = runFolder(context.home, newRunName(Date.now()));
-  await context.operator.beforeRun?.(folder.run);
+  const folder = await announceRun(context);
   const spareAddresses = [
     ...new Set([...addressesIn(observers), ...replacements.map(({ added }) => added)]),
   ].filter((address) => !addressesIn(ensemble).includes(address));

@@ -1,6 +1,5 @@
 // A rehearsal on real ZooKeeper servers.
 
-import { newRunName, runFolder } from '../../engine/journal/run-folder.js';
 import { settingsFor } from '../../engine/contract/settings.js';
 import type { LabOptions } from '../../lab/processes/lab.js';
 import { labInstallCommand, offerVersions } from '../../lab/processes/lab-versions.js';
@@ -10,9 +9,8 @@ import { isByReconfiguration, stageOf, upgradeWorkOf } from '../../planner/work/
 import { liveZookeeper } from '../../platforms/zookeeper/live-cluster.js';
 import type { OperationContext } from '../operate.js';
 import { concludeRun } from '../run/conclude-run.js';
-import { beginRun } from '../run/drive-run.js';
+import { announceRun, beginRun } from '../run/drive-run.js';
 import type { RunChoices } from '../run/run-choices.js';
-import { makeStateFolder } from '../state-folder.js';
 import { distributionFor, LINGER_MS, rehearsalLab, removeLab } from './rehearsal-lab.js';
 import type { Rehearsed } from './rehearsed.js';
 
@@ -27,9 +25,7 @@ export async function rehearseOnLab(
   setting: ServerSetting,
   choices: RunChoices,
 ): Promise<Rehearsed> {
-  makeStateFolder(context.home);
-  const folder = runFolder(context.home, newRunName(Date.now()));
-  await context.operator.beforeRun?.(folder.run);
+  const folder = await announceRun(context);
   const plan = withLabInstall(given);
   const { from, to } = plan.observers ?? noObservers;
   const hosts = addressesIn(plan.from, ...plan.stages.map((stage) => stage.ensemble), from, to);

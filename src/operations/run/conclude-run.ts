@@ -35,7 +35,7 @@ export type RunOutcome = { readonly run: string } & (
   | { readonly kind: 'busy' }
   /** The run had finished before, or was abandoned. */
   | { readonly kind: 'already-over'; readonly state: RunState }
-  /** For `rollback`: the run has no incomplete stage, and all members serve. */
+  /** For `rollback`: the run has no incomplete change. */
   | { readonly kind: 'nothing-to-undo' }
   /** For `rollback`: the run was a recovery that had not stopped a server yet. It has ended. */
   | { readonly kind: 'recovery-given-up' }

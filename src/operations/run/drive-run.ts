@@ -6,7 +6,7 @@ import type { ApprovalScope } from '../../engine/contract/approvals.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
 import type { RunSettings } from '../../engine/contract/settings.js';
 import type { Purpose, SimulationFacts } from '../../engine/journal/events.js';
-import type { RunFolder } from '../../engine/journal/run-folder.js';
+import { newRunName, type RunFolder, runFolder } from '../../engine/journal/run-folder.js';
 import { type LifecycleEnd, type RunPorts, startRun } from '../../engine/lifecycle/lifecycle.js';
 import { proveRest } from '../../engine/run/prove-rest.js';
 import type { Simulation } from '../../lab/simulation/simulation.js';
@@ -21,6 +21,7 @@ import { knownAddresses, withoutBackup, withTransport } from '../cluster/cluster
 import type { OperationContext } from '../operate.js';
 import type { RunProgress } from '../operator.js';
 import { withProver } from '../proof/prove-ahead.js';
+import { makeStateFolder } from '../state-folder.js';
 import { commit, version } from '../version.js';
 import { approvalChannel } from './approval-channel.js';
 import { liveFile } from './live-file.js';
@@ -63,6 +64,14 @@ export interface RunToBegin extends RunSetup {
 
 /** What the engine does with its ports: start, resume or roll back. */
 type EngineWork = (ports: RunPorts) => Promise<LifecycleEnd>;
+
+/** Gives a new run its name, and tells that to the operator. Throws if the state folder can't be made. */
+export async function announceRun({ home, operator }: OperationContext): Promise<RunFolder> {
+  makeStateFolder(home);
+  const folder = runFolder(home, newRunName(Date.now()));
+  await operator.beforeRun?.(folder.run);
+  return folder;
+}
 
 /**
  * Writes the folder of a new run, and drives the run. `afterFirstEnd` can drive it further with the same

@@ -269,13 +269,9 @@ function hostReports(state: RunState, picture: EnsemblePicture | null): RunRepor
     if (id === undefined || (taken.length === 0 && idBefore === null && idAfter === null)) return [];
     const wasObserver = idOf(from, address) !== undefined && idAfter === null;
     const isLost = state.lost.some((member) => member.address === address);
-    const mode = isLost
-      ? null
-      : idOf(observers, address) !== undefined
-        ? 'observer'
-        : wasObserver
-          ? null
-          : modes.get(address);
+    const isObserver = idOf(observers, address) !== undefined;
+    const isSilent = isLost || (wasObserver && !isObserver);
+    const mode = isSilent ? null : isObserver ? 'observer' : modes.get(address);
     return {
       address,
       id,

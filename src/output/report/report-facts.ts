@@ -107,8 +107,9 @@ function gapWords({ total: { unavailableMs, longestGapMs }, availability }: RunR
   return `${gaps > 0 ? `in ${countWords(gaps, 'gap')}, ` : ''}at most ${duration(longestGapMs)} at a time`;
 }
 
-function dataAnswer({ run, verifiedWrites, total, tasks }: RunReport): Answer {
-  const backup = backupWords(run, tasks);
+function dataAnswer({ run, purpose, verifiedWrites, total, tasks }: RunReport): Answer {
+  // The servers of a rehearsal are deleted with their backups.
+  const backup = purpose === 'apply' ? backupWords(run, tasks) : '';
   if (verifiedWrites === null)
     return {
       text: 'Not verified yet',

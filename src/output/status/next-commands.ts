@@ -1,9 +1,11 @@
 // The commands that lead from what `status` has found to a whole ensemble.
 
 import {
+  clusterOptionFor,
   type LostMember,
   type OfferedCommand,
-  replacementOptions,
+  recoverCommandFor,
+  repairCommand,
 } from '../../engine/contract/lost-member.js';
 import { addressesIn } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
@@ -15,8 +17,9 @@ import type { ClusterStatus, MemberStatus } from './status.js';
 export function commandsAfterStatus(
   status: ClusterStatus,
   platform: string,
-  clusterOption: string,
+  clusterFile: string,
 ): readonly OfferedCommand[] {
+  const clusterOption = clusterOptionFor(clusterFile);
   const { members, conflicts, lists = [], writes, leader, checks } = status;
   if (conflicts.some(({ kind }) => kind === 'two-leaders'))
     return [{ command: 'succession explain two-leaders', purpose: 'find out which side to stop' }];
@@ -36,28 +39,22 @@ export function commandsAfterStatus(
     (writes === 'no' || members.some(({ running }) => running !== null)) &&
     members.every(({ mode }) => mode === null) &&
     members.every(({ running, noAnswer }) => running !== true || noAnswer === null);
-  if (hasLostQuorum) return [...ofRun, ...recovery(platform, gone, clusterOption)];
+  if (hasLostQuorum) return [...ofRun, recovery(platform, gone, clusterFile)];
   // The data of one member are newer than the leader's. Its finding names the only safe commands.
-  if (run !== null || writes !== 'yes' || checks?.findings.some(({ code }) => code === 'newer-data') === true)
-    return ofRun;
+  const hasNewerData = checks?.findings.some(
+    ({ code, effect }) => code === 'newer-data' && effect !== 'unchecked',
+  );
+  if (run !== null || writes !== 'yes' || hasNewerData === true) return ofRun;
   if (lists.length > 0)
     return targetCommands(
       lists.map(({ list }) => list),
       silent,
       clusterOption,
     );
-  return repairs(
-    gone,
-    missing.filter((member) => isBroken(member, status)),
-    clusterOption,
-  );
-}
-
-/** A server that the leader refuses again and again often closes a connection without an answer. */
-function isBroken({ address, running, noAnswer }: MemberStatus, { checks }: ClusterStatus): boolean {
-  if (running !== true) return running === false;
-  const findings = checks?.findings.filter(({ host }) => host === address) ?? [];
-  return noAnswer === null || findings.some(({ code }) => code === 'no-answer' || code === 'not-serving');
+  const down = missing
+    .filter(({ running, idle }) => running === false || idle === true)
+    .map(({ address }): LostMember => ({ address, condition: 'down' }));
+  return repairs(gone, down, clusterFile);
 }
 
 function isSilent({ running, noAnswerCause }: MemberStatus): boolean {
@@ -78,41 +75,35 @@ function runCommands(run: string, isLockKnown: boolean, clusterOption: string): 
   ];
 }
 
-function recovery(
-  platform: string,
-  gone: readonly LostMember[],
-  clusterOption: string,
-): readonly OfferedCommand[] {
-  const isPlain = traitsOf(platform).replicated.every((store) => store === 'zookeeper');
-  return [
-    {
-      command: `succession recover${isPlain ? replacementOptions(gone) : ''}${clusterOption}`,
-      purpose: `if too few members can start with their own data, ${isPlain ? 'start anew from the best disk' : 'learn what a recovery needs'}`,
-    },
-  ];
+function recovery(platform: string, gone: readonly LostMember[], clusterFile: string): OfferedCommand {
+  const condition = 'if too few members can start with their own data';
+  return traitsOf(platform).capabilities.recovery
+    ? {
+        command: recoverCommandFor(gone, clusterFile),
+        purpose: `${condition}, start anew from the best disk`,
+      }
+    : { command: recoverCommandFor([], clusterFile), purpose: `${condition}, learn what a recovery needs` };
 }
 
 function repairs(
   gone: readonly LostMember[],
-  broken: readonly MemberStatus[],
-  clusterOption: string,
+  down: readonly LostMember[],
+  clusterFile: string,
 ): readonly OfferedCommand[] {
-  const apply = (options: string): string =>
-    `succession apply${replacementOptions(gone)}${options}${clusterOption}`;
-  const names = formatList([...gone, ...broken].map(({ address }) => address));
-  if (gone.length + broken.length === 0) return [];
-  const rebuild = apply(broken.map(({ address }) => ` --rebuild ${address}`).join(''));
-  if (gone.length > 0)
-    return [
-      {
-        command: rebuild,
-        purpose: `if ${formatList(gone.map(({ address }) => address))} ${gone.length === 1 ? 'is' : 'are'} gone for good, replace ${gone.length === 1 ? 'it' : 'them'}`,
-      },
-    ];
-  return [
-    {
-      command: rebuild,
-      purpose: `if ${names} can't serve again with the present data, copy the leader's data`,
-    },
+  const purposes = [
+    ...(gone.length === 0
+      ? []
+      : [
+          `if ${namesOf(gone)} ${gone.length === 1 ? 'is' : 'are'} gone for good, replace ${gone.length === 1 ? 'it' : 'them'}`,
+        ]),
+    ...(down.length === 0
+      ? []
+      : [`if ${namesOf(down)} can't serve again with the present data, copy the leader's data`]),
   ];
+  if (purposes.length === 0) return [];
+  return [{ command: repairCommand([...gone, ...down], clusterFile), purpose: purposes.join('; and ') }];
+}
+
+function namesOf(lost: readonly LostMember[]): string {
+  return formatList(lost.map(({ address }) => address));
 }

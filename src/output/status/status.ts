@@ -1,5 +1,6 @@
 // The status of a cluster: its members, their services, and contradictions between them.
 
+import { runningWithoutService } from '../../engine/observe/idle-members.js';
 import * as z from 'zod';
 import { type Ensemble, idOf, sameEnsemble } from '../../model/ensemble.js';
 import { familyOf } from '../../model/family.js';
@@ -37,6 +38,8 @@ const memberSchema = z.object({
   zxid: z.string().nullable(),
   version: z.string().nullable(),
   running: z.boolean().nullable(),
+  /** True: it runs, and certainly does not follow the leader. Absent: it does, or that is not known. */
+  idle: z.literal(true).optional(),
   enabled: z.boolean().nullable(),
   /** Why the host or the server did not answer; null when both did. */
   noAnswer: z.string().nullable(),
@@ -142,9 +145,11 @@ export function clusterStatus(
   const isAlone = snapshot.services.get(leader ?? '')?.mode === 'standalone';
   const ensemble = isAlone || others.length > 0 ? expected : health.list;
   const observers = observersIn(snapshot, ensemble);
-  const members = [...snapshot.services.values()].map((service) =>
-    memberStatus(service, snapshot, ensemble, observers),
-  );
+  const idle = runningWithoutService(snapshot, [...snapshot.services.keys()]);
+  const members = [...snapshot.services.values()].map((service): MemberStatus => ({
+    ...memberStatus(service, snapshot, ensemble, observers),
+    ...(idle.includes(service.address) ? { idle: true } : {}),
+  }));
   const { joining, left } = change === null ? { joining: [], left: [] } : absentHosts(change, members);
   const takesPart = (member: MemberStatus): boolean =>
     member.id !== null || member.running === true || ![...joining, ...left].includes(member.address);
@@ -357,7 +362,7 @@ function changeNotes({ run, change }: ClusterStatus): readonly string[] {
   if (change === undefined) return [];
   const { joining, left, isFileOutdated } = change;
   return [
-    ...(run === null ? [`Run ${change.run} has changed the ensemble, and has not ended.`] : []),
+    ...(run === null ? [`These are the members after the steps that run ${change.run} has made.`] : []),
     ...(left.length === 0 ? [] : [`${have(left)} left the ensemble.`]),
     ...(joining.length === 0 ? [] : [`${have(joining)} not joined yet.`]),
     ...(isFileOutdated

@@ -151,12 +151,12 @@ function lostQuorumRemedy({ down = [], gone = [], change, platform }: PlanReques
   const canStart = new Set(down.filter((address) => !gone.includes(address))).size >= missing;
   const replaced = change.kind === 'edits' ? change.replace.filter(({ old }) => gone.includes(old)) : [];
   const options = [
-    ...gone.map((address) => ` --gone ${address}`),
-    ...replaced.map((item) => ` --replace ${item.old}=${item.new}`),
+    ...gone.map((address) => `--gone ${address}`),
+    ...replaced.map((item) => `--replace ${item.old}=${item.new}`),
   ];
-  const recovery = traitsOf(platform).replicated.includes('mesos-log')
-    ? 'read docs/how-to/lost-quorum-on-dcos.md'
-    : `start anew from the best disk: \`succession recover${options.join('')}\``;
+  const recovery = traitsOf(platform).capabilities.recovery
+    ? `start anew from the best disk: \`${['succession recover', ...options].join(' ')}\``
+    : 'read docs/how-to/lost-quorum-on-dcos.md';
   return canStart
     ? `Start at least ${missing} of them with their data, then plan again. ${emptyQuorumWarning} If that is impossible, ${recovery}.`
     : `${capital(recovery)}. ${emptyQuorumWarning}`;

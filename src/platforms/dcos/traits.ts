@@ -56,6 +56,7 @@ export const dcosTraits: PlatformTraits = {
     restartOptions: false,
     configurationRollOut: true,
     revertServerList: false,
+    recovery: false,
     editableServerList: false,
     foreignPlans: false,
     rehearsalTimes: false,

@@ -17,6 +17,7 @@ export const zookeeperTraits: PlatformTraits = {
     restartOptions: true,
     configurationRollOut: false,
     revertServerList: true,
+    recovery: true,
     editableServerList: true,
     foreignPlans: true,
     rehearsalTimes: true,

@@ -122,8 +122,8 @@ async function leadOn(trial: Trial, way: (typeof ways)[number], mend: () => void
   for (const act of way) {
     if (act === 'mend') mend();
     else end = await trial[act]();
-    // A run that has changed nothing leaves the trouble to the operator.
-    if (end.kind === 'nothing-to-undo' && done(trial).length === 0) mend();
+    // A run that has changed nothing and has released the lock leaves the trouble to the operator.
+    if (end.kind === 'nothing-to-undo' && done(trial).length === 0 && trial.cluster.held.by === null) mend();
     if (end.kind === 'finished' || end.kind === 'nothing-to-undo') return end;
   }
   if ((end.kind !== 'refused' && end.kind !== 'stopped') || end.failure.next.length === 0) return end;

@@ -1,5 +1,6 @@
 // Finds the data that the operator has asked for, or says which choice the operator must make.
 
+import type { OfferedCommand } from '../../../engine/contract/lost-member.js';
 import type { Failure } from '../../../engine/contract/failure.js';
 import { formatList } from '../../../model/wording.js';
 import { chooseDisk, type DiskChoice, rankedDisks } from '../../../planner/recovery/choose-disk.js';
@@ -167,9 +168,7 @@ async function findFolder(search: SourceSearch, path: string): Promise<FoundSour
   return { kind: 'found', source: { kind: 'folder', path, last, bytes }, content };
 }
 
-type Option = NonNullable<Failure['commands']>[number];
-
-function option({ request }: SourceSearch, source: WantedSource, purpose: string): Option {
+function option({ request }: SourceSearch, source: WantedSource, purpose: string): OfferedCommand {
   return { command: recoverCommandLine({ ...request, source }), purpose };
 }
 
@@ -177,7 +176,7 @@ function disksOf({ survivors }: SourceSearch): readonly Disk[] {
   return survivors.map(({ content }) => content.disk);
 }
 
-function diskOptions(search: SourceSearch): readonly Option[] {
+function diskOptions(search: SourceSearch): readonly OfferedCommand[] {
   const disks = rankedDisks(disksOf(search)).map(({ host }) =>
     option(search, { kind: 'disk', host }, `give all servers the data of ${host}`),
   );
@@ -188,7 +187,7 @@ function diskOptions(search: SourceSearch): readonly Option[] {
 const shownBackups = 3;
 
 /** The newest backups. The name of a run begins with its time. */
-function backupOptions(search: SourceSearch, except?: string): readonly Option[] {
+function backupOptions(search: SourceSearch, except?: string): readonly OfferedCommand[] {
   const runs = new Set([...search.survivors, ...search.others].flatMap(({ place }) => place.backup));
   return [...runs]
     .filter((run) => run !== except)
@@ -204,7 +203,7 @@ function refusal(
   search: SourceSearch,
   message: string,
   next: readonly string[],
-  commands: readonly Option[],
+  commands: readonly OfferedCommand[],
   disks: readonly Disk[] = disksOf(search),
 ): FoundSource {
   const expected = 'one set of data that all servers can get';
