@@ -24,6 +24,7 @@ export type Change =
   | { readonly kind: 'target'; readonly addresses: readonly Address[] }
   | { readonly kind: 'target-with-ids'; readonly members: readonly Member[] }
   | RestartRequest
+  | RebootRequest
   | Edits;
 
 /** Restarts that change no server list. */
@@ -42,6 +43,17 @@ export interface RestartRequest {
     /** Lines that each `zoo.cfg` gets. */
     readonly settings?: Readonly<Record<string, string>>;
   };
+}
+
+/** Reboots of the hosts, one after the other. */
+export interface RebootRequest {
+  readonly kind: 'reboot';
+  /** Members and observers. Empty: all of them. */
+  readonly members: readonly Address[];
+  /** A shell command for each host, if any. It runs after the stop of the server, and before the reboot. */
+  readonly whileStopped: string | null;
+  /** How long a host may take to return. */
+  readonly limitMs: number;
 }
 
 /** Target of a change. */
@@ -91,22 +103,21 @@ function resolveVoters(
   const observerIds = observers.map((observer) => observer.id);
   if (change.kind === 'target') return resolveTarget(current, policy, change.addresses, observerIds);
   if (change.kind === 'target-with-ids') return resolveMembers(policy, change.members);
-  if (change.kind === 'restart') return resolveRestarts(current, change.members, observers);
+  if (change.kind === 'restart' || change.kind === 'reboot')
+    return resolveRestarts(current, change, observers);
   return resolveEdits(current, policy, change, observers);
 }
 
 function resolveRestarts(
   current: Ensemble,
-  named: readonly Address[],
+  { kind, members: named }: RestartRequest | RebootRequest,
   observers: readonly Member[],
 ): Checked<VoterGoal> {
   const servers = [...current, ...observers];
   const unknown = named.flatMap((address, index) =>
-    idOf(servers, address) === undefined
-      ? [unknownMember(servers, address, itemPlace('restart', index))]
-      : [],
+    idOf(servers, address) === undefined ? [unknownMember(servers, address, itemPlace(kind, index))] : [],
   );
-  const faults = [...unknown, ...duplicateAddresses(named, 'restart')];
+  const faults = [...unknown, ...duplicateAddresses(named, kind)];
   if (faults.length > 0) return { ok: false, faults };
   const restarts = named.length > 0 ? named : servers.map(({ address }) => address);
   return { ok: true, value: { target: current, rebuilds: [], restarts } };

@@ -3,6 +3,7 @@
 import { familyOf, type ZooKeeperFamily } from '../model/family.js';
 import type { Expected, Plan, Stage, Step } from './plan.js';
 import { type PlatformTraits, type StartTimes, traitsOf } from './platform-traits.js';
+import { reboots, usualRebootMs } from './reboots.js';
 import { slowElectionMs, slowElections } from './slow-elections.js';
 import { assumedServiceGate } from './supervised/mesos-masters.js';
 import { type Outages, outagesOf } from './supervised/outages.js';
@@ -63,7 +64,9 @@ export function expectedTimes(
         delayMs,
       ),
     };
-  const outagesWith = (start: StartTimes): Outages => {
+  const bootMs = reboots({ stages }) ? usualRebootMs : 0;
+  const outagesWith = ({ zookeeperMs, reportedMs }: StartTimes): Outages => {
+    const start = { zookeeperMs: zookeeperMs + bootMs, reportedMs: reportedMs + bootMs };
     const outages = outagesOf(stages, { timing, gate, electionMs: usualMs, start });
     return { ...outages, unavailableMs: outages.unavailableMs + delayMs };
   };
@@ -92,7 +95,11 @@ function unavailableMs(
     const leaderless = step.leader === null || stage.steps[index - 1]?.leader === null;
     // A gate holds where a server has started and no leader is expected.
     const gateMs = step.kind === 'stop' || step.kind === 'fence' ? 0 : holdMs;
-    return sum + (leaderless ? stepMs[step.kind] + gateMs : stepGapMs(step, oneMs));
+    const bootMs =
+      step.kind === 'restart' && step.failureTolerance < 0 && reboots({ stages: [stage] })
+        ? usualRebootMs
+        : 0;
+    return sum + bootMs + (leaderless ? stepMs[step.kind] + gateMs : stepGapMs(step, oneMs));
   }, 0);
 }
 

@@ -31,8 +31,10 @@ import {
 } from './findings/request-findings.js';
 import { halfDoneFindings, halfDoneStages, noOrderFinding } from './half-done.js';
 import { singleMasterReason } from './findings/single-master.js';
+import { reboots } from './reboots.js';
 import { refusedNote } from './wording.js';
 import { traitsOf } from './platform-traits.js';
+import { rebootStages } from './route/reboot-stages.js';
 import { restartStages, upgradeRounds } from './route/restart-stages.js';
 import { searchRoute } from './route/search.js';
 import { seedFindings, seedObstacle } from './findings/seed-findings.js';
@@ -157,6 +159,7 @@ function voterStages(request: PlanRequest, goal: Goal, setting: StageOptions): B
   const { restarts } = goal;
   if (request.halfDone !== undefined)
     return halfDoneStages({ from: current, to: goal.target }, request.halfDone, setting);
+  if (request.change.kind === 'reboot') return rebootStages(current, request.change, restarts, setting);
   if (restarts.length > 0) return restartStages(request, restarts, setting);
   if (request.reconfigure === true) return reconfigureStages(current, goal, setting);
   const isChange = !sameEnsemble(current, goal.target);
@@ -308,6 +311,14 @@ function unscheduledFinding(request: PlanRequest, { transition, number, refuted 
   };
 }
 
+/** The oldest version of the format in which no earlier release can misread the plan. */
+function schemaFor({ halfDone }: PlanRequest, stages: readonly Stage[]): Plan['schema'] {
+  // An earlier release would restart the servers, and report the reboots as done.
+  if (reboots({ stages })) return 'succession.plan/3';
+  // An earlier release would run such a plan as if all members had the list `from`.
+  return halfDone === undefined ? 'succession.plan/1' : 'succession.plan/2';
+}
+
 function planOf(
   request: PlanRequest,
   { target, observers }: Goal,
@@ -318,8 +329,7 @@ function planOf(
 ): Plan {
   const { observers: before = [] } = request;
   return {
-    // An earlier release would run such a plan as if all members had the list `from`.
-    schema: request.halfDone === undefined ? 'succession.plan/1' : 'succession.plan/2',
+    schema: schemaFor(request, stages),
     createdBy: request.createdBy,
     cluster: request.cluster,
     platform: request.platform,

@@ -128,6 +128,11 @@ export const stageSchema = z.object({
    * value of `{version}` in `whileStopped`.
    */
   upgrade: versionStepSchema.optional(),
+  /**
+   * The hosts in `restarts` reboot while their server is stopped, and each must return within `limitMs`. Such a plan
+   * has the version 3.
+   */
+  reboot: z.object({ limitMs: z.int().min(1) }).optional(),
   /** The configuration that the servers in `restarts` get on DC/OS. */
   newConfiguration: newConfigurationSchema.optional(),
   /** In a rollback, the stamp of the stage whose `settings` or `newConfiguration` it undoes. */
@@ -238,7 +243,7 @@ export type Proof = Readonly<z.infer<typeof proofSchema>>;
  * `schemas/plan.json`.
  */
 export const planSchema = z.object({
-  schema: z.enum(['succession.plan/1', 'succession.plan/2']),
+  schema: z.enum(['succession.plan/1', 'succession.plan/2', 'succession.plan/3']),
   createdBy: z.string(),
   /** The name in the cluster file. Null for a plan without one. */
   cluster: z.string().nullable(),

@@ -95,6 +95,7 @@ export function rulesOfWork(
       return accepted === 'all' ? {} : { ...admission, addsObservers: true };
     // A restart brings no new host, so Kerberos does not matter.
     case 'restart':
+    case 'reboot':
       return { restarts: work.servers };
     case 'upgrade': {
       const [family, nextFamily] = [familyOf(work.versions.from), familyOf(work.versions.to)];

@@ -23,6 +23,8 @@ export function stageChange(stage: Stage): string {
       return `give every server the data from ${recoverySourceWords(work.recovery.source)}`;
     case 'restart':
       return restartWords(work);
+    case 'reboot':
+      return `reboot ${formatList(work.servers)}`;
     case 'upgrade': {
       const { from, to } = work.versions;
       if (from === to) return restartWords(work);

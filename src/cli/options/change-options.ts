@@ -17,6 +17,9 @@ export interface ChangeOptions {
   readonly rebuild: readonly string[];
   /** An empty text names all members. */
   readonly restart: readonly string[];
+  /** An empty text names all members. */
+  readonly reboot: readonly string[];
+  readonly rebootLimit?: string | undefined;
   readonly whileStopped?: string | undefined;
   readonly upgradeTo?: string | undefined;
   readonly set: readonly string[];
@@ -76,11 +79,20 @@ export function withEditOptions<C extends Command>(command: C): C {
     .addOption(
       repeatable('--restart [A]', 'restart a member or an observer; without a value, all').preset(''),
     )
+    .addOption(
+      repeatable('--reboot [A]', 'reboot the host of a member or an observer; without a value, all').preset(
+        '',
+      ),
+    )
+    .option('--reboot-limit <duration>', 'with --reboot: time for a host to return; default: 15m')
     .option(
       '--upgrade-to <version>',
       'upgrade ZooKeeper, such as to 3.9.x; --while-stopped installs each {version}',
     )
-    .option('--while-stopped <command>', 'with --restart: command for each host while its server is stopped')
+    .option(
+      '--while-stopped <command>',
+      'with --restart or --reboot: command for each host while its server is stopped',
+    )
     .addOption(
       new Option('--set <KEY=VALUE>', 'with --restart: line for zoo.cfg (repeatable)')
         .argParser((value: string, before: readonly string[]) => [...before, value])
@@ -110,7 +122,7 @@ export function withEditOptions<C extends Command>(command: C): C {
  * the plan file.
  */
 export function typesChange(command: Command): boolean {
-  return ['target', 'restart', 'upgradeTo', ...editFields].some(
+  return ['target', 'restart', 'reboot', 'upgradeTo', ...editFields].some(
     (name) => command.getOptionValueSource(name) === 'cli',
   );
 }
@@ -122,10 +134,19 @@ export function changeFieldsOf(options: Omit<ChangeOptions, 'platform'>): {
   const { target, replace, add, remove, rebuild, addObserver, promote, demote } = options;
   const { upgradeTo, whileStopped, set, down, gone, leader, spare, candidate } = options;
   const { zookeeper, dcos, allowRebuild, allowRenumber, allowOutage, reconfig, faults } = options;
-  const named = options.restart.filter((text) => text !== '');
-  const restart = options.restart.length > 0 && named.length === 0 ? 'all' : named;
+  const restarts = {
+    restart: namedOrAll(options.restart),
+    reboot: namedOrAll(options.reboot),
+    rebootLimit: options.rebootLimit,
+  };
   const edits = { target, replace, add, remove, rebuild, addObserver, promote, demote };
   const assumptions = { down, gone, leader, spare, candidate, zookeeper, dcos, reconfig };
   const limits = { allowRebuild, allowRenumber, allowOutage, faults };
-  return { ...edits, restart, upgradeTo, whileStopped, set, ...assumptions, ...limits };
+  return { ...edits, ...restarts, upgradeTo, whileStopped, set, ...assumptions, ...limits };
+}
+
+/** The option without a value gives an empty text. */
+function namedOrAll(values: readonly string[]): readonly string[] | 'all' {
+  const named = values.filter((text) => text !== '');
+  return values.length > 0 && named.length === 0 ? 'all' : named;
 }

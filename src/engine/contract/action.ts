@@ -25,6 +25,7 @@ export type Action =
   | SwitchListAction
   | RestartAction
   | UpgradeAction
+  | RebootAction
   | AddVoterAction
   | RemoveVoterAction
   | ChangeObserversAction;
@@ -117,6 +118,13 @@ export interface UpgradeAction extends StampedRestart {
   readonly isRepeated: boolean;
 }
 
+/** Stops a server, runs `whileStopped`, reboots the host, and starts the server. A repeated action does not reboot again. */
+export interface RebootAction extends StampedRestart {
+  readonly kind: 'reboot';
+  /** The action fails if the host has not returned after this time. */
+  readonly limitMs: number;
+}
+
 /** Gives the server on `address` a vote. */
 export interface AddVoterAction extends Reconfiguration {
   readonly kind: 'add-voter';
@@ -204,13 +212,18 @@ export function stampedRestart(
   stage: Stage,
   server: Omit<StampedRestart, 'change' | 'whileStopped'>,
   isRepeated: boolean,
-): RestartAction | UpgradeAction {
+): RestartAction | UpgradeAction | RebootAction {
   const work = restartWorkOf(stage);
   invariant(work !== null, `stage ${stage.number} restarts servers`);
   const restart = { ...server, change: work.config, whileStopped: work.whileStopped };
-  return work.kind === 'upgrade'
-    ? { kind: 'upgrade', ...restart, versions: work.versions, isRepeated }
-    : { kind: 'restart', ...restart };
+  switch (work.kind) {
+    case 'restart':
+      return { kind: 'restart', ...restart };
+    case 'upgrade':
+      return { kind: 'upgrade', ...restart, versions: work.versions, isRepeated };
+    case 'reboot':
+      return { kind: 'reboot', ...restart, limitMs: work.limitMs };
+  }
 }
 
 /** The smallest id of a seed. Ensembles have at most 9 members, and their ids are usually small. */

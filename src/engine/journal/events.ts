@@ -167,7 +167,7 @@ function event<Kind extends string, Payload extends z.ZodRawShape>(kind: Kind, p
 /** One line of the journal: an event with its number, its time and the digest of the line before. */
 export const journalRecordSchema = z.discriminatedUnion('kind', [
   event('run-started', {
-    schema: z.enum(['succession.journal/1', 'succession.journal/2']),
+    schema: z.enum(['succession.journal/1', 'succession.journal/2', 'succession.journal/3']),
     version: z.string(),
     run: z.string(),
     purpose: purposeSchema,

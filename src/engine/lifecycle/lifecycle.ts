@@ -187,9 +187,16 @@ export function aboutProcess({ by, version, commit, options, force }: RunPorts) 
   return { by, version, commit, options, force: force === true ? force : undefined };
 }
 
+/** A release that would misread a plan must also refuse its journal. */
+const journalVersions = {
+  'succession.plan/1': 'succession.journal/1',
+  'succession.plan/2': 'succession.journal/2',
+  'succession.plan/3': 'succession.journal/3',
+} as const;
+
 export function runStartedEvent(ports: RunPorts, request: NewRun): RunEvent {
   const { folder, purpose, cluster, clusterFile, plan, settings, observers, approvals, simulation } = request;
-  const schema = plan.schema === 'succession.plan/1' ? 'succession.journal/1' : 'succession.journal/2';
+  const schema = journalVersions[plan.schema];
   const { run } = folder;
   const about = { schema, ...aboutProcess(ports), run, purpose, cluster, clusterFile } as const;
   return { kind: 'run-started', ...about, plan, settings, observers, approvals, simulation };

@@ -10,10 +10,9 @@ import {
   isByReconfiguration,
   observerChangeOf,
   restartWorkOf,
-  type RestartWork,
+  type RollingWork,
   stageOf,
   type StageWork,
-  type UpgradeWork,
   upgradeWorkOf,
   workOf,
 } from '../../planner/work/stage-work.js';
@@ -171,6 +170,7 @@ function oppositeWork(state: RunState, stage: Stage): StageWork | null {
       return null;
     case 'restart':
     case 'upgrade':
+    case 'reboot':
       return oppositeRestarts(state, stage, work);
     case 'membership':
     case 'observers':
@@ -189,11 +189,11 @@ function oppositeWork(state: RunState, stage: Stage): StageWork | null {
 
 /**
  * If the stage has changed settings or the version, each server whose step has begun restarts with the former ones. After a
- * plain restart no member restarts again: the steps of the rollback only start a member that is stopped. Observers stay on
+ * plain restart or a reboot no member restarts again: the steps of the rollback only start a member that is stopped. Observers stay on
  * the list even then, because no step starts an observer, and only its restart task does. So does a member that has not
  * served since the operator's command: it gets its former `zoo.cfg` back.
  */
-function oppositeRestarts(state: RunState, stage: Stage, work: RestartWork | UpgradeWork): StageWork {
+function oppositeRestarts(state: RunState, stage: Stage, work: RollingWork): StageWork {
   const { endedAt = null, steps = [] } = state.stages.find(({ number }) => number === stage.number) ?? {};
   const begun = endedAt === null ? steps.map(({ step }) => step.host) : work.servers;
   const config = { kind: 'restore', savedBy: stampOf(state.run, stage.number) } as const;

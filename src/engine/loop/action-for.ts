@@ -85,6 +85,7 @@ function observersAfterUpdate({ state, stage }: Target): readonly Member[] | 'un
     case 'observers':
     case 'restart':
     case 'upgrade':
+    case 'reboot':
     case 'recovery':
       return 'unchanged';
   }
@@ -97,6 +98,7 @@ function restartAction(target: Target): Action {
   switch (work.kind) {
     case 'restart':
     case 'upgrade':
+    case 'reboot':
       // A server that runs and still needs its upgrade step can have come back with a wrong version.
       return stampedRestart(stage, { ...server, stamp: stampFor(target) }, server.isInUse);
     case 'membership':

@@ -166,7 +166,8 @@ function waysAfter(state: RunState, stage: Stage, lost: readonly LostMember[]): 
   const isNew = (member: LostMember): boolean =>
     !isPresent(member) && idOf(stage.ensemble, member.address) !== undefined;
   // Restarts can wait until the ensemble is whole. Until then, each one costs a vote that is missing.
-  return lost.some(isNew) || restartWorkOf(stage)?.kind === 'restart' ? [back, forward] : [forward, back];
+  const kind = restartWorkOf(stage)?.kind;
+  return lost.some(isNew) || kind === 'restart' || kind === 'reboot' ? [back, forward] : [forward, back];
 }
 
 /** All members run and have no leader, or the run has given up members and now needs the consent to an outage. */

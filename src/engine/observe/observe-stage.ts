@@ -8,10 +8,11 @@ import type { Stage } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { schedule } from '../../planner/schedule/schedule.js';
 import { goneIn, rulesOf, startedBy } from '../../planner/stage-state.js';
-import { isByReconfiguration, observerChangeOf } from '../../planner/work/stage-work.js';
+import { isByReconfiguration, observerChangeOf, rebootWorkOf } from '../../planner/work/stage-work.js';
 import { stampOf } from '../contract/action.js';
 import type { Platform } from '../contract/platform.js';
 import type { RunSettings } from '../contract/settings.js';
+import type { TaskProgress } from '../contract/task-data.js';
 import {
   acceptsOutage,
   hasBegun,
@@ -40,6 +41,8 @@ export interface ObservePorts {
   readonly sleep: (ms: number, signal: AbortSignal) => Promise<void>;
   /** Aborts when the operator stops the run at once. */
   readonly signal: AbortSignal;
+  /** Shows the operator what a long wait is for. */
+  readonly onTaskProgress?: ((progress: TaskProgress) => void) | undefined;
 }
 
 /**
@@ -56,8 +59,14 @@ export async function observeStage(ports: ObservePorts, stage: Stage): Promise<S
   for (;;) {
     const snapshot = await takeSnapshot(ports.platform, addresses, ports.signal, unasked);
     const reading = silentHost(toFence, snapshot) ?? readWithIdleMembers(state, context, snapshot, readState);
-    const limitMs = transientLimitMs(ports.settings, context.openHosts, reading, snapshot);
-    if (ports.elapsedMs() - startedAtMs >= limitMs || ports.signal.aborted) return reading;
+    const limitMs = transientLimitMs(ports.settings, context, reading, snapshot);
+    const leftMs = limitMs - (ports.elapsedMs() - startedAtMs);
+    if (leftMs <= 0 || ports.signal.aborted) return reading;
+    const silent = [...snapshot.hosts.values()].filter((host) => host.kind === 'unknown');
+    if (rebootWorkOf(stage) !== null && silent.length > 0) {
+      const awaited = silent.map(({ address }) => `${address} has not returned from its reboot yet`);
+      ports.onTaskProgress?.({ kind: 'waiting', for: awaited, leftMs });
+    }
     await ports.sleep(ports.settings.pollMs, ports.signal);
   }
 }
@@ -126,7 +135,7 @@ function isNewListFinal({ plan }: RunState, stage: Stage): boolean {
 /** How long to observe again before this reading counts. 0 for a state that does not end by itself. */
 function transientLimitMs(
   settings: RunSettings,
-  openHosts: readonly Address[],
+  { stage, openHosts }: StageContext,
   reading: StateReading,
   { hosts }: ClusterSnapshot,
 ): number {
@@ -142,5 +151,6 @@ function transientLimitMs(
   // An action keeps running on its host after the process that started it has been killed.
   if (unknown.some((host) => host.obstacle === 'busy')) return settings.gateLimitMs;
   // A host can reboot during its own step.
-  return unknown.every(({ address }) => openHosts.includes(address)) ? settings.downMs : 0;
+  if (!unknown.every(({ address }) => openHosts.includes(address))) return 0;
+  return rebootWorkOf(stage)?.limitMs ?? settings.downMs;
 }

@@ -212,6 +212,7 @@ function hasHadStep(
       return !isProcessOutdated(context, host) && missingFrom(observers, work.hosts).length === 0;
     }
     case 'restart':
+    case 'reboot':
       return isRestarted || !work.servers.includes(host.address);
     case 'upgrade': {
       const { to } = work.versions;

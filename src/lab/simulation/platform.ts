@@ -66,6 +66,7 @@ export const actionWords: Readonly<Record<Action['kind'], StepKind>> = {
   'switch-list': 'update',
   restart: 'update',
   upgrade: 'update',
+  reboot: 'update',
   'add-voter': 'add',
   'remove-voter': 'remove',
   'change-observers': 'update',
@@ -262,6 +263,8 @@ export function simulatedScript(servers: SimulatedServers, action: Action): read
         stop,
         start,
       ];
+    // A simulated host has no boot, so a reboot is a restart.
+    case 'reboot':
     case 'restart':
     case 'upgrade': {
       const isRepeated = action.kind === 'upgrade' && action.isRepeated;

@@ -87,7 +87,7 @@ function isMeant(change: Change, list: Ensemble, resolved: Ensemble | null): boo
 
 /** Other changes also lead to the list of the cluster file, but ask for more than that list. */
 function isOnlyOfVoters(change: Change): boolean {
-  if (change.kind !== 'edits') return change.kind !== 'restart';
+  if (change.kind !== 'edits') return change.kind === 'target' || change.kind === 'target-with-ids';
   const edits = change.replace.length + change.add.length + change.remove.length;
   return (
     edits > 0 &&

@@ -9,6 +9,7 @@ import { type RunReport, reportSchema } from '../../output/report/report.js';
 import type { MeasuredTimes } from '../../output/plan/timetable.js';
 import { timesOf } from '../../output/report/run-times.js';
 import type { Plan } from '../../planner/plan.js';
+import { reboots } from '../../planner/reboots.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 
 /** Newest first. Older runs could have measured another machine. */
@@ -80,7 +81,9 @@ function electionsOf({ plan, deviations }: RunState, stages: RunReport['stages']
 export async function measuredTimes(home: string, plan: Plan): Promise<MeasuredTimes | null> {
   const runs = (await recentRuns(home)).filter(
     (state) =>
-      state.plan.platform === plan.platform && familyOf(state.plan.zookeeper) === familyOf(plan.zookeeper),
+      reboots(state.plan) === reboots(plan) &&
+      state.plan.platform === plan.platform &&
+      familyOf(state.plan.zookeeper) === familyOf(plan.zookeeper),
   );
   const applied = runs.filter((state) => state.purpose === 'apply');
   const rehearsed = traitsOf(plan.platform).capabilities.rehearsalTimes

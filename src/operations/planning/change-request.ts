@@ -12,6 +12,7 @@ import { allOf } from '../../model/fault.js';
 import { registeredPlatforms, traitsOf } from '../../planner/platform-traits.js';
 import { lineSchema } from '../operate.js';
 import { badInput, valueOf } from '../problem.js';
+import { rebootRequest } from './reboot-request.js';
 
 const optionalLine = lineSchema.optional();
 const lines = z.array(lineSchema).readonly();
@@ -32,9 +33,13 @@ export const changeFields = {
   /** Members or observers that restart with an empty disk. */
   rebuild: list,
   restart: z.union([z.literal('all'), lines]).default([]),
+  /** Members or observers whose hosts reboot. */
+  reboot: z.union([z.literal('all'), lines]).default([]),
+  /** With `reboot`: how long a host may take to return, such as `30m`. Default: 15 minutes. */
+  rebootLimit: optionalLine,
   /** A ZooKeeper version, such as `3.9.x`. `whileStopped` installs each `{version}`. */
   upgradeTo: optionalLine,
-  /** With `restart`: a shell command that runs on each host while its server is stopped. */
+  /** With `restart` or `reboot`: a shell command that runs on each host while its server is stopped. */
   whileStopped: optionalLine,
   /** With `restart`: `KEY=VALUE` for each line of zoo.cfg. */
   set: list,
@@ -124,7 +129,11 @@ export function currentEnsemble(request: Pick<ChangeRequest, 'platform' | 'curre
 
 /** Whether a field names a change. */
 export function namesChange(request: Omit<ChangeRequest, 'platform'>): boolean {
-  return request.target !== undefined || namesRestart(request) || namesEdits(request);
+  return request.target !== undefined || namesRestart(request) || namesReboot(request) || namesEdits(request);
+}
+
+function namesReboot({ reboot }: Pick<ChangeRequest, 'reboot'>): boolean {
+  return reboot === 'all' || reboot.length > 0;
 }
 
 function namesRestart({ restart, upgradeTo }: Pick<ChangeRequest, 'restart' | 'upgradeTo'>): boolean {
@@ -137,6 +146,26 @@ function namesEdits(request: Omit<ChangeRequest, 'platform'>): boolean {
 
 /** The requested change. */
 export function requestedChange(request: ChangeRequest): Change {
+  if (namesReboot(request)) return requestedReboot(request);
+  if (request.rebootLimit !== undefined)
+    throw badInput('--reboot-limit needs --reboot.', '  Add --reboot for all hosts, or --reboot A.');
+  return requestedWithoutReboot(request);
+}
+
+function requestedReboot(request: ChangeRequest): Change {
+  const { reboot, platform } = request;
+  if (namesChange({ ...request, reboot: [] }) || request.set.length > 0)
+    throw badInput(
+      '--reboot can’t be combined with another change, such as --restart, --set or --replace.',
+      '  Make two plans, one after the other.',
+    );
+  return rebootRequest(
+    addresses(reboot === 'all' ? [] : reboot, traitsOf(platform).addressKind, '--reboot'),
+    request,
+  );
+}
+
+function requestedWithoutReboot(request: ChangeRequest): Change {
   const { addressKind: kind } = traitsOf(request.platform);
   const edits = namesEdits(request);
   const { restart, whileStopped, set, upgradeTo } = request;
@@ -145,7 +174,7 @@ export function requestedChange(request: ChangeRequest): Change {
   if ((whileStopped !== undefined || set.length > 0) && !restarts)
     throw badInput(
       '--while-stopped and --set need --restart.',
-      '  Add --restart for all members, or --restart A.',
+      '  Add --restart for all members, or --restart A. --while-stopped also works with --reboot.',
     );
   if (restarts) {
     if (edits || request.target !== undefined)

@@ -4,8 +4,9 @@ import { settingsFor } from '../../engine/contract/settings.js';
 import type { LabOptions } from '../../lab/processes/lab.js';
 import { labInstallCommand, offerVersions } from '../../lab/processes/lab-versions.js';
 import { addressesIn, idOf, noObservers } from '../../model/ensemble.js';
+import { reboots } from '../../planner/reboots.js';
 import type { Plan } from '../../planner/plan.js';
-import { isByReconfiguration, stageOf, upgradeWorkOf } from '../../planner/work/stage-work.js';
+import { isByReconfiguration, rebootWorkOf, stageOf, upgradeWorkOf } from '../../planner/work/stage-work.js';
 import { liveZookeeper } from '../../platforms/zookeeper/live-cluster.js';
 import type { OperationContext } from '../operate.js';
 import { concludeRun } from '../run/conclude-run.js';
@@ -26,7 +27,11 @@ export async function rehearseOnLab(
   choices: RunChoices,
 ): Promise<Rehearsed> {
   const folder = await announceRun(context);
-  const plan = withLabInstall(given);
+  const plan = forThisMachine(given);
+  if (reboots(given))
+    context.warn(
+      'A rehearsal reboots nothing. It restarts the servers in the same order, without --while-stopped.',
+    );
   const { from, to } = plan.observers ?? noObservers;
   const hosts = addressesIn(plan.from, ...plan.stages.map((stage) => stage.ensemble), from, to);
   const offered = [setting.distribution];
@@ -67,9 +72,17 @@ export async function rehearseOnLab(
   }
 }
 
-/** The operator's command for an upgrade would install ZooKeeper on this machine. */
-function withLabInstall(plan: Plan): Plan {
+/** A lab runs on this machine. So it must neither reboot, nor run a command that patches hosts or installs ZooKeeper. */
+function forThisMachine(plan: Plan): Plan {
   const stages = plan.stages.map((stage) => {
+    const reboot = rebootWorkOf(stage);
+    if (reboot !== null)
+      return stageOf(stage, {
+        kind: 'restart',
+        servers: reboot.servers,
+        config: reboot.config,
+        whileStopped: null,
+      });
     const upgrade = upgradeWorkOf(stage);
     return upgrade === null ? stage : stageOf(stage, { ...upgrade, whileStopped: labInstallCommand });
   });

@@ -82,7 +82,7 @@ function stepsPart(state: RunState, stage: Stage, now: number): PlanPart {
   const leftMs = stepsOf(stage, begun).reduce((sum, { step, progress, taken }) => {
     if (progress === 'done' || progress === 'interrupted') return sum;
     const spentMs = taken === null ? 0 : now - taken.startedAt;
-    return sum + Math.max(0, stepTime({ platform }, step, own).ms - spentMs);
+    return sum + Math.max(0, stepTime({ platform, stages: [stage] }, step, own).ms - spentMs);
   }, 0);
   return { begun: begun !== undefined, open: (begun?.endedAt ?? null) === null, leftMs };
 }

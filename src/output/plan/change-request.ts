@@ -125,6 +125,10 @@ function wayBackSentences(work: StageWork, stages: Plan['stages']): readonly str
       ];
     case 'restart':
       return [restartWayBack(work.config)];
+    case 'reboot':
+      return [
+        '`succession rollback` starts the server that is stopped, and reboots no further host. It does not undo what your command has changed.',
+      ];
     case 'upgrade':
       return [
         `${upgradeWayBack(stages)} \`succession rollback\` installs the former version with your command, and restores \`zoo.cfg\`.`,

@@ -13,6 +13,7 @@ import { mesosSentences, soakNote } from './time-wording.js';
 import { refusalBlocks, remediesOf } from './refusal.js';
 import { aboutTime, type MeasuredTimes, timetable } from './timetable.js';
 import { changeWords, faultWords, type IdRow, serverRows, versionsOf } from './wording.js';
+import { reboots } from '../../planner/reboots.js';
 import { newConfigurationOf, restartWorkOf } from '../../planner/work/stage-work.js';
 
 /** A command that continues, and what it does. */
@@ -162,6 +163,7 @@ function changeTable(plan: Plan): Block {
     .filter((address) => plan.stages.some((stage) => stage.fresh.includes(address)));
   const restarted = plan.stages.flatMap((stage) => restartWorkOf(stage)?.servers ?? []);
   const version = versionsOf(plan.stages).at(-1);
+  const restartWord = version === undefined ? (reboots(plan) ? 'reboots' : 'restarts') : `runs ${version}`;
   const isChanged = ({ before, after }: IdRow): boolean =>
     before !== after || [...rebuilt, ...restarted].includes(after ?? '');
   const rows = all.length > maxIds ? all.filter(isChanged) : all;
@@ -170,7 +172,7 @@ function changeTable(plan: Plan): Block {
     [
       ...rows
         .slice(0, maxIds)
-        .map((row) => [row.id, row.before ?? '-', afterCell(row, rebuilt, restarted, version)]),
+        .map((row) => [row.id, row.before ?? '-', afterCell(row, rebuilt, restarted, restartWord)]),
       ...(rows.length > maxIds ? [['…', `${rows.length - maxIds} more`, '']] : []),
     ],
   );
@@ -188,11 +190,10 @@ function afterCell(
   { before, after }: IdRow,
   rebuilt: readonly string[],
   restarted: readonly string[],
-  version: string | undefined,
+  restartWord: string,
 ): Inline {
   if (after === null) return span('strong', 'removed');
-  if (restarted.includes(after))
-    return span('strong', version === undefined ? 'restarts' : `runs ${version}`);
+  if (restarted.includes(after)) return span('strong', restartWord);
   if (rebuilt.includes(after))
     return span('strong', `${after === before ? 'stays' : after}, rebuilt with an empty disk`);
   return after === before ? span('dim', 'stays') : span('strong', after);

@@ -2,6 +2,7 @@
 
 import { sameEnsemble } from '../../model/ensemble.js';
 import type { Plan, Stage } from '../../planner/plan.js';
+import { reboots, usualRebootMs } from '../../planner/reboots.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { type TaskKind, taskTraits } from '../../engine/contract/task-kinds.js';
 import { withSoakTask } from '../../engine/journal/soak-state.js';
@@ -115,13 +116,14 @@ function hasOtherList({ from, ensemble }: Stage): boolean {
 
 /** The duration of a step with its gate. */
 export function stepTime(
-  plan: Pick<Plan, 'platform'>,
+  plan: Pick<Plan, 'platform' | 'stages'>,
   { kind, elections = 0 }: { readonly kind: StepKind; readonly elections?: number },
   measured: Pick<MeasuredTimes, 'steps'> | null,
 ): TimedPart {
   const known = measured?.steps[kind];
   const { stepMs, holdMs = 0 } = traitsOf(plan.platform);
-  const estimateMs = stepMs[kind] + (elections > 0 ? holdMs : 0);
+  const bootMs = kind === 'restart' && reboots(plan) ? usualRebootMs : 0;
+  const estimateMs = stepMs[kind] + bootMs + (elections > 0 ? holdMs : 0);
   return { what: kind, ms: known?.ms ?? estimateMs, measured: known?.count ?? 0 };
 }
 

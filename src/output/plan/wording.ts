@@ -65,12 +65,13 @@ function restartWords(stage: Stage, members: Ensemble, noun: string): readonly s
   if (work === null) return [];
   const voters = work.servers.filter((address) => isAmong(members, address)).length;
   const observers = work.servers.length - voters;
+  const verb = work.kind === 'reboot' ? 'reboot' : 'restart';
   const changed = newConfigurationOf(stage)?.changes.length ?? 0;
   const settings = newSettingWords(newSettingsOf(stage));
   return [
-    ...(voters > 0 ? [`restart ${voters} of ${countWords(members.length, noun)}${settings}`] : []),
+    ...(voters > 0 ? [`${verb} ${voters} of ${countWords(members.length, noun)}${settings}`] : []),
     ...(changed > 0 ? [`change ${countWords(changed, 'setting')} of all hosts`] : []),
-    ...(observers > 0 ? [`restart ${countWords(observers, 'observer')}${voters > 0 ? '' : settings}`] : []),
+    ...(observers > 0 ? [`${verb} ${countWords(observers, 'observer')}${voters > 0 ? '' : settings}`] : []),
   ];
 }
 

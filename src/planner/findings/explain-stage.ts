@@ -53,6 +53,8 @@ function whyNow(transition: Transition, context: ExplainedStage): string {
       return `With Kerberos between the servers, a member accepts only hosts on the server list that it started with. So each member first restarts with ${formatList(work.hosts.map(({ address }) => address))} on its list as an observer.`;
     case 'restart':
       return 'One member restarts at a time, when all others serve and are in sync. The server list does not change.';
+    case 'reboot':
+      return 'One host reboots at a time, when all other members serve and are in sync. Each step `restart` stops the server, reboots its host, and waits until the host has another boot id.';
     case 'upgrade': {
       const { from, to } = work.versions;
       return from === to

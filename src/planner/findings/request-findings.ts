@@ -193,6 +193,7 @@ export function* remarks(
   const { idPolicy, current, listed, platform, change } = request;
   if (change.kind === 'restart' && change.work.whileStopped !== undefined)
     yield ownCommandFinding(change.work.whileStopped);
+  if (change.kind === 'reboot' && change.whileStopped !== null) yield ownCommandFinding(change.whileStopped);
   const byId = current.map((member) => member.address);
   if (idPolicy === 'sorted' && listed?.some((address, index) => address !== byId[index]) === true)
     yield fileOrderFinding('current', byId);

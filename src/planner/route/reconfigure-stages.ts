@@ -29,8 +29,7 @@ import { traitsOf } from '../platform-traits.js';
 export function withFreeIds(request: PlanRequest): Change {
   const { change, idPolicy, current, observers = [] } = request;
   const isObserver = (address: Address): boolean => idOf(observers, address) !== undefined;
-  if (idPolicy !== 'explicit' || change.kind === 'target-with-ids' || change.kind === 'restart')
-    return change;
+  if (idPolicy !== 'explicit' || (change.kind !== 'target' && change.kind !== 'edits')) return change;
   // Findings use the ids of the request.
   if (!resolveChange(current, idPolicy, change, observers).ok) return change;
   if (change.kind === 'target') {

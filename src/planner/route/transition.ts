@@ -24,6 +24,7 @@ export function changesServerList({ kind, work }: Pick<Transition, 'kind' | 'wor
       return true;
     case 'restart':
     case 'upgrade':
+    case 'reboot':
       return false;
   }
 }

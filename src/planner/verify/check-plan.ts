@@ -173,6 +173,7 @@ const kindsWith: Readonly<Record<OptionalField, readonly StageKind[]>> = {
   whileStopped: ['restart'],
   settings: ['restart'],
   upgrade: ['restart'],
+  reboot: ['restart'],
   newConfiguration: ['restart'],
   // Only the stage that `rollback` writes into a journal has it.
   restores: [],
@@ -293,7 +294,7 @@ function stepFault(stage: Stage, { id, kind, host }: Step): string | null {
 }
 
 function* restartFaults(
-  { platform, observers = noObservers, findings }: Plan,
+  { schema, platform, observers = noObservers, findings }: Plan,
   stage: Stage,
 ): Iterable<string> {
   if (stage.kind !== 'restart') return;
@@ -304,10 +305,7 @@ function* restartFaults(
       yield `\`restarts\` names ${host}, which is neither a member nor an observer`;
     if (restarts.indexOf(host) < index) yield `\`restarts\` names ${host} twice`;
   }
-  const { capabilities, title } = traitsOf(platform);
-  for (const [field, capability] of neededCapabilities)
-    if (stage[field] !== undefined && !capabilities[capability])
-      yield `it has \`${field}\`, which a run on ${title} can't carry out`;
+  yield* stage.reboot === undefined ? capabilityFaults(platform, stage) : rebootFaults(schema, stage);
   if (newConfiguration === undefined) return;
   if (from.some(({ address }) => !restarts.includes(address)))
     yield 'it gives a new configuration to only some members';
@@ -316,6 +314,20 @@ function* restartFaults(
   for (const { key } of newConfiguration.changes)
     if (!findings.some(({ rule, subject }) => rule === 'changed-setting' && subject === key))
       yield `no finding shows that it changes ${key}`;
+}
+
+function* capabilityFaults(platform: string, stage: Stage): Iterable<string> {
+  const { capabilities, title } = traitsOf(platform);
+  for (const [field, capability] of neededCapabilities)
+    if (stage[field] !== undefined && !capabilities[capability])
+      yield `it has \`${field}\`, which a run on ${title} can't carry out`;
+}
+
+/** Every platform can reboot, and can run the operator's command before it. */
+function* rebootFaults(schema: Plan['schema'], stage: Stage): Iterable<string> {
+  if (schema !== 'succession.plan/3') yield 'it has `reboot`, which needs the schema succession.plan/3';
+  for (const field of ['settings', 'upgrade', 'newConfiguration'] as const)
+    if (stage[field] !== undefined) yield `it has both \`reboot\` and \`${field}\``;
 }
 
 function* admissionFaults(

@@ -10,7 +10,10 @@ import type { Address, Member } from '../../model/ensemble.js';
 import type { NewConfiguration, ObserverChange, Stage } from '../plan.js';
 import type { Recovery } from '../recovery/recovery.js';
 
-export type StageWork = MembershipWork | ObserversWork | AdmitWork | RestartWork | UpgradeWork | RecoveryWork;
+export type StageWork = MembershipWork | ObserversWork | AdmitWork | RollingWork | RecoveryWork;
+
+/** Work that stops and starts one server after the other, and changes no server list. */
+export type RollingWork = RestartWork | UpgradeWork | RebootWork;
 
 /** How a server list changes: each server restarts with the new list, or the running ensemble changes it. */
 export type ListMethod = Stage['method'];
@@ -61,6 +64,13 @@ export interface UpgradeWork extends Omit<RestartWork, 'kind'> {
   readonly versions: VersionStep;
 }
 
+/** Like a restart, but each host reboots while its server is stopped. `config` is always `none`. */
+export interface RebootWork extends Omit<RestartWork, 'kind'> {
+  readonly kind: 'reboot';
+  /** The run stops if a host has not returned after this time. */
+  readonly limitMs: number;
+}
+
 /** All servers stop, get the same data and the new server list, and start. Tasks do this work: it has no steps. */
 export interface RecoveryWork {
   readonly kind: 'recovery';
@@ -93,10 +103,11 @@ export type StoredWork = Pick<Stage, 'kind' | 'method' | OptionalField>;
  * fields, those fields decide. `checkPlan` refuses such a plan before a run starts.
  */
 export function workOf(stage: StoredWork): StageWork {
-  const { kind, method, admits, restarts, upgrade, observers, recovery } = stage;
+  const { kind, method, admits, restarts, upgrade, reboot, observers, recovery } = stage;
   if (recovery !== undefined) return { kind: 'recovery', recovery };
   if (restarts !== undefined) {
     const round = { servers: restarts, config: configOf(stage), whileStopped: stage.whileStopped ?? null };
+    if (reboot !== undefined) return { kind: 'reboot', ...round, ...reboot };
     return upgrade === undefined
       ? { kind: 'restart', ...round }
       : { kind: 'upgrade', ...round, versions: upgrade };
@@ -132,6 +143,13 @@ function fieldsOf(work: StageWork): Omit<StoredWork, 'kind'> {
       return { method: 'restart', recovery: work.recovery };
     case 'restart':
       return { method: 'restart', restarts: work.servers, ...commandField(work), ...configField(work) };
+    case 'reboot':
+      return {
+        method: 'restart',
+        restarts: work.servers,
+        ...commandField(work),
+        reboot: { limitMs: work.limitMs },
+      };
     case 'upgrade': {
       const [command, config, upgrade] = [commandField(work), configField(work), work.versions];
       return work.config.kind === 'restore'
@@ -141,11 +159,11 @@ function fieldsOf(work: StageWork): Omit<StoredWork, 'kind'> {
   }
 }
 
-function commandField({ whileStopped }: RestartWork | UpgradeWork): Pick<Stage, 'whileStopped'> {
+function commandField({ whileStopped }: RollingWork): Pick<Stage, 'whileStopped'> {
   return whileStopped === null ? {} : { whileStopped };
 }
 
-function configField({ config }: RestartWork | UpgradeWork): Pick<Stage, OptionalField> {
+function configField({ config }: RollingWork): Pick<Stage, OptionalField> {
   switch (config.kind) {
     case 'none':
       return {};
@@ -170,6 +188,7 @@ export function isByReconfiguration(stage: StoredWork): boolean {
     case 'admit':
     case 'restart':
     case 'upgrade':
+    case 'reboot':
     case 'recovery':
       return false;
   }
@@ -185,17 +204,19 @@ export function observerChangeOf(stage: StoredWork): ObserverChange | null {
     case 'admit':
     case 'restart':
     case 'upgrade':
+    case 'reboot':
     case 'recovery':
       return null;
   }
 }
 
 /** The work of a stage that restarts servers with the server list that they have. Null for other stages. */
-export function restartWorkOf(stage: StoredWork): RestartWork | UpgradeWork | null {
+export function restartWorkOf(stage: StoredWork): RollingWork | null {
   const work = workOf(stage);
   switch (work.kind) {
     case 'restart':
     case 'upgrade':
+    case 'reboot':
       return work;
     case 'membership':
     case 'observers':
@@ -209,6 +230,12 @@ export function restartWorkOf(stage: StoredWork): RestartWork | UpgradeWork | nu
 export function upgradeWorkOf(stage: StoredWork): UpgradeWork | null {
   const work = restartWorkOf(stage);
   return work?.kind === 'upgrade' ? work : null;
+}
+
+/** The work of a stage that reboots hosts. Null for other stages. */
+export function rebootWorkOf(stage: StoredWork): RebootWork | null {
+  const work = workOf(stage);
+  return work.kind === 'reboot' ? work : null;
 }
 
 /** The configuration that the stage rolls out, if it does. */

@@ -7,6 +7,7 @@ import { readMasterServices } from './services/read-services.js';
 import { judgeMasters, openGates } from './services/conditions.js';
 import { observeMaster } from './observe-master.js';
 import { performOnMaster } from './actions/perform.js';
+import { masterRebootFaults } from './actions/reboot.js';
 import { mesosAccess } from './services/mesos-access.js';
 import { supervisedSettings } from '../../engine/contract/settings.js';
 import { sameEnsemble, sortedEnsemble } from '../../model/ensemble.js';
@@ -113,7 +114,10 @@ function dcosPlatform(hosts: DcosHosts): Platform {
       ),
     observeHost: (address, signal) => observeMaster({ transport, signal }, address),
     findUsedHosts: (added, ours, signal) => findUsedHosts({ ...hosts, signal }, added, ours),
-    checkHosts: (plan, signal) => operatorFileProblems({ ...hosts, signal, plan }),
+    checkHosts: async (plan, signal) => [
+      ...(await operatorFileProblems({ ...hosts, signal, plan })),
+      ...(await masterRebootFaults({ transport, signal }, plan)),
+    ],
     perform: (action: Action, context) => performOnMaster(hosts, action, context),
     furtherConditions: async (moment, signal) =>
       judgeMasters(version, moment, await readMasterServices({ ...hosts, signal }, access, moment)),

@@ -2,13 +2,14 @@
 
 import type { Action } from '../../engine/contract/action.js';
 import type { ListedObserver } from '../../engine/contract/observer.js';
-import type { Outcome } from '../../engine/contract/platform.js';
+import type { ActionContext, Outcome } from '../../engine/contract/platform.js';
 import { addressesIn } from '../../model/ensemble.js';
 import { failed } from '../outcome.js';
 import { discardSeed } from './actions/discard-seed.js';
 import { fenceServer } from './actions/fence.js';
 import { installServer } from './actions/install.js';
 import { joinServer } from './actions/join.js';
+import { rebootServer } from './actions/reboot.js';
 import { changeList, removeVoter } from './actions/reconfigure.js';
 import { restartServer } from './actions/restart.js';
 import { retireServer } from './actions/retire.js';
@@ -28,11 +29,13 @@ import { type HostView, hostView } from './host/host-view.js';
  * if nothing shows whether the action has ended.
  *
  * @param knownObservers the observers at the start of the run. They can be the target of an action too.
+ * @param say shows what a long action waits for.
  */
 export function perform(
   hosts: ClusterHosts,
   action: Action,
   knownObservers: readonly ListedObserver[],
+  say?: ActionContext['say'],
 ): Promise<Outcome> {
   const onHost = <Variant extends Action>(
     act: (target: ActionTarget, action: Variant) => Promise<Outcome>,
@@ -65,6 +68,8 @@ export function perform(
       return onHost(restartServer, action);
     case 'upgrade':
       return onHost(upgradeServer, action);
+    case 'reboot':
+      return onHost((target, reboot) => rebootServer(target, reboot, say), action);
     case 'add-voter':
     case 'change-observers':
       return changeList(hosts, action);

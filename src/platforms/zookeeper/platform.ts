@@ -69,7 +69,8 @@ export function zookeeperPlatform(
       if (files !== null) settings.set(address, found);
       return observation;
     },
-    perform: (action: Action, { signal }) => perform({ cluster, transport, signal }, action, observers),
+    perform: (action: Action, { signal, say }) =>
+      perform({ cluster, transport, signal }, action, observers, say),
     checkHosts: (plan, signal) =>
       checkPlannedHosts({ cluster, transport, signal }, plan, observers, (address) =>
         platform.observeService(address, signal),

@@ -28,6 +28,7 @@ const ofOneSystem = new Set([
   'podman',
   'rc-service',
   'rc-update',
+  'reboot',
   'rpm',
   'runuser',
   'ss',

@@ -82,6 +82,7 @@ function forbiddenToRunning(
     case 'switch-list':
     case 'restart':
     case 'upgrade':
+    case 'reboot':
       return `${action.kind} restarts a member`;
   }
 }

@@ -11,6 +11,14 @@ export function explainFailure(
       `${host} still runs after the stop: ${detail}`,
       `find out why systemd does not stop it (systemctl status, on ${host}) and stop it by hand`,
     ],
+    'while-stopped': [
+      `the command of --while-stopped failed, so ${host} was not rebooted, and DC/OS is stopped there: ${detail}`,
+      'correct what the command reports, then resume: the run repeats it. To start DC/OS without a reboot, roll back',
+    ],
+    'lost-data': [
+      `after the command of --while-stopped, ${detail} on ${host} has no data, so the host was not rebooted`,
+      `restore the data and resume, or end the run and rebuild ${host}. Do not start DC/OS there by hand`,
+    ],
     disable: [
       `DC/OS on ${host} would start again after a reboot: ${detail}`,
       `disable dcos.target and dcos-setup on ${host}`,

@@ -4,6 +4,7 @@ import { failed } from '../../outcome.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { fenceMaster } from './fence.js';
 import { installMaster } from './install.js';
+import { rebootMaster } from './reboot.js';
 import { restartMaster } from './restart.js';
 import { startMaster } from './start.js';
 import { stopMaster } from './stop.js';
@@ -27,6 +28,8 @@ export function performOnMaster(hosts: DcosHosts, action: Action, context: Actio
     case 'restart':
     case 'upgrade':
       return restartMaster(hosts, action, context);
+    case 'reboot':
+      return rebootMaster(hosts, action, context);
     case 'seed':
     case 'seed-beside':
     case 'join':

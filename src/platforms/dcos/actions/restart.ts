@@ -16,36 +16,47 @@ import { type HostAction, runHostAction } from './run-action.js';
 const restart = shellFile(new URL('../shell/actions/restart.sh', import.meta.url), ['stamp', 'activates']);
 const writeStamp = shellFile(new URL('../shell/actions/write-stamp.sh', import.meta.url), ['stamp']);
 
-/**
- * Restarts all services of a master. If the run has generated a configuration, the master activates it.
- *
- * The stamp is written last, after the health checks of DC/OS have passed. If they fail, the step does not
- * count as done, and a resumed run repeats it.
- */
+/** Restarts all services of a master. If the run has generated a configuration, the master activates it. */
 export async function restartMaster(
   hosts: DcosHosts,
-  { address, ensemble, stamp, change, whileStopped }: RestartAction | UpgradeAction,
+  action: RestartAction | UpgradeAction,
   context: ActionContext,
 ): Promise<Outcome> {
+  const { address, ensemble, stamp, change, whileStopped } = action;
   const { cluster, transport } = hosts;
   if (change.kind === 'set' || whileStopped !== null)
     return failed('DC/OS takes no settings and no command for a restart', 'make a new plan');
   const { configuration } = context.outputs;
-  const restartScript = shellScript(
+  const script = shellScript(
     masterLibrary,
     startLibrary,
     stopLibrary,
     activationLibrary(cluster, describeEnsemble(ensemble), configuration ?? { package: '', upgradeUrl: '' }),
     restart({ stamp, activates: configuration !== undefined }),
   );
-  const run = (unitSuffix: HostAction['unitSuffix'], script: string): Promise<Outcome> =>
-    runHostAction(transport, { address, unitSuffix, script, timeoutMs: activationMs }, context);
+  return startAndStamp(hosts, action, context, () =>
+    runHostAction(transport, { address, unitSuffix: 'restart', script, timeoutMs: activationMs }, context),
+  );
+}
+
+/**
+ * Calls `start`, and writes the stamp after the health checks of DC/OS have passed. If they fail, the step does not
+ * count as done, and a resumed run repeats it.
+ */
+export async function startAndStamp(
+  hosts: DcosHosts,
+  { address, stamp, change }: Pick<RestartAction, 'address' | 'stamp' | 'change'>,
+  context: ActionContext,
+  start: () => Promise<Outcome>,
+): Promise<Outcome> {
+  const script = shellScript(masterLibrary, writeStamp({ stamp }));
+  const stamping: HostAction = { address, unitSuffix: 'stamp', script, timeoutMs: activationMs };
   // A rollback does not wait for the checks, because failing checks can be the reason for it.
   const isChecked = change.kind !== 'restore' && context.ignored?.includes('checks') !== true;
   const parts = [
-    () => run('restart', restartScript),
+    start,
     ...(isChecked ? [() => awaitChecks(hosts, address, context)] : []),
-    () => run('stamp', shellScript(masterLibrary, writeStamp({ stamp }))),
+    () => runHostAction(hosts.transport, stamping, context),
   ];
   const evidence: string[] = [];
   for (const part of parts) {

@@ -43,7 +43,7 @@ interface Faults {
 export async function withNewConfiguration(hosts: Hosts, plan: Plan): Promise<OrFaults<Plan>> {
   const [stage] = plan.stages;
   const work = stage === undefined ? null : restartWorkOf(stage);
-  if (stage === undefined || work === null) return { kind: 'ok', value: plan };
+  if (stage === undefined || work?.kind !== 'restart') return { kind: 'ok', value: plan };
   const read = await readChange(hosts, addressesIn(plan.from));
   if (read.kind === 'faults') return read;
   const { value: configuration } = read;

@@ -63,6 +63,10 @@ export function explainScriptFailure(
     'lost-id': [`${afterCommand} ${detail} is missing or has another id`, `restore ${detail}, then resume`],
     'lost-data': [`${afterCommand} ${detail} has no data`, restoreData],
     'lost-files': [`${afterCommand} version-2 has no file ${detail}.* any more`, restoreData],
+    'not-mounted': [
+      `after the reboot, ${detail} on ${address} lacks the files that it had before`,
+      `check that the disk of ${detail} is mounted, then resume. If the data are lost: ${restoreData}`,
+    ],
     'no-snapshot': [
       `${detail} on ${address} has no snapshot, so the server would not start again. It was not stopped`,
       `restart the server on ${address}: it writes a snapshot when it joins`,

@@ -1,4 +1,4 @@
-import type { RestartAction, UpgradeAction } from '../../../engine/contract/action.js';
+import type { RebootAction, RestartAction, UpgradeAction } from '../../../engine/contract/action.js';
 import type { Outcome } from '../../../engine/contract/platform.js';
 import { trustsEmptyKey } from '../../../model/change/release-notes.js';
 import { settingsOf } from '../../../planner/work/stage-work.js';
@@ -13,6 +13,7 @@ const restartFile = shellFile(new URL('../shell/restart.sh', import.meta.url), [
   'save_as',
   'restore_from',
   'while_stopped',
+  'reboot_record',
 ]);
 
 const undoCommandFile = shellFile(new URL('../shell/undo-command.sh', import.meta.url), [
@@ -34,7 +35,7 @@ export function restartServer(target: ActionTarget, action: RestartAction): Prom
   });
 }
 
-/** The parts in which a restart and an upgrade differ. */
+/** The parts in which a restart, an upgrade and the stop before a reboot differ. */
 interface RestartDetails {
   readonly chooseSettings: ChooseSettings;
   /** Whether the present `zoo.cfg` is saved for a rollback. */
@@ -43,13 +44,15 @@ interface RestartDetails {
   readonly command: string;
   /** Whether the script does its work although the disk has the stamp. */
   readonly isRepeated: boolean;
+  /** Before a reboot: the script writes this record instead of the stamp, and does not start the server. */
+  readonly rebootRecord?: string;
 }
 
 /** Runs restart.sh. */
 export async function runRestart(
   target: ActionTarget,
-  { address, ensemble, stamp, change, isInUse }: RestartAction | UpgradeAction,
-  { chooseSettings, savesConfiguration, command, isRepeated }: RestartDetails,
+  { address, ensemble, stamp, change, isInUse }: RestartAction | UpgradeAction | RebootAction,
+  { chooseSettings, savesConfiguration, command, isRepeated, rebootRecord = '' }: RestartDetails,
 ): Promise<Outcome> {
   if (change.kind === 'restore' && !isInUse) {
     const undo = undoCommandFile({ restore_from: savedFileName(change.savedBy), while_stopped: command });
@@ -65,6 +68,7 @@ export async function runRestart(
     save_as: savesConfiguration ? savedFileName(stamp) : '',
     restore_from: change.kind === 'restore' ? savedFileName(change.savedBy) : '',
     while_stopped: command,
+    reboot_record: rebootRecord,
   });
   const options = { newFiles: { ...prepared, stamp }, isInUse };
   const limited = command === '' ? options : { ...options, limitMs: operatorCommandLimitMs };

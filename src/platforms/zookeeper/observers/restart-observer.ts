@@ -4,7 +4,7 @@ import type { Platform } from '../../../engine/contract/platform.js';
 import { stampedRestart, stampOf } from '../../../engine/contract/action.js';
 import type { Task } from '../../../engine/contract/task.js';
 import type { Stage } from '../../../planner/plan.js';
-import { upgradeWorkOf } from '../../../planner/work/stage-work.js';
+import { rebootWorkOf, upgradeWorkOf } from '../../../planner/work/stage-work.js';
 import { failed } from '../../outcome.js';
 import { readObserver, waitUntilServes } from './read-observer.js';
 
@@ -29,7 +29,7 @@ export function restartObserverTask(
   return {
     id: `${number}.observers.restart.${address}`,
     kind: 'observers',
-    sentence: `restart the observer ${address}, and wait until it serves`,
+    sentence: `${rebootWorkOf(stage) === null ? 'restart' : 'reboot'} the observer ${address}, and wait until it serves`,
     check: async ({ run, signal }) => {
       const reading = await readObserver(platform, address, ensemble, signal);
       const isDone = reading.kind === 'observed' && reading.serves && reading.stamp === stampOf(run, number);
@@ -46,6 +46,7 @@ export function restartObserverTask(
         id,
         outputs,
         signal,
+        say: (text) => context.progress({ kind: 'note', text }),
       });
       if (outcome.kind !== 'done') return outcome;
       const served = await waitUntilServes(

@@ -11,6 +11,7 @@ import type { ServiceObservation } from '../../../model/server-report.js';
 import { isByReconfiguration } from '../../../planner/work/stage-work.js';
 import { openPorts } from '../../hosts/open-ports.js';
 import { connectorOver } from '../../tunnels/cluster-connector.js';
+import { serverRebootFaults } from '../actions/reboot.js';
 import type { Cluster, ClusterHosts } from '../cluster-file.js';
 import { credentialsFor } from '../credentials.js';
 import { dialAddress, haveSamePlaces, hostView, portsAt } from '../host/host-view.js';
@@ -72,6 +73,7 @@ const checks: readonly Check<Subject>[] = [
   checkResources,
   async ({ hosts, plan, observed }) => checked(await upgradeFaults(hosts, plan, observed)),
   async ({ hosts, plan, observed }) => checked(await growthFaults(hosts, plan, observed)),
+  async ({ hosts, plan }) => checked(await serverRebootFaults(hosts, plan)),
 ];
 
 /**

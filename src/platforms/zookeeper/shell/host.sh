@@ -119,6 +119,9 @@ fi
 # Contains RUN/STAGE of the last install or restart on this disk. A wipe deletes it with the data.
 # shellcheck disable=SC2034 # Other files use it.
 stamp_file=$data/succession.stamp
+# Contains RUN/STAGE and the boot id from before the last reboot that a run has requested.
+# shellcheck disable=SC2034 # Other files use it.
+reboot_file=$data/succession.reboot
 # Contains the name of the process that ran when a script last changed zoo.cfg or myid. ZooKeeper reads these
 # files only at its start, so that process works with older values than the disk shows.
 outdated_file=$data/succession.outdated

@@ -1,5 +1,5 @@
 # The actions `restart` and `upgrade`: restart a server with the server list that it has. Meanwhile zoo.cfg
-# can change, and a command of the operator can run.
+# can change, and a command of the operator can run. The action `reboot` uses it up to the start.
 # Standard input: see `read_new_files`.
 #
 # The stamp shows that this work is done. If an earlier attempt lost its connection but ran to its end, the
@@ -12,6 +12,7 @@
 : "${save_as?}"        # The file in `data` that keeps the present zoo.cfg for a rollback. Empty: none.
 : "${restore_from?}"   # The file in `data` whose content zoo.cfg gets back, if it exists. Empty: none.
 : "${while_stopped?}"  # The command of --while-stopped. Empty: none.
+: "${reboot_record?}"  # If not empty, the server stays stopped, and `reboot_file` gets this text.
 
 # Only the first attempt saves zoo.cfg, because a later one finds the changed file. zoo.cfg can contain
 # passwords, so other accounts must not read the saved file.
@@ -105,6 +106,10 @@ if ! has_stamp; then
   # A rollback runs no command, but must not start a member whose files the command has removed.
   if [ -n "$while_stopped" ] || { [ -n "$restore_from" ] && [ -e "$data/succession.expected-files" ]; }; then
     run_operator_command
+  fi
+  if [ -n "$reboot_record" ]; then
+    write_file "$reboot_file" "$(printf %s "$reboot_record" | encode)"
+    exit 0
   fi
   # Last: if the script is killed above, the next attempt repeats the work.
   write_file "$stamp_file" "$stamp"

@@ -17,6 +17,9 @@ data=/var/lib/dcos/exhibitor/zookeeper/snapshot
 log=/var/lib/dcos/exhibitor/zookeeper/transactions
 # Names the run and the stage that installed this master or last restarted it. A wipe removes the file.
 stamp_file=/var/lib/dcos/succession.stamp
+# Has the stamp and the boot id from before the last reboot that a run has requested.
+# shellcheck disable=SC2034 # Other files use it.
+reboot_file=/var/lib/dcos/succession.reboot
 
 # Prints the seconds since the boot. Time limits use it instead of `date`, because NTP can set the clock of a
 # new host while a script waits.

@@ -1,0 +1,17 @@
+// The stage that reboots hosts. For the ensemble a reboot is a long restart, so it has the same order and proof.
+
+import type { RebootRequest } from '../../model/change.js';
+import type { Address, Ensemble } from '../../model/ensemble.js';
+import type { RebootWork } from '../work/stage-work.js';
+import { buildStages, type BuiltStages, type StageOptions } from './build-stages.js';
+
+/** One stage in which the hosts of these servers reboot. */
+export function rebootStages(
+  current: Ensemble,
+  { whileStopped, limitMs }: RebootRequest,
+  servers: readonly Address[],
+  setting: StageOptions,
+): BuiltStages {
+  const work: RebootWork = { kind: 'reboot', servers, config: { kind: 'none' }, whileStopped, limitMs };
+  return buildStages([{ kind: 'restart', from: current, to: current, fresh: [], work }], setting);
+}

@@ -1,0 +1,59 @@
+// The parts of a reboot that belong to DC/OS. ../../reboot/ has the rest.
+
+import type { RebootAction } from '../../../engine/contract/action.js';
+import type { HostProblem } from '../../../engine/contract/host-problem.js';
+import type { ActionContext, Outcome, PlannedSteps } from '../../../engine/contract/platform.js';
+import { type Address, addressesIn } from '../../../model/ensemble.js';
+import { quote } from '../../../remote/quote.js';
+import { shellFile, shellScript } from '../../../remote/shell-file.js';
+import type { HostReach } from '../../hosts/run-script.js';
+import { rebootFaults } from '../../reboot/reboot-faults.js';
+import { type RebootedHost, rebootHost } from '../../reboot/reboot-host.js';
+import type { DcosHosts } from '../cluster-file.js';
+import { masterLibrary, stopLibrary } from '../shell-libraries.js';
+import { startAndStamp } from './restart.js';
+import { runHostAction } from './run-action.js';
+import { startMaster } from './start.js';
+import { stopMs } from './stop.js';
+
+const beforeReboot = shellFile(new URL('../shell/actions/before-reboot.sh', import.meta.url), [
+  'record',
+  'while_stopped',
+]);
+
+/** The command of `--while-stopped` can install packages. */
+const commandLimitMs = 3_600_000;
+
+/** Stops DC/OS on a master, reboots the host, and waits until the health checks of DC/OS pass. */
+export function rebootMaster(
+  hosts: DcosHosts,
+  action: RebootAction,
+  context: ActionContext,
+): Promise<Outcome> {
+  const { address } = action;
+  const { transport } = hosts;
+  const shutDown: RebootedHost['shutDown'] = (record, command) => {
+    const filled = (command ?? '').replaceAll('{address}', quote(address));
+    const script = shellScript(masterLibrary, stopLibrary, beforeReboot({ record, while_stopped: filled }));
+    const timeoutMs = stopMs + (command === null ? 0 : commandLimitMs);
+    return runHostAction(transport, { address, unitSuffix: 'stop', script, timeoutMs }, context);
+  };
+  const start = (): Promise<Outcome> =>
+    startMaster(hosts, { kind: 'start', address, replicas: 'keep' }, context);
+  const bringUp = (): Promise<Outcome> => startAndStamp(hosts, action, context, start);
+  const reach = { transport, signal: context.signal, say: context.say };
+  return rebootHost(reach, { ...reachOf(address), shutDown, bringUp }, action);
+}
+
+/** What keeps the masters of the plan from a safe reboot. */
+export function masterRebootFaults(
+  reach: HostReach,
+  { from, gone, stages }: PlannedSteps,
+): Promise<readonly HostProblem[]> {
+  const masters = addressesIn(from).filter((address) => !gone.includes(address));
+  return rebootFaults(reach, stages, new Map(masters.map((address) => [address, reachOf(address)])));
+}
+
+function reachOf(address: Address): Pick<RebootedHost, 'dial' | 'script'> {
+  return { dial: address, script: (...parts) => shellScript(masterLibrary, ...parts) };
+}
