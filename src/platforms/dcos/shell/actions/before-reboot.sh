@@ -1,5 +1,6 @@
 # Stops DC/OS on a master, runs the operator's command, and records that the reboot can come. Safe to repeat.
 
+. ../lib/master.sh
 . ../lib/stop-units.sh
 : "${record?}"        # The stamp and the present boot id.
 : "${while_stopped?}" # The command of --while-stopped. Empty: none.
