@@ -102,6 +102,7 @@ export function missingDebianPackages(purpose) {
     ...(ZOOKEEPER_HOME || existsSync('/usr/share/java/zookeeper.jar') ? [] : ['libzookeeper-java']),
     ...(purpose === 'run' ? [] : packagesOf(testPrograms)),
     ...(purpose === 'system' ? packagesOf(systemPrograms) : []),
+    ...(purpose === 'system' && !existsSync('/usr/lib/python3/dist-packages/kazoo') ? ['python3-kazoo'] : []),
     // Only root on Linux can run the DC/OS lab. Elsewhere its tests are skipped.
     ...(purpose === 'system' && process.platform === 'linux' && process.getuid?.() === 0
       ? packagesOf(labPrograms)
