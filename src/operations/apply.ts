@@ -14,7 +14,14 @@ import type { Failed } from './problem.js';
 import { concludeRun, type RunOutcome } from './run/conclude-run.js';
 import { type Declined, hasConsent } from './run/consent.js';
 import { announceRun, beginRun } from './run/drive-run.js';
-import { ignoredKinds, ignoreField, notifyFields, productionLoad, taskLossField } from './run/run-choices.js';
+import {
+  clientsReadyField,
+  ignoredKinds,
+  ignoreField,
+  notifyFields,
+  productionLoad,
+  taskLossField,
+} from './run/run-choices.js';
 import { soakField, chosenSoakMs, withSoak } from './run/soak-option.js';
 
 const requestSchema = z.strictObject({
@@ -23,6 +30,7 @@ const requestSchema = z.strictObject({
   ...notifyFields,
   ...ignoreField,
   ...taskLossField,
+  ...clientsReadyField,
   ...soakField,
   /** The cluster file. Default: `succession.yaml` in the current folder. */
   cluster: lineSchema.optional(),
@@ -68,6 +76,7 @@ export function apply(options: ApplyOptions, operator: Operator = {}): Promise<A
       choices: {
         backup: request.backup,
         ...(request.allowTaskLoss ? { allowTaskLoss: true } : {}),
+        ...(request.clientsReady ? { clientsReady: true } : {}),
         ignore,
         load: productionLoad,
         notify: request,

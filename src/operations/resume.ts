@@ -25,6 +25,7 @@ import {
   notifyFields,
   saveRecipients,
   taskLossField,
+  clientsReadyField,
 } from './run/run-choices.js';
 import { soakField } from './run/soak-option.js';
 import { makeStateFolder } from './state-folder.js';
@@ -37,6 +38,7 @@ const requestSchema = z.strictObject({
   ...notifyFields,
   ...ignoreField,
   ...taskLossField,
+  ...clientsReadyField,
   ...soakField,
   ...lossFields,
   /** The name of the run. Default: the newest unfinished run in `home`. */

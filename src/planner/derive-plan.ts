@@ -2,6 +2,7 @@
 
 import { renumbered } from '../model/ensemble.js';
 import { familyOf } from '../model/family.js';
+import { withHandoverFinding } from './client-impact.js';
 import { expectedOf } from './route/build-stages.js';
 import { type MeasuredElections, waitsForExhibitor } from './durations.js';
 import type { Expected, Finding, Plan, Stage, Step } from './plan.js';
@@ -64,7 +65,7 @@ export function derivePlan(plan: Plan, measured?: MeasuredElections): DerivedPla
     ownCommandFinding,
   );
   const findings = [...commands, ...stepFindings(stages, plan.gone, family), ...others];
-  return { plan: { ...plan, stages, expected, findings }, differences };
+  return { plan: withHandoverFinding({ ...plan, stages, expected, findings }), differences };
 }
 
 /** The derived values that the file must agree with. */

@@ -29,6 +29,7 @@ import {
   requestFaults,
   rollingChangeFinding,
 } from './findings/request-findings.js';
+import { withHandoverFinding } from './client-impact.js';
 import { halfDoneFindings, halfDoneStages, noOrderFinding } from './half-done.js';
 import { singleMasterReason } from './findings/single-master.js';
 import { reboots } from './reboots.js';
@@ -117,7 +118,8 @@ function planFor(request: PlanRequest, change: Change): PlanResult {
       ...seedFindings(request, stages),
       ...noted,
     ];
-    return { kind: 'planned', plan: planOf(request, goal.value, proof, stages, [], findings) };
+    const plan = planOf(request, goal.value, proof, stages, [], findings);
+    return { kind: 'planned', plan: withHandoverFinding(plan) };
   }
   const alternatives = alternativesTo(request, goal.value);
   const unreachable = { policy: request.idPolicy, current, target, alternatives, candidates: blocks.value };

@@ -281,6 +281,11 @@ export const planSchema = z.object({
    * state. Such a plan has the version 2. Absent: all members have the list `from`.
    */
   halfDone: z.array(halfDoneServerSchema).readonly().optional(),
+  /**
+   * `HOST:PORT` at which clients reach each member, if no present member stays and a cluster file tells the ports.
+   * Absent: the address of the member, and the port 2181.
+   */
+  clientAddresses: z.record(z.string(), z.string()).optional(),
   stages: z.array(stageSchema).readonly(),
   /** Absent if the platform has no tasks around the stages, or the plan was made without a cluster file. */
   plannedTasks: plannedTasksSchema.optional(),

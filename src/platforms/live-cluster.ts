@@ -3,6 +3,7 @@ import type { ClientReach } from '../clients/zookeeper/access.js';
 import type { Address, Ensemble, IdPolicy } from '../model/ensemble.js';
 import type { Checked } from '../model/fault.js';
 import type { HostProblem, OrProblem } from '../engine/contract/host-problem.js';
+import type { ShortSessions } from '../engine/contract/client-sessions.js';
 import type { ClientsReading } from '../engine/contract/connected-clients.js';
 import type { KnownObserver } from '../engine/contract/observer.js';
 import type { ServiceStatus } from '../engine/contract/service-status.js';
@@ -84,6 +85,16 @@ export interface LiveCluster {
         signal: AbortSignal,
       ) => Promise<readonly ClientsReading[]>)
     | null;
+  /**
+   * The sessions on these members whose timeout is shorter than `gapMs`, or null if the members do not tell. Absent:
+   * the platform does not ask.
+   */
+  readonly shortSessionsOf?: (
+    transport: Transport,
+    members: readonly Address[],
+    gapMs: number,
+    signal: AbortSignal,
+  ) => Promise<ShortSessions | null>;
   /**
    * Adds the changed configuration that the restarts of a plan roll out. Read-only. Absent: the platform has
    * none.

@@ -13,7 +13,13 @@ import {
 } from '../options/change-options.js';
 import { detailsOption, EnvironmentCommand } from '../options/environment-command.js';
 import { clusterOption, inputOf } from '../options/file-options.js';
-import { ignoreOption, soakOption, taskLossOption, withNotifyOptions } from '../options/run-options.js';
+import {
+  clientsReadyOption,
+  ignoreOption,
+  soakOption,
+  taskLossOption,
+  withNotifyOptions,
+} from '../options/run-options.js';
 import { commandAfterPlan, confirmedCommand } from '../plan/next-command.js';
 import { printPlan, showPlan } from '../plan/print-plan.js';
 import { type ConsentOptions, declinedError, promptForConsent } from '../run/consent.js';
@@ -31,6 +37,7 @@ interface ApplyCommandOptions extends Omit<ChangeOptions, 'platform'>, NotifyOpt
   readonly approve?: ApprovalScope;
   readonly soak?: string;
   readonly allowTaskLoss?: true;
+  readonly clientsReady?: true;
 }
 
 /** `succession apply`: runs a change on a cluster, from a plan file or from options. */
@@ -57,6 +64,7 @@ export function applyCommand(program: Program): Command {
     .addOption(ignoreOption())
     .addOption(soakOption())
     .addOption(taskLossOption())
+    .addOption(clientsReadyOption())
     .common(...commonChangeOptions, '--cluster', '--dry-run', '--yes', '--confirm', '--approve')
     .example(
       'Replace a member, with succession.yaml in the current folder',
@@ -93,6 +101,7 @@ export function applyCommand(program: Program): Command {
         approve,
         soak: options.soak,
         allowTaskLoss: options.allowTaskLoss,
+        clientsReady: options.clientsReady,
         notifyCommand,
         notifyUrl,
       };

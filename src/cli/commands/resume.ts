@@ -6,7 +6,12 @@ import { resume, rollback } from '../../operations/resume.js';
 import type { FurtherChoices } from '../../operations/run/run-choices.js';
 import { repeatable } from '../options/change-options.js';
 import { detailsOption, EnvironmentCommand } from '../options/environment-command.js';
-import { ignoreOption, taskLossOption, withNotifyOptions } from '../options/run-options.js';
+import {
+  clientsReadyOption,
+  ignoreOption,
+  taskLossOption,
+  withNotifyOptions,
+} from '../options/run-options.js';
 import { confirmedCommand } from '../plan/next-command.js';
 import { type ConsentOptions, declinedError, promptForConsent } from '../run/consent.js';
 import { printOutcome } from '../run/print-outcome.js';
@@ -47,6 +52,7 @@ function continuing(program: Program, name: string, operation: typeof resume): E
     .addOption(ignoreOption())
     .option('--soak <duration>', 'new length of the soak, including the time already watched; 0 ends it')
     .addOption(taskLossOption())
+    .addOption(clientsReadyOption())
     .addOption(detailsOption())
     .option(
       '--force',
@@ -55,8 +61,8 @@ function continuing(program: Program, name: string, operation: typeof resume): E
     .action(async (run: string | undefined, options: ContinueOptions, command: Command) => {
       const context = program.context(command);
       const { operator, signal } = runOperator(context);
-      const { force, ignore, soak, allowTaskLoss, notifyCommand, notifyUrl } = options;
-      const choices = { ignore, soak, allowTaskLoss, notifyCommand, notifyUrl };
+      const { force, ignore, soak, allowTaskLoss, clientsReady, notifyCommand, notifyUrl } = options;
+      const choices = { ignore, soak, allowTaskLoss, clientsReady, notifyCommand, notifyUrl };
       const request = {
         home: context.home,
         signal,

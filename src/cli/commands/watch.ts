@@ -7,7 +7,7 @@ import { withCommandConnections } from '../terminal/terminal-operator.js';
 import type { CommandContext, Program } from '../terminal/terminal.js';
 import { type Access, newAddress, readAddress, saveAddress } from '../watch/dashboard-address.js';
 import { namesPlan, readPlanSource } from '../watch/plan-source.js';
-import { watchRun } from '../watch/run-source.js';
+import { markingWatched, watchRun } from '../watch/run-source.js';
 import { type DashboardSetup, type Listen, serveDashboard } from '../watch/serve-dashboard.js';
 
 /** `succession watch`: the dashboard of a run or a plan. */
@@ -48,7 +48,7 @@ async function ofRun(
   const folder = await chooseRun(context, name);
   await readRun(folder);
   return {
-    source: await watchRun(folder),
+    source: access === 'approving' ? markingWatched(await watchRun(folder), folder) : await watchRun(folder),
     address: await readAddress(folder, access),
     save: (address) => saveAddress(folder, access, address),
     note: `Dashboard of run ${folder.run}. Ctrl-C closes the dashboard. The run continues.`,

@@ -45,3 +45,8 @@ export function taskLossOption(): Option {
     'end Mesos tasks of frameworks that do not checkpoint when their agent restarts; --yes does not include this',
   );
 }
+
+/** `--clients-ready`. */
+export function clientsReadyOption(): Option {
+  return new Option('--clients-ready', 'do not wait until clients know the new members; not part of --yes');
+}

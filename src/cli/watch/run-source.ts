@@ -1,7 +1,7 @@
 // The folder of a run as the source of a dashboard. It is read a few times per second.
 
 import { readFile, stat } from 'node:fs/promises';
-import { saveDecision } from '../../operations/run/approval-channel.js';
+import { markWatched, saveDecision } from '../../operations/run/approval-channel.js';
 import { readJournal } from '../../engine/journal/read-journal.js';
 import { isWorkedOn } from '../../engine/lock/process-lock.js';
 import { type LiveReading, liveReadingSchema } from '../../engine/journal/live-state.js';
@@ -98,6 +98,23 @@ export async function watchRun(
       closed = true;
       clearTimeout(timer);
       wake();
+    },
+  };
+}
+
+const MARK_MS = 5000;
+
+/** The same source. While a page reads it, the run knows that a person can answer its questions. */
+export function markingWatched(source: WatchedRun, folder: RunFolder): WatchedRun {
+  let markedAt = 0;
+  return {
+    ...source,
+    read: () => {
+      if (Math.abs(Date.now() - markedAt) >= MARK_MS) {
+        markedAt = Date.now();
+        markWatched(folder).catch(() => undefined);
+      }
+      return source.read();
     },
   };
 }

@@ -50,6 +50,8 @@ export type ApprovalRequest = Readonly<z.infer<typeof approvalRequestSchema>>;
 export interface ApprovalChannel {
   /** False if nobody at the process of the run can answer, as in a script. */
   readonly isAttended?: boolean;
+  /** Whether somebody has a dashboard open on which that person can answer. */
+  readonly isWatched?: () => Promise<boolean>;
   /** Discards a decision from before the request. */
   readonly forget: (id: string) => Promise<void>;
   /** Shows the request. Can be repeated. */

@@ -1,6 +1,7 @@
 // What tasks store in the journal, and what they show while they run. It is typed data: views make the text.
 
 import * as z from 'zod';
+import { clientSessionsSchema } from './client-sessions.js';
 import { formerClientsSchema } from './connected-clients.js';
 import { agentsProgressSchema, dcosOutputsSchema } from './task-data-dcos.js';
 import { recoveryChoiceSchema } from '../../planner/recovery/recovery.js';
@@ -80,6 +81,8 @@ export const taskOutputsSchema = z.object({
   authorityKey,
   /** The data and the epoch that a recovery gives to all servers. */
   recoveryChoice: recoveryChoiceSchema.optional(),
+  /** The sessions of applications at the last count. */
+  clientSessions: clientSessionsSchema.optional(),
 });
 
 export type TaskOutputs = z.infer<typeof taskOutputsSchema>;

@@ -77,6 +77,8 @@ export interface TaskContext {
   readonly sleep: (ms: number, signal: AbortSignal) => Promise<void>;
   /** `--allow-task-loss`: Mesos tasks that end with the restart of their agent need no question. */
   readonly allowsTaskLoss: boolean;
+  /** `--clients-ready`: the clients know the new members, so the run need not wait for that. */
+  readonly areClientsReady: boolean;
   /** Asks the operators, and waits for their answer. Only `perform` may call it. */
   readonly ask: (question: TaskQuestion) => Promise<TaskAnswer>;
   /** Shows the operator how far the task is. */

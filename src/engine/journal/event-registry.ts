@@ -91,7 +91,8 @@ export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
   'task-acted': { level: 'warning', message: actedMessage },
   'task-done': {
     level: 'detail',
-    message: ({ id, tookMs, evidence, ignoredBy }) => {
+    message: ({ id, tookMs, evidence, outputs, ignoredBy }) => {
+      if ((outputs.clientSessions?.missing ?? 0) > 0) return `Warning: ${evidence.join('; ')}`;
       const result = ignoredBy === null ? 'done' : `ignored by ${ignoredBy}`;
       const found = evidence.length > 0 ? `: ${evidence.slice(0, 3).join('; ')}` : '';
       return `${id} ${result} in ${duration(tookMs)}${found}`;

@@ -55,6 +55,8 @@ const runOptionsSchema = z.object({
   ignore: z.array(z.enum(taskKinds)).readonly(),
   /** Set after `--allow-task-loss`. */
   allowTaskLoss: z.literal(true).optional(),
+  /** Set after `--clients-ready`. */
+  clientsReady: z.literal(true).optional(),
   /** Set after `--soak` of `resume` or `rollback`. It replaces the length in the plan. */
   soakMs: ms.optional(),
   /** The clients of the write probe, and the time between two writes of one client. */

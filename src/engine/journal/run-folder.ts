@@ -30,6 +30,8 @@ export function runFolder(home: string, run: string) {
     live: join(path, 'live.json'),
     /** A folder in which other processes, such as `approve`, put their decisions as `<id>.json`. */
     approvals: join(path, 'approvals'),
+    /** An empty file. A dashboard that can approve renews its time while a page is open. */
+    watched: join(path, 'watched'),
     /** The plan at the start of `apply`, and of a simulation. */
     plan: join(path, 'plan.json'),
     /** Only a simulation has these two: all its events, and its injected faults, one in each line. */

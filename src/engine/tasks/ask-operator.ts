@@ -15,8 +15,10 @@ export async function askOperator(
 ): Promise<TaskAnswer> {
   const { approvalChannel: channel } = run;
   const { approvals, approvalScope, stages } = run.log.state();
-  if (channel === undefined || (channel.isAttended === false && approvalScope === null))
-    return { kind: 'unanswered' };
+  if (channel === undefined) return { kind: 'unanswered' };
+  const isAttended =
+    channel.isAttended !== false || approvalScope !== null || (await channel.isWatched?.()) === true;
+  if (!isAttended) return { kind: 'unanswered' };
   const answered = approvals.filter((approval) => approval.task === task && approval.given !== null);
   const id = `${task}-question-${answered.length + 1}`;
   const subject = { kind: 'stage', stage: stages.at(-1)?.number ?? 1 } as const;

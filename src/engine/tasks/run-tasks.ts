@@ -71,6 +71,7 @@ export function contextOf(run: RunOfTasks, { id }: Task): Omit<TaskContext, 'pro
     sleep,
     pauseRequested,
     allowsTaskLoss: state.options?.allowTaskLoss === true,
+    areClientsReady: state.options?.clientsReady === true,
     ask: (question) => askOperator(run, id, question),
     journal: { tasks: () => run.log.state().tasks, append: (event) => run.log.append(event) },
   };

@@ -1,29 +1,77 @@
-// The clients of outgoing members, for the operator who decides about a change.
+// What the connected clients mean for a plan, for the operator who decides about it.
 
-import { capital } from '../../model/wording.js';
+import { shortSessionWords } from '../../engine/contract/client-sessions.js';
 import { outgoingMembers, readingWords } from '../../engine/contract/connected-clients.js';
+import { addressesIn } from '../../model/ensemble.js';
+import { capital } from '../../model/wording.js';
+import { expectedGapMs, handoverOf, hostAndPort, withHandoverFinding } from '../../planner/client-impact.js';
 import type { Plan } from '../../planner/plan.js';
 import type { LiveCluster } from '../../platforms/live-cluster.js';
+import type { Transport } from '../../remote/transport.js';
 import { within, withTransport } from './cluster.js';
 
-/**
- * A line for each member that the plan removes and that has clients: they must change their connection
- * strings.
- */
+/** The sessions that can expire, and the clients of outgoing members, which must change their connection strings. */
 export async function clientNotes(
   cluster: LiveCluster,
   plan: Plan,
   stop: AbortSignal,
 ): Promise<readonly string[]> {
-  const { clientsOf } = cluster;
+  if (plan.stages.length === 0) return [];
+  const notes = await withTransport(cluster, (transport) =>
+    within(10_000, stop, (signal) =>
+      Promise.all([
+        sessionNotes(cluster, transport, plan, signal),
+        outgoingNotes(cluster, transport, plan, signal),
+      ]),
+    ),
+  );
+  return notes.flat();
+}
+
+/** With the usual `tickTime`, a server grants no shorter timeout. So for a shorter gap, unknown timeouts are no news. */
+const usualShortestTimeoutMs = 4000;
+
+async function sessionNotes(
+  { shortSessionsOf }: LiveCluster,
+  transport: Transport,
+  plan: Plan,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  if (shortSessionsOf === undefined) return [];
+  const gapMs = expectedGapMs(plan);
+  const members = addressesIn(plan.from).filter((address) => !plan.down.includes(address));
+  const short = await shortSessionsOf(transport, members, gapMs, signal);
+  if (short === null)
+    return gapMs <= usualShortestTimeoutMs
+      ? []
+      : [
+          `A session with a timeout below ${Math.ceil(gapMs / 1000)} s can expire. The servers do not tell which sessions these are: that needs cons in 4lw.commands.whitelist, or the admin server.`,
+        ];
+  const words = shortSessionWords(short);
+  return words === null ? [] : [`${words}.`];
+}
+
+async function outgoingNotes(
+  { clientsOf }: LiveCluster,
+  transport: Transport,
+  plan: Plan,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
   const outgoing = outgoingMembers(plan);
   if (clientsOf === null || outgoing.length === 0) return [];
-  const readings = await withTransport(cluster, (transport) =>
-    within(10_000, stop, (signal) => clientsOf(transport, outgoing, signal)),
-  );
-  return readings.flatMap((reading) => {
+  return (await clientsOf(transport, outgoing, signal)).flatMap((reading) => {
     const isKnown = reading.kind === 'known';
     if (isKnown && reading.connected.clients.length === 0) return [];
     return [`${capital(readingWords(reading))}.${isKnown ? ' Change their connection strings.' : ''}`];
   });
+}
+
+/** The plan with the hosts and ports of the cluster file in its connection strings. `cluster` has all hosts of the plan. */
+export function withClientAddresses(plan: Plan, { reach }: Pick<LiveCluster, 'reach'>): Plan {
+  if (handoverOf(plan) === null) return plan;
+  const members = addressesIn(plan.from, ...plan.stages.map(({ ensemble }) => ensemble));
+  const clientAddresses = Object.fromEntries(
+    members.map((member) => [member, hostAndPort(reach.dial(member), reach.clientPort(member))]),
+  );
+  return withHandoverFinding({ ...plan, clientAddresses });
 }

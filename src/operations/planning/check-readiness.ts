@@ -149,6 +149,7 @@ async function taskObstacle(
     sleep: pause,
     // The run asks about tasks that would end. They do not keep it from starting.
     allowsTaskLoss: true,
+    areClientsReady: false,
     ask: () => Promise.resolve({ kind: 'unanswered' }),
     progress: () => undefined,
   };

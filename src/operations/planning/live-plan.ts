@@ -18,7 +18,7 @@ import { traitsOf } from '../../planner/platform-traits.js';
 import type { PlanRequest } from '../../planner/request.js';
 import { dcosVersion } from '../../platforms/dcos/versions.js';
 import type { LiveCluster, PlannedHost } from '../../platforms/live-cluster.js';
-import { clientNotes } from '../cluster/client-notes.js';
+import { clientNotes, withClientAddresses } from '../cluster/client-notes.js';
 import { within, withTransport } from '../cluster/cluster.js';
 import { planStart } from '../cluster/half-done.js';
 import { localRuns } from '../cluster/local-runs.js';
@@ -105,7 +105,7 @@ export async function planLive(
       '  Add the address and the directory, then try again. With `transport: local`, each host must be on this machine.',
     );
   const cluster = await withPlannedHosts(named.cluster, plan);
-  const configured = await withNewConfiguration(cluster, plan, signal);
+  const configured = await withNewConfiguration(cluster, withClientAddresses(plan, cluster), signal);
   const subject = { file: named.file, cluster, plan: configured, observers, snapshot };
   const readiness = await checkReadiness(context, subject, purpose);
   if (readiness.refusal !== null) throw new ProblemError({ kind: 'not-ready', failure: readiness.refusal });

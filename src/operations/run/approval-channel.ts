@@ -1,6 +1,6 @@
 // Approvals of a run: from its operator, or from other processes by a file in the folder of the run.
 
-import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import {
@@ -47,6 +47,7 @@ export function approvalChannel(
   };
   return {
     isAttended: operator.approve !== undefined && operator.canAnswer !== false,
+    isWatched: () => isWatched(folder),
     forget: (id) => rm(decisionPath(folder, id), { force: true }),
     open: (request) => {
       if (questions.has(request.id)) return;
@@ -61,6 +62,21 @@ export function approvalChannel(
       void rm(decisionPath(folder, id), { force: true });
     },
   };
+}
+
+/** A dashboard renews its mark much more often than this. */
+const watchedForMs = 30_000;
+
+/** Tells the process of the run that a person can answer on a dashboard. */
+export async function markWatched({ watched }: RunFolder): Promise<void> {
+  await writeFile(watched, '', { mode: 0o600 });
+}
+
+function isWatched({ watched }: RunFolder): Promise<boolean> {
+  return stat(watched).then(
+    ({ mtimeMs }) => Math.abs(Date.now() - mtimeMs) < watchedForMs,
+    () => false,
+  );
 }
 
 /** Saves a decision for the process of the run. */

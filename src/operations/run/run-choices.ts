@@ -53,6 +53,11 @@ export const taskLossField = {
   allowTaskLoss: z.boolean().default(false),
 };
 
+export const clientsReadyField = {
+  /** The clients know the new members. A plan that removes all present members then does not wait for that. */
+  clientsReady: z.boolean().default(false),
+};
+
 /** The checks that an operator can ignore. */
 export const ignorableKinds: readonly TaskKind[] = taskKinds.filter((kind) => taskTraits[kind].ignorable);
 
@@ -75,6 +80,7 @@ export interface RunChoices extends Omit<RunOptions, 'notify'> {
 export interface FurtherChoices extends NotifyOptions {
   readonly ignore: readonly string[];
   readonly allowTaskLoss?: boolean | undefined;
+  readonly clientsReady?: boolean | undefined;
   readonly soak?: string | 0 | undefined;
 }
 
@@ -160,6 +166,7 @@ export async function continuedChoices(
   const kept = [
     ...(before.backup ? [] : ['--no-backup']),
     ...(before.allowTaskLoss === true ? ['--allow-task-loss'] : []),
+    ...(before.clientsReady === true ? ['--clients-ready'] : []),
   ];
   const recipient = (kind: RunOptions['notify'][number], name: keyof NotifyOptions): string | undefined => {
     if (given[name] !== undefined || !before.notify.includes(kind)) return given[name];
@@ -182,6 +189,7 @@ export async function continuedChoices(
   return {
     ...before,
     ...(given.allowTaskLoss === true ? { allowTaskLoss: true } : {}),
+    ...(given.clientsReady === true ? { clientsReady: true } : {}),
     ...(soakMs === undefined ? {} : { soakMs }),
     ignore,
     notify,

@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { addressSettingsSchema, allNames } from '../addresses/address-settings.js';
 import { addressesIn, type Ensemble } from '../../model/ensemble.js';
 import type { Checked } from '../../model/fault.js';
 import type { Transport } from '../../remote/transport.js';
@@ -11,7 +12,6 @@ const absolutePath = z.string().regex(/^\/\S*$/, 'must be an absolute path witho
 const whole = z.number().int().min(0);
 const address = addressSchema('ipv4');
 const addresses = z.array(address).readonly();
-const dnsNames = z.array(z.string().min(1)).readonly();
 
 const percentage = z.string().regex(/^(?:100|\d{1,2}(?:\.\d+)?)%$/);
 const amountRule = 'must be a whole number, or a percentage such as 5%';
@@ -85,24 +85,8 @@ const clusterSchema = z
     customCaKeyFile: absolutePath.optional(),
     /** A user with access to Mesos, for strict security. */
     superuser: z.strictObject({ uid: z.string().min(1), passwordFile: absolutePath }).optional(),
-    dns: z
-      .strictObject({
-        server: z.string().optional(),
-        /** Names that must resolve to all masters. */
-        names: dnsNames.default([]),
-        /** Names that must resolve to some of the masters. */
-        partial: dnsNames.optional(),
-        /** Command that changes the names. */
-        hook: z.string().min(1).optional(),
-      })
-      .refine(
-        ({ names, partial = [] }) => names.length + partial.length > 0,
-        'must have at least one name, in `names` or in `partial`',
-      )
-      .refine(
-        ({ names, partial = [] }) => !partial.some((name) => names.includes(name)),
-        'has the same name in `names` and in `partial`',
-      )
+    dns: addressSettingsSchema
+      .refine((dns) => allNames(dns).length > 0, 'must have at least one name, in `names` or in `partial`')
       .optional(),
     agentsRollout: rolloutSchema.optional(),
     notify: notifySchema.optional(),

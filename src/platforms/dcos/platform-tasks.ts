@@ -23,7 +23,7 @@ import { configureTask } from './configuration/configure.js';
 import { decommissionTask } from './databases/decommission.js';
 import { mayHaveAuthority, mayHaveExhibitorTls } from './enterprise-places.js';
 import { downloadTask } from './configuration/download-task.js';
-import { dnsTask } from './dns.js';
+import { finalAddressTasks, handoverTasks } from '../addresses/address-tasks.js';
 import { preflightTask } from './preflight/preflight.js';
 import { tasksBeforeRestarts } from './restart/restart-tasks.js';
 import { type MesosAccess, mesosAccess } from './services/mesos-access.js';
@@ -53,6 +53,11 @@ export function dcosTasks(
   const notIn = (ensemble: Ensemble): readonly Address[] =>
     without(addressesIn(plan.from, ...plan.stages.map((stage) => stage.ensemble)), ensemble);
   const reachedBy = (finished: readonly Stage[]): Ensemble => finished.at(-1)?.ensemble ?? last;
+  const addresses = { ...plan, to: last };
+  const addressing =
+    cluster.dns === undefined ? null : ({ settings: cluster.dns, key: 'dns', noun: 'master' } as const);
+  // People and load balancers reach a master on many ports, so a quiet ZooKeeper shows nothing.
+  const clients = { addressing, haveNoClients: () => Promise.resolve(false) };
   return {
     settleMs: cluster.settleMs,
     soakMs: cluster.soakMs ?? defaultSoakMs,
@@ -70,6 +75,7 @@ export function dcosTasks(
       isRestart
         ? tasksBeforeRestarts(hosts, access, stage, change)
         : [
+            ...handoverTasks(addresses, stage, clients),
             configureTask(hosts, stage),
             ...downloadTasks(hosts, plan, stage),
             ...authorityTasks(hosts, stage),
@@ -82,11 +88,7 @@ export function dcosTasks(
       const what = `the ${newConfigurationOf(stage) === null ? 'former' : 'new'} configuration`;
       return [...after, agentsTask(hosts, access, stage.number, what)];
     },
-    afterRun: (finished) => {
-      if (cluster.dns === undefined || isRestart) return [];
-      const reached = reachedBy(finished);
-      return [dnsTask(cluster.dns, { masters: addressesIn(reached), left: notIn(reached) })];
-    },
+    afterRun: (finished) => (isRestart ? [] : finalAddressTasks(addresses, finished, addressing)),
     afterSoak: (finished) => {
       const masters = addressesIn(reachedBy(finished)).filter(
         (address) => !plan.down.includes(address) || finished.some(({ fresh }) => fresh.includes(address)),

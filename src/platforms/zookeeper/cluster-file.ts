@@ -2,6 +2,7 @@ import { stringify } from 'yaml';
 import * as z from 'zod';
 import { ensembleOf } from '../../model/ensemble.js';
 import type { Checked } from '../../model/fault.js';
+import { addressSettingsSchema, allNames } from '../addresses/address-settings.js';
 import { parseClusterDocument, readDocument } from '../cluster-document.js';
 import type { HostReach } from '../hosts/run-script.js';
 import { clusterName, notifySchema, sshSchema } from '../cluster-keys.js';
@@ -76,6 +77,12 @@ const clusterKeys = z.strictObject({
   /** A shell command on this machine that writes the server list of one host with the operator's own tool. */
   serverListCommand: z.string().min(1).optional(),
   notify: notifySchema.optional(),
+  clients: addressSettingsSchema
+    .refine(
+      (clients) => clients.hook !== undefined || allNames(clients).length > 0,
+      'must have a `hook`, or a name in `names` or in `partial`',
+    )
+    .optional(),
   security: securitySchema.optional(),
 });
 

@@ -18,6 +18,9 @@ import {
 import { observerTasks } from './observers/observer-task.js';
 import { backupTasks } from './backup/backup-task.js';
 import { clientsTasks } from './clients/clients-tasks.js';
+import { newAddressTasks } from './clients/address-tasks.js';
+import { sessionTasks } from './clients/session-tasks.js';
+import { readShortSessions } from './clients/short-sessions.js';
 import { readClients } from './clients/read-clients.js';
 import { joinTasks } from './join-tasks.js';
 import { serverListTasks } from './server-list/list-tasks.js';
@@ -90,13 +93,17 @@ export function liveZookeeper(cluster: Cluster): LiveCluster {
       return joinTasks([
         clientsTasks(cluster, transport, plan),
         backupTasks(cluster, transport, plan),
+        newAddressTasks(cluster, transport, plan),
         observerTasks(cluster, transport, plan, observers, settingsOf(plan).gateLimitMs),
         serverListTasks(cluster, transport, plan),
         trialTasks(cluster, transport, plan),
+        sessionTasks(cluster, transport, plan),
       ]);
     },
     clientsOf: (transport, members, signal) =>
       Promise.all(members.map((member) => readClients({ cluster, transport, signal }, member))),
+    shortSessionsOf: (transport, members, gapMs, signal) =>
+      readShortSessions({ cluster, transport, signal }, members, gapMs),
     serviceStatus: null,
     audit: null,
     settingsFor: settingsOf,

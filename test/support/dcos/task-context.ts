@@ -35,6 +35,7 @@ export function testTask(outputs: TaskOutputs = {}): {
     progress: (progress) => said.push(progress),
     journal: { tasks: () => [], append: () => Promise.resolve() },
     pauseRequested: () => false,
+    areClientsReady: false,
     allowsTaskLoss: false,
     ask: () => Promise.resolve({ kind: 'unanswered' }),
   };

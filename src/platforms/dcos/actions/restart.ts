@@ -9,7 +9,7 @@ import { checksLimitMs } from '../services/checks.js';
 import { checkCommands, readNodeChecks } from '../services/node-checks.js';
 import { masterLibrary, startLibrary, stopLibrary } from '../shell-libraries.js';
 import { clusterVersion } from '../versions.js';
-import { waitUntilReady } from '../wait-until-ready.js';
+import { waitUntilReady } from '../../wait-until-ready.js';
 import { activationLibrary, activationMs } from './activation.js';
 import { type HostAction, runHostAction } from './run-action.js';
 

@@ -6,7 +6,7 @@ import type { Task } from '../../../engine/contract/task.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { HostReach } from '../../hosts/run-script.js';
 import type { DcosHosts } from '../cluster-file.js';
-import { waitUntilReady } from '../wait-until-ready.js';
+import { waitUntilReady } from '../../wait-until-ready.js';
 import { certificateFaults, certificatesIn, minValidMs, readCertificates } from './component-certificates.js';
 import { checkExhibitorCertificates } from './exhibitor-tls-task.js';
 import { hasAuthority, hasSharedSecret, identityFaults, readIdentity } from './identity.js';

@@ -13,7 +13,7 @@ import {
   mayHaveExhibitorTls,
   presharedKeyPath,
 } from '../enterprise-places.js';
-import { waitUntilReady } from '../wait-until-ready.js';
+import { waitUntilReady } from '../../wait-until-ready.js';
 import {
   addressList,
   caFile,

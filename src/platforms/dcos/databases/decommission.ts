@@ -4,7 +4,7 @@ import type { Address } from '../../../model/ensemble.js';
 import { detachedUnit, forgetDetached, runDetached } from '../../../remote/detached.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import type { DcosCluster, DcosHosts } from '../cluster-file.js';
-import { waitUntilReady } from '../wait-until-ready.js';
+import { waitUntilReady } from '../../wait-until-ready.js';
 import { cockroachLibrary } from '../shell-libraries.js';
 import { type Departure, survivorsOf } from './etcd-reading.js';
 import { type DatabaseLeftovers, leftoversOf } from './leftovers.js';

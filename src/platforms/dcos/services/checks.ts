@@ -3,7 +3,7 @@ import type { Task } from '../../../engine/contract/task.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { mapConcurrent } from '../../map-concurrent.js';
 import { clusterVersion } from '../versions.js';
-import { waitUntilReady } from '../wait-until-ready.js';
+import { waitUntilReady } from '../../wait-until-ready.js';
 import { checkCommands, readNodeChecks } from './node-checks.js';
 
 /**

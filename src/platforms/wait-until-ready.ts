@@ -1,6 +1,6 @@
-import type { Outcome } from '../../engine/contract/platform.js';
-import type { TaskContext } from '../../engine/contract/task.js';
-import { failed } from '../outcome.js';
+import type { Outcome } from '../engine/contract/platform.js';
+import type { TaskContext } from '../engine/contract/task.js';
+import { failed } from './outcome.js';
 
 const pollMs = 10_000;
 
