@@ -19,9 +19,9 @@ afterAll(() => lab.end());
 
 test('plan, apply and status: the new members serve, and no write is lost', async () => {
   const apply = await lab.plan('--replace', '10.0.0.2=10.0.0.25', '--replace', '10.0.0.3=10.0.0.33');
-  // A client of this process, which does not connect again.
+  // A client of this process, which does not connect again. It is the only client, so the run must be told to go on.
   const member = serverReach(clientReach(lab.lab.cluster), '10.0.0.2');
-  const end = await withConnection(member, () => run(lab.home, ...apply, '-o', 'json'));
+  const end = await withConnection(member, () => run(lab.home, ...apply, '--ignore', 'checks', '-o', 'json'));
   expect(end.status, end.err).toBe(0);
   expect(end.err).toMatch(/connected to 10\.0\.0\.2: 127\.0\.0\.1\. Change\s+their connection strings/);
   const report = reportSchema.parse(JSON.parse(end.out));

@@ -76,7 +76,7 @@ function settings({ tickMs, initLimit = 10 }: LabClusterOptions): Readonly<Recor
     'autopurge.purgeInterval': 6,
     quorumListenOnAllIPs: false,
     clientPortAddress: '{address}',
-    '4lw.commands.whitelist': 'srvr,mntr,conf,stat,ruok',
+    '4lw.commands.whitelist': 'srvr,mntr,conf,stat,ruok,cons',
     'admin.enableServer': false,
   };
 }

@@ -26,7 +26,12 @@ afterEach(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-const target = { moment: 'end', members: ['10.0.0.2', '10.0.0.3'], left: ['10.0.0.1'], connectionString: '10.0.0.2:2181,10.0.0.3:2181' } as const;
+const target = {
+  moment: 'end',
+  members: ['10.0.0.2', '10.0.0.3'],
+  left: ['10.0.0.1'],
+  connectionString: '10.0.0.2:2181,10.0.0.3:2181',
+} as const;
 
 function masterNames(settings: AddressSettings, to: AddressTarget) {
   return dnsTask({ settings, key: 'dns', noun: 'master' }, to);

@@ -31,6 +31,7 @@ import {
   WireFormatError,
 } from '../../../../src/clients/zookeeper/jute.js';
 import { parseConfiguration } from '../../../../src/clients/zookeeper/reconfigure.js';
+import { parseSessions } from '../../../../src/clients/zookeeper/session-timeouts.js';
 import { lockHolderSchema } from '../../../../src/engine/contract/cluster-lock.js';
 import { jsonIn } from '../../../../src/platforms/json-text.js';
 import { answering, linesOf, type Parser, refusing } from '../parser.js';
@@ -115,6 +116,12 @@ export const networkParsers: readonly Parser[] = [
       const answer = await sendFourLetterWord('a', 1, 'mntr', { timeoutMs: 600_000, keeps: isMonitorLine });
       return answer.kind === 'answered' && parseMonitorAnswer(answer.text);
     },
+  },
+  {
+    name: 'answer to cons',
+    files: ['clients/zookeeper/session-timeouts'],
+    seeds: [linesOf(' /10.0.1.7:40312[1](queued=0,recved=5,sent=5,sid=0x100,lop=PING,est=1,to=6000,llat=0)')],
+    parse: (text) => parseSessions(text),
   },
   {
     name: 'answer to conf',
