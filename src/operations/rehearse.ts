@@ -4,6 +4,7 @@ import * as z from 'zod';
 import { labInstallCommand } from '../lab/processes/lab-versions.js';
 import { familyOf } from '../model/family.js';
 import type { Plan } from '../planner/plan.js';
+import { traitsOf } from '../planner/platform-traits.js';
 import { commonFields, operate, type OperationContext } from './operate.js';
 import type { Operator, Planned } from './operator.js';
 import { changeFields, currentEnsemble, memberFields } from './planning/change-request.js';
@@ -74,6 +75,12 @@ async function rehearseRequested(context: OperationContext, request: Request): P
   if (kind === 'unreachable' || plan.stages.length === 0)
     return { kind: kind === 'unreachable' ? kind : 'nothing-to-do', plan, notes: [], assumesHealth: false };
 
+  const usual = traitsOf(plan.platform).zookeeper;
+  if (given === null && zookeeper === null && familyOf(usual) !== familyOf(plan.zookeeper))
+    context.warn(
+      `This rehearsal uses the installed ZooKeeper ${plan.zookeeper}. \`plan\` assumes ${usual}, so its steps can differ.`,
+      `  To rehearse that plan, add --zookeeper ${usual}`,
+    );
   if (distribution !== null)
     return rehearseOnLab(context, plan, { distribution, tickMs, reconfig: request.reconfig }, choices);
   const down = downMembers(plan, request.down);

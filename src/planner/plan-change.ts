@@ -39,6 +39,7 @@ import { rebootStages } from './route/reboot-stages.js';
 import { restartStages, upgradeRounds } from './route/restart-stages.js';
 import { searchRoute } from './route/search.js';
 import { seedFindings, seedObstacle } from './findings/seed-findings.js';
+import { pairFindings } from './findings/pair-findings.js';
 import { stepFindings } from './findings/step-findings.js';
 import { upgradeFindings, upgradeObstacles } from './findings/upgrade-findings.js';
 import { membershipChange } from './route/transition.js';
@@ -111,6 +112,7 @@ function planFor(request: PlanRequest, change: Change): PlanResult {
         ? []
         : halfDoneFindings({ ...request, from: current }, request.halfDone)),
       ...stepFindings(stages, request.gone ?? [], settingOf(request).family),
+      ...pairFindings(request, stages),
       ...upgradeFindings(stages),
       ...services,
       ...admissionFindings(stages),

@@ -25,7 +25,7 @@ test('after a plan without a cluster it rehearses the same change', async () => 
   const plan = await command('plan', ...members, '--replace', 'zk2=zk4', '--home', home, '-o', 'text');
   expect(plan).toMatchObject({
     status: 0,
-    next: ['rehearse', ...members, '--replace', 'zk2=zk4', '--home', home],
+    next: ['rehearse', ...members, '--replace', 'zk2=zk4', '--home', home, '--zookeeper', '3.8'],
   });
   expect((await command(...plan.next, '--simulate')).status).toBe(0);
 });
@@ -35,4 +35,17 @@ test('after a refusal it plans the change with the consent that helps', async ()
   const refused = await command('plan', ...change, '--details', '--home', home);
   expect(refused).toMatchObject({ status: 3, next: ['plan', ...change, '--home', home, '--allow-rebuild'] });
   expect((await command(...refused.next)).status).toBe(0);
+});
+
+test('the rehearsal gets the version that the plan has assumed, unless an option names one', async () => {
+  const change = [
+    '--current',
+    '10.0.0.1,10.0.0.2,10.0.0.3',
+    '--replace',
+    '10.0.0.2=10.0.0.25',
+    '--home',
+    home,
+  ];
+  expect((await command('plan', ...change)).next.slice(-2)).toEqual(['--zookeeper', '3.4.8']);
+  expect((await command('plan', ...change, '--dcos', '2.1.2')).next).not.toContain('--zookeeper');
 });

@@ -2,7 +2,11 @@
 
 import type { Command } from 'commander';
 import type { NextCommand } from '../../output/plan/summary.js';
-import type { Plan } from '../../planner/plan.js';
+import { formatList } from '../../model/wording.js';
+import { versionsOf } from '../../output/plan/wording.js';
+import type { Consent, Plan } from '../../planner/plan.js';
+import { traitsOf } from '../../planner/platform-traits.js';
+import { reboots } from '../../planner/reboots.js';
 import { programName } from '../options/program-name.js';
 import { quote } from '../../remote/quote.js';
 
@@ -11,11 +15,38 @@ export function commandAfterPlan(plan: Plan, command: Command, hasCluster: boole
   if (plan.stages.length > 0)
     return hasCluster
       ? { purpose: 'Run it', command: commandLine('apply', command) }
-      : { purpose: 'Rehearse it on this machine', command: commandLine('rehearse', command) };
+      : rehearsal(plan, command);
   const [alternative] = plan.alternatives;
   if (alternative === undefined) return null;
   const consents = alternative.needs.map((consent) => `--${consent}`);
-  return { purpose: 'Plan it with this consent', command: commandLine(command.name(), command, consents) };
+  const prices = formatList(alternative.needs.map((consent) => priceOf[consent]));
+  const avoidsStop = plan.alternatives.length > 1 && !alternative.needs.includes('allow-outage');
+  return {
+    purpose: `To keep this target, plan it ${prices}${avoidsStop ? '. That needs no stop of all servers' : ''}`,
+    command: commandLine(command.name(), command, consents),
+  };
+}
+
+const priceOf: Readonly<Record<Consent, string>> = {
+  'allow-rebuild': 'with a wipe of hosts that stay',
+  'allow-renumber': 'with new ids in a proved order',
+  'allow-outage': 'with a stop of all servers',
+};
+
+/** Without a version, `rehearse` takes the installed ZooKeeper, whose rules can give another order of steps. */
+function rehearsal(plan: Plan, command: Command): NextCommand {
+  const namesVersion = ['zookeeper', 'dcos'].some((name) => command.getOptionValue(name) !== undefined);
+  const { supervised, title } = traitsOf(plan.platform);
+  const differences = [
+    ...(supervised === null ? [] : [`without ${title} around ZooKeeper`]),
+    ...(reboots(plan) ? ['with restarts for the reboots'] : []),
+    ...(versionsOf(plan.stages).length === 0 ? [] : ['with the lab’s own command for the installation']),
+    ...(plan.soakMs === undefined ? [] : ['without the soak']),
+  ];
+  return {
+    purpose: `Rehearse it on this machine${differences.length === 0 ? '' : `, ${formatList(differences)}`}`,
+    command: commandLine('rehearse', command, namesVersion ? [] : ['--zookeeper', plan.zookeeper]),
+  };
 }
 
 /** The same command, with the operator's consent to outages and other risks. `cluster`: its name. */

@@ -15,6 +15,8 @@ import {
   table,
 } from '../text/document.js';
 import { withValuesAsCode } from '../text/exact-text.js';
+import { assumedLeaderSentences } from './assumed-leader.js';
+import { stageTable } from './stage-table.js';
 import { findingList, findingsSection } from './findings.js';
 import { planFingerprint } from './fingerprint.js';
 import {
@@ -25,19 +27,20 @@ import {
   orderSection,
   plannedTasksSection,
   stageSection,
+  stepKindsSection,
   timesSection,
 } from './plan-sections.js';
 import { refusedNote } from '../../planner/wording.js';
-import { mesosSentences, soakSentences } from './time-wording.js';
+import { gapTime, longestWriteGapNote, mesosSentences, soakSentences } from './time-wording.js';
 import { namedSteps, risksOf } from './risks.js';
 import { aboutTime, type MeasuredTimes, sourceWords, timetable } from './timetable.js';
 import {
   faultWords,
   planTitle,
-  serverRows,
   settingLines,
   settingWords,
   unavailableBasis,
+  wipeSentences,
 } from './wording.js';
 import { type ConfigChange, restartWorkOf, type StageWork, workOf } from '../../planner/work/stage-work.js';
 
@@ -53,7 +56,7 @@ export function changeRequest(plan: Plan, measured: MeasuredTimes | null): Docum
     ],
     sections: [
       ...counterexampleSection(plan),
-      ...pictured('ensemble', section('What changes', memberTable(serverRows(plan)))),
+      ...pictured('ensemble', changeSection(plan)),
       ...(stages.length === 0 ? findingsSection(plan) : pictured('tolerance', risksSection(plan))),
       ...alternativesSection(plan),
       ...needsSection(plan),
@@ -61,6 +64,7 @@ export function changeRequest(plan: Plan, measured: MeasuredTimes | null): Docum
       ...reference(
         ...timesSection(plan, measured),
         ...orderSection(plan),
+        ...stepKindsSection(plan),
         ...stages.flatMap((stage) => stageSection(plan, stage, measured, 'full')),
         ...plannedTasksSection(plan),
         ...section(
@@ -77,6 +81,16 @@ export function changeRequest(plan: Plan, measured: MeasuredTimes | null): Docum
   };
   const commands = stages.flatMap((stage) => restartWorkOf(stage)?.whileStopped ?? []);
   return withValuesAsCode(document, [...commands, ...settingLines(stages)]);
+}
+
+function changeSection(plan: Plan): readonly Section[] {
+  if (plan.stages.length === 0) return section('What changes', memberTable(plan));
+  return section(
+    'What changes, in this order',
+    stageTable(plan),
+    ...wipeSentences(plan).map((text) => paragraph(span('warn', text))),
+    ...assumedLeaderSentences(plan).map((text) => paragraph(text)),
+  );
 }
 
 /** The findings of the planner, and what can go wrong during the run. */
@@ -183,20 +197,26 @@ function planFacts(plan: Plan, measured: MeasuredTimes | null): readonly Fact[] 
 type Answer = Omit<Fact, 'label'>;
 
 function serviceAnswer(plan: Plan): Answer {
-  const { elections, unavailableMs } = plan.expected;
+  const { elections, unavailableMs, withoutMesosLeaderMs = 0 } = plan.expected;
   const steps = plan.stages.flatMap((stage) => stage.steps);
   const stopped = steps.filter((step) => step.failureTolerance < 0);
   const writes = [
-    `Expect about ${secondsWords(unavailableMs)} without writes in ${countWords(elections, 'election')}${refusedNote(plan.expected)}, ${unavailableBasis(plan)}.`,
+    `Expect about ${secondsWords(unavailableMs)} without writes in ${countWords(elections, 'election')}${refusedNote(plan.expected)}, ${unavailableBasis(plan)}${longestWriteGapNote(plan)}.`,
     ...mesosSentences(plan, 'full'),
   ].join(' ');
-  return stopped.length === 0
-    ? { text: 'Serves all the time', more: writes }
-    : {
-        text: `Stops during ${stopped.length} of ${countWords(steps.length, 'step')}`,
-        more: `${capital(namedSteps(stopped))}. ${writes}`,
-        tone: 'bad',
-      };
+  if (stopped.length > 0)
+    return {
+      text: `Stops during ${stopped.length} of ${countWords(steps.length, 'step')}`,
+      more: `${capital(namedSteps(stopped))}. ${writes}`,
+      tone: 'bad',
+    };
+  if (withoutMesosLeaderMs > 0)
+    return {
+      text: `DC/OS services are out for about ${gapTime(withoutMesosLeaderMs)}`,
+      more: writes,
+      tone: 'warn',
+    };
+  return { text: elections === 0 ? 'No election expected' : 'Writes pause only for elections', more: writes };
 }
 
 function riskAnswer({ stages }: Plan): Answer {
@@ -208,8 +228,8 @@ function riskAnswer({ stages }: Plan): Answer {
       ? { text: 'No server can fail while the service stops', more: '', tone: 'warn' }
       : { text: `Always tolerates ${countWords(least, 'failure')}`, more: '' };
   return {
-    text: `Tolerates no failure during ${fragile.length} of ${countWords(steps.length, 'step')}`,
-    more: `${capital(namedSteps(fragile))}.`,
+    text: `Tolerates no failure during ${fragile.length === steps.length ? 'any step' : `${fragile.length} of ${countWords(steps.length, 'step')}`}`,
+    more: `In ${namedSteps(fragile)}, one failure stops all writes.`,
     tone: 'warn',
   };
 }

@@ -4,6 +4,7 @@ import type { Plan } from '../../planner/plan.js';
 import { documentText } from '../text/document-text.js';
 import { list, paragraph, section, verbatim } from '../text/document.js';
 import { plainPalette, type Palette } from '../text/palette.js';
+import { assumedLeaderSentences } from './assumed-leader.js';
 import { findingsSection } from './findings.js';
 import {
   alternativesSection,
@@ -12,29 +13,31 @@ import {
   needsSection,
   plannedTasksSection,
   stageSection,
+  stepKindsSection,
 } from './plan-sections.js';
 import { plannedBlocks, type SummaryContext } from './summary.js';
 import { sourceWords, timetable } from './timetable.js';
-import { headline, isExplored, proofWords, serverRows, settingWords } from './wording.js';
+import { headline, isExplored, proofWords, settingWords, wipeSentences } from './wording.js';
 
 /** The whole plan for a terminal, ending in a line break. */
 export function planText(plan: Plan, palette: Palette = plainPalette, about: SummaryContext = {}): string {
   const { measured = null, notes = [], next = null, columns } = about;
   const isPlanned = plan.stages.length > 0;
   const document = {
-    blocks: isPlanned
-      ? plannedBlocks(plan, about)
-      : [paragraph(headline(plan)), memberTable(serverRows(plan))],
+    blocks: isPlanned ? plannedBlocks(plan, about) : [paragraph(headline(plan)), memberTable(plan)],
     sections: [
       ...section(
         'About this plan',
         list([
           ...notes,
+          ...wipeSentences(plan),
           settingWords(plan),
+          ...assumedLeaderSentences(plan),
           ...(isExplored(plan) ? [`Proof: ${proofWords(plan)}`] : []),
           ...(isPlanned ? [sourceWords(timetable(plan, measured))] : []),
         ]),
       ),
+      ...stepKindsSection(plan),
       ...plan.stages.flatMap((stage) => stageSection(plan, stage, measured, 'short')),
       ...plannedTasksSection(plan),
       ...needsSection(plan),

@@ -1,10 +1,11 @@
 // The sections of a change request, for all of its forms.
 
 import { capital } from '../../model/wording.js';
-import type { Plan, Stage, Step } from '../../planner/plan.js';
+import { stepKinds } from '../../model/stage.js';
+import type { Plan, Stage } from '../../planner/plan.js';
 import {
   type Block,
-  type Inline,
+  list,
   numbered,
   paragraph,
   type Section,
@@ -12,8 +13,8 @@ import {
   span,
   table,
 } from '../text/document.js';
-import { failureWords } from '../status/health-wording.js';
 import { needsOf } from './needs.js';
+import { afterStep, duringStep, stepMeanings } from './step-wording.js';
 import { placeText, plannedTaskRows } from './task-wording.js';
 import {
   aboutTime,
@@ -25,18 +26,18 @@ import {
   timetable,
 } from './timetable.js';
 import { stageChange } from '../../planner/wording.js';
-import { consentFlags, type IdRow, idRows, onlyRestarts, servingAfter, unavailableBasis } from './wording.js';
+import { consentFlags, onlyRestarts, serverRows, unavailableBasis } from './wording.js';
 
 type Extent = 'short' | 'full';
 
-/** Which server has which id, before and after. */
-export function memberTable(rows: readonly IdRow[]): Block {
+/** Which host has which id, now and in the target. For a plan without stages. */
+export function memberTable(plan: Plan): Block {
   return table(
-    ['id', 'before', 'after'],
-    rows.map(({ id, before, after }) => [
+    ['id', 'host now', 'host in the target'],
+    serverRows(plan).map(({ id, before, after }) => [
       id,
       before ?? '-',
-      before === after ? 'stays' : span('strong', after ?? '-'),
+      before === after ? 'the same' : span('strong', after ?? '-'),
     ]),
   );
 }
@@ -97,35 +98,44 @@ export function stageSection(
   return section(
     `Stage ${stage.number} of ${plan.stages.length}: ${stageChange(stage)}`,
     paragraph(stage.reason),
-    // The short form has one table of members for the whole change.
-    ...(extent === 'full' ? [memberTable(idRows(stage.from, stage.ensemble))] : []),
-    stepTable(plan, stage, measured, extent),
+    extent === 'short' ? stepList(stage) : stepTable(plan, stage, measured),
   );
 }
 
-/** The steps with what is predicted of the ensemble. The full form adds the times and the reasons. */
-export function stepTable(plan: Plan, stage: Stage, measured: MeasuredTimes | null, extent: Extent): Block {
-  const head = ['step', 'action', 'host', 'tolerates', 'leader after it', 'serving after it'];
-  const cells = (step: Step): readonly Inline[] => [
-    step.id,
-    step.kind,
-    step.host,
-    toleranceCell(step.failureTolerance),
-    step.leader ?? 'none',
-    servingAfter(step, stage),
-  ];
-  if (extent === 'short') return table(head, stage.steps.map(cells));
+/** For a terminal, where a table has no room for reasons. */
+function stepList({ steps }: Stage): Block {
+  const items = steps.map((step) => ({
+    text: [span('strong', `${step.id} ${step.kind} ${step.host}`), `: ${step.reason}`],
+    more: [['meanwhile: ', duringStep(step), `; then ${afterStep(step)}`]],
+  }));
+  return { kind: 'list', items };
+}
+
+function stepTable(plan: Plan, { steps }: Stage, measured: MeasuredTimes | null): Block {
   return table(
-    [...head, 'takes', 'why'],
-    stage.steps.map((step) => [...cells(step), roundTime(stepTime(plan, step, measured).ms), step.reason]),
+    ['step', 'action', 'host', 'takes', 'meanwhile', 'expected after it', 'why'],
+    steps.map((step) => [
+      step.id,
+      step.kind,
+      step.host,
+      roundTime(stepTime(plan, step, measured).ms),
+      duringStep(step),
+      afterStep(step),
+      step.reason,
+    ]),
     5,
   );
 }
 
-function toleranceCell(failureTolerance: number): Inline {
-  if (failureTolerance < 0) return span('bad', 'not serving');
-  const words = failureWords(failureTolerance);
-  return failureTolerance === 0 ? span('warn', words) : words;
+/** The meaning of the kinds of steps that the plan has. */
+export function stepKindsSection({ stages }: Plan): readonly Section[] {
+  const used = stepKinds.filter((kind) =>
+    stages.some(({ steps }) => steps.some((step) => step.kind === kind)),
+  );
+  return section(
+    'What the steps do',
+    list(used.map((kind) => [span('code', kind), `: ${stepMeanings[kind]}`])),
+  );
 }
 
 /** The work around the stages. */

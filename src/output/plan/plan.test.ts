@@ -7,6 +7,7 @@ import type { Plan } from '../../planner/plan.js';
 import type { PlanRequest } from '../../planner/request.js';
 import { planMarkdown } from './change-request.js';
 import { planText } from './plan-document.js';
+import { stepMeanings } from './step-wording.js';
 import { summaryLines, summaryLimit } from './summary.js';
 import { plainPalette } from '../text/palette.js';
 import { textColumns } from '../text/wrapped.js';
@@ -245,4 +246,62 @@ test.each([
   const current = ['zk1', 'zk2', 'zk3'].map((address, index) => ({ id: index + 1, address }));
   const plan = planFor({ ...zookeeperRequest, current, change: { kind: 'restart', members: [], work } });
   expect(planMarkdown(plan)).toContain(words);
+});
+
+function summaryOf(request: PlanRequest): string {
+  return summaryLines(planFor(request), plainPalette, { columns: 200 }).join('\n');
+}
+
+const threeMasters = { ...dcosRequest, current: sortedEnsemble(['10.0.0.1', '10.0.0.2', '10.0.0.3']) };
+
+test('the summary and the change request name the outgoing members in the order of the stages', () => {
+  const request = requests['worked-example'] ?? raise('there is no example');
+  for (const text of [summaryOf(request), planMarkdown(planFor(request))])
+    expect([...text.matchAll(/replace (\S+) by/g)].slice(0, 5).map(([, host]) => host)).toEqual([
+      '10.10.0.158',
+      '10.10.0.149',
+      '10.10.0.236',
+      '100.10.0.158',
+      '100.10.0.66',
+    ]);
+});
+
+test('restarts are listed in the order of their steps', () => {
+  const change = { kind: 'restart', members: [], work: {} } as const;
+  expect(summaryOf({ ...threeMasters, leader: '10.0.0.1', change })).toMatch(
+    / and 10\.0\.0\.1, in this order/,
+  );
+});
+
+test('--details has the reason of every step, and explains each kind of step', () => {
+  const plan = planFor(requests['plain-names'] ?? raise('no request'));
+  const text = planText(plan).replaceAll(/\s+/g, ' ');
+  for (const { id, kind, host, reason } of plan.stages.flatMap(({ steps }) => steps)) {
+    expect(text).toContain(`${id} ${kind} ${host}: ${reason}`);
+    expect(text).toContain(`${kind}: ${stepMeanings[kind]}`);
+  }
+});
+
+test('a plan says if the sort order pairs the hosts in another way than --replace', () => {
+  const replacing = (first: string, second: string): string => {
+    const replace = [
+      { old: '10.0.0.1', new: first },
+      { old: '10.0.0.2', new: second },
+    ];
+    return summaryOf({ ...threeMasters, change: edits({ replace }) });
+  };
+  expect(replacing('10.0.0.25', '10.0.0.15')).toMatch(/Warning: .*10.0.0.25 replaces 10.0.0.2, not 10.0.0.1/);
+  expect(replacing('10.0.0.15', '10.0.0.25')).not.toContain('Warning');
+});
+
+test('the wipe of a host that stays is in the headline and in a warning', () => {
+  const text = summaryOf(requests['expansion-with-rebuild'] ?? raise('no request'));
+  expect(text).toMatch(/^Safe: .*wipe 1 staying master/);
+  expect(text).toContain('Warning: The run wipes 172.31.31.133');
+});
+
+test('only a leader that nobody has named is called an assumption', () => {
+  const change = edits({ rebuild: ['10.0.0.1'] });
+  expect(summaryOf({ ...threeMasters, change, leader: null })).toContain('Assumes that 10.0.0.3 leads');
+  expect(summaryOf({ ...threeMasters, change, leader: '10.0.0.3' })).not.toContain('Assumes that');
 });

@@ -21,6 +21,7 @@ export function refusalBlocks(plan: Plan, maxEvents: number): readonly Block[] {
   return [
     paragraph([span('bad', 'No safe plan'), span('strong', ` for ${plan.cluster ?? 'this change'}`)]),
     list(shortList(errors.map(({ message }) => message))),
+    ...(errors.some(({ rule }) => rule === 'id-would-change') ? [paragraph(idRule(plan))] : []),
     ...(counterexample === null
       ? []
       : [
@@ -29,6 +30,10 @@ export function refusalBlocks(plan: Plan, maxEvents: number): readonly Block[] {
           eventList(shortened(counterexample.events, maxEvents)),
         ]),
   ];
+}
+
+function idRule({ idPolicy }: Plan): string {
+  return `${idPolicy === 'sorted' ? 'Ids follow the addresses, sorted as text. ' : ''}While an id moves, two servers can use it at once, and writes can be lost.`;
 }
 
 function shortList(messages: readonly string[]): readonly string[] {

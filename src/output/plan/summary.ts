@@ -9,12 +9,13 @@ import type { Palette } from '../text/palette.js';
 import { textColumns } from '../text/wrapped.js';
 import { confirmedRiskText } from './confirmed-risk-text.js';
 import { refusedNote } from '../../planner/wording.js';
-import { mesosSentences, soakNote } from './time-wording.js';
+import { longestWriteGapNote, mesosSentences, soakNote } from './time-wording.js';
 import { refusalBlocks, remediesOf } from './refusal.js';
 import { aboutTime, type MeasuredTimes, timetable } from './timetable.js';
-import { changeWords, faultWords, type IdRow, serverRows, versionsOf } from './wording.js';
-import { reboots } from '../../planner/reboots.js';
-import { newConfigurationOf, restartWorkOf } from '../../planner/work/stage-work.js';
+import { assumedLeaderSentences } from './assumed-leader.js';
+import { stageTable } from './stage-table.js';
+import { changeWords, faultWords, wipeSentences } from './wording.js';
+import { newConfigurationOf } from '../../planner/work/stage-work.js';
 
 /** A command that continues, and what it does. */
 export interface NextCommand {
@@ -39,23 +40,23 @@ export interface SummaryContext {
 /** A summary has no more lines. Only its command can be wider than the window. */
 export const summaryLimit = 25;
 
-/** A table has no more ids. */
-const maxIds = 9;
+/** A table has no more rows. */
+const maxRows = 9;
 
 /** The summary of any plan for up to nine members, in at most `summaryLimit` lines. */
 export function summaryLines(plan: Plan, palette: Palette, about: SummaryContext = {}): readonly string[] {
   const { notes = [], notReady = [], next = null, columns = textColumns } = about;
   const text = (...blocks: readonly Block[]): readonly string[] => blocksText(blocks, '', palette, columns);
-  const end =
-    next === null
-      ? []
-      : ['', `${next.purpose}${notReady.length > 0 ? ' when all is ready' : ''}:`, `  ${next.command}`];
+  const purpose = `${next?.purpose}${notReady.length > 0 ? ' when all is ready' : ''}:`;
+  const end = next === null ? [] : ['', ...text(paragraph(purpose)), `  ${next.command}`];
   const isPlanned = plan.stages.length > 0;
-  const items = [...notes.map(warning), ...(isPlanned ? warningsOf(plan) : remediesOf(plan))].map((item) =>
-    text(list([item])),
-  );
+  const own = isPlanned ? [...warningsOf(plan), ...assumedLeaderSentences(plan)] : remediesOf(plan);
+  const items = [...notes.map(warning), ...own].map((item) => text(list([item])));
   const top = isPlanned
-    ? text(...plannedBlocks(plan, about))
+    ? shortest(
+        (rows) => text(...plannedBlocks(plan, about, Math.min(rows, maxRows))),
+        summaryLimit - end.length - Math.min(items.length, 1),
+      )
     : shortest(
         (events) => text(...refusalBlocks(plan, events)),
         summaryLimit - end.length - Math.min(items.flat().length, leastHelp),
@@ -66,10 +67,10 @@ export function summaryLines(plan: Plan, palette: Palette, about: SummaryContext
 /** Lines that a long counterexample leaves for what helps. */
 const leastHelp = 6;
 
-/** The most events whose text fits, or the fewest. */
-function shortest(textOf: (events: number) => readonly string[], limit: number): readonly string[] {
-  for (let events = limit; events > 2; events -= 1) {
-    const lines = textOf(events);
+/** The most events or rows whose text fits, or the fewest. */
+function shortest(textOf: (count: number) => readonly string[], limit: number): readonly string[] {
+  for (let count = limit; count > 2; count -= 1) {
+    const lines = textOf(count);
     if (lines.length <= limit) return lines;
   }
   return textOf(2);
@@ -82,10 +83,11 @@ function fitting(items: readonly (readonly string[])[], limit: number): readonly
   return [...items.slice(0, count).flat(), `… ${items.length - count} more: add --details`];
 }
 
-/** Verdict, change and cost. */
+/** Verdict, change and cost. `rows`: the most rows of the table, in a summary. */
 export function plannedBlocks(
   plan: Plan,
   { measured = null, assumesHealth = false, notReady: [obstacle] = [] }: SummaryContext,
+  rows: number = Infinity,
 ): readonly Block[] {
   const steps = plan.stages.flatMap((stage) => stage.steps);
   const { elections, unavailableMs } = plan.expected;
@@ -102,9 +104,10 @@ export function plannedBlocks(
           paragraph(`When that is corrected, the plan is: ${change}. ${proofSentence(plan)}`),
         ]),
     list(serviceSentences(steps)),
-    settingsTable(plan) ?? changeTable(plan),
+    settingsTable(plan, rows) ??
+      stageTable(plan, rows === Infinity ? 'change' : 'change (--details shows the steps)', rows),
     list([
-      `Cost: ${countWords(elections, 'election')}, about ${secondsWords(unavailableMs)} without writes in all${refusedNote(plan.expected)}`,
+      `Cost: ${countWords(elections, 'election')}, about ${secondsWords(unavailableMs)} without writes in all${refusedNote(plan.expected)}${longestWriteGapNote(plan)}`,
       ...mesosSentences(plan, 'short'),
       `Duration: ${aboutTime(times.totalMs)}${soakNote(times.soakMs)}, ${countWords(steps.length, 'step')} in ${countWords(plan.stages.length, 'stage')}`,
     ]),
@@ -155,48 +158,12 @@ function partOf(some: readonly Step[], all: readonly Step[]): string {
   return `${some.length === 1 ? 'step' : 'steps'} ${formatList(some.map((step) => step.id))}`;
 }
 
-/** Which server has which id, now and after the change. Without the unchanged ids when there are too many. */
-function changeTable(plan: Plan): Block {
-  const all = serverRows(plan);
-  const rebuilt = plan.from
-    .map((member) => member.address)
-    .filter((address) => plan.stages.some((stage) => stage.fresh.includes(address)));
-  const restarted = plan.stages.flatMap((stage) => restartWorkOf(stage)?.servers ?? []);
-  const version = versionsOf(plan.stages).at(-1);
-  const restartWord = version === undefined ? (reboots(plan) ? 'reboots' : 'restarts') : `runs ${version}`;
-  const isChanged = ({ before, after }: IdRow): boolean =>
-    before !== after || [...rebuilt, ...restarted].includes(after ?? '');
-  const rows = all.length > maxIds ? all.filter(isChanged) : all;
-  return table(
-    ['id', 'now', 'after'],
-    [
-      ...rows
-        .slice(0, maxIds)
-        .map((row) => [row.id, row.before ?? '-', afterCell(row, rebuilt, restarted, restartWord)]),
-      ...(rows.length > maxIds ? [['…', `${rows.length - maxIds} more`, '']] : []),
-    ],
-  );
-}
-
-/** The settings of a new configuration. All members restart then, so the table of ids would say nothing. */
-function settingsTable({ stages }: Plan): Block | null {
+/** The settings of a new configuration. All members restart then, so the table of stages would say nothing. */
+function settingsTable({ stages }: Plan, most: number): Block | null {
   const changes = stages.flatMap((stage) => newConfigurationOf(stage)?.changes ?? []);
-  const rows = changes.slice(0, maxIds).map(({ key, before, after }) => [key, before, span('strong', after)]);
-  const more = changes.length > maxIds ? [['…', `${changes.length - maxIds} more: add --details`, '']] : [];
+  const rows = changes.slice(0, most).map(({ key, before, after }) => [key, before, span('strong', after)]);
+  const more = changes.length > most ? [['…', `${changes.length - most} more: add --details`, '']] : [];
   return changes.length === 0 ? null : table(['setting', 'now', 'after'], [...rows, ...more]);
-}
-
-function afterCell(
-  { before, after }: IdRow,
-  rebuilt: readonly string[],
-  restarted: readonly string[],
-  restartWord: string,
-): Inline {
-  if (after === null) return span('strong', 'removed');
-  if (restarted.includes(after)) return span('strong', restartWord);
-  if (rebuilt.includes(after))
-    return span('strong', `${after === before ? 'stays' : after}, rebuilt with an empty disk`);
-  return after === before ? span('dim', 'stays') : span('strong', after);
 }
 
 /** The first lines say it already. */
@@ -209,7 +176,11 @@ function warningsOf(plan: Plan): readonly Inline[] {
   );
   const inferred = plan.findings.filter(({ rule }) => rule === 'enterprise-inferred').length;
   return [
-    ...[...lost.map(confirmedRiskText), ...findings.map(({ message }) => message)].map(warning),
+    ...[
+      ...wipeSentences(plan),
+      ...lost.map(confirmedRiskText),
+      ...findings.map(({ message }) => message),
+    ].map(warning),
     ...(inferred > 0
       ? [
           `Relies on ${countWords(inferred, 'unpublished fact')} about DC/OS Enterprise: --details has a check for each.`,

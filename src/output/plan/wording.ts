@@ -4,11 +4,10 @@ import { capital, countWords, formatList, secondsWords } from '../../model/wordi
 import { trustsEmptyKey } from '../../model/change/release-notes.js';
 import { missingFrom } from '../../model/change.js';
 import { type Address, addressOf, type Ensemble, idOf, noObservers } from '../../model/ensemble.js';
-import type { Expected, Plan, Stage, Step } from '../../planner/plan.js';
+import type { Expected, Plan, Stage } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { newSettingWords, observerWords, refusedNote } from '../../planner/wording.js';
 import {
-  isByReconfiguration,
   newConfigurationOf,
   newSettingsOf,
   observerChangeOf,
@@ -42,12 +41,14 @@ export function changeWords({
   const added = missingFrom(from, to).length - promoted.length;
   const replaced = Math.min(removed, added);
   const rebuilt = stages.filter((stage) => stage.kind === 'rebuild').length;
+  const wiped = wipedToRejoin({ from, to, stages }).length;
   const parts = [
     ...stages.flatMap((stage) => restartWords(stage, from, noun)),
     ...(replaced > 0 ? [`replace ${replaced} of ${countWords(from.length, noun)}`] : []),
     ...(added > replaced ? [`add ${countWords(added - replaced, noun)}`] : []),
     ...(removed > replaced ? [`remove ${countWords(removed - replaced, noun)}`] : []),
     ...(rebuilt > 0 ? [`rebuild ${countWords(rebuilt, noun)}`] : []),
+    ...(wiped > 0 ? [`wipe ${countWords(wiped, `staying ${noun}`)}`] : []),
     ...(promoted.length > 0 ? [`promote ${formatList(promoted)} to a voting member`] : []),
     ...(demoted.length > 0 ? [`demote ${formatList(demoted)} to an observer`] : []),
     ...observerWords({
@@ -57,6 +58,23 @@ export function changeWords({
     }),
   ];
   return parts.length === 0 ? `change nothing of ${countWords(from.length, noun)}` : formatList(parts);
+}
+
+/** Members before and after the change that leave in one stage, and join in a later one with an empty disk. */
+function wipedToRejoin({ from, to, stages }: Pick<Plan, 'from' | 'to' | 'stages'>): readonly Address[] {
+  const joining = stages.flatMap(({ kind, fresh }) => (kind === 'rebuild' ? [] : fresh));
+  return [...new Set(joining)].filter((address) => isAmong(from, address) && isAmong(to, address));
+}
+
+/** Says which members lose their data although the request keeps them. Empty if there are none. */
+export function wipeSentences(plan: Plan): readonly string[] {
+  const wiped = wipedToRejoin(plan);
+  if (wiped.length === 0) return [];
+  const movesId = wiped.some((address) => idOf(plan.from, address) !== idOf(plan.to, address));
+  const rejoin = wiped.length === 1 ? 'It leaves, and joins' : 'They leave, and join';
+  return [
+    `The run wipes ${formatList(wiped)}. ${rejoin} again with an empty disk${movesId ? ' and a new id' : ''}.`,
+  ];
 }
 
 /** `restart 2 of 3 servers`, `restart 1 observer`. Empty for a stage with other work. */
@@ -166,7 +184,7 @@ export function costWords(expected: Expected): string {
 }
 
 /** The address with an id, before and after; null where there is none. */
-export interface IdRow {
+interface IdRow {
   readonly id: number;
   readonly before: string | null;
   readonly after: string | null;
@@ -187,22 +205,9 @@ export function serverRows({
 }
 
 /** One row for each id of either ensemble, ascending. */
-export function idRows(from: Stage['from'], to: Stage['from']): readonly IdRow[] {
+function idRows(from: Stage['from'], to: Stage['from']): readonly IdRow[] {
   const ids = [...new Set([...from, ...to].map((member) => member.id))].sort((a, b) => a - b);
   return ids.map((id) => ({ id, before: addressOf(from, id) ?? null, after: addressOf(to, id) ?? null }));
-}
-
-/** `5 of 5` or `4 of 5, not 10.10.0.230`, of the larger ensemble of the stage. For a reconfiguration only `4`. */
-export function servingAfter(step: Step, stage: Stage): string {
-  // A reconfiguration uses server lists between the two, of other sizes.
-  if (isByReconfiguration(stage)) return `${step.serving.length}`;
-  const silent = stage.ensemble
-    .map((member) => member.address)
-    .filter((address) => !step.serving.includes(address));
-  const all = silent.length === 0 && step.serving.length === stage.ensemble.length;
-  const size = all ? stage.ensemble.length : Math.max(stage.from.length, stage.ensemble.length);
-  if (step.serving.length === 0) return 'none';
-  return `${step.serving.length} of ${size}${step.serving.length === size || silent.length === 0 ? '' : `, not ${formatList(silent)}`}`;
 }
 
 /** Where clients must connect after a change: `Clients must connect to zk4 instead of zk2.` Null: as before. */
@@ -233,10 +238,10 @@ export function serviceWords({ stages, expected }: Plan): string {
   const fragile = steps.filter((step) => step.failureTolerance === 0).length;
   const service =
     least < 0
-      ? 'The ensemble does not serve during some steps.'
+      ? 'Outage: clients can’t write during some steps.'
       : least === 0
-        ? `The ensemble serves all the time, but tolerates no failure during ${fragile === steps.length ? 'any step' : `${fragile} of the steps`}.`
-        : `The ensemble serves all the time, and always tolerates ${countWords(least, 'failure')}.`;
+        ? `The ensemble keeps its quorum, but tolerates no failure during ${fragile === steps.length ? 'any step' : `${fragile} of the steps`}.`
+        : `The ensemble keeps its quorum, and always tolerates ${countWords(least, 'failure')}.`;
   return `${service} Expect ${countWords(expected.elections, 'election')} and about ${secondsWords(expected.unavailableMs)} without writes in all${refusedNote(expected)}.`;
 }
 

@@ -112,7 +112,7 @@ function updateReason({ topology, before, step, fullStop }: StepContext): string
   const awaited = topology.newMembers & ~before.running;
   if (topology.family !== '3.5.4' && (awaited & (bit - 1)) !== 0) {
     const newMember = nameOf(topology, awaited & (bit - 1));
-    return `${nameOf(topology, bit)} has a higher id than the new member ${newMember} and needs its address to accept it (ZooKeeper 3.4)`;
+    return `in ZooKeeper 3.4 the higher id opens each connection, so it must know the new member ${newMember} first`;
   }
   const next = step.effect.after.leader;
   if (leads && next >= 0 && (before.to & (1 << next)) !== 0) {
@@ -124,14 +124,14 @@ function updateReason({ topology, before, step, fullStop }: StepContext): string
 function followerReason(topology: Topology, before: Moment, awaited: ServerSet): string {
   const leaving = topology.outgoingMembers & before.serving;
   if (awaited !== 0 && leaving !== 0) {
-    return `it gets the new list while ${namesOf(topology, leaving)} still serves, so one more server can fail`;
+    return `it gets the new list while ${namesOf(topology, leaving)} still serves, which keeps the failure tolerance higher`;
   }
   const { from, to } = topology.views;
   if (awaited !== 0 && count(before.running) + 1 >= from.quorum + to.quorum) {
-    return `${nameOf(topology, awaited)} must wait until no server has the old list: two quorums could form`;
+    return `every member needs the new list before ${nameOf(topology, awaited)} starts, or two quorums could form`;
   }
   if (awaited !== 0) {
-    return `${nameOf(topology, awaited)} can be elected later: members with the new list can follow it`;
+    return `it needs the new list to follow ${nameOf(topology, awaited)}, which can become the leader after it has joined`;
   }
   const arrived = topology.newMembers & before.running;
   if (arrived !== 0) return `it gets the list that contains ${namesOf(topology, arrived)}`;

@@ -34,6 +34,24 @@ export function outagesOf(stages: readonly Stage[], basis: OutageBasis): Outages
   return { unavailableMs, withoutMesosLeaderMs };
 }
 
+/** The longest uninterrupted part of each sum of `outagesOf`. */
+export function longestOutagesOf(stages: readonly Stage[], basis: OutageBasis): Outages {
+  const steps = mesosSteps(stages, basis.gate);
+  const hasFailover = stages.some((stage) => failoversIn(stage, steps) > 0);
+  const longest = { unavailableMs: 0, withoutMesosLeaderMs: hasFailover ? basis.timing.mesosFailoverMs : 0 };
+  let [writesMs, mesosMs] = [0, 0];
+  for (const [index, now] of steps.entries()) {
+    writesMs += writeGapMs(now, steps[index - 1]?.step, basis);
+    if (stopsMesos(now)) mesosMs += mesosGapMs(now, steps[index + 1]?.step, basis);
+    longest.unavailableMs = Math.max(longest.unavailableMs, writesMs);
+    longest.withoutMesosLeaderMs = Math.max(longest.withoutMesosLeaderMs, mesosMs);
+    if (now.step.leader === null) continue;
+    writesMs = 0;
+    if (now.hasQuorumAfter) mesosMs = 0;
+  }
+  return longest;
+}
+
 /** The installations that Mesos must wait for. Their duration depends most on the hosts and their network. */
 export function awaitedInstallations(stages: readonly Stage[], gate: ServiceGate): number {
   return mesosSteps(stages, gate).filter((now) => now.step.kind === 'install' && stopsMesos(now)).length;

@@ -1,0 +1,69 @@
+// What a plan changes, in the order of its stages.
+
+import { missingFrom } from '../../model/change.js';
+import { type Address, addressesIn, idOf } from '../../model/ensemble.js';
+import { formatList } from '../../model/wording.js';
+import type { Plan, Stage } from '../../planner/plan.js';
+import { stageChange } from '../../planner/wording.js';
+import { restartWorkOf, stageOf } from '../../planner/work/stage-work.js';
+import { type Block, span, table } from '../text/document.js';
+
+/** One row for each stage, and one for the members that stay. Stages after `maxRows` are only counted. */
+export function stageTable(plan: Plan, head: string = 'change', maxRows: number = Infinity): Block {
+  const { stages } = plan;
+  const shown = stages.length > maxRows ? stages.slice(0, maxRows - 1) : stages;
+  const more = stages.length - shown.length;
+  const staying = stages.length < maxRows ? untouched(plan) : [];
+  const stay = `${formatList(staying)} ${staying.length === 1 ? 'stays, with its id' : 'stay, with their ids'} and data`;
+  return table(
+    ['stage', head],
+    [
+      ...shown.map((stage) => [String(stage.number), span('strong', stageWords(plan, stage))]),
+      ...(more > 0 ? [['…', `${more} more stages`]] : []),
+      ...(staying.length > 0 ? [['-', span('dim', stay)]] : []),
+    ],
+  );
+}
+
+/** The members that keep their id and their data, and that no row names. */
+function untouched({ from, to, stages }: Plan): readonly Address[] {
+  const named = stages.flatMap((stage) => [...stage.fresh, ...(restartWorkOf(stage)?.servers ?? [])]);
+  return addressesIn(from).filter(
+    (address) => idOf(to, address) === idOf(from, address) && !named.includes(address),
+  );
+}
+
+function stageWords({ from, stages }: Plan, stage: Stage): string {
+  const work = restartWorkOf(stage);
+  if (work !== null) {
+    const inSteps = stage.steps.map(({ host }) => host).filter((host) => work.servers.includes(host));
+    // Observers have no steps. They restart after the members.
+    const servers = [...new Set([...inSteps, ...work.servers])];
+    const words = stageChange(stageOf(stage, { ...work, servers }));
+    const isListed = work.kind !== 'upgrade' || work.versions.from === work.versions.to;
+    return `${words}${isListed ? '' : `: ${formatList(servers)}`}${servers.length > 1 ? ', in this order' : ''}`;
+  }
+  const later = stages.filter(({ number }) => number > stage.number);
+  const returns = missingFrom(stage.ensemble, stage.from).flatMap((address) => {
+    const back = later.find(({ fresh }) => fresh.includes(address));
+    return back === undefined ? [] : [`${address} returns in stage ${back.number}`];
+  });
+  const wiped = stage.fresh.filter((address) => idOf(from, address) !== undefined);
+  return [
+    ...(stage.kind === 'renumber' ? renumberWords(stage) : [stageChange(stage)]),
+    ...returns,
+    ...(wiped.length > 0 ? [`this wipes ${formatList(wiped)}`] : []),
+  ].join('; ');
+}
+
+function renumberWords({ from, ensemble, renumbered, fullStop }: Stage): readonly string[] {
+  const gone = missingFrom(ensemble, from);
+  return [
+    ...(fullStop ? ['stop all servers'] : []),
+    ...(gone.length > 0 ? [`remove ${formatList(gone)}`] : []),
+    ...missingFrom(from, ensemble).map((address) => `add ${address}, id ${idOf(ensemble, address)}`),
+    ...renumbered.map(
+      (address) => `${address} changes from id ${idOf(from, address)} to ${idOf(ensemble, address)}`,
+    ),
+  ];
+}
