@@ -91,6 +91,9 @@ function bundlePrograms(commit) {
     bundle: true,
     // A command loads only its own part. Names stay, so that stack traces can be read.
     splitting: true,
+    // Comments and indentation would be a quarter of the files.
+    minifyWhitespace: true,
+    lineLimit: 200,
     plugins: [sharing, inlineShell],
     chunkNames: '[name]-[hash]',
     format: 'esm',

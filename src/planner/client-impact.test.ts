@@ -7,6 +7,7 @@ import type { PlanRequest } from './request.js';
 
 const current = [1, 2, 3].map((id) => ({ id, address: `zk${id}` }));
 const replace = (...ids: readonly number[]) => ids.map((id) => ({ old: `zk${id}`, new: `zk${id + 3}` }));
+const presentIn = (hosts: readonly string[]) => hosts.filter((host) => /^zk[123]$/.test(host));
 const planOf = (change: Change, more: Partial<PlanRequest> = {}) =>
   planFrom({ ...zookeeperRequest, current, leader: 'zk2', change, ...more });
 
@@ -16,16 +17,13 @@ test.each([{}, { reconfigure: true }, { down: ['zk1'] }])(
     const plan = planOf(edits({ replace: replace(1, 2, 3) }), more);
     const handover = handoverOf(plan);
     const steps = plan.stages.flatMap((stage) => stage.steps);
-    const presentIn = (hosts: readonly string[]) => hosts.filter((host) => /^zk[123]$/.test(host));
     const interrupted = steps.findIndex(({ id }) => id === handover?.step.id);
     expect(presentIn(steps[interrupted - 1]?.serving ?? [])).toEqual([handover?.step.host]);
     expect(presentIn(handover?.lastStep.serving ?? ['zk1'])).toEqual([]);
     for (const { kind, host, serving } of steps.slice(0, interrupted))
       expect(presentIn(serving).filter((other) => other !== host || kind === 'start')).not.toEqual([]);
-    expect(plan.findings[0]).toMatchObject({
-      rule: 'all-members-leave',
-      remedy: expect.stringContaining(lastingConnectionString(plan)),
-    });
+    expect(plan.findings[0]?.rule).toBe('all-members-leave');
+    expect(plan.findings[0]?.remedy).toContain(lastingConnectionString(plan));
   },
 );
 

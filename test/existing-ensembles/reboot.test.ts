@@ -13,6 +13,14 @@ import { secure } from '../support/existing-ensembles/security.js';
 const hosts = ['10.77.12.11', '10.77.12.12', '10.77.12.13'] as const;
 const [first] = hosts;
 
+function finished(end: CommandEnd) {
+  expect(end.status, end.err).toBe(0);
+  const report = reportSchema.parse(JSON.parse(end.out));
+  expect(report.verifiedWrites?.lost).toBe(0);
+  expect(report.verifiedWrites?.acknowledged).toBeGreaterThan(0);
+  return report;
+}
+
 describe.skipIf(whyNoHosts() !== null)('reboots of real hosts', () => {
   let lab: HostsLab;
   let cluster: readonly string[];
@@ -50,14 +58,6 @@ describe.skipIf(whyNoHosts() !== null)('reboots of real hosts', () => {
   const onEach = (script: string) =>
     Promise.all(hosts.map(async (host) => (await lab.on(host, script)).trim()));
   const boots = async () => (await onEach('wc -l </root/boots')).map(Number);
-
-  function finished(end: CommandEnd) {
-    expect(end.status, end.err).toBe(0);
-    const report = reportSchema.parse(JSON.parse(end.out));
-    expect(report.verifiedWrites?.lost).toBe(0);
-    expect(report.verifiedWrites?.acknowledged).toBeGreaterThan(0);
-    return report;
-  }
 
   test('each host is patched and reboots once, the leader last, although the run is killed during a reboot', async () => {
     const patch = '! pgrep -x java && echo patched >>/root/patches';
