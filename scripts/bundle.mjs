@@ -44,6 +44,14 @@ export async function bundle(commit) {
   const files = new Map(
     bundles.flatMap(({ outputFiles }) => outputFiles.map(({ path, text }) => [relative(outdir, path), text])),
   );
+  // The files of the programs have no comments, so their first lines say whose code they contain.
+  for (const [path, { inputs }] of Object.entries(bundles[0].metafile.outputs)) {
+    const name = relative(outdir, join(root, path));
+    const used = Object.entries(inputs).flatMap(([input, { bytesInOutput }]) =>
+      bytesInOutput > 0 ? [input] : [],
+    );
+    files.set(name, [...packagesOf(used).map((folder) => `// ${folder}/`), files.get(name)].join('\n'));
+  }
   const pageBytes = Buffer.byteLength(files.get('web/page.js') ?? '');
   if (pageBytes > maxPageBytes)
     throw new Error(`page.js has ${pageBytes} bytes. Does a module of the dashboard import zod?`);
@@ -52,13 +60,15 @@ export async function bundle(commit) {
   const styles = join(root, 'src', 'output', 'html');
   for (const name of readdirSync(styles).filter((file) => file.endsWith('.css')))
     files.set(name, readFileSync(join(styles, name), 'utf8'));
-  const inputs = bundles.flatMap(({ metafile }) => Object.keys(metafile.inputs));
-  const packages = [
-    ...new Set(inputs.flatMap((path) => /^node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? [])),
-  ];
+  const packages = packagesOf(bundles.flatMap(({ metafile }) => Object.keys(metafile.inputs)));
   files.set('licenses.txt', licenses(packages));
   files.set('sbom.cdx.json', billOfMaterials(packages.sort()));
   return files;
+}
+
+/** The folders of the packages to which these files belong. @param {readonly string[]} paths */
+function packagesOf(paths) {
+  return [...new Set(paths.flatMap((path) => /^node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []))];
 }
 
 function bundlePage() {

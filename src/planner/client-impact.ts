@@ -53,7 +53,8 @@ export function lastingConnectionString(plan: Change): string {
   return connectionString(plan, addressesIn(plan.from, ...plan.stages.map(({ ensemble }) => ensemble)));
 }
 
-const handoverRule = 'all-members-leave';
+/** The rule of the finding that no present member stays. */
+export const handoverRule = 'all-members-leave';
 
 /** The plan with the warning that no present member stays, if that is so. It replaces an earlier such warning. */
 export function withHandoverFinding(plan: Plan): Plan {

@@ -24,7 +24,7 @@ async function packagesLoadedBy(args: readonly string[]): Promise<readonly strin
     const { result } = coverageSchema.parse(JSON.parse(await readFile(join(coverage, name), 'utf8')));
     const built = result.filter(({ url }) => url.includes('/dist/'));
     const texts = await Promise.all(built.map(({ url }) => readFile(new URL(url), 'utf8')));
-    // esbuild writes the path of each source above its code.
+    // The build names the packages of each file in its first lines.
     const packages = texts.flatMap(
       (text) => text.match(/(?<=^\/\/ node_modules\/)(?:@[^/]+\/)?[^/]+/gm) ?? [],
     );

@@ -17,6 +17,8 @@ export type ShortSessions = Readonly<z.infer<typeof shortSessionsSchema>>;
 export const clientSessionsSchema = z.object({
   /** The connections to all members and observers, without those of Succession. */
   connections: count,
+  /** The stage after which they were counted. Absent: before the first stage. */
+  stage: z.int().min(1).optional(),
   /** How many fewer these are than before the stage. 0 before the first stage. */
   missing: count,
   /** Only before the first stage, and only if the servers tell the timeouts. */

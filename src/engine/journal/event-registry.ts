@@ -4,6 +4,7 @@ import { countWords, clockTime, formatList } from '../../model/wording.js';
 import { duration } from '../../model/duration.js';
 import { type Address, describeEnsemble } from '../../model/ensemble.js';
 import type { Plan, Stage } from '../../planner/plan.js';
+import { stepVerb } from '../../planner/reboots.js';
 import { stageChange } from '../../planner/wording.js';
 import { givenWords, programWords, stepWords } from './event-wording.js';
 import type { RunEvent, StepAction } from './events.js';
@@ -55,7 +56,8 @@ export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
   },
   'step-intent': {
     level: 'detail',
-    message: ({ step: { id, kind, host, reason } }) => `${id} ${kind} ${host}: ${reason}`,
+    message: ({ step: { id, kind, host, reason } }, { plan }) =>
+      `${id} ${stepVerb(kind, plan.stages.at(-1))} ${host}: ${reason}`,
   },
   'step-acted': { level: 'warning', message: actedMessage },
   'step-done': {

@@ -1,6 +1,7 @@
 // Takes one step: checks the lock, journals the intent, lets the platform act, and journals the outcome.
 
 import type { Stage } from '../../planner/plan.js';
+import { stepVerb } from '../../planner/reboots.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import type { PauseWatch } from '../../time/pause-watch.js';
 import type { Failure } from '../contract/failure.js';
@@ -75,12 +76,13 @@ async function performStep(
   const result = outcome.kind === 'failed' && signal.aborted ? 'unknown' : outcome.kind;
   await run.log.append({ kind: 'step-acted', id, result, evidence: evidenceOf(outcome) });
   if (outcome.kind !== 'failed' || result === 'unknown') return { kind: 'acted' };
+  const what = `${stepVerb(step.kind, stage)} ${step.host}`;
   const failure: Failure = {
     code: 'action-failed',
     responsible: 'cluster',
-    message: `${step.kind} ${step.host} failed: ${outcome.reason}`,
+    message: `${what} failed: ${outcome.reason}`,
     seen: outcome.evidence,
-    expected: `${step.kind} ${step.host} succeeds`,
+    expected: `${what} succeeds`,
     next: [outcome.remedy],
   };
   return { kind: 'failed', failure };

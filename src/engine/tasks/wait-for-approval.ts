@@ -2,6 +2,7 @@
 
 import { addressesIn } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
+import { stepVerb } from '../../planner/reboots.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import type { ApprovalRequest, ApprovalScope, ApprovalDecision } from '../contract/approvals.js';
 import { decisionPlaceWords } from '../journal/event-wording.js';
@@ -52,7 +53,10 @@ function stageRequest(stage: Stage): ApprovalRequest {
     id: `stage-${stage.number}`,
     subject: { kind: 'stage', stage: stage.number },
     question: `begin stage ${stage.number}?`,
-    about: [stage.reason, ...stage.steps.map((step) => `${step.id} ${step.kind} ${step.host}`)],
+    about: [
+      stage.reason,
+      ...stage.steps.map((step) => `${step.id} ${stepVerb(step.kind, stage)} ${step.host}`),
+    ],
   };
 }
 
@@ -66,7 +70,7 @@ function stepRequest(state: RunState, stage: Stage, planned: PlannedStep): Appro
   return {
     id: `${step}-${kind}-${host}`,
     subject: { kind: 'step', stage: stage.number, step },
-    question: `${kind} ${host}?`,
+    question: `${stepVerb(kind, stage)} ${host}?`,
     about: [
       reason,
       failureTolerance < 0

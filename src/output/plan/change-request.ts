@@ -30,6 +30,7 @@ import {
   stepKindsSection,
   timesSection,
 } from './plan-sections.js';
+import { clientsSection, handoverBlocks } from './client-wording.js';
 import { refusedNote } from '../../planner/wording.js';
 import { gapTime, longestWriteGapNote, mesosSentences, soakSentences } from './time-wording.js';
 import { namedSteps, risksOf } from './risks.js';
@@ -52,6 +53,7 @@ export function changeRequest(plan: Plan, measured: MeasuredTimes | null): Docum
     title: `Change request: ${planTitle(plan)}`,
     blocks: [
       ...(facts.length === 0 ? [] : [{ kind: 'facts' as const, facts }]),
+      ...handoverBlocks(plan),
       paragraph(span('dim', `${settingWords(plan)}. Source of the plan: ${plan.createdBy}.`)),
     ],
     sections: [
@@ -59,6 +61,7 @@ export function changeRequest(plan: Plan, measured: MeasuredTimes | null): Docum
       ...pictured('ensemble', changeSection(plan)),
       ...(stages.length === 0 ? findingsSection(plan) : pictured('tolerance', risksSection(plan))),
       ...alternativesSection(plan),
+      ...clientsSection(plan),
       ...needsSection(plan),
       ...wayBackSection(plan),
       ...reference(

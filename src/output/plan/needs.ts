@@ -2,6 +2,7 @@
 
 import { formatList } from '../../model/wording.js';
 import { idOf } from '../../model/ensemble.js';
+import { handoverOf, lastingConnectionString } from '../../planner/client-impact.js';
 import { confirmedRisks } from '../../planner/confirmed-risks.js';
 import { clientAddresses } from '../../planner/observer-changes.js';
 import type { Plan } from '../../planner/plan.js';
@@ -37,8 +38,9 @@ export function needsOf(plan: Plan): readonly Need[] {
     { when: 'at the start', what: confirmation(plan) },
     {
       when: 'during the run',
-      what: `Keep an operator reachable. The run needs no answers, unless you start it with \`--approve stages\` or \`--approve steps\`${agentsQuestion}. When it stops, it changes nothing more and says who must act.`,
+      what: `Keep an operator reachable. The run needs no answers, unless you start it with \`--approve stages\` or \`--approve steps\`${handoverOf(plan) === null ? '' : ', or it waits for the clients'}${agentsQuestion}. When it stops, it changes nothing more and says who must act.`,
     },
+    ...handoverNeeds(plan),
     ...(usualTasks?.afterRun.some(({ kind }) => kind === 'dns') === true && !onlyRestarts(stages)
       ? [
           {
@@ -56,6 +58,13 @@ export function needsOf(plan: Plan): readonly Need[] {
           },
         ]),
   ];
+}
+
+function handoverNeeds(plan: Plan): readonly Need[] {
+  const handover = handoverOf(plan);
+  if (handover === null) return [];
+  const what = `Give the clients, or their DNS names and load balancers, these addresses: ${lastingConnectionString(plan)}. The run waits for your answer or for the hook of the cluster file, unless you start it with \`--clients-ready\`.`;
+  return [{ when: `before stage ${handover.stage.number}`, what }];
 }
 
 function consentNeeds({ consents, stages }: Plan): readonly string[] {

@@ -5,6 +5,7 @@ import { documentText } from '../text/document-text.js';
 import { list, paragraph, section, verbatim } from '../text/document.js';
 import { plainPalette, type Palette } from '../text/palette.js';
 import { assumedLeaderSentences } from './assumed-leader.js';
+import { clientsSection } from './client-wording.js';
 import { findingsSection } from './findings.js';
 import {
   alternativesSection,
@@ -37,6 +38,7 @@ export function planText(plan: Plan, palette: Palette = plainPalette, about: Sum
           ...(isPlanned ? [sourceWords(timetable(plan, measured))] : []),
         ]),
       ),
+      ...clientsSection(plan),
       ...stepKindsSection(plan),
       ...plan.stages.flatMap((stage) => stageSection(plan, stage, measured, 'short')),
       ...plannedTasksSection(plan),

@@ -14,7 +14,7 @@ import {
   table,
 } from '../text/document.js';
 import { needsOf } from './needs.js';
-import { afterStep, duringStep, stepMeanings } from './step-wording.js';
+import { afterStep, duringStep, rebootMeaning, stepMeanings } from './step-wording.js';
 import { placeText, plannedTaskRows } from './task-wording.js';
 import {
   aboutTime,
@@ -25,6 +25,7 @@ import {
   stepTime,
   timetable,
 } from './timetable.js';
+import { stepVerb } from '../../planner/reboots.js';
 import { stageChange } from '../../planner/wording.js';
 import { consentFlags, onlyRestarts, serverRows, unavailableBasis } from './wording.js';
 
@@ -103,20 +104,20 @@ export function stageSection(
 }
 
 /** For a terminal, where a table has no room for reasons. */
-function stepList({ steps }: Stage): Block {
-  const items = steps.map((step) => ({
-    text: [span('strong', `${step.id} ${step.kind} ${step.host}`), `: ${step.reason}`],
+function stepList(stage: Stage): Block {
+  const items = stage.steps.map((step) => ({
+    text: [span('strong', `${step.id} ${stepVerb(step.kind, stage)} ${step.host}`), `: ${step.reason}`],
     more: [['meanwhile: ', duringStep(step), `; then ${afterStep(step)}`]],
   }));
   return { kind: 'list', items };
 }
 
-function stepTable(plan: Plan, { steps }: Stage, measured: MeasuredTimes | null): Block {
+function stepTable(plan: Plan, stage: Stage, measured: MeasuredTimes | null): Block {
   return table(
     ['step', 'action', 'host', 'takes', 'meanwhile', 'expected after it', 'why'],
-    steps.map((step) => [
+    stage.steps.map((step) => [
       step.id,
-      step.kind,
+      stepVerb(step.kind, stage),
       step.host,
       roundTime(stepTime(plan, step, measured).ms),
       duringStep(step),
@@ -134,7 +135,12 @@ export function stepKindsSection({ stages }: Plan): readonly Section[] {
   );
   return section(
     'What the steps do',
-    list(used.map((kind) => [span('code', kind), `: ${stepMeanings[kind]}`])),
+    list(
+      used.map((kind) => {
+        const verb = stepVerb(kind, stages[0]);
+        return [span('code', verb), `: ${verb === 'reboot' ? rebootMeaning : stepMeanings[kind]}`];
+      }),
+    ),
   );
 }
 

@@ -20,6 +20,9 @@ export const stepMeanings: Readonly<Record<StepKind, string>> = {
   remove: 'the running ensemble removes the server from its server list',
 };
 
+/** What the step `restart` does in a plan with reboots. */
+export const rebootMeaning = 'stop the server, reboot its host, and start the server again';
+
 /** The service during the step: `tolerates 1 failure`, `no writes`. */
 export function duringStep({ failureTolerance }: Step): string | Span {
   if (failureTolerance < 0) return span('bad', 'no writes');

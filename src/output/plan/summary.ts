@@ -7,6 +7,7 @@ import { blocksText } from '../text/document-text.js';
 import { type Block, type Inline, list, paragraph, type Span, span, table } from '../text/document.js';
 import type { Palette } from '../text/palette.js';
 import { textColumns } from '../text/wrapped.js';
+import { disconnectionSentences, handoverBlocks } from './client-wording.js';
 import { confirmedRiskText } from './confirmed-risk-text.js';
 import { refusedNote } from '../../planner/wording.js';
 import { longestWriteGapNote, mesosSentences, soakNote } from './time-wording.js';
@@ -92,6 +93,7 @@ export function plannedBlocks(
   const steps = plan.stages.flatMap((stage) => stage.steps);
   const { elections, unavailableMs } = plan.expected;
   const times = timetable(plan, measured);
+  const mesos = mesosSentences(plan, 'short');
   const change = `${changeWords(plan)}${plan.cluster === null ? '' : ` on ${plan.cluster}`}`;
   return [
     ...(obstacle === undefined
@@ -103,12 +105,14 @@ export function plannedBlocks(
           paragraph([span('bad', 'Not ready'), span('strong', `: ${obstacle}`)]),
           paragraph(`When that is corrected, the plan is: ${change}. ${proofSentence(plan)}`),
         ]),
+    ...handoverBlocks(plan),
     list(serviceSentences(steps)),
     settingsTable(plan, rows) ??
       stageTable(plan, rows === Infinity ? 'change' : 'change (--details shows the steps)', rows),
     list([
       `Cost: ${countWords(elections, 'election')}, about ${secondsWords(unavailableMs)} without writes in all${refusedNote(plan.expected)}${longestWriteGapNote(plan)}`,
-      ...mesosSentences(plan, 'short'),
+      // On DC/OS the clients are its services, and the time without them says more.
+      ...(mesos.length > 0 ? mesos : disconnectionSentences(plan)),
       `Duration: ${aboutTime(times.totalMs)}${soakNote(times.soakMs)}, ${countWords(steps.length, 'step')} in ${countWords(plan.stages.length, 'stage')}`,
     ]),
   ];
@@ -167,7 +171,13 @@ function settingsTable({ stages }: Plan, most: number): Block | null {
 }
 
 /** The first lines say it already. */
-const saidAbove: readonly string[] = ['quorum-gap', 'full-stop', 'low-failure-tolerance', 'unproved'];
+const saidAbove: readonly string[] = [
+  'quorum-gap',
+  'full-stop',
+  'low-failure-tolerance',
+  'unproved',
+  'all-members-leave',
+];
 
 function warningsOf(plan: Plan): readonly Inline[] {
   const lost = confirmedRisks(plan).filter((risk) => risk.kind === 'gone');

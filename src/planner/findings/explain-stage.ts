@@ -54,7 +54,7 @@ function whyNow(transition: Transition, context: ExplainedStage): string {
     case 'restart':
       return 'One member restarts at a time, when all others serve and are in sync. The server list does not change.';
     case 'reboot':
-      return 'One host reboots at a time, when all other members serve and are in sync. Each step `restart` stops the server, reboots its host, and waits until the host has another boot id.';
+      return 'One host reboots at a time, when all other members serve and are in sync. Each step stops the server, reboots its host, and waits until the host has another boot id.';
     case 'upgrade': {
       const { from, to } = work.versions;
       return from === to

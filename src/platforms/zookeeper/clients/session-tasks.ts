@@ -112,11 +112,15 @@ function judge(
 ): TaskReading {
   const missing = Math.max(0, before - connections);
   if (missing === 0)
-    return counted({ connections, missing }, `clients have ${countWords(connections, 'connection')}`);
+    return counted(
+      { connections, stage: stage.number, missing },
+      `clients have ${countWords(connections, 'connection')}`,
+    );
   const message = `${missing} of ${countWords(before, 'client session')} did not come back after stage ${stage.number}`;
   // The stage of a rollback has no planned steps. It is the remedy for missing clients, so they do not stop it.
   const isRollback = stage.steps.length === 0 && stage.kind !== 'observers';
-  if (missing * 2 <= before || isRollback) return counted({ connections, missing }, message);
+  if (missing * 2 <= before || isRollback)
+    return counted({ connections, stage: stage.number, missing }, message);
   const members = connectionString(plan, addressesIn(stage.ensemble));
   return {
     kind: 'refused',

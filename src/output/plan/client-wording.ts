@@ -1,0 +1,77 @@
+// What applications will notice of a plan, and which connection strings they need.
+
+import { addressesIn } from '../../model/ensemble.js';
+import {
+  connectionString,
+  type Disconnections,
+  disconnectionsIn,
+  handoverOf,
+  handoverRule,
+  lastingConnectionString,
+} from '../../planner/client-impact.js';
+import type { Plan } from '../../planner/plan.js';
+import { type Block, paragraph, type Section, section, span, table, verbatim } from '../text/document.js';
+
+/** `once`, `1 to 3 times`, `up to 2 times`. */
+export function timesWords({ least, most }: Disconnections): string {
+  const times = most === 1 ? 'once' : `${most} times`;
+  if (least === most) return times;
+  return least === 0 ? `at most ${times}` : `${least} to ${times}`;
+}
+
+/** Curator's `LeaderLatch` and `LeaderSelector` do that when their connection is `SUSPENDED`. */
+export const recipeSentence = 'Recipes such as Curator’s give up their leadership each time.';
+
+function disconnectionsOf({ stages }: Plan): Disconnections {
+  return disconnectionsIn(stages.flatMap(({ steps }) => steps));
+}
+
+/** An item of the summary. Empty if no client loses its connection. */
+export function disconnectionSentences(plan: Plan): readonly string[] {
+  const count = disconnectionsOf(plan);
+  return count.most === 0
+    ? []
+    : [
+        `Clients: each is disconnected ${timesWords(count)}, and Curator’s recipes then give up their leadership`,
+      ];
+}
+
+/** For the top of a plan in which no present member stays. Empty for other plans. */
+export function handoverBlocks(plan: Plan): readonly Block[] {
+  const [handover, finding] = [handoverOf(plan), plan.findings.find(({ rule }) => rule === handoverRule)];
+  if (handover === null || finding === undefined) return [];
+  return [
+    paragraph([
+      span('warn', 'Warning'),
+      `: ${finding.message} Before stage ${handover.stage.number}, the run waits until the clients have this connection string:`,
+    ]),
+    verbatim([lastingConnectionString(plan)]),
+  ];
+}
+
+/** How often clients are disconnected, and the connection string at each point if no present member stays. */
+export function clientsSection(plan: Plan): readonly Section[] {
+  const count = disconnectionsOf(plan);
+  if (count.most === 0) return [];
+  return section(
+    'What clients notice',
+    paragraph(
+      `Each client loses its connection ${timesWords(count)}: at every election, and when its own server stops. ${recipeSentence} A session keeps its ephemeral nodes and watches if its client connects again within the session timeout.`,
+    ),
+    ...(handoverOf(plan) === null ? [] : [stringTable(plan)]),
+  );
+}
+
+function stringTable(plan: Plan): Block {
+  return table(
+    ['when', 'valid connection string'],
+    [
+      ['the whole run', lastingConnectionString(plan)],
+      ['before the run', connectionString(plan, addressesIn(plan.from))],
+      ...plan.stages.map(({ number, ensemble }) => [
+        `after stage ${number}`,
+        connectionString(plan, addressesIn(ensemble)),
+      ]),
+    ],
+  );
+}
