@@ -128,7 +128,7 @@ function followerReason(topology: Topology, before: Moment, awaited: ServerSet):
   }
   const { from, to } = topology.views;
   if (awaited !== 0 && count(before.running) + 1 >= from.quorum + to.quorum) {
-    return `every member needs the new list before ${nameOf(topology, awaited)} starts, or two quorums could form`;
+    return `${nameOf(topology, awaited)} can start only when every member has the new list, or two quorums could form`;
   }
   if (awaited !== 0) {
     return `it needs the new list to follow ${nameOf(topology, awaited)}, which can become the leader after it has joined`;
