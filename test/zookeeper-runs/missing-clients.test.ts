@@ -81,12 +81,14 @@ test('with an open dashboard, a run without a terminal waits for the answer', as
 
   await apply.says('do the clients know the new members?');
   const body = JSON.stringify({ id: 'handover-question-1', by: 'ops' });
-  const posted = await fetch(new URL('/api/approve', url), {
-    method: 'POST',
-    headers: { ...headers, origin: url.origin, 'content-type': 'application/json' },
-    body,
-  });
-  expect(posted.status).toBe(200);
+  const post = () =>
+    fetch(new URL('/api/approve', url), {
+      method: 'POST',
+      headers: { ...headers, origin: url.origin, 'content-type': 'application/json' },
+      body,
+    });
+  // The dashboard reads the journal four times a second.
+  await expect.poll(async () => (await post()).status, { timeout: 20_000 }).toBe(200);
   const end = await apply.end;
   expect(end.status, end.err).toBe(0);
 });

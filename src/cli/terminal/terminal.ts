@@ -1,5 +1,6 @@
 // Streams, environment and time, as commands use them.
 
+import { isatty } from 'node:tty';
 import type { Command } from 'commander';
 import type { JournalRecord } from '../../engine/journal/events.js';
 import { callable } from '../options/program-name.js';
@@ -56,7 +57,8 @@ export function processTerminal(): Terminal {
       end: (lines) => area.end(lines.map((line) => forPerson(oneLine(line)))),
     },
     env,
-    canPrompt: stdin.isTTY && stderr.isTTY,
+    // `isTTY` is undefined for a pipe, whatever its type says, and an operator without `canAnswer` counts as present.
+    canPrompt: isatty(0) && isatty(2),
     repaints: stderr.isTTY && env['TERM'] !== 'dumb' && env['CI'] === undefined,
     prompt: (question) => promptOnce({ stdin, stderr }, forPerson(question)),
     now: () => Date.now(),
