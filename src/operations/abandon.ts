@@ -1,6 +1,7 @@
 // `abandon`: ends a run that will not continue, and releases its lock on the cluster.
 
 import * as z from 'zod';
+import { clusterOptionFor } from '../engine/contract/lost-member.js';
 import { readableRun, listRuns, runFolder } from '../engine/journal/run-folder.js';
 import type { RunState } from '../engine/journal/run-state.js';
 import { type AbandonPorts, abandonRun } from '../engine/lifecycle/abandon.js';
@@ -78,7 +79,7 @@ async function abandonRequested(
         kind: 'run-active',
         by: end.by,
         advice: [
-          `  Or release the lock, which also stops that process: succession runs --abandon ${run} --force`,
+          `  Or release the lock, which also stops that process: succession runs --abandon ${run} --force${clusterOptionFor(clusterFile ?? '')}`,
         ],
       });
     case 'busy':

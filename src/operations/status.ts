@@ -8,6 +8,7 @@ import { deadline, deepCheckLimitMs } from './cluster/cluster.js';
 import { clusterFile, readCluster } from './cluster/cluster-file.js';
 import { localRuns } from './cluster/local-runs.js';
 import { isHealthy, readStatus } from './cluster/read-status.js';
+import { readOpenRun } from './history/read-open-run.js';
 import { commonFields, lineSchema, operate } from './operate.js';
 import type { Operator } from './operator.js';
 import type { Failed } from './problem.js';
@@ -34,13 +35,17 @@ export function status(options: StatusOptions = {}, operator: Operator = {}): Pr
       async (monitor) => {
         const file = clusterFile(context, request.cluster);
         const cluster = await readCluster(file, context.signal, monitor);
-        const found = await readStatus(cluster, {
+        const observed = await readStatus(cluster, {
           stop: context.signal,
           monitor,
-          depth: request.deep ? 'deep' : 'quick',
+          depth: request.deep ? 'every-disk' : 'quick',
+          clusterFile: request.cluster,
           say: context.say,
           runs: localRuns(context, file),
         });
+        const run = observed.run ?? observed.change?.run;
+        const openRun = run === undefined ? null : await readOpenRun(context.home, run);
+        const found = openRun === null ? observed : { ...observed, openRun };
         const next = commandsAfterStatus(found, cluster.platform, request.cluster ?? '');
         const kind = isHealthy(found) ? 'healthy' : 'unhealthy';
         return { kind, status: next.length === 0 ? found : { ...found, next } } as const;

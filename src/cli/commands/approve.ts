@@ -37,7 +37,7 @@ export function approveCommand(program: Program): Command {
       if (request === undefined || !isRunning) return context.say(`Run ${folder.run} waits for no approval.`);
       const until = untilWords(request.until, context.terminal.now());
       context.say(request.question, ...[...request.about, until ?? []].flat().map((line) => `  ${line}`));
-      const approved = await decision(context.terminal, options);
+      const approved = await decision(context.terminal, folder.run, options);
       if (!approved && request.until !== undefined && !options.no)
         return context.say(`The ${isSoakRequest(request) ? 'soak' : 'quiet time'} continues.`);
       await saveDecision(folder, request.id, { approved, by: context.by, via: 'command', from: hostname() });
@@ -55,10 +55,16 @@ function resultWords(request: ApprovalRequest, approved: boolean): string {
 
 async function decision(
   { canPrompt: asks, prompt: ask }: Terminal,
+  run: string,
   options: ApproveOptions,
 ): Promise<boolean> {
   if (options.yes) return true;
   if (options.no) return false;
-  if (!asks) throw badInput('There is no terminal for a question.', '  Use --yes or --no.');
+  if (!asks)
+    throw badInput(
+      'There is no terminal for a question.',
+      `  Approve: succession approve ${run} --yes`,
+      `  Reject: succession approve ${run} --no`,
+    );
   return answersYes({ prompt: ask }, 'Approve');
 }

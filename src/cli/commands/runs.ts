@@ -4,6 +4,10 @@ import type { RunState } from '../../engine/journal/run-state.js';
 import { countWords } from '../../model/wording.js';
 import { readableRun, listRuns, runFolder } from '../../engine/journal/run-folder.js';
 import { isWorkedOn } from '../../engine/lock/process-lock.js';
+import { clusterOptionFor, statusCommandFor } from '../../engine/contract/lost-member.js';
+import { readOpenRun } from '../../operations/history/read-open-run.js';
+import { commandBlocks, openRunCommands, openRunWords } from '../../output/status/open-run.js';
+import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import { paragraph, table } from '../../output/text/document.js';
 import { detailsOption, EnvironmentCommand } from '../options/environment-command.js';
 import { abandon } from '../../operations/abandon.js';
@@ -15,6 +19,8 @@ const summarySchema = z.object({
   run: z.string(),
   status: z.string(),
   purpose: z.string(),
+  /** True if the run is a recovery, or the rehearsal of one. */
+  isRecovery: z.boolean().optional(),
   cluster: z.string(),
   stages: z.string(),
 });
@@ -56,11 +62,12 @@ async function list(context: CommandContext): Promise<void> {
   if (runs.length === 0 && context.output !== 'json') return context.say(`No runs in ${context.home}.`);
   const shown = context.details || context.output !== 'text' ? runs : runs.slice(-maxShown);
   const older = runs.length - shown.length;
-  const open = runs.findLast(({ status, purpose }) => openStates.includes(status) && purpose === 'apply');
-  const rows = shown.map(({ run, status, purpose, cluster, stages }) => [
+  const newest = runs.findLast(({ status, purpose }) => openStates.includes(status) && purpose === 'apply');
+  const open = newest === undefined ? null : await readOpenRun(context.home, newest.run);
+  const rows = shown.map(({ run, status, purpose, isRecovery, cluster, stages }) => [
     run,
     status,
-    purpose,
+    isRecovery === true ? (purpose === 'apply' ? 'recovery' : `${purpose} of a recovery`) : purpose,
     cluster,
     stages,
   ]);
@@ -71,7 +78,7 @@ async function list(context: CommandContext): Promise<void> {
       blocks: [
         ...(older === 0 ? [] : [paragraph(`${countWords(older, 'older run')}: add --details`)]),
         table(['run', 'status', 'purpose', 'cluster', 'stages done'], rows),
-        ...(open === undefined ? [] : [paragraph(`Continue: succession resume ${open.run}`)]),
+        ...(open === null ? [] : [paragraph(openRunWords(open)), ...commandBlocks(openRunCommands(open))]),
       ],
     }),
   );
@@ -89,6 +96,7 @@ async function summary(home: string, run: string): Promise<z.infer<typeof summar
     run,
     status: isInterrupted ? 'interrupted' : status,
     purpose,
+    ...(recoveryOf(plan) === null ? {} : { isRecovery: true }),
     cluster,
     stages: `${done} of ${plan.stages.length}`,
   };
@@ -108,7 +116,7 @@ async function abandonAndTell(
     case 'lock-released':
       return context.say(
         `The lock of the cluster is released. The process of run ${run} stops before its next change.`,
-        `  Then abandon the run: succession runs --abandon ${run}`,
+        `  Then abandon the run: succession runs --abandon ${run}${clusterOptionFor(cluster ?? '')}`,
       );
     case 'already-over':
       return context.say(`Run ${run} had ended already. It holds no lock.`);
@@ -126,7 +134,7 @@ function leftovers(state: RunState | null): readonly string[] {
       !state.stages.some((stage) => stage.number === place.stage && stage.endedAt !== null),
   );
   return [
-    '  Check the cluster with `succession status`.',
+    `  Check the cluster: ${statusCommandFor(state.clusterFile)}`,
     ...(open === undefined
       ? []
       : [

@@ -1,16 +1,18 @@
 // Prints how a run has ended: its report, and the last message with the exit status.
 
 import type { LockHolder } from '../../engine/contract/cluster-lock.js';
+import { clusterOptionFor } from '../../engine/contract/lost-member.js';
 import { outputsOf } from '../../engine/contract/task.js';
-import { runFolder } from '../../engine/journal/run-folder.js';
+import { readableRun, runFolder } from '../../engine/journal/run-folder.js';
 import { isRollback, type RunState } from '../../engine/journal/run-state.js';
-import { countWords } from '../../model/wording.js';
+import { countWords, moment } from '../../model/wording.js';
 import { drivenLines } from '../../operations/explain-problem.js';
+import { readOpenRun } from '../../operations/history/read-open-run.js';
 import { reportOfRun } from '../../operations/history/run-report.js';
 import type { RunOutcome } from '../../operations/run/conclude-run.js';
 import { serverListLines, serverListValues } from '../../output/report/server-list-values.js';
 import { failureLines } from '../../output/status/failure-text.js';
-import type { Palette } from '../../output/text/palette.js';
+import { hasRunProcess, openRunCommands, openRunWords } from '../../output/status/open-run.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { agentsCommandLine } from '../../platforms/dcos/agents/cluster-agents.js';
 import { exitStatus, type ExitStatus } from '../exit-status.js';
@@ -79,7 +81,11 @@ function valuesToCommit({ tasks }: RunState): readonly string[] {
 }
 
 /** Prints how the run has ended, with the next commands, and returns the exit status. */
-function explainEnd(context: CommandContext, end: RunOutcome, repeat?: readonly string[]): ExitStatus {
+async function explainEnd(
+  context: CommandContext,
+  end: RunOutcome,
+  repeat?: readonly string[],
+): Promise<ExitStatus> {
   const { palette, warn: say } = context;
   const { run } = end;
   switch (end.kind) {
@@ -101,7 +107,7 @@ function explainEnd(context: CommandContext, end: RunOutcome, repeat?: readonly 
       say(...failureLines(end.failure, palette));
       return exitStatus.locked;
     case 'locked':
-      say(...(end.by.run === run ? drivenLines(end.by, palette) : heldLines(end.by, palette)));
+      say(...(end.by.run === run ? drivenLines(end.by, palette) : await heldLines(context, run, end.by)));
       return exitStatus.locked;
     case 'busy':
       say(
@@ -126,11 +132,31 @@ function explainEnd(context: CommandContext, end: RunOutcome, repeat?: readonly 
   }
 }
 
-/** Another run holds the lock. */
-function heldLines({ run, owner, since }: LockHolder, palette: Palette): readonly string[] {
+/** Another run than `refused` holds the lock. */
+async function heldLines(
+  { home, clusterFile, palette }: CommandContext,
+  refused: string,
+  { run, owner, since }: LockHolder,
+): Promise<readonly string[]> {
+  const headline = `${palette.bad('Locked')}: run ${run} of ${owner} holds the lock of this cluster since ${moment(since)}. Nothing was changed.`;
+  const open = await readOpenRun(home, run);
+  if (open === null) {
+    // `resume` and `rollback` have no option --cluster.
+    const file = (await readableRun(runFolder(home, refused)))?.clusterFile ?? clusterFile;
+    return [
+      headline,
+      `  Wait until it ends, or continue it as ${owner}: succession resume ${run}`,
+      `  If it will not continue: succession runs --abandon ${run}${clusterOptionFor(file)}`,
+    ];
+  }
+  const offered = openRunCommands(open);
+  const last = hasRunProcess(open)
+    ? { command: `succession watch ${run}`, purpose: 'watch it until it ends' }
+    : { command: `succession runs --abandon ${run}`, purpose: 'end it, and leave the members as they are' };
+  const commands = offered.some(({ command }) => command === last.command) ? offered : [...offered, last];
   return [
-    `${palette.bad('Locked')}: run ${run} of ${owner} holds the lock of this cluster since ${since}. Nothing was changed.`,
-    `  Wait until it ends, or continue it as ${owner}: succession resume ${run}`,
-    `  If it will not continue: succession runs --abandon ${run} --cluster FILE`,
+    headline,
+    `  ${openRunWords(open)}`,
+    ...commands.map(({ command, purpose }) => `    ${purpose}: ${command}`),
   ];
 }

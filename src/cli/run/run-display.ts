@@ -157,7 +157,7 @@ function lines(context: CommandContext, writeProbe: Pick<WriteProbe, 'read'>): R
       if (soaking === null) return beat((now) => taskProgressText(progress, now));
       // The soak reports its progress only every few minutes.
       const now = context.terminal.now();
-      const text = `${taskProgressText(progress, now)}; to end the soak now: succession approve ${soaking}`;
+      const text = `${taskProgressText(progress, now)}; to end the soak now: succession approve ${soaking} --yes`;
       context.say(`${clockTime(now)}     ${text}`);
     },
     note: context.say,

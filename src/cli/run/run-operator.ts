@@ -67,14 +67,14 @@ function typedApproval({
 }: CommandContext): NonNullable<Operator['approve']> {
   return ({ run, question, about }, closed) =>
     new Promise((decide) => {
-      const here = terminal.canPrompt ? 'Type y or n and Enter here, or' : 'Approve it';
+      const here = terminal.canPrompt ? 'Type y or n and Enter here, or approve' : 'Approve it';
       // Also with `--quiet`, so that no run waits unnoticed. The repainted frame shows the question by
       // itself.
       if (quiet || !terminal.repaints || verbose)
         warn(
           question,
           ...about.map((line) => `  ${line}`),
-          `${here} from another terminal: succession approve ${run}`,
+          `${here} from another terminal: succession approve ${run} --yes`,
         );
       if (!terminal.canPrompt) return;
       const prompt = createInterface({ input: process.stdin });

@@ -79,6 +79,8 @@ export interface GlobalOptions {
   readonly home?: string | undefined;
   /** Of the commands with `detailsOption`. */
   readonly details?: true | undefined;
+  /** Of the commands with `--cluster`. */
+  readonly cluster?: string | undefined;
 }
 
 /** A terminal with the global options applied. */
@@ -96,6 +98,8 @@ export interface CommandContext {
   readonly details: boolean;
   /** The folder of runs and labs. */
   readonly home: string;
+  /** The value of `--cluster`, for the commands in messages. Empty without that option. */
+  readonly clusterFile: string;
   /** The operator, as `user@host`. */
   readonly by: string;
   /** Prints lines on standard error, unless `--quiet` is set. */
@@ -127,6 +131,7 @@ export function commandContext(terminal: Terminal, options: GlobalOptions): Comm
     verbose: options.verbose === true,
     details: options.details === true,
     home: options.home || defaultHome(terminal.env),
+    clusterFile: options.cluster ?? '',
     by: defaultOperatorName(),
     say: quiet ? () => undefined : warn,
     warn,

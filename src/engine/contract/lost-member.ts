@@ -13,6 +13,8 @@ export const lostMemberSchema = z.object({ address: z.string().min(1), condition
 export type LostMember = Readonly<z.infer<typeof lostMemberSchema>>;
 
 /** A command that helps, and what it does. */
+export const offeredCommandSchema = z.object({ command: z.string(), purpose: z.string() });
+
 export type OfferedCommand = NonNullable<Failure['commands']>[number];
 
 /** ` --gone zk4 --down zk5`. Empty without lost members. */
@@ -23,6 +25,11 @@ export function lossOptions(lost: readonly LostMember[]): string {
 /** ` --cluster FILE`. Empty if the file is not known. */
 export function clusterOptionFor(clusterFile: string): string {
   return clusterFile === '' ? '' : ` --cluster ${shellWord(clusterFile)}`;
+}
+
+/** `succession status`, for this cluster file. */
+export function statusCommandFor(clusterFile: string): string {
+  return `succession status${clusterOptionFor(clusterFile)}`;
 }
 
 /** The word that the operator replaces by the address of a new host. Several are numbered. */
@@ -45,6 +52,14 @@ export function repairCommand(lost: readonly LostMember[], clusterFile: string):
   );
   return (
     ['succession apply', ...replacementOptions(lost), ...rebuilds].join(' ') + clusterOptionFor(clusterFile)
+  );
+}
+
+/** The plan that erases the disks of these members, and gives them the data of the leader. */
+export function rebuildCommand(addresses: readonly string[], clusterFile = ''): string {
+  return repairCommand(
+    addresses.map((address) => ({ address, condition: 'down' })),
+    clusterFile,
   );
 }
 

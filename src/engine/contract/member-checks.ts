@@ -2,6 +2,12 @@
 
 import * as z from 'zod';
 import type { Address, Ensemble } from '../../model/ensemble.js';
+import {
+  clusterOptionFor,
+  type OfferedCommand,
+  offeredCommandSchema,
+  rebuildCommand,
+} from './lost-member.js';
 
 /**
  * What a finding means, the worst first.
@@ -43,6 +49,7 @@ const effectOfCode = {
   'no-answer': 'no-run',
   'unsupported-setting': 'no-run',
   'not-serving': 'cause',
+  'no-data': 'cause',
   'waits-for-others': 'cause',
   'cause-unknown': 'cause',
   'bad-release': 'advice',
@@ -73,6 +80,8 @@ const memberFindingSchema = z.object({
   seen: z.string(),
   /** What to do, as an instruction. */
   remedy: z.string(),
+  /** The commands of Succession that `remedy` consists of. Absent: the remedy is work by hand. */
+  commands: z.array(offeredCommandSchema).readonly().optional(),
   /** Lines of the server's log that show it. */
   log: z.array(z.string()).readonly(),
 });
@@ -93,8 +102,13 @@ export type MemberChecks = Readonly<z.infer<typeof memberChecksSchema>>;
 
 /** Which hosts to check, and how thoroughly. */
 export interface CheckRequest {
-  /** `causes` only explains members that do not serve. `deep` also reads snapshots and transaction logs. */
-  readonly depth: 'causes' | 'quick' | 'deep';
+  /**
+   * `causes` only explains members that do not serve. `deep` also reads the snapshots and transaction logs of the running
+   * members. `every-disk` reads those of the stopped members too.
+   */
+  readonly depth: 'causes' | 'quick' | 'deep' | 'every-disk';
+  /** The cluster file as the operator has named it, for the commands in the remedies. */
+  readonly clusterFile?: string | undefined;
   /** Voters and observers. */
   readonly members: readonly Address[];
   /** Hosts that will get a server. */
@@ -107,15 +121,42 @@ export interface CheckRequest {
   readonly say?: ((text: string) => void) | undefined;
 }
 
+/** An instruction for work by hand, or commands of Succession without their option `--cluster`. */
+export type Remedy = string | readonly OfferedCommand[];
+
 /** What the check `code` has found on `host`. */
 export function memberFinding(
   code: CheckCode,
   host: Address | null,
   seen: string,
-  remedy: string,
+  remedy: Remedy,
   log: readonly string[] = [],
 ): MemberFinding {
-  return { code, effect: effectOfCode[code], host, seen, remedy, log };
+  return withRemedy({ code, effect: effectOfCode[code], host, seen, log }, remedy);
+}
+
+/** The same finding with another remedy. */
+export function withRemedy(
+  { code, effect, host, seen, log }: Omit<MemberFinding, 'remedy'>,
+  remedy: Remedy,
+): MemberFinding {
+  if (typeof remedy === 'string') return { code, effect, host, seen, remedy, log };
+  const text = remedy.map(({ purpose, command }) => `${purpose}: ${command}`).join(' or ');
+  return { code, effect, host, seen, remedy: text, commands: remedy, log };
+}
+
+/** The same finding, whose commands name this cluster file. */
+export function withClusterFile(finding: MemberFinding, clusterFile: string): MemberFinding {
+  const option = clusterOptionFor(clusterFile);
+  const commands = finding.commands?.map((offered) => ({ ...offered, command: offered.command + option }));
+  return withRemedy(finding, commands ?? finding.remedy);
+}
+
+/** Whether the remedy is to erase the member's disk, and to copy the data of the others. */
+export function needsRebuild({ host, commands = [] }: MemberFinding): boolean {
+  return (
+    host !== null && commands.some(({ command }) => `${command} `.startsWith(`${rebuildCommand([host])} `))
+  );
 }
 
 /** The check `code` could not be made on `host`. */

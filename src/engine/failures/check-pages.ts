@@ -1,5 +1,6 @@
 // What each check of the members looks at, and what to do. Text in simple Markdown.
 
+import { emptyQuorumWarning } from '../../model/empty-servers.js';
 import type { FailureEntry } from '../contract/failure.js';
 import type { CheckCode } from '../contract/member-checks.js';
 
@@ -79,7 +80,7 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
       'The newest snapshot or a log after it is damaged or deleted. The next start fails, or misses transactions.',
     cause: 'A fault of the disk, a full disk, or a job that deletes logs by their age.',
     evidence:
-      'The file and the place. Only `status --deep`, `plan` and `apply` read the files: they verify each checksum, and that no zxid is missing. Snapshots that Snappy has compressed are not read.',
+      'The file and the place. Only `status --deep`, `plan` and `apply` read the files: they verify each checksum, and that no zxid is missing. Only `status --deep` also reads the files of a stopped member. Snapshots that Snappy has compressed are not read.',
     remedy: [rebuild],
   },
   'no-snapshot': {
@@ -124,6 +125,18 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     evidence: 'The line of the log, from the last start that had errors.',
     remedy: [
       'Follow the printed remedy. If the server is stopped then, run `succession apply --restart HOST`.',
+      'If a stopped run holds the lock, `apply` is refused. `succession status` prints the commands that continue or end that run.',
+    ],
+  },
+  'no-data': {
+    meaning: 'A member is stopped, and its data folders have no snapshot and no transaction log.',
+    cause: 'Its disk is not mounted, or it was replaced or erased.',
+    evidence: 'The files in `version-2` of `dataDir` and `dataLogDir`.',
+    remedy: [
+      'If the disk is only not mounted, mount it, and start the server.',
+      emptyQuorumWarning,
+      'While a quorum serves, run `succession apply --rebuild HOST`. The member gets the data of the others.',
+      'If too few members have data for a quorum, `succession recover --dry-run` shows what a recovery would keep.',
     ],
   },
   'waits-for-others': {
@@ -136,8 +149,11 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
   'cause-unknown': {
     meaning: 'A member does not serve, and its log has no message that Succession knows.',
     cause: 'Not known. Somebody can have stopped it.',
-    evidence: 'Its last errors, if there are any.',
-    remedy: ['Read the whole log of the server.'],
+    evidence: 'The last errors in its log, if there are any. They can be unrelated.',
+    remedy: [
+      'Read the whole log of the server. `succession status --deep` verifies its snapshot and its transaction logs.',
+      'If the server is stopped, and nobody wants that, start it: `succession apply --restart HOST`.',
+    ],
   },
   'bad-release': {
     meaning: 'The member runs a release with a serious fault that only this release has.',

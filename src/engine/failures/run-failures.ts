@@ -64,6 +64,7 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
       `${emptyQuorumWarning} ${emptyServersGuide}`,
       'Check that it follows: `succession status --cluster FILE`. Then resume.',
       goOnWithout,
+      'If its data are damaged or lost, it needs `succession apply --rebuild HOST` after the end of the run. The failure prints the commands in their order.',
     ],
   },
   'two-leaders': {
@@ -106,7 +107,7 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
     remedy: [
       'Find out which files the service starts, and correct that.',
       'Resume: the run repeats the command on this member. Or roll back.',
-      'If the command itself is wrong, end the run with `succession runs --abandon`, and apply the upgrade again.',
+      'If the command itself is wrong, end the run with `succession runs --abandon RUN`, and apply the upgrade again.',
     ],
   },
   'no-way-back': {
@@ -118,7 +119,7 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
     evidence: 'One line per server: role, zxid, version.',
     remedy: [
       'After a finished run, type the `apply` command that the failure prints.',
-      'In an upgrade, correct what stopped the run, and resume. If the rollback has begun, end it with `succession runs --abandon`, and upgrade again.',
+      'In an upgrade, correct what stopped the run, and resume. If the rollback has begun, end it with `succession runs --abandon RUN`, and upgrade again.',
       'To return to 3.4 anyway, restore the backup of the run. All later writes are lost.',
     ],
   },
@@ -130,8 +131,9 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
     responsible: 'cluster',
     evidence: 'Two readings of the counter, on the server and on the leader.',
     remedy: [
-      'When the other members tolerate it, start that server from an empty disk (`--rebuild`), one at a time.',
-      'Resume.',
+      'End the run first, because it holds the lock: `succession rollback RUN`, or `succession runs --abandon RUN`.',
+      'Give each such server a new copy of the data, one at a time: `succession apply --rebuild HOST`.',
+      'Apply the change again.',
     ],
   },
   'gate-limit': {
@@ -212,7 +214,7 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
     meaning:
       'This process no longer holds the lock in the cluster. It stopped before its next change and released nothing.',
     cause:
-      'Another process resumed the run when this one had no session with the ensemble. Or `succession runs --abandon --force` released the lock.',
+      'Another process resumed the run when this one had no session with the ensemble. Or `succession runs --abandon RUN --force` released the lock.',
     responsible: 'operator',
     evidence: 'The process that holds the lock now, its operator, and since when.',
     remedy: [

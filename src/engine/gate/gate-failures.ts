@@ -7,12 +7,13 @@ import type { Failure, FailureCode } from '../contract/failure.js';
 import { conditionByPort, type Services } from '../observe/cluster-snapshot.js';
 import type { Condition } from '../contract/expectation.js';
 
-const CORRECT = 'read the logs of the servers that do not serve, and correct the cause';
+/** The remedy while no cause is known. */
+export const readLogsRemedy = 'read the logs of the servers that do not serve, and correct the cause';
 
 /** Names the members that keep a gate from passing, because their logs say why. */
 function remedyFor(open: readonly Condition[]): string {
   const members = open.flatMap((condition) => condition.about);
-  if (members.length === 0) return CORRECT;
+  if (members.length === 0) return readLogsRemedy;
   return `read the log of the server on ${members.join(' and ')} and correct what it reports`;
 }
 
@@ -41,10 +42,11 @@ export function alarmed(
 }
 
 function remedyOfAlarm(code: FailureCode | null, about: readonly Address[]): readonly string[] {
-  if (code === 'two-leaders') return ['restart and update nothing before one of them has stopped', CORRECT];
+  if (code === 'two-leaders')
+    return ['restart and update nothing before one of them has stopped', readLogsRemedy];
   if (code === 'seed-failed')
     return [`correct what this message and the log on ${about.join(' and ')} report. No member was changed`];
-  return code === 'gate-limit' ? ['correct what this message names'] : [CORRECT];
+  return code === 'gate-limit' ? ['correct what this message names'] : [readLogsRemedy];
 }
 
 const expectedByCode: Partial<Record<FailureCode, string>> = {
@@ -98,6 +100,6 @@ export function writeRefused(trip: Exclude<RoundTrip, { kind: 'passed' }>, servi
   return gateFailure(services, {
     message: `a write through each server failed: ${trip.address}: ${trip.reason}`,
     expected: 'a node that is written through one server can be read through the next one after a sync',
-    next: [trip.kind === 'refused' ? trip.remedy : CORRECT],
+    next: [trip.kind === 'refused' ? trip.remedy : readLogsRemedy],
   });
 }

@@ -69,7 +69,7 @@ export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
     message: (request, { run }) =>
       request.until === undefined
         ? `waits for approval: ${request.question}`
-        : `${isSoakRequest(request) ? 'soak' : 'quiet'} until ${clockTime(request.until)}, all conditions are watched (succession approve ${run} ends it now)`,
+        : `${isSoakRequest(request) ? 'soak' : 'quiet'} until ${clockTime(request.until)}, all conditions are watched (succession approve ${run} --yes ends it now)`,
   },
   'approval-given': {
     level: 'detail',

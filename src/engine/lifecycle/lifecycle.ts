@@ -118,11 +118,11 @@ export async function startRun(ports: RunPorts, request: NewRun): Promise<Lifecy
       if (taken.kind === 'held') return removeFolder(folder, { kind: 'locked', by: taken.by });
       if (taken.kind !== 'acquired') {
         const answer = taken.kind === 'unknown' ? taken : { reason: 'it is free, but could not be taken' };
-        return removeFolder(folder, { kind: 'refused', failure: unanswered(answer) });
+        return removeFolder(folder, { kind: 'refused', failure: unanswered(answer, request.clusterFile) });
       }
       await markOriginal(folder);
       await abandonUnbegun(ports, home, log.state());
-      const lock = heldLock(ports, holder, true);
+      const lock = heldLock(ports, holder, true, request.clusterFile);
       const run = { ...ports, log, lock };
       const tasksEnd = await doTasks(run, beforeRun, ports.runTasks?.beforeRun() ?? []);
       if (tasksEnd.kind === 'failed') {
@@ -332,7 +332,7 @@ async function retakeLock(
   const mayBeFree = isForced || mark === 'none' || areWritesVerified(before);
   const taken = await takeLock(ports, holder, mayBeFree);
   if (taken.kind === 'held') return { kind: 'locked', by: taken.by };
-  if (taken.kind === 'free') return { kind: 'refused', failure: released(before.run) };
+  if (taken.kind === 'free') return { kind: 'refused', failure: released(before.run, before.clusterFile) };
   if (taken.kind === 'unknown') {
     const verdict = resumeWithoutQuorum(isForced, mark, before, taken);
     if (verdict.kind === 'refused')
@@ -346,7 +346,7 @@ async function retakeLock(
   if (isLedgerOutdated) await writing(() => ports.writeProbe.forgetEarlier());
   await markOriginal(folder);
   const { journal, log } = await openLog(ports, folder.journal, before);
-  const lock = heldLock(ports, holder, taken.kind === 'acquired');
+  const lock = heldLock(ports, holder, taken.kind === 'acquired', before.clusterFile);
   return withJournalClosed(journal, async () => {
     const { givenUp, by } = ports;
     if (givenUp !== undefined)

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { unanswered } from './held-lock.js';
 
 test('the next step follows the cause: no quorum, or a refused login', () => {
-  const silent = unanswered({ reason: 'zk1: timeout' });
+  const silent = unanswered({ reason: 'zk1: timeout' }, 'west.yaml');
   expect(silent).toMatchObject({ code: 'lock-unknown', responsible: 'cluster' });
   expect(silent.next.join()).toContain('start the members');
-  const refused = unanswered({ reason: 'zk1: AUTHFAILED', isRefused: true });
+  const refused = unanswered({ reason: 'zk1: AUTHFAILED', isRefused: true }, 'west.yaml');
   expect(refused).toMatchObject({ code: 'lock-unknown', responsible: 'operator' });
   expect(refused.next.join()).toContain('login');
 });

@@ -10,6 +10,7 @@ import { withLimit } from '../../time/limit.js';
 import { type PauseWatch, watchForPause } from '../../time/pause-watch.js';
 import type { ClusterLock, LockHolder, Unanswered } from '../contract/cluster-lock.js';
 import type { Failure } from '../contract/failure.js';
+import { statusCommandFor } from '../contract/lost-member.js';
 import type { FolderMark } from '../journal/run-folder.js';
 import type { RunState } from '../journal/run-state.js';
 import { type LockAccess, takeLock } from './living-holder.js';
@@ -49,7 +50,7 @@ const PAUSE_MS = 4000;
  * The lock of `holder`. `taken` is false if the run continues without a quorum (see
  * {@link resumeWithoutQuorum}). The first confirmation that the cluster answers then takes the lock.
  */
-export function heldLock(access: LockAccess, holder: LockHolder, taken: boolean): HeldLock {
+export function heldLock(access: LockAccess, holder: LockHolder, taken: boolean, clusterFile = ''): HeldLock {
   let isTaken = taken;
   const confirm = async (signal: AbortSignal): Promise<LockStanding> => {
     const wasTaken = isTaken;
@@ -65,9 +66,9 @@ export function heldLock(access: LockAccess, holder: LockHolder, taken: boolean)
           ? { kind: 'held' }
           : { kind: 'lost', failure: takenByOther(view.by) };
       case 'free':
-        return { kind: 'lost', failure: released(holder.run) };
+        return { kind: 'lost', failure: released(holder.run, clusterFile) };
       case 'unknown':
-        return { kind: 'unknown', failure: unanswered(view) };
+        return { kind: 'unknown', failure: unanswered(view, clusterFile) };
     }
   };
   const confirmQuickly = (): Promise<LockStanding> =>
@@ -100,7 +101,7 @@ function takenByOther(by: LockHolder): Failure {
 }
 
 /** The failure for a lock that is free, although this run has not released it. */
-export function released(run: string): Failure {
+export function released(run: string, clusterFile: string): Failure {
   return {
     code: 'lock-lost',
     responsible: 'operator',
@@ -109,7 +110,7 @@ export function released(run: string): Failure {
     expected,
     next: [],
     commands: [
-      { command: 'succession status --cluster FILE', purpose: 'show the present state of the cluster' },
+      { command: statusCommandFor(clusterFile), purpose: 'show the present state of the cluster' },
       { command: `succession runs --abandon ${run}`, purpose: 'end this run for good' },
       { command: `succession resume ${run} --force`, purpose: 'continue it in spite of that' },
     ],
@@ -119,7 +120,7 @@ export function released(run: string): Failure {
 /**
  * The failure for a lock that can't be read. Its remedy depends on whether the members refuse or are silent.
  */
-export function unanswered({ reason, isRefused }: Omit<Unanswered, 'kind'>): Failure {
+export function unanswered({ reason, isRefused }: Omit<Unanswered, 'kind'>, clusterFile: string): Failure {
   const failure = {
     code: 'lock-unknown',
     message: `the cluster's lock can't be read: ${reason}`,
@@ -131,9 +132,7 @@ export function unanswered({ reason, isRefused }: Omit<Unanswered, 'kind'>): Fai
       responsible: 'operator',
       expected: 'access to /succession/lock',
       next: ['correct the login or the access list that the message names'],
-      commands: [
-        { command: 'succession status --cluster FILE', purpose: 'show whether a run can take the lock' },
-      ],
+      commands: [{ command: statusCommandFor(clusterFile), purpose: 'show whether a run can take the lock' }],
     };
   return {
     ...failure,
@@ -143,7 +142,7 @@ export function unanswered({ reason, isRefused }: Omit<Unanswered, 'kind'>): Fai
       'start the members that do not serve, or let this machine reach their client ports',
       startOnlyWithData,
     ],
-    commands: [{ command: 'succession status --cluster FILE', purpose: 'show which members serve' }],
+    commands: [{ command: statusCommandFor(clusterFile), purpose: 'show which members serve' }],
   };
 }
 
@@ -166,10 +165,10 @@ export type ResumeVerdict =
 export function resumeWithoutQuorum(
   force: boolean,
   mark: FolderMark,
-  { run, stages }: RunState,
+  { run, stages, clusterFile }: RunState,
   answer: Unanswered,
 ): ResumeVerdict {
-  const failure = unanswered(answer);
+  const failure = unanswered(answer, clusterFile);
   if (stages.length === 0) return { kind: 'refused', failure };
   if (force || mark === 'own') return { kind: 'allowed' };
   return {

@@ -38,7 +38,12 @@ export async function checkMembersAgain(
   if (hasChangedMember || state.lost.length > 0) return { kind: 'ready', withOtherData: [] };
   const stages = state.plan.stages.filter(({ number }) => number >= stage.number);
   const rest = { ...state.plan, from: stage.from, gone: goneIn(state.plan, stage), stages };
-  const { problems, withOtherData } = await checkPlanMembers(platform, rest, { depth: 'quick' }, signal);
+  const { problems, withOtherData } = await checkPlanMembers(
+    platform,
+    rest,
+    { depth: 'quick', clusterFile: state.clusterFile },
+    signal,
+  );
   const { faults } = readinessOf(problems);
   if (faults.length === 0 || signal.aborted) return { kind: 'ready', withOtherData };
   return { kind: 'stopped', failure: notReady(faults, `members that are ready for stage ${stage.number}`) };

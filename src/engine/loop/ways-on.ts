@@ -12,9 +12,11 @@ import {
   lossOptions,
   type LostMember,
   type OfferedCommand,
+  rebuildCommand,
   recoverCommandFor,
   repairCommand,
 } from '../contract/lost-member.js';
+import { needsRebuild } from '../contract/member-checks.js';
 import type { HostObservation } from '../contract/observation.js';
 import {
   currentStage,
@@ -73,12 +75,30 @@ export async function withWaysOn(
   // The search for an order fails only after the gate has found each member as predicted.
   const hasPassedGate = failure.code === 'no-schedule' || failure.code === 'refuted';
   const found = stopped.length > 0 || hasPassedGate ? stopped : suspects;
+  const lost = [...named, ...found];
+  const hasBadData = found.length > 0 && (await needRebuilds({ platform, signal }, stage, lost));
   if (signal.aborted) return failure;
   const ways =
     found.length === 0
       ? waysWithoutLoss(state, failure, snapshot)
-      : waysAfter(state, stage, [...named, ...found]);
+      : waysAfter(state, stage, lost, hasBadData);
   return ways.length === 0 ? failure : { ...failure, commands: [...ways, ...(failure.commands ?? [])] };
+}
+
+/** Whether each of these members stays in the ensemble, and can't serve again with the data on its disk. */
+async function needRebuilds(
+  { platform, signal }: Pick<ObservePorts, 'platform' | 'signal'>,
+  { from, ensemble, fresh }: Stage,
+  lost: readonly LostMember[],
+): Promise<boolean> {
+  const stays = ({ address, condition }: LostMember): boolean =>
+    condition === 'down' &&
+    !fresh.includes(address) &&
+    [from, ensemble].every((list) => idOf(list, address) !== undefined);
+  if (signal.aborted || !lost.every(stays)) return false;
+  const members = lost.map(({ address }) => address);
+  const { findings = [] } = (await platform.checkMembers?.({ depth: 'causes', members }, signal)) ?? {};
+  return members.every((address) => findings.some((one) => one.host === address && needsRebuild(one)));
 }
 
 function observersOf({ plan, observers }: RunState): readonly Address[] {
@@ -138,16 +158,21 @@ function shouldRun(
   return awaitsStart ? !fresh.includes(address) && !hasData : true;
 }
 
-function waysAfter(state: RunState, stage: Stage, lost: readonly LostMember[]): readonly OfferedCommand[] {
+/** `hasBadData`: only a rebuild repairs the members in `lost`. */
+function waysAfter(
+  state: RunState,
+  stage: Stage,
+  lost: readonly LostMember[],
+  hasBadData: boolean,
+): readonly OfferedCommand[] {
   const all = [...state.lost.filter((one) => !lost.some(({ address }) => address === one.address)), ...lost];
   const isLost = (address: Address): boolean => all.some((member) => member.address === address);
   const hasNoQuorum = [stage.from, stage.ensemble].every(
     (list) => addressesIn(list).filter((address) => !isLost(address)).length < quorumOf(list.length),
   );
   if (hasNoQuorum) return recovery(state, all);
-  const isPresent = ({ address }: LostMember): boolean => idOf(stage.from, address) !== undefined;
   if (!hasChangedCluster(state)) {
-    const members = lost.filter(isPresent);
+    const members = lost.filter(({ address }) => idOf(stage.from, address) !== undefined);
     if (members.length === 0) return [];
     return [
       {
@@ -156,6 +181,39 @@ function waysAfter(state: RunState, stage: Stage, lost: readonly LostMember[]): 
       },
     ];
   }
+  const ways = waysOutOfStage(state, stage, lost);
+  if (!hasBadData || all.length > lost.length) return ways;
+  const hosts = lost.map(({ address }) => address);
+  const abandon = {
+    command: `succession runs --abandon ${state.run}`,
+    purpose: `to rebuild ${formatList(hosts)}, first end this run`,
+  };
+  const rebuild = {
+    command: rebuildCommand(hosts, state.clusterFile),
+    purpose: `after the end of this run, rebuild ${formatList(hosts)}`,
+  };
+  return [...(restartsOnly(state, hosts) ? [abandon] : ways), rebuild];
+}
+
+/** Such a run leaves nothing half done if it ends at once. */
+function restartsOnly({ plan }: RunState, hosts: readonly Address[]): boolean {
+  return plan.stages
+    .map(restartWorkOf)
+    .every(
+      (work) =>
+        work?.kind === 'restart' &&
+        work.config.kind === 'none' &&
+        work.servers.every((address) => hosts.includes(address)),
+    );
+}
+
+/** The ways to end the stage without the lost members, the better one first. */
+function waysOutOfStage(
+  state: RunState,
+  stage: Stage,
+  lost: readonly LostMember[],
+): readonly OfferedCommand[] {
+  const isPresent = ({ address }: LostMember): boolean => idOf(stage.from, address) !== undefined;
   if (isRollback(state)) return [wayWithout(state, 'rollback', lost)];
   const [forward, back] = [wayWithout(state, 'resume', lost), wayWithout(state, 'rollback', lost)];
   const leaves = (member: LostMember): boolean =>

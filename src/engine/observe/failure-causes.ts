@@ -2,7 +2,7 @@
 
 import type { Address } from '../../model/ensemble.js';
 import type { Failure, FailureCode } from '../contract/failure.js';
-import { weakensMember } from '../contract/member-checks.js';
+import { type MemberFinding, needsRebuild, weakensMember } from '../contract/member-checks.js';
 import type { Platform } from '../contract/platform.js';
 
 const withoutCause: readonly FailureCode[] = ['member-down', 'gate-limit', 'seed-failed', 'action-failed'];
@@ -25,6 +25,8 @@ export async function withCauses(
   );
   const shown = causes.length > 0 ? causes : findings;
   const [first] = causes;
+  const isQuoted = (line: string): boolean =>
+    [failure.message, ...failure.seen].some((text) => text.includes(line));
   return {
     ...failure,
     message:
@@ -33,9 +35,16 @@ export async function withCauses(
       ...failure.seen,
       ...shown.flatMap(({ host, seen, log }) => [
         `${host}: ${seen}`,
-        ...log.map((line) => `${host} logs: ${line}`),
+        ...log.filter((line) => !isQuoted(line)).map((line) => `${host} logs: ${line}`),
       ]),
     ],
-    next: [...new Set([...causes.map(({ host, remedy }) => `${host}: ${remedy}`), ...failure.next])],
+    next: [...new Set([...causes.map(correction), ...failure.next])],
   };
+}
+
+/** `apply --rebuild` is refused while this run holds the lock. `withWaysOn` offers the commands in their order. */
+function correction(finding: MemberFinding): string {
+  return needsRebuild(finding)
+    ? `${finding.host} can't serve with its present data. It needs a rebuild: a new copy of the data from the other members`
+    : `${finding.host}: ${finding.remedy}`;
 }

@@ -117,8 +117,14 @@ export function runningWithoutService(
   if (leader === undefined) return [];
   const areAllKnown =
     snapshot.services.get(leader)?.syncedFollowers === servingOf(snapshot.services).length - 1;
+  // That count does not include observers.
+  const observers = [...snapshot.hosts.values()].flatMap((host) =>
+    host.kind === 'observed' ? (host.observers ?? []).map(({ address }) => address) : [],
+  );
   return members.filter((address) =>
-    areAllKnown ? isIdle(snapshot, address) : conditionIn(snapshot, address).kind === 'runs-without-serving',
+    areAllKnown && !observers.includes(address)
+      ? isIdle(snapshot, address)
+      : conditionIn(snapshot, address).kind === 'runs-without-serving',
   );
 }
 

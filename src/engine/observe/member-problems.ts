@@ -29,7 +29,7 @@ interface PlanMembers {
 export async function checkPlanMembers(
   platform: Pick<Platform, 'checkMembers'>,
   plan: RemainingPlan,
-  { depth, say }: Pick<CheckRequest, 'depth' | 'say'>,
+  request: Pick<CheckRequest, 'depth' | 'say' | 'clusterFile'>,
   signal: AbortSignal,
 ): Promise<PlanMembers> {
   const { from, gone, stages } = plan;
@@ -46,7 +46,7 @@ export async function checkPlanMembers(
   const passingLists =
     plan.halfDone === undefined ? [] : stages.flatMap((stage) => [stage.from, stage.ensemble]);
   const checks = await platform.checkMembers?.(
-    { depth, members, added, settings, passingLists, say },
+    { ...request, members, added, settings, passingLists },
     signal,
   );
   const findings = checks?.findings ?? [];
@@ -92,7 +92,12 @@ export function problemsOf(
       ? [hostHint(fault.host, `has a defect: ${fault.seen}`, remedy)]
       : [fault];
   });
-  return [...problems, ...uncheckedHints(findings), ...adviceHints(findings)];
+  return [
+    ...problems,
+    ...failedStartHints(stages, findings),
+    ...uncheckedHints(findings),
+    ...adviceHints(findings),
+  ];
 }
 
 /** Example: to remove zk4 from four members, the others restart one by one, and each restart needs the vote of zk4. */
@@ -141,6 +146,19 @@ function dependsOn(stages: readonly Stage[], { host, effect }: MemberFinding, re
     isCopied ||
     (needsVote &&
       steps.some(({ elections, serving }) => elections > 0 && host !== null && serving.includes(host)))
+  );
+}
+
+/** The operator can have corrected the cause since the server has logged it, so it does not block the plan. */
+function failedStartHints(
+  stages: readonly Stage[],
+  findings: readonly MemberFinding[],
+): readonly HostProblem[] {
+  const restarted = stages.flatMap((stage) => restartWorkOf(stage)?.servers ?? []);
+  return findings.flatMap(({ code, host, seen, remedy }) =>
+    code === 'not-serving' && host !== null && restarted.includes(host)
+      ? [hostHint(host, `can fail to start again, because ${seen}`, `unless that is corrected, ${remedy}`)]
+      : [],
   );
 }
 

@@ -70,7 +70,7 @@ export function memberDown(host: HostObservation, snapshot: ClusterSnapshot): Fa
       ? [`read its log on ${host.address}, correct the cause, and start it`]
       : [
           `do not start ${host.address} by hand, because it has no data: ${emptyQuorumDanger}`,
-          `if its disk is not mounted, mount it and start the server; otherwise it needs a rebuild: \`succession apply --rebuild ${host.address}\`, after the end of an unfinished run`,
+          'if its disk is not mounted, mount it and start the server. Otherwise it needs a rebuild: a new copy of the data from the other members',
         ],
   };
 }

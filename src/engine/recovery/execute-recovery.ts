@@ -71,7 +71,10 @@ async function tasksUntilStart(
 }
 
 async function afterStart(run: RecoveryRun, stage: Stage): Promise<RunEnd> {
-  const locked = { ...run, lock: heldLock({ ...run, lock: run.clusterLock }, run.holder, true) };
+  const locked = {
+    ...run,
+    lock: heldLock({ ...run, lock: run.clusterLock }, run.holder, true, run.log.state().clusterFile),
+  };
   if (areWritesVerified(run.log.state())) {
     const taken = await takeClusterLock(run);
     return taken.kind === 'finished' ? leaveCluster(locked) : taken;
@@ -159,7 +162,8 @@ async function takeClusterLock(run: RecoveryRun): Promise<RunEnd> {
   );
   if (run.signal.aborted) return pausedBy('abort');
   if (taken.kind === 'acquired') return finished;
-  if (taken.kind === 'unknown') return { kind: 'stopped', failure: unanswered(taken) };
+  if (taken.kind === 'unknown')
+    return { kind: 'stopped', failure: unanswered(taken, run.log.state().clusterFile) };
   const { by } = taken;
   const failure: Failure = {
     code: 'lock-unknown',

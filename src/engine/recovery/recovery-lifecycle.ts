@@ -97,7 +97,7 @@ async function prepare(run: RecoveryRun): Promise<EarlyEnd | null> {
     if (taken.kind === 'held') return { kind: 'locked', by: taken.by };
     // The run needs this access at its end too. A lock that only has no answer must not prevent a restore.
     if (taken.kind === 'unknown' && taken.isRefused === true)
-      return { kind: 'refused', failure: unanswered(taken) };
+      return { kind: 'refused', failure: unanswered(taken, run.log.state().clusterFile) };
   }
   const end = await doTasks(run, { when: 'before-run', stage: null }, run.runTasks?.beforeRun() ?? []);
   if (end.kind === 'done') return null;

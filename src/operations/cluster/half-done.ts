@@ -6,7 +6,7 @@ import {
   leadersOf,
   reconfigurableHost,
 } from '../../engine/observe/cluster-snapshot.js';
-import { type HeldList, heldLists, mayBeHalfDone } from '../../engine/observe/server-lists.js';
+import { heldLists, mayBeHalfDone } from '../../engine/observe/server-lists.js';
 import { type Change, resolveChange } from '../../model/change.js';
 import {
   type Address,
@@ -16,7 +16,7 @@ import {
   idOf,
   sameEnsemble,
 } from '../../model/ensemble.js';
-import { listLines, targetCommands } from '../../output/status/server-lists.js';
+import { listLines, markFiled, targetCommands } from '../../output/status/server-lists.js';
 import type { LiveCluster } from '../../platforms/live-cluster.js';
 import { withFurtherHosts } from './observe-cluster.js';
 
@@ -69,7 +69,7 @@ export async function planStart(
   )
     return { kind: 'half-done', current, target, snapshot };
   if (isTarget && others.length === 0) return { kind: 'one-list', current: only, snapshot };
-  return { kind: 'other-lists', lines: otherListsLines(held, snapshot, file), snapshot };
+  return { kind: 'other-lists', lines: otherListsLines(markFiled(held, filed), snapshot, file), snapshot };
 }
 
 function listOfLeader({ services }: ClusterSnapshot): Ensemble | null {
@@ -97,18 +97,14 @@ function isOnlyOfVoters(change: Change): boolean {
 }
 
 function otherListsLines(
-  held: readonly HeldList[],
+  held: ReturnType<typeof markFiled>,
   { hosts }: ClusterSnapshot,
   file: string,
 ): readonly string[] {
   const silent = addressesIn(...held.map(({ list }) => list)).filter(
     (address: Address) => hosts.get(address)?.kind !== 'observed',
   );
-  const commands = targetCommands(
-    held.map(({ list }) => list),
-    silent,
-    clusterOptionFor(file),
-  );
+  const commands = targetCommands(held, silent, clusterOptionFor(file));
   return [
     ...listLines(held),
     ...commands.map(({ command, purpose }) => `${purpose}: ${command}`),

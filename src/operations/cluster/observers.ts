@@ -10,7 +10,7 @@ import { notAsExpected } from '../problem.js';
 export function refuseConflicts(plan: Plan, observers: readonly KnownObserver[]): void {
   const conflicts = observerConflicts(plan, observers);
   if (conflicts.length === 0) return;
-  const remedy = 'Make a new plan with `succession plan --cluster FILE`. Nothing was changed.';
+  const remedy = 'Make the plan again from the live cluster. Nothing was changed.';
   throw notAsExpected(...conflicts, `  ${remedy}`);
 }
 

@@ -4,6 +4,7 @@ import type { ReachabilityMonitor } from '../../clients/reachability-monitor.js'
 import type { ServiceStatus } from '../../engine/contract/service-status.js';
 import type { ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
 import { type Address, addressesIn, addressOf } from '../../model/ensemble.js';
+import { withFittingRemedies } from '../../output/status/fit-remedies.js';
 import { type ClusterStatus, clusterStatus, withChecks } from '../../output/status/status.js';
 import type { LiveCluster } from '../../platforms/live-cluster.js';
 import { skippingCluster } from '../../platforms/skip-unreachable.js';
@@ -22,7 +23,9 @@ interface StatusSources {
   readonly monitor?: ReachabilityMonitor;
   readonly runs?: LocalRuns;
   /** Default: `quick`. */
-  readonly depth?: 'quick' | 'deep';
+  readonly depth?: 'quick' | 'every-disk';
+  /** The cluster file as the operator has named it, for the commands in the remedies. */
+  readonly clusterFile?: string | undefined;
   readonly say?: (text: string) => void;
 }
 
@@ -56,7 +59,7 @@ export async function readStatus(filed: LiveCluster, sources: StatusSources = {}
   const areChecked = servers.toSorted().join() === addressesIn(ensemble).toSorted().join();
   const checks = areChecked ? filedChecks : await readChecks(servers);
   refuseIfAborted(stop);
-  if (checks !== undefined) status = withChecks(status, adviceFor(status, checks));
+  if (checks !== undefined) status = withChecks(status, withFittingRemedies(status, checks));
   if (services === null) return status;
   const shown = services.members.filter(({ address }) =>
     status.members.some((row) => row.address === address),
@@ -75,30 +78,6 @@ export function statusOf(
   return { ...clusterStatus(name, filed, snapshot, run, null, change), ...refusal };
 }
 
-/** Each check sees only one member. This corrects its advice where the state of the whole ensemble contradicts it. */
-function adviceFor(
-  { run, change, lists, writes, members }: ClusterStatus,
-  checks: MemberChecks,
-): MemberChecks {
-  // A change stops members on purpose. The advice to start such a member again could give two servers one id.
-  if (run !== null || change !== undefined || lists !== undefined) {
-    const findings = checks.findings.filter(
-      ({ code }) => code !== 'cause-unknown' && code !== 'waits-for-others',
-    );
-    return { ...checks, findings };
-  }
-  if (writes === 'yes') return checks;
-  // Without a quorum, `apply` refuses.
-  const stopped = members.filter(({ running }) => running === false).map(({ address }) => address);
-  const remedy = 'if it still has its data, start its service by hand; never start it without data';
-  const findings = checks.findings.map((finding) =>
-    finding.code === 'cause-unknown' && stopped.includes(finding.host ?? '')
-      ? { ...finding, remedy }
-      : finding,
-  );
-  return { ...checks, findings };
-}
-
 /** Whether clients can write, and the members agree, also in their data. */
 export function isHealthy({ writes, conflicts, checks }: ClusterStatus): boolean {
   const differ = checks?.findings.some(({ effect }) => effect === 'other-data') === true;
@@ -112,7 +91,10 @@ interface LivePorts extends Omit<SurveyPorts, keyof LocalRuns> {
   readonly readChecks: (members: readonly Address[]) => Promise<MemberChecks | undefined>;
 }
 
-function livePorts(filed: LiveCluster, { stop, monitor, depth = 'quick', say }: StatusSources): LivePorts {
+function livePorts(
+  filed: LiveCluster,
+  { stop, monitor, depth = 'quick', say, clusterFile }: StatusSources,
+): LivePorts {
   let cluster = filed;
   const over = (listed: readonly Address[]): LiveCluster => {
     const part = { ...cluster, hosts: { ...cluster.hosts, listed } };
@@ -131,9 +113,9 @@ function livePorts(filed: LiveCluster, { stop, monitor, depth = 'quick', say }: 
     readLock: (members) => zookeeperLock(cluster.reach, members).holder(deadline(3000, stop)),
     readChecks: (members) => {
       const part = over(members);
-      const signal = deadline(depth === 'deep' ? deepCheckLimitMs : 30_000, stop);
+      const signal = deadline(depth === 'quick' ? 30_000 : deepCheckLimitMs, stop);
       return withTransport(part, async (transport) =>
-        part.platformOver(transport, []).checkMembers?.({ depth, members, say }, signal),
+        part.platformOver(transport, []).checkMembers?.({ depth, members, say, clusterFile }, signal),
       );
     },
     readServices: async (members) => {

@@ -3,6 +3,7 @@
 import { listRuns, type RunFolder, runFolder } from '../../engine/journal/run-folder.js';
 import { readJournal } from '../../engine/journal/read-journal.js';
 import { foldJournal } from '../../engine/journal/fold-journal.js';
+import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import type { OperationContext } from '../operate.js';
 import { badInput } from '../problem.js';
 import { didYouMean } from '../suggestions.js';
@@ -50,7 +51,8 @@ export async function chooseOpenRun(
     const state = reading.kind === 'read' ? foldJournal(reading.records) : null;
     if (state === null || state.purpose === 'simulation') continue;
     if (state.status === 'finished' || state.status === 'abandoned') continue;
-    context.say(`Run ${run}, the newest unfinished run: ${state.purpose} on ${state.cluster}.`);
+    const purpose = state.purpose === 'apply' && recoveryOf(state.plan) !== null ? 'recovery' : state.purpose;
+    context.say(`Run ${run}, the newest unfinished run: ${purpose} on ${state.cluster}.`);
     return folder;
   }
   return chooseRun(context, undefined);

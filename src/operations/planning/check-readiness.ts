@@ -11,6 +11,7 @@ import { type ClusterSnapshot, servingOf } from '../../engine/observe/cluster-sn
 import { checkPlanMembers } from '../../engine/observe/member-problems.js';
 import { planMisfit, snapshotFor } from '../../engine/observe/preflight.js';
 import { idOf } from '../../model/ensemble.js';
+import { capital } from '../../model/wording.js';
 import type { Plan } from '../../planner/plan.js';
 import type { LiveCluster } from '../../platforms/live-cluster.js';
 import { zookeeperLock } from '../../platforms/zookeeper/cluster-lock.js';
@@ -54,7 +55,7 @@ export function checkReadiness(
     const [ofHosts = [], ofMembers, snapshot] = await Promise.all([
       within(30_000, stop, async (signal) => platform.checkHosts?.(plan, signal)),
       within(deepCheckLimitMs, stop, (signal) =>
-        checkPlanMembers(platform, plan, { depth: 'deep', say }, signal),
+        checkPlanMembers(platform, plan, { depth: 'deep', say, clusterFile: file }, signal),
       ),
       within(30_000, stop, (signal) => snapshotFor(platform, plan, signal, known)),
     ]);
@@ -95,7 +96,12 @@ function faultNote({ host, seen, remedy }: HostProblem): string {
 function failureNote({ code, seen = [], next }: Obstacle): string {
   return code === 'leftover-data' && seen.length > 0
     ? `${seen.join('; ')}. Check the address. apply refuses such a host before any change, and says what to do.`
-    : `Before apply: ${next.join('; ')}.`;
+    : `Before apply: ${instructions(next)}.`;
+}
+
+/** Some instructions are whole sentences, and others are clauses. */
+function instructions(next: readonly string[]): string {
+  return next.map((text, index) => (index === 0 ? text : capital(text)).replace(/\.$/, '')).join('. ');
 }
 
 /** A run that holds the lock explains a cluster that does not fit the plan, so that run is named first. */
@@ -120,7 +126,7 @@ async function startObstacle(
       if (await hasEnded(home, lock.by.run)) return misfit;
       return {
         message: `run ${lock.by.run} holds the cluster's lock`,
-        next: ['end that run: see succession runs'],
+        next: ['that run must end. `succession status` shows its state, and how to go on'],
       };
     case 'unknown':
       return misfit ?? { message: "the cluster's lock can't be read", next: [lock.reason] };

@@ -60,7 +60,8 @@ export function findingBlocks(checks: MemberChecks, details: boolean): readonly 
 /** The remedy is not wrapped, because people copy commands from it. */
 function blocksOf([first, ...others]: readonly MemberFinding[]): readonly Block[] {
   if (first === undefined) return [];
-  const { effect, code, host, seen, remedy, log } = first;
+  const { effect, code, host, seen, remedy, commands, log } = first;
+  const next = commands?.map(({ purpose, command }) => `${purpose}: ${command}`) ?? [remedy];
   const further = [...new Set(others.flatMap((other) => other.host ?? []))].filter((other) => other !== host);
   const same = others.filter((other) => other.host === host).length;
   const also = [
@@ -69,7 +70,7 @@ function blocksOf([first, ...others]: readonly MemberFinding[]): readonly Block[
   ].join('');
   return [
     list([[labels[effect], ` (${code}): ${host === null ? '' : `${host}: `}${seen}.${also}`]]),
-    verbatim([...log.map((line) => `  log: ${line}`), `  next: ${remedy}`]),
+    verbatim([...log.map((line) => `  log: ${line}`), ...next.map((line) => `  next: ${line}`)]),
   ];
 }
 
@@ -82,5 +83,5 @@ const comparisons: Readonly<Record<MemberChecks['dataCompared'], string>> = {
 function scopeSentence({ dataCompared, isDeep, findings }: MemberChecks): string {
   if (!isDeep) return `${comparisons[dataCompared]} --deep also reads snapshots and logs.`;
   const exception = findings.some(({ effect }) => effect === 'unchecked') ? ', except as noted above' : '';
-  return `${comparisons[dataCompared]} Snapshots and logs of the running members were read${exception}.`;
+  return `${comparisons[dataCompared]} Snapshots and transaction logs were read on each member that answers and has data${exception}.`;
 }

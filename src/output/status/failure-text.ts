@@ -52,10 +52,14 @@ export function nextCommands(
   run?: string,
 ): readonly HelpfulCommand[] {
   if (run === undefined) return commands;
+  const condition = commands.length === 0 ? '' : 'if you have corrected the cause instead, ';
+  const plain = [
+    { command: `succession resume ${run}`, purpose: `${condition}continue` },
+    { command: `succession rollback ${run}`, purpose: `${condition}roll back` },
+  ];
   return [
     ...commands,
-    { command: `succession resume ${run}`, purpose: 'continue' },
-    { command: `succession rollback ${run}`, purpose: 'roll back' },
+    ...plain.filter(({ command }) => commands.every((other) => other.command !== command)),
   ];
 }
 

@@ -2,7 +2,14 @@
 
 import type { OfferedCommand } from '../../engine/contract/lost-member.js';
 import type { HeldList } from '../../engine/observe/server-lists.js';
-import { type Address, describeEnsemble, type Ensemble } from '../../model/ensemble.js';
+import {
+  type Address,
+  addressesIn,
+  describeEnsemble,
+  type Ensemble,
+  idOf,
+  sameEnsemble,
+} from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
 
 /** `zk1 and zk3 have the server list 1:zk1,2:zk2,3:zk3.` */
@@ -14,9 +21,20 @@ export function listLines(lists: readonly HeldList[]): readonly string[] {
   );
 }
 
+/** A server list, and whether the cluster file has it. */
+interface MarkedList {
+  readonly list: Ensemble;
+  readonly isFiled?: boolean | undefined;
+}
+
+/** `filed`: the members in the cluster file. */
+export function markFiled(lists: readonly HeldList[], filed: Ensemble): readonly (HeldList & MarkedList)[] {
+  return lists.map((held) => ({ ...held, isFiled: sameEnsemble(held.list, filed) }));
+}
+
 /** One command for each list, those first that need no silent host. None for more than two lists: no plan starts from there. */
 export function targetCommands(
-  lists: readonly Ensemble[],
+  lists: readonly MarkedList[],
   silent: readonly Address[],
   clusterOption: string,
 ): readonly OfferedCommand[] {
@@ -26,14 +44,33 @@ export function targetCommands(
     silent.length === 0
       ? ''
       : `if ${formatList(silent)} ${silent.length === 1 ? 'is' : 'are'} gone for good, `;
-  const missing = (list: Ensemble): number => list.filter(({ address }) => silent.includes(address)).length;
+  const missing = ({ list }: MarkedList): number =>
+    list.filter(({ address }) => silent.includes(address)).length;
   return lists
     .toSorted((a, b) => missing(a) - missing(b))
-    .map((list, index) => ({
-      command: `succession apply --target ${describeEnsemble(list)}${gone}${clusterOption}`,
-      purpose:
-        lists.length === 1
-          ? `${condition}complete the change, and write its members into the cluster file`
-          : `${index === 0 ? condition : 'or '}give all members the list with ${formatList(list.map(({ address }) => address))}`,
-    }));
+    .map((target, index) => {
+      const other = lists.find((one) => one !== target);
+      return {
+        command: `succession apply --target ${describeEnsemble(target.list)}${gone}${clusterOption}`,
+        purpose: `${index === 0 ? condition : 'or '}${targetWords(target, other)}`,
+      };
+    });
+}
+
+/** `finish the change, so that zk4 is a member and zk2 is not`. `other`: the second list that members have. */
+function targetWords(target: MarkedList, other: MarkedList | undefined): string {
+  if (other === undefined) return 'complete the change, and write its members into the cluster file';
+  const direction = target.isFiled
+    ? 'undo the change, and return to the members in the cluster file'
+    : other.isFiled
+      ? 'finish the change'
+      : 'give all members one list';
+  const onlyIn = (one: MarkedList, second: MarkedList): readonly Address[] =>
+    addressesIn(one.list).filter((address) => idOf(second.list, address) === undefined);
+  const [kept, dropped] = [onlyIn(target, other), onlyIn(other, target)];
+  const difference = [
+    ...(kept.length === 0 ? [] : [`with ${formatList(kept)}`]),
+    ...(dropped.length === 0 ? [] : [`without ${formatList(dropped)}`]),
+  ];
+  return difference.length === 0 ? direction : `${direction} (${difference.join(', ')})`;
 }

@@ -4,7 +4,7 @@ import { runningWithoutService } from '../../engine/observe/idle-members.js';
 import * as z from 'zod';
 import { type Ensemble, idOf, sameEnsemble } from '../../model/ensemble.js';
 import { familyOf } from '../../model/family.js';
-import { capital, firstOf, formatList } from '../../model/wording.js';
+import { firstOf, formatList } from '../../model/wording.js';
 import { conditionOf } from '../../model/member-condition.js';
 import { conflictKinds, ensembleConflicts } from '../../engine/observe/ensemble-conflicts.js';
 import { type EnsembleHealth, ensembleHealth, type Writes } from '../../engine/observe/ensemble-health.js';
@@ -13,13 +13,16 @@ import { observersIn } from '../../engine/observe/observers.js';
 import { type ServiceStatus, serviceStatusSchema } from '../../engine/contract/service-status.js';
 import type { ServerReport, ServiceObservation } from '../../model/server-report.js';
 import { reconfigurableHost, type ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
-import { type Document, list, paragraph, type Span, span, table, verbatim } from '../text/document.js';
+import { type Document, list, section, type Span, span, table } from '../text/document.js';
 import type { ChangeUnderWay } from './change-under-way.js';
 import { conflictWords, failureToleranceWords } from './health-wording.js';
 import { heldLists } from '../../engine/observe/server-lists.js';
-import { listLines } from './server-lists.js';
+import { listLines, markFiled } from './server-lists.js';
 import { closedPort, silenceWords, unmonitoredWords } from './silence.js';
 import { halfGrownLines } from './standalone-wording.js';
+import { offeredCommandSchema } from '../../engine/contract/lost-member.js';
+import { commandBlocks, openRunSchema, openRunWords } from './open-run.js';
+import { seesNoQuorum, unseenQuorumWords } from './lost-quorum.js';
 import { type MemberChecks, memberChecksSchema } from '../../engine/contract/member-checks.js';
 import { findingBlocks, weakMembers, weaknessNotes } from './check-findings.js';
 
@@ -40,6 +43,8 @@ const memberSchema = z.object({
   running: z.boolean().nullable(),
   /** True: it runs, and certainly does not follow the leader. Absent: it does, or that is not known. */
   idle: z.literal(true).optional(),
+  /** True: a member is stopped, and its data folder is empty. Absent: it is not, or that is not known. */
+  empty: z.literal(true).optional(),
   enabled: z.boolean().nullable(),
   /** Why the host or the server did not answer; null when both did. */
   noAnswer: z.string().nullable(),
@@ -79,17 +84,18 @@ export const statusSchema = z.object({
       z.object({
         list: z.array(z.object({ id: z.int(), address: z.string() })).readonly(),
         holders: z.array(z.string()).readonly(),
+        /** Whether it is the list of the cluster file. */
+        isFiled: z.boolean().optional(),
       }),
     )
     .readonly()
     .optional(),
   /** Commands that lead to a whole ensemble. `NEW_HOST` stands for a host that the operator chooses. Absent: none. */
-  next: z
-    .array(z.object({ command: z.string(), purpose: z.string() }))
-    .readonly()
-    .optional(),
+  next: z.array(offeredCommandSchema).readonly().optional(),
   /** The run that holds the lock of the cluster. */
   run: z.string().nullable(),
+  /** What the unfinished run on this cluster does. Absent: there is none, or its journal is on another machine. */
+  openRun: openRunSchema.optional(),
   /** Set while a run changes the cluster. `members` omits the hosts that take no part at this moment. */
   change: z
     .object({
@@ -155,7 +161,7 @@ export function clusterStatus(
     member.id !== null || member.running === true || ![...joining, ...left].includes(member.address);
   const writes = change === null ? health.writes : writesDuringChange(health, snapshot);
   const isFileOutdated = !sameEnsemble(ensemble, filed);
-  const lists = change === null ? heldLists(snapshot, filed) : [];
+  const lists = change === null ? markFiled(heldLists(snapshot, filed), filed) : [];
   return {
     schema: 'succession.status/1',
     cluster,
@@ -164,7 +170,7 @@ export function clusterStatus(
     writes,
     conflicts: ensembleConflicts(reports, health, run === null && change === null ? filed : null),
     members: members.filter(takesPart).sort((a, b) => (a.id ?? Infinity) - (b.id ?? Infinity)),
-    ...(lists.some(({ list: held }) => !sameEnsemble(held, filed)) ? { lists } : {}),
+    ...(lists.some(({ isFiled }) => !isFiled) ? { lists } : {}),
     run,
     ...(change === null ? {} : { change: { run: change.run, joining, left, isFileOutdated } }),
     ...(services === null ? {} : { services }),
@@ -177,7 +183,20 @@ export function withChecks(status: ClusterStatus, checks: MemberChecks): Cluster
     ({ address, mode }) => mode !== null && mode !== 'observer' && weakMembers(checks).includes(address),
   );
   const { failureTolerance: serving } = status;
-  return { ...status, failureTolerance: serving < 0 ? serving : Math.max(0, serving - weak.length), checks };
+  // A closed client port alone leaves open whether a server serves. If the checks have found a cause, it does not.
+  const failing = checks.findings.flatMap(({ effect, host }) => (effect === 'cause' ? [host] : []));
+  const members = status.members.map((member): MemberStatus => {
+    const { noAnswerCause, ...rest } = member;
+    return noAnswerCause === 'client-port' && failing.includes(member.address)
+      ? { ...rest, noAnswer: null }
+      : member;
+  });
+  return {
+    ...status,
+    members,
+    failureTolerance: serving < 0 ? serving : Math.max(0, serving - weak.length),
+    checks,
+  };
 }
 
 /**
@@ -242,12 +261,13 @@ function memberStatus(
   const observer = observers.find(({ address }) => address === service.address);
   const host = snapshot.hosts.get(service.address);
   const observed = host?.kind === 'observed' ? host : null;
+  // The server list of the leader can lack a new member: take the id that the member reports.
+  const id =
+    idOf(ensemble, service.address) ??
+    observer?.id ??
+    (service.mode === null ? null : (observed?.serverId ?? service.serverId));
   return {
-    // The server list of the leader can lack a new member: take the id that the member reports.
-    id:
-      idOf(ensemble, service.address) ??
-      observer?.id ??
-      (service.mode === null ? null : (observed?.serverId ?? service.serverId)),
+    id,
     address: service.address,
     mode: service.mode,
     ...(service.speaksTls === true ? { speaksTls: true } : {}),
@@ -257,6 +277,7 @@ function memberStatus(
     zxid: service.zxid,
     version: service.version,
     running: observed?.running ?? null,
+    ...(id !== null && observed?.running === false && !observed.hasData ? { empty: true } : {}),
     enabled: observed?.enabled ?? null,
     ...silenceOf(service, snapshot),
   };
@@ -277,10 +298,15 @@ function silenceOf(
   return { noAnswer: needsNote ? service.evidence : null };
 }
 
-function roleWithoutMode({ running, observer, speaksTls, noAnswer, noAnswerCause }: MemberStatus): string {
+function roleWithoutMode(member: MemberStatus, { lists = [], change }: ClusterStatus): string {
+  const { id, address, running, empty, observer, speaksTls, noAnswer, noAnswerCause } = member;
+  if (change?.joining.includes(address) === true) return 'not joined yet';
   if (noAnswerCause === 'busy') return 'being changed';
   if (speaksTls === true) return 'unknown: the client port speaks TLS';
-  const state = running === null || noAnswer !== null ? 'unknown' : running ? 'not serving' : 'stopped';
+  const isListed = id !== null || lists.some((held) => idOf(held.list, address) !== undefined);
+  if (running === false && !isListed) return 'not a member';
+  const stopped = empty === true ? 'stopped, no data' : 'stopped';
+  const state = running === null || noAnswer !== null ? 'unknown' : running ? 'not serving' : stopped;
   return observer === true ? `observer, ${state}` : state;
 }
 
@@ -296,15 +322,14 @@ export function statusDocument(status: ClusterStatus, details = false): Document
       ),
       list([...halfGrownNotes(status), ...serviceNotes(status)]),
       ...(status.checks === undefined ? [] : findingBlocks(status.checks, details)),
-      ...(status.next ?? []).flatMap(({ command, purpose }) => [
-        paragraph(`${capital(purpose)}:`),
-        verbatim([command]),
-      ]),
     ],
+    sections: section('What to do', ...commandBlocks(status.next ?? [])),
   };
 }
 
-function statusTitle({ cluster, members, writes }: ClusterStatus): string {
+function statusTitle(status: ClusterStatus): string {
+  const { cluster, members, writes } = status;
+  if (writes === 'unknown' && seesNoQuorum(status)) return `${cluster}: no quorum answers`;
   const leaders = members.filter(({ mode }) => mode === 'leader' || mode === 'standalone');
   if (leaders.length === 0) return `${cluster}: ${writes === 'no' ? 'no leader' : 'the leader is unknown'}`;
   if (leaders.length === 1 && leaders[0]?.mode === 'standalone')
@@ -312,13 +337,14 @@ function statusTitle({ cluster, members, writes }: ClusterStatus): string {
   return `${cluster}: ${leaders.map(({ address }) => address).join(' and ')} ${leaders.length === 1 ? 'leads' : 'lead'}`;
 }
 
-function statusRows({ members, services, change }: ClusterStatus): readonly (readonly (string | number)[])[] {
+function statusRows(status: ClusterStatus): readonly (readonly (string | number)[])[] {
+  const { members, services } = status;
   const names = serviceNames(services);
   const states = new Map(services?.members.map((member) => [member.address, member.states]));
   return members.map((member) => [
     member.id ?? '-',
     member.address,
-    member.mode ?? (change?.joining.includes(member.address) ? 'not joined yet' : roleWithoutMode(member)),
+    member.mode ?? roleWithoutMode(member, status),
     member.epoch ?? '-',
     member.version ?? '-',
     member.enabled === null ? '-' : member.enabled ? 'yes' : 'no',
@@ -327,15 +353,8 @@ function statusRows({ members, services, change }: ClusterStatus): readonly (rea
 }
 
 /** What every reader needs first. */
-function healthNotes({
-  writes,
-  failureTolerance,
-  conflicts,
-  members,
-  run,
-  lockRefusal,
-  checks,
-}: ClusterStatus): readonly Span[] {
+function healthNotes(status: ClusterStatus): readonly Span[] {
+  const { writes, failureTolerance, conflicts, members, run, openRun, lockRefusal, checks } = status;
   const unreachable = members.filter(
     ({ id, observer, running, mode, noAnswer }) =>
       id !== null && observer !== true && running === true && mode === null && noAnswer !== null,
@@ -346,10 +365,11 @@ function healthNotes({
     unreachable.map(({ address }) => address),
   );
   return [
-    span(tone, text),
+    writes === 'unknown' && seesNoQuorum(status) ? span('bad', unseenQuorumWords(status)) : span(tone, text),
     ...(checks === undefined ? [] : weaknessNotes(checks)),
     ...conflicts.map((conflict) => span('bad', conflictWords(conflict))),
     ...(run === null ? [] : [span('strong', `Run ${run} holds the cluster's lock.`)]),
+    ...(openRun === undefined ? [] : [span('strong', openRunWords(openRun))]),
     ...(lockRefusal === undefined ? [] : [span('warn', `No run can take the lock. ${lockRefusal}.`)]),
   ];
 }
@@ -362,7 +382,9 @@ function changeNotes({ run, change }: ClusterStatus): readonly string[] {
   if (change === undefined) return [];
   const { joining, left, isFileOutdated } = change;
   return [
-    ...(run === null ? [`These are the members after the steps that run ${change.run} has made.`] : []),
+    ...(run === null && (isFileOutdated || left.length + joining.length > 0)
+      ? [`These are the members after the steps that run ${change.run} has made.`]
+      : []),
     ...(left.length === 0 ? [] : [`${have(left)} left the ensemble.`]),
     ...(joining.length === 0 ? [] : [`${have(joining)} not joined yet.`]),
     ...(isFileOutdated

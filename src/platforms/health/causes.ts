@@ -1,12 +1,18 @@
 // Says why a member does not serve, from its log and its sockets. Pure.
 
-import { memberFinding, type MemberFinding } from '../../engine/contract/member-checks.js';
+import {
+  memberFinding,
+  type MemberFinding,
+  needsRebuild,
+  type Remedy,
+} from '../../engine/contract/member-checks.js';
 import { isLoopback } from '../../model/address.js';
+import { emptyQuorumDanger } from '../../model/empty-servers.js';
 import { conditionOf } from '../../model/member-condition.js';
 import { formatList } from '../../model/wording.js';
 import { parseSocketAddress } from '../hosts/socket-address.js';
 import { knownMessages } from './known-messages.js';
-import type { CheckedMember } from './read-server.js';
+import { type CheckedMember, rebuildRemedy, restartRemedy } from './read-server.js';
 
 /** Null if the member serves, or if only this machine fails to reach it. */
 export function whyNotServing(member: CheckedMember): MemberFinding | null {
@@ -18,21 +24,32 @@ export function whyNotServing(member: CheckedMember): MemberFinding | null {
       'not-serving',
       address,
       'a signal has suspended its process',
-      'continue it with kill -CONT',
+      `on ${address}, send the signal CONT to the server's process with kill`,
     );
   if (condition.kind === 'unreachable' && condition.obstacle === 'unusable-answer') return noAnswer(member);
   const known = knownCause(member) ?? socketCause(member) ?? otherPortCause(member);
-  if (known !== null || condition.kind === 'unreachable') return known;
-  if (condition.kind !== 'stopped')
-    return (
-      unreachedPeers(member) ??
-      unknownCause(member, 'it runs', `read the whole log of the server on ${address}`)
-    );
-  const start =
-    host.logs + host.snapshots > 0
-      ? `unless somebody has stopped it on purpose, start it: succession apply --restart ${address}`
-      : `it has no data, so run succession apply --rebuild ${address}`;
-  return unknownCause(member, 'it is stopped', start);
+  if (condition.kind === 'stopped' && host.logs + host.snapshots === 0)
+    // The log can still have errors about the data that are gone.
+    return known === null || needsRebuild(known) ? noData(member) : known;
+  if (known !== null) return known;
+  const readLog = `read the whole log of the server on ${address}`;
+  if (condition.kind === 'unreachable') return failsToStart(member) ? unknownCause(member, readLog) : null;
+  if (condition.kind !== 'stopped') return unreachedPeers(member) ?? unknownCause(member, readLog);
+  return unknownCause(member, restartRemedy(address, 'unless somebody has stopped it on purpose, start it'));
+}
+
+function noData({ address, paths }: CheckedMember): MemberFinding {
+  const seen = `it is stopped, and its data folder is empty: ${paths.data}/version-2 has no snapshot`;
+  const purpose = `check that its disk is mounted. Do not start it without data: ${emptyQuorumDanger}. If its data are lost, copy the data from the other members`;
+  return memberFinding('no-data', address, seen, rebuildRemedy(address, purpose));
+}
+
+/** A supervisor starts a failing server again and again. It then has a process, no client port, and errors in its log. */
+function failsToStart(member: CheckedMember): boolean {
+  const { host, ports, settings } = member;
+  const clientPorts = [ports.clientPort, Number(settings.get('clientPort'))];
+  const isListening = clientPorts.some((port) => addressesAt(member, port).length > 0);
+  return !isListening && host.error.some((line) => /\b(?:ERROR|FATAL)\b|status=[1-9]/.test(line));
 }
 
 function knownCause(member: CheckedMember): MemberFinding | null {
@@ -102,7 +119,7 @@ function unreachedPeers({ address, host }: CheckedMember): MemberFinding | null 
   const lines = [...last.values()];
   const peers = formatList([...last].map(([peer, line]) => `${peer} (${obstacleIn(line)})`));
   const remedy = lines.every((line) => line.includes('Connection refused'))
-    ? 'start the servers there, with their data'
+    ? 'start those servers, but only if they still have their data'
     : 'check that these addresses are right, that the hosts run, and that the network lets this member reach them';
   return memberFinding(
     'waits-for-others',
@@ -129,21 +146,18 @@ function obstacleIn(line: string): string {
 const shownErrors = 3;
 
 function unknownCause(
-  { address, host: { logSource, error } }: CheckedMember,
-  state: string,
-  remedy: string,
+  { address, host: { account, logSource, error } }: CheckedMember,
+  remedy: Remedy,
 ): MemberFinding {
+  const isStopped = account === undefined;
+  // A warning never ends a server.
+  const lines = error.filter((line) => !isStopped || !/\bWARN\b/.test(line)).slice(-shownErrors);
   const evidence =
     logSource === undefined
       ? 'no log was found'
-      : error.length === 0
+      : lines.length === 0
         ? `${logSource} has no error`
-        : `the last errors are from ${logSource}`;
-  return memberFinding(
-    'cause-unknown',
-    address,
-    `${state}, cause unknown: ${evidence}`,
-    remedy,
-    error.slice(-shownErrors),
-  );
+        : `Succession knows none of the errors in ${logSource}. The last ones follow, and they can be unrelated`;
+  const seen = `${isStopped ? 'it is stopped, and ' : ''}the cause is not known: ${evidence}`;
+  return memberFinding('cause-unknown', address, seen, remedy, lines);
 }

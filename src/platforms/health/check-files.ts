@@ -11,7 +11,13 @@ import { bytesWords, countWords } from '../../model/wording.js';
 import { shellFile, shellScript } from '../../remote/shell-file.js';
 import { type HostReach, printed, readHost } from '../hosts/run-script.js';
 import { checkFilesClass } from './java/check-files-class.js';
-import { asServerLibrary, type CheckedMember, isSettingOn, rebuildRemedy } from './read-server.js';
+import {
+  asServerLibrary,
+  type CheckedMember,
+  isSettingOn,
+  rebuildRemedy,
+  restartRemedy,
+} from './read-server.js';
 
 const runJavaFile = shellFile(new URL('./shell/run-java.sh', import.meta.url));
 const checkFilesFile = shellFile(new URL('./shell/check-files.sh', import.meta.url), ['run_java']);
@@ -44,16 +50,18 @@ const limitMs = { quick: 10_000, deep: 1_800_000 };
 /** The operator is told when a member has more data than this. */
 const longReadBytes = 50e6;
 
-/** Checks the files of a running server. It starts Java only if there is something to check. */
+/** Checks the files of a server, and of a stopped one only its data. It starts Java only if there is something to check. */
 export async function fileContentFindings(
   hosts: HostReach,
   member: CheckedMember,
   { depth, say }: Pick<CheckRequest, 'depth' | 'say'>,
 ): Promise<readonly MemberFinding[]> {
   const { address, host, shell } = member;
-  const isDeep = depth === 'deep';
-  const requests = [...keyRequests(member), ...(isDeep ? [dataRequest(member)] : [])];
-  if (requests.length === 0 || host.access === undefined) return [];
+  const isDeep = depth === 'deep' || depth === 'every-disk';
+  const isStopped = host.account === undefined;
+  const requests = [...(isStopped ? [] : keyRequests(member)), ...(isDeep ? [dataRequest(member)] : [])];
+  const canRead = isStopped ? host.logs + host.snapshots > 0 : host.access !== undefined;
+  if (requests.length === 0 || !canRead) return [];
   const isLong = isDeep && host.snapshotBytes > longReadBytes;
   if (isLong)
     say?.(`${address}: checking a snapshot of ${bytesWords(host.snapshotBytes)} and the logs after it`);
@@ -70,23 +78,28 @@ export async function fileContentFindings(
   if (answer.kind === 'known' && answer.result.length === requests.length)
     return answer.result.flatMap((result, index) => requests[index]?.judge(result) ?? []);
   const reason = answer.kind === 'known' ? 'it gave no answer' : answer.reason;
-  const seen = `the server's Java could not check its files: ${reason}`;
-  const remedy = `let ${host.account} run Java and create a temporary folder`;
+  const seen = `${isStopped ? 'Java' : "the server's Java"} could not check its files: ${reason}`;
+  const remedy = isStopped
+    ? 'read the log of its last start. The check of a stopped server needs Java on the host, and no container'
+    : `let ${host.account} run Java and create a temporary folder`;
   return [unchecked(isDeep ? 'damaged-data' : 'key-store', address, seen, remedy)];
 }
 
-function dataRequest({ address, paths, settings }: CheckedMember): FileRequest {
+function dataRequest({ address, host, paths, settings }: CheckedMember): FileRequest {
   // `BinaryInputArchive.checkLength`: from 3.5.7, a server reads records of twice `jute.maxbuffer`.
   const bufferBytes = Number(settings.get('jute.maxbuffer')) || 0xf_ff_ff;
   const extraBytes = Number(settings.get('jute.maxbuffer.extrasize')) || bufferBytes;
-  const longest = Math.min(2 ** 31 - 1, bufferBytes + Math.max(1024, extraBytes));
+  // The options of a stopped server are not known. The check has the memory for records of 64 MB.
+  const ownLimit = host.account === undefined ? 64 * 1024 ** 2 : bufferBytes + Math.max(1024, extraBytes);
+  const longest = Math.min(2 ** 31 - 1, ownLimit);
   return {
     fields: ['data', `${paths.data}/version-2`, `${paths.log}/version-2`, String(longest)],
     judge: ({ kind, text }) => {
-      if (kind === 'good') return [];
-      return kind === 'bad'
-        ? [memberFinding('damaged-data', address, text, rebuildRemedy(address))]
-        : [unchecked('damaged-data', address, text, 'check these files by hand')];
+      // A running server can still be writing its first snapshot.
+      if (kind === 'good' && (text === '' || host.account !== undefined)) return [];
+      return kind === 'unknown'
+        ? [unchecked('damaged-data', address, text, 'check these files by hand')]
+        : [memberFinding('damaged-data', address, text, rebuildRemedy(address))];
     },
   };
 }
@@ -134,7 +147,7 @@ function storeRequest(member: CheckedMember, store: string, path: string): FileR
   const type =
     settings.get(`${store}.type`)?.toUpperCase() || typeOfEnding[path.split('.').at(-1) ?? ''] || '';
   const password = [settings.get(`${store}.password`) ?? '', pathIn(member, `${store}.passwordPath`)];
-  const remedy = `renew the certificate in ${path}, then run succession apply --restart ${address}`;
+  const remedy = restartRemedy(address, `renew the certificate in ${path}, then restart the server`);
   return {
     fields: Object.values(typeOfEnding).includes(type) ? ['store', path, type, ...password] : ['read', path],
     judge: (result) => {

@@ -13,6 +13,7 @@ import {
   type MemberFinding,
   unchecked,
   weakensMember,
+  withClusterFile,
 } from '../../engine/contract/member-checks.js';
 import type { HostUnknown } from '../../engine/contract/observation.js';
 import { leadersOf, type Services } from '../../engine/observe/cluster-snapshot.js';
@@ -24,7 +25,7 @@ import { withLimit } from '../../time/limit.js';
 import { whyNotServing } from './causes.js';
 import { fileContentFindings } from './check-files.js';
 import { dataFolderFindings, epochFileFindings } from './data-folders.js';
-import type { CheckedMember } from './read-server.js';
+import { type CheckedMember, restartRemedy } from './read-server.js';
 import { compareData } from './same-data.js';
 import { newerDataFindings, type NewerDataPorts } from './newer-data.js';
 
@@ -42,6 +43,15 @@ const confirmAfterMs = 500;
 
 /** Read-only, except that it opens and closes sessions. A defect counts only if a second look finds it too. */
 export async function checkMembers<Member extends CheckedMember>(
+  source: MemberSource<Member>,
+  request: CheckRequest,
+): Promise<MemberChecks> {
+  const checks = await confirmedChecks(source, request);
+  const findings = checks.findings.map((finding) => withClusterFile(finding, request.clusterFile ?? ''));
+  return { ...checks, findings };
+}
+
+async function confirmedChecks<Member extends CheckedMember>(
   source: MemberSource<Member>,
   request: CheckRequest,
 ): Promise<MemberChecks> {
@@ -74,16 +84,12 @@ async function lookOnce<Member extends CheckedMember>(
     ...running.flatMap(dataFolderFindings),
     ...stopped.flatMap(epochFileFindings),
   ];
-  const isExplained = ({ code, host }: MemberFinding): boolean =>
-    code === 'cause-unknown' && ofHosts.some((finding) => finding.host === host && weakensMember(finding));
-  const causes = members
-    .flatMap((member) => whyNotServing(member) ?? [])
-    .filter((cause) => !isExplained(cause));
+  const causes = members.flatMap((member) => whyNotServing(member) ?? []);
   if (depth === 'causes')
     return {
       isDeep: false,
       dataCompared: 'nothing',
-      findings: [...causes, ...ofHosts.filter(weakensMember)],
+      findings: withoutExplained([...causes, ...ofHosts.filter(weakensMember)]),
     };
   const withoutDigests = running.filter(({ settings }) => settings.get('digest.enabled') === 'false');
   const [data, ...ofFiles] = await Promise.all([
@@ -92,21 +98,29 @@ async function lookOnce<Member extends CheckedMember>(
       services,
       withoutDigests.map(({ address }) => address),
     ),
-    ...running.map((member) => fileContentFindings(source, member, request)),
+    ...(depth === 'every-disk' ? members : running).map((member) =>
+      fileContentFindings(source, member, request),
+    ),
   ]);
-  const findings = [
+  const findings = withoutExplained([
     ...data.findings,
     ...ofHosts,
     ...ofFiles.flat(),
     ...causes,
     ...running.flatMap(heapFindings),
     ...answers.flatMap(failedScript),
-  ];
+  ]);
   return {
-    isDeep: depth === 'deep',
+    isDeep: depth !== 'quick',
     dataCompared: data.dataCompared,
     findings: findings.toSorted((a, b) => checkEffects.indexOf(a.effect) - checkEffects.indexOf(b.effect)),
   };
+}
+
+/** If a member has a defect, that is the cause of which its log says nothing. */
+function withoutExplained(findings: readonly MemberFinding[]): readonly MemberFinding[] {
+  const defective = findings.filter(weakensMember).map(({ host }) => host);
+  return findings.filter(({ code, host }) => code !== 'cause-unknown' || !defective.includes(host));
 }
 
 async function touch(
@@ -151,6 +165,9 @@ function heapFindings({ address, host, service }: CheckedMember): readonly Membe
   const usedBytes = (service.dataBytes ?? host.snapshotBytes) + (service.nodeCount ?? 0) * bytesPerNode;
   if (size === undefined || 3 * usedBytes <= heapBytes) return [];
   const seen = `its data take about ${bytesWords(usedBytes)} of a heap of ${bytesWords(heapBytes)}`;
-  const remedy = `raise its option -Xmx to ${bytesWords(4 * usedBytes)} or more, then run succession apply --restart`;
+  const remedy = restartRemedy(
+    address,
+    `raise its option -Xmx to ${bytesWords(4 * usedBytes)} or more, then restart it`,
+  );
   return [memberFinding('small-heap', address, seen, remedy)];
 }

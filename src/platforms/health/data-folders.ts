@@ -105,7 +105,10 @@ function checkSnapshot(member: CheckedMember): MemberFinding[] {
   if (!needsSnapshot || host.snapshots > 0 || host.logs === 0 || isSettingOn(member, trustsEmptyKey))
     return [];
   const seen = `${paths.data}/version-2 has no snapshot, and ZooKeeper ${service.version} does not start from logs alone`;
-  const remedy = `${rebuildRemedy(address)}. If no snapshot was deleted, you can instead plan with --set ${trustsEmptyKey}=true`;
+  const remedy = rebuildRemedy(
+    address,
+    `if no snapshot was deleted, you can plan with --set ${trustsEmptyKey}=true. Otherwise copy the data from the other members again`,
+  );
   return [memberFinding('no-snapshot', address, seen, remedy)];
 }
 

@@ -3,6 +3,7 @@
 // The texts are from the classes that each entry names. A running server logs many other errors whenever a
 // peer restarts, such as "Connection broken", so those are not in the table.
 
+import type { Remedy } from '../../engine/contract/member-checks.js';
 import { quote } from '../../remote/quote.js';
 import { type CheckedMember, rebuildRemedy } from './read-server.js';
 
@@ -10,11 +11,10 @@ interface KnownMessage {
   /** Matches one error together with its exceptions. */
   readonly pattern: RegExp;
   readonly cause: string;
-  readonly remedy: (member: CheckedMember) => string;
+  readonly remedy: (member: CheckedMember) => Remedy;
 }
 
-const rebuild = ({ address }: CheckedMember): string =>
-  `stop its service, then ${rebuildRemedy(address)}. If a stopped run holds the lock, first end that run with succession runs --abandon`;
+const rebuild = ({ address }: CheckedMember): Remedy => rebuildRemedy(address);
 const inZooCfg =
   (instruction: string) =>
   ({ paths }: CheckedMember): string =>
@@ -126,8 +126,8 @@ export const knownMessages: readonly KnownMessage[] = [
     pattern:
       /Leaders epoch, \d+ is less than accepted epoch|Proposed leader epoch \w+ is less than our accepted/,
     cause: 'it has seen a later epoch than the leader',
-    remedy: ({ address }) =>
-      `if newer-data is reported too, keep its disk. Otherwise check that the ensemble serves the data that you expect; then succession apply --rebuild ${address} erases this disk`,
+    remedy: () =>
+      'if newer-data is reported too, keep its disk. Otherwise check that the ensemble serves the data that you expect, and only then rebuild this member, which erases its disk',
   },
   // FileTxnLog, FileSnap, ZKDatabase and QuorumPeer.loadDataBase.
   {

@@ -1,7 +1,12 @@
 // Finds a member that does not serve, and whose disk is ahead of the leader. It can have the only good data: if two
 // empty members elect each other, they serve an empty tree, and the member with the data can't join them.
 
-import { type MemberFinding, memberFinding, unchecked } from '../../engine/contract/member-checks.js';
+import {
+  type MemberFinding,
+  memberFinding,
+  type Remedy,
+  unchecked,
+} from '../../engine/contract/member-checks.js';
 import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { isLaterZxid } from '../../planner/recovery/choose-disk.js';
@@ -15,7 +20,7 @@ import type { CheckedMember } from './read-server.js';
 export interface NewerDataPorts extends HostReach {
   readonly observeService: (address: Address) => Promise<ServiceObservation>;
   /** What the operator can do if the disk of `member` is ahead of `leader`. */
-  readonly newerDataRemedy: (member: Address, leader: Address) => string;
+  readonly newerDataRemedy: (member: Address, leader: Address) => Remedy;
 }
 
 /**

@@ -1,6 +1,7 @@
 // Reads what the checks need to know about one server, on any platform.
 
 import * as z from 'zod';
+import { type OfferedCommand, rebuildCommand } from '../../engine/contract/lost-member.js';
 import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { shellFile, type ShellPart, shellScript } from '../../remote/shell-file.js';
@@ -111,6 +112,14 @@ export function isSettingOn({ settings }: Pick<CheckedMember, 'settings'>, key: 
 }
 
 /** The remedy for data that can't be repaired in place. */
-export function rebuildRemedy(address: Address): string {
-  return `copy the data from the other members again: succession apply --rebuild ${address}`;
+export function rebuildRemedy(
+  address: Address,
+  purpose = 'copy the data from the other members again',
+): readonly OfferedCommand[] {
+  return [{ purpose, command: rebuildCommand([address]) }];
+}
+
+/** The remedy that restarts one member, or starts it if it is stopped. */
+export function restartRemedy(address: Address, purpose: string): readonly OfferedCommand[] {
+  return [{ purpose, command: `succession apply --restart ${address}` }];
 }

@@ -16,6 +16,7 @@ import { type DigestTracks, trackDigests } from '../../engine/observe/digest-tra
 import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { formatList } from '../../model/wording.js';
+import { rebuildRemedy } from './read-server.js';
 
 /** How the comparison reaches the servers. */
 export interface DataPorts {
@@ -146,6 +147,9 @@ function countFindings(servers: readonly ServiceObservation[]): readonly MemberF
 }
 
 function dataDiffer(address: Address, seen: string): MemberFinding {
-  const remedy = `find out which data are right. To give ${address} the data of the others: succession apply --rebuild ${address}`;
+  const remedy = rebuildRemedy(
+    address,
+    `find out which data are right. To give ${address} the data of the others`,
+  );
   return memberFinding('data-differ', address, seen, remedy);
 }

@@ -24,7 +24,7 @@ log_errors() {
     /LEADER ELECTION TOOK/ { for (i = 1; i <= count; i++) if (entry[i] ~ /Cannot open .*channel/) entry[i] = ""; isOld = 1; next }
     /^Start(ed|ing) |Reading configuration from|Starting quorum peer/ { isOld = 1; next }
     /(^|[^A-Z])(INFO|DEBUG)([^A-Z]|$)/ { next }
-    /status=143|maxCnxns is not configured|No server failure will be tolerated|Non-optimi?al configuration/ { next }
+    /status=143|maxCnxns is not configured|No server failure will be tolerated|Non-optimi?al configuration|Got zxid 0x[0-9a-f]+ expected 0x1$/ { next }
     /WARN|ERROR|FATAL|FAILED|Exception|Error|Cannot|Could not|Unable|Invalid|Failed|denied|Un(recognized|supported)|status=[1-9]|OOM|Too many|No such file|not found|insufficient memory/ {
       if (isOld) forget()
       entry[++count] = substr($0, 1, 400); isOpen = 1

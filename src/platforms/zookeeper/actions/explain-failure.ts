@@ -11,7 +11,7 @@ export function explainScriptFailure(
 ): { readonly reason: string; readonly remedy: string } {
   const readLog = `read the log of the server on ${address} and correct what it reports`;
   const afterCommand = `the server on ${address} was not started: after the command of --while-stopped,`;
-  const restoreData = `restore the data and resume. Or end the run with succession runs --abandon, and run succession apply --rebuild ${address}. Do not start the server by hand`;
+  const restoreData = `restore the data of ${address}, or give it a new copy from the other members. Do not start the server by hand`;
   const [pids = '', programs = ''] = detail.split(':').map((part) => part.trim());
   const known = {
     leftovers: [

@@ -2,7 +2,7 @@
 
 import { memberFinding, type MemberFinding, unchecked } from '../../../engine/contract/member-checks.js';
 import { isLoopback } from '../../../model/address.js';
-import { isSettingOn } from '../../health/read-server.js';
+import { isSettingOn, restartRemedy } from '../../health/read-server.js';
 import { systemdUnit } from '../managers/systemd.js';
 import { isWildcard } from '../server-list/named-list.js';
 import type { PlainMember, StartReading } from './read-member.js';
@@ -48,7 +48,7 @@ function programFindings({ address, view, start }: PlainMember): readonly Member
       'program-changed',
       address,
       seen,
-      `find out whether they work: succession apply --restart ${address}`,
+      restartRemedy(address, 'find out whether they work'),
     );
   });
 }

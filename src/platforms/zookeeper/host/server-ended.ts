@@ -5,7 +5,6 @@ import type { GateMoment } from '../../../engine/contract/platform.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { ClusterHosts } from '../cluster-file.js';
 import { observeHost } from './observe-host.js';
-import { observeSeed } from './observe-seed.js';
 
 /** The wait before the first poll of the host, and between two polls. Most servers serve before the first. */
 const pollMs = 2000;
@@ -53,9 +52,6 @@ async function faultOf(hosts: ClusterHosts, { address, processes }: Starting): P
   if (host.process !== null) processes.add(host.process);
   const isRepeated = processes.size >= maxProcesses;
   if (host.running && !isRepeated) return null;
-  const logs = (await observeSeed(hosts, address, address))?.logs ?? [];
-  return [
-    `the server on ${address} ${isRepeated ? 'ends at each start' : 'has ended after its start'}`,
-    ...logs,
-  ].join('; ');
+  // The run adds the cause and the lines of the log to its failure.
+  return `the server on ${address} ${isRepeated ? 'ends at each start' : 'has ended after its start'}`;
 }

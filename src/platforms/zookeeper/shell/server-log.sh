@@ -27,7 +27,7 @@ recent_log() {
     *INFO* | *WARN* | *ERROR* | *Exception* | *Error* | *Unrecognized*) file= ;;
   esac
   if [ -n "$file" ]; then
-    log_source=$file
+    log_source=$(readlink -f "$file") || log_source=$file
     text=$(tail -n "$max_log_lines" "$file")
   fi
 }

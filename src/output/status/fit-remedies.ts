@@ -1,0 +1,32 @@
+// Each check sees only one member. This corrects its remedy where the state of the whole ensemble contradicts it.
+
+import {
+  type CheckCode,
+  type MemberChecks,
+  type MemberFinding,
+  withRemedy,
+} from '../../engine/contract/member-checks.js';
+import type { ClusterStatus } from './status.js';
+
+/** A change stops and empties members on purpose. The advice to start such a member could give two servers one id. */
+const usualInChange: readonly CheckCode[] = ['cause-unknown', 'no-data', 'waits-for-others'];
+
+/** The checks, with remedies that work in this state of the cluster. */
+export function withFittingRemedies(status: ClusterStatus, checks: MemberChecks): MemberChecks {
+  const isChanging = status.run !== null || status.change !== undefined || status.lists !== undefined;
+  const findings = checks.findings.filter(({ code }) => !isChanging || !usualInChange.includes(code));
+  return { ...checks, findings: findings.map((finding) => fitted(status, finding)) };
+}
+
+/** `apply` is refused without a quorum, and while a run holds the lock. */
+function fitted({ writes, run }: ClusterStatus, finding: MemberFinding): MemberFinding {
+  const { code, commands } = finding;
+  if (commands === undefined || code === 'newer-data' || (writes === 'yes' && run === null)) return finding;
+  if (code === 'cause-unknown')
+    return withRemedy(finding, 'it has data, so start its service by hand. `apply` needs a quorum');
+  const condition = writes === 'yes' ? `after the end of run ${run}` : 'when a quorum serves';
+  return withRemedy(
+    finding,
+    commands.map(({ command, purpose }) => ({ command, purpose: `${purpose} (only ${condition})` })),
+  );
+}

@@ -1,0 +1,108 @@
+// What an unfinished run does, and the commands that lead on. `status`, `runs` and a refused `apply` all use this.
+
+import * as z from 'zod';
+import { type OfferedCommand, offeredCommandSchema } from '../../engine/contract/lost-member.js';
+import type { RunState } from '../../engine/journal/run-state.js';
+import { isSoakRequest } from '../../engine/journal/soak-state.js';
+import { capital, moment } from '../../model/wording.js';
+import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
+import { type Block, paragraph, verbatim } from '../text/document.js';
+import { nextCommands } from './failure-text.js';
+
+/** An unfinished run whose journal is on this machine. */
+export const openRunSchema = z
+  .object({
+    run: z.string(),
+    isRecovery: z.boolean(),
+  })
+  .and(
+    z.discriminatedUnion('state', [
+      /** `interrupted`: its process has died. */
+      z.object({ state: z.enum(['running', 'paused', 'interrupted']) }),
+      z.object({ state: z.literal('waits-for-approval'), question: z.string() }),
+      /** The run only watches the cluster. `until` is in ISO 8601. */
+      z.object({ state: z.enum(['soak', 'quiet-time']), until: z.string() }),
+      /** `commands`: those that the run has offered at its stop, besides `resume` and `rollback`. */
+      z.object({
+        state: z.literal('stopped'),
+        reason: z.string(),
+        commands: z.array(offeredCommandSchema).readonly(),
+      }),
+    ]),
+  );
+
+export type OpenRun = z.infer<typeof openRunSchema>;
+
+/** Null if the run is over. `hasProcess`: whether a process of this machine works on it. */
+export function openRunOf(journal: RunState, hasProcess: boolean): OpenRun | null {
+  const { run, status, failure, approvals, plan } = journal;
+  const about = { run, isRecovery: recoveryOf(plan) !== null };
+  if (status === 'finished' || status === 'abandoned') return null;
+  if (status === 'stopped' && failure !== null)
+    return { ...about, state: status, reason: failure.message, commands: failure.commands ?? [] };
+  if (status !== 'running') return { ...about, state: 'paused' };
+  if (!hasProcess) return { ...about, state: 'interrupted' };
+  const request = approvals.findLast(({ given }) => given === null);
+  if (request === undefined) return { ...about, state: 'running' };
+  if (request.until === undefined)
+    return { ...about, state: 'waits-for-approval', question: request.question };
+  const until = new Date(request.until).toISOString();
+  return { ...about, state: isSoakRequest(request) ? 'soak' : 'quiet-time', until };
+}
+
+/** Whether a process works on the run. */
+export function hasRunProcess({ state }: OpenRun): boolean {
+  return state !== 'paused' && state !== 'interrupted' && state !== 'stopped';
+}
+
+/** One or two sentences about the state of the run. */
+export function openRunWords(open: OpenRun): string {
+  const subject = `${open.isRecovery ? 'The recovery' : 'Run'} ${open.run}`;
+  switch (open.state) {
+    case 'running':
+      return `${subject} is in progress.`;
+    case 'paused':
+      return `${subject} is paused.`;
+    case 'interrupted':
+      return `${subject} was interrupted: its process has ended.`;
+    case 'waits-for-approval':
+      return `${subject} waits for an approval: ${open.question}`;
+    case 'soak':
+      return `${subject} has made its changes, and only watches the cluster (the soak) until ${moment(open.until)}.`;
+    case 'quiet-time':
+      return `${subject} waits before its next step (a quiet time) until ${moment(open.until)}.`;
+    case 'stopped':
+      return `${subject} has stopped: ${open.reason}.`;
+  }
+}
+
+/** The commands that lead on. A stopped run has the same ones that it has printed at its stop. */
+export function openRunCommands(open: OpenRun): readonly OfferedCommand[] {
+  const approve = `succession approve ${open.run} --yes`;
+  switch (open.state) {
+    case 'running':
+      return [];
+    case 'waits-for-approval':
+      return [{ command: approve, purpose: 'approve' }];
+    case 'soak':
+    case 'quiet-time':
+      return [{ command: approve, purpose: `end the ${open.state === 'soak' ? 'soak' : 'quiet time'} now` }];
+    case 'paused':
+    case 'interrupted':
+    case 'stopped': {
+      const commands = nextCommands(open.state === 'stopped' ? open : {}, open.run);
+      // A recovery that has stopped a server can't be rolled back.
+      return commands.filter(
+        ({ command }) => !open.isRecovery || command !== `succession rollback ${open.run}`,
+      );
+    }
+  }
+}
+
+/** Each command on a line of its own, below its purpose. */
+export function commandBlocks(commands: readonly OfferedCommand[]): readonly Block[] {
+  return commands.flatMap(({ command, purpose }) => [
+    paragraph(`${capital(purpose)}:`),
+    verbatim([`  ${command}`]),
+  ]);
+}
