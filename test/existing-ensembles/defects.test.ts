@@ -209,6 +209,27 @@ ${leaveFree(`$(df -B1 --output=size ${files} | tail -n 1) * 9 / 100`)}`,
       expect(await hosts.cli('resume')).toMatchObject({ status: 0 });
     });
 
+    test('while systemd starts a damaged member again and again, status is consistent, and its rebuild works', async () => {
+      const dropIn = '/etc/systemd/system/zookeeper.service.d';
+      await damage(
+        'zk1',
+        `set -e; systemctl stop zookeeper; mkdir -p ${dropIn}
+printf '[Unit]\\nStartLimitIntervalSec=0\\n[Service]\\nRestart=always\\nRestartSec=1\\n' >${dropIn}/loop.conf
+for file in ${files}/log.*; do echo 'no transaction log, but text' >$file; done
+systemctl daemon-reload; systemctl start zookeeper`,
+        () => hosts.on('zk1', `rm ${dropIn}/loop.conf; systemctl daemon-reload`),
+      );
+      await expect
+        .poll(findings, { timeout: 60_000 })
+        .toContainEqual(expect.objectContaining({ code: 'not-serving' }));
+      for (let look = 0; look < 5; look += 1) {
+        const { out } = await cli('status');
+        expect(out).toMatch(/zk1 +(?:stopped|not serving) [^]*log is damaged[^]*What to do[^]*--rebuild zk1/);
+        expect(out).not.toMatch(/unknown|reach the port/);
+      }
+      await passes('--rebuild', 'zk1');
+    });
+
     test.each([
       ['zoo.cfg', configurationPath, 'is missing'],
       ['the data', files, 'has no data'],

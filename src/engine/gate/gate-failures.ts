@@ -5,10 +5,8 @@ import { hasNoPath } from '../../model/member-condition.js';
 import { type RoundTrip, serverReports } from '../../model/server-report.js';
 import type { Failure, FailureCode } from '../contract/failure.js';
 import { conditionByPort, type Services } from '../observe/cluster-snapshot.js';
+import { readLogsRemedy } from '../observe/failure-causes.js';
 import type { Condition } from '../contract/expectation.js';
-
-/** The remedy while no cause is known. */
-export const readLogsRemedy = 'read the logs of the servers that do not serve, and correct the cause';
 
 /** Names the members that keep a gate from passing, because their logs say why. */
 function remedyFor(open: readonly Condition[]): string {
@@ -35,7 +33,7 @@ export function alarmed(
 ): Failure {
   return gateFailure(services, {
     code,
-    message: `${seen}${forMs > 0 ? ` (for ${(forMs / 1000).toFixed(1)} s)` : ''}`,
+    message: `${seen}${forMs > 0 ? ` (seen for ${(forMs / 1000).toFixed(1)} s)` : ''}`,
     expected: expectedByCode[code ?? 'gate-limit'] ?? 'the condition holds',
     next: remedyOfAlarm(code, about),
   });

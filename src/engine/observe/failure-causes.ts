@@ -5,6 +5,9 @@ import type { Failure, FailureCode } from '../contract/failure.js';
 import { type MemberFinding, needsRebuild, weakensMember } from '../contract/member-checks.js';
 import type { Platform } from '../contract/platform.js';
 
+/** The remedy while no cause is known. */
+export const readLogsRemedy = 'read the logs of the servers that do not serve, and correct the cause';
+
 const withoutCause: readonly FailureCode[] = ['member-down', 'gate-limit', 'seed-failed', 'action-failed'];
 
 /**
@@ -25,6 +28,7 @@ export async function withCauses(
   );
   const shown = causes.length > 0 ? causes : findings;
   const [first] = causes;
+  const general = failure.next.filter((line) => first === undefined || line !== readLogsRemedy);
   const isQuoted = (line: string): boolean =>
     [failure.message, ...failure.seen].some((text) => text.includes(line));
   return {
@@ -38,7 +42,7 @@ export async function withCauses(
         ...log.filter((line) => !isQuoted(line)).map((line) => `${host} logs: ${line}`),
       ]),
     ],
-    next: [...new Set([...causes.map(correction), ...failure.next])],
+    next: [...new Set([...causes.map(correction), ...general])],
   };
 }
 

@@ -155,9 +155,9 @@ function failedStartHints(
   findings: readonly MemberFinding[],
 ): readonly HostProblem[] {
   const restarted = stages.flatMap((stage) => restartWorkOf(stage)?.servers ?? []);
-  return findings.flatMap(({ code, host, seen, remedy }) =>
+  return findings.flatMap(({ code, host, seen }) =>
     code === 'not-serving' && host !== null && restarted.includes(host)
-      ? [hostHint(host, `can fail to start again, because ${seen}`, `unless that is corrected, ${remedy}`)]
+      ? [hostHint(host, `can fail to start again, because ${seen}`, '`succession status` has the remedy')]
       : [],
   );
 }

@@ -11,7 +11,7 @@ import { type ClusterSnapshot, servingOf } from '../../engine/observe/cluster-sn
 import { checkPlanMembers } from '../../engine/observe/member-problems.js';
 import { planMisfit, snapshotFor } from '../../engine/observe/preflight.js';
 import { idOf } from '../../model/ensemble.js';
-import { capital } from '../../model/wording.js';
+import { instructionsText } from '../../output/status/failure-text.js';
 import type { Plan } from '../../planner/plan.js';
 import type { LiveCluster } from '../../platforms/live-cluster.js';
 import { zookeeperLock } from '../../platforms/zookeeper/cluster-lock.js';
@@ -96,12 +96,7 @@ function faultNote({ host, seen, remedy }: HostProblem): string {
 function failureNote({ code, seen = [], next }: Obstacle): string {
   return code === 'leftover-data' && seen.length > 0
     ? `${seen.join('; ')}. Check the address. apply refuses such a host before any change, and says what to do.`
-    : `Before apply: ${instructions(next)}.`;
-}
-
-/** Some instructions are whole sentences, and others are clauses. */
-function instructions(next: readonly string[]): string {
-  return next.map((text, index) => (index === 0 ? text : capital(text)).replace(/\.$/, '')).join('. ');
+    : `Before apply: ${instructionsText(next)}.`;
 }
 
 /** A run that holds the lock explains a cluster that does not fit the plan, so that run is named first. */

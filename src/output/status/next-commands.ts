@@ -52,10 +52,20 @@ export function commandsAfterStatus(
   const down = missing
     .filter(({ running, idle }) => running === false || idle === true)
     .map(({ address }): LostMember => ({ address, condition: 'down' }));
+  const findings = checks?.findings ?? [];
   const isCertain = down.every(({ address }) =>
-    checks?.findings.some((finding) => finding.host === address && needsRebuild(finding)),
+    findings.some((one) => one.host === address && needsRebuild(one)),
   );
-  return repairs(gone, down, isCertain, clusterFile);
+  // A start erases nothing, so it comes before a rebuild.
+  const starts = findings.flatMap(({ code, host, commands = [] }) =>
+    code === 'cause-unknown'
+      ? commands.map(({ command }) => ({
+          command,
+          purpose: `unless somebody has stopped ${host} on purpose, start it`,
+        }))
+      : [],
+  );
+  return [...starts, ...repairs(gone, down, isCertain, clusterFile)];
 }
 
 function isSilent({ running, noAnswerCause }: MemberStatus): boolean {
@@ -117,6 +127,9 @@ function repairs(
   isCertain: boolean,
   clusterFile: string,
 ): readonly OfferedCommand[] {
+  const rebuild = isCertain
+    ? `rebuild ${namesOf(down)}`
+    : `only if ${namesOf(down)} can't serve again with the present data, rebuild ${down.length === 1 ? 'it' : 'them'}`;
   const purposes = [
     ...(gone.length === 0
       ? []
@@ -125,11 +138,7 @@ function repairs(
         ]),
     ...(down.length === 0
       ? []
-      : [
-          isCertain
-            ? `erase the data of ${namesOf(down)}, and copy those of the leader`
-            : `only if ${namesOf(down)} can't serve again with the present data, erase them, and copy those of the leader`,
-        ]),
+      : [`${rebuild}. A rebuild erases the data folder, and copies the leader's data`]),
   ];
   if (purposes.length === 0) return [];
   return [{ command: repairCommand([...gone, ...down], clusterFile), purpose: purposes.join('; and ') }];

@@ -165,3 +165,20 @@ test('a standalone server that the cluster file lists with others gets a safe wa
   expect(textOf(null)).toContain(`succession apply --add ${b} --add ${c}`);
   expect(textOf('a-run')).not.toContain('--add');
 });
+
+test('a server at its limit of connections is not idle, whether it follows or observes', () => {
+  const full = { mode: null, isStatusUnknown: true } as const;
+  const observer = '10.0.0.4';
+  const hosts = new Map(
+    [a, b, c, observer].map((address) => [
+      address,
+      { ...runningHost(address), observers: [{ id: 4, address: observer }] },
+    ]),
+  );
+  const idleIn = (seen: Readonly<Record<string, Seen>>) =>
+    statusOf(seen, null, hosts).members.flatMap(({ idle, address }) => (idle ? [address] : []));
+  expect(idleIn({ [a]: full, [b]: follower, [c]: leader })).toEqual([]);
+  expect(idleIn({ [a]: follower, [b]: follower, [c]: leader, [observer]: full })).toEqual([]);
+  // The leader's count proves that it does not follow.
+  expect(idleIn({ [a]: full, [b]: follower, [c]: { ...leader, syncedFollowers: 1 } })).toEqual([a]);
+});

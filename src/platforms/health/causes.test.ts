@@ -42,6 +42,10 @@ test('failed connections from before an election are no evidence', () => {
   expect(errorsIn(start, ...refused, 'INFO  - FOLLOWING - LEADER ELECTION TOOK - 220')).toEqual([]);
 });
 
+test('the first transaction of an epoch is no error', () => {
+  expect(errorsIn(start, 'WARN  Learner: Got zxid 0x100000001 expected 0x1')).toEqual([]);
+});
+
 test('no password is quoted', () => {
   expect(errorsIn('ERROR - Invalid option -Dzookeeper.ssl.keyStore.password=secret').join()).toMatch(
     /password=\.\.\.$/,

@@ -1,0 +1,126 @@
+// What `status` says and offers in broken states. zookeeper-runs/advice.test.ts has such states on real servers.
+
+import { expect, test } from 'vitest';
+import { rebuildCommand } from '../../engine/contract/lost-member.js';
+import { type MemberChecks, memberFinding, type MemberFinding } from '../../engine/contract/member-checks.js';
+import { documentText } from '../text/document-text.js';
+import { plainPalette } from '../text/palette.js';
+import { instructionsText } from './failure-text.js';
+import { withFittingRemedies } from './fit-remedies.js';
+import { commandsAfterStatus } from './next-commands.js';
+import type { OpenRun } from './open-run.js';
+import { type ClusterStatus, type MemberStatus, statusDocument, withChecks } from './status.js';
+
+function member(id: number | null, state: Partial<MemberStatus>): MemberStatus {
+  const unknown = { mode: null, epoch: null, zxid: null, version: null, enabled: null, noAnswer: null };
+  return { id, address: `zk${id ?? 4}`, running: true, ...unknown, ...state };
+}
+
+const [follower, leader] = [member(2, { mode: 'follower' }), member(3, { mode: 'leader' })];
+const off = { running: null, noAnswer: 'no route', noAnswerCause: 'unreachable' };
+
+function statusOf(members: readonly MemberStatus[], more: Partial<ClusterStatus> = {}): ClusterStatus {
+  const about = { schema: 'succession.status/1', cluster: 'west', conflicts: [], run: null } as const;
+  return { ...about, leader: 'zk3', failureTolerance: 0, writes: 'yes', members, ...more };
+}
+
+const leaderless = { leader: null, failureTolerance: -1 };
+const checksOf = (...findings: readonly MemberFinding[]): MemberChecks => ({
+  isDeep: false,
+  dataCompared: 'nothing',
+  findings,
+});
+const offered = (status: ClusterStatus) => commandsAfterStatus(status, 'zookeeper', 'west.yaml');
+const commandsOf = (status: ClusterStatus) => offered(status).map(({ command }) => command);
+const textOf = (status: ClusterStatus): string => documentText(statusDocument(status), plainPalette, 500);
+
+test('with two of three hosts off, the first lines say that no quorum answers', () => {
+  const text = textOf(
+    statusOf([member(1, off), member(2, off), member(3, {})], { ...leaderless, writes: 'unknown' }),
+  );
+  expect(text).toMatch(/^west: no quorum answers\nNo quorum can be seen: .* zk1 and zk2 do not answer/);
+});
+
+test('if no host answers, nothing is said about the quorum', () => {
+  const status = statusOf(
+    [1, 2, 3].map((id) => member(id, off)),
+    { ...leaderless, writes: 'unknown' },
+  );
+  expect(textOf(status)).not.toContain('quorum');
+  expect(offered(status)).toEqual([]);
+});
+
+test('a server that a supervisor starts again and again does not serve, and its port is not blamed', () => {
+  const starting = member(1, { noAnswer: 'let this machine reach the port', noAnswerCause: 'client-port' });
+  const status = statusOf([starting, follower, leader]);
+  expect(textOf(withChecks(status, checksOf()))).toContain('it is unknown whether zk1 serves');
+  const text = textOf(
+    withChecks(status, checksOf(memberFinding('not-serving', 'zk1', 'its disk is full', 'free space'))),
+  );
+  expect(text).toMatch(/zk1 +not serving/);
+  expect(text).not.toMatch(/unknown|reach the port/);
+});
+
+test('a spare host is not a member, but a stopped host of a half-done change is one', () => {
+  const members = [member(1, { mode: 'follower' }), follower, leader, member(null, { running: false })];
+  expect(textOf(statusOf(members))).toMatch(/zk4 +not a member/);
+  const lists = [{ list: [{ id: 1, address: 'zk4' }], holders: ['zk4'] }];
+  expect(textOf(statusOf(members, { lists }))).toMatch(/zk4 +stopped/);
+});
+
+test('each --target command says whether it finishes or undoes the change', () => {
+  const listWith = (first: string) =>
+    [first, 'zk2', 'zk3'].map((address, index) => ({ id: index + 1, address }));
+  const lists = [
+    { list: listWith('zk1'), holders: ['zk3'], isFiled: true },
+    { list: listWith('zk4'), holders: ['zk2', 'zk4'], isFiled: false },
+  ];
+  const [back, forward] = offered(statusOf([follower, leader], { lists }));
+  expect(`${back?.purpose}: ${back?.command}`).toMatch(/^undo .*with zk1, without zk4.* --target 1:zk1,/);
+  expect(`${forward?.purpose}: ${forward?.command}`).toMatch(
+    /finish .*with zk4, without zk1.* --target 1:zk4,/,
+  );
+});
+
+const during = (openRun: OpenRun, members: readonly MemberStatus[], more: Partial<ClusterStatus> = {}) =>
+  statusOf(members, { run: 'r1', openRun, ...more });
+const run = { run: 'r1', isRecovery: false };
+
+test('a soak is named with its end, and with the command that ends it', () => {
+  const status = during({ ...run, state: 'soak', until: '2026-11-23T06:31:44.000Z' }, [follower, leader]);
+  expect(textOf(status)).toContain('(the soak) until 2026-11-23 06:31:44 UTC');
+  expect(commandsOf(status)).toEqual(['succession approve r1 --yes']);
+});
+
+test('nothing is offered while a process works on the run, not even without a quorum', () => {
+  const stopped = [1, 2, 3].map((id) => member(id, { running: false }));
+  expect(offered(during({ ...run, state: 'running' }, stopped, { ...leaderless, writes: 'no' }))).toEqual([]);
+});
+
+test('the commands of a stopped run are offered only while a member is broken', () => {
+  const commands = [{ command: 'succession resume r1 --down zk1', purpose: 'go on' }];
+  const stopped = { ...run, state: 'stopped', reason: 'zk1 is down', commands } as const;
+  const plain = ['succession resume r1', 'succession rollback r1'];
+  expect(commandsOf(during(stopped, [member(1, { running: false }), follower, leader]))).toEqual([
+    commands[0]?.command,
+    ...plain,
+  ]);
+  expect(commandsOf(during(stopped, [member(1, { mode: 'follower' }), follower, leader]))).toEqual(plain);
+});
+
+test('sentences and clauses are joined with one full stop', () => {
+  expect(instructionsText(['Deploy it before that master leaves.', 'or add --ignore audit'])).toBe(
+    'Deploy it before that master leaves. Or add --ignore audit',
+  );
+});
+
+test('a remedy says when its command is not refused', () => {
+  const checks = checksOf(
+    memberFinding('epoch-files', 'zk1', 'bad', [{ purpose: 'copy', command: rebuildCommand(['zk1']) }]),
+  );
+  const remedyIn = (more: Partial<ClusterStatus>) =>
+    withFittingRemedies(statusOf([], more), checks).findings[0]?.remedy;
+  expect(remedyIn({})).toBe('copy: succession apply --rebuild zk1');
+  expect(remedyIn({ run: 'r1' })).toContain('only after the end of run r1');
+  expect(remedyIn({ writes: 'no' })).toContain('only when a quorum serves');
+});
