@@ -2,6 +2,7 @@
 
 import type { Change } from '../model/change.js';
 import type { Address, Ensemble, Member } from '../model/ensemble.js';
+import type { ServerSecurity } from '../model/settings/quorum-security.js';
 import type { MeasuredElections } from './durations.js';
 import type { Finding, HalfDoneServer, Plan, ServiceGate, Stage } from './plan.js';
 
@@ -50,6 +51,8 @@ export interface PlanRequest extends Pick<
    * has.
    */
   readonly quorumKerberos?: boolean;
+  /** TLS and SASL between the servers, for each server that was observed. Absent: none was observed. */
+  readonly security?: readonly ServerSecurity[];
 }
 
 /**

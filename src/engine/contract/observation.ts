@@ -54,6 +54,8 @@ export interface HostObservation {
   readonly syncTimeMs?: number | null;
   /** Set if the server requires Kerberos from other servers. */
   readonly quorumKerberos?: true;
+  /** The keys for TLS and SASL between the servers that are `true` in `zoo.cfg`. Absent: none. */
+  readonly securityKeys?: readonly string[];
   /**
    * The stamp `<run>/<stage>`: a run leaves it on the disk to show that it has done its work on this host.
    */

@@ -20,6 +20,7 @@ import { maxSpares, sizeAllowed } from '../route/search-space.js';
 import type { PlanRequest } from '../request.js';
 import type { Finding } from '../plan.js';
 import { traitsOf } from '../platform-traits.js';
+import { settingObstacles, settingRemarks } from './setting-findings.js';
 
 /** A fault as a finding. Its subject is the place of the fault. */
 export function faultFinding(fault: Fault): Finding {
@@ -50,6 +51,7 @@ export function* requestFaults(request: PlanRequest, { target, observers }: Goal
       remedy:
         'To change a setting, edit genconf/config.yaml on the bootstrap node. Then use --restart alone.',
     };
+  else if (change.kind === 'restart') yield* settingObstacles(request, change);
   if (familyOf(zookeeper) === undefined)
     yield {
       rule: 'unknown-version',
@@ -193,6 +195,7 @@ export function* remarks(
   const { idPolicy, current, listed, platform, change } = request;
   if (change.kind === 'restart' && change.work.whileStopped !== undefined)
     yield ownCommandFinding(change.work.whileStopped);
+  if (change.kind === 'restart') yield* settingRemarks(request, change);
   if (change.kind === 'reboot' && change.whileStopped !== null) yield ownCommandFinding(change.whileStopped);
   const byId = current.map((member) => member.address);
   if (idPolicy === 'sorted' && listed?.some((address, index) => address !== byId[index]) === true)

@@ -1,4 +1,4 @@
-// The stages that restart servers: one for `--restart`, and one for each version on the way of an upgrade.
+// The stages that restart servers: one for each round that `--set` needs, or for each version on the way of an upgrade.
 
 import { trustsEmptyKey } from '../../model/change/release-notes.js';
 import {
@@ -13,10 +13,11 @@ import { type Address, addressesIn } from '../../model/ensemble.js';
 import type { Checked } from '../../model/fault.js';
 import { invariant } from '../../model/invariant.js';
 import type { PlanRequest } from '../request.js';
-import type { ConfigChange, StageWork, UpgradeWork } from '../work/stage-work.js';
+import type { RestartWork, UpgradeWork } from '../work/stage-work.js';
 import { buildStages, type BuiltStages, type StageOptions } from './build-stages.js';
+import { settingRounds } from './setting-rounds.js';
 
-/** One stage in which these servers restart, or one stage for each version of an upgrade. */
+/** The stages in which these servers restart. */
 export function restartStages(
   request: PlanRequest,
   servers: readonly Address[],
@@ -25,14 +26,30 @@ export function restartStages(
   const { current, change } = request;
   invariant(change.kind === 'restart', `members restart only on request: ${change.kind}`);
   const { settings, whileStopped = null } = change.work;
-  const config: ConfigChange = settings === undefined ? { kind: 'none' } : { kind: 'set', settings };
+  const build = (works: readonly (RestartWork | UpgradeWork)[]): BuiltStages =>
+    buildStages(
+      works.map((work) => ({ kind: 'restart', from: current, to: current, fresh: [], work })),
+      setting,
+    );
   const upgrade = upgradeRounds(request);
-  const rounds: readonly StageWork[] =
-    upgrade?.ok === true ? upgrade.value : [{ kind: 'restart', servers, config, whileStopped }];
-  return buildStages(
-    rounds.map((work) => ({ kind: 'restart', from: current, to: current, fresh: [], work })),
-    setting,
+  if (upgrade?.ok === true) return build(upgrade.value);
+  if (settings === undefined)
+    return build([{ kind: 'restart', servers, config: { kind: 'none' }, whileStopped }]);
+  const rounds = settingRounds(request, settings);
+  const built = build(
+    rounds.map((round, index) => ({
+      kind: 'restart',
+      servers,
+      config: { kind: 'set', settings: round.settings },
+      whileStopped: index === 0 ? whileStopped : null,
+    })),
   );
+  if (built.kind !== 'built') return built;
+  const stages = built.stages.map((stage, index) => ({
+    ...stage,
+    reason: `${rounds[index]?.result ?? ''} ${stage.reason}`.trim(),
+  }));
+  return { ...built, stages };
 }
 
 /**
@@ -49,6 +66,8 @@ export function upgradeRounds(request: PlanRequest): Checked<readonly UpgradeWor
   const found = upgradeSteps(servers.map(versionOf), named);
   if (!found.ok) return found;
   const last = found.value.at(-1);
+  // `settingObstacles` refuses lines that need several rounds.
+  const [lines] = settingRounds(request, work.settings ?? {});
   // Only a further restart makes the servers check their snapshots again.
   const isChosen = work.settings?.[trustsEmptyKey] !== undefined;
   const steps =
@@ -59,7 +78,7 @@ export function upgradeRounds(request: PlanRequest): Checked<readonly UpgradeWor
       // Also in a first round: an abandoned or undone upgrade leaves `true`.
       ...(upgrade.from === writesSnapshotSince ? { [trustsEmptyKey]: 'false' } : {}),
       ...(lacksSnapshots(upgrade) ? { [trustsEmptyKey]: 'true' } : {}),
-      ...work.settings,
+      ...lines?.settings,
     };
     return {
       kind: 'upgrade',

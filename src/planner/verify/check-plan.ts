@@ -22,6 +22,7 @@ import type { StepKind } from '../../model/stage.js';
 import { formatList } from '../../model/wording.js';
 import type { Plan, Stage, StageKind, Step } from '../plan.js';
 import { traitsOf } from '../platform-traits.js';
+import { areSecurityRounds } from '../route/setting-rounds.js';
 import type { OptionalField } from '../work/stage-work.js';
 
 /** A proof counts faults in 3 bits. */
@@ -372,10 +373,17 @@ function listWords(observers: Stage['from']): string {
   return observers.length === 0 ? '(none)' : describeEnsemble(observers);
 }
 
-function* wholePlanFaults({ stages, plannedTasks }: Plan): Iterable<string> {
+function* wholePlanFaults({ schema, stages, plannedTasks }: Plan): Iterable<string> {
   // The title of a plan names one restart, or one upgrade, and DC/OS chooses its tasks for the whole plan.
   const restart = stages.find(({ kind }) => kind === 'restart');
-  if (restart !== undefined && stages.length > 1 && stages.some(({ upgrade }) => upgrade === undefined))
+  if (areSecurityRounds(stages)) {
+    if (schema !== 'succession.plan/3')
+      yield 'Several stages that change TLS or SASL between the servers need the schema succession.plan/3.';
+  } else if (
+    restart !== undefined &&
+    stages.length > 1 &&
+    stages.some(({ upgrade }) => upgrade === undefined)
+  )
     yield `Stage ${restart.number} is a restart, so the plan can have no other stage, unless all stages belong to one upgrade.`;
   const upgrades = stages.flatMap(({ upgrade }) => upgrade ?? []);
   if (upgrades.length > 0 && upgrades.every(({ from, to }) => from === to))

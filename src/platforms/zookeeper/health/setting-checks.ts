@@ -2,6 +2,7 @@
 
 import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
 import { badRelease } from '../../../model/change/bad-releases.js';
+import { knownSettings } from '../../../model/settings/known-settings.js';
 import { bytesWords, formatList } from '../../../model/wording.js';
 import { isSettingOn } from '../../health/read-server.js';
 import { systemdUnit } from '../managers/systemd.js';
@@ -72,10 +73,7 @@ function purging({ address, settings, host }: PlainMember): readonly MemberFindi
 }
 
 /** Clients or the other members notice if these differ. Paths and addresses differ for good reasons. */
-const sharedKeys =
-  `tickTime initLimit syncLimit maxClientCnxns minSessionTimeout maxSessionTimeout jute.maxbuffer
-  reconfigEnabled extendedTypesEnabled localSessionsEnabled skipACL forceSync sslQuorum portUnification
-  quorum.auth.enableSasl sessionRequireClientSASLAuth autopurge.purgeInterval`.split(/\s+/);
+const sharedKeys = knownSettings.filter(({ mixing }) => mixing !== 'free').map(({ key }) => key);
 
 /** Each gives a phrase that follows the address. Null: it can't be compared for this member. */
 const aspects: readonly ((member: PlainMember) => string | null)[] = [

@@ -1,6 +1,7 @@
 import * as z from 'zod';
 import { serverIdIn } from '../../../clients/zookeeper/server-lines.js';
 import type { Address, Member } from '../../../model/ensemble.js';
+import { securityKeysOn } from '../../../model/settings/quorum-security.js';
 import type { HostObservation, HostQuestions, HostUnknown } from '../../../engine/contract/observation.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { printed, readServer } from '../../hosts/run-script.js';
@@ -95,6 +96,7 @@ function observationOf(cluster: Cluster, host: HostView, answer: Answer): Observ
   // (`QuorumPeerConfig.parseProperties`).
   const settings = settingsIn([...answer.option, answer.configuration].join('\n'));
   const list = serverListIn(cluster, address, files);
+  const securityKeys = securityKeysOn(settings);
   return {
     kind: 'observed',
     address,
@@ -108,6 +110,7 @@ function observationOf(cluster: Cluster, host: HostView, answer: Answer): Observ
     listVersion: listVersionIn(cluster, files),
     syncTimeMs: syncTimeMs((key) => settings.get(key)),
     ...(acceptsListedHostsOnly(settings) ? { quorumKerberos: true } : {}),
+    ...(securityKeys.length > 0 ? { securityKeys } : {}),
     stamp: answer.stamp === '' ? null : answer.stamp,
     hasData: answer.data,
     ...secondServerIn(answer),

@@ -1,0 +1,77 @@
+// Divides the lines of `--set` into rounds of restarts, so that the servers can always talk to each other.
+
+import {
+  namesProtocol,
+  securityProtocols,
+  securityRoute,
+  type SecurityProtocol,
+  type SecurityRoute,
+  type Settings,
+} from '../../model/settings/quorum-security.js';
+import { formatList } from '../../model/wording.js';
+import type { Stage } from '../plan.js';
+import type { PlanRequest } from '../request.js';
+import { newSettingsOf, workOf } from '../work/stage-work.js';
+
+/** The route for each protocol that `settings` name. A single server has nobody to talk to, and needs none. */
+export function securityRoutes(
+  { current, observers = [], security = [] }: PlanRequest,
+  settings: Settings,
+): readonly (SecurityRoute & { readonly protocol: SecurityProtocol })[] {
+  if (current.length + observers.length === 1) return [];
+  return securityProtocols
+    .filter((protocol) => namesProtocol(settings, protocol))
+    .map((protocol) => ({ protocol, ...securityRoute(protocol, settings, security) }));
+}
+
+export interface SettingRound {
+  readonly settings: Settings;
+  /** What each server does after the round, as a sentence. Empty if the round changes neither TLS nor SASL. */
+  readonly result: string;
+}
+
+/** At least one round. The first has all other keys, such as the key stores. TLS and SASL share their rounds. */
+export function settingRounds(request: PlanRequest, settings: Settings): readonly SettingRound[] {
+  const routes = securityRoutes(request, settings).filter((route) => route.kind === 'rounds');
+  const others = Object.entries(settings).filter(
+    ([key]) => !routes.some(({ protocol }) => protocol.keys.includes(key)),
+  );
+  const length = Math.max(1, ...routes.map(({ rounds }) => rounds.length));
+  return Array.from({ length }, (_, index) => {
+    const parts = routes.flatMap(({ protocol, rounds }) =>
+      rounds.slice(index, index + 1).map(({ level, settings: lines }) => ({
+        lines: Object.entries(lines),
+        behaviour: protocol.levels[level]?.behaviour ?? '',
+      })),
+    );
+    const behaviours = parts.map(({ behaviour }) => behaviour);
+    return {
+      settings: Object.fromEntries([...parts.flatMap(({ lines }) => lines), ...(index === 0 ? others : [])]),
+      result: parts.length === 0 ? '' : `Afterwards, each server ${behaviours.join('. It also ')}.`,
+    };
+  });
+}
+
+/** Whether these are several stages that turn TLS or SASL between the servers on or off. */
+export function areSecurityRounds(stages: readonly Stage[]): boolean {
+  return (
+    stages.length > 1 &&
+    stages.map(workOf).every((work) => {
+      if (work.kind !== 'restart' || work.config.kind !== 'set') return false;
+      const { settings } = work.config;
+      return securityProtocols.some((protocol) => namesProtocol(settings, protocol));
+    })
+  );
+}
+
+/** `turn on TLS between 3 servers`. Null unless {@link areSecurityRounds}. */
+export function securityChangeWords(stages: readonly Stage[], servers: string): string | null {
+  if (!areSecurityRounds(stages)) return null;
+  const lines = new Map(stages.flatMap((stage) => Object.entries(newSettingsOf(stage))));
+  const changes = securityProtocols.flatMap(({ name, keys }) => {
+    // `portUnification` is on only during the change, so the first key decides.
+    const value = keys.map((key) => lines.get(key)).find((one) => one !== undefined);
+    return value === undefined ? [] : [`turn ${value === 'true' ? 'on' : 'off'} ${name}`];
+  });
+  return `${formatList(changes)} between ${servers}`;
+}
