@@ -16,7 +16,7 @@ const LATE_SECONDS = 2;
 /** While a run waits, the write probe writes only every two seconds. */
 const MEAN_SECONDS = 4;
 
-const SMALL = { width: 300, top: 4, base: 70 };
+const SMALL = { width: 300, top: 18, base: 78 };
 
 /** The writes beside the ensemble: of the last minute, or of the whole run when it is over. */
 export function WritesBeside(view: RunView & { readonly isAlive: boolean }): JSX.Element {
@@ -24,7 +24,7 @@ export function WritesBeside(view: RunView & { readonly isAlive: boolean }): JSX
   if (isAlive)
     return (
       <div class="writes-now">
-        <WritesChart {...lastMinute(view)} id="hatch-small" size={SMALL} isLive />
+        <WritesChart {...lastMinute(view)} id="hatch-small" size={SMALL} />
         <p class="soft">
           {live?.writeProbe.held ??
             (measured.total.acknowledged === 0
@@ -46,21 +46,29 @@ export function WritesBeside(view: RunView & { readonly isAlive: boolean }): JSX
   );
 }
 
+/** A minute, or the time since the start of a younger run. */
+function shownSeconds(view: RunView): number {
+  const startMs = view.measured.samples?.fromMs ?? view.state.startedAt;
+  return Math.min(SHOWN_SECONDS, Math.max(MEAN_SECONDS, untilSecond(view) - Math.ceil(startMs / 1000)));
+}
+
 function lastMinute(view: RunView): Omit<Parameters<typeof WritesChart>[0], 'id' | 'size'> {
+  const seconds = shownSeconds(view);
   const toMs = untilSecond(view) * 1000;
-  const fromMs = toMs - SHOWN_SECONDS * 1000;
+  const fromMs = toMs - seconds * 1000;
   return {
     fromMs,
     toMs,
+    // The chart moves only when it has its full length.
+    isLive: seconds === SHOWN_SECONDS,
     bucketMs: 1000,
-    writes: Array.from({ length: SHOWN_SECONDS }, (_, index) =>
-      fromMs + index * 1000 < (view.measured.samples?.fromMs ?? toMs)
-        ? null
-        : recentWrites(view, MEAN_SECONDS, SHOWN_SECONDS - 1 - index) / MEAN_SECONDS,
+    writes: Array.from(
+      { length: seconds },
+      (_, index) => recentWrites(view, MEAN_SECONDS, seconds - 1 - index) / MEAN_SECONDS,
     ),
     gaps: view.measured.samples?.gaps.filter((gap) => gap.toMs > fromMs) ?? [],
     work: timedWork(view.report),
-    labels: ['1 min ago', '', 'now'],
+    labels: [seconds === SHOWN_SECONDS ? '1 min ago' : `${seconds} s ago`, '', 'now'],
   };
 }
 

@@ -97,15 +97,18 @@ function planTiles({ stages, expected }: Plan, totalMs: number): readonly Tile[]
   const steps = stages.flatMap((stage) => stage.steps);
   return [
     [`≈ ${secondsWords(expected.unavailableMs)}`, 'without writes'],
-    toleranceTile(Math.min(...steps.map((step) => step.failureTolerance))),
+    toleranceTile(steps.map((step) => step.failureTolerance)),
     [`≈ ${roundTime(totalMs)}`, 'from start to end'],
     [countWords(steps.length, 'step'), `in ${countWords(stages.length, 'stage')}`],
   ];
 }
 
-function toleranceTile(least: number): Tile {
-  if (least < 0) return ['No service', 'during some steps', 'bad'];
-  if (least === 0) return ['No failure', 'tolerated in some steps', 'warn'];
+function toleranceTile(tolerances: readonly number[]): Tile {
+  if (tolerances.length === 0) return ['No restart', 'of a voting member'];
+  const least = Math.min(...tolerances);
+  const part = `in ${tolerances.filter((one) => one === least).length} of ${countWords(tolerances.length, 'step')}`;
+  if (least < 0) return ['No service', part, 'bad'];
+  if (least === 0) return ['No failure', `tolerated ${part}`, 'warn'];
   return [countWords(least, 'failure'), 'always tolerated'];
 }
 

@@ -8,13 +8,17 @@ import { isSoakRequest } from '../src/engine/journal/soak-state.js';
 import { capital, clockTime } from '../src/model/wording.js';
 import { type EnsemblePicture, stageAt } from '../src/output/dashboard/ensemble-picture.js';
 import { type BadgeProps, statusBadges } from '../src/output/html/parts.js';
-import { remainingMs } from '../src/output/live/time-left.js';
+import { isOverdue, remainingMs } from '../src/output/live/time-left.js';
 import { writeSilenceMs } from '../src/output/status/health-wording.js';
 import { lasting } from './clock.js';
 import { type Alarm, alarmIn } from './now/gate.js';
 import { Head, type Tile } from './page-head.js';
 import type { RunView } from './run-feed.js';
 import { taskRows } from '../src/output/dashboard/task-rows.js';
+import { planPath } from '../src/output/dashboard/plan-path.js';
+import { changeWords } from '../src/output/plan/wording.js';
+import { stepVerb } from '../src/planner/reboots.js';
+import { stageChange } from '../src/planner/wording.js';
 import { recoveryOf } from '../src/planner/recovery/recovery-plan.js';
 
 /** The state of a run in words. */
@@ -53,7 +57,7 @@ export function headWords(
   const words = {
     running: ['No process works on this run', ['Resume', 'to continue the run', 'warn', 'now-title']],
     finished: [
-      isRollback(state) ? 'Rolled back to the last safe ensemble' : 'The ensemble matches the target',
+      isRollback(state) ? 'Rolled back to the members before the stage' : `Done: ${changeTitle(state)}`,
       recoveryOf(state.plan) === null
         ? ['Nothing to do', 'the run is complete']
         : ['Read the report', 'writes can have been lost', 'warn', 'now-title'],
@@ -102,7 +106,7 @@ function aliveWords(state: RunState, live: LiveReading | null, now: number): Omi
   if (pending !== undefined)
     return {
       badge: { tone: 'warn', sign: '?', words: 'approval needed' },
-      title: 'Waits for an approval',
+      title: 'Waiting for an approval',
       detail: stageWords,
       tab: 'approval needed',
       act: ['Approve', 'or decline', 'warn', 'approvals'],
@@ -112,8 +116,8 @@ function aliveWords(state: RunState, live: LiveReading | null, now: number): Omi
     return { badge, title: capital(task.sentence), detail: stageWords, tab: task.kind, act: noAction };
   const step = stepUnderWay(state)?.step;
   if (step === undefined)
-    return { badge, title: 'Checks the cluster', detail: stageWords, tab: 'between steps', act: noAction };
-  const title = `${capital(step.kind)} ${step.host}`;
+    return { badge, title: 'Checking the cluster', detail: stageWords, tab: 'between steps', act: noAction };
+  const title = `${capital(stepVerb(step.kind, stage))} ${step.host}`;
   return { badge, title, detail: `${capital(step.reason)}.`, tab: `${step.id} ${title}`, act: noAction };
 }
 
@@ -149,13 +153,26 @@ export function RunHead(
       </p>
       <Head
         badge={badge}
-        about={`${purpose} on ${state.cluster}${state.simulation === null ? '' : ', simulated'}`}
+        about={
+          <>
+            <strong>{capital(changeTitle(state))}</strong> · {purpose} on {state.cluster}
+            {state.simulation === null ? '' : ', simulated'}
+          </>
+        }
         title={title}
         details={[detail]}
         tiles={[service, act, timeTile(state, isAlive, now), stepsTile(state)]}
       />
     </header>
   );
+}
+
+/** `replace zk2 by zk4, id 2`, or for several stages `replace 5 of 5 masters`. */
+function changeTitle({ plan, undoes }: RunState): string {
+  const [only, ...others] = plan.stages;
+  const undone = plan.stages.find(({ number }) => number === undoes);
+  if (undone !== undefined) return `undo stage ${undone.number}: ${stageChange(undone)}`;
+  return only?.kind === 'replace' && others.length === 0 ? stageChange(only) : changeWords(plan);
 }
 
 /** From the write probe, or from the members while no process runs. */
@@ -166,7 +183,7 @@ function serviceTile(live: LiveReading | null, picture: EnsemblePicture | null):
   const silenceMs = live === null ? null : writeSilenceMs(live.writeProbe);
   if (silenceMs !== null)
     return ['Down', `no write for ${lasting(silenceMs)}`, silenceMs < ELECTION_MS ? 'warn' : 'bad'];
-  if (health === null || health.writes === 'unknown') return ['Unknown', 'if clients can write', 'warn'];
+  if (health === null || health.writes === 'unknown') return ['Unknown', 'whether clients can write', 'warn'];
   const seenAt = picture?.seenAt ?? null;
   const isUp = health.writes === 'yes';
   const words = seenAt === null ? `clients ${isUp ? 'can' : 'cannot'} write` : `at ${clockTime(seenAt)} UTC`;
@@ -176,21 +193,23 @@ function serviceTile(live: LiveReading | null, picture: EnsemblePicture | null):
 function timeTile(state: RunState, isAlive: boolean, now: number): Tile {
   const { status, tookMs, lastAt, approvals } = state;
   if (status === 'finished' || status === 'abandoned') return [lasting(tookMs), 'from start to end'];
-  const left = lasting(remainingMs(state, isAlive ? now : lastAt));
+  const at = isAlive ? now : lastAt;
+  if (isOverdue(state, at)) return ['Near the end', 'time left is not known'];
+  const left = `≈ ${lasting(remainingMs(state, at))}`;
   if (!isAlive) return [left, 'left after you resume'];
   const isWaiting = approvals.some((approval) => approval.given === null && approval.until === undefined);
-  return [left, isWaiting ? 'left after the approval' : 'left, about'];
+  return [left, isWaiting ? 'left after the approval' : 'left'];
 }
 
 function stepsTile(state: RunState): Tile {
-  const { stages, plan, undoes } = state;
-  if (recoveryOf(plan) !== null) {
+  if (recoveryOf(state.plan) !== null) {
     const tasks = taskRows(state);
     return [`${tasks.filter(({ progress }) => progress === 'done').length} of ${tasks.length}`, 'tasks done'];
   }
-  const steps = stages.flatMap((begun) => begun.steps).filter((step) => step.done !== null).length;
-  const planned = plan.stages
-    .filter(({ number }) => number !== undoes)
-    .reduce((sum, next) => sum + next.steps.length, 0);
-  return [`${steps} of ${Math.max(planned, steps)}`, 'steps done'];
+  // The run takes an interrupted step again, unless it has ended there.
+  const steps = planPath(state)
+    .flatMap((stage) => stage.steps)
+    .filter(({ progress, position }) => progress !== 'interrupted' || position !== null);
+  const done = steps.filter(({ progress }) => progress === 'done' || progress === 'unneeded');
+  return [`${done.length} of ${steps.length}`, 'steps done'];
 }

@@ -10,6 +10,8 @@ import { type PathStage, type PathStep, planPath } from '../src/output/dashboard
 import { Quorum, Ring } from '../src/output/html/ensemble-ring.js';
 import { tolerates } from '../src/output/status/health-wording.js';
 import type { Plan } from '../src/planner/plan.js';
+import { unneededWord } from '../src/engine/journal/unneeded-steps.js';
+import { stepVerb } from '../src/planner/reboots.js';
 import { stageChange } from '../src/planner/wording.js';
 
 /** A step with its stage. */
@@ -48,7 +50,7 @@ function keyOf({ stage, step }: StageStep): string {
   return `${stage.stage.number} ${step.taken === null ? 'planned' : 'taken'} ${step.step.id}`;
 }
 
-const progressSigns = { done: '✓', interrupted: '✘', running: '▶', planned: '' } as const;
+const progressSigns = { done: '✓', unneeded: '✓', interrupted: '✘', running: '▶', planned: '' } as const;
 
 /** A button for each step. Steps without failure tolerance are marked. */
 export function PlanPath({ walk: { stages, all, at, choose } }: { readonly walk: PlanWalk }): JSX.Element {
@@ -66,7 +68,7 @@ export function PlanPath({ walk: { stages, all, at, choose } }: { readonly walk:
               return (
                 <li
                   key={key}
-                  class={step.progress}
+                  class={step.progress === 'unneeded' ? 'done' : step.progress}
                   aria-current={step.progress === 'running' ? 'step' : undefined}
                 >
                   <button
@@ -77,10 +79,16 @@ export function PlanPath({ walk: { stages, all, at, choose } }: { readonly walk:
                     <span class="mark" aria-hidden="true">
                       {progressSigns[step.progress]}
                     </span>
-                    <span class="kind">{step.step.kind}</span>
+                    <span class="kind">{stepVerb(step.step.kind, stage.stage)}</span>
                     <span class="host">{step.step.host}</span>
-                    <Tolerance failures={step.step.failureTolerance} />
-                    <span class="hidden">, {step.progress}</span>
+                    {step.progress === 'unneeded' ? (
+                      <span class="risk">{unneededWord(step.step)}</span>
+                    ) : (
+                      <>
+                        <Tolerance failures={step.step.failureTolerance} />
+                        <span class="hidden">, {step.progress}</span>
+                      </>
+                    )}
                   </button>
                 </li>
               );
@@ -120,8 +128,13 @@ export function ShownStep({ walk }: { readonly walk: PlanWalk }): JSX.Element | 
     <>
       <div class="step-head">
         <h2 id="step-title" aria-live="polite">
-          {step.id} {capital(step.kind)} {step.host}{' '}
-          <small>{taken === null ? 'predicted result' : `${progress}${took}; predicted result`}</small>
+          {step.id} {capital(stepVerb(step.kind, shown.stage.stage))} {step.host}{' '}
+          <small>
+            {progress === 'planned'
+              ? ''
+              : `${progress === 'unneeded' ? unneededWord(step) : progress}${took}; `}
+            predicted result
+          </small>
         </h2>
         <p class="steppers">
           <button type="button" aria-disabled={at === 0} onClick={() => choose(all[at - 1] ?? shown)}>
@@ -143,7 +156,9 @@ export function ShownStep({ walk }: { readonly walk: PlanWalk }): JSX.Element | 
           <div>
             <p>{`${capital(step.reason)}.`}</p>
             <p class={failures > 0 ? 'soft' : failures === 0 ? 'warn' : 'bad'}>
-              {failures < 0 ? 'No service during this step.' : `During this step it ${tolerates(failures)}.`}
+              {failures < 0
+                ? 'No service during this step.'
+                : `During this step, the ensemble ${tolerates(failures)}.`}
             </p>
           </div>
         </div>

@@ -57,7 +57,8 @@ function Approval({ pending, presence, now }: RunView & { readonly pending: Appr
       </p>
       {presence.readOnly ? (
         <p>
-          This page is read-only. In a terminal: <CopyCommand text={`succession approve ${presence.run}`} />
+          This page is read-only. In a terminal:{' '}
+          <CopyCommand text={`succession approve ${presence.run} --yes`} />
         </p>
       ) : (
         <form

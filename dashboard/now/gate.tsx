@@ -7,6 +7,7 @@ import { alarmLimitMs } from '../../src/engine/gate/gate-watch.js';
 import type { LiveGate } from '../../src/engine/journal/live-state.js';
 import type { RunState } from '../../src/engine/journal/run-state.js';
 import { duration } from '../../src/model/duration.js';
+import { allConditionsHold, checkCells, gateLine } from '../../src/output/live/gate-wording.js';
 import { taskProgressText } from '../../src/output/live/task-progress-text.js';
 import { LogLines } from '../log.js';
 import type { LogLine, RunView } from '../run-feed.js';
@@ -69,7 +70,7 @@ export function LatestEvents({ log }: { readonly log: readonly LogLine[] }): JSX
 }
 
 const signs = { pass: '✓', wait: '…', alarm: '!' } as const;
-const stateWords = { pass: 'holds', wait: 'does not hold yet', alarm: 'alarm' } as const;
+const stateWords = { pass: 'passes', wait: 'does not pass yet', alarm: 'alarm' } as const;
 
 function Gate({
   gate,
@@ -84,28 +85,29 @@ function Gate({
   const met = conditions.filter((condition) => condition.state === 'pass').length;
   const progress = isOpen
     ? gateProgress(gate, alarm)
-    : { words: 'The step is under way. Then the conditions are checked again.', ms: 0, limitMs: 1 };
+    : { words: 'The step is under way. Then the run checks again.', ms: 0, limitMs: 1 };
   return (
     <>
       <h2 id="now-title">
-        Next step{' '}
-        <small>
-          {met} of {conditions.length} conditions hold
-        </small>
+        Checks{' '}
+        <small>{isOpen ? `${met} of ${conditions.length} pass` : 'as they were before this step'}</small>
       </h2>
       <ul class={`conditions ${isOpen ? '' : 'past'}`}>
-        {conditions.map(({ code, label, state, seen }) => (
-          <li key={code} class={state}>
-            <span aria-hidden="true">{signs[state]}</span>
-            <span>
-              {label}
-              <span class="hidden"> {stateWords[state]}: </span>
-            </span>
-            <span class="seen" title={seen}>
-              {seen}
-            </span>
-          </li>
-        ))}
+        {conditions.map((check) => {
+          const [label, seen] = checkCells(check);
+          return (
+            <li key={check.code} class={check.state}>
+              <span aria-hidden="true">{signs[check.state]}</span>
+              <span>
+                {label}
+                <span class="hidden"> {stateWords[check.state]}: </span>
+              </span>
+              <span class="seen" title={seen}>
+                {seen}
+              </span>
+            </li>
+          );
+        })}
       </ul>
       <label class="bar">
         {progress.words}
@@ -116,19 +118,13 @@ function Gate({
 }
 
 function gateProgress(
-  { conditions, heldMs, holdMs, waitedMs, limitMs }: LiveGate,
+  gate: LiveGate,
   alarm: Alarm | null,
 ): { readonly words: string; readonly ms: number; readonly limitMs: number } {
   if (alarm !== null) {
     const words = `Alarm for ${duration(alarm.lastedMs)}. The run stops after ${duration(alarm.limitMs)}.`;
     return { words, ms: alarm.lastedMs, limitMs: alarm.limitMs };
   }
-  if (conditions.every((condition) => condition.state === 'pass'))
-    return {
-      words: `All hold for ${duration(Math.min(heldMs, holdMs))} of ${duration(holdMs)}.`,
-      ms: heldMs,
-      limitMs: holdMs,
-    };
-  const words = `Waited ${duration(waitedMs)}. The run stops after ${duration(limitMs)}.`;
-  return { words, ms: waitedMs, limitMs };
+  const [ms, limitMs] = allConditionsHold(gate) ? [gate.heldMs, gate.holdMs] : [gate.waitedMs, gate.limitMs];
+  return { words: `${capital(gateLine(gate))}.`, ms, limitMs };
 }

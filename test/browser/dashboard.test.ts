@@ -203,7 +203,7 @@ describe('succession watch', () => {
     await roleOf(page, '10.0.0.25')
       .getByText(/follower|leader/)
       .waitFor(patience);
-    await page.getByRole('heading', { name: 'The ensemble matches the target' }).waitFor(patience);
+    await page.getByRole('heading', { name: 'Done: replace 10.0.0.2 by 10.0.0.25, id 2' }).waitFor(patience);
     expect((await running.end).status).toBe(0);
     expect(await heightAbove(page)).toBe(above);
     const records = await recordsOf(folder);

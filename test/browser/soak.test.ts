@@ -57,7 +57,7 @@ test('a soak from a plan file is paused, resumed and ended, and status shows the
   const { err } = await applying.end;
   expect(err).toContain('paused by the operator in the soak');
   expect(err).not.toContain('lists other tasks');
-  expect(err.slice(err.indexOf('soak until'))).not.toContain('all conditions hold,');
+  expect(err.slice(err.indexOf('soak until'))).not.toContain('all checks pass');
   await expectNewMembers(lab.home);
 
   const resuming = started('resume');

@@ -30,6 +30,7 @@ export class GapMeter {
   #fromMs: number;
   #toMs: number;
   readonly #gaps: Gap[] = [];
+  readonly #absences: Gap[] = [];
   #longestMs = 0;
   #unavailableMs = 0;
   #cutOffMs = 0;
@@ -49,7 +50,10 @@ export class GapMeter {
   /** A write probe starts. Ends the one before, whose end is perhaps not recorded. */
   begin(atMs: number): void {
     this.end();
-    if (this.#hasBegun) this.#absentMs += this.#inside({ fromMs: this.#reachedMs, toMs: atMs });
+    const absence = { fromMs: this.#reachedMs, toMs: atMs };
+    const absentMs = this.#hasBegun ? this.#inside(absence) : 0;
+    this.#absentMs += absentMs;
+    if (absentMs > noticeableGapMs && this.#absences.length < maxGapsListed) this.#absences.push(absence);
     this.#hasBegun = true;
     this.#gapFromMs = atMs;
     this.#reachedMs = atMs;
@@ -137,6 +141,11 @@ export class GapMeter {
   /** How long a write has been due at the last moment reached, in ms. */
   dueForMs(): number {
     return this.#gapFromMs === undefined ? 0 : Math.max(0, this.#reachedMs - this.#gapFromMs);
+  }
+
+  /** The noticeable periods of `absentMs`, in order of time. */
+  absences(): readonly Gap[] {
+    return [...this.#absences];
   }
 
   /** The figures up to the last moment reached, including an open gap. */

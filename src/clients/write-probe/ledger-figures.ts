@@ -86,6 +86,8 @@ export interface LedgerSamples {
   readonly acknowledged: readonly (number | null)[];
   /** The noticeable gaps, in order of time, ms since the epoch. */
   readonly gaps: readonly Gap[];
+  /** The noticeable periods between two write probes. Absent: none. */
+  readonly absences?: readonly Gap[];
 }
 
 /** Samples a window in this many buckets. */
@@ -122,6 +124,9 @@ export function windowSamples({ fromMs, toMs }: TimeWindow, buckets: number): Le
         acknowledged[bucket] = (acknowledged[bucket] ?? 0) + writesIn(bucket, entry);
       reachedAt = entry.kind === 'stop' ? undefined : entry.at;
     },
-    read: () => ({ bucketMs, acknowledged, gaps: meter.read().gaps }),
+    read: () => {
+      const absences = meter.absences();
+      return { bucketMs, acknowledged, gaps: meter.read().gaps, ...(absences.length > 0 && { absences }) };
+    },
   };
 }

@@ -229,7 +229,7 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
   }),
   /** The data of the server on `host` differ from the leader's, so it will start again from an empty disk. */
   event('reseed', { stage, host: address, evidence: z.string() }),
-  /** The remaining steps of a stage are not the `planned` ones, for example because another member leads. */
+  /** The remaining steps of a stage are not the `planned` ones: another member leads, or see `unneededSteps`. */
   event('steps-reordered', { leader: address.nullable(), planned: stepActions, remaining: stepActions }),
   /** Something has failed, so the remaining steps are proved for fewer further faults than before. */
   event('fewer-faults-tolerated', { before: count, after: count, remaining: stepActions }),
@@ -251,7 +251,11 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
     ...processFields,
   }),
   event('run-paused', { reason: z.string() }),
-  event('run-stopped', { failure: failureSchema }),
+  event('run-stopped', {
+    failure: failureSchema,
+    /** What the servers reported at the stop. Omitted if `failure` has that, or if they were not asked. */
+    servers: z.array(serverReportSchema).readonly().optional(),
+  }),
   event('writes-verified', {
     acknowledged: count,
     members: z.array(lostWritesSchema).readonly(),

@@ -12,6 +12,7 @@ import {
 } from './run-state.js';
 import type { GivenUp, JournalRecord, LoadedList } from './events.js';
 import { isSoakRequest } from './soak-state.js';
+import { isSameStep, unneededSteps } from './unneeded-steps.js';
 
 type Writable<Value> = { -readonly [Key in keyof Value]: Value[Key] };
 
@@ -121,6 +122,7 @@ function beginRun(record: RecordOf<'run-started'>, at: number): Draft {
     loaded: [],
     deviations: [],
     failure: null,
+    serversAtStop: [],
     verifiedWrites: null,
     records: 1,
   };
@@ -175,6 +177,7 @@ function applyEvent(draft: Draft, record: LaterRecord, at: number): void {
       draft.deviations.push(record);
       return;
     case 'steps-reordered':
+      return recordOtherSteps(draft, record);
     case 'fewer-faults-tolerated':
       draft.deviations.push(record);
       return;
@@ -194,6 +197,7 @@ function applyEvent(draft: Draft, record: LaterRecord, at: number): void {
     case 'run-paused':
       return setStatus(draft, 'paused');
     case 'run-stopped':
+      draft.serversAtStop = record.servers ?? record.failure.servers ?? [];
       return setStatus(draft, 'stopped', record.failure);
     case 'writes-verified':
       draft.verifiedWrites = { acknowledged: record.acknowledged, members: record.members };
@@ -238,6 +242,23 @@ function applyTaskEvent(tasks: Draft['tasks'], record: TaskRecord, at: number): 
   }
 }
 
+function recordOtherSteps(draft: Draft, record: RecordOf<'steps-reordered'>): void {
+  const stage = draft.stages.at(-1);
+  const unneeded = unneededSteps(record);
+  if (unneeded === null) draft.deviations.push(record);
+  if (stage === undefined) return;
+  // A fence is never left out for another reason, also not if the other steps have a new order.
+  const fences = record.planned.filter(
+    (step) => step.kind === 'fence' && !record.remaining.some((other) => isSameStep(step, other)),
+  );
+  const added = (unneeded ?? fences).filter(
+    (step) => !stage.unneeded.some((other) => isSameStep(step, other)),
+  );
+  // A step can become necessary again.
+  const kept = stage.unneeded.filter((step) => !record.remaining.some((other) => isSameStep(step, other)));
+  stage.unneeded = [...kept, ...added.map((step) => ({ ...step, after: stage.steps.length }))];
+}
+
 /** Removes these requests, unless they have an answer. */
 function withdraw(approvals: Draft['approvals'], isMeant: (approval: ApprovalState) => boolean): void {
   for (const approval of approvals.values())
@@ -245,6 +266,7 @@ function withdraw(approvals: Draft['approvals'], isMeant: (approval: ApprovalSta
 }
 
 function setStatus(draft: Draft, status: RunState['status'], failure = draft.failure): void {
+  if (status === 'running') draft.serversAtStop = [];
   draft.status = status;
   draft.failure = failure;
 }
@@ -292,7 +314,7 @@ function recordLoadedLists(draft: Draft, lists: readonly LoadedList[] = []): voi
 function beginStage(record: RecordOf<'stage-started'>, startedAt: number): StageDraft {
   const { stage, epoch, leader, servers } = record;
   const gate = { leader, epoch, servers };
-  const open = { endedAt: null, tookMs: 0, epochAfter: null, steps: [] };
+  const open = { endedAt: null, tookMs: 0, epochAfter: null, steps: [], unneeded: [] };
   return { number: stage, startedAt, epochBefore: epoch, gate, ...open };
 }
 

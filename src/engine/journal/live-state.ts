@@ -16,6 +16,8 @@ const liveConditionSchema = z.object({
   label: z.string(),
   state: z.enum(['pass', 'wait', 'alarm']),
   seen: z.string(),
+  /** The servers that keep the condition from passing. Earlier releases did not write it. */
+  about: z.array(z.string()).readonly().optional(),
   /** When the condition got this state. */
   since: ms,
   /** The failure with which an alarm of this condition stops the run, or null if there is none. */

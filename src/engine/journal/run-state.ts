@@ -4,6 +4,7 @@
 // word "epoch" always means ZooKeeper's epoch, which grows with each election.
 
 import type { Address, Ensemble } from '../../model/ensemble.js';
+import type { ServerReport } from '../../model/server-report.js';
 import { observersAtEnd } from '../../planner/observer-changes.js';
 import type { ObserverChange, Stage } from '../../planner/plan.js';
 import type { Failure } from '../contract/failure.js';
@@ -13,6 +14,7 @@ import type {
   LoadedList,
   RunOptions,
   SimulationFacts,
+  StepAction,
   StepProof,
   TakenStep,
 } from './events.js';
@@ -67,6 +69,8 @@ export interface StageProgress {
   readonly tookMs: number;
   readonly epochAfter: number | null;
   readonly steps: readonly StepState[];
+  /** Planned steps that the run has left out. `after`: how many steps it had taken until then. */
+  readonly unneeded: readonly (StepAction & { readonly after: number })[];
 }
 
 /** A task that has begun. */
@@ -126,6 +130,8 @@ export interface RunState extends Pick<
   /** Where the run has differed from its plan. */
   readonly deviations: readonly RecordOf<'reseed' | 'steps-reordered' | 'fewer-faults-tolerated'>[];
   readonly failure: Failure | null;
+  /** What the servers reported when the run stopped. Empty if they were not asked, or if the run has gone on. */
+  readonly serversAtStop: readonly ServerReport[];
   readonly verifiedWrites: Pick<RecordOf<'writes-verified'>, 'acknowledged' | 'members'> | null;
   /** The number of records in the journal. */
   readonly records: number;

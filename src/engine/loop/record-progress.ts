@@ -7,6 +7,7 @@ import type { StageState } from '../../planner/stage-state.js';
 import type { GateResult } from '../gate/wait-for-gate.js';
 import type { StepAction } from '../journal/events.js';
 import { hasBegun, type RunState, stepInFlight } from '../journal/run-state.js';
+import { isSameStep } from '../journal/unneeded-steps.js';
 import type { StateReading } from '../observe/stage-reading.js';
 import type { Run } from '../run/run.js';
 import type { Memory } from './memory.js';
@@ -116,9 +117,9 @@ export async function recordDeviations(
 
 /** The steps of the plan that the journal does not show as done. */
 function stepsLeft(state: RunState, stage: Stage): readonly StepAction[] {
-  const taken = state.stages.find(({ number }) => number === stage.number)?.steps ?? [];
-  const completed = taken.filter(({ done }) => done !== null);
-  return stage.steps.filter((planned) => !completed.some(({ step }) => isSameStep(step, planned)));
+  const { steps = [], unneeded = [] } = state.stages.find(({ number }) => number === stage.number) ?? {};
+  const completed = [...steps.flatMap(({ step, done }) => (done === null ? [] : [step])), ...unneeded];
+  return stage.steps.filter((planned) => !completed.some((step) => isSameStep(step, planned)));
 }
 
 function withoutDetails(steps: readonly StepAction[]): readonly StepAction[] {
@@ -127,8 +128,4 @@ function withoutDetails(steps: readonly StepAction[]): readonly StepAction[] {
 
 function isSameOrder(first: readonly StepAction[], second: readonly StepAction[]): boolean {
   return first.length === second.length && first.every((step, index) => isSameStep(step, second[index]));
-}
-
-function isSameStep(first: StepAction, second: StepAction | undefined): boolean {
-  return first.kind === second?.kind && first.host === second.host;
 }

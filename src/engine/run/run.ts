@@ -1,5 +1,7 @@
 // A run as the engine sees it: the ports that its caller provides, its journal and its lock. Also the ways in which it ends.
 
+import { addressesIn } from '../../model/ensemble.js';
+import { type ServerReport, serverReports } from '../../model/server-report.js';
 import type { ApprovalChannel } from '../contract/approvals.js';
 import type { Failure } from '../contract/failure.js';
 import type { RunTasks } from '../contract/task.js';
@@ -10,7 +12,7 @@ import type { RunEvent } from '../journal/events.js';
 import { JournalUnwritableError } from '../journal/journal.js';
 import type { RunState } from '../journal/run-state.js';
 import type { HeldLock } from '../lock/held-lock.js';
-import type { Services } from '../observe/cluster-snapshot.js';
+import { observeServices, type Services } from '../observe/cluster-snapshot.js';
 import type { ProvedRest, RestToProve } from './prove-rest.js';
 
 /** The journal, and the state that follows from it. `append` resolves when the record is on disk and in `state`. */
@@ -72,9 +74,10 @@ export function pausedBy(interruption: Exclude<Interruption, 'none'>): RunEnd {
 
 /** Journals why a run does not continue. */
 export async function recordEnd(
-  { log, lock }: Pick<Run, 'log' | 'lock'>,
+  run: Pick<Run, 'log' | 'lock' | 'platform' | 'signal'>,
   end: Exclude<RunEnd, { readonly kind: 'finished' | 'lock-lost' }>,
 ): Promise<RunEnd> {
+  const { log, lock } = run;
   if (end.kind === 'paused') {
     await log.append({ kind: 'run-paused', reason: end.reason });
     return end;
@@ -82,10 +85,24 @@ export async function recordEnd(
   // The cause of the failure can be another process that has taken over the run. On a shared state folder it appends to
   // the same journal, so this process must not write to it any more.
   if (end.failure.code === 'lock-lost') return { kind: 'lock-lost', failure: end.failure };
+  const servers = end.failure.servers === undefined ? await serversNow(run) : null;
   const standing = await lock.confirmQuickly();
   if (standing.kind === 'lost') return { kind: 'lock-lost', failure: standing.failure };
-  await log.append({ kind: 'run-stopped', failure: end.failure });
+  await log.append({ kind: 'run-stopped', failure: end.failure, ...(servers !== null && { servers }) });
   return end;
+}
+
+/** For the report: a failed action can have changed the ensemble since the last gate. Null after an abort. */
+async function serversNow({
+  log,
+  platform,
+  signal,
+}: Pick<Run, 'log' | 'platform' | 'signal'>): Promise<readonly ServerReport[] | null> {
+  const { plan, stages } = log.state();
+  const stage = plan.stages.find(({ number }) => number === stages.at(-1)?.number) ?? plan.stages[0];
+  if (stage === undefined) return null;
+  const services = await observeServices(platform, addressesIn(stage.from, stage.ensemble), signal);
+  return signal.aborted ? null : serverReports(services);
 }
 
 /**

@@ -75,10 +75,10 @@ export function liveFile(
       }
       case 'gate': {
         const at = now();
-        conditions = event.progress.conditions.map(({ code, label, state, seen, failureCode }) => {
+        conditions = event.progress.conditions.map(({ code, label, state, seen, about, failureCode }) => {
           const before = gate === null ? undefined : conditions.find((condition) => condition.code === code);
           const since = before?.state === state ? before.since : at;
-          return { code, label, state, seen, since, failureCode };
+          return { code, label, state, seen, about, since, failureCode };
         });
         gate = event.progress;
         services = serverReports(gate.services);

@@ -87,7 +87,7 @@ export function pictureNow(
 
 /** The newest observation in the journal: what the last gate of the stage saw, and what was seen when the run stopped. */
 function lastObservation(
-  { failure, lastAt }: RunState,
+  { failure, serversAtStop, lastAt }: RunState,
   stage: Stage,
   begun: StageProgress | undefined,
 ): Pick<EnsemblePicture, 'basis' | 'seenAt'> & { readonly services: readonly ServerReport[] } {
@@ -96,7 +96,7 @@ function lastObservation(
   const isInStage = ({ address }: ServerReport): boolean =>
     idOf(stage.from, address) !== undefined || idOf(stage.ensemble, address) !== undefined;
   const before = (last?.gate.servers ?? []).filter(isInStage);
-  const after = (failure?.servers ?? []).filter(isInStage);
+  const after = (failure?.servers ?? serversAtStop).filter(isInStage);
   const unchanged = before.filter(({ address }) => after.every((report) => report.address !== address));
   const services = [...after, ...unchanged];
   if (after.length > 0) return { basis: 'failure', seenAt: lastAt, services };

@@ -3,12 +3,13 @@
 import type { Stage } from '../../planner/plan.js';
 import type { TakenStep } from '../../engine/journal/events.js';
 import type { RunState, StageProgress, StepState } from '../../engine/journal/run-state.js';
+import { isSameStep } from '../../engine/journal/unneeded-steps.js';
 
 /** A step that was taken, or that the plan still has. */
 export interface PathStep {
   readonly step: TakenStep;
-  readonly progress: 'done' | 'interrupted' | 'running' | 'planned';
-  /** Null: it has not begun. */
+  readonly progress: 'done' | 'unneeded' | 'interrupted' | 'running' | 'planned';
+  /** Null: it has not begun, or was not needed. */
   readonly taken: StepState | null;
   /** Its position among the planned steps of the stage, from 1; null: the plan does not have it. */
   readonly position: number | null;
@@ -65,6 +66,11 @@ export function stepsOf(stage: Stage, begun: StageProgress | undefined): readonl
     const [match] = at === -1 || interruptedAt !== null ? [] : left.splice(at, 1);
     return { step, progress: progressOf(taken), taken, position: match?.position ?? null };
   });
+  for (const step of (begun?.unneeded ?? []).toReversed()) {
+    const at = left.findIndex((next) => isSameStep(step, next.step));
+    const [match] = at === -1 ? [] : left.splice(at, 1);
+    if (match !== undefined) begunSteps.splice(step.after, 0, { ...match, progress: 'unneeded' });
+  }
   return begun !== undefined && begun.endedAt !== null ? begunSteps : [...begunSteps, ...left];
 }
 

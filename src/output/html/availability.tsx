@@ -61,7 +61,7 @@ export interface ChartSize {
   readonly base: number;
 }
 
-const FULL_SIZE: ChartSize = { width: 960, top: 26, base: 132 };
+const FULL_SIZE: ChartSize = { width: 960, top: 42, base: 148 };
 
 /** The chart from the first write to the last. */
 export function wholeRun(
@@ -114,6 +114,10 @@ export function WritesChart(props: WritesChartProps): JSX.Element {
       ) : (
         drawing
       )}
+      <path class="line" d={`M0 ${size.top}H${width}`} />
+      <text x="0" y={size.top - 5}>
+        {scaleWords(props)}
+      </text>
       {labels.map((label, index) => (
         <text key={label} class={labelPlaces[index]} x={(index * width) / 2} y={height - 4}>
           {label}
@@ -123,12 +127,22 @@ export function WritesChart(props: WritesChartProps): JSX.Element {
   );
 }
 
+/** The rate at the top of the chart. */
+function scaleWords({ writes, bucketMs }: WritesChartProps): string {
+  const perSecond = (mostOf(writes) * 1000) / bucketMs;
+  return `${perSecond < 10 ? round(perSecond) : Math.round(perSecond)} writes/s`;
+}
+
+function mostOf(writes: WritesChartProps['writes']): number {
+  return Math.max(1, ...writes.map((count) => count ?? 0));
+}
+
 const labelPlaces = [undefined, 'middle', 'end'] as const;
 
 type PartProps = WritesChartProps & { readonly x: Scale };
 
 function WritesArea({ writes, fromMs, bucketMs, size, x }: PartProps): JSX.Element {
-  const most = Math.max(1, ...writes.map((count) => count ?? 0));
+  const most = mostOf(writes);
   const at = (index: number): number => x(fromMs + index * bucketMs);
   const line = writes.map((count, index) => {
     const y = round(size.base - ((count ?? 0) / most) * (size.base - size.top));

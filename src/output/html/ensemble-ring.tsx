@@ -3,7 +3,7 @@
 import type { JSX } from 'preact';
 import type { Address } from '../../model/ensemble.js';
 import { type RunState, stepUnderWay } from '../../engine/journal/run-state.js';
-import { servingWords, failureToleranceWords } from '../status/health-wording.js';
+import { servingWords, failureToleranceWords, tolerates } from '../status/health-wording.js';
 import type { EnsemblePicture, PictureServer } from '../dashboard/ensemble-picture.js';
 
 /** A mark for each member, and a line behind the quorum. */
@@ -43,8 +43,8 @@ export function Quorum({
       <p class="soft">{servingWords(health)}.</p>
       {step !== null && (
         <p class={isLess ? 'bad' : 'soft'}>
-          {isLess ? 'Fewer than planned' : 'Planned'} during this step:{' '}
-          {step.step.failureTolerance < 0 ? 'no service' : step.step.failureTolerance}.
+          {isLess ? 'Worse than planned. ' : ''}Planned for this step:{' '}
+          {step.step.failureTolerance < 0 ? 'no service' : tolerates(step.step.failureTolerance)}.
         </p>
       )}
     </div>

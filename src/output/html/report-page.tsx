@@ -1,6 +1,7 @@
 // The report of a run as one HTML file.
 
 import type { JSX } from 'preact';
+import { clock } from '../../model/wording.js';
 import { reportDocument, reportTitle } from '../report/report-document.js';
 import type { RunReport } from '../report/report.js';
 import { openRun } from '../status/failure-text.js';
@@ -31,7 +32,7 @@ export function reportHtml(report: RunReport): string {
   });
 }
 
-function ensembleAtEnd({ hosts, health, from }: RunReport): JSX.Element | null {
+function ensembleAtEnd({ hosts, health, from, healthSeenAt }: RunReport): JSX.Element | null {
   if (health === null) return null;
   const members = hosts
     .filter(({ idAfter, role }) => idAfter !== null || (role !== 'silent' && role !== 'unknown'))
@@ -43,7 +44,7 @@ function ensembleAtEnd({ hosts, health, from }: RunReport): JSX.Element | null {
       from={from}
       members={members}
       picture={{ leader: others.length > 0 ? null : leader, health, seenAt: null }}
-      caption="The ensemble at the end of the run. The crown marks the leader, + a new member."
+      caption={`The ensemble ${healthSeenAt === undefined ? 'at the end of the run' : `as the run saw it last, at ${clock(healthSeenAt)} UTC`}. The crown marks the leader, + a new member.`}
     />
   );
 }

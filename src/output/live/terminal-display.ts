@@ -25,11 +25,17 @@ import type { Palette } from '../text/palette.js';
 import { type EnsemblePicture, pictureNow } from '../dashboard/ensemble-picture.js';
 import { stepsOf } from '../dashboard/plan-path.js';
 import { serverTable } from './server-table.js';
-import { remainingMs } from './time-left.js';
+import { isOverdue, remainingMs } from './time-left.js';
+import { allConditionsHold, gateLine } from './gate-wording.js';
+import { unneededWord } from '../../engine/journal/unneeded-steps.js';
+import { capital } from '../../model/wording.js';
+import { stepVerb } from '../../planner/reboots.js';
 import { aboutTime } from '../plan/timetable.js';
 import type { TaskProgress } from '../../engine/contract/task-data.js';
 import { taskProgressText, untilWords } from './task-progress-text.js';
 import { clipped, wrapped } from '../text/wrapped.js';
+
+export { allConditionsHold, gateLine };
 
 /** What a frame shows. `now` in ms since the epoch. */
 export interface LiveView {
@@ -87,7 +93,8 @@ function interruptLine({ state, pausing }: LiveView): string {
 
 function runHeadline({ state, now }: LiveView): string {
   const what = isRollback(state) ? 'rollback' : state.purpose;
-  const left = state.status === 'finished' ? '' : `, ${aboutTime(remainingMs(state, now))} left`;
+  const rest = isOverdue(state, now) ? 'near the end' : `${aboutTime(remainingMs(state, now))} left`;
+  const left = state.status === 'finished' ? '' : `, ${rest}`;
   return `${what} ${state.run} · ${duration(state.tookMs + Math.max(0, now - state.lastAt))} so far${left}`;
 }
 
@@ -101,30 +108,25 @@ function stepLines(
   const steps = stepsOf(stage, begun?.number === stage.number ? begun : undefined);
   // The steps next to the present one are the most important.
   const present = steps.findLastIndex(({ taken }) => taken !== null);
-  return steps.map(({ step, taken }, index) => ({
-    text:
-      taken === null ? palette.dim(`  · ${step.kind} ${step.host}`) : takenLine(taken, now, palette, note),
-    weight: 1 + 1 / (1 + Math.abs(index - present)),
-  }));
+  return steps.map(({ step, taken, progress }, index) => {
+    const label = `${stepVerb(step.kind, stage).padEnd(8)} ${step.host}`;
+    const untaken =
+      progress === 'unneeded'
+        ? `  ${palette.good('✔')} ${label}  ${palette.dim(unneededWord(step))}`
+        : palette.dim(`  · ${label}`);
+    return {
+      text: taken === null ? untaken : takenLine(taken, label, now, palette, note),
+      weight: 1 + 1 / (1 + Math.abs(index - present)),
+    };
+  });
 }
 
-function takenLine(taken: StepState, now: number, palette: Palette, note: string): string {
-  const { step, startedAt, interruptedAt, done, result } = taken;
-  const label = `${step.kind.padEnd(8)} ${step.host}`;
+function takenLine(taken: StepState, label: string, now: number, palette: Palette, note: string): string {
+  const { startedAt, interruptedAt, done, result } = taken;
   const took = duration(stepTookMs(taken) ?? Math.max(0, now - startedAt));
   if (done) return `  ${palette.good('✔')} ${label}  ${palette.dim(took)}`;
   if (interruptedAt !== null) return `  ${palette.bad('✘')} ${label}  interrupted after ${took}`;
-  return `  ${palette.warn('▸')} ${label}  ${took}${result === null ? note : ', waiting for its gate'}`;
-}
-
-/** `serving 4 of 5 (10.10.0.236 missing), held 0 of 6.0 s, 2.1 s of 2 min 00 s`. */
-export function gateLine(gate: GateProgress): string {
-  const open = gate.conditions.filter((condition) => condition.state !== 'pass');
-  const what =
-    open.length === 0
-      ? 'all conditions hold'
-      : open.map((condition) => `${condition.label} ${condition.seen}`).join('; ');
-  return `${what}, held ${duration(gate.heldMs)} of ${duration(gate.holdMs)}, ${duration(gate.waitedMs)} of ${duration(gate.limitMs)}`;
+  return `  ${palette.warn('▸')} ${label}  ${took}${result === null ? note : ', checking the result'}`;
 }
 
 function approvalLines({ state, now }: LiveView, width: number, palette: Palette): readonly WeighedLine[] {
@@ -145,7 +147,7 @@ function approvalLines({ state, now }: LiveView, width: number, palette: Palette
     ),
     ...weighed(9, [
       'Type y or n and Enter, or in another terminal:',
-      `  succession approve ${state.run}`,
+      `  succession approve ${state.run} --yes`,
       '',
     ]),
   ];
@@ -161,18 +163,13 @@ function taskLines({ state, task, now }: LiveView, palette: Palette): readonly s
   ];
 }
 
-/** Whether the last sample of the gate has met every condition. */
-export function allConditionsHold({ conditions }: GateProgress): boolean {
-  return conditions.every(({ state }) => state === 'pass');
-}
-
 /** The gate, in as many lines as it needs. */
 function gateLines({ state, gate }: LiveView, width: number, palette: Palette): readonly string[] {
   if (gate === null) return [];
   // The times of the gate start again every minute, and say nothing about the soak.
-  if (pendingSoak(state) !== undefined && allConditionsHold(gate)) return ['All conditions hold.', ''];
+  if (pendingSoak(state) !== undefined && allConditionsHold(gate)) return ['All checks pass.', ''];
   const alarmed = gate.conditions.some((condition) => condition.state === 'alarm');
-  const lines = wrapped(gateLine(gate), '  ', 'gate: ', width);
+  const lines = wrapped(`${capital(gateLine(gate))}.`, '  ', '', width);
   return [...(alarmed ? lines.map((line) => palette.bad(line)) : lines), ''];
 }
 

@@ -25,6 +25,11 @@ export function remainingMs(state: RunState, now: number): number {
   return parts.reduce((sum, part, index) => sum + (index >= at || part.open ? part.leftMs : 0), 0);
 }
 
+/** Whether the run has used up its estimate. A figure such as `0 s left` would then be wrong. */
+export function isOverdue(state: RunState, now: number): boolean {
+  return remainingMs(state, now) < 1000;
+}
+
 function partsOf(state: RunState, now: number): readonly PlanPart[] {
   const { plan, undoes } = state;
   const plannedTasks = plannedTasksInRun(state);
@@ -80,7 +85,7 @@ function stepsPart(state: RunState, stage: Stage, now: number): PlanPart {
   // Rehearsals of a DC/OS plan use plain servers.
   const platform = isBare(state) ? 'zookeeper' : state.plan.platform;
   const leftMs = stepsOf(stage, begun).reduce((sum, { step, progress, taken }) => {
-    if (progress === 'done' || progress === 'interrupted') return sum;
+    if (progress !== 'planned' && progress !== 'running') return sum;
     const spentMs = taken === null ? 0 : now - taken.startedAt;
     return sum + Math.max(0, stepTime({ platform, stages: [stage] }, step, own).ms - spentMs);
   }, 0);

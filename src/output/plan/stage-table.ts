@@ -18,7 +18,7 @@ export function stageTable(plan: Plan, head: string = 'change', maxRows: number 
   return table(
     ['stage', head],
     [
-      ...shown.map((stage) => [String(stage.number), span('strong', stageWords(plan, stage))]),
+      ...shown.map((stage) => [String(stage.number), stageWords(plan, stage)]),
       ...(more > 0 ? [['…', `${more} more stages`]] : []),
       ...(staying.length > 0 ? [['-', span('dim', stay)]] : []),
     ],

@@ -57,7 +57,7 @@ export function recoveryDocument(
           ]),
         ),
         paragraph(
-          `All servers stop, and each keeps its present files as a backup. Then each gets ${dataSizeWords(source.bytes)} of data, a much higher epoch and this server list. Unfinished runs on this cluster end.`,
+          `All servers stop, and each keeps its present files as a backup. Then each gets the data, a much higher epoch and this server list. The files have ${dataSizeWords(source.bytes)}. The copy can be much smaller: it leaves out the zeros with which ZooKeeper pads its logs. Unfinished runs on this cluster end.`,
         ),
       ),
       ...section('What clients will see', list(clientSentences(plan))),

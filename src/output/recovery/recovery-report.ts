@@ -102,7 +102,7 @@ function dataAnswer(report: ReportBody, recovery: Recovery): Answer {
 }
 
 function toDoAnswer({ run, status, failure, purpose }: RunReport, { gone }: Recovery, usual: Answer): Answer {
-  if (failure !== null || status === 'running' || purpose !== 'apply') return usual;
+  if (failure !== null || status === 'running' || status === 'stopped' || purpose !== 'apply') return usual;
   if (status === 'abandoned')
     return { text: 'Check the members', more: 'The recovery was given up or replaced.', tone: 'warn' };
   if (status !== 'finished')

@@ -65,7 +65,7 @@ describe('a step that was interrupted, and is repeated after a resume', () => {
     const frame = liveFrame({ ...view, now: begunMs + 61_000 }, { columns: 100, rows: 40 }, plainPalette);
     expect(frame.filter((line) => line.includes('stop '))).toEqual([
       '  ✘ stop     10.0.0.2  interrupted after 3.0 s',
-      '  · stop 10.0.0.2',
+      '  · stop     10.0.0.2',
     ]);
   });
 

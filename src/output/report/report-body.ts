@@ -12,6 +12,8 @@ import {
   type StageProgress,
   stepTookMs,
 } from '../../engine/journal/run-state.js';
+import { unneededWords } from '../../engine/journal/unneeded-steps.js';
+import { reboots } from '../../planner/reboots.js';
 import type { Expected } from '../../planner/plan.js';
 import { stageChange } from '../../planner/wording.js';
 import { type EnsemblePicture, pictureNow } from '../dashboard/ensemble-picture.js';
@@ -35,6 +37,8 @@ export interface WriteSamples {
   readonly bucketMs: number;
   readonly acknowledged: readonly (number | null)[];
   readonly gaps: readonly TimeSpan[];
+  /** The periods between two write probes. Absent: none. */
+  readonly absences?: readonly TimeSpan[];
 }
 
 /** What the write probe measured: in the whole run, in each stage by its number, and over time. */
@@ -69,6 +73,8 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
   const settings = settingLines(planned.stages);
   const recovery = recoveryOf(planned);
   const mesos = observedMesos(records);
+  const seenAt = state.status !== 'finished' && picture?.basis === 'last-gate' ? picture.seenAt : null;
+  const unneeded = state.stages.flatMap((stage) => stage.unneeded.map((step) => unneededWords([step])));
   const summary: ReportBody = {
     schema: 'succession.report/1',
     run: state.run,
@@ -104,6 +110,7 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
     availability: null,
     hosts: hostReports(state, picture),
     health: picture?.health ?? null,
+    ...(seenAt !== null && { healthSeenAt: timeOf(seenAt) }),
     approvals: state.approvals.map(approvalReport),
     history: historyOf(state, records),
     verifiedWrites: state.verifiedWrites && {
@@ -111,6 +118,7 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
       lost: state.verifiedWrites.members.reduce((sum, member) => sum + member.lost, 0),
     },
     deviations: state.deviations.flatMap((deviation) => eventMessage(deviation, state) ?? []),
+    ...(unneeded.length > 0 && { unneededSteps: unneeded }),
     ...(state.lost.length === 0 ? {} : { lost: { members: state.lost, commands: repairsAfter(state) } }),
     failure: state.failure,
     simulation: state.simulation && {
@@ -193,6 +201,7 @@ function stageReport(state: RunState, stage: StageProgress, figures: WriteFigure
     stage: stage.number,
     kind: planned?.kind ?? 'replace',
     method: planned !== undefined && isByReconfiguration(planned) ? 'reconfigure' : 'restart',
+    ...(planned !== undefined && reboots({ stages: [planned] }) && { reboots: true }),
     title: planned ? stageChange(planned) : `stage ${stage.number}`,
     reason: planned?.reason ?? '',
     ...(upgrade && { upgrade }),
@@ -229,7 +238,7 @@ function stageReport(state: RunState, stage: StageProgress, figures: WriteFigure
 }
 
 function availabilityOf(
-  { fromMs, bucketMs, acknowledged, gaps }: WriteSamples,
+  { fromMs, bucketMs, acknowledged, gaps, absences = [] }: WriteSamples,
   work: readonly TimedWork[],
 ): AvailabilityReport {
   const causes = causesOf(gaps, work);
@@ -242,17 +251,20 @@ function availabilityOf(
       tookMs: gap.toMs - gap.fromMs,
       cause: causes[index] ?? null,
     })),
+    ...(absences.length > 0 && {
+      absences: absences.map((span) => ({ from: timeOf(span.fromMs), to: timeOf(span.toMs) })),
+    }),
   };
 }
 
 /** Every member, and every other host that the run worked on. */
 function hostReports(state: RunState, picture: EnsemblePicture | null): RunReport['hosts'] {
-  const { plan, stages, failure } = state;
+  const { plan, stages, serversAtStop } = state;
   const reached = lastSafeEnsemble(state);
   const steps = stages.flatMap((stage) => stage.steps);
   const gate = steps.findLast(({ done }) => done !== null)?.done?.gate ?? stages[0]?.gate;
   const modes = new Map(
-    [...(gate?.servers ?? []), ...(failure?.servers ?? [])].map(({ address, mode }) => [address, mode]),
+    [...(gate?.servers ?? []), ...serversAtStop].map(({ address, mode }) => [address, mode]),
   );
   const { from, to } = plan.observers ?? noObservers;
   const observers = state.status === 'finished' ? to : from;

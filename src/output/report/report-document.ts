@@ -71,6 +71,7 @@ export function reportDocument(
         'Injected faults',
         list((report.simulation?.injected ?? []).map((line) => span('code', line))),
       ),
+      ...backupSection(report),
       ...(extent === 'full' ? referenceSections(report, maxSteps) : []),
       ...repairSection(report),
     ],
@@ -86,7 +87,6 @@ function referenceSections(report: RunReport, maxSteps: number): readonly Sectio
     ...eventsSection(report),
     ...configurationSection(report),
     ...serverListSection(report),
-    ...backupSection(report),
   );
 }
 

@@ -98,10 +98,12 @@ test('the report names the clients of removed members, and the data from before 
   };
   const report = { ...finished, purpose: 'apply', tasks: [{ ...task, ignoredBy: null, outputs }] } as const;
   const answers = Object.fromEntries(reportFacts(report).map(({ label, more }) => [label, more]));
-  expect(answers).toMatchObject({
-    Data: expect.stringContaining('/data/succession-backup/x on 10.0.0.1.') as string,
-    'To do': expect.stringContaining('10.0.1.7 is connected to no member now.') as string,
-  });
+  expect(answers['To do']).toContain('10.0.1.7 is connected to no member now.');
+  expect(answers['Data']).not.toContain('succession-backup');
+  expect([...reportText(report, plainPalette, 200)].join('')).toContain(
+    '/data/succession-backup/x on 10.0.0.1.',
+  );
+  expect(reportMarkdown({ ...report, purpose: 'rehearsal' })).not.toContain('backup');
 });
 
 const serviceOf = (report: RunReport) => reportFacts(report).find(({ label }) => label === 'Service')?.more;

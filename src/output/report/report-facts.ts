@@ -1,24 +1,24 @@
 // The answers that every reader of a report needs first: what was changed, could clients write, were writes lost, who must act.
 
-import { capital, countWords, formatList, secondsWords } from '../../model/wording.js';
+import { capital, countWords, formatList } from '../../model/wording.js';
 import { duration } from '../../model/duration.js';
-import { gapTime } from '../plan/time-wording.js';
 import { clientWords } from '../plan/wording.js';
 import { formerWords } from '../../engine/contract/connected-clients.js';
 import { isSoakRequest } from '../../engine/journal/soak-state.js';
 import { responsibleWords } from '../status/failure-text.js';
 import type { Fact } from '../text/document.js';
 import type { RunReport } from './report.js';
-import { unmeasuredWords } from '../status/health-wording.js';
+import { isCutShort, serviceAnswer } from './service-answer.js';
 import { recoveryFacts } from '../recovery/recovery-report.js';
 
 /** Four answers. One that needs attention has a tone. */
 export function reportFacts(report: RunReport): readonly Fact[] {
   if (report.recovery !== undefined) return recoveryFacts(report, report.recovery, toDoAnswer(report));
-  const service = serviceAnswer(report);
+  const change = { label: 'Change', ...changeAnswer(report) };
+  const service = { label: 'Service', ...serviceAnswer(report) };
   return [
-    { label: 'Change', ...changeAnswer(report) },
-    { label: 'Service', ...service, more: service.more + mesosWords(report) },
+    // After a stop, the first question is whether the ensemble serves.
+    ...(isCutShort(report) ? [service, change] : [change, service]),
     { label: 'Data', ...dataAnswer(report) },
     { label: 'To do', ...toDoAnswer(report) },
   ];
@@ -27,13 +27,14 @@ export function reportFacts(report: RunReport): readonly Fact[] {
 type Answer = Omit<Fact, 'label'>;
 
 function changeAnswer(report: RunReport): Answer {
-  const { status, stages, stagesPlanned, tookMs, resumes, deviations } = report;
+  const { status, stages, stagesPlanned, tookMs, resumes, deviations, unneededSteps = [] } = report;
   const done = stages.filter((stage) => stage.endedAt !== null).length;
   const steps = stages.flatMap((stage) => stage.steps).length;
   const isDone = status === 'finished';
   const version = stages.at(-1)?.upgrade?.to;
   const notes = [
     `${countWords(steps, 'step')} in ${duration(tookMs)}, one host at a time`,
+    ...unneededSteps,
     ...soakNotes(report),
     ...(isDone && version !== undefined ? [`all members run ZooKeeper ${version}`] : []),
     ...(resumes === 0 ? [] : [`resumed ${countWords(resumes, 'time')}`]),
@@ -54,77 +55,22 @@ function soakNotes({ tasks, approvals }: RunReport): readonly string[] {
   return [`${duration(watchedMs)} of that was the soak${ended}`];
 }
 
-function serviceAnswer(report: RunReport): Answer {
-  const { total, expected, health, status } = report;
-  const { unavailableMs, acknowledged } = total;
-  if (status !== 'finished' && health?.writes === 'no')
-    return {
-      text: 'Clients cannot write',
-      more: `${countWords(health.votes, 'member')} served when the run ended, and the quorum is ${health.quorum}.`,
-      tone: 'bad',
-    };
-  const measured = gapWords(report);
-  const unmeasured = unmeasuredWords(total)
-    .map((words) => ` ${capital(words)}.`)
-    .join('');
-  if (status !== 'finished' && health?.failureTolerance === 0)
-    return {
-      text: 'The next failure can stop all writes',
-      more: `${duration(unavailableMs)} without writes so far, ${measured}.${unmeasured}`,
-      tone: 'warn',
-    };
-  if (acknowledged === 0)
-    return { text: 'Not measured', more: 'The write probe has no record.', tone: 'warn' };
-  const whole = unmeasured === '' ? 'all the time' : 'whenever it was measured';
-  return {
-    text: unavailableMs === 0 ? `Clients could write ${whole}` : `${duration(unavailableMs)} without writes`,
-    more: `${capital(measured)}. The plan expected about ${secondsWords(expected.unavailableMs)} in all.${unmeasured}`,
-    ...(unavailableMs > expected.unavailableMs ? { tone: 'warn' } : {}),
-  };
-}
-
-/** How long no Mesos master led, and how exact that is. Empty if the run has not observed Mesos. */
-function mesosWords({ mesos, expected, status }: RunReport): string {
-  if (mesos === undefined) return '';
-  const { leaderlessMs, unknownMs } = mesos;
-  const steps = status === 'finished' ? 'During the steps' : 'During the finished steps';
-  const planned =
-    expected.withoutMesosLeaderMs === undefined
-      ? ''
-      : ` (the plan expected about ${gapTime(expected.withoutMesosLeaderMs)})`;
-  const seen =
-    leaderlessMs === 0
-      ? `${steps}, the run never saw Mesos without a leading master${planned}.`
-      : `${steps}, no Mesos master led for about ${duration(leaderlessMs)}${planned}.`;
-  if (unknownMs === 0) return ` ${seen}`;
-  return ` ${seen} For ${leaderlessMs === 0 ? '' : 'another '}${duration(unknownMs)} it is not known whether one led: only the gates between the actions ask Mesos.`;
-}
-
-/** `in 5 gaps, at most 1.9 s at a time`. */
-function gapWords({ total: { unavailableMs, longestGapMs }, availability }: RunReport): string {
-  const gaps = availability?.gaps.length ?? 0;
-  if (unavailableMs === 0) return `at most ${duration(longestGapMs)} between two writes`;
-  return `${gaps > 0 ? `in ${countWords(gaps, 'gap')}, ` : ''}at most ${duration(longestGapMs)} at a time`;
-}
-
-function dataAnswer({ run, purpose, verifiedWrites, total, tasks }: RunReport): Answer {
-  // The servers of a rehearsal are deleted with their backups.
-  const backup = purpose === 'apply' ? backupWords(run, tasks) : '';
+function dataAnswer({ verifiedWrites, total }: RunReport): Answer {
   if (verifiedWrites === null)
     return {
       text: 'Not verified yet',
-      more: `${countWords(total.acknowledged, 'write')} acknowledged. The run looks them up on every member at its end.${backup}`,
+      more: `${countWords(total.acknowledged, 'write')} acknowledged. The run looks them up on every member at its end.`,
     };
   const { lost, acknowledged, members } = verifiedWrites;
   if (lost > 0)
     return {
       text: `${lost} of ${countWords(acknowledged, 'acknowledged write')} lost`,
-      more: `Keep every disk, also of removed members.${backup}`,
+      more: 'Keep every disk, also of removed members.',
       tone: 'bad',
     };
   return {
     text: 'No write lost',
-    more: `${countWords(acknowledged, 'acknowledged write')} looked up on ${countWords(members.length, 'member')}.${backup}`,
+    more: `${countWords(acknowledged, 'acknowledged write')} looked up on ${countWords(members.length, 'member')}.`,
   };
 }
 
@@ -139,9 +85,15 @@ function toDoAnswer(report: RunReport): Answer {
   switch (status) {
     case 'running':
       return { text: 'Nothing', more: `The run continues. Watch it with succession watch ${run}.` };
+    // A terminal prints the failure itself, below the report.
+    case 'stopped':
+      return {
+        text: 'Correct the cause',
+        more: 'The failure and the next commands are below.',
+        tone: 'warn',
+      };
     case 'paused':
     case 'interrupted':
-    case 'stopped':
       return {
         text: 'Continue the run',
         more: `succession resume ${run}, or succession rollback ${run}.`,
@@ -210,13 +162,4 @@ function formerClientsWords(tasks: RunReport['tasks']): string {
     .filter(({ clients }) => clients.length > 0)
     .map((server) => ` ${capital(formerWords(server))}.`)
     .join('');
-}
-
-/** ` The data from before the run is in /var/lib/zookeeper/succession-backup/RUN on zk1, and on 2 other members.` */
-function backupWords(run: string, tasks: RunReport['tasks']): string {
-  const [first, ...others] =
-    tasks.findLast(({ outputs }) => outputs.backups !== undefined)?.outputs.backups ?? [];
-  if (first === undefined) return '';
-  const more = others.length === 0 ? '' : `, and on ${countWords(others.length, 'other member')}`;
-  return ` The data from before the run is in ${first.folder} on ${first.host}${more}. To restore it: succession recover --from-backup ${run}.`;
 }

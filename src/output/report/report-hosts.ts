@@ -1,12 +1,13 @@
 // What the run did on each host, and how the host was at the end: one row for each, as in Ansible's recap.
 
-import { countWords } from '../../model/wording.js';
+import { clock, countWords } from '../../model/wording.js';
 import { duration } from '../../model/duration.js';
 import { type Inline, type Section, section, span, table } from '../text/document.js';
+import { reportedVerb } from './timed-work.js';
 import type { HostReport, RunReport, StepReport } from './report.js';
 
 /** In the order of ids. An outgoing member comes before the new one with its id. */
-export function hostsSection({ hosts, stages, recovery }: RunReport): readonly Section[] {
+export function hostsSection({ hosts, stages, recovery, healthSeenAt }: RunReport): readonly Section[] {
   const steps = stages.flatMap((stage) => stage.steps);
   const rows = hosts.toSorted(
     (a, b) => a.id - b.id || Number(a.idBefore === null) - Number(b.idBefore === null),
@@ -14,11 +15,17 @@ export function hostsSection({ hosts, stages, recovery }: RunReport): readonly S
   const [recap] = section(
     'Hosts',
     table(
-      ['id', 'host', 'steps', 'took', 'result'],
+      [
+        'id',
+        'host',
+        'steps',
+        'took',
+        healthSeenAt === undefined ? 'result' : `as seen at ${clock(healthSeenAt)} UTC`,
+      ],
       rows.map((host) => [
         host.id,
         host.address,
-        stepsWords(host),
+        stepsWords(host, stages),
         host.tookMs === 0 ? '-' : duration(host.tookMs),
         recovery?.gone.includes(host.address) === true
           ? 'gone'
@@ -33,13 +40,14 @@ export function hostsSection({ hosts, stages, recovery }: RunReport): readonly S
 }
 
 /** `4 updates, stop, fence`. */
-function stepsWords({ steps }: HostReport): string {
+function stepsWords({ steps }: HostReport, stages: RunReport['stages']): string {
   const kinds = [...new Set(steps.map(({ kind }) => kind))];
   return (
     kinds
       .map((kind) => {
         const count = steps.filter((step) => step.kind === kind).length;
-        return count === 1 ? kind : countWords(count, kind);
+        const verb = reportedVerb(kind, stages);
+        return count === 1 ? verb : countWords(count, verb);
       })
       .join(', ') || '-'
   );

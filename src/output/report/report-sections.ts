@@ -16,7 +16,7 @@ import {
 import { hostText } from '../text/exact-text.js';
 import { duration } from '../../model/duration.js';
 import type { ReportBody } from './report.js';
-import { timedWork } from './timed-work.js';
+import { reportedVerb, timedWork } from './timed-work.js';
 import type { RunReport, StepReport, TaskReport, WriteFigures } from './report.js';
 
 /** A row for each stage, and one for the whole run. */
@@ -167,7 +167,7 @@ export function stepsSection({ stages, run }: RunReport, maxSteps: number): read
       ['step', 'action', 'host', 'started', 'took', 'result', 'tolerated', 'why'],
       all.map((step) => [
         step.id,
-        step.kind,
+        reportedVerb(step.kind, stages),
         step.host,
         clock(step.startedAt),
         step.tookMs === null ? '-' : duration(step.tookMs),
@@ -178,7 +178,7 @@ export function stepsSection({ stages, run }: RunReport, maxSteps: number): read
     ),
     evidenceBlock(
       all.map((step) => ({
-        text: `${step.id} ${step.kind} ${step.host}`,
+        text: `${step.id} ${reportedVerb(step.kind, stages)} ${step.host}`,
         more: stepEvidence(step).map(hostText),
       })),
     ),

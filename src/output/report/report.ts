@@ -54,6 +54,8 @@ const stage = z.object({
   stage: z.int().min(1),
   kind: stageKindSchema,
   method: z.enum(['restart', 'reconfigure']),
+  /** Whether its steps `restart` reboot their hosts. Absent: no. */
+  reboots: z.literal(true).optional(),
   /** `replace 10.10.0.158 by 10.10.0.230, id 2`. */
   title: z.string(),
   reason: z.string(),
@@ -91,6 +93,11 @@ const availability = z.object({
   acknowledged: z.array(count.nullable()).readonly(),
   /** Gaps longer than 500 ms. `cause`: id of the step or task; null: between them. */
   gaps: z.array(z.object({ at: time, tookMs: ms, cause: z.string().nullable() })).readonly(),
+  /** The periods of `absentMs` that are longer than 500 ms. Absent: none. */
+  absences: z
+    .array(z.object({ from: time, to: time }))
+    .readonly()
+    .optional(),
 });
 
 const host = z.object({
@@ -165,6 +172,8 @@ export const reportSchema = z.object({
   hosts: z.array(host).readonly(),
   /** The ensemble as it was seen last; null: it was not seen. */
   health: health.nullable(),
+  /** The time of the gate that saw `health` and the roles of `hosts`. Absent: they are those at the end of the run. */
+  healthSeenAt: time.optional(),
   approvals: z
     .array(
       z.object({
@@ -187,6 +196,8 @@ export const reportSchema = z.object({
     })
     .nullable(),
   deviations: strings,
+  /** Planned steps that the run has left out, such as `fence zk2: already done`. Absent: none. */
+  unneededSteps: strings.optional(),
   /** The servers that the operator gave up during the run, and the commands that follow from that. Absent: none. */
   lost: z
     .object({

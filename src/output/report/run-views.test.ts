@@ -46,7 +46,7 @@ describe('views of a run', () => {
       state: 'wait',
       seen: '2 of 3 (10.0.0.25 missing)',
       failureCode: null,
-      about: [],
+      about: ['10.0.0.25'],
     } as const;
     const gate = {
       conditions: [condition],
@@ -113,7 +113,9 @@ describe('views of a run', () => {
     };
     const frame = liveFrame(view, { ...window, columns: 34 }, plainPalette);
     expect(Math.max(...frame.map((line) => line.length))).toBeLessThanOrEqual(34);
-    expect(frame.join(' ').replaceAll(/ +/g, ' ')).toContain('held 0 ms of 6.0 s, 2.1 s of 2 min 00 s');
+    expect(frame.join(' ').replaceAll(/ +/g, ' ')).toContain(
+      '2 of 3 (10.0.0.25 missing) (2.1 s of at most 2 min 00 s).',
+    );
     const coloured = liveFrame(view, { ...window, columns: 34 }, colourPalette).map((line) =>
       stripVTControlCharacters(line),
     );

@@ -29,7 +29,9 @@ export function timedWork({
     return { id, label, fromMs, toMs: tookMs === null ? openMs : fromMs + tookMs };
   };
   return [
-    ...stages.flatMap((stage) => stage.steps).map((step) => timed(step, `${step.kind} ${step.host}`)),
+    ...stages
+      .flatMap((stage) => stage.steps)
+      .map((step) => timed(step, `${reportedVerb(step.kind, stages)} ${step.host}`)),
     ...tasks.map((task) => timed(task, task.sentence)),
   ];
 }
@@ -58,3 +60,8 @@ export function causesOf(gaps: readonly TimeSpan[], work: readonly TimedWork[]):
 }
 
 const gapsPerGroup = 32;
+
+/** The word for a kind of step. A reboot shares its plan with no other work, so the first stage decides. */
+export function reportedVerb(kind: string, [first]: ReportBody['stages']): string {
+  return kind === 'restart' && first?.reboots === true ? 'reboot' : kind;
+}
