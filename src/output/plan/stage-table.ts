@@ -8,21 +8,27 @@ import { stageChange } from '../../planner/wording.js';
 import { restartWorkOf, stageOf } from '../../planner/work/stage-work.js';
 import { type Block, span, table } from '../text/document.js';
 
-/** One row for each stage, and one for the members that stay. Stages after `maxRows` are only counted. */
+/** One row for each stage, and one for the members that stay. Stages after `maxRows` share one row. */
 export function stageTable(plan: Plan, head: string = 'change', maxRows: number = Infinity): Block {
   const { stages } = plan;
   const shown = stages.length > maxRows ? stages.slice(0, maxRows - 1) : stages;
-  const more = stages.length - shown.length;
+  const more = stages.slice(shown.length);
   const staying = stages.length < maxRows ? untouched(plan) : [];
   const stay = `${formatList(staying)} ${staying.length === 1 ? 'stays, with its id' : 'stay, with their ids'} and data`;
   return table(
     ['stage', head],
     [
       ...shown.map((stage) => [String(stage.number), stageWords(plan, stage)]),
-      ...(more > 0 ? [['…', `${more} more stages`]] : []),
+      ...(more.length > 0 ? [['…', laterWords(more)]] : []),
       ...(staying.length > 0 ? [['-', span('dim', stay)]] : []),
     ],
   );
+}
+
+/** For replacements, the order of the outgoing members is what the reader must know. */
+function laterWords(stages: readonly Stage[]): string {
+  if (stages.some(({ kind }) => kind !== 'replace')) return `${stages.length} more stages`;
+  return `then replace ${formatList(stages.flatMap(({ from, ensemble }) => missingFrom(ensemble, from)))}`;
 }
 
 /** The members that keep their id and their data, and that no row names. */
