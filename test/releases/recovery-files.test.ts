@@ -7,14 +7,13 @@ import { expect, test } from 'vitest';
 import * as z from 'zod';
 import { reportSchema } from '../../src/output/report/report.js';
 import {
+  acceptedBy,
   checkout,
   jsonOf,
   publishedSchema,
   releases,
-  samplePath,
   scratchFolder,
   succession,
-  unpack,
 } from './samples.js';
 
 const folder = join(checkout, 'test/fixtures/recovery');
@@ -50,10 +49,8 @@ test('`verify` refuses its plan', async () => {
 });
 
 test.each(releases)('the schemas of release %s refuse both files', (release) => {
-  const schemas = join(unpack(samplePath(release, 'schemas.tar.gz')), 'schemas');
-  const accepts = (name: string, value: unknown): boolean =>
-    // oxlint-disable-next-line typescript/no-unsafe-argument -- `fromJSONSchema` refuses what is no schema
-    z.fromJSONSchema(JSON.parse(readFileSync(join(schemas, `${name}.json`), 'utf8'))).safeParse(value)
-      .success;
-  expect([accepts('plan', plan), accepts('journal-record', records[0])]).toEqual([false, false]);
+  expect([acceptedBy(release, 'plan', plan), acceptedBy(release, 'journal-record', records[0])]).toEqual([
+    false,
+    false,
+  ]);
 });

@@ -102,3 +102,10 @@ export function valuesOf(value: unknown, path = ''): readonly string[] {
     `${path} = ${typeof value === 'string' && value.includes(' ') ? 'a sentence' : JSON.stringify(value)}`,
   ];
 }
+
+/** Whether the JSON Schema of this name, as that release has published it, accepts the value. */
+export function acceptedBy(release: (typeof releases)[number], name: string, value: unknown): boolean {
+  const file = join(unpack(samplePath(release, 'schemas.tar.gz')), 'schemas', `${name}.json`);
+  // oxlint-disable-next-line typescript/no-unsafe-argument -- `fromJSONSchema` refuses what is no schema
+  return z.fromJSONSchema(JSON.parse(readFileSync(file, 'utf8'))).safeParse(value).success;
+}

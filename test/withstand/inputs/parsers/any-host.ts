@@ -53,6 +53,8 @@ export const hostParsers: readonly Parser[] = [
     files: [
       'platforms/hosts/run-script',
       'platforms/hosts/blocked-ports',
+      'platforms/reboot/reboot-faults',
+      'platforms/reboot/reboot-host',
       ...inZookeeper(
         'backup/backup-task',
         'discover/aliases',
