@@ -4,6 +4,7 @@ import { type Command, Option } from 'commander';
 import { visible } from '../model/visible.js';
 import { badInput } from '../operations/problem.js';
 import { EnvironmentCommand } from './options/environment-command.js';
+import { refuseStrayHosts } from './options/meant-command.js';
 import { commandContext, type Program, type GlobalOptions, type Terminal } from './terminal/terminal.js';
 import { commit, version } from '../operations/version.js';
 
@@ -91,12 +92,9 @@ export async function buildProgram(
     .configureOutput({ writeOut: terminal.out, writeErr: terminal.err })
     .example(
       'Plan a change; this touches no server',
-      'succession plan --current 10.0.0.1,10.0.0.2,10.0.0.3 --replace 10.0.0.2=10.0.0.25',
+      'succession plan --current zk1,zk2,zk3 --replace zk2=zk4',
     )
-    .example(
-      'Plan and run a change of the cluster in succession.yaml',
-      'succession apply --replace 10.0.0.2=10.0.0.25',
-    )
+    .example('Plan and run a change of the cluster in succession.yaml', 'succession apply --replace zk2=zk4')
     .note(
       `Exit status:
   0  done, or the plan is safe
@@ -118,6 +116,7 @@ export async function buildProgram(
       hidden: true,
     });
   program.hook('preAction', (_, command) => refuseControlCharacters(command));
+  program.hook('preSubcommand', (_, command) => refuseStrayHosts(command, program.args.slice(1)));
   return prepare(program);
 }
 

@@ -4,7 +4,8 @@ import { type IncomingMessage, request } from 'node:http';
 import { isIP } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
-import * as z from 'zod';
+import type * as z from 'zod';
+import { faultSummary } from '../model/schema-faults.js';
 import { type Limit, withLimit } from '../time/limit.js';
 import { directConnector, type NoLink, type Connector } from './connector.js';
 import { type SecureClient, withTls } from './socket.js';
@@ -94,10 +95,11 @@ export function statusFault(status: number): HttpAnswer<never> | null {
 /** Parses the body of a response. */
 export function parseBody<T>(text: string, schema: z.ZodType<T>): HttpAnswer<T> {
   try {
-    const parsed = schema.safeParse(JSON.parse(text));
+    const body: unknown = JSON.parse(text);
+    const parsed = schema.safeParse(body);
     return parsed.success
       ? { kind: 'answered', value: parsed.data }
-      : { kind: 'unreadable', reason: z.prettifyError(parsed.error).replaceAll('\n', ' ').slice(0, 300) };
+      : { kind: 'unreadable', reason: faultSummary(schema, body, 'the answer') };
   } catch {
     return { kind: 'unreadable', reason: 'the answer is not JSON' };
   }

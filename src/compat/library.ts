@@ -4,6 +4,7 @@
 // Plans and journal records are JSON documents. They are accepted with the former names, and always returned
 // with today's.
 
+import { schemaFaults, valueBy } from '../model/schema-faults.js';
 import { open } from 'node:fs/promises';
 import { eventMessage } from '../engine/journal/event-registry.js';
 import type { JournalRecord } from '../engine/journal/events.js';
@@ -72,11 +73,13 @@ export function checkPlan(given: Plan): readonly string[] {
   if (!isEarlierPlan(given)) return check(given);
   const parsed = planSchema.safeParse(currentPlan(given));
   if (parsed.success) return check(parsed.data);
-  return parsed.error.issues.map(({ path, message }) => `${path.join('.')}: ${message}`);
+  return schemaFaults(planSchema, currentPlan(given)).map(
+    ({ path, message }) => `${path.join('.')}: ${message}`,
+  );
 }
 
 function converted(given: Plan): Plan {
-  return isEarlierPlan(given) ? planSchema.parse(currentPlan(given)) : given;
+  return isEarlierPlan(given) ? valueBy(planSchema, currentPlan(given), 'The plan') : given;
 }
 
 type MeasuredStep = MeasuredTimes['steps']['update'];

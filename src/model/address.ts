@@ -47,7 +47,11 @@ function nameFault(text: string, kind: AddressKind, place: string): Fault | unde
   if (kind === 'ip-or-host-name' && !/^[\d.]*$/.test(text)) {
     return isHostName(text)
       ? undefined
-      : malformed(place, `'${text}' is neither an IP address nor a host name.`);
+      : {
+          ...malformed(place, `'${text}' is neither an IP address nor a host name.`),
+          remedy:
+            'Write a name of letters, digits, dashes and dots, such as zk1.example.org, or an IP address.',
+        };
   }
   const fault = malformed(place, `'${text}' is not an IPv4 address.`);
   if (kind === 'ip-or-host-name' || !isHostName(text)) return fault;

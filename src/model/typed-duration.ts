@@ -11,7 +11,7 @@ const maxLength = 40;
 
 /** The duration in whole ms, or null if the text is none. Every number but 0 needs a unit. */
 export function parseDuration(typed: string): number | null {
-  const text = typed.trim().toLowerCase();
+  const text = typed.trim().toLowerCase().replaceAll(/\s/g, ' ');
   if (text === '0') return 0;
   if (text === '' || text.length > maxLength) return null;
   let [totalMs, read] = [0, 0];
@@ -22,6 +22,12 @@ export function parseDuration(typed: string): number | null {
     read += whole.length;
   }
   return read === text.length ? Math.round(totalMs) : null;
+}
+
+/** The value of a key or an option that counts in ms: `500`, `500ms`, or a duration such as `15m`. Null: none of these. */
+export function millisecondsIn(typed: string): number | null {
+  const digits = /^(\d{1,15})\s?(?:ms)?$/i.exec(typed.trim())?.[1];
+  return digits === undefined ? parseDuration(typed) : Number(digits);
 }
 
 /** A duration that somebody has chosen, without rounding: `60 min`, `90 s`, `2 h`. */

@@ -6,14 +6,14 @@ import { within, withTransport } from './cluster/cluster.js';
 import { clusterFile, readCluster } from './cluster/cluster-file.js';
 import { commonFields, lineSchema, operate } from './operate.js';
 import type { Operator } from './operator.js';
-import { addresses } from './planning/change-request.js';
+import { addresses, hostsList } from './planning/typed-hosts.js';
 import { badInput, type Failed } from './problem.js';
 
 const requestSchema = z.strictObject({
   ...commonFields,
   cluster: lineSchema.optional(),
   /** The masters to search for. Empty: all. */
-  masters: z.array(lineSchema).readonly(),
+  masters: hostsList,
 });
 
 /** For hundreds of hosts, sixteen at a time. */

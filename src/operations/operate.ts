@@ -1,6 +1,7 @@
 // What all operations share: the request is checked, connections are closed, and problems become results.
 
 import * as z from 'zod';
+import { faultWords, schemaFaults } from '../model/schema-faults.js';
 import { joinLines } from '../model/visible.js';
 import { plainPalette } from '../output/text/palette.js';
 import { type TunnelNotice, withConnections } from '../platforms/connections.js';
@@ -12,7 +13,7 @@ import { badInput, type Failed, refuseIfAborted } from './problem.js';
 import { defaultHome, defaultOperatorName } from './state-folder.js';
 
 /** Text of a request. It reaches journals and scripts that are read line by line. */
-export const lineSchema = z.string().regex(/^\P{Cc}*$/u, 'It contains a control character');
+export const lineSchema = z.string().regex(/^\P{Cc}*$/u, 'contains a control character');
 
 /** The fields of every request. */
 export const commonFields = {
@@ -72,8 +73,8 @@ export async function operate<Request extends z.output<z.ZodObject<typeof common
 function parseRequest<Request>(schema: z.ZodType<Request>, given: unknown): Request {
   const parsed = schema.safeParse(given);
   if (parsed.success) return parsed.data;
-  const faults = z.prettifyError(parsed.error).split('\n');
-  throw badInput('The request is not valid:', ...faults.map((line) => `  ${line}`));
+  const faults = schemaFaults(schema, given).map((fault) => `  ${faultWords(fault, 'It')}.`);
+  throw badInput('The request is not valid:', ...faults);
 }
 
 /** The context of an operation. Without `home` it has the default state folder. */

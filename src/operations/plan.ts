@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { foundClusterFile, readCluster } from './cluster/cluster-file.js';
 import { commonFields, lineSchema, operate } from './operate.js';
 import type { Operator, Planned } from './operator.js';
-import { changeFields, memberFields } from './planning/change-request.js';
+import { changeFields, memberFields, platformFor } from './planning/change-request.js';
 import { planLive } from './planning/live-plan.js';
 import { inputSchema } from './planning/plan-file.js';
 import { badInput, type Failed } from './problem.js';
@@ -17,7 +17,7 @@ const requestSchema = z.strictObject({
   ...soakField,
   /** The cluster file. Default, unless `current` or `ensemble` lists the members: `succession.yaml`. */
   cluster: lineSchema.optional(),
-  /** `genconf/config.yaml` of DC/OS, to compare its master list with the members. */
+  /** `genconf/config.yaml` of DC/OS, to compare its master list with the members. Without other members, it names them. */
   configuration: inputSchema.optional(),
 });
 
@@ -37,7 +37,16 @@ export function plan(options: PlanOptions, operator: Operator = {}): Promise<Pla
       );
     const file = listsMembers ? undefined : (request.cluster ?? foundClusterFile(context));
     const named = file === undefined ? null : { file, cluster: await readCluster(file, context.signal) };
-    const { planned } = await planLive(context, request, named, 'plan', request.configuration);
+    const { configuration } = request;
+    // The module needs the YAML parser, and `plan` without a cluster starts faster without it.
+    const current =
+      named === null && !listsMembers && configuration !== undefined
+        ? (
+            await (await import('./planning/matching-master-list.js')).configuredMasters(configuration)
+          ).addresses.join()
+        : request.current;
+    const change = { ...request, current, platform: platformFor(request) };
+    const { planned } = await planLive(context, change, named, 'plan', configuration);
     return { ...planned, plan: withSoak(planned.plan, soakMs) };
   });
 }

@@ -6,6 +6,7 @@ import { confirmedRisks } from '../planner/confirmed-risks.js';
 import { clusterFile, readCluster } from './cluster/cluster-file.js';
 import { commonFields, lineSchema, operate } from './operate.js';
 import type { Operator, Planned } from './operator.js';
+import { namesOf } from './planning/full-names.js';
 import type { Failed } from './problem.js';
 import { localHistory } from './recovery/local-history.js';
 import { planRecovery } from './recovery/plan-recovery.js';
@@ -36,9 +37,14 @@ export type RecoverOutcome = RunOutcome | Planned | Declined | Failed;
  */
 export function recover(options: RecoverOptions, operator: Operator = {}): Promise<RecoverOutcome> {
   return operate(requestSchema, options, operator, async (context, fields): Promise<RecoverOutcome> => {
-    const wanted = { ...lostHostsOf(fields), source: sourceOf(fields), takesOver: fields.takeOver };
     const file = clusterFile(context, fields.cluster);
     const described = await readCluster(file, context.signal);
+    const names = namesOf(described);
+    const wanted = {
+      ...lostHostsOf(fields, names),
+      source: sourceOf(fields, names),
+      takesOver: fields.takeOver,
+    };
     const history = await localHistory(context.home, described.name);
     const { cluster, plan, notes } = await planRecovery(
       context,

@@ -5,15 +5,19 @@ import { isDeepStrictEqual } from 'node:util';
 import { randomUUID } from 'node:crypto';
 import { basename, dirname, join } from 'node:path';
 import { type Document, isNode, type LineCounter } from 'yaml';
-import * as z from 'zod';
+import type * as z from 'zod';
 import { type Checked, refuse } from '../model/fault.js';
+import { withPlainBlanks } from '../model/saved-text.js';
+import { faultWords, schemaFaults } from '../model/schema-faults.js';
+import { decodedText } from './decoded-text.js';
+import { type HostPlaces, valueAt, withPlainHosts } from './plain-hosts.js';
 import { replaceList } from './yaml-list.js';
 import { readYaml } from './yaml-text.js';
 
 /** The text of a cluster file. An unreadable file is a fault like any other. */
 export async function readDocument(path: string): Promise<Checked<string>> {
   try {
-    return { ok: true, value: await readText(path) };
+    return { ok: true, value: textOf(await readFile(path)) };
   } catch (error) {
     const message = `The cluster file can't be read: ${error instanceof Error ? error.message : String(error)}.`;
     return refuse({
@@ -26,12 +30,11 @@ export async function readDocument(path: string): Promise<Checked<string>> {
 }
 
 /** A byte order mark stays in the text, so that an edit does not remove it. */
-async function readText(path: string): Promise<string> {
-  const bytes = await readFile(path);
+function textOf(bytes: Uint8Array): string {
   try {
-    const text = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
+    const text = decodedText(bytes, 'strict');
     if (text.includes('\0')) throw new Error('a NUL character');
-    return text;
+    return withPlainBlanks(text, 'layout');
   } catch (error) {
     throw new Error('it is not UTF-8 text', { cause: error });
   }
@@ -46,6 +49,7 @@ export function parseClusterDocument<T>(
   text: string,
   fileName: string,
   schema: z.ZodType<T>,
+  hosts: HostPlaces,
   example: string,
 ): Checked<T> {
   const yaml = readYaml(text);
@@ -58,17 +62,24 @@ export function parseClusterDocument<T>(
     }));
     return { ok: false, faults };
   }
-  const { document, lines, content } = yaml;
+  const { content, faults: hostFaults } = withPlainHosts(yaml.content, hosts);
   // One document: compiling its parser would take longer.
   const parsed = schema.safeParse(content, { jitless: true });
-  if (parsed.success) return { ok: true, value: parsed.data };
-  const { issues } = parsed.error;
-  const wrongKind = issues.filter(({ path }) => path[0] === 'schema');
+  if (parsed.success && hostFaults.length === 0) return { ok: true, value: parsed.data };
+  const others = parsed.success ? [] : schemaFaults(schema, content);
+  const wrongKind = others.filter(({ path }) => path[0] === 'schema');
   // A file of another kind breaks every rule, and only the first one helps.
-  const faults = (wrongKind.length > 0 ? wrongKind : issues).map((issue) => ({
+  const found =
+    wrongKind.length > 0
+      ? wrongKind
+      : [
+          ...hostFaults,
+          ...others.filter(({ path }) => !hostFaults.some((fault) => fault.path[0] === path[0])),
+        ];
+  const faults = found.map((fault) => ({
     rule: 'cluster-file',
-    place: `${fileName}:${lineOf(document, lines, issue.path)}`,
-    message: `${issue.path.length === 0 ? 'The document' : `'${issue.path.join('.')}'`}: ${issue.message}`,
+    place: `${fileName}:${lineOf(yaml.document, yaml.lines, fault.path)}`,
+    message: `${faultWords(fault, 'The document')}.`,
     remedy: `Correct it. ${example}`,
   }));
   return { ok: false, faults };
@@ -89,9 +100,9 @@ export async function editDocument(
   edit: (text: string) => Checked<string>,
 ): Promise<Checked<string>> {
   try {
-    const before = await readText(path);
-    const edited = edit(before);
-    if (edited.ok) await replaceFile(path, before, edited.value);
+    const before = await readFile(path);
+    const edited = edit(textOf(before));
+    if (edited.ok) await replaceFile(path, before.toString('utf8'), edited.value);
     return edited;
   } catch (error) {
     return cannotEdit(path, error instanceof Error ? error.message : String(error));
@@ -100,17 +111,25 @@ export async function editDocument(
 
 /**
  * Writes `items` as the list of members, one a line. Every other byte stays. Parses the result: it can differ
- * from the old document only by `value` under `key`.
+ * from the old document only by `value` under `key`. `login` is `USER@` if the file names its user only in front
+ * of hosts, and otherwise empty.
  */
 export function replaceMembers<Cluster extends object>(
   text: string,
   fileName: string,
-  { key, items, value }: { readonly key: string; readonly items: readonly string[]; readonly value: unknown },
+  {
+    key,
+    items,
+    value,
+  }: { readonly key: string; readonly items: (login: string) => readonly string[]; readonly value: unknown },
   parse: (text: string, fileName: string) => Checked<Cluster>,
 ): Checked<string> {
   const before = parse(text, fileName);
   if (!before.ok) return before;
-  const edited = replaceList(text, key, items);
+  const yaml = readYaml(text);
+  const user = valueAt(before.value, ['ssh', 'user']);
+  const hasKey = yaml.kind === 'read' && yaml.document.hasIn(['ssh', 'user']);
+  const edited = replaceList(text, key, items(typeof user === 'string' && !hasKey ? `${user}@` : ''));
   if (edited === null) return cannotEdit(fileName, `the file has no list \`${key}\``);
   const after = parse(edited, fileName);
   return after.ok && isDeepStrictEqual(after.value, { ...before.value, [key]: value })

@@ -2,6 +2,7 @@
 
 import * as z from 'zod';
 import { type AddressKind, parseAddress } from '../model/address.js';
+import { hostFaultWords } from './plain-hosts.js';
 
 /** The name of a cluster. */
 export const clusterName = z
@@ -13,8 +14,7 @@ export function addressSchema(kind: AddressKind) {
   return z.string().transform((text, context) => {
     const checked = parseAddress(text, kind, 'address');
     if (checked.ok) return checked.value;
-    for (const { message, remedy } of checked.faults)
-      context.addIssue({ code: 'custom', message: `${message} ${remedy}` });
+    for (const fault of checked.faults) context.addIssue({ code: 'custom', message: hostFaultWords(fault) });
     return z.NEVER;
   });
 }

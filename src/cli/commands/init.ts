@@ -1,5 +1,7 @@
 import { writeFile } from 'node:fs/promises';
+import { dirname } from 'node:path';
 import { type Command, Option } from 'commander';
+import { shellWord } from '../../model/shell-word.js';
 import { isHealthy, readStatus } from '../../operations/cluster/read-status.js';
 import { badInput } from '../../operations/problem.js';
 import { statusDocument } from '../../output/status/status.js';
@@ -24,7 +26,7 @@ export function initCommand(program: Program): Command {
     .description(
       'Write a cluster file. For ZooKeeper, read everything from the members. For DC/OS, read the genconf folder.',
     )
-    .argument('[hosts...]', 'one or more members of a ZooKeeper ensemble')
+    .argument('[hosts...]', 'one or more members of a ZooKeeper ensemble, as HOST or USER@HOST')
     .option('--name <name>', 'name of the ensemble; default: from the names of its members')
     .option('--zoo-cfg <file>', 'zoo.cfg of the member, if several servers run on its host')
     .option('--genconf <folder>', 'genconf folder of DC/OS on this machine')
@@ -51,6 +53,12 @@ export function initCommand(program: Program): Command {
         throw badInput(
           'For ZooKeeper, name a member: succession init HOST',
           'For DC/OS, name the genconf folder: succession init --genconf FOLDER, or --bootstrap ADDRESS --directory FOLDER',
+        );
+      const configuration = hosts.find((word) => /(?:^|\/)(?:config\.yaml|genconf\/?)$/.test(word));
+      if (configuration !== undefined)
+        throw badInput(
+          `${configuration} is no host. For a DC/OS cluster, use:`,
+          `  succession init --genconf ${shellWord(configuration.endsWith('.yaml') ? dirname(configuration) : configuration)}`,
         );
       await withCommandConnections(context, async () =>
         isDcos

@@ -13,15 +13,16 @@ import {
   waitServing,
 } from '../../lab/processes/lab.js';
 import { addressesIn, idOf } from '../../model/ensemble.js';
-import { addresses, currentEnsemble } from '../../operations/planning/change-request.js';
+import { currentEnsemble, platformFor } from '../../operations/planning/change-request.js';
+import { addresses } from '../../operations/planning/typed-hosts.js';
 import { badInput } from '../../operations/problem.js';
 import { paragraph, table, verbatim } from '../../output/text/document.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { quote } from '../../remote/quote.js';
 import { deadline } from '../../operations/cluster/cluster.js';
 import { exitStatus } from '../exit-status.js';
-import { type ChangeOptions, platformOption, repeatable } from '../options/change-options.js';
-import { EnvironmentCommand, integer } from '../options/environment-command.js';
+import { type ChangeOptions, hostsValue, platformOption, repeatable } from '../options/change-options.js';
+import { EnvironmentCommand, timeInMs } from '../options/environment-command.js';
 import { distributionFor, newLab } from '../../operations/rehearsal/rehearsal-lab.js';
 import { makeStateFolder } from '../../operations/state-folder.js';
 import { printResult, viewsOf } from '../terminal/print-result.js';
@@ -70,11 +71,11 @@ function labFolder({ home }: CommandContext, { lab }: LabOption): string {
 function up(program: Program): Command {
   return labPart('up', 'Start an ensemble and write its cluster file.')
     .addOption(platformOption())
-    .option('--current <A,B,C>', 'members')
-    .option('--ensemble <1:A,2:B>', 'members with their server ids')
+    .option('--current <A,B,C>', 'members', hostsValue)
+    .option('--ensemble <1:A,2:B>', 'members with their server ids', hostsValue)
     .addOption(repeatable('--spare <A>', 'empty host for a new member'))
     .option('--zookeeper <version>', 'ZooKeeper version, such as 3.4.8, 3.8 or 3.9')
-    .option('--tick <ms>', 'tickTime of the servers', integer(1), 2000)
+    .option('--tick <ms>', 'tickTime of the servers', timeInMs, 2000)
     .option('--reconfig', 'set reconfigEnabled=true')
     .example(
       'Start the ZooKeeper of DC/OS 1.9',
@@ -85,8 +86,9 @@ function up(program: Program): Command {
       const context = program.context(command);
       const directory = labFolder(context, options);
       const distribution = await distributionFor(options.zookeeper ?? null);
-      const ensemble = currentEnsemble(options);
-      const { idPolicy, addressKind } = traitsOf(options.platform);
+      const platform = platformFor(options);
+      const ensemble = currentEnsemble({ ...options, platform });
+      const { idPolicy, addressKind } = traitsOf(platform);
       const spares = addresses(options.spare, addressKind, '--spare');
       makeStateFolder(directory);
       const { lab } = await newLab({
@@ -131,7 +133,7 @@ function printStatus(context: CommandContext, found: LabStatus): void {
     id ?? '-',
     address,
     standIn,
-    mode ?? (running ? 'not serving' : 'stopped'),
+    mode ?? (running ? 'not serving' : id === null ? 'not a member' : 'stopped'),
   ]);
   const shell =
     found.kind === 'up'

@@ -1,6 +1,8 @@
 import type { Command } from 'commander';
+import { addressesIn } from '../../model/ensemble.js';
 import { plan as planChange } from '../../operations/plan.js';
 import { exitStatus } from '../exit-status.js';
+import { assumedPlatformLines } from '../options/assumed-platform.js';
 import {
   changeFieldsOf,
   type ChangeOptions,
@@ -26,7 +28,7 @@ export function planCommand(program: Program): Command {
   return withChangeOptions(new EnvironmentCommand('plan'))
     .description('Plan a change: the steps, their reasons and their risks. Planning changes nothing.')
     .addOption(clusterOption())
-    .option('--configuration <file>', 'genconf/config.yaml, to compare its master list with the members')
+    .option('--configuration <file>', 'genconf/config.yaml; names the members, or is compared with them')
     .addOption(soakOption())
     .addOption(detailsOption())
     .common(
@@ -78,11 +80,20 @@ export function planCommand(program: Program): Command {
         ensemble,
         soak: options.soak,
       };
-      const { kind, plan, ...about } = unlessFailed(
-        context,
-        await planChange(request, terminalOperator(context)),
-      );
-      await printPlan(context, plan, { ...about, next: commandAfterPlan(plan, command, !listsMembers) });
+      const outcome = await planChange(request, terminalOperator(context));
+      const assumption = assumedPlatformLines(options);
+      if (outcome.kind === 'failed' && outcome.problem.kind === 'invalid-change') context.warn(...assumption);
+      const { kind, plan, ...about } = unlessFailed(context, outcome);
+      // As text, the line is part of the result: it must stay above the advice in a saved plan too.
+      for (const line of assumption)
+        if (context.output === 'text') context.terminal.out(`${line}\n`);
+        else if (kind === 'unreachable') context.warn(line);
+        else context.say(line);
+      const hasCluster = plan.cluster !== null;
+      // The next command has no `--configuration`.
+      if (!hasCluster && !listsMembers)
+        command.setOptionValueWithSource('current', addressesIn(plan.from).join(), 'cli');
+      await printPlan(context, plan, { ...about, next: commandAfterPlan(plan, command, hasCluster) });
       if (kind === 'unreachable') program.end(exitStatus.noSafePlan);
     });
 }

@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 import { runFolder } from '../../engine/journal/run-folder.js';
 import { legendLines } from '../../lab/simulation/events.js';
+import { platformFor } from '../../operations/planning/change-request.js';
 import { namedDcos } from '../../operations/planning/dcos-version.js';
 import { badInput } from '../../operations/problem.js';
 import type { Rehearsed } from '../../operations/rehearsal/rehearsed.js';
@@ -10,13 +11,14 @@ import { replayCounterexample } from '../../operations/replay.js';
 import type { NotifyOptions } from '../../operations/run/run-choices.js';
 import { replayDocument } from '../../output/plan/replay-document.js';
 import { exitStatus, type ExitStatus } from '../exit-status.js';
+import { assumedPlatformLines } from '../options/assumed-platform.js';
 import {
   changeFieldsOf,
   type ChangeOptions,
   commonChangeOptions,
   withChangeOptions,
 } from '../options/change-options.js';
-import { detailsOption, EnvironmentCommand, integer } from '../options/environment-command.js';
+import { detailsOption, EnvironmentCommand, integer, timeInMs } from '../options/environment-command.js';
 import { inputOf } from '../options/file-options.js';
 import { withNotifyOptions } from '../options/run-options.js';
 import { planView } from '../plan/print-plan.js';
@@ -47,9 +49,9 @@ export function rehearseCommand(program: Program): Command {
     )
     .argument('[plan]', 'plan file; or describe the change with options')
     .addOption(detailsOption())
-    .option('--tick <ms>', 'tickTime of the servers', integer(1), usualRehearsal.tickMs)
+    .option('--tick <ms>', 'tickTime of the servers', timeInMs, usualRehearsal.tickMs)
     .option('--clients <n>', 'clients that write and read', integer(1), usualRehearsal.clients)
-    .option('--pause <ms>', 'time between two writes of a client', integer(1), usualRehearsal.pauseMs)
+    .option('--pause <ms>', 'time between two writes of a client', timeInMs, usualRehearsal.pauseMs)
     .option('--watch', 'show the rehearsal on the dashboard; on a terminal until Ctrl-C')
     .option('--simulate', 'simulate the servers; fast, and needs no Java')
     .option('--seed <n>', 'seed of the simulation; the same seed repeats it (default 1)', integer(0))
@@ -119,6 +121,8 @@ async function rehearseAndPrint(
     notifyCommand,
     notifyUrl,
   };
+  if (file === undefined && options.recover !== true)
+    for (const line of assumedPlatformLines(options)) context.say(line);
   const outcome = unlessFailed(context, await rehearse(request, { ...operator, beforeRun }));
   if ('run' in outcome) return printRehearsal(context, outcome);
   if (outcome.kind === 'unreachable') {
@@ -152,7 +156,7 @@ async function replay(
   options: RehearseCommandOptions,
   isFaultsGiven: boolean,
 ): Promise<ExitStatus> {
-  const zookeeper = options.zookeeper ?? namedDcos(options)?.zookeeper;
+  const zookeeper = options.zookeeper ?? namedDcos({ ...options, platform: platformFor(options) })?.zookeeper;
   if (file === undefined)
     throw badInput(
       '--counterexample needs a plan file.',

@@ -15,7 +15,10 @@ export function statusCommand(program: Program): Command {
       'Show id, role and epoch of each member, and how many failures the ensemble tolerates. Check that each member could start again, and has the same data. For DC/OS also show Exhibitor, Mesos and the agents.',
     )
     .addOption(clusterOption())
-    .option('--deep', 'also verify the newest snapshot and the transaction logs of each member')
+    .option(
+      '--deep',
+      'also verify the newest snapshot and the transaction logs of each member, also of a stopped one',
+    )
     .addOption(detailsOption())
     .example(
       'Show the leader and the failure tolerance, with succession.yaml in the current folder',

@@ -8,7 +8,7 @@ export type SudoAccess = Pick<NonNullable<HostAccess['ssh']>, 'sudo' | 'sudoPass
 /** The options of `init` that say how to reach hosts. */
 export interface AccessOptions {
   readonly sshConfig?: string;
-  readonly sshUser?: string;
+  readonly sshUser?: string | undefined;
   readonly sudo?: SudoAccess['sudo'];
   readonly sudoPasswordFile?: string;
 }

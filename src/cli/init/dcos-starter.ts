@@ -1,7 +1,7 @@
 // Reads the genconf folder of a DC/OS cluster for `succession init`.
 
 import { resolve } from 'node:path';
-import { addresses } from '../../operations/planning/change-request.js';
+import { oneAddress } from '../../operations/planning/typed-hosts.js';
 import { badInput, valueOf } from '../../operations/problem.js';
 import {
   foundCluster,
@@ -14,6 +14,7 @@ import type { LiveCluster } from '../../platforms/live-cluster.js';
 import { transportFor } from '../../platforms/transport-for.js';
 import { deadline, withTransport } from '../../operations/cluster/cluster.js';
 import { type AccessOptions, givenSudo, type SudoAccess } from './access-options.js';
+import { namedHosts } from './named-hosts.js';
 
 /** The options of `init` for DC/OS. */
 export interface DcosOptions extends AccessOptions {
@@ -26,7 +27,7 @@ const limitMs = 120_000;
 
 /** What the folder and the masters tell. Throws bad input when the options do not name the folder. */
 export async function dcosStarter(options: DcosOptions): Promise<Starter> {
-  const { genconf, bootstrap, directory, sshConfig, sshUser } = options;
+  const { genconf, bootstrap, directory, sshConfig } = options;
   if (
     (genconf === undefined) === (bootstrap === undefined) ||
     (bootstrap === undefined) !== (directory === undefined)
@@ -43,7 +44,9 @@ export async function dcosStarter(options: DcosOptions): Promise<Starter> {
     transport: () => transportFor({ transport: 'ssh', ssh: { ...sudoFor(user), configFile, user, port } }),
   });
   const signal = deadline(limitMs);
-  const [node] = bootstrap === undefined ? [] : addresses([bootstrap], 'ipv4', '--bootstrap');
+  const node = bootstrap === undefined ? undefined : oneAddress(bootstrap, 'ipv4', '--bootstrap');
+  const { sshUser } =
+    bootstrap === undefined ? options : namedHosts([bootstrap], 'ipv4', '--bootstrap', options.sshUser);
   const folder = valueOf(
     genconf !== undefined
       ? await localGenconf(genconf)

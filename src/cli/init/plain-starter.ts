@@ -4,7 +4,6 @@ import { resolve } from 'node:path';
 import { isLoopback } from '../../model/address.js';
 import type { Address } from '../../model/ensemble.js';
 import { countWords } from '../../model/wording.js';
-import { addresses } from '../../operations/planning/change-request.js';
 import { valueOf } from '../../operations/problem.js';
 import { transportFor } from '../../platforms/transport-for.js';
 import type { GivenCluster } from '../../platforms/zookeeper/cluster-file.js';
@@ -22,6 +21,7 @@ import type { Transport } from '../../remote/transport.js';
 import { deadline, withTransport } from '../../operations/cluster/cluster.js';
 import { CommandError, exitStatus } from '../exit-status.js';
 import { type AccessOptions, givenSudo, type SudoAccess } from './access-options.js';
+import { namedHosts } from './named-hosts.js';
 import { requirettyWords } from '../../remote/ssh-outcome.js';
 
 /** The options of `init` for a plain ensemble. */
@@ -44,8 +44,13 @@ interface Starter {
 }
 
 /** Throws with exit status 5 when no member tells anything. */
-export async function plainStarter(hosts: readonly string[], options: PlainOptions): Promise<Starter> {
-  const named = addresses(hosts, 'ip-or-host-name', 'HOST');
+export async function plainStarter(hosts: readonly string[], typed: PlainOptions): Promise<Starter> {
+  const {
+    addresses: named,
+    sshUser,
+    unusualPorts,
+  } = namedHosts(hosts, 'ip-or-host-name', 'HOST', typed.sshUser);
+  const options = { ...typed, sshUser };
   const signal = deadline(limitMs);
   const local = named.every(isLoopback) ? await find(named, { transport: 'local' }, options, signal) : null;
   // `localhost` is one member of several hosts: its server list has their addresses. Or all run in containers
@@ -60,8 +65,12 @@ export async function plainStarter(hosts: readonly string[], options: PlainOptio
     remote.length === 0 ? { access: {}, notes: [] } : await sshAccess(remote, options, signal);
   const { given, found } =
     local !== null && remote.length === 0 ? local : await find(remote, access, options, signal);
-  checkFound(found, notes);
-  const command = ['succession init', ...hosts].join(' ');
+  const portNotes = unusualPorts.map(
+    (port) =>
+      `The port ${port} was not used. If it is the port of SSH, write it into your SSH configuration.`,
+  );
+  checkFound(found, [...notes, ...portNotes]);
+  const command = ['succession init', ...named].join(' ');
   const text = starterText(given, found, command);
   return {
     text,

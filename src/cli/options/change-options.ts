@@ -1,13 +1,14 @@
 // Options that describe a change of the ensemble.
 
 import { type Command, Option } from 'commander';
+import { listItems } from '../../model/address-sets/list-items.js';
 import { type ChangeFields, editFields } from '../../operations/planning/change-request.js';
 import { registeredPlatforms } from '../../planner/platform-traits.js';
 import { integer } from './environment-command.js';
 
 /** The values of these options. */
 export interface ChangeOptions {
-  readonly platform: string;
+  readonly platform?: string | undefined;
   readonly current?: string | undefined;
   readonly ensemble?: string | undefined;
   readonly target?: string | undefined;
@@ -43,19 +44,31 @@ export interface ChangeOptions {
 /** The options that name a change, for the short help of a command. */
 export const commonChangeOptions = ['--target', '--replace', '--add', '--remove', '--rebuild', '--restart'];
 
-/** An option that can be repeated, or take a comma-separated list. */
+/** An option that can be repeated, or take a list in any form of `listItems`. */
 export function repeatable(flags: string, description: string): Option {
   const none: readonly string[] = [];
   return new Option(flags, `${description} (repeatable)`)
-    .argParser((value: string, before: readonly string[]) => [...before, ...value.split(',')])
+    .argParser((value: string, before: readonly string[]) => [...before, ...typedItems(value)])
     .default(none);
+}
+
+/** Only an empty text gives an empty first item: for `--restart`, a text without any host must not mean all members. */
+function typedItems(value: string): readonly string[] {
+  const items = listItems(value);
+  return value !== '' && items.every((item) => item === '') ? [' '] : items;
+}
+
+/** The parser of an option with one list of hosts. A printed command then repeats the hosts, and not a pasted file. */
+export function hostsValue(value: string): string {
+  return listItems(value).join();
 }
 
 /** `--platform`. */
 export function platformOption(): Option {
-  return new Option('--platform <name>', 'platform; dcos assigns server ids by address order')
-    .choices(registeredPlatforms().map(({ name }) => name))
-    .default('dcos');
+  return new Option(
+    '--platform <name>',
+    'platform; default: dcos for IP addresses, zookeeper for host names',
+  ).choices(registeredPlatforms().map(({ name }) => name));
 }
 
 /** Adds the options that name the current members and a change. */
@@ -63,15 +76,15 @@ export function withChangeOptions<C extends Command>(command: C): C {
   return withEditOptions(
     command
       .addOption(platformOption())
-      .option('--current <A,B,C>', 'current members')
-      .option('--ensemble <1:A,2:B>', 'current members with their server ids'),
+      .option('--current <A,B,C>', 'current members', hostsValue)
+      .option('--ensemble <1:A,2:B>', 'current members with their server ids', hostsValue),
   );
 }
 
 /** Adds the options that name a change of a known cluster. */
 export function withEditOptions<C extends Command>(command: C): C {
   return command
-    .option('--target <A,B,C>', 'members after the change; 1:A,2:B sets ids')
+    .option('--target <A,B,C>', 'members after the change; 1:A,2:B sets ids', hostsValue)
     .addOption(repeatable('--replace <OLD=NEW>', 'replace a member or an observer by a new host'))
     .addOption(repeatable('--add <A>', 'add a member'))
     .addOption(repeatable('--remove <A>', 'remove a member or an observer'))
@@ -103,7 +116,7 @@ export function withEditOptions<C extends Command>(command: C): C {
     .addOption(repeatable('--demote <A>', 'make a voting member an observer'))
     .addOption(repeatable('--down <A>', 'member whose server does not run'))
     .addOption(repeatable('--gone <A>', 'member whose machine is lost and stays off'))
-    .option('--leader <A>', 'current leader; the order of the stages depends on it')
+    .option('--leader <A>', 'current leader; the order of the stages depends on it', hostsValue)
     .addOption(repeatable('--spare <A>', 'host that can be a member temporarily'))
     .addOption(
       repeatable('--candidate <A|CIDR>', 'address or subnet for suggestions when the change is impossible'),

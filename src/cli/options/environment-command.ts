@@ -1,8 +1,18 @@
 // A command whose options are also environment variables, with examples in its help.
 
-import { type Argument, Command, type Help, type HelpContext, InvalidArgumentError, Option } from 'commander';
+import {
+  type Argument,
+  Command,
+  type ErrorOptions,
+  type Help,
+  type HelpContext,
+  InvalidArgumentError,
+  Option,
+} from 'commander';
 import { formerNamesOf } from '../../compat/options.js';
+import { millisecondsIn } from '../../model/typed-duration.js';
 import { didYouMean } from '../../operations/suggestions.js';
+import { refuseGuessedCommand } from './meant-command.js';
 
 /** `--dry-run` is also `SUCCESSION_DRY_RUN`. */
 export class EnvironmentCommand extends Command {
@@ -57,6 +67,12 @@ export class EnvironmentCommand extends Command {
     return this;
   }
 
+  /** Commander would suggest `verify` for `version`, and nothing for `replace`. */
+  override error(message: string, options?: ErrorOptions): never {
+    if (options?.code === 'commander.unknownCommand' && this.parent === null) refuseGuessedCommand(this.args);
+    return super.error(message, options);
+  }
+
   /** Commander answers `help pln` with the whole help and no reason. */
   override help(context?: HelpContext): never;
   override help(edit: (text: string) => string): never;
@@ -104,6 +120,13 @@ export function integer(least: number, most: number = Number.MAX_SAFE_INTEGER): 
     const limit = most === Number.MAX_SAFE_INTEGER ? `at least ${least}` : `from ${least} to ${most}`;
     throw new InvalidArgumentError(`It must be a whole number, ${limit}.`);
   };
+}
+
+/** A parser for a time of at least 1 ms: `2000`, or with a unit, such as `2s`. */
+export function timeInMs(text: string): number {
+  const ms = millisecondsIn(text);
+  if (ms !== null && ms >= 1) return ms;
+  throw new InvalidArgumentError('It must be a whole number of ms, at least 1, or a duration such as 2s.');
 }
 
 /** Commander would name the variable of each option, and empty lists as defaults. */

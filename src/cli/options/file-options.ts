@@ -1,10 +1,11 @@
 // Options and arguments that name files.
 
-import { text } from 'node:stream/consumers';
+import { buffer } from 'node:stream/consumers';
 import { Option } from 'commander';
 import { usualClusterFile } from '../../operations/cluster/cluster-file.js';
 import type { Input } from '../../operations/planning/plan-file.js';
 import { badInput } from '../../operations/problem.js';
+import { decodedText } from '../../platforms/decoded-text.js';
 
 /** `--cluster`. */
 export function clusterOption(): Option {
@@ -15,7 +16,7 @@ export function clusterOption(): Option {
 export async function inputOf(file: string): Promise<Input> {
   if (file !== '-') return file;
   try {
-    return { name: file, text: await text(process.stdin) };
+    return { name: file, text: decodedText(await buffer(process.stdin)) };
   } catch (error) {
     throw badInput(
       `${file}: ${error instanceof Error ? error.message : String(error)}`,

@@ -8,6 +8,7 @@ import crypto, { createHash, type Hash } from 'node:crypto';
 import type { Stats } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 import * as z from 'zod';
+import { faultSummary } from '../../model/schema-faults.js';
 import { currentRecord } from '../../compat/stored/journal.js';
 import { type JournalRecord, journalRecordSchema } from './events.js';
 
@@ -57,7 +58,7 @@ function parseLine(line: string): ParsedLine {
   if (parsed.success) return { kind: 'record', record: parsed.data };
   const converted = journalRecordSchema.safeParse(currentRecord(value));
   if (converted.success) return { kind: 'record', record: converted.data };
-  const message = z.prettifyError(parsed.error);
+  const message = `This is no record of a journal: ${faultSummary(journalRecordSchema, value, 'the line')}.`;
   const header = headerSchema.safeParse(value);
   return header.success ? { kind: 'foreign', header: header.data, message } : { kind: 'broken', message };
 }

@@ -3,6 +3,7 @@
 import { readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as z from 'zod';
+import { valueBy } from '../../model/schema-faults.js';
 import { earlierDaemonFile } from '../../compat/stored/lab.js';
 
 /** What the daemon must know about its lab. Written before the daemon starts. */
@@ -62,7 +63,8 @@ export function hostDirectory(directory: string, address: string): string {
 
 /** Throws when the file is missing or damaged. */
 export async function readLabPlan(directory: string): Promise<LabPlan> {
-  return labPlanSchema.parse(JSON.parse(await readFile(labPaths(directory).plan, 'utf8')));
+  const file = labPaths(directory).plan;
+  return valueBy(labPlanSchema, JSON.parse(await readFile(file, 'utf8')), file);
 }
 
 /** Null when the file does not exist. */
@@ -70,7 +72,7 @@ export async function readDaemonAccess(directory: string): Promise<DaemonAccess 
   const text = await readFile(labPaths(directory).daemon, 'utf8')
     .catch(() => readFile(join(directory, earlierDaemonFile), 'utf8'))
     .catch(() => null);
-  return text === null ? null : daemonSchema.parse(JSON.parse(text));
+  return text === null ? null : valueBy(daemonSchema, JSON.parse(text), labPaths(directory).daemon);
 }
 
 /** Only the owner of the folder can read the file. */

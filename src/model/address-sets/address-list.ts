@@ -1,8 +1,10 @@
-// Parses lists of addresses: `A,B,C`, `1:A,2:B` and `OLD=NEW`.
+// Parses lists of addresses: `A,B,C`, `1:A,2:B` and `OLD=NEW`, also in the forms that people paste.
 
-import { parseAddress, type AddressKind } from '../address.js';
+import type { AddressKind } from '../address.js';
 import { ensembleOf, isServerId, type Address, type Ensemble, type Member } from '../ensemble.js';
 import { allOf, refuse, type Checked, type Fault } from '../fault.js';
+import { listItems } from './list-items.js';
+import { hostParts, type Ids, parseHost, type TypedHost } from './typed-host.js';
 
 /** A replacement of one member by another. */
 export interface Replacement {
@@ -12,7 +14,12 @@ export interface Replacement {
 
 /** Parses `A,B,C` and keeps the order. The list must not be empty, and no address can occur twice. */
 export function parseAddressList(text: string, kind: AddressKind, list: string): Checked<readonly Address[]> {
-  return parseItems(text, list, (item, place) => parseAddress(item, kind, place), duplicateAddresses);
+  return parseItems(
+    text,
+    list,
+    (item, place) => addressOnly(parseVoter(item, kind, place, 'unusual')),
+    duplicateAddresses,
+  );
 }
 
 /** Parses `1:A,2:B` in any order. No id or address can occur twice. */
@@ -21,14 +28,19 @@ export function parseEnsemble(text: string, kind: AddressKind, list: string): Ch
   return parsed.ok ? { ok: true, value: ensembleOf(parsed.value) } : parsed;
 }
 
+/** Whether an item of the list has a server id. */
+export function namesIds(text: string, ids: Ids): boolean {
+  return listItems(text).some((item) => hostParts(item, ids).id !== null);
+}
+
 function parseItems<T>(
   text: string,
   list: string,
   parse: (item: string, place: string) => Checked<T>,
   faultsOf: (items: readonly T[], list: string) => readonly Fault[],
 ): Checked<readonly T[]> {
-  if (text.trim() === '') return refuse(emptyList(list));
-  const items = text.split(',').map((item) => item.trim());
+  const items = listItems(text);
+  if (items.join() === '') return refuse(emptyList(list));
   const parsed = allOf(items.map((item, index) => parse(item, itemPlace(list, index))));
   if (!parsed.ok) return parsed;
   const faults = faultsOf(parsed.value, list);
@@ -47,8 +59,8 @@ export function parseReplacement(text: string, kind: AddressKind, place: string)
     });
   }
   const both = allOf([
-    parseAddress(before.trim(), kind, `${place}, before the =`),
-    parseAddress(after.trim(), kind, `${place}, after the =`),
+    addressOnly(parseHost(before.trim(), kind, `${place}, before the =`)),
+    addressOnly(parseHost(after.trim(), kind, `${place}, after the =`)),
   ]);
   if (!both.ok) return both;
   return { ok: true, value: { old: both.value[0] ?? '', new: both.value[1] ?? '' } };
@@ -100,7 +112,7 @@ export function duplicateAddresses(addresses: readonly Address[], list: string):
         rule: 'duplicate-address',
         place: itemPlace(list, index),
         message: `${address} is listed twice: it is item ${first + 1} already.`,
-        remedy: 'Name each host once.',
+        remedy: 'Name each host once. Servers on one host need an address each: another port is not enough.',
       },
     ];
   });
@@ -120,16 +132,31 @@ export function itemPlace(list: string, index: number): string {
   return `${list}, item ${index + 1}`;
 }
 
+function addressOnly(host: Checked<TypedHost>): Checked<Address> {
+  return host.ok ? { ok: true, value: host.value.address } : host;
+}
+
+function parseVoter(text: string, kind: AddressKind, place: string, ids: Ids): Checked<TypedHost> {
+  const host = parseHost(text, kind, place, ids);
+  if (!host.ok || host.value.role === 'participant') return host;
+  return refuse({
+    rule: 'is-observer',
+    place,
+    message: `server.${host.value.id} is an observer, and this list is for voting members.`,
+    remedy: 'Leave out its line. A plan includes observers when it reads the members from a cluster file.',
+  });
+}
+
 function parseMember(text: string, kind: AddressKind, place: string): Checked<Member> {
-  const match = /^(\d+)\s*:(.*)$/s.exec(text);
-  if (!match) {
-    return refuse({
-      rule: 'malformed-member',
-      place,
-      message: `'${text}' does not say which server id belongs to which address.`,
-      remedy: 'Write ID:ADDRESS, such as 1:10.0.0.1.',
-    });
-  }
-  const address = parseAddress((match[2] ?? '').trim(), kind, place);
-  return address.ok ? { ok: true, value: { id: Number(match[1]), address: address.value } } : address;
+  const host = parseVoter(text, kind, place, 'expected');
+  if (!host.ok) return host;
+  const { id, address } = host.value;
+  if (id !== null) return { ok: true, value: { id, address } };
+  return refuse({
+    rule: 'malformed-member',
+    place,
+    message: `'${text}' does not say which server id belongs to which address.`,
+    remedy:
+      'Write ID:ADDRESS for each member, such as 1:10.0.0.1. --current and --target also take a list without any id.',
+  });
 }

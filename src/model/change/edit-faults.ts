@@ -92,7 +92,7 @@ function namedTwice(address: Address, place: string, earlier: string): Fault {
 /** The fault of an address that is not a member, with the member that was probably meant. */
 export function unknownMember(current: readonly Member[], address: Address, place: string): Fault {
   const members = current.map((member) => member.address);
-  const near = nearMiss(address, members);
+  const near = members.find((member) => address.startsWith(`${member}.`)) ?? nearMiss(address, members);
   return {
     rule: 'unknown-member',
     place,

@@ -16,15 +16,16 @@ export const usualClusterFile = 'succession.yaml';
  * account can have written it.
  */
 export function foundClusterFile({ say }: OperationContext): string | undefined {
-  if (!existsSync(usualClusterFile)) return undefined;
-  const reason = foreignAccess(usualClusterFile);
+  const [file, other] = [usualClusterFile, 'succession.yml'].filter((name) => existsSync(name));
+  if (file === undefined) return undefined;
+  const reason = foreignAccess(file);
   if (reason !== null)
     throw badInput(
       `The cluster file in the current folder is not used: ${reason}.`,
-      `  It can contain commands. If you trust it, name it: --cluster ${usualClusterFile}`,
+      `  It can contain commands. If you trust it, name it: --cluster ${file}`,
     );
-  say(`Cluster file: ${usualClusterFile}`);
-  return usualClusterFile;
+  say(`Cluster file: ${file}${other === undefined ? '' : ` (${other} is not used)`}`);
+  return file;
 }
 
 /** The named file, or the usual one. Throws bad input when there is none. */

@@ -2,21 +2,28 @@
 // `succession plan`, and messages name that option.
 
 import * as z from 'zod';
-import { parseAddressList, parseEnsemble, parseReplacement } from '../../model/address-sets/address-list.js';
-import { type AddressKind, parseAddress } from '../../model/address.js';
+import {
+  namesIds,
+  parseAddressList,
+  parseEnsemble,
+  parseReplacement,
+} from '../../model/address-sets/address-list.js';
+import { listItems } from '../../model/address-sets/list-items.js';
+import { hostParts } from '../../model/address-sets/typed-host.js';
 import type { Change, RestartRequest } from '../../model/change.js';
 import { parseSetting } from '../../model/change/setting.js';
 import { parseRelease, versionPlaceholder } from '../../model/change/upgrade.js';
-import { type Address, type Ensemble, sortedEnsemble } from '../../model/ensemble.js';
+import { type Ensemble, sortedEnsemble } from '../../model/ensemble.js';
 import { allOf } from '../../model/fault.js';
 import { registeredPlatforms, traitsOf } from '../../planner/platform-traits.js';
 import { lineSchema } from '../operate.js';
-import { badInput, valueOf } from '../problem.js';
+import { badInput, type ProblemError, valueOf } from '../problem.js';
 import { rebootRequest } from './reboot-request.js';
+import { addresses, hostsList, hostsText } from './typed-hosts.js';
 
 const optionalLine = lineSchema.optional();
-const lines = z.array(lineSchema).readonly();
-const list = lines.default([]);
+const hosts = hostsText.optional();
+const list = hostsList.default([]);
 const flag = z.boolean().default(false);
 
 /** The number of faults that each stage must tolerate. */
@@ -25,16 +32,16 @@ export const faultsSchema = z.int().min(0).max(7);
 /** A change, what the planner may assume about the members, and what it may do. */
 export const changeFields = {
   /** The members after the change: `A,B,C`, or `1:A,2:B,3:C` with their ids. */
-  target: optionalLine,
+  target: hosts,
   /** `OLD=NEW` for each member or observer that a new host replaces. */
   replace: list,
   add: list,
   remove: list,
   /** Members or observers that restart with an empty disk. */
   rebuild: list,
-  restart: z.union([z.literal('all'), lines]).default([]),
+  restart: z.union([z.literal('all'), hostsList]).default([]),
   /** Members or observers whose hosts reboot. */
-  reboot: z.union([z.literal('all'), lines]).default([]),
+  reboot: z.union([z.literal('all'), hostsList]).default([]),
   /** With `reboot`: how long a host may take to return, such as `30m`. Default: 15 minutes. */
   rebootLimit: optionalLine,
   /** A ZooKeeper version, such as `3.9.x`. `whileStopped` installs each `{version}`. */
@@ -42,7 +49,7 @@ export const changeFields = {
   /** With `restart` or `reboot`: a shell command that runs on each host while its server is stopped. */
   whileStopped: optionalLine,
   /** With `restart`: `KEY=VALUE` for each line of zoo.cfg. */
-  set: list,
+  set: z.array(lineSchema).readonly().default([]),
   addObserver: list,
   promote: list,
   demote: list,
@@ -50,7 +57,7 @@ export const changeFields = {
   down: list,
   /** Members whose machine is lost and stays off. */
   gone: list,
-  leader: optionalLine,
+  leader: hosts,
   /** Hosts that can be members temporarily. */
   spare: list,
   /** Addresses or subnets for suggestions when the change is impossible. */
@@ -78,15 +85,15 @@ export const memberFields = {
     .string()
     .refine((name) => registeredPlatforms().some((known) => known.name === name), {
       error: () =>
-        `No such platform. Use one of: ${registeredPlatforms()
+        `must be one of: ${registeredPlatforms()
           .map(({ name }) => name)
           .join(', ')}`,
     })
     .default('dcos'),
   /** `A,B,C`. */
-  current: optionalLine,
+  current: hosts,
   /** `1:A,2:B,3:C`, with the server ids. */
-  ensemble: optionalLine,
+  ensemble: hosts,
 };
 
 /** The fields of a change as a caller gives them. */
@@ -106,6 +113,23 @@ export const editFields = [
   'demote',
 ] as const;
 
+type ListedMembers = Readonly<
+  Partial<Record<'platform' | 'current' | 'ensemble' | 'dcos', string | undefined>>
+>;
+
+/**
+ * The platform of members that a request lists. Without `platform`, IPv4 addresses mean DC/OS. Members of which none
+ * has such an address mean a plain ensemble, because DC/OS allows no others.
+ */
+export function platformFor({ platform, current, ensemble, dcos }: ListedMembers): string {
+  if (platform !== undefined) return platform;
+  const members = listItems(current ?? ensemble ?? '').map(
+    (item) => hostParts(item, current === undefined ? 'expected' : 'unusual').address,
+  );
+  const isPlain = members.every((address) => !/^[\d.]*$/.test(address));
+  return isPlain && dcos === undefined ? 'zookeeper' : 'dcos';
+}
+
 /** The current members, from `--current` or `--ensemble`. */
 export function currentEnsemble(request: Pick<ChangeRequest, 'platform' | 'current' | 'ensemble'>): Ensemble {
   const { addressKind: kind } = traitsOf(request.platform);
@@ -120,6 +144,7 @@ export function currentEnsemble(request: Pick<ChangeRequest, 'platform' | 'curre
       '  --cluster FILE, or succession.yaml in the current folder. `succession init` writes one.',
     );
   }
+  if (namesIds(request.current, 'unusual')) return valueOf(parseEnsemble(request.current, kind, '--current'));
   // People who assign ids by hand number the members in this order.
   const members = valueOf(parseAddressList(request.current, kind, '--current'));
   return traitsOf(request.platform).idPolicy === 'sorted'
@@ -142,6 +167,22 @@ function namesRestart({ restart, upgradeTo }: Pick<ChangeRequest, 'restart' | 'u
 
 function namesEdits(request: Omit<ChangeRequest, 'platform'>): boolean {
   return editFields.some((name) => request[name].length > 0);
+}
+
+/** Bad input for a request without a change. `usualRemedy`: for one that names no lost member either. */
+export function noChangeError(
+  { gone, down }: Pick<ChangeRequest, 'gone' | 'down'>,
+  usualRemedy: string,
+): ProblemError {
+  const lost = [...new Set([...gone, ...down])];
+  if (lost.length === 0) return badInput('No change is named.', `  ${usualRemedy}`);
+  return badInput(
+    `No change is named: ${gone.length > 0 ? '--gone' : '--down'} only says what has happened to a member. Add what the run must do:`,
+    ...lost.flatMap((host) => [
+      `  --replace ${host}=NEW, if a new host takes its place`,
+      `  --rebuild ${host}, if it starts again with an empty disk, under the same address`,
+    ]),
+  );
 }
 
 /** The requested change. */
@@ -198,14 +239,14 @@ function requestedWithoutReboot(request: ChangeRequest): Change {
         '--target can’t be combined with options for single changes, such as --replace or --add.',
         '  Give one or the other.',
       );
-    return /(^|,)\s*\d+:/.test(request.target)
+    return namesIds(request.target, 'possible')
       ? { kind: 'target-with-ids', members: valueOf(parseEnsemble(request.target, kind, '--target')) }
       : { kind: 'target', addresses: valueOf(parseAddressList(request.target, kind, '--target')) };
   }
   if (!edits)
-    throw badInput(
-      'No change is named.',
-      '  Give --target A,B,C, or any of --replace OLD=NEW, --add A, --remove A, --rebuild A, --restart, --add-observer A.',
+    throw noChangeError(
+      request,
+      'Give --target A,B,C, or any of --replace OLD=NEW, --add A, --remove A, --rebuild A, --restart, --add-observer A.',
     );
   return {
     kind: 'edits',
@@ -250,9 +291,4 @@ function newSettings(texts: readonly string[]): Readonly<Record<string, string>>
   return Object.fromEntries(
     valueOf(allOf(texts.map((text, index) => parseSetting(text, `--set, item ${index + 1}`)))),
   );
-}
-
-/** Parses addresses. `option`: for messages. */
-export function addresses(texts: readonly string[], kind: AddressKind, option: string): readonly Address[] {
-  return valueOf(allOf(texts.map((text, index) => parseAddress(text, kind, `${option}, item ${index + 1}`))));
 }

@@ -36,7 +36,9 @@ import { calculating, type OperationContext } from '../operate.js';
 import type { Planned } from '../operator.js';
 import { badInput, ProblemError } from '../problem.js';
 import { version } from '../version.js';
-import { addresses, type ChangeRequest, currentEnsemble, requestedChange } from './change-request.js';
+import { type ChangeRequest, currentEnsemble, requestedChange } from './change-request.js';
+import { type KnownNames, namesOf, shortNameNotes, unusedPartNotes, withFullNames } from './full-names.js';
+import { addresses, oneAddress } from './typed-hosts.js';
 import { checkAgrees, namedDcos, namedStageFindings } from './dcos-version.js';
 import type { Input } from './plan-file.js';
 import { checkReadiness } from './check-readiness.js';
@@ -65,16 +67,17 @@ export interface LivePlan {
  */
 export async function planLive(
   context: OperationContext,
-  given: ChangeRequest,
+  typed: ChangeRequest,
   named: NamedCluster | null,
   purpose: 'plan' | 'apply',
   configuration?: Input,
 ): Promise<LivePlan> {
   const { signal } = context;
+  const given = named === null ? typed : withFullNames(typed, namesOf(named.cluster));
   if (named !== null) checkAgrees(given, named.cluster.platformVersion, named.file);
   const live: PlanningFacts =
     named === null ? { current: currentEnsemble(given) } : await liveFacts(context, given, named);
-  const request = { ...given, platform: live.platform ?? given.platform };
+  const request = withFullNames({ ...given, platform: live.platform ?? given.platform }, observedNames(live));
   const { observers = [], closed = [], snapshot = null } = live;
   // The module needs the YAML parser, and `plan` without a cluster starts faster without it.
   const listed =
@@ -87,6 +90,7 @@ export async function planLive(
   const unexplained = unexplainedSilence(request, live);
   const assumesHealth = unexplained.length + closed.length > 0;
   const notes = [
+    ...shortNameNotes(request, addressesIn(live.current)),
     ...silenceNotes(unexplained, live),
     ...silenceWords(closed),
     ...(live.idle ?? []).map(
@@ -113,7 +117,12 @@ export async function planLive(
   const planned = {
     kind,
     plan: withDuration(plannedTasks === undefined ? configured : { ...configured, plannedTasks }),
-    notes: [...notes, ...(await clientNotes(cluster, plan, signal)), ...readiness.notes],
+    notes: [
+      ...notes,
+      ...unusedPartNotes(request, cluster, named.file),
+      ...(await clientNotes(cluster, plan, signal)),
+      ...readiness.notes,
+    ],
     assumesHealth,
     notReady: readiness.obstacles,
   };
@@ -134,6 +143,10 @@ async function liveFacts(
   if (start.kind === 'other-lists') throw otherListError(cluster, file, start.snapshot, start.lines);
   const facts = planningFacts(cluster, start.current, start.snapshot);
   return start.kind === 'half-done' ? { ...facts, halfDoneTarget: start.target } : facts;
+}
+
+function observedNames({ current, observers = [] }: PlanningFacts): KnownNames {
+  return { servers: addressesIn(current, observers), spares: [] };
 }
 
 /** The part of a request that starts from the observed servers, if a change was left half done. */
@@ -169,11 +182,12 @@ function versionFor(request: ChangeRequest, live: PlanningFacts): string {
  */
 export function planRequested(
   context: OperationContext,
-  request: ChangeRequest,
+  typed: ChangeRequest,
   live: PlanningFacts & Pick<PlanRequest, 'serviceGate'>,
   measured?: MeasuredElections,
   listed?: readonly Address[],
 ): Pick<Planned, 'kind' | 'plan'> {
+  const request = withFullNames(typed, observedNames(live));
   const { addressKind: kind, idPolicy } = traitsOf(request.platform);
   const zookeeper = versionFor(request, live);
   if (familyOf(zookeeper) === undefined) {
@@ -192,8 +206,7 @@ export function planRequested(
   const voters = (texts: readonly string[], option: string): readonly Address[] =>
     addresses(texts, kind, option).filter((address) => idOf(live.observers ?? [], address) === undefined);
   const gone = [...new Set([...voters(request.gone, '--gone'), ...renewed])];
-  const [leader] =
-    request.leader === undefined ? [live.leader ?? null] : addresses([request.leader], kind, '--leader');
+  const leader = request.leader === undefined ? live.leader : oneAddress(request.leader, kind, '--leader');
   const planRequest: PlanRequest = {
     platform: request.platform,
     idPolicy: live.idPolicy ?? idPolicy,
@@ -261,10 +274,11 @@ function hostsOf({ from, to, stages, observers = noObservers }: Plan): readonly 
 
 /** Members that do not answer. Only the operator knows whether a machine is lost. */
 function unexplainedSilence(
-  { down, gone }: ChangeRequest,
+  { down, gone, platform }: ChangeRequest,
   { silent = [] }: PlanningFacts,
 ): readonly Address[] {
-  return silent.filter((address) => ![...down, ...gone].includes(address));
+  const explained = addresses([...down, ...gone], traitsOf(platform).addressKind, '--down');
+  return silent.filter((address) => !explained.includes(address));
 }
 
 function silenceNotes(

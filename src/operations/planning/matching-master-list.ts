@@ -7,11 +7,18 @@ import { listedMasters } from '../../platforms/dcos/configuration/master-list.js
 import { ProblemError, valueOf } from '../problem.js';
 import { type Input, inputName, readInput } from './plan-file.js';
 
+/** The master list of a configuration file, as it is written. Throws bad input when the file has none. */
+export async function configuredMasters(
+  input: Input,
+): Promise<{ readonly key: string; readonly addresses: readonly string[] }> {
+  const text = await readInput(input, 'Name the genconf/config.yaml of the bootstrap node.');
+  return valueOf(listedMasters(valueOf(readConfig(text, inputName(input)))));
+}
+
 /** The master list of a configuration file. Throws when it does not match the cluster. */
 export async function matchingMasterList(input: Input, current: Ensemble): Promise<readonly Address[]> {
   const file = inputName(input);
-  const text = await readInput(input, 'Name the genconf/config.yaml of the bootstrap node.');
-  const list = valueOf(listedMasters(valueOf(readConfig(text, file))));
+  const list = await configuredMasters(input);
   const findings = [...checkConfiguration(list, current)];
   if (findings.some((finding) => finding.severity === 'error'))
     throw new ProblemError({ kind: 'other-master-list', file, findings });

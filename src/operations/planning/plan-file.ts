@@ -3,6 +3,9 @@
 import { readFile } from 'node:fs/promises';
 import * as z from 'zod';
 import { currentPlan } from '../../compat/stored/plan.js';
+import { withPlainBlanks } from '../../model/saved-text.js';
+import { faultWords, schemaFaults } from '../../model/schema-faults.js';
+import { decodedText } from '../../platforms/decoded-text.js';
 import { type Plan, planSchema } from '../../planner/plan.js';
 import { checkPlan } from '../../planner/verify/check-plan.js';
 import { lineSchema } from '../operate.js';
@@ -38,7 +41,7 @@ export function inputName(input: Input): string {
 export async function readInput(input: Input, remedy: string): Promise<string> {
   if (typeof input !== 'string') return input.text;
   try {
-    return await readFile(input, 'utf8');
+    return decodedText(await readFile(input));
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT')
       throw badInput(`There is no file ${input}.`, `  ${remedy}`);
@@ -71,30 +74,31 @@ export async function readPlanFile(input: Input): Promise<Plan> {
   return plan;
 }
 
+const maxFaults = 10;
+
 /** Parses the text of a plan file. Throws bad input when it is no plan. */
 export function planIn(content: string, file: string): Plan {
   let value: unknown;
   try {
-    value = JSON.parse(content);
+    value = JSON.parse(withPlainBlanks(content.replace(/^\ufeff/, ''), 'unquoted'));
   } catch (error) {
     throw badInput(
       `${file} is not valid JSON: ${error instanceof Error ? error.message : String(error)}`,
-      '  The file can be incomplete. Make it again with `succession plan --output json`.',
+      '  The file is incomplete, was edited, or has the plan as text. Make it again with `succession plan --output json`.',
     );
   }
   const parsed = planSchema.safeParse(currentPlan(value));
   if (!parsed.success) {
-    if (parsed.error.issues.some(({ path }) => path[0] === 'schema'))
+    const faults = schemaFaults(planSchema, currentPlan(value));
+    if (faults.some(({ path }) => path[0] === 'schema'))
       throw badInput(
         `${file} is not a plan: it lacks "schema": "succession.plan/1".`,
         '  Write a plan file with `succession plan --output json`.',
       );
     throw badInput(
       `${file} is not a valid plan:`,
-      ...z
-        .prettifyError(parsed.error)
-        .split('\n')
-        .map((line) => `  ${line}`),
+      ...faults.slice(0, maxFaults).map((fault) => `  ${faultWords(fault, 'It')}.`),
+      ...(faults.length > maxFaults ? [`  And ${faults.length - maxFaults} more.`] : []),
       '  Make it again with `succession plan --output json`.',
     );
   }

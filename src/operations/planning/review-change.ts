@@ -24,7 +24,7 @@ import { measuredElections } from '../history/measured-times.js';
 import type { OperationContext } from '../operate.js';
 import type { Planned, Review } from '../operator.js';
 import { badInput, notAsExpected } from '../problem.js';
-import { type ChangeRequest, namesChange } from './change-request.js';
+import { type ChangeRequest, namesChange, noChangeError } from './change-request.js';
 import {
   type LivePlan,
   type NamedCluster,
@@ -60,11 +60,11 @@ export async function reviewChange(
 ): Promise<ReadyChange | Planned> {
   const { plan: input } = request;
   const given = input === undefined ? null : { name: inputName(input), plan: await readPlanFile(input) };
-  if ((given === null) !== namesChange(request))
-    throw badInput(
-      given === null ? 'No change is named.' : 'The plan file has the change, but options name one too.',
-      '  Give a plan file, or any of --replace OLD=NEW, --add A, --remove A, --rebuild A, --restart, --target A,B,C.',
-    );
+  const remedy =
+    'Give a plan file, or any of --replace OLD=NEW, --add A, --remove A, --rebuild A, --restart, --target A,B,C.';
+  if (given === null && !namesChange(request)) throw noChangeError(request, remedy);
+  if (given !== null && namesChange(request))
+    throw badInput('The plan file has the change, but options name one too.', `  ${remedy}`);
   const file = clusterFile(context, request.cluster);
   const described = await readCluster(file, context.signal);
   const named = { file, cluster: request.backup ? described : withoutBackup(described) };

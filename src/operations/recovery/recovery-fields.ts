@@ -4,22 +4,22 @@
 import { resolve } from 'node:path';
 import * as z from 'zod';
 import { parseReplacement } from '../../model/address-sets/address-list.js';
-import { parseAddress } from '../../model/address.js';
 import type { Address } from '../../model/ensemble.js';
 import { runNameSchema } from '../../planner/recovery/recovery.js';
 import type { LostAndNew } from '../../planner/recovery/recovery-plan.js';
 import type { WantedSource } from '../../platforms/recovery-request.js';
 import { lineSchema } from '../operate.js';
-import { addresses } from '../planning/change-request.js';
+import { type KnownNames, replacementsWithFullNames } from '../planning/full-names.js';
+import { addresses, hostsList, hostsText, oneAddress } from '../planning/typed-hosts.js';
 import { badInput, valueOf } from '../problem.js';
 
 export const recoveryFields = {
   /** Hosts that are lost and stay off. One without a replacement leaves the server list. */
-  gone: z.array(lineSchema).readonly().default([]),
+  gone: hostsList.default([]),
   /** `OLD=NEW` for each gone host whose server id a new host gets. */
-  replace: z.array(lineSchema).readonly().default([]),
+  replace: hostsList.default([]),
   /** The host whose data all servers get. With `fromBackup`: the host whose backup they get. */
-  fromDisk: lineSchema.optional(),
+  fromDisk: hostsText.optional(),
   /** The run whose backup all servers get. */
   fromBackup: runNameSchema.optional(),
   /** A folder on this machine with the snapshots and logs that all servers get, or with their `version-2`. */
@@ -31,14 +31,18 @@ export const recoveryFields = {
 type RecoveryFields = z.output<z.ZodObject<typeof recoveryFields>>;
 
 const kind = 'ip-or-host-name';
+const noNames: KnownNames = { servers: [], spares: [] };
 
 /** The lost hosts and their replacements. Throws bad input if the two options contradict each other. */
-export function lostHostsOf(request: Pick<RecoveryFields, 'gone' | 'replace'>): {
+export function lostHostsOf(
+  request: Pick<RecoveryFields, 'gone' | 'replace'>,
+  names: KnownNames = noNames,
+): {
   readonly gone: readonly Address[];
   readonly replacements: readonly LostAndNew[];
 } {
-  const gone = [...new Set(addresses(request.gone, kind, '--gone'))];
-  const replacements = request.replace.map((text, index): LostAndNew => {
+  const gone = [...new Set(addresses(request.gone, kind, '--gone', names.servers))];
+  const replacements = replacementsWithFullNames(request.replace, names).map((text, index): LostAndNew => {
     const { old: lost, new: added } = valueOf(parseReplacement(text, kind, `--replace, item ${index + 1}`));
     if (lost === added)
       throw badInput(
@@ -62,8 +66,11 @@ export function lostHostsOf(request: Pick<RecoveryFields, 'gone' | 'replace'>): 
 }
 
 /** Throws bad input if the options name two sources. */
-export function sourceOf({ fromDisk, fromBackup, fromFolder }: RecoveryFields): WantedSource {
-  const host = fromDisk === undefined ? null : valueOf(parseAddress(fromDisk, kind, '--from-disk'));
+export function sourceOf(
+  { fromDisk, fromBackup, fromFolder }: RecoveryFields,
+  names: KnownNames = noNames,
+): WantedSource {
+  const host = fromDisk === undefined ? null : oneAddress(fromDisk, kind, '--from-disk', names.servers);
   if (fromFolder !== undefined && (host !== null || fromBackup !== undefined))
     throw badInput(
       '--from-folder can’t be combined with --from-disk or --from-backup.',

@@ -1,10 +1,12 @@
 // Finds out whether a request of `rehearse` is about a recovery: with `recover`, or with the plan file of one.
 
+import { parseAddress } from '../../model/address.js';
 import { addressesIn } from '../../model/ensemble.js';
+import { allOf } from '../../model/fault.js';
 import { recoveryOf, replacementsIn } from '../../planner/recovery/recovery-plan.js';
 import { type ChangeRequest, currentEnsemble, namesChange } from '../planning/change-request.js';
 import { type Input, inputName, planIn, readInput } from '../planning/plan-file.js';
-import { badInput } from '../problem.js';
+import { badInput, valueOf } from '../problem.js';
 import { lostHostsOf } from './recovery-fields.js';
 import type { RecoveryScene } from './rehearse-recovery.js';
 
@@ -38,7 +40,7 @@ function sceneOfOptions(request: RehearsalRequest): RecoveryScene | null {
   // Only plain ensembles have a recovery.
   const ensemble = currentEnsemble({ ...request, platform: 'zookeeper' });
   return {
-    ...lostHostsOf(request),
+    ...lostHostsOf(request, { servers: addressesIn(ensemble), spares: [] }),
     ensemble,
     observers: [],
     idPolicy: 'explicit',
@@ -60,8 +62,14 @@ async function sceneOfFile(request: RehearsalRequest, input: Input): Promise<Rec
   if (recovery === null) return null;
   const { from: ensemble, idPolicy } = plan;
   const observers = plan.observers?.from ?? [];
-  // The addresses of a file reach zoo.cfg, so they are parsed like options.
-  const { gone: servers } = lostHostsOf({ gone: addressesIn(ensemble, observers), replace: [] });
+  // The addresses of a file reach zoo.cfg as they are.
+  const servers = valueOf(
+    allOf(
+      addressesIn(ensemble, observers).map((address) =>
+        parseAddress(address, 'ip-or-host-name', inputName(input)),
+      ),
+    ),
+  );
   const lost = lostHostsOf({
     gone: recovery.gone.filter((address) => servers.includes(address)),
     replace: replacementsIn(plan).map(({ lost: old, added }) => `${old}=${added}`),

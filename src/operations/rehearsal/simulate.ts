@@ -5,7 +5,7 @@ import { mkdir, rm } from 'node:fs/promises';
 import { resumeRun, type LifecycleEnd, type RunPorts } from '../../engine/lifecycle/lifecycle.js';
 import { eventLine, injectedKinds, type SimulationEvent } from '../../lab/simulation/events.js';
 import { simulate } from '../../lab/simulation/simulation.js';
-import { type Address, describeEnsemble, idOf } from '../../model/ensemble.js';
+import { type Address, addressesIn, describeEnsemble, idOf } from '../../model/ensemble.js';
 import type { Plan } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { openLedger } from '../../clients/write-probe/ledger.js';
@@ -14,7 +14,7 @@ import { lockFolder } from '../../engine/lock/process-lock.js';
 import { type RunFolder, runFolder } from '../../engine/journal/run-folder.js';
 import { settingsFor } from '../../engine/contract/settings.js';
 import type { OperationContext } from '../operate.js';
-import { addresses } from '../planning/change-request.js';
+import { addresses } from '../planning/typed-hosts.js';
 import { badInput } from '../problem.js';
 import { concludeRun } from '../run/conclude-run.js';
 import { beginRun } from '../run/drive-run.js';
@@ -28,7 +28,7 @@ const HEALED_MS = 60_000;
 
 /** The members that `--down` names. Throws bad input for other addresses. */
 export function downMembers(plan: Plan, names: readonly string[]): readonly Address[] {
-  const down = addresses(names, traitsOf(plan.platform).addressKind, '--down');
+  const down = addresses(names, traitsOf(plan.platform).addressKind, '--down', addressesIn(plan.from));
   const other = down.find((address) => idOf(plan.from, address) === undefined);
   if (other === undefined) return down;
   throw badInput(`--down: ${other} is not a member.`, `  The members are ${describeEnsemble(plan.from)}.`);

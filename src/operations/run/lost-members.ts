@@ -1,6 +1,6 @@
 // `--down` and `--gone` of `resume` and `rollback`: checks the names, proves the rest of the stage, and asks the operator.
 
-import * as z from 'zod';
+import type * as z from 'zod';
 import type { Failure } from '../../engine/contract/failure.js';
 import type { LostMember } from '../../engine/contract/lost-member.js';
 import type { GivenUp } from '../../engine/journal/events.js';
@@ -13,17 +13,17 @@ import { traitsOf } from '../../planner/platform-traits.js';
 import type { LiveCluster } from '../../platforms/live-cluster.js';
 import { pause } from '../../remote/pause.js';
 import { withTransport } from '../cluster/cluster.js';
-import { lineSchema, type OperationContext } from '../operate.js';
-import { addresses } from '../planning/change-request.js';
+import type { OperationContext } from '../operate.js';
+import { addresses, hostsList } from '../planning/typed-hosts.js';
 import { badInput } from '../problem.js';
 import { didYouMean } from '../suggestions.js';
 import { type Declined, hasConsent } from './consent.js';
 
 export const lossFields = {
   /** Servers that can't be repaired now. The run stops and fences them, and goes on without them. */
-  down: z.array(lineSchema).readonly().default([]),
+  down: hostsList.default([]),
   /** Servers whose machines are switched off for good. The run goes on without them. */
-  gone: z.array(lineSchema).readonly().default([]),
+  gone: hostsList.default([]),
 };
 
 type LossRequest = z.output<z.ZodObject<typeof lossFields>>;
@@ -75,12 +75,12 @@ function namedMembers({ run, plan, observers }: RunState, request: LossRequest):
   ];
   const known = addressesIn(...lists);
   const members = (['gone', 'down'] as const).flatMap((condition) =>
-    [...new Set(addresses(request[condition], traitsOf(plan.platform).addressKind, `--${condition}`))].map(
-      (address) => ({
-        address,
-        condition,
-      }),
-    ),
+    [
+      ...new Set(addresses(request[condition], traitsOf(plan.platform).addressKind, `--${condition}`, known)),
+    ].map((address) => ({
+      address,
+      condition,
+    })),
   );
   for (const [index, { address, condition }] of members.entries()) {
     if (!known.includes(address))

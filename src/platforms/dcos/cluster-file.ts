@@ -2,14 +2,21 @@ import * as z from 'zod';
 import { addressSettingsSchema, allNames } from '../addresses/address-settings.js';
 import { addressesIn, type Ensemble } from '../../model/ensemble.js';
 import type { Checked } from '../../model/fault.js';
+import { millisecondsIn } from '../../model/typed-duration.js';
 import type { Transport } from '../../remote/transport.js';
 import { parseClusterDocument, replaceMembers } from '../cluster-document.js';
 import { addressSchema, clusterName, notifySchema, sshSchema } from '../cluster-keys.js';
+import type { HostPlaces } from '../plain-hosts.js';
 import { dcosVersion } from './versions.js';
 
 const versionRule = 'must be a version of DC/OS from 1.9 to 2.2, in quotes, such as "1.9.10"';
 const absolutePath = z.string().regex(/^\/\S*$/, 'must be an absolute path without blanks');
 const whole = z.number().int().min(0);
+const durationRule = 'must be a number of ms, or a duration with its unit, such as 90s or 15m';
+const milliseconds = z.preprocess(
+  (value) => (typeof value === 'string' ? (millisecondsIn(value) ?? value) : value),
+  z.int(durationRule).min(0, durationRule),
+);
 const address = addressSchema('ipv4');
 const addresses = z.array(address).readonly();
 
@@ -91,9 +98,9 @@ const clusterSchema = z
     agentsRollout: rolloutSchema.optional(),
     notify: notifySchema.optional(),
     /** Wait after each changed master. */
-    settleMs: whole.optional(),
+    settleMs: milliseconds.optional(),
     /** How long the run watches the cluster at its end. */
-    soakMs: whole.optional(),
+    soakMs: milliseconds.optional(),
   })
   .superRefine(({ masters, agents, dcos, customCaKeyFile, superuser }, context) => {
     const listed = [
@@ -124,16 +131,31 @@ export interface DcosHosts {
   readonly transport: Transport;
 }
 
+const hostPlaces: HostPlaces = {
+  kind: 'ipv4',
+  lists: [['masters'], ['agents', 'private'], ['agents', 'public']].map((path) => ({
+    path,
+    items: 'addresses',
+  })),
+  groups: ['bootstrap'],
+  // DC/OS fixes all ports. A pasted one can be that of ZooKeeper, of Exhibitor or of Mesos.
+  clientPort: () => undefined,
+};
+
 const example = '`succession init` writes a complete one from a genconf folder.';
 
 /** Parses a cluster file. Returns it, or all faults with `file:line`. */
 export function parseDcosClusterFile(text: string, fileName: string): Checked<DcosCluster> {
-  return parseClusterDocument(text, fileName, clusterSchema, example);
+  return parseClusterDocument(text, fileName, clusterSchema, hostPlaces, example);
 }
 
 /** The text with these masters. Every other byte stays. */
 export function withMasters(text: string, ensemble: Ensemble, fileName: string): Checked<string> {
   const masters = addressesIn(ensemble);
-  const list = { key: 'masters', items: masters, value: [...masters] };
+  const list = {
+    key: 'masters',
+    items: (login: string) => masters.map((master) => `${login}${master}`),
+    value: [...masters],
+  };
   return replaceMembers(text, fileName, list, parseDcosClusterFile);
 }

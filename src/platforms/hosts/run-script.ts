@@ -1,6 +1,7 @@
 // Runs a script on a host, and parses the values that it prints with `say` (shell/output.sh).
 
 import * as z from 'zod';
+import { faultSummary } from '../../model/schema-faults.js';
 import type { Address } from '../../model/ensemble.js';
 import { withoutNul } from '../../model/visible.js';
 import type { HostUnknown } from '../../engine/contract/observation.js';
@@ -112,7 +113,7 @@ export function parseLines<Values extends object>(
         kind: 'unknown',
         address,
         obstacle: 'no-answer',
-        reason: `unreadable answer: ${z.prettifyError(parsed.error)}`,
+        reason: `unreadable answer: ${faultSummary(schema, byKey(lines), 'it')}`,
       };
 }
 

@@ -5,6 +5,7 @@ import type { Checked } from '../../model/fault.js';
 import { addressSettingsSchema, allNames } from '../addresses/address-settings.js';
 import { parseClusterDocument, readDocument } from '../cluster-document.js';
 import type { HostReach } from '../hosts/run-script.js';
+import { type HostPlaces, valueAt } from '../plain-hosts.js';
 import { clusterName, notifySchema, sshSchema } from '../cluster-keys.js';
 import {
   address,
@@ -53,6 +54,8 @@ const zookeeperKeys = z.strictObject({
   credentialsFile: z.string().regex(/^\//, 'must be an absolute path').optional(),
 });
 
+const usualClientPort = 2181;
+
 const memberKeys = z.strictObject({ id: z.int().min(0), address });
 
 const clusterKeys = z.strictObject({
@@ -62,7 +65,7 @@ const clusterKeys = z.strictObject({
   idPolicy: z.enum(['sorted', 'explicit']),
   zookeeper: zookeeperKeys
     .extend({
-      clientPort: portKeys.clientPort.default(2181),
+      clientPort: portKeys.clientPort.default(usualClientPort),
       quorumPort: portKeys.quorumPort.default(2888),
       electionPort: portKeys.electionPort.default(3888),
     })
@@ -96,12 +99,7 @@ export const givenSchema = clusterKeys
     zookeeper: zookeeperKeys.partial().readonly().default({ settings: {} }),
     /** Members that can be asked. With ids, these are the members. */
     ensemble: z
-      .array(
-        z.preprocess(
-          (member) => (typeof member === 'string' ? { address: member } : member),
-          memberKeys.partial({ id: true }),
-        ),
-      )
+      .array(memberKeys.partial({ id: true }))
       .min(1)
       .readonly(),
     hosts: z
@@ -141,6 +139,20 @@ export interface ClusterHosts extends HostReach {
   readonly cluster: Cluster;
 }
 
+/** Where a file names hosts. `usualPort`: the client port if the file names none; undefined: the members tell it. */
+export function hostPlaces(usualPort: number | undefined): HostPlaces {
+  return {
+    kind: 'ip-or-host-name',
+    lists: [{ path: ['ensemble'], items: 'members' }],
+    groups: ['hosts'],
+    clientPort: (content, host) => {
+      const hosts = valueAt(content, ['hosts']);
+      const own: unknown = Array.isArray(hosts) && hosts.find((item) => valueAt(item, ['address']) === host);
+      return valueAt(own, ['clientPort']) ?? valueAt(content, ['zookeeper', 'clientPort']) ?? usualPort;
+    },
+  };
+}
+
 /** Reads a cluster file. An unreadable file is a fault too. */
 export async function readClusterFile(path: string): Promise<Checked<Cluster>> {
   const text = await readDocument(path);
@@ -150,7 +162,7 @@ export async function readClusterFile(path: string): Promise<Checked<Cluster>> {
 /** Parses the text of a complete cluster file. Faults have `file:line`. */
 export function parseClusterFile(text: string, fileName: string): Checked<Cluster> {
   const example = '`succession lab up` writes a complete example, cluster.yaml.';
-  return parseClusterDocument(text, fileName, clusterSchema, example);
+  return parseClusterDocument(text, fileName, clusterSchema, hostPlaces(usualClientPort), example);
 }
 
 /** The text of a complete file. */

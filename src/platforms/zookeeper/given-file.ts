@@ -5,12 +5,12 @@ import { type Ensemble, idOf } from '../../model/ensemble.js';
 import { type Checked, refuse } from '../../model/fault.js';
 import { parseClusterDocument, replaceMembers } from '../cluster-document.js';
 import { readYaml } from '../yaml-text.js';
-import { type GivenCluster, givenSchema, parseClusterFile } from './cluster-file.js';
+import { type GivenCluster, givenSchema, hostPlaces, parseClusterFile } from './cluster-file.js';
 
 /** Parses the text of a cluster file. Faults have `file:line`. */
 export function parseGivenFile(text: string, fileName: string): Checked<GivenCluster> {
   const example = '`succession init HOST` writes a file for a running ensemble.';
-  return parseClusterDocument(text, fileName, givenSchema, example);
+  return parseClusterDocument(text, fileName, givenSchema, hostPlaces(undefined), example);
 }
 
 /** Whether the file says everything, so that no member must be asked. */
@@ -53,10 +53,11 @@ export function withEnsemble(text: string, ensemble: Ensemble, fileName: string)
   const given = parseGivenFile(text, fileName);
   if (!given.ok) return given;
   const hasIds = given.value.ensemble.every(({ id }) => id !== undefined);
-  const items = ensemble.map(({ id, address }) => {
-    const name = JSON.stringify(address);
-    return hasIds ? `{ id: ${id}, address: ${name} }` : name;
-  });
+  const items = (login: string): readonly string[] =>
+    ensemble.map(({ id, address }) => {
+      const name = JSON.stringify(`${login}${address}`);
+      return hasIds ? `{ id: ${id}, address: ${name} }` : name;
+    });
   const value = hasIds ? ensemble : ensemble.map(({ address }) => ({ address }));
   const edited = replaceMembers(text, fileName, { key: 'ensemble', items, value }, parseGivenFile);
   if (!edited.ok || !saysEverything(given.value)) return edited;

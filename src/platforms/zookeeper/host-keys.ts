@@ -2,6 +2,7 @@
 
 import * as z from 'zod';
 import { canonicalHost } from '../../clients/zookeeper/server-lines.js';
+import { withPlainBlanks } from '../../model/saved-text.js';
 import { addressSchema } from '../cluster-keys.js';
 
 /** An address of a plain ensemble. */
@@ -37,24 +38,27 @@ const absolute = template
   .refine((text) => /^(?:\/|\{directory\}\/?)/.test(text), 'must be an absolute path')
   .refine(isLine, lineRule);
 
+/** To a shell, `systemctl start` with a no-break space is one word. */
+const command = template.overwrite((text) => withPlainBlanks(text, 'unquoted'));
+
 /** Shell commands. `{directory}` and `{address}` are replaced by one shell word each. */
 export const commandsSchema = z
   .strictObject({
     /** Returns when the server's process runs. */
-    start: template,
+    start: command,
     /** Returns when the server's process has ended. Succeeds when it does not run. */
-    stop: template,
+    stop: command,
     /** Prints the process id. Exit status 1: the server does not run. Any other status: unknown. */
-    running: template,
-    enable: template,
-    disable: template,
+    running: command,
+    enable: command,
+    disable: command,
     /** Exit status 0: the server starts after a reboot. 1: it does not. */
-    enabled: template,
+    enabled: command,
     /**
      * Exit status 0: the host has the service. Otherwise it prints what is missing, `|`, and how to install
      * it.
      */
-    ready: template.optional(),
+    ready: command.optional(),
     /** No service manager starts the server, so `enable` does not make a new member start after a reboot. */
     isByHand: z.literal(true).optional(),
     /** Why `start` and `stop` are not known, and what helps. The server can be observed, but not changed. */
@@ -65,7 +69,7 @@ export const commandsSchema = z
 const containerSchema = z
   .strictObject({
     program: z.enum(['docker', 'podman']),
-    name: z.string().regex(/^[\w.-]+$/),
+    name: z.string().regex(/^[\w.-]+$/, 'must be the name of a container'),
     /** `PATH IN THE CONTAINER=PATH ON THE HOST`, if a service creates the container at each start. */
     mounts: z.array(z.string().refine(isLine, lineRule)).readonly().optional(),
   })

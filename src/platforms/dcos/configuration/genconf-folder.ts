@@ -8,6 +8,7 @@ import { discoveryFaults, readConfig } from './config-yaml.js';
 import { type UserConfig, userConfigOf } from './master-configuration.js';
 import { listedMasters } from './master-list.js';
 import { requestJson } from '../../../clients/http.js';
+import { decodedText } from '../../decoded-text.js';
 import { jsonIn } from '../../json-text.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { runHostScript, type HostReach, textAt } from '../../hosts/run-script.js';
@@ -106,7 +107,7 @@ export async function localGenconf(path: string): Promise<Checked<GenconfFolder>
   const errors: string[] = [];
   for (const file of [join(given, 'config.yaml'), join(given, 'genconf', 'config.yaml')]) {
     try {
-      const text = await readFile(file, 'utf8');
+      const text = decodedText(await readFile(file));
       const directory = dirname(dirname(file));
       const generators = (await readdir(directory)).filter((name) => generatorName.test(name));
       return { ok: true, value: { directory, text, generators } };

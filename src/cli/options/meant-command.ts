@@ -1,0 +1,113 @@
+// Answers command lines that people try first with the command that they mean. It never runs that command.
+
+import { existsSync } from 'node:fs';
+import type { Command } from 'commander';
+import { listItems } from '../../model/address-sets/list-items.js';
+import { shellWord } from '../../model/shell-word.js';
+import { visible } from '../../model/visible.js';
+import { badInput } from '../../operations/problem.js';
+
+type Words = readonly string[];
+
+const hostsOr = (hosts: Words, otherwise: Words): Words =>
+  hosts.length === 0 ? otherwise : [hosts.flatMap(listItems).join()];
+const withHosts = (option: string) => (hosts: Words) => ['apply', option, ...hostsOr(hosts, ['HOST'])];
+const withAll = (option: string) => (hosts: Words) => ['apply', option, ...hostsOr(hosts, [])];
+
+/** Words that are no commands, each with the command for the words that follow it. */
+const meantCommands: ReadonlyMap<string, (operands: Words) => Words> = new Map([
+  ['replace', (hosts) => ['apply', '--replace', replacements(hosts)]],
+  ['add', withHosts('--add')],
+  ['remove', withHosts('--remove')],
+  ['rebuild', withHosts('--rebuild')],
+  ['promote', withHosts('--promote')],
+  ['demote', withHosts('--demote')],
+  ['restart', withAll('--restart')],
+  ['reboot', withAll('--reboot')],
+  ['upgrade', (words) => ['apply', '--upgrade-to', release(words.find((word) => word !== 'to'))]],
+  ['version', () => ['--version']],
+]);
+
+/** `OLD=NEW` for `OLD NEW` and `OLD with NEW`. */
+function replacements(words: Words): string {
+  const hosts = words.filter((word) => !['with', 'by', '->', '='].includes(word));
+  if (hosts.length > 0 && hosts.every((host) => host.includes('='))) return hosts.join();
+  const [old = 'OLD', added = 'NEW'] = hosts.length > 2 || hosts.join().includes('=') ? [] : hosts;
+  return `${old}=${added}`;
+}
+
+function release(version: string = 'VERSION'): string {
+  return /^\d+\.\d+$/.test(version) ? `${version}.x` : version;
+}
+
+function shown(words: Words): string {
+  return visible(
+    ['succession', ...words].map((word) => (/^[\w@=:,./-]+$/.test(word) ? word : shellWord(word))).join(' '),
+  );
+}
+
+/** The words before the first option. */
+function operandsOf(words: Words): Words {
+  const end = words.findIndex((word) => /^--?[a-z]/i.test(word));
+  return end === -1 ? words : words.slice(0, end);
+}
+
+/** Throws bad input with the command that is meant, if `words` start with a word such as `replace`. */
+export function refuseGuessedCommand([name = '', ...rest]: Words): void {
+  const operands = operandsOf(rest);
+  const meant = meantCommands.get(name)?.(operands);
+  if (meant === undefined) return;
+  const options = rest.slice(operands.length);
+  const isChange = meant[0] === 'apply';
+  const install =
+    name === 'upgrade' && !options.includes('--while-stopped')
+      ? ['--while-stopped', 'COMMAND THAT INSTALLS {version}']
+      : [];
+  throw badInput(
+    `There is no command '${name}'. Use:`,
+    `  ${shown([...meant, ...install, ...options])}`,
+    ...(isChange
+      ? ['`apply` shows the plan and asks before it starts. `plan` takes the same options, and only plans.']
+      : []),
+  );
+}
+
+/** The placeholders of options that take hosts: `<A>`, `[A]`, `<A,B,C>`, `<1:A,2:B>`, `<OLD=NEW>`. */
+const takesHosts = /[<[](?:1:)?A\b|<OLD=NEW>|--for /;
+
+/**
+ * Throws bad input with the command that is meant, if blanks separate the hosts of an option: `--replace zk2 zk4`.
+ * `words`: all that follow the name of `command`.
+ */
+export function refuseStrayHosts(command: Command, words: Words): void {
+  const [argument] = command.registeredArguments;
+  if (command.name() === 'status' && operandsOf(words).length > 0) throw statusOfHosts(operandsOf(words));
+  for (const [index, flag] of words.entries()) {
+    const hosts = operandsOf(words.slice(index + 1));
+    const option = command.options.find(({ long }) => long === flag);
+    if (option === undefined || !takesHosts.test(option.flags) || hosts.length < 2) continue;
+    // The last word can be the plan file, or the name of the run.
+    const last = hosts.at(-1) ?? '';
+    const isArgument =
+      argument?.name() === 'run' || last === '-' || /\/|\.json$/.test(last) || existsSync(last);
+    if (argument !== undefined && isArgument) continue;
+    const value = flag === '--replace' ? replacements(hosts) : listItems(hosts.join(' ')).join();
+    throw badInput(
+      `${flag} takes one word, but ${hosts.length} follow it. Use:`,
+      `  ${shown([command.name(), ...words.slice(0, index + 1), value, ...words.slice(index + 1 + hosts.length)])}`,
+    );
+  }
+}
+
+function statusOfHosts(words: Words): Error {
+  const [first = ''] = words;
+  return /\.ya?ml$/.test(first) || existsSync(first)
+    ? badInput(
+        '`status` takes the cluster file as an option. Use:',
+        `  ${shown(['status', '--cluster', first])}`,
+      )
+    : badInput(
+        '`status` takes no hosts: it shows all members of the cluster file. To write that file and see the status, use:',
+        `  ${shown(['init', ...hostsOr(words, [])])}`,
+      );
+}
