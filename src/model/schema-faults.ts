@@ -9,6 +9,8 @@ import { countWords, firstOf } from './wording.js';
 export interface SchemaFault {
   readonly path: readonly PropertyKey[];
   readonly message: string;
+  /** The first unknown key below `path`, if that is the fault. */
+  readonly unknownKey?: string | undefined;
 }
 
 /** All faults of a value that the schema has refused. Messages that the schema defines itself stay. */
@@ -40,6 +42,8 @@ const noKnownForm = 'has none of the possible forms';
 
 function faultsOf(issue: z.core.$ZodIssue, above: readonly PropertyKey[]): readonly SchemaFault[] {
   const path = [...above, ...issue.path];
+  if (issue.code === 'unrecognized_keys')
+    return [{ path, message: issue.message, unknownKey: issue.keys[0] }];
   // Of several possible forms, the one with the type of the value was meant.
   const [meant, other] =
     issue.code === 'invalid_union' && issue.message === noKnownForm ? issue.errors.filter(hasRightType) : [];

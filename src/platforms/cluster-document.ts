@@ -78,7 +78,7 @@ export function parseClusterDocument<T>(
         ];
   const faults = found.map((fault) => ({
     rule: 'cluster-file',
-    place: `${fileName}:${lineOf(yaml.document, yaml.lines, fault.path)}`,
+    place: `${fileName}:${lineOf(yaml.document, yaml.lines, [...fault.path, ...(fault.unknownKey === undefined ? [] : [fault.unknownKey])])}`,
     message: `${faultWords(fault, 'The document')}.`,
     remedy: `Correct it. ${example}`,
   }));

@@ -173,7 +173,7 @@ describe('bad input', () => {
       expect.stringContaining('succession.cluster/1'),
       expect.stringContaining('Correct it'),
     ]);
-    const plan = await run(home, 'plan', '--current', 'zk1,zk2,zk3', '--add', 'zk4');
+    const plan = await run(home, 'plan', '--current', 'zk1,zk2,10.0.0.3', '--add', 'zk4');
     expect(plan.status).toBe(2);
     expect(plan.err.match(/--platform zookeeper/g)).toHaveLength(1);
   });

@@ -101,8 +101,7 @@ async function rehearseAndPrint(
   beforeRun: (run: string) => Promise<void>,
 ): Promise<ExitStatus> {
   const { operator, signal } = runOperator(context);
-  const { platform, current, ensemble, clients, simulate, seed, simulateFaults, notifyCommand, notifyUrl } =
-    options;
+  const { current, ensemble, clients, simulate, seed, simulateFaults, notifyCommand, notifyUrl } = options;
   const request = {
     ...changeFieldsOf(options),
     plan: file === undefined ? undefined : await inputOf(file),
@@ -111,7 +110,7 @@ async function rehearseAndPrint(
     pauseMs: options.pause,
     recover: options.recover,
     signal,
-    platform,
+    platform: platformFor(options),
     current,
     ensemble,
     clients,
@@ -122,7 +121,7 @@ async function rehearseAndPrint(
     notifyUrl,
   };
   if (file === undefined && options.recover !== true)
-    for (const line of assumedPlatformLines(options)) context.say(line);
+    for (const line of assumedPlatformLines(options)) context.warn(line);
   const outcome = unlessFailed(context, await rehearse(request, { ...operator, beforeRun }));
   if ('run' in outcome) return printRehearsal(context, outcome);
   if (outcome.kind === 'unreachable') {

@@ -26,7 +26,8 @@ export function listItems(pasted: string): readonly string[] {
     .replaceAll(/ ?([=,]) ?/g, '$1')
     .replaceAll(/(?<![^ ,])(\d+) ?: ?/g, '$1:')
     .trim()
-    .replace(/^\[(?![^ ,\]]*:[^ ,\]]*:[^ ,\]]*\])(.*)\]$/, '$1')
+    // The brackets of a list, and not those of an IPv6 address.
+    .replace(/^\[(?![\w:.%-]*\].)(.*)\]$/, '$1')
     .trim()
     .replace(/^(?:zk|zookeeper):\/\/(?:[^@/]*@)?/, '')
     .replace(/[,;]$/, '')

@@ -83,7 +83,7 @@ function misuseOf(
       remedy: 'Give the whole answer of /exhibitor/v1/cluster/status, or write the hosts as A,B,C.',
     };
   // None of these is a top-level domain.
-  if (/\.(?:ya?ml|json|txt|cfg|conf|csv)$|^\.{0,2}\//i.test(address))
+  if (/\.(?:ya?ml|json|txt|csv)$|^zoo\.cfg$|^\.{0,2}\//i.test(address))
     return {
       message: `'${item}' is the name of a file, not of a host.`,
       remedy: `To use the hosts in the file, write "$(cat ${item})".`,

@@ -41,6 +41,7 @@ import { type KnownNames, namesOf, shortNameNotes, unusedPartNotes, withFullName
 import { addresses, oneAddress } from './typed-hosts.js';
 import { checkAgrees, namedDcos, namedStageFindings } from './dcos-version.js';
 import type { Input } from './plan-file.js';
+import { observedSecurity } from './observed-security.js';
 import { checkReadiness } from './check-readiness.js';
 import { isIpAddress } from '../../model/address.js';
 
@@ -236,6 +237,7 @@ export function planRequested(
     ...(listed === undefined ? {} : { listed }),
     ...(request.reconfig || live.reconfigure === true ? { reconfigure: true } : {}),
     ...(live.quorumKerberos === true ? { quorumKerberos: true } : {}),
+    ...observedSecurity(live),
     ...halfDoneRequest(live),
   };
   const result = calculating(context, (onStage) =>

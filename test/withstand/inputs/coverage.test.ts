@@ -17,6 +17,8 @@ const callers = new Set([
   // It checks the arguments of a program, which are no text.
   'operations/operate',
   'compat/library',
+  // It words the faults that other parsers have found.
+  'model/schema-faults',
   // It reads only the JSON of tools/dcos-lab.
   'compat/hosts-lab',
   'platforms/read-cluster',

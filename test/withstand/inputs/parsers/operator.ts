@@ -85,8 +85,19 @@ const inDcos = (...names: readonly string[]): readonly string[] =>
 export const operatorParsers: readonly Parser[] = [
   {
     name: 'list of addresses',
-    files: ['model/address', 'model/address-sets/address-list'],
-    seeds: ['10.0.0.1, zk-2.example.org,fe80::1'],
+    files: [
+      'model/address',
+      'model/address-sets/address-list',
+      'model/address-sets/list-items',
+      'model/address-sets/typed-host',
+    ],
+    seeds: [
+      '10.0.0.1, zk-2.example.org,fe80::1',
+      'zk://admin@zk1:2181,[fd00::2]:2181/mesos',
+      'tickTime=2000\nserver.1=zk1:2888:3888;2181 # first',
+      'master_list:\n- "10.0.0.1"\nx: y',
+      '[{"hostname":"10.0.0.1"}]',
+    ],
     parse: (text) => parseAddressList(text, 'ip-or-host-name', 'list'),
   },
   {

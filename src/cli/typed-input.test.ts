@@ -1,0 +1,203 @@
+// Commands and library calls with hosts as people type them. No test here reaches a host.
+
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
+import { type Plan, plan, rehearse } from '../index.js';
+import { foundClusterFile } from '../operations/cluster/cluster-file.js';
+import { operationContext } from '../operations/operate.js';
+import { lostHostsOf, sourceOf } from '../operations/recovery/recovery-fields.js';
+import { namedHosts } from './init/named-hosts.js';
+import { main } from './main.js';
+import { processTerminal } from './terminal/terminal.js';
+
+const home = mkdtempSync(join(tmpdir(), 'succession-typed-'));
+afterAll(() => rmSync(home, { recursive: true }));
+
+async function command(...args: readonly string[]) {
+  let [out, err] = ['', ''];
+  const terminal = {
+    ...processTerminal(),
+    out: (text: string) => void (out += text),
+    err: (text: string) => void (err += text),
+  };
+  const status = await main(['--home', home, '--no-color', ...args], terminal);
+  return { status, out, err };
+}
+
+async function planned(...args: readonly string[]): Promise<Plan> {
+  const end = await command('plan', ...args, '-o', 'json');
+  expect(end.status, end.err).toBe(0);
+  return JSON.parse(end.out) as Plan;
+}
+
+function saved(name: string, content: string | Buffer): string {
+  writeFileSync(join(home, name), content);
+  return join(home, name);
+}
+
+const masters = ['--current', '10.0.0.1,10.0.0.2,10.0.0.3'];
+const config = 'master_list:\n- 10.0.0.1\n- 10.0.0.2\n- 10.0.0.3\nsuperuser_password_hash: secret\n';
+const long = ['--current', 'zk1.a.net,zk2.a.net,zk3.a.net'];
+
+describe('pasted members', () => {
+  test.each([
+    ['--current', '10.0.0.1\n10.0.0.2\n10.0.0.3\n'],
+    ['--current', '10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181/mesos'],
+    ['--current', '[{"hostname":"10.0.0.3"},{"hostname":"10.0.0.1"},{"hostname":"10.0.0.2"}]'],
+    ['--current', config],
+    ['--current', 'EXHIBITOR_STATICENSEMBLE=1:10.0.0.1,2:10.0.0.2,3:10.0.0.3'],
+    ['--ensemble', 'server.1=10.0.0.1:2888:3888\nserver.2=10.0.0.2:2888:3888\nserver.3=10.0.0.3:2888:3888'],
+  ])('%s %j gives the plan of the clean list, also in the library', async (option, text) => {
+    const clean = await planned(...masters, '--replace', '10.0.0.2=10.0.0.25');
+    const replace = 'core@10.0.0.2 = 10.0.0.25:2181,\n';
+    expect(await planned(option, text, '--replace', replace)).toEqual(clean);
+    expect(await plan({ home, [option.slice(2)]: text, replace: [replace] })).toMatchObject({ plan: clean });
+  });
+
+  test.each([
+    ['--configuration', saved('config.yaml', config)],
+    ['--current', config],
+  ])('the next command after %s has the members of a config.yaml, and no more of it', async (...members) => {
+    const { status, out } = await command('plan', ...members, '--replace', '10.0.0.2=10.0.0.25');
+    expect(status).toBe(0);
+    expect(out).toContain(masters.join(' '));
+    expect(out).not.toContain('secret');
+  });
+
+  test.each([' ', '# none'])('--restart %j does not restart all members', async (text) => {
+    expect(await command('plan', ...long, '--restart', text)).toMatchObject({ status: 2, out: '' });
+  });
+});
+
+describe('short names', () => {
+  test.each([
+    '--replace zk2=zk4.a.net --gone zk2 --leader zk1',
+    '--target zk1,zk4.a.net,zk3',
+    '--target 1:zk1,2:zk4.a.net,3:zk3',
+    '--rebuild zk2 --down zk2',
+    '--remove zk2',
+    '--demote zk2',
+    '--restart zk1,zk2',
+    '--reboot zk2',
+  ])('%s is the change with the full names', async (change) => {
+    const full = change.replaceAll(/zk[123]/g, '$&.a.net');
+    expect(await planned(...long, ...change.split(' '))).toEqual(await planned(...long, ...full.split(' ')));
+  });
+
+  test.each([
+    ['--replace', 'zk2.a.net=zk2'],
+    ['--target', 'zk1.a.net,zk2,zk3.a.net'],
+  ])('a new host keeps its short name in %s %s, and the plan says so', async (...change) => {
+    expect((await planned(...long, ...change)).to).toContainEqual({ id: 2, address: 'zk2' });
+    expect((await command('plan', ...long, ...change)).out).toContain('takes zk2 for a new host');
+  });
+
+  test('one that fits two members is refused', async () => {
+    const end = await command('plan', '--current', 'zk.a.net,zk.b.net,x.c.net', '--remove', 'zk');
+    expect(end.status).toBe(2);
+    expect(end.err).toMatch(/zk\.a\.net and zk\.b\.net.*ambiguous-name/);
+  });
+
+  test('a rehearsal takes them, and host names mean a plain ensemble', async () => {
+    const request = { home, current: 'zk1.a.net zk2.a.net zk3.a.net', rebuild: ['zk2'], down: ['zk2:2181'] };
+    expect(await rehearse({ ...request, simulate: true })).toMatchObject({ kind: 'finished' });
+  });
+
+  test('a recovery takes them', () => {
+    const names = { servers: ['zk1.a.net', 'zk2.a.net', 'zk3.a.net'], spares: [] };
+    const fields = { gone: ['zk1:2181', 'zk2'], replace: ['zk2=admin@zk4'], takeOver: [], fromDisk: 'zk3' };
+    expect(lostHostsOf(fields, names)).toEqual({
+      gone: ['zk1.a.net', 'zk2.a.net'],
+      replacements: [{ lost: 'zk2.a.net', added: 'zk4' }],
+    });
+    expect(sourceOf(fields, names)).toEqual({ kind: 'disk', host: 'zk3.a.net' });
+  });
+});
+
+describe('without --platform', () => {
+  const renumbering = [...masters, '--replace', '10.0.0.2=10.0.0.4'];
+  const assumption = /^Assuming DC\/OS.*--platform zookeeper/;
+
+  test('the first line says that addresses mean DC/OS, before any advice', async () => {
+    expect(await command('plan', ...renumbering, '-q')).toMatchObject({
+      status: 3,
+      out: expect.stringMatching(assumption) as string,
+    });
+    expect((await command('plan', ...renumbering, '-q', '-o', 'json')).err).toMatch(assumption);
+    expect((await command('plan', ...masters, '--add', '10.0.0.4')).err).toMatch(assumption);
+    expect((await command('rehearse', ...renumbering, '--simulate', '-q')).err).toMatch(assumption);
+  });
+
+  test.each(['--platform=dcos', '--dcos=1.13.9'])('%s needs no such line', async (option) => {
+    const { out, err } = await command('plan', ...renumbering, option);
+    expect(out + err).not.toContain('Assuming');
+  });
+
+  test('host names mean a plain ensemble', async () => {
+    expect(await planned(...long, '--restart')).toMatchObject({ platform: 'zookeeper' });
+  });
+});
+
+test.each([
+  ['replace zk2 zk4', 'succession apply --replace zk2=zk4'],
+  ['replace zk2=zk4 --yes', 'succession apply --replace zk2=zk4 --yes'],
+  ['replace', 'succession apply --replace OLD=NEW'],
+  ['add zk4 zk5', 'succession apply --add zk4,zk5'],
+  ['remove zk4', 'succession apply --remove zk4'],
+  ['restart', 'succession apply --restart'],
+  ['reboot zk1', 'succession apply --reboot zk1'],
+  ['upgrade 3.9', "succession apply --upgrade-to 3.9.x --while-stopped 'COMMAND THAT INSTALLS {version}'"],
+  ['version', 'succession --version'],
+  ['plan --replace zk2 zk4 --details', 'succession plan --replace zk2=zk4 --details'],
+  ['apply --replace zk2 zk4', 'succession apply --replace zk2=zk4'],
+  ['plan --current zk1, zk2, zk3 --restart', 'succession plan --current zk1,zk2,zk3 --restart'],
+  ['status zk1:2181', 'succession init zk1:2181'],
+  ['status prod.yaml', 'succession status --cluster prod.yaml'],
+  ['init genconf/config.yaml', 'succession init --genconf genconf'],
+])('%s prints the command that is meant', async (typed, meant) => {
+  const end = await command(...typed.split(' '));
+  expect(end).toMatchObject({ status: 2, out: '' });
+  expect(end.err.split('\n')).toContain(`  ${meant}`);
+});
+
+test.each([['apply'], ['plan', ...long]])(
+  '%s --gone alone names both changes that help',
+  async (...words) => {
+    const { status, err } = await command(...words, '--gone', 'zk2.a.net');
+    expect(status).toBe(2);
+    expect(err).toMatch(/--replace zk2\.a\.net=NEW.*\n.*--rebuild zk2\.a\.net/);
+  },
+);
+
+test('init takes a user and a connection string, and refuses two users', () => {
+  const hostsOf = (words: readonly string[], user?: string) =>
+    namedHosts(words, 'ip-or-host-name', 'HOST', user);
+  expect(hostsOf(['admin@zk1:2181,zk1:2182,', 'zk2/kafka'])).toEqual({
+    addresses: ['zk1', 'zk2'],
+    sshUser: 'admin',
+    unusualPorts: [2182],
+  });
+  expect(() => hostsOf(['admin@zk1'], 'root')).toThrow('root and admin');
+});
+
+test('succession.yml is found, unless succession.yaml exists too', () => {
+  const before = process.cwd();
+  process.chdir(mkdtempSync(join(home, 'folder-')));
+  onTestFinished(() => process.chdir(before));
+  const context = operationContext(home, new AbortController().signal, {});
+  for (const name of ['succession.yml', 'succession.yaml']) {
+    writeFileSync(name, '', { mode: 0o600 });
+    expect(foundClusterFile(context)).toBe(name);
+  }
+});
+
+test('a plan file from Windows or from a web page is read like a clean one', async () => {
+  const text = JSON.stringify(await planned(...long, '--restart', 'zk1'), null, 2);
+  const indented = text.replaceAll(/^ +/gm, (blanks) => '\u00a0'.repeat(blanks.length));
+  const clean = await command('verify', saved('plan.json', text));
+  expect(clean.status).toBe(0);
+  for (const content of [`\ufeff${text}`, Buffer.from(`\ufeff${text}`, 'utf16le'), indented])
+    expect(await command('verify', saved('plan.json', content))).toEqual(clean);
+});
