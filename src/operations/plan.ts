@@ -13,6 +13,7 @@ import { soakField, chosenSoakMs, withSoak } from './run/soak-option.js';
 const requestSchema = z.strictObject({
   ...commonFields,
   ...memberFields,
+  platform: memberFields.platform.unwrap().optional(),
   ...changeFields,
   ...soakField,
   /** The cluster file. Default, unless `current` or `ensemble` lists the members: `succession.yaml`. */
