@@ -2,7 +2,7 @@
 
 import type { Problem } from '../operations/problem.js';
 
-/** Documented in docs/reference/exit-status.md. */
+/** Documented in docs/reference/commands.md, "Exit status". */
 export const exitStatus = {
   done: 0,
   internal: 1,

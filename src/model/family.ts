@@ -1,7 +1,7 @@
 // Groups ZooKeeper versions by the behaviour that affects the order of steps.
 
 /**
- * The three behaviours that change a plan (M.7 in docs/reference/joining-rules.md, read from the sources of
+ * The three behaviours that change a plan (M.7 in docs/internals/joining-rules.md, read from the sources of
  * release-3.4.8, 3.4.14 and 3.8.0):
  * - `3.4.6`: also 3.4.5; dials back to the address in its own list; adopts votes for unknown ids.
  * - `3.4.13`: dials back to the address in its own list; ignores votes for unknown ids (ZOOKEEPER-2988).

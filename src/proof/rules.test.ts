@@ -1,4 +1,4 @@
-// Tests for the schedule rules in docs/reference/joining-rules.md, which were measured before the model existed.
+// Tests for the schedule rules in docs/internals/joining-rules.md, which were measured before the model existed.
 
 import { at } from '../model/invariant.js';
 import { describe, expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-// Which server knows, finds and hears another, by their lists: the first section of docs/reference/proof-model.md.
+// Which server knows, finds and hears another, by their lists: the first section of docs/internals/proof-model.md.
 
 import type { Address, Ensemble } from '../../src/model/ensemble.js';
 import type { ZooKeeperFamily } from '../../src/model/family.js';

@@ -1,4 +1,4 @@
-// A script as a Promela model, written from docs/reference/proof-model.md. It is independent of src/proof.
+// A script as a Promela model, written from docs/internals/proof-model.md. It is independent of src/proof.
 //
 // It has no rule `stuck`. Elections range over all groups and cuts over all subsets, and no servers are
 // interchangeable. The document counts ids and this model counts running servers. So scripts that start with two

@@ -1,4 +1,4 @@
-// An independent model must agree with src/proof: written in Promela from docs/reference/proof-model.md, searched by
+// An independent model must agree with src/proof: written in Promela from docs/internals/proof-model.md, searched by
 // Spin.
 
 import process from 'node:process';

@@ -1,4 +1,4 @@
-// Changes on versions with joining rules or faults of their own (docs/reference/joining-rules.md).
+// Changes on versions with joining rules or faults of their own (docs/internals/joining-rules.md).
 
 import { expect, test } from 'vitest';
 import { allCases } from '../support/all-cases.js';

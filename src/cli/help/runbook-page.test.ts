@@ -6,13 +6,13 @@ import { linkedTests } from '../../../test/support/linked-tests.js';
 import { taskKinds } from '../../engine/contract/task-kinds.js';
 import { stepKinds } from '../../model/stage.js';
 
-const reference = fileURLToPath(new URL('../../../docs/reference', import.meta.url));
+const internals = fileURLToPath(new URL('../../../docs/internals', import.meta.url));
 
-test('docs/reference/runbook.md names only steps, tasks, commands and tests that exist', async () => {
-  const page = await readFile(join(reference, 'runbook.md'), 'utf8');
+test('docs/internals/runbook-coverage.md names only steps, tasks, commands and tests that exist', async () => {
+  const page = await readFile(join(internals, 'runbook-coverage.md'), 'utf8');
   const commands = (await readdir(new URL('../commands', import.meta.url))).map((file) => file.split('.')[0]);
   const known = new Set<string | undefined>([...stepKinds, ...taskKinds, ...commands]);
-  const tests = await linkedTests(join(reference, 'runbook.md'));
+  const tests = await linkedTests(join(internals, 'runbook-coverage.md'));
   const rows = page.split('\n').flatMap((line) => {
     const [, , work, shown] = line.split('|').map((cell) => cell.trim());
     return work === undefined || shown === undefined || /^(?:-|test$)/.test(shown) ? [] : [{ work, shown }];

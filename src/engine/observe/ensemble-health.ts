@@ -1,7 +1,7 @@
 // Judges an ensemble by the reports of its servers: who leads, who serves, whether clients can write, and
 // how many further failures it tolerates.
 //
-// Marks such as (M.5) refer to facts about ZooKeeper in docs/reference/joining-rules.md.
+// Marks such as (M.5) refer to facts about ZooKeeper in docs/internals/joining-rules.md.
 
 import {
   type Address,

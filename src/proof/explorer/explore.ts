@@ -1,5 +1,5 @@
 // The model checker: it visits every state that a protocol can reach, and finds a shortest sequence of events
-// that breaks a rule. It knows nothing about ZooKeeper. docs/reference/proof-model.md has the models.
+// that breaks a rule. It knows nothing about ZooKeeper. docs/internals/proof-model.md has the models.
 //
 // A script is the list of the remaining steps of a stage, and a point is a position in it. Before each step,
 // a gate waits until exactly the expected servers serve. A segment is the part of the script between two

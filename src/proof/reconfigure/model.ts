@@ -1,4 +1,4 @@
-// The protocol model of an ensemble that changes its own server list (docs/reference/proof-model.md,
+// The protocol model of an ensemble that changes its own server list (docs/internals/proof-model.md,
 // "Reconfiguration").
 
 import { has, lowest, type ServerSet } from '../../model/bit-set.js';

@@ -1,5 +1,5 @@
 // The protocol model of an ensemble whose servers restart with a new server list
-// (docs/reference/proof-model.md).
+// (docs/internals/proof-model.md).
 
 import { count, growSet, has, lowest, type ServerSet } from '../../model/bit-set.js';
 import { at } from '../../model/invariant.js';
@@ -147,7 +147,7 @@ function expandState(expansion: EnsembleExpansion, table: PointTables): BrokenRu
 
 /**
  * Emits every election among the running servers that have no leader (M.2 in
- * docs/reference/joining-rules.md).
+ * docs/internals/joining-rules.md).
  */
 function elections(expansion: EnsembleExpansion, table: PointTables): BrokenRule | null {
   const { options, state, event } = expansion;

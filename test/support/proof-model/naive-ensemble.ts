@@ -1,4 +1,4 @@
-// The rules of hearing, joining and election from docs/reference/proof-model.md, without bits, tables or shortcuts.
+// The rules of hearing, joining and election from docs/internals/proof-model.md, without bits, tables or shortcuts.
 
 import { addressOf, idOf, quorumOf, type Address, type Ensemble } from '../../../src/model/ensemble.js';
 import type { ZooKeeperFamily } from '../../../src/model/family.js';

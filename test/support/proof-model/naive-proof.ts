@@ -1,4 +1,4 @@
-// The rules that a script can break. The slow, simple twin of src/proof, written from docs/reference/proof-model.md.
+// The rules that a script can break. The slow, simple twin of src/proof, written from docs/internals/proof-model.md.
 
 import { idOf, quorumOf, type Address, type Ensemble } from '../../../src/model/ensemble.js';
 import type { BrokenRule } from '../../../src/proof/zookeeper/model.js';

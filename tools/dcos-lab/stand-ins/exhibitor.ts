@@ -2,7 +2,7 @@
 //
 // ZooKeeper is real. As in DC/OS, only a restart of this program reads a new server list.
 //
-// Differs from DC/OS (why: docs/decisions/0008-exhibitor-in-the-lab.md): only a static list, no backups, index or cleanup; from 1.12
+// Differs from DC/OS (why: docs/internals/decisions.md): only a static list, no backups, index or cleanup; from 1.12
 // on, the original refuses to start with an unsynchronised clock; ZooKeeper gets 5 s to stop, not 0.1 s.
 
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -25,7 +25,7 @@ const dumpMs = 600_000;
 
 /**
  * Copies config.yaml, and dumps the IAM's database to the bootstrap node: a master can leave or lose its
- * disk. Does not copy ZooKeeper's data, because that would stop a member (docs/decisions/0012).
+ * disk. Does not copy ZooKeeper's data, because that would stop a member (docs/internals/decisions.md).
  */
 export function backupTask({ cluster, transport }: DcosHosts, masters: readonly Address[]): Task {
   const { bootstrap } = cluster;

@@ -1,5 +1,5 @@
 // The files on a master that the installer of DC/OS does not write. Sources are paths in dcos/dcos, 1.9.10 to
-// 2.2.1, and the role dcos_master of dcos/dcos-ansible. docs/reference/operator-files.md is the same for users.
+// 2.2.1, and the role dcos_master of dcos/dcos-ansible. docs/reference/dcos-masters.md is the same for users.
 //
 // These files of that kind are handled elsewhere, or need nothing:
 // - The key of the operator's certificate authority, the preshared key of the bootstrap CA and Exhibitor's

@@ -1,7 +1,7 @@
 # Asks an Exhibitor that has just started to start ZooKeeper at once. Left alone, Exhibitor starts ZooKeeper
 # at its first check, 30 s later. That check also remains the way out: no function here fails an action.
 #
-# docs/decisions/0016-exhibitor-is-asked-to-start-zookeeper.md has the facts about Exhibitor, and their sources.
+# docs/internals/decisions.md has the facts about Exhibitor, and their sources.
 
 . ./master.sh
 . ./exhibitor-request.sh
