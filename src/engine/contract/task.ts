@@ -92,6 +92,8 @@ export interface Task {
   readonly kind: TaskKind;
   /** What the task does and why, as a sentence without its full stop. All parts have the same sentence. */
   readonly sentence: string;
+  /** How long it takes, if that is far from the estimate for its kind. */
+  readonly estimateMs?: number;
   /** Set when several tasks are one piece of work for the operator. */
   readonly part?: TaskPart;
   /** Finds out whether the task is done. Changes nothing. */

@@ -19,15 +19,18 @@ export const taskFailures: Readonly<Record<TaskKind, FailureEntry>> = {
     ],
   },
   checks: {
-    meaning: 'A master is not healthy according to the checks of DC/OS.',
+    meaning:
+      'On DC/OS, a master is not healthy according to the checks of DC/OS. On a plain ensemble, more than half of the clients have not connected again after a stage, or a server lacks a value of `--set`.',
     cause:
-      'Before the run: a service on a master was unhealthy already. After a stage: a service does not start, or its restart showed an older fault.',
+      'On DC/OS, a service was unhealthy before the run, or does not start after a stage. On a plain ensemble, the connection strings of the clients name only members that have left, or the clients have ended. A value is lost when a start script or a configuration management writes `zoo.cfg` again.',
     responsible: 'cluster',
     evidence:
-      'Each fault with its master: an unhealthy unit (1.9), or a check that failed or did not run (1.10 on).',
+      'Each unhealthy unit or failed check with its master, the numbers of client connections before and after the stage, or each server with the value that it lacks.',
     remedy: [
-      'Read `systemctl status UNIT` and `journalctl -u UNIT` on that master. Correct the cause, and resume.',
-      'Ignore what is harmless, such as a service that needs the internet: `--ignore checks`.',
+      'On DC/OS, read `systemctl status UNIT` and `journalctl -u UNIT` on that master. Correct the cause, and resume.',
+      'On a plain ensemble, give the clients the new members, and resume. Or undo the stage with `succession rollback`.',
+      'If a value is lost, change it where `zoo.cfg` comes from. Then roll back, and apply again.',
+      'If the fault is harmless, such as a service that needs the internet, type `succession resume --ignore checks`.',
     ],
   },
   audit: {
@@ -124,11 +127,17 @@ export const taskFailures: Readonly<Record<TaskKind, FailureEntry>> = {
     ],
   },
   dns: {
-    meaning: 'A DNS name does not lead to the present masters.',
-    cause: 'The records were not changed, the hook that changes them failed, or they are cached.',
+    meaning:
+      'A DNS name does not lead to the present members. Or the last old member is about to stop, and nobody has confirmed that the clients know the new members.',
+    cause:
+      'The records were not changed or are still cached, the hook that changes them has failed, or the run had nobody to ask.',
     responsible: 'operator',
-    evidence: 'Each name, its present addresses, and the expected ones.',
-    remedy: ['Correct the records or the hook.', 'Resume.'],
+    evidence:
+      'Each name with its present and its expected addresses, or the connection string that the clients need.',
+    remedy: [
+      'Correct the records or the hook, and resume.',
+      'If the run waits for the clients, give them the printed connection string. Then type `succession resume --clients-ready`.',
+    ],
   },
   soak: {
     meaning: 'A condition did not hold during the soak after the change.',

@@ -37,5 +37,5 @@ function quietTimeTask({ settleMs = 0 }: RunTasks): readonly PlannedTask[] {
 function plannedTasksIn(tasks: readonly Task[]): readonly PlannedTask[] {
   return tasks
     .filter(({ part }) => (part?.number ?? 1) === 1)
-    .map(({ kind, sentence }) => ({ kind, sentence }));
+    .map(({ kind, sentence, estimateMs: ms }) => ({ kind, sentence, ...(ms === undefined ? {} : { ms }) }));
 }

@@ -44,6 +44,11 @@ export const securityProtocols: readonly SecurityProtocol[] = [quorumTls, quorum
 /** The level at which a server accepts no other way. */
 export const requiredLevel = 3;
 
+/** Whether the key turns on or configures one of the protocols. */
+export function isSecurityKey(key: string): boolean {
+  return quorumTls.keys.includes(key) || /^(?:ssl\.quorum|quorum\.auth)\./.test(key);
+}
+
 /** The keys of both protocols that are `true` in these settings. */
 export function securityKeysOn(settings: ReadonlyMap<string, string>): readonly string[] {
   return securityProtocols.flatMap(({ keys }) => keys.filter((key) => isTrue(settings.get(key))));

@@ -4,9 +4,17 @@ import { settingsFor } from '../../engine/contract/settings.js';
 import type { LabOptions } from '../../lab/processes/lab.js';
 import { labInstallCommand, offerVersions } from '../../lab/processes/lab-versions.js';
 import { addressesIn, idOf, noObservers } from '../../model/ensemble.js';
+import { isSecurityKey } from '../../model/settings/quorum-security.js';
 import { reboots } from '../../planner/reboots.js';
-import type { Plan } from '../../planner/plan.js';
-import { isByReconfiguration, rebootWorkOf, stageOf, upgradeWorkOf } from '../../planner/work/stage-work.js';
+import type { Plan, Stage } from '../../planner/plan.js';
+import {
+  isByReconfiguration,
+  newSettingsOf,
+  rebootWorkOf,
+  restartWorkOf,
+  stageOf,
+  upgradeWorkOf,
+} from '../../planner/work/stage-work.js';
 import { liveZookeeper } from '../../platforms/zookeeper/live-cluster.js';
 import type { OperationContext } from '../operate.js';
 import { concludeRun } from '../run/conclude-run.js';
@@ -27,7 +35,11 @@ export async function rehearseOnLab(
   choices: RunChoices,
 ): Promise<Rehearsed> {
   const folder = await announceRun(context);
-  const plan = forThisMachine(given);
+  const plan = forThisMachine({ ...given, stages: given.stages.map(withoutSecurity) });
+  if (given.stages.some((stage) => withoutSecurity(stage) !== stage))
+    context.warn(
+      'A lab has no certificates and no JAAS file. So it restarts the servers without the keys for TLS and SASL between them.',
+    );
   if (reboots(given))
     context.warn(
       'A rehearsal reboots nothing. It restarts the servers in the same order, without --while-stopped.',
@@ -70,6 +82,19 @@ export async function rehearseOnLab(
     // Otherwise a kept lab would run as long as the calling program does.
     ownership?.release();
   }
+}
+
+/** The same stage if it has no keys for TLS or SASL between the servers. */
+function withoutSecurity(stage: Stage): Stage {
+  const work = restartWorkOf(stage);
+  const lines = Object.entries(newSettingsOf(stage));
+  if (work === null || !lines.some(([key]) => isSecurityKey(key))) return stage;
+  const others = lines.filter(([key]) => !isSecurityKey(key));
+  const settings = Object.fromEntries(others);
+  return stageOf(stage, {
+    ...work,
+    config: others.length === 0 ? { kind: 'none' } : { kind: 'set', settings },
+  });
 }
 
 /** A lab runs on this machine. So it must neither reboot, nor run a command that patches hosts or installs ZooKeeper. */

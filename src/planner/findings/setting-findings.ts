@@ -15,6 +15,7 @@ import { securityRoutes } from '../route/setting-rounds.js';
 /** Lines without effect, wrong values, and changes of TLS or SASL that this request can't make. */
 export function* settingObstacles(request: PlanRequest, change: RestartRequest): Iterable<Fault> {
   const { settings = {} } = change.work;
+  const { down = [] } = request;
   const upgrade = upgradeRounds(request);
   if (upgrade?.ok === false) return;
   const version = upgrade?.value.at(-1)?.versions.to ?? request.zookeeper;
@@ -41,6 +42,12 @@ export function* settingObstacles(request: PlanRequest, change: RestartRequest):
         ...about,
         message: `This change of ${name} between the servers needs ${route.rounds.length} restarts of all servers. After a single restart, a member could not talk to the others.`,
         remedy: `Use --restart without addresses${upgrade === null ? '' : ', in a run before or after the upgrade'}.`,
+      };
+    else if (route.rounds.length > 1 && down.length > 0)
+      yield {
+        ...about,
+        message: `${formatList(down)} must serve before ${name} between the servers changes: only a running server can be checked.`,
+        remedy: `First start it with the settings of the others: succession apply --restart ${down.join()}. If its host is lost, replace it.`,
       };
   }
 }

@@ -24,6 +24,7 @@ import { readShortSessions } from './clients/short-sessions.js';
 import { readClients } from './clients/read-clients.js';
 import { joinTasks } from './join-tasks.js';
 import { serverListTasks } from './server-list/list-tasks.js';
+import { settingTasks } from './server-list/setting-tasks.js';
 import { trialTasks } from './standalone/trial-task.js';
 import { zookeeperPlatform } from './platform.js';
 import { withOwnUnits } from './discover/own-units.js';
@@ -95,6 +96,11 @@ export function liveZookeeper(cluster: Cluster): LiveCluster {
         backupTasks(cluster, transport, plan),
         newAddressTasks(cluster, transport, plan),
         observerTasks(cluster, transport, plan, observers, settingsOf(plan).gateLimitMs),
+        settingTasks(
+          cluster,
+          transport,
+          observers.flatMap(({ address, served }) => (served ? [] : [address])),
+        ),
         serverListTasks(cluster, transport, plan),
         trialTasks(cluster, transport, plan),
         sessionTasks(cluster, transport, plan),

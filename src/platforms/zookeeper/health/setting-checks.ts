@@ -68,7 +68,12 @@ const manySnapshots = 20;
 function purging({ address, settings, host }: PlainMember): readonly MemberFinding[] {
   if (Number(settings.get('autopurge.purgeInterval')) > 0 || host.snapshots < manySnapshots) return [];
   const seen = `nothing deletes old data: it has ${host.snapshots} snapshots (${bytesWords(host.allSnapshotBytes)}) and ${host.logs} logs`;
-  const remedy = 'run succession apply --restart --set autopurge.purgeInterval=1';
+  const remedy = [
+    {
+      purpose: 'let ZooKeeper delete old files every hour',
+      command: 'succession apply --restart --set autopurge.purgeInterval=1',
+    },
+  ];
   return [memberFinding('no-autopurge', address, seen, remedy)];
 }
 

@@ -16,6 +16,7 @@ import type { Cluster, ClusterHosts } from '../cluster-file.js';
 import { credentialsFor } from '../credentials.js';
 import { dialAddress, haveSamePlaces, hostView, portsAt } from '../host/host-view.js';
 import { observeHost, type ObservedServer } from '../host/observe-host.js';
+import { settingProblems } from '../security/check-rounds.js';
 import { missingFiles } from '../security/member-files.js';
 import { newMemberFiles } from '../server-list/new-member-files.js';
 import { growthFaults } from '../standalone/growth-faults.js';
@@ -89,10 +90,11 @@ export async function checkPlannedHosts(
   const subject = await observePlannedHosts(hosts, plan, observers);
   const { planned, observed } = subject;
   const running = observed.filter((host) => host.running).map((host) => host.address);
-  const [{ problems }, network, inUse] = await Promise.all([
+  const [{ problems }, network, inUse, ofSettings] = await Promise.all([
     runChecks(checks, subject),
     networkFaults(hosts, plan.stages, running),
     inOtherEnsembles(subject, observeService),
+    settingProblems(hosts, plan, planned.observers, observeService),
   ]);
   // A member that runs until it is rebuilt is a part of the ensemble.
   const isNew = (host: Address): boolean =>
@@ -103,6 +105,7 @@ export async function checkPlannedHosts(
   return [
     ...problems.map((problem) => (isNew(problem.host) ? ofNewMember(problem) : problem)),
     ...network.map(ofNewMember),
+    ...ofSettings,
   ];
 }
 

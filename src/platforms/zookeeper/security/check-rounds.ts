@@ -1,0 +1,152 @@
+// Checks, before the first restart, that the servers will start and talk to each other with the lines of `--set`.
+
+import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
+import type { PlannedSteps } from '../../../engine/contract/platform.js';
+import { type Address, addressesIn } from '../../../model/ensemble.js';
+import type { ServiceObservation } from '../../../model/server-report.js';
+import { settingFault } from '../../../model/settings/check-setting.js';
+import {
+  levelOf,
+  namesProtocol,
+  quorumSasl,
+  quorumTls,
+  securityKeysOn,
+  type SecurityProtocol,
+  securityProtocols,
+} from '../../../model/settings/quorum-security.js';
+import { newSettingsOf, restartWorkOf } from '../../../planner/work/stage-work.js';
+import type { ClusterHosts } from '../cluster-file.js';
+import { type PlainMember, readMember } from '../health/read-member.js';
+import { certificateProblems } from './quorum-certificates.js';
+import { loginProblems } from './quorum-logins.js';
+
+/** All running servers, each with the settings that it has before and after one stage. */
+interface Round {
+  readonly number: number;
+  readonly lines: Readonly<Record<string, string>>;
+  readonly before: readonly PlainMember[];
+  readonly after: readonly PlainMember[];
+}
+
+/** Read-only. `observers`: those that serve. Servers that do not run are not checked. */
+export async function settingProblems(
+  hosts: ClusterHosts,
+  { from, gone, stages }: PlannedSteps,
+  observers: readonly Address[],
+  observeService: (address: Address) => Promise<ServiceObservation>,
+): Promise<readonly HostProblem[]> {
+  if (stages.every((stage) => Object.keys(newSettingsOf(stage)).length === 0)) return [];
+  const addresses = [...addressesIn(from), ...observers].filter((address) => !gone.includes(address));
+  const answers = await Promise.all(
+    addresses.map(async (address) => readMember(hosts, await observeService(address), {})),
+  );
+  const members = answers.flatMap((one) =>
+    one.kind === 'known' && one.host.account !== undefined ? [one] : [],
+  );
+  const rounds: Round[] = [];
+  for (const stage of stages) {
+    const before: readonly PlainMember[] = rounds.at(-1)?.after ?? members;
+    const lines = newSettingsOf(stage);
+    const after = before.map((member) =>
+      restartWorkOf(stage)?.servers.includes(member.address) === true
+        ? { ...member, settings: new Map([...member.settings, ...Object.entries(lines)]) }
+        : member,
+    );
+    rounds.push({ number: stage.number, lines, before, after });
+  }
+  const faults = rounds.flatMap((round) => [
+    ...round.after.flatMap(timeoutFaults),
+    ...securityProtocols.flatMap((protocol) => mixingFaults(round, protocol)),
+  ]);
+  if (faults.length > 0) return faults;
+  const tls = statesUsing(rounds, quorumTls, /^(?:ssl\.quorum\.|fips-mode$)/);
+  const sasl = statesUsing(rounds, quorumSasl, /^(?:quorum\.auth\.|fips-mode$)/);
+  const found = await Promise.all([
+    certificateProblems(hosts, tls.next, tls.former),
+    loginProblems(hosts, sasl.next),
+  ]);
+  return [...found.flat(), ...refusedLines(stages, members)];
+}
+
+/** A plan file of an earlier release can have lines that `--set` refuses today. Such a plan still runs. */
+function refusedLines(
+  [stage]: PlannedSteps['stages'],
+  [member]: readonly PlainMember[],
+): readonly HostProblem[] {
+  const version = member?.service.version ?? null;
+  if (stage === undefined || restartWorkOf(stage)?.kind !== 'restart' || version === null) return [];
+  return Object.entries(newSettingsOf(stage))
+    .filter(([key, value]) => settingFault(key, value, version) !== null)
+    .map(([key, value]) =>
+      hostHint('The plan', `sets ${key}=${value}, which these servers can't use`, 'make it again to see why'),
+    );
+}
+
+function levelIn({ settings }: PlainMember, protocol: SecurityProtocol): number | null {
+  return levelOf(protocol, securityKeysOn(settings));
+}
+
+/** `QuorumPeerConfig.parseProperties`: the defaults are 2 and 20 ticks. */
+function timeoutFaults({ address, settings }: PlainMember): readonly HostProblem[] {
+  const timeout = (key: string, ticks: number): number => {
+    const value = Number(settings.get(key) ?? -1);
+    return value === -1 ? ticks * Number(settings.get('tickTime') ?? 3000) : value;
+  };
+  const [least, most] = [timeout('minSessionTimeout', 2), timeout('maxSessionTimeout', 20)];
+  const seen = `it would not start, because minSessionTimeout (${least}) would be above maxSessionTimeout (${most})`;
+  return least > most
+    ? [hostFault(address, seen, 'set both. Their defaults are 2 and 20 times tickTime')]
+    : [];
+}
+
+/** A plan file can be older than the settings of the servers, or be from a release that planned no rounds. */
+function mixingFaults(
+  { number, lines, before, after }: Round,
+  protocol: SecurityProtocol,
+): readonly HostProblem[] {
+  if (!namesProtocol(lines, protocol)) return [];
+  const remedy =
+    'make the plan again from the running ensemble: it then has the stages that this change needs';
+  const serving = [...before, ...after].filter(({ service }) => service.mode !== null);
+  return after
+    .filter((member) => !before.includes(member))
+    .flatMap((member) => {
+      const { address } = member;
+      const level = levelIn(member, protocol);
+      if (level === null)
+        return [
+          hostFault(address, `it would not start with the ${protocol.name} keys of stage ${number}`, remedy),
+        ];
+      const other = serving.find(
+        (one) => one.address !== address && Math.abs((levelIn(one, protocol) ?? level) - level) > 1,
+      );
+      if (other === undefined) return [];
+      const seen = `in stage ${number} it could not talk to ${other.address}: they would differ in ${protocol.name}`;
+      return [hostFault(address, seen, remedy)];
+    });
+}
+
+/**
+ * The servers that use the protocol during stages that change it: with the settings that they will start with (`next`), and
+ * with other ones that they have until then (`former`). `related`: the other keys of the protocol.
+ */
+function statesUsing(
+  rounds: readonly Round[],
+  protocol: SecurityProtocol,
+  related: RegExp,
+): Readonly<Record<'next' | 'former', readonly PlainMember[]>> {
+  const uses = (member: PlainMember): boolean => (levelIn(member, protocol) ?? 0) > 0;
+  const changing = rounds.filter(
+    ({ lines }) => namesProtocol(lines, protocol) || Object.keys(lines).some((key) => related.test(key)),
+  );
+  const nameOf = ({ address, settings }: PlainMember): string =>
+    JSON.stringify([
+      address,
+      [...settings].filter(([key]) => related.test(key) && !protocol.keys.includes(key)),
+    ]);
+  const next = new Map(changing.flatMap(({ after }) => after.filter(uses)).map((one) => [nameOf(one), one]));
+  const former = (changing[0]?.before ?? []).filter(
+    (one) => next.size > 0 && one.service.mode !== null && uses(one) && !next.has(nameOf(one)),
+  );
+  return { next: [...next.values()], former };
+}

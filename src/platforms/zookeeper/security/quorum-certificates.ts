@@ -1,0 +1,175 @@
+// Checks that each server has a certificate that all other servers accept. Only certificates leave the hosts, no keys.
+
+import { X509Certificate } from 'node:crypto';
+import { isIP } from 'node:net';
+import * as z from 'zod';
+import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
+import { isLoopback } from '../../../model/address.js';
+import { formatList } from '../../../model/wording.js';
+import { askJava, type FileResult, pathIn, storeFields } from '../../health/java/ask-java.js';
+import type { HostReach } from '../../hosts/run-script.js';
+import type { PlainMember } from '../health/read-member.js';
+import { isInFipsMode } from './quorum-logins.js';
+
+const [keyStore, trustStore] = ['ssl.quorum.keyStore', 'ssl.quorum.trustStore'];
+const limitMs = 12_000;
+
+/** A server and its certificates. */
+interface Identity {
+  readonly member: PlainMember;
+  /** In base64, with commas between them. */
+  readonly chain: string;
+  readonly certificate: X509Certificate;
+  /** The address from which it connects to other servers. Empty: not known. */
+  readonly source: string;
+}
+
+const identitySchema = z
+  .string()
+  .transform((text) => text.split(' '))
+  .pipe(z.tuple([z.string().regex(/^[A-Za-z0-9+/=,]+$/), z.string()]));
+
+/**
+ * `members`: the servers with the stores that they will load. `former`: the servers with other stores that they use until their
+ * restart. Those files can be gone already. Read-only.
+ */
+export async function certificateProblems(
+  hosts: HostReach,
+  members: readonly PlainMember[],
+  former: readonly PlainMember[],
+): Promise<readonly HostProblem[]> {
+  const read = await Promise.all(
+    [...members, ...former].map((member) => readIdentity(hosts, member, members)),
+  );
+  const identities = read.filter((one) => 'chain' in one);
+  const ofPeers = await Promise.all(identities.map(({ member }) => peerProblems(hosts, member, identities)));
+  const problems = [...read.slice(0, members.length).filter((one) => 'seen' in one), ...ofPeers.flat()];
+  // All other servers reject a wrong certificate in the same way.
+  return problems.filter(
+    (problem) =>
+      problem === problems.find(({ host, kind }) => host === problem.host && kind === problem.kind),
+  );
+}
+
+function notChecked({ address }: PlainMember, reason: string): HostProblem {
+  return hostHint(address, `has certificates that were not checked: ${reason}`, 'check them by hand');
+}
+
+/** The name of a server in the server lists. */
+function listedName({ ownName, view }: PlainMember): string {
+  return ['', '0.0.0.0', '::'].includes(ownName) ? view.dial : ownName;
+}
+
+async function readIdentity(
+  hosts: HostReach,
+  member: PlainMember,
+  all: readonly PlainMember[],
+): Promise<Identity | HostProblem> {
+  const { address, settings } = member;
+  if (settings.has('ssl.quorum.context.supplier.class')) return notChecked(member, 'a class supplies them');
+  if (!settings.has(`${keyStore}.location`))
+    return hostFault(
+      address,
+      `TLS between the servers needs a key store, but it has no ${keyStore}.location`,
+      `put a key store and a trust store on each host, and add --set ${keyStore}.location=PATH --set ${trustStore}.location=PATH`,
+    );
+  const untyped = [keyStore, trustStore].find(
+    (store) =>
+      !settings.has(`${store}.type`) &&
+      !/\.(?:jks|pem|p12|bcfks)$/i.test(settings.get(`${store}.location`) ?? '.jks'),
+  );
+  if (untyped !== undefined)
+    return hostFault(
+      address,
+      `the ending of ${untyped}.location names no type`,
+      `add --set ${untyped}.type=JKS, PKCS12 or PEM`,
+    );
+  const path = pathIn(member, `${keyStore}.location`);
+  const store = storeFields(member, keyStore);
+  if (store === null || path === '') return notChecked(member, 'Succession can’t open this key store');
+  const peer = all.find((other) => other.address !== address) ?? member;
+  const answer = await askJava(hosts, member, [['identity', ...store, listedName(peer)]], limitMs);
+  if (answer.kind === 'unknown') return notChecked(member, answer.reason);
+  const [result] = answer.results;
+  if (result?.kind === 'unknown') return notChecked(member, result.text);
+  if (result?.kind === 'bad')
+    return hostFault(
+      address,
+      `it can't use its key in ${path}: ${result.text}`,
+      `correct ${path} or its password`,
+    );
+  try {
+    const [chain, source] = identitySchema.parse(result?.text);
+    const certificate = new X509Certificate(Buffer.from(chain.split(',')[0] ?? '', 'base64'));
+    return { member, chain, certificate, source: isIP(source) > 0 ? source : '' };
+  } catch {
+    return notChecked(member, 'its Java gave no certificate');
+  }
+}
+
+/** Asks the Java of `member` what it thinks of each other server. */
+async function peerProblems(
+  hosts: HostReach,
+  member: PlainMember,
+  identities: readonly Identity[],
+): Promise<readonly HostProblem[]> {
+  const { address, settings } = member;
+  const peers = identities.filter((peer) => peer.member.address !== address);
+  // Without a trust store, Java uses its own authorities.
+  const store = settings.has(`${trustStore}.location`) ? storeFields(member, trustStore) : ['', '', '', ''];
+  if (peers.length === 0) return [];
+  if (store === null) return [notChecked(member, 'Succession can’t open this trust store')];
+  const checksClients = settings.get('ssl.quorum.clientAuth')?.toUpperCase() !== 'NONE';
+  const requests = peers.flatMap(({ chain, member: peer, source }) => [
+    ['trust', ...store, chain, checksClients ? 'both' : 'server'],
+    ['names', listedName(peer)],
+    ['names', source],
+  ]);
+  const answer = await askJava(hosts, member, requests, limitMs);
+  if (answer.kind === 'unknown') return [notChecked(member, answer.reason)];
+  const isOn = (key: string): boolean => settings.get(`ssl.quorum.${key}`)?.toLowerCase() !== 'false';
+  // `X509Util.createTrustManager`: only the trust manager of ZooKeeper compares names, and FIPS mode does not use it.
+  const checksNames = store[0] !== '' && isOn('hostnameVerification') && !isInFipsMode(member);
+  return peers.flatMap((peer, index) => {
+    const [trust, ofListed, ofSource] = answer.results.slice(3 * index);
+    const path = pathIn(peer.member, `${keyStore}.location`);
+    if (trust?.kind === 'bad') {
+      const seen = `${address} would not trust its certificate in ${path}: ${trust.text}`;
+      const remedy = `install a valid certificate for servers and clients, and its authority in ${store[0] || 'a trust store'} on all hosts`;
+      return [hostFault(peer.member.address, seen, remedy)];
+    }
+    if (!checksNames) return [];
+    const asServer = namesIn(ofListed);
+    const asClient = checksClients && isOn('clientHostnameVerification') ? namesIn(ofSource) : [];
+    // Behind a container or a router that translates addresses, the other server sees another source address.
+    const isSourceSure =
+      peer.member.view.container === null && (asServer.includes(peer.source) || isLoopback(peer.source));
+    return [
+      ...nameProblem(peer, asServer, `${address} connects to it`, hostFault),
+      ...nameProblem(peer, asClient, `it connects to ${address}`, isSourceSure ? hostFault : hostHint),
+    ];
+  });
+}
+
+function namesIn(result: FileResult | undefined): readonly string[] {
+  return result?.kind === 'good' ? [...new Set(result.text.split(' '))] : [];
+}
+
+/** `ZKTrustManager`: a certificate must have the IP address of the other side, or the name that Java has for it. */
+function nameProblem(
+  { member, certificate }: Identity,
+  names: readonly string[],
+  when: string,
+  problem: typeof hostFault,
+): readonly HostProblem[] {
+  const commonName = /^CN=(.*)$/m.exec(certificate.subject)?.[1];
+  const fits = (name: string): boolean =>
+    isIP(name) > 0
+      ? certificate.checkIP(name) !== undefined ||
+        (certificate.subjectAltName === undefined && commonName === name)
+      : certificate.checkHost(name) !== undefined;
+  if (names.length === 0 || names.some(fits)) return [];
+  const seen = `has a certificate for ${certificate.subjectAltName ?? commonName}, but when ${when}, it is known as ${formatList(names)}`;
+  const remedy = `add ${names.join(' or ')} to the certificate in ${pathIn(member, `${keyStore}.location`)}, or add --set ssl.quorum.hostnameVerification=false`;
+  return [problem(member.address, seen, remedy)];
+}
