@@ -43,7 +43,7 @@ test('no other plan has a handover', () => {
 test('a plan file cannot hide the warning, and its ports are used', () => {
   const plan = planOf(edits({ replace: replace(1, 2, 3) }));
   const { findings } = derivePlan({ ...plan, findings: [], clientAddresses: { zk4: '[fd00::4]:2281' } }).plan;
-  expect(findings[0]?.remedy).toContain('only [fd00::4]:2281,zk5:2181,zk6:2181');
+  expect(findings[0]?.remedy).toMatch(/zk3:2181.*,\[fd00::4\]:2281/);
 });
 
 test('a rolling restart disconnects each client at the election, and at most at each restart', () => {

@@ -73,7 +73,7 @@ function handoverFindings(plan: Change): readonly Finding[] {
       severity: 'warning',
       subject: formatList(addressesIn(plan.from)),
       message: `No present member stays. A client that knows only the present members is cut off from step ${lastStep.id} on${earlier}.`,
-      remedy: `Before stage ${stage.number}, give the clients this connection string, which is valid during the whole run: ${lastingConnectionString(plan)}. The run waits for that. Afterwards they need only ${connectionString(plan, addressesIn(plan.to))}.`,
+      remedy: `Before stage ${stage.number}, the run waits until the clients know the new members. Give them this connection string, which is valid during the whole run: ${lastingConnectionString(plan)}`,
     },
   ];
 }

@@ -96,6 +96,8 @@ export interface Task {
   readonly estimateMs?: number;
   /** Set when several tasks are one piece of work for the operator. */
   readonly part?: TaskPart;
+  /** Set if the task only looks at the clients. It then needs no ensemble that has been stable for some time. */
+  readonly isAboutClients?: true;
   /** Finds out whether the task is done. Changes nothing. */
   check(context: TaskContext): Promise<TaskReading>;
   /** Does the work that is left, and reports progress during long waits. */

@@ -7,7 +7,6 @@ import { goneIn, notRebuiltYet } from '../../planner/stage-state.js';
 import { restartWorkOf } from '../../planner/work/stage-work.js';
 import type { Task } from '../contract/task.js';
 import type { TaskPlace } from '../contract/task-data.js';
-import { taskTraits } from '../contract/task-kinds.js';
 import { writing } from '../journal/journal.js';
 import { currentStage, type RunState, stepInFlight, stoppedHosts } from '../journal/run-state.js';
 import { withCauses } from '../observe/failure-causes.js';
@@ -110,7 +109,7 @@ async function runWithTasks(
   if (prepared.kind === 'ended') return prepared.end;
   const { run } = prepared;
   const tasksAfter = run.runTasks?.afterStage(stage, next?.ensemble ?? null) ?? [];
-  const defersStability = tasksAfter.every(({ kind }) => taskTraits[kind].onlyChecks) && beginsWithCopy(next);
+  const defersStability = tasksAfter.every((task) => task.isAboutClients) && beginsWithCopy(next);
   return checkDuringLastGate(run, tasksAfter, async ({ tasks, lastGateRun }) => {
     const end = isOpen ? await runStage(run, { stage, memory, lastGateRun, defersStability }) : finished;
     if (end.kind !== 'finished') return explained(run, stage, end);

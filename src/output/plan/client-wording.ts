@@ -58,20 +58,23 @@ export function clientsSection(plan: Plan): readonly Section[] {
     paragraph(
       `Each client loses its connection ${timesWords(count)}: at every election, and when its own server stops. ${recipeSentence} A session keeps its ephemeral nodes and watches if its client connects again within the session timeout.`,
     ),
-    ...(handoverOf(plan) === null ? [] : [stringTable(plan)]),
+    ...(handoverOf(plan) === null ? [] : stringBlocks(plan)),
   );
 }
 
-function stringTable(plan: Plan): Block {
-  return table(
-    ['when', 'valid connection string'],
-    [
-      ['the whole run', lastingConnectionString(plan)],
-      ['before the run', connectionString(plan, addressesIn(plan.from))],
-      ...plan.stages.map(({ number, ensemble }) => [
-        `after stage ${number}`,
-        connectionString(plan, addressesIn(ensemble)),
-      ]),
-    ],
-  );
+function stringBlocks(plan: Plan): readonly Block[] {
+  const rows = [
+    ['before the run', connectionString(plan, addressesIn(plan.from))],
+    ...plan.stages.map(({ number, ensemble }) => [
+      `after stage ${number}`,
+      connectionString(plan, addressesIn(ensemble)),
+    ]),
+  ];
+  return [
+    paragraph(
+      'This connection string is valid during the whole run, because a client skips a member that does not answer:',
+    ),
+    verbatim([lastingConnectionString(plan)]),
+    table(['when', 'connection string with only the members of that time'], rows),
+  ];
 }

@@ -2,7 +2,7 @@
 
 import { formatList } from '../../model/wording.js';
 import { idOf } from '../../model/ensemble.js';
-import { handoverOf, lastingConnectionString } from '../../planner/client-impact.js';
+import { handoverOf } from '../../planner/client-impact.js';
 import { confirmedRisks } from '../../planner/confirmed-risks.js';
 import { clientAddresses } from '../../planner/observer-changes.js';
 import type { Plan } from '../../planner/plan.js';
@@ -63,7 +63,7 @@ export function needsOf(plan: Plan): readonly Need[] {
 function handoverNeeds(plan: Plan): readonly Need[] {
   const handover = handoverOf(plan);
   if (handover === null) return [];
-  const what = `Give the clients, or their DNS names and load balancers, these addresses: ${lastingConnectionString(plan)}. The run waits for your answer or for the hook of the cluster file, unless you start it with \`--clients-ready\`.`;
+  const what = `Give the clients, or their DNS names and load balancers, the addresses of the new members as well. The run waits for your answer or for the hook of the cluster file, unless you start it with \`--clients-ready\`.`;
   return [{ when: `before stage ${handover.stage.number}`, what }];
 }
 

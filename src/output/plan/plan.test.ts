@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { dcosRequest, edits, zookeeperRequest } from '../../../test/support/run-model/plan-request.js';
 import { ensembleOf, sortedEnsemble } from '../../model/ensemble.js';
+import { lastingConnectionString } from '../../planner/client-impact.js';
 import { makePlan } from '../../planner/plan-change.js';
 import type { Plan } from '../../planner/plan.js';
 import type { PlanRequest } from '../../planner/request.js';
@@ -145,17 +146,20 @@ test('a plan for members that do not respond is not called safe', () => {
 /** `npx vitest run src/output --update` writes the golden files. Read the difference before you commit it. */
 describe.each(Object.entries(requests))('the plan %s', (name, request) => {
   const plan = planFor(request);
+  // People copy the connection string, so it stays whole, on a line of its own.
+  const widerThan = (columns: number) => (line: string) =>
+    line.length > columns && line.trim() !== lastingConnectionString(plan);
 
   test('has a summary that fits a window', async () => {
     const lines = summaryLines(plan, plainPalette, { columns: 80 });
     await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(`../../../test/golden/plan/${name}.txt`);
     expect(lines.length).toBeLessThanOrEqual(summaryLimit);
-    expect(lines.filter((line) => line.length > 80)).toEqual([]);
+    expect(lines.filter(widerThan(80))).toEqual([]);
   });
 
   test('fits the terminal, without colour codes or trailing spaces', () => {
     const lines = planText(plan).split('\n');
-    expect(lines.filter((line) => line.length > textColumns)).toEqual([]);
+    expect(lines.filter(widerThan(textColumns))).toEqual([]);
     // eslint-disable-next-line no-control-regex -- control characters are what must not be there
     expect(lines.filter((line) => /[\u0000-\u001f]|\s$/.test(line))).toEqual([]);
   });

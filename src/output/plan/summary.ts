@@ -38,7 +38,7 @@ export interface SummaryContext {
   readonly columns?: number;
 }
 
-/** A summary has no more lines. Only its command can be wider than the window. */
+/** A summary has no more lines. Only its command and a connection string, which people copy, can be wider than the window. */
 export const summaryLimit = 25;
 
 /** A table has no more rows. */

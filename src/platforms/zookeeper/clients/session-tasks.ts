@@ -155,6 +155,7 @@ function readingTask(id: string, sentence: string, check: Task['check']): Task {
   return {
     id,
     kind: 'checks',
+    isAboutClients: true,
     sentence,
     check,
     perform: () => Promise.resolve({ kind: 'done', evidence: [] }),
