@@ -3,6 +3,7 @@
 import { capital } from '../src/model/wording.js';
 import type { JSX } from 'preact';
 import { seenLines, serverLines, stepWords } from '../src/engine/journal/event-wording.js';
+import { unneededSteps } from '../src/engine/journal/unneeded-steps.js';
 import { eventRegistry } from '../src/engine/journal/event-registry.js';
 import type { JournalRecord } from '../src/engine/journal/events.js';
 import { Blocks } from '../src/output/html/blocks.js';
@@ -35,7 +36,7 @@ export function LogLines({ lines }: { readonly lines: readonly LogLine[] }): JSX
 function Line({ record, sentence }: LogLine): JSX.Element {
   const evidence = recordEvidence(record);
   return (
-    <li class={eventRegistry[record.kind].level}>
+    <li class={isRoutine(record) ? 'detail' : eventRegistry[record.kind].level}>
       <time dateTime={record.at}>{record.at.slice(11, 19)}</time>
       {evidence.length === 0 ? (
         <span>{sentence}</span>
@@ -85,4 +86,9 @@ function recordEvidence(record: JournalRecord): readonly string[] {
     case 'run-abandoned':
       return [];
   }
+}
+
+/** A step that was not needed has the kind of a warning in the journal, but it is none. */
+function isRoutine(record: LogLine['record']): boolean {
+  return record.kind === 'steps-reordered' && unneededSteps(record) !== null;
 }

@@ -39,7 +39,7 @@ function rehearsal(plan: Plan, command: Command): NextCommand {
   const { supervised, title } = traitsOf(plan.platform);
   const differences = [
     ...(supervised === null ? [] : [`without ${title} around ZooKeeper`]),
-    ...(reboots(plan) ? ['with restarts for the reboots'] : []),
+    ...(reboots(plan) ? ['with restarts for the reboots, and no command of yours'] : []),
     ...(versionsOf(plan.stages).length === 0 ? [] : ['with the lab’s own command for the installation']),
     ...(plan.soakMs === undefined ? [] : ['without the soak']),
   ];

@@ -9,7 +9,8 @@ import type { RunState } from '../../engine/journal/run-state.js';
 import type { Services } from '../../engine/observe/cluster-snapshot.js';
 import type { GateProgress } from '../../engine/gate/wait-for-gate.js';
 import { pendingSoak } from '../../engine/journal/soak-state.js';
-import { allConditionsHold, gateLine, liveFrame } from '../../output/live/terminal-display.js';
+import { allConditionsHold, gateLine } from '../../output/live/gate-wording.js';
+import { liveFrame } from '../../output/live/terminal-display.js';
 import { writesWords } from '../../output/status/health-wording.js';
 import { joinLines, oneLine } from '../../model/visible.js';
 import { clockTime, clock } from '../../model/wording.js';
@@ -151,7 +152,7 @@ function lines(context: CommandContext, writeProbe: Pick<WriteProbe, 'read'>): R
     },
     onProgress: (progress) => {
       if (soaking !== null && !context.verbose && allConditionsHold(progress)) return;
-      beat(() => `gate: ${gateLine(progress)}; ${writesWords(writeProbe.read())}`);
+      beat(() => `${gateLine(progress)}; ${writesWords(writeProbe.read())}`);
     },
     onTaskProgress: (progress) => {
       if (soaking === null) return beat((now) => taskProgressText(progress, now));

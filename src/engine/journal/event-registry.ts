@@ -9,6 +9,7 @@ import { stageChange } from '../../planner/wording.js';
 import { givenWords, programWords, stepWords } from './event-wording.js';
 import type { RunEvent, StepAction } from './events.js';
 import { isSoakRequest } from './soak-state.js';
+import { unneededSteps, unneededWords } from './unneeded-steps.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 
 /** `detail` is for events within a stage that go as planned. */
@@ -106,8 +107,11 @@ export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
   },
   'steps-reordered': {
     level: 'warning',
-    message: ({ leader, planned, remaining }) =>
-      `new order of steps (${leadsWords(leader)}): ${stepList(remaining)} instead of ${stepList(planned)}`,
+    message: ({ leader, planned, remaining }) => {
+      const unneeded = unneededSteps({ planned, remaining });
+      if (unneeded !== null) return unneededWords(unneeded);
+      return `new order of steps (${leadsWords(leader)}): ${stepList(remaining)} instead of ${stepList(planned)}`;
+    },
   },
   'fewer-faults-tolerated': {
     level: 'warning',

@@ -35,8 +35,6 @@ import type { TaskProgress } from '../../engine/contract/task-data.js';
 import { taskProgressText, untilWords } from './task-progress-text.js';
 import { clipped, wrapped } from '../text/wrapped.js';
 
-export { allConditionsHold, gateLine };
-
 /** What a frame shows. `now` in ms since the epoch. */
 export interface LiveView {
   readonly state: RunState;

@@ -91,6 +91,7 @@ test('a fence that the stop has already done is no deviation, and keeps its plac
   // A resumed run of an earlier release records it again.
   const { state, report } = runWith(event, event);
   expect(report).toMatchObject({ deviations: [], unneededSteps: ['fence 10.0.0.2: already done'] });
+  expect(report.history.at(-1)?.text).toBe('fence 10.0.0.2: already done');
   const path = at(planPath(state), 0).steps.map(({ step, progress }) => `${step.kind} ${progress}`);
   expect(path.slice(0, 3)).toEqual(['stop done', 'fence unneeded', 'install planned']);
 });
