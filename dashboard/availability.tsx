@@ -56,6 +56,7 @@ function lastMinute(view: RunView): Omit<Parameters<typeof WritesChart>[0], 'id'
   const seconds = shownSeconds(view);
   const toMs = untilSecond(view) * 1000;
   const fromMs = toMs - seconds * 1000;
+  const gaps = view.measured.samples?.gaps.filter((gap) => gap.toMs > fromMs) ?? [];
   return {
     fromMs,
     toMs,
@@ -66,9 +67,13 @@ function lastMinute(view: RunView): Omit<Parameters<typeof WritesChart>[0], 'id'
       { length: seconds },
       (_, index) => recentWrites(view, MEAN_SECONDS, seconds - 1 - index) / MEAN_SECONDS,
     ),
-    gaps: view.measured.samples?.gaps.filter((gap) => gap.toMs > fromMs) ?? [],
+    gaps,
     work: timedWork(view.report),
-    labels: [seconds === SHOWN_SECONDS ? '1 min ago' : `${seconds} s ago`, '', 'now'],
+    labels: [
+      seconds === SHOWN_SECONDS ? '1 min ago' : `${seconds} s ago`,
+      gaps.length > 0 ? 'hatched: no writes' : '',
+      'now',
+    ],
   };
 }
 

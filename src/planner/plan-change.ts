@@ -37,6 +37,7 @@ import { refusedNote } from './wording.js';
 import { traitsOf } from './platform-traits.js';
 import { rebootStages } from './route/reboot-stages.js';
 import { restartStages, upgradeRounds } from './route/restart-stages.js';
+import { areSecurityRounds } from './route/setting-rounds.js';
 import { searchRoute } from './route/search.js';
 import { seedFindings, seedObstacle } from './findings/seed-findings.js';
 import { pairFindings } from './findings/pair-findings.js';
@@ -319,6 +320,8 @@ function unscheduledFinding(request: PlanRequest, { transition, number, refuted 
 function schemaFor({ halfDone }: PlanRequest, stages: readonly Stage[]): Plan['schema'] {
   // An earlier release would restart the servers, and report the reboots as done.
   if (reboots({ stages })) return 'succession.plan/3';
+  // An earlier release would restart the servers without a check of their certificates and logins.
+  if (areSecurityRounds(stages)) return 'succession.plan/3';
   // An earlier release would run such a plan as if all members had the list `from`.
   return halfDone === undefined ? 'succession.plan/1' : 'succession.plan/2';
 }

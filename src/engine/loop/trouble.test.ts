@@ -232,6 +232,18 @@ function agree(trial: Trial): void {
 }
 
 describe('a run with a fault', () => {
+  test('records the servers at its stop, although a failed action has asked none', async () => {
+    const trial = await replacement();
+    trial.cluster.trouble.mishap = ({ kind }) => {
+      if (kind !== 'install') return null;
+      trial.cluster.servers.halt(host(1));
+      return { changes: 0, ends: 'failed' };
+    };
+    expect(await trial.start()).toMatchObject({ failure: { code: 'action-failed' } });
+    const { serversAtStop } = await trial.state();
+    expect(serversAtStop.find(({ address }) => address === host(1))).toMatchObject({ mode: null });
+  });
+
   test.each(misbehaviours)(
     '$what stops it ($code), and it can be resumed after the repair',
     async (given) => {

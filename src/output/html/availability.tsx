@@ -7,7 +7,7 @@ import type { ReportBody } from '../report/report.js';
 import { type TimedWork, timedWork, type TimeSpan } from '../report/timed-work.js';
 import { Blocks } from './blocks.js';
 import { Figure } from './parts.js';
-import { clockTime } from '../../model/wording.js';
+import { clockTime, countWords } from '../../model/wording.js';
 import { writesWords } from '../status/health-wording.js';
 
 /** The chart, the figures, and a row for each gap. */
@@ -130,7 +130,7 @@ export function WritesChart(props: WritesChartProps): JSX.Element {
 /** The rate at the top of the chart. */
 function scaleWords({ writes, bucketMs }: WritesChartProps): string {
   const perSecond = (mostOf(writes) * 1000) / bucketMs;
-  return `${perSecond < 10 ? round(perSecond) : Math.round(perSecond)} writes/s`;
+  return `${countWords(perSecond < 10 ? round(perSecond) : Math.round(perSecond), 'write')} per second`;
 }
 
 function mostOf(writes: WritesChartProps['writes']): number {

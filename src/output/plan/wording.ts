@@ -14,6 +14,7 @@ import {
   restartWorkOf,
   upgradeWorkOf,
 } from '../../planner/work/stage-work.js';
+import { securityChangeWords } from '../../planner/route/setting-rounds.js';
 import { gapTime } from './time-wording.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import { recoverySourceWords } from '../../planner/recovery/recovery-wording.js';
@@ -30,6 +31,8 @@ export function changeWords({
   const recovery = recoveryOf({ stages });
   if (recovery !== null)
     return `recover ${countWords(to.length, noun)} from ${recoverySourceWords(recovery.source)}`;
+  const security = securityChangeWords(stages, countWords(from.length, noun));
+  if (security !== null) return security;
   const [oldest, ...newer] = versionsOf(stages);
   if (oldest !== undefined) {
     const through = newer.length > 1 ? ` through ${formatList(newer.slice(0, -1))}` : '';
