@@ -3,7 +3,7 @@ import { StringDecoder } from 'node:string_decoder';
 import type { CommandOptions, CommandResult, UnknownCause } from './transport.js';
 
 /** A program that prints more is killed, unless its caller has set `maxBytes`. */
-const usualMaxBytes = 16 * 1024 * 1024;
+export const usualMaxBytes: number = 16 * 1024 * 1024;
 
 /** A program with its input. */
 export interface ProgramRun extends CommandOptions {

@@ -6,6 +6,7 @@ import type { SshSettings } from './ssh-arguments.js';
 
 const receiveCommand = shellFile(new URL('./shell/receive-command.sh', import.meta.url), ['succession_mark']);
 const receiveStream = shellFile(new URL('./shell/receive-stream.sh', import.meta.url), ['succession_mark']);
+const receiveReads = shellFile(new URL('./shell/receive-reads.sh', import.meta.url), ['succession_mark']);
 
 /** `command`: the text for the login shell. It holds no secret, and its length does not depend on the command. */
 export interface WrappedCommand {
@@ -41,6 +42,11 @@ export function wrapStreamCommand(sudo: SshSettings['sudo'], mark: string, comma
     payload: `${mark} ${encoded.length}\n${encoded}\n`,
     mark,
   };
+}
+
+/** The text for the login shell that starts shell/receive-reads.sh. */
+export function readerCommand(sudo: SshSettings['sudo'], mark: string): string {
+  return loginCommand(sudo, receiveReads({ succession_mark: mark }));
 }
 
 function loginCommand(sudo: SshSettings['sudo'], receiver: ShellPart): string {

@@ -106,7 +106,7 @@ export function explainSshFailure(host: string, port: number | undefined, stderr
   const text = isOfJumpHost
     ? `the login to the jump host of ${host} failed: make \`ssh ${host}\` work without a question`
     : known.text(host, port);
-  return { kind: 'unknown', cause: known.cause, reason: `${text} (ssh: ${detail})` };
+  return { kind: 'unknown', cause: known.cause, reason: `${text} (ssh: ${detail.replace(/^ssh: /, '')})` };
 }
 
 /** Whether the connection ended before the host said anything, as it does when the `ssh` to a jump host fails. */

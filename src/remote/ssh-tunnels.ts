@@ -1,5 +1,5 @@
 // TCP connections inside the SSH connections of a transport. They need no further login, and open no TCP port on this
-// machine, which other users of a bastion could use. Reasons: docs/decisions/0015-closed-ports-are-reached-through-ssh.md.
+// machine, which other users of a bastion could use. Reasons: docs/internals/decisions.md.
 
 import { spawn } from 'node:child_process';
 import { closeSync, openSync, readSync, statSync } from 'node:fs';

@@ -6,6 +6,7 @@ import { listening } from '../../test/support/network/local-servers.js';
 import { freePort, sshdMissing, testSshd, type TestSshd } from '../../test/support/zookeeper/ssh-server.js';
 import { quote } from './quote.js';
 import type { SshSettings } from './ssh-arguments.js';
+import { explainSshFailure } from './ssh-outcome.js';
 import { sshTransport } from './ssh.js';
 import type { CommandResult, Transport } from './transport.js';
 
@@ -98,6 +99,50 @@ describe.skipIf(sshdMissing !== null)('ssh transport', () => {
     expect(results).toMatchObject(numbers.map((n) => ({ kind: 'exited', stdout: `${n}\n` })));
   });
 
+  describe('commands that only read', () => {
+    const read = (transport: Transport, command: string, timeoutMs = 20_000): Promise<CommandResult> =>
+      transport.run(host, command, { ...patient(), timeoutMs, onlyReads: true });
+
+    test('share one shell, and each has its own outputs, status and variables', async () => {
+      const transport = transportWith();
+      const before = sshd.commands();
+      for (const status of [0, 3, 255, 0])
+        expect(await read(transport, `cat; printf "é$x"; echo ${status} >&2; x=1; exit ${status}`)).toEqual({
+          kind: 'exited',
+          status,
+          stdout: 'é',
+          stderr: `${status}\n`,
+        });
+      await vi.waitFor(() => expect(sshd.commands() - before).toBe(2));
+    });
+
+    test('do not wait for each other, and go on after a timeout and a broken connection', async () => {
+      const transport = transportWith();
+      const sign = join(sshd.folder, 'reading');
+      await read(transport, 'true');
+      const slow = read(transport, `${whileThereIs(sign)}; echo slow`);
+      await untilExists(sign);
+      expect(await read(transport, 'echo quick')).toMatchObject({ stdout: 'quick\n' });
+      rmSync(sign);
+      expect(await slow).toMatchObject({ stdout: 'slow\n' });
+      expect(await read(transport, 'sleep 1; echo late', 200)).toMatchObject({ cause: 'timeout' });
+      for (const word of ['one', 'two'])
+        expect(await read(transport, `echo ${word}`)).toMatchObject({ stdout: `${word}\n` });
+      sshd.cut();
+      expect(await read(transport, 'echo again')).toMatchObject({ stdout: 'again\n' });
+    });
+
+    test('leave the only session of an sshd to the other commands', async () => {
+      const narrow = await testSshd([host], ['MaxSessions 1']);
+      onTestFinished(() => narrow.end());
+      const transport = transportWith({ configFile: narrow.configFile });
+      for (const onlyReads of [true, true, false, true, false])
+        expect(await transport.run(host, 'echo ran', { ...patient(), onlyReads })).toMatchObject({
+          stdout: 'ran\n',
+        });
+    });
+  });
+
   test('gives the status, both outputs, and the standard input to the command', async () => {
     const result = await transportWith().run(host, 'cat; echo oops >&2; exit 7', {
       ...patient(),
@@ -176,6 +221,11 @@ describe.skipIf(sshdMissing !== null)('ssh transport', () => {
     const unresolved = await transportWith().run('host.invalid', 'true', patient());
     expect(unresolved).toMatchObject({ kind: 'unknown', cause: 'unreachable' });
     expect(reasonOf(unresolved)).toContain('resolved');
+  });
+
+  test('the message of ssh is quoted without its own name', () => {
+    const { reason } = explainSshFailure('zk1', 22, 'ssh: connect to host zk1 port 22: No route to host');
+    expect(reason).toContain('(ssh: connect to host');
   });
 
   test('a broken connection gives an unknown outcome, and the next command opens a new one', async () => {
@@ -276,6 +326,16 @@ describe.skipIf(sshdMissing !== null)('ssh transport with sudo', () => {
       expect(all).not.toContain(hidden);
     rmSync(sign);
     expect(await running).toEqual({ kind: 'exited', status: 0, stdout: secret, stderr: '' });
+  });
+
+  test('commands that only read call sudo once for their shell', async () => {
+    const transport = transportWith(withPassword(password));
+    for (const word of ['a', 'b', 'c', 'd'])
+      expect(await transport.run(host, `echo ${word}`, { ...patient(), onlyReads: true })).toMatchObject({
+        stdout: `${word}\n`,
+      });
+    // The check of the password, the first command, and the shell.
+    expect(readFileSync(log, 'utf8').match(/asked/g)).toHaveLength(3);
   });
 
   test('a wrong password is tried once, and reported', async () => {

@@ -13,6 +13,7 @@ import {
   sudoRefusal,
   type SshFailure,
 } from './ssh-outcome.js';
+import { sshReaders } from './ssh-readers.js';
 import { sshTunnels } from './ssh-tunnels.js';
 import { sudoLines } from './sudo-password.js';
 import type { CommandOptions, CommandResult, Transport } from './transport.js';
@@ -34,6 +35,9 @@ const stopped: SshFailure = { kind: 'unknown', reason: 'stopped before it was ru
 export function sshTransport(settings: SshSettings): Transport {
   const masters = sshMasters(settings);
   const tunnels = sshTunnels(settings, masters);
+  const readers = sshReaders(settings);
+  /** The hosts whose last command has run. Only they get a shell for reading, so that a refusal by `sudo` is not doubled. */
+  const working = new Set<string>();
   const sudoLineFor = sudoLines(settings);
   const loginTurn = loginTurns();
   // A copy of the environment takes half a millisecond.
@@ -48,7 +52,16 @@ export function sshTransport(settings: SshSettings): Transport {
     const attempt = async (socket: string | null, onStart = options.onStart): Promise<Attempt> => {
       const sending = (): SendOptions => ({ ...left(), environment, ...(onStart && { onStart }) });
       const line = await whileConnecting(sudoLineFor(host, socket), left());
-      return line.kind === 'line' ? send(settings, host, socket, line.text, command, sending()) : line;
+      if (line.kind !== 'line') return line;
+      const read =
+        options.onlyReads === true && socket !== null && working.has(host)
+          ? await readers.read({ host, socket, sudoLine: line.text }, command, left())
+          : null;
+      const result = read ?? (await send(settings, host, socket, line.text, command, sending()));
+      if (result.kind === 'exited') working.add(host);
+      else working.delete(host);
+      if (isSessionRefused(result)) readers.giveUp(host);
+      return result;
     };
     if (options.isSingle === true) {
       const endTurn = await loginTurn();
@@ -73,9 +86,14 @@ export function sshTransport(settings: SshSettings): Transport {
 
   const close = (): Promise<void> => {
     tunnels.close();
+    readers.close();
     return masters.close();
   };
   return { run, tunnels, close };
+}
+
+function isSessionRefused(result: Attempt): boolean {
+  return result.kind === 'no-connection' && sessionRefused.test(result.stderr);
 }
 
 /** For how long a command waits for a free session, and the time between two attempts. */
@@ -93,8 +111,7 @@ async function inFreeSession(
   const lastAttemptAt = performance.now() + Math.min(sessionWaitMs, timeoutMs / 2);
   for (;;) {
     const result = await attempt();
-    const isRefused = result.kind === 'no-connection' && sessionRefused.test(result.stderr);
-    if (!isRefused || performance.now() >= lastAttemptAt) return result;
+    if (!isSessionRefused(result) || performance.now() >= lastAttemptAt) return result;
     await pause(sessionPollMs, signal);
     if (signal.aborted) return stopped;
   }

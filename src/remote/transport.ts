@@ -28,6 +28,11 @@ export interface CommandOptions {
   readonly signal: AbortSignal;
   /** Whether the command gets a connection of its own, which ends with it. For hosts of which there can be thousands. */
   readonly isSingle?: boolean;
+  /**
+   * Whether the command changes nothing, needs no input, and leaves no process behind. It can then share a shell with others of
+   * its kind, and can run twice. Of the other options, only `timeoutMs`, `signal` and `isSingle` count.
+   */
+  readonly onlyReads?: boolean;
   /** ms without any output after which the outcome is `unknown`; absent: no such limit. */
   readonly silenceMs?: number;
   /** Bytes of output after which the outcome is `unknown`. Default: 16 MiB. */

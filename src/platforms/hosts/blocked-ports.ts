@@ -68,7 +68,7 @@ export async function obstacleOn(
         }),
   );
   for (let round = 1; ; round += 1) {
-    const answer = await runHostScript(hosts, from, script, { timeoutMs });
+    const answer = await runHostScript(hosts, from, script, { timeoutMs, onlyReads: true });
     if (answer.kind === 'unknown') return { kind: 'unknown', reason: answer.reason };
     const obstacle = obstacleIn(answer.values, path, ports);
     const canPass = obstacle.kind === 'blocked' || obstacle.kind === 'unresolved';

@@ -25,6 +25,8 @@ export interface TestSshd {
   readonly hostKey: string;
   /** Number of logins. */
   readonly logins: () => number;
+  /** Number of commands that it has started. */
+  readonly commands: () => number;
   /** Cuts all connections without a message, as a firewall would. Commands on the host continue. */
   readonly cut: () => void;
   readonly end: () => Promise<void>;
@@ -101,6 +103,7 @@ export async function testSshd(
     knownHosts: file('known_hosts'),
     hostKey,
     logins: () => log.split('Accepted publickey').length - 1,
+    commands: () => log.split('Starting session').length - 1,
     cut: () => cut(child),
     end: async () => {
       cut(child);
