@@ -1,4 +1,4 @@
-import { existsSync, renameSync, symlinkSync } from 'node:fs';
+import { existsSync, readdirSync, renameSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { backupTasks } from '../../../src/platforms/zookeeper/backup/backup-task.js';
@@ -36,4 +36,33 @@ test('the newest log is kept if only the container of the server has zoo.cfg', a
   }).beforeRun();
   await task?.perform({ ...testTask().context, run: 'run' });
   expect(existsSync(join(home, 'data/succession-backup/run/version-2/log.1'))).toBe(true);
+});
+
+/** Makes the backup of run 2 on a member that has these backups of 10 kB. Returns the result, and the backups that remain. */
+async function backUpBeside(earlier: readonly string[], freeKiB: number) {
+  const fake = fakePlatform();
+  const [first = { id: 1, address: '' }] = fake.cluster.ensemble;
+  runningMember(fake, first.address);
+  const home = fake.home(first.address);
+  put(join(home, 'data/version-2/log.1'), 'x'.repeat(4000));
+  for (const run of earlier)
+    put(join(home, 'data/succession-backup', run, 'version-2/log.1'), 'x'.repeat(10_000));
+  put(join(home, 'bin/df'), `#!/bin/sh\necho; echo disk 0 0 ${freeKiB}\n`, 0o755);
+  vi.stubEnv('PATH', `${join(home, 'bin')}:${process.env['PATH']}`);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const [task] = backupTasks(fake.cluster, localTransport(), { from: [first], down: [] }).beforeRun();
+  const context = { ...testTask().context, run: '2' };
+  await task?.perform(context);
+  return { result: await task?.check(context), kept: readdirSync(join(home, 'data/succession-backup')) };
+}
+
+test('an earlier backup that takes the space for a new one is deleted, and the evidence says so', async () => {
+  expect(await backUpBeside(['1'], 0)).toMatchObject({
+    result: { kind: 'done', evidence: [expect.stringContaining('deleted the backup of 1')] },
+    kept: ['2'],
+  });
+});
+
+test('the new backup stays although a wrong clock has given earlier ones later names', async () => {
+  expect(await backUpBeside(['3', '4'], 1000)).toMatchObject({ result: { kind: 'done' }, kept: ['2', '4'] });
 });

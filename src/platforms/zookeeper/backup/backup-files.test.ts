@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { filesToKeep, lackOfSpace } from './backup-files.js';
+import { filesToKeep, lackOfSpace, roomFor } from './backup-files.js';
 
 test.each([
   [
@@ -38,4 +38,20 @@ test.each([
     { disk: '2', bytes: log, folder: '/log' },
   ];
   expect(lackOfSpace(files, free)?.slice(0, lack?.length) ?? null).toBe(lack);
+});
+
+test.each([
+  [35, { kind: 'enough', obsolete: [] }],
+  [34, { kind: 'enough', obsolete: ['a'] }],
+  [24, { kind: 'enough', obsolete: ['a', 'b'] }],
+  [14, { kind: 'lacking' }],
+])('with %i bytes free for a copy of 20, earlier backups make room: %j', (bytes, room) => {
+  const earlier = [
+    { name: 'b', bytes: 10, disk: '1' },
+    { name: 'b', bytes: 99, disk: '2' },
+    { name: 'a', bytes: 10, disk: '1' },
+    { name: 'this-run', bytes: 5, disk: '1' },
+  ];
+  const files = [{ name: 'snapshot.5', bytes: 20, disk: '1' }];
+  expect(roomFor('this-run', files, [{ disk: '1', bytes, folder: '/data' }], earlier)).toMatchObject(room);
 });

@@ -1,6 +1,6 @@
 // Which files of `version-2` restore a server.
 
-/** A snapshot or a transaction log, with its size. `disk` identifies its file system. */
+/** A snapshot, a transaction log or the folder of a backup, with its size. `disk` identifies its file system. */
 export interface DataFile {
   readonly name: string;
   readonly bytes: number;
@@ -16,8 +16,8 @@ export interface FreeSpace {
 
 /** Parses `DISK BYTES NAME`. */
 export function dataFile(line: string): DataFile {
-  const [disk = '', bytes, name = ''] = line.split(' ');
-  return { name, bytes: Number(bytes), disk };
+  const [disk = '', bytes, ...name] = line.split(' ');
+  return { name: name.join(' '), bytes: Number(bytes), disk };
 }
 
 /** Parses `DISK KIB FOLDER`. */
@@ -49,11 +49,45 @@ export function filesToKeep(files: readonly DataFile[]): readonly DataFile[] {
 /** Why there is no space for copies of the files; null: there is. ZooKeeper stops on a full disk, so half of the space stays free. */
 export function lackOfSpace(files: readonly DataFile[], free: readonly FreeSpace[]): string | null {
   for (const { disk, bytes, folder } of free) {
-    const needed = files.reduce((sum, file) => sum + (file.disk === disk ? file.bytes : 0), 0);
+    const needed = bytesOn(disk, files);
     if (needed * 2 > bytes)
       return `${folder} has ${megabytes(bytes)} free, and needs ${megabytes(needed * 2)}: twice the size of the copies`;
   }
   return null;
+}
+
+/** How a backup gets its space. */
+export type Room =
+  | { readonly kind: 'enough'; readonly obsolete: readonly string[] }
+  | { readonly kind: 'lacking'; readonly reason: string };
+
+/**
+ * The fewest of the `earlier` backups that must go, the oldest first. If even all of them would not free enough space,
+ * none goes. What an interrupted attempt of `run` has left is deleted in any case.
+ */
+export function roomFor(
+  run: string,
+  files: readonly DataFile[],
+  free: readonly FreeSpace[],
+  earlier: readonly DataFile[],
+): Room {
+  const names = [...new Set(earlier.map(({ name }) => name))].filter((name) => name !== run).sort();
+  for (let count = 0; ; count += 1) {
+    const obsolete = names.slice(0, count);
+    const deleted = earlier.filter(({ name }) => name === run || obsolete.includes(name));
+    const freed = free.map((space) => ({ ...space, bytes: space.bytes + bytesOn(space.disk, deleted) }));
+    const reason = lackOfSpace(files, freed);
+    if (reason === null) return { kind: 'enough', obsolete };
+    if (count === names.length)
+      return {
+        kind: 'lacking',
+        reason: count === 0 ? reason : `even without its earlier backups, ${reason}`,
+      };
+  }
+}
+
+function bytesOn(disk: string, files: readonly DataFile[]): number {
+  return files.reduce((sum, file) => sum + (file.disk === disk ? file.bytes : 0), 0);
 }
 
 /** Bytes as whole MB, rounded up. */

@@ -3,7 +3,7 @@ import type { RunTasks, Task, TaskContext } from '../../../engine/contract/task.
 import type { Backup } from '../../../engine/contract/task-data.js';
 import type { Address } from '../../../model/ensemble.js';
 import { invariant } from '../../../model/invariant.js';
-import { countWords } from '../../../model/wording.js';
+import { countWords, formatList } from '../../../model/wording.js';
 import type { Plan } from '../../../planner/plan.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import type { Transport } from '../../../remote/transport.js';
@@ -11,10 +11,14 @@ import { type HostReach, printed, readHost } from '../../hosts/run-script.js';
 import type { Cluster } from '../cluster-file.js';
 import { hostScript } from '../host/host-script.js';
 import { type HostView, hostView } from '../host/host-view.js';
-import { dataFile, filesToKeep, freeSpace, lackOfSpace, megabytes } from './backup-files.js';
+import { dataFile, filesToKeep, freeSpace, megabytes, roomFor } from './backup-files.js';
 
-const listDataFiles = shellFile(new URL('./shell/list-data-files.sh', import.meta.url));
-const copyDataFiles = shellFile(new URL('./shell/copy-data-files.sh', import.meta.url), ['backups', 'run']);
+const listDataFiles = shellFile(new URL('./shell/list-data-files.sh', import.meta.url), ['backups']);
+const copyDataFiles = shellFile(new URL('./shell/copy-data-files.sh', import.meta.url), [
+  'backups',
+  'obsolete',
+  'run',
+]);
 
 /** A folder in `dataDir` and in `dataLogDir`. Servers ignore it, and a wipe by a run leaves it. */
 export const backupsFolder = 'succession-backup';
@@ -26,7 +30,7 @@ type Attempt =
   | { readonly kind: 'kept'; readonly backup: Backup; readonly evidence: string }
   | { readonly kind: 'failed'; readonly evidence: string };
 
-/** Copies the snapshots and logs that each running member has before the run (docs/decisions/0014). */
+/** Copies the snapshots and logs that each running member has before the run (docs/internals/decisions.md). */
 export function backupTasks(
   cluster: Cluster,
   transport: Transport,
@@ -79,7 +83,7 @@ export function viewOf(cluster: Cluster, address: Address): HostView {
   return host;
 }
 
-const listSchema = z.object({ file: printed.texts, free: printed.texts });
+const listSchema = z.object({ file: printed.texts, free: printed.texts, earlier: printed.texts });
 const keptSchema = z.object({ folder: printed.text, logFolder: printed.text });
 
 async function keepFiles(hosts: HostReach, host: HostView, { run }: TaskContext): Promise<Attempt> {
@@ -88,15 +92,19 @@ async function keepFiles(hosts: HostReach, host: HostView, { run }: TaskContext)
     kind: 'failed',
     evidence: `${address}: no backup: ${reason}`,
   });
-  const listed = await readHost(hosts, dial, hostScript(host, listDataFiles({})), listSchema, { timeoutMs });
+  const listing = hostScript(host, listDataFiles({ backups: backupsFolder }));
+  const listed = await readHost(hosts, dial, listing, listSchema, { timeoutMs, onlyReads: true });
   if (listed.kind === 'unknown') return fail(listed.reason);
   const files = filesToKeep(listed.file.map(dataFile));
   const bytes = files.reduce((sum, file) => sum + file.bytes, 0);
   if (files.length === 0) return fail(`no data in ${host.dataDirectory}/version-2`);
-  const full = lackOfSpace(files, listed.free.map(freeSpace));
-  if (full !== null) return fail(full);
+  const room = roomFor(run, files, listed.free.map(freeSpace), listed.earlier.map(dataFile));
+  if (room.kind === 'lacking') return fail(room.reason);
+  const { obsolete } = room;
+  const deleted =
+    obsolete.length === 0 ? '' : `; to make room, deleted the backup of ${formatList(obsolete)}`;
   const stdin = files.map(({ name }) => `${name}\n`).join('');
-  const script = hostScript(host, copyDataFiles({ backups: backupsFolder, run }));
+  const script = hostScript(host, copyDataFiles({ backups: backupsFolder, obsolete, run }));
   const kept = await readHost(hosts, dial, script, keptSchema, {
     timeoutMs: timeoutMs + bytes * copyMsPerByte,
     stdin,
@@ -110,6 +118,6 @@ async function keepFiles(hosts: HostReach, host: HostView, { run }: TaskContext)
       ...(kept.logFolder === kept.folder ? {} : { logFolder: kept.logFolder }),
       bytes,
     },
-    evidence: `${address}: ${megabytes(bytes)} in ${backupsFolder}`,
+    evidence: `${address}: ${megabytes(bytes)} in ${backupsFolder}${deleted}`,
   };
 }

@@ -5,8 +5,9 @@
 # transactions that a copied snapshot contains.
 
 . ../../shell/host.sh
-: "${backups?}" # The name of the folder for all backups, in dataDir and in dataLogDir.
-: "${run?}"     # The name of the run. It begins with its time, so that names sort from old to new.
+: "${backups?}"  # The name of the folder for all backups, in dataDir and in dataLogDir.
+: "${obsolete?}" # A list of the earlier backups whose space this one needs.
+: "${run?}"      # The name of the run. It begins with its time, so that names sort from old to new.
 
 # shellcheck disable=SC2115 # Neither the name of the folder nor that of the run is ever empty.
 discard() { rm -rf "$data/$backups/$run" "$log/$backups/$run"; }
@@ -14,6 +15,8 @@ discard() { rm -rf "$data/$backups/$run" "$log/$backups/$run"; }
 snapshots=0
 complete=0
 command -v cmp >/dev/null || fail 'the program cmp is not installed'
+eval "set -- $obsolete"
+for old do rm -rf "$data/$backups/${old:?}" "$log/$backups/${old:?}"; done
 text=$(umask 077; discard && mkdir -p "$data/$backups/$run/version-2" "$log/$backups/$run/version-2" 2>&1) ||
   fail write "$text"
 while read -r name; do
@@ -22,7 +25,7 @@ while read -r name; do
   file=$place/version-2/$name
   # Not `copy`: host.sh deletes the path in that variable when the script ends.
   saved=$place/$backups/$run/version-2/$name
-  text=$(cp -p "$file" "$saved" 2>&1) || { discard; fail copy "$text"; }
+  text=$(nice cp -p "$file" "$saved" 2>&1) || { discard; fail copy "$text"; }
   case $name in
     log.*)
       # The server writes to its newest log meanwhile. A copy can have later bytes without earlier ones, and
@@ -44,7 +47,8 @@ done
 
 # Keeps this backup and the one before it. After a faulty run, the earlier backup is the better one.
 for place in "$data" "$log"; do
-  find "$place/$backups" -mindepth 1 -maxdepth 1 | sort | head -n -2 | while read -r old; do rm -rf "$old"; done
+  find "$place/$backups" -mindepth 1 -maxdepth 1 ! -name "$run" | sort | head -n -1 |
+    while read -r old; do rm -rf "$old"; done
 done
 say folder "$data/$backups/$run"
 say logFolder "$log/$backups/$run"

@@ -1,7 +1,9 @@
 # Lists the snapshots and transaction logs of a server, and the free space beside them. Changes nothing.
-# Prints `file=DISK BYTES NAME` and `free=DISK KIB FOLDER`. DISK is the number of the file system.
+# Prints `file=DISK BYTES NAME` and `free=DISK KIB FOLDER`. DISK is the number of the file system. For each earlier
+# backup, it prints `earlier=DISK BYTES RUN` with the space that its deletion would free.
 
 . ../../shell/host.sh
+: "${backups?}" # The name of the folder for all backups, in dataDir and in dataLogDir.
 
 # list FOLDER PREFIX
 list() {
@@ -13,5 +15,17 @@ list() {
   say free "$disk $(df -Pk "$1" | awk 'NR == 2 { print $4 }') $1"
 }
 
+# list_backups FOLDER: a file with a second name, as a recovery can leave it, frees no space.
+list_backups() {
+  for backup in "$1/$backups"/*; do
+    [ -d "$backup" ] || continue
+    bytes=$(find "$backup" -type f -links 1 -exec stat -c %s {} + 2>/dev/null |
+      awk '{ sum += $1 } END { printf "%.0f", sum }')
+    say earlier "$(stat -c %d "$backup") $bytes ${backup##*/}"
+  done
+}
+
 list "$data" snapshot
 list "$log" log
+list_backups "$data"
+[ "$log" = "$data" ] || list_backups "$log"
