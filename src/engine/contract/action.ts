@@ -149,6 +149,11 @@ interface StopsServer {
   readonly address: Address;
   /** The server ran at the last observation. Its clients and followers wait until they notice that it has stopped. */
   readonly isInUse: boolean;
+  /**
+   * Set if the server leads and starts again, and these members can elect a leader without it. A platform can keep the
+   * server stopped until they have done so.
+   */
+  readonly successors?: readonly Address[];
 }
 
 interface WritesList {

@@ -51,9 +51,9 @@ export function actionFor(step: PlannedStep, stage: Stage, state: RunState, stag
       return { kind: 'install', address, ensemble: stage.ensemble, observers: 'unchanged', ...disk };
     }
     case 'update':
-      return updateAction(target);
+      return updateAction(target, step);
     case 'restart':
-      return restartAction(target);
+      return restartAction(target, step);
     case 'join':
       return joinAction(target);
     case 'add':
@@ -62,14 +62,14 @@ export function actionFor(step: PlannedStep, stage: Stage, state: RunState, stag
   }
 }
 
-function updateAction(target: Target): SwitchListAction {
+function updateAction(target: Target, step: PlannedStep): SwitchListAction {
   const { address, stage } = target;
   return {
     kind: 'switch-list',
     address,
     ensemble: stage.ensemble,
     observers: observersAfterUpdate(target),
-    isInUse: isRunning(target),
+    ...stopOf(target, step),
     replicas: replicasOf(target),
   };
 }
@@ -91,9 +91,9 @@ function observersAfterUpdate({ state, stage }: Target): readonly Member[] | 'un
   }
 }
 
-function restartAction(target: Target): Action {
+function restartAction(target: Target, step: PlannedStep): Action {
   const { address, stage } = target;
-  const server = { address, ensemble: stage.from, isInUse: isRunning(target) };
+  const server = { address, ensemble: stage.from, ...stopOf(target, step) };
   const work = workOf(stage);
   switch (work.kind) {
     case 'restart':
@@ -170,6 +170,17 @@ function reconfigureAction(kind: 'add' | 'remove', { address, stageState }: Targ
     through: [...members.filter((member) => member !== address), ...lastChoice],
   };
   return kind === 'add' ? { kind: 'add-voter', ...change } : { kind: 'remove-voter', ...change, handsOver };
+}
+
+/** What the stop of a server that starts again means for the others. */
+function stopOf(
+  target: Target,
+  { serving, failureTolerance }: PlannedStep,
+): Pick<SwitchListAction, 'isInUse' | 'successors'> {
+  const { address, stageState } = target;
+  const isInUse = isRunning(target);
+  const hasSuccessors = isInUse && stageState.leader === address && failureTolerance >= 0;
+  return hasSuccessors ? { isInUse, successors: serving.filter((other) => other !== address) } : { isInUse };
 }
 
 function isRunning({ address, stageState }: Target): boolean {

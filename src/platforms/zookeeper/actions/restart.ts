@@ -51,7 +51,7 @@ interface RestartDetails {
 /** Runs restart.sh. */
 export async function runRestart(
   target: ActionTarget,
-  { address, ensemble, stamp, change, isInUse }: RestartAction | UpgradeAction | RebootAction,
+  { address, ensemble, stamp, change, isInUse, successors }: RestartAction | UpgradeAction | RebootAction,
   { chooseSettings, savesConfiguration, command, isRepeated, rebootRecord = '' }: RestartDetails,
 ): Promise<Outcome> {
   if (change.kind === 'restore' && !isInUse) {
@@ -70,7 +70,7 @@ export async function runRestart(
     while_stopped: command,
     reboot_record: rebootRecord,
   });
-  const options = { newFiles: { ...prepared, stamp }, isInUse };
+  const options = { newFiles: { ...prepared, stamp }, isInUse, successors };
   const limited = command === '' ? options : { ...options, limitMs: operatorCommandLimitMs };
   return runAndCheckList(target, script, limited);
 }

@@ -1,9 +1,11 @@
 // Runs the script of an action on its host, and turns what the script reports into an outcome.
 
-import type { Readable } from 'node:stream';
+import { PassThrough, type Readable } from 'node:stream';
 import type { ListedObserver } from '../../../engine/contract/observer.js';
 import type { Outcome } from '../../../engine/contract/platform.js';
+import type { Address } from '../../../model/ensemble.js';
 import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
+import type { CommandResult } from '../../../remote/transport.js';
 import { actionReport } from '../../hosts/shell-report.js';
 import type { ClusterHosts } from '../cluster-file.js';
 import {
@@ -16,6 +18,7 @@ import type { HostView } from '../host/host-view.js';
 import { type Ownership, unknownOwnership } from '../host/ownership.js';
 import { checkListAfterStart } from '../server-list/list-command.js';
 import type { ServerFiles } from '../server-list/server-files.js';
+import { awaitSuccessor } from './await-successor.js';
 import { explainScriptFailure } from './explain-failure.js';
 
 const lockFile = shellFile(new URL('../shell/lock.sh', import.meta.url));
@@ -64,6 +67,8 @@ export interface ScriptOptions {
   readonly input?: Readable;
   /** Whether followers and clients can be connected when the script stops the server. Default: no. */
   readonly isInUse?: boolean;
+  /** The members that elect a new leader while `await_successor` of service.sh waits. Default: it does not wait. */
+  readonly successors?: readonly Address[] | undefined;
   /** The owners that new files and folders get. Default: the owner of the folder that contains them. */
   readonly ownership?: Ownership;
   /** Default: 150 s. */
@@ -101,19 +106,36 @@ export function unknownOn({ address }: HostView, reason: string): Outcome {
 }
 
 async function execute(
-  { hosts: { transport, signal }, host }: Pick<ActionTarget, 'hosts' | 'host'>,
+  target: Pick<ActionTarget, 'hosts' | 'host'>,
   script: ShellPart,
   options: ScriptOptions,
 ): Promise<{ readonly outcome: Outcome; readonly failureCode?: string | undefined }> {
-  const { newFiles, input, limitMs: timeoutMs = usualLimitMs } = options;
-  const text = hostScript(host, librariesFor(host, options), script);
-  const stdin = newFiles === undefined ? '' : standardInputOf(newFiles);
-  const result = await transport.run(host.dial, text, { stdin, timeoutMs, signal, ...(input && { input }) });
+  const { host } = target;
+  const result = await send(target, hostScript(host, librariesFor(host, options), script), options);
   if (result.kind === 'unknown') return { outcome: unknownOn(host, result.reason) };
   const { evidence, code, detail } = actionReport(result);
   if (result.status === 0) return { outcome: { kind: 'done', evidence } };
   const outcome = { kind: 'failed', evidence, ...explainScriptFailure(host, code, detail) } as const;
   return { outcome, failureCode: code };
+}
+
+/** With `successors`, the standard input stays open until the server can start. */
+async function send(
+  { hosts: { cluster, transport, signal }, host }: Pick<ActionTarget, 'hosts' | 'host'>,
+  text: string,
+  { newFiles, input, successors, limitMs: timeoutMs = usualLimitMs }: ScriptOptions,
+): Promise<CommandResult> {
+  const stdin = newFiles === undefined ? '' : standardInputOf(newFiles);
+  if (successors === undefined)
+    return transport.run(host.dial, text, { stdin, timeoutMs, signal, ...(input && { input }) });
+  const open = new PassThrough();
+  open.write(stdin);
+  const scriptEnded = new AbortController();
+  const [result] = await Promise.all([
+    transport.run(host.dial, text, { input: open, timeoutMs, signal }).finally(() => scriptEnded.abort()),
+    awaitSuccessor({ cluster, signal: scriptEnded.signal }, successors).finally(() => open.end()),
+  ]);
+  return result;
 }
 
 function librariesFor(

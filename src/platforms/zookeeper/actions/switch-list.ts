@@ -14,5 +14,6 @@ export async function switchList(target: ActionTarget, action: SwitchListAction)
   const prepared = await prepareFiles(target, action, editedFiles(target, action));
   if (prepared.kind !== 'files') return prepared;
   const newFiles = { ...prepared, stamp: '' };
-  return runAndCheckList(target, switchListFile({}), { newFiles, isInUse: action.isInUse });
+  const { isInUse, successors } = action;
+  return runAndCheckList(target, switchListFile({}), { newFiles, isInUse, successors });
 }

@@ -37,7 +37,8 @@ read_new_files() {
   read -r zoo_cfg
   read -r list
   read -r myid
-  read -r stamp
+  # A connection that breaks can cut the input short.
+  read -r stamp || fail write 'the new files have not arrived completely'
 }
 
 # Whether the disk has the stamp of this action, which an earlier attempt has written.

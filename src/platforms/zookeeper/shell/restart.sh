@@ -113,5 +113,6 @@ if ! has_stamp; then
   fi
   # Last: if the script is killed above, the next attempt repeats the work.
   write_file "$stamp_file" "$stamp"
+  await_successor
 fi
 alive || start_server

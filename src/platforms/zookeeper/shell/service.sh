@@ -80,6 +80,12 @@ stop_server() {
   say did 'stopped'
 }
 
+# Waits until the standard input ends, for at most 15 s. await-successor.ts keeps it open while the other members
+# elect a leader. It also ends with the connection, so the server starts without the operator's machine too.
+await_successor() {
+  timeout 15 cat >/dev/null 2>&1 9<&- || :
+}
+
 start_server() {
   run_command start "$start_command"
   alive || fail not-running "$(server_log)"

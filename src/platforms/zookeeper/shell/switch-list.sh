@@ -12,4 +12,5 @@ read_new_files
 write_configuration
 enable_server
 stop_server
+await_successor
 start_server

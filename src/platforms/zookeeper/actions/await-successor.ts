@@ -1,0 +1,40 @@
+// Keeps a former leader stopped until the other members have elected a new one, and the clients have found it.
+//
+// A server binds its client port before it loads its data (`QuorumPeerMain.runFromConfig`). A client that connects meanwhile
+// gets no answer, and waits for its session timeout divided by the number of servers. Right after the stop of a leader, all
+// clients look for a server. So a leader that starts again at once holds up a part of them, and their sessions can expire.
+
+import { observeService } from '../../../clients/zookeeper/observe-service.js';
+import type { Address } from '../../../model/ensemble.js';
+import { pause } from '../../../remote/pause.js';
+import type { ClusterHosts } from '../cluster-file.js';
+import { clientReach } from '../host/host-view.js';
+
+const pollMs = 100;
+
+/** The Java client waits up to a second before it tries a server, and another second after it has tried all of them. */
+const reconnectMs = 2000;
+
+/**
+ * Resolves when the former leader can start, or when `signal` aborts. Call it before the stop. Never rejects. The script on the
+ * host has the time limit: see `await_successor` in service.sh.
+ */
+export async function awaitSuccessor(
+  { cluster, signal }: Pick<ClusterHosts, 'cluster' | 'signal'>,
+  successors: readonly Address[],
+): Promise<void> {
+  const { dial, clientPort, access } = clientReach(cluster);
+  let servedAtMs = performance.now();
+  while (!signal.aborted) {
+    const reports = await Promise.all(
+      successors.map((address) => observeService(dial(address), clientPort(address), { signal, access })),
+    );
+    // Nothing would show the end of the election, or one of the others has failed, so that they can need this server.
+    if (reports.some(({ isStatusUnknown, port }) => isStatusUnknown === true || port !== 'open')) return;
+    // A server with few data binds its port for only a moment before it answers. Then the election is short too.
+    if (reports.some(({ mode }) => mode === 'leader'))
+      return pause(Math.min(reconnectMs, performance.now() - servedAtMs), signal);
+    if (reports.every(({ mode }) => mode !== null)) servedAtMs = performance.now();
+    await pause(pollMs, signal);
+  }
+}
