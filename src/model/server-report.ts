@@ -57,6 +57,8 @@ export interface ServiceObservation extends ServerReport {
   readonly dataBytes?: number | null;
   /** Absent or null: not known. */
   readonly nodeCount?: number | null;
+  /** To the client port; absent or null: not known. */
+  readonly connections?: number | null;
   /** Requests of its clients that it has not answered yet; absent or null: not known. */
   readonly outstanding?: number | null;
   /**

@@ -52,7 +52,7 @@ export function derivePlan(plan: Plan, measured?: MeasuredElections): DerivedPla
     );
     stages.push({ ...stage, renumbered: moved, steps });
   }
-  const basis = { platform: plan.platform, serviceGate: plan.serviceGate, gone: plan.gone, family };
+  const basis = { ...plan, family };
   const own = expectedOf(stages, { ...basis, measured: undefined });
   differences.push(...differencesAt('expected', comparablePart(own, plan.expected), plan.expected));
   const derived = expectedOf(stages, { ...basis, measured });

@@ -190,6 +190,17 @@ const serviceGateSchema = z.enum(['all', 'majority', 'own']);
 /** Which ZooKeeper servers of its list must serve before the services of a restarted DC/OS master start. */
 export type ServiceGate = z.infer<typeof serviceGateSchema>;
 
+/** Rounded, so that two plans for the same ensemble are equal. */
+const dataSizeSchema = z.object({
+  nodes: z.int().min(0),
+  /** Of the paths and the contents of all nodes. Null: the servers allow neither `mntr` nor their admin server. */
+  bytes: z.int().min(0).nullable(),
+  /** The connections of clients to all members. */
+  sessions: z.int().min(0),
+});
+/** The size of an ensemble's data. */
+export type DataSize = Readonly<z.infer<typeof dataSizeSchema>>;
+
 const expectedSchema = z.object({
   elections: count,
   /** Time without an acknowledged write, in ms, from measured medians (`durations.ts`). */
@@ -296,6 +307,8 @@ export const planSchema = z.object({
    * runs. Absent for a plain ensemble without a soak, in plans of `makePlan`, and in plans of 0.1.0.
    */
   duration: z.object({ totalMs: z.number().min(0), soakMs: z.number().min(0) }).optional(),
+  /** The size that the members reported, which the times depend on. Absent: the times are those of a small ensemble. */
+  size: dataSizeSchema.optional(),
   proof: proofSchema,
   expected: expectedSchema,
   alternatives: z.array(alternativeSchema).readonly(),

@@ -90,7 +90,10 @@ describe('parseServerAnswer', () => {
       { version: '3.8.0', zxid: '0x100000000', mode: null, nodeCount: 5 },
     ],
   ])('reads the answer of %s', (_, text, value) => {
-    expect(parseServerAnswer(text)).toEqual({ kind: 'parsed', value: { ...value, outstanding: 0 } });
+    expect(parseServerAnswer(text)).toEqual({
+      kind: 'parsed',
+      value: { ...value, outstanding: 0, connections: 1 },
+    });
   });
 
   test.each([

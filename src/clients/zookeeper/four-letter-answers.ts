@@ -24,6 +24,8 @@ export interface ServerAnswer {
   readonly outstanding: number | null;
   /** Null: not reported. */
   readonly nodeCount: number | null;
+  /** To the client port, with the one that asks. Null: not reported. */
+  readonly connections: number | null;
 }
 
 /** `mntr`: the figures that a gate needs. Null: not reported by this version or role. */
@@ -58,6 +60,7 @@ export function parseServerAnswer(text: string): Parsed<ServerAnswer> {
     const mode = /^Mode: (\S+)$/m.exec(text)?.[1];
     const outstanding = /^Outstanding: (\d{1,9})$/m.exec(text)?.[1];
     const nodeCount = /^Node count: (\d{1,12})$/m.exec(text)?.[1];
+    const connections = /^Connections: (\d{1,9})$/m.exec(text)?.[1];
     if (version === null) return unreadable('no version', text);
     if (zxid === undefined) return unreadable('no zxid', text);
     if (mode === undefined) return unreadable('no mode', text);
@@ -69,6 +72,7 @@ export function parseServerAnswer(text: string): Parsed<ServerAnswer> {
         mode: modes.find((known) => known === mode) ?? null,
         outstanding: outstanding === undefined ? null : Number(outstanding),
         nodeCount: nodeCount === undefined ? null : Number(nodeCount),
+        connections: connections === undefined ? null : Number(connections),
       },
     };
   });

@@ -109,6 +109,7 @@ export async function observeService(
     dataBytes: monitor?.dataBytes ?? null,
     outstanding,
     nodeCount: parsedValue(server)?.nodeCount ?? null,
+    connections: parsedValue(server)?.connections ?? null,
     isMonitored: answers.monitor?.kind !== 'not-allowed',
     evidence: isTls
       ? `the client port speaks TLS: ${tlsRemedy}`

@@ -2,13 +2,14 @@
 
 import { readFile } from 'node:fs/promises';
 import { familyOf } from '../../model/family.js';
+import { isSimilarSize } from '../../planner/data-size.js';
 import type { MeasuredElections } from '../../planner/durations.js';
 import { readableRun, listRuns, type RunFolder, runFolder } from '../../engine/journal/run-folder.js';
 import type { RunState } from '../../engine/journal/run-state.js';
 import { type RunReport, reportSchema } from '../../output/report/report.js';
 import type { MeasuredTimes } from '../../output/plan/timetable.js';
 import { timesOf } from '../../output/report/run-times.js';
-import type { Plan } from '../../planner/plan.js';
+import type { DataSize, Plan } from '../../planner/plan.js';
 import { reboots } from '../../planner/reboots.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 
@@ -19,20 +20,27 @@ const fewestStages = 3;
 
 /**
  * The median for servers of the same version family; undefined below `fewestStages`. Simulations and stages
- * without a quorum do not count.
+ * without a quorum do not count, and neither do runs whose size differs from that of the newest one.
  */
 export async function measuredElections(
   home: string,
   zookeeper: string,
 ): Promise<MeasuredElections | undefined> {
   const figures: number[] = [];
-  for (const state of await recentRuns(home)) {
-    if (!isComparable(state, zookeeper)) continue;
+  const runs = (await recentRuns(home)).filter((state) => isComparable(state, zookeeper));
+  const size = runs[0] && sizeIn(runs[0]);
+  for (const state of runs) {
+    if (!isSimilarSize(sizeIn(state), size)) continue;
     figures.push(...electionsOf(state, await keptStages(runFolder(home, state.run))));
   }
   if (figures.length < fewestStages) return undefined;
   const middle = figures.sort((a, b) => a - b)[Math.floor(figures.length / 2)] ?? 0;
-  return { electionMs: Math.round(middle), stages: figures.length };
+  return { electionMs: Math.round(middle), stages: figures.length, ...(size && { size }) };
+}
+
+/** The servers of a rehearsal are empty, whatever size its plan has. */
+function sizeIn({ purpose, plan }: RunState): DataSize | undefined {
+  return purpose === 'apply' ? plan.size : undefined;
 }
 
 /** Recent runs on real servers, newest first. Unreadable journals are left out. */
@@ -75,7 +83,7 @@ function electionsOf({ plan, deviations }: RunState, stages: RunReport['stages']
 }
 
 /**
- * Medians of runs on the same platform and version family. Rehearsals count for plain ensembles only: they do
+ * Medians of runs on the same platform, version family and size. Rehearsals count for plain ensembles only: they do
  * not run the scripts of DC/OS.
  */
 export async function measuredTimes(home: string, plan: Plan): Promise<MeasuredTimes | null> {
@@ -83,7 +91,8 @@ export async function measuredTimes(home: string, plan: Plan): Promise<MeasuredT
     (state) =>
       reboots(state.plan) === reboots(plan) &&
       state.plan.platform === plan.platform &&
-      familyOf(state.plan.zookeeper) === familyOf(plan.zookeeper),
+      familyOf(state.plan.zookeeper) === familyOf(plan.zookeeper) &&
+      isSimilarSize(sizeIn(state), plan.size),
   );
   const applied = runs.filter((state) => state.purpose === 'apply');
   const rehearsed = traitsOf(plan.platform).capabilities.rehearsalTimes

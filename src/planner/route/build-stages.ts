@@ -4,7 +4,7 @@ import { idOf, renumbered, type Address, type Ensemble, type IdPolicy } from '..
 import type { ZooKeeperFamily } from '../../model/family.js';
 import type { Replicated, ScriptProof } from '../../proof/script-proof.js';
 import { explainStage } from '../findings/explain-stage.js';
-import { expectedTimes, type TimeBasis } from '../durations.js';
+import { expectedTimes, fittingElections, type TimeBasis } from '../durations.js';
 import type { Consents, Expected, Proof, Stage, Step } from '../plan.js';
 import { provedSchedule, type ProvedSchedule } from '../schedule/proved-schedule.js';
 import { schedule } from '../schedule/schedule.js';
@@ -184,7 +184,7 @@ export function expectedOf(stages: readonly Stage[], basis: TimeBasis): Expected
   return {
     elections: countElections(steps),
     ...expectedTimes(stages, basis),
-    measuredStages: basis.measured?.stages ?? 0,
+    measuredStages: fittingElections(basis)?.stages ?? 0,
     rebuiltHosts: new Set(rebuiltHosts(stages)).size,
     configurationRounds: stages.filter((stage) =>
       changesServerList({ kind: stage.kind, work: workOf(stage) }),
