@@ -60,31 +60,46 @@ function spoil(line: string, directory: string): string {
   return `echo ${line} >>${quote(directory)}/conf/zoo.cfg`;
 }
 
+/** Restarts the hosts in this order. `change`: a shell command for the time in which the server is stopped. */
+export async function runPlaybook(
+  lab: Lab,
+  order: readonly { readonly address: string; readonly change?: string }[],
+  checksMode: boolean,
+  folder: string,
+): Promise<{ readonly status: number | null; readonly output: string }> {
+  const hosts = order.map(({ address, ...change }) => {
+    const ip = lab.hosts.find((host) => host.address === address)?.standIn;
+    return [address, { home: hostDirectory(lab.directory, address), ip, ...change }] as const;
+  });
+  const vars = {
+    checks_mode: checksMode,
+    ansible_connection: 'local',
+    ansible_pipelining: true,
+    ansible_python_interpreter: '/usr/bin/python3',
+  };
+  const inventory = join(folder, 'inventory.json');
+  await writeFile(inventory, JSON.stringify({ zookeeper: { hosts: Object.fromEntries(hosts), vars } }));
+  const playbook = fileURLToPath(new URL('rolling-restart.yml', import.meta.url));
+  const child = spawn('ansible-playbook', ['-i', inventory, playbook], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  const [output] = await Promise.all([text(child.stdout), once(child, 'close')]);
+  return { status: child.exitCode, output };
+}
+
 /** The note says how the playbook ended. */
 function byAnsible({ badLine }: Restart, checksMode: boolean): Work {
   return async (lab, writeProbe, home) => {
-    const hosts = lab.hosts.map(({ address, standIn: ip }) => {
-      const directory = hostDirectory(lab.directory, address);
-      const change = address === victim && badLine !== undefined ? { change: spoil(badLine, directory) } : {};
-      return [address, { home: directory, ip, ...change }] as const;
-    });
-    const vars = {
-      checks_mode: checksMode,
-      ansible_connection: 'local',
-      ansible_pipelining: true,
-      ansible_python_interpreter: '/usr/bin/python3',
-    };
-    const inventory = join(home, 'inventory.json');
-    await writeFile(inventory, JSON.stringify({ zookeeper: { hosts: Object.fromEntries(hosts), vars } }));
-    const playbook = fileURLToPath(new URL('rolling-restart.yml', import.meta.url));
+    const hosts = lab.hosts.map(({ address }) =>
+      address === victim && badLine !== undefined
+        ? { address, change: spoil(badLine, hostDirectory(lab.directory, address)) }
+        : { address },
+    );
     await writeProbe.start(lab.hosts.map(({ address }) => address));
-    const child = spawn('ansible-playbook', ['-i', inventory, playbook], {
-      stdio: ['ignore', 'pipe', 'inherit'],
-    });
-    const [output] = await Promise.all([text(child.stdout), once(child, 'close')]);
+    const { status, output } = await runPlaybook(lab, hosts, checksMode, home);
     // Status 2: a host failed.
-    if (child.exitCode !== 0 && (child.exitCode !== 2 || badLine === undefined)) throw new Error(output);
-    return child.exitCode === 0 ? 'reports success' : 'stops';
+    if (status !== 0 && (status !== 2 || badLine === undefined)) throw new Error(output);
+    return status === 0 ? 'reports success' : 'stops';
   };
 }
 

@@ -75,13 +75,17 @@ async function followStage(platform: Platform, stage: Stage): Promise<number> {
   return timeouts;
 }
 
-async function perform(platform: Platform, action: Action): Promise<void> {
+export async function perform(platform: Platform, action: Action): Promise<void> {
   const outcome = await platform.perform(action, { id: 'bench', outputs: {}, signal });
   if (outcome.kind !== 'done') throw new Error(`${action.kind} ${action.address}: ${outcome.reason}`);
 }
 
 /** Runbook: "Wait for zookeeper to settle and re-replicate (zxid should match)". Under load: within 100 writes. */
-async function settles(platform: Platform, address: Address, members: readonly Address[]): Promise<boolean> {
+export async function settles(
+  platform: Platform,
+  address: Address,
+  members: readonly Address[],
+): Promise<boolean> {
   const until = Date.now() + patienceMs;
   while (Date.now() < until) {
     const services = await observeServices(platform, [...new Set([...members, address])], signal);
