@@ -11,13 +11,15 @@ export const smallSize: DataSize & { readonly bytes: number } = {
 
 /** The size with two digits, and at least {@link smallSize}. */
 export function roundedSize({ nodes, bytes, sessions }: DataSize): DataSize {
-  const round = (value: number, least: number): number =>
-    value <= least ? least : Number(value.toPrecision(2));
   return {
     nodes: round(nodes, smallSize.nodes),
     bytes: bytes === null ? null : round(bytes, smallSize.bytes),
     sessions: round(sessions, smallSize.sessions),
   };
+}
+
+function round(value: number, least: number): number {
+  return value <= least ? least : Number(value.toPrecision(2));
 }
 
 /** The large tree of `npm run bench:clients`. */

@@ -53,6 +53,10 @@ function withPassword(given: string): Partial<SshSettings> {
   return { sudo: 'password', sudoPassword: () => Promise.resolve(given) };
 }
 
+function read(transport: Transport, command: string, timeoutMs = 20_000): Promise<CommandResult> {
+  return transport.run(host, command, { ...patient(), timeoutMs, onlyReads: true });
+}
+
 function reasonOf(result: CommandResult): string {
   return result.kind === 'unknown' ? result.reason : '';
 }
@@ -100,9 +104,6 @@ describe.skipIf(sshdMissing !== null)('ssh transport', () => {
   });
 
   describe('commands that only read', () => {
-    const read = (transport: Transport, command: string, timeoutMs = 20_000): Promise<CommandResult> =>
-      transport.run(host, command, { ...patient(), timeoutMs, onlyReads: true });
-
     test('share one shell, and each has its own outputs, status and variables', async () => {
       const transport = transportWith();
       const before = sshd.commands();

@@ -58,11 +58,12 @@ const bySuccession: Way = async (lab, change, folder) => {
   await writeFile(clusterFile, renderClusterFile({ ...lab.cluster, ensemble: change.from }));
   const options =
     change.kind === 'restart' ? ['--restart'] : [`--replace=${change.outgoing}=${change.fresh}`];
-  await promisify(execFile)(
+  const { stdout, stderr } = await promisify(execFile)(
     fileURLToPath(new URL('../../../bin/succession', import.meta.url)),
     ['apply', ...options, '--cluster', clusterFile, '--yes'],
     { env: { ...process.env, SUCCESSION_HOME: home } },
   );
+  await writeFile(join(home, 'output.txt'), stderr + stdout);
   const [run = ''] = await listRuns(home);
   const journal = await readJournal(runFolder(home, run).journal);
   const first = journal.kind === 'read' ? journal.records[0] : undefined;

@@ -4,6 +4,7 @@ import * as z from 'zod';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
 import { type HostReach, type KnownHost, printed, readServer } from '../../hosts/run-script.js';
 import { shellFile } from '../../../remote/shell-file.js';
+import { backupsFolder } from '../backup/backup-task.js';
 import { hostScript } from '../host/host-script.js';
 import type { HostView } from '../host/host-view.js';
 import { bootLibrary } from '../managers/by-hand.js';
@@ -64,6 +65,8 @@ const answerSchema = z.object({
   boots: names,
   /** The size of the largest snapshot. */
   snapshotBytes: printed.count,
+  /** Whether earlier runs have left backups in the data folder. */
+  hasBackups: printed.flag.optional(),
 });
 
 /** The answer of a host. */
@@ -189,12 +192,14 @@ function placeFaults(reading: HostReading, place: Place, minBytes: number): Host
 }
 
 function spaceFaults(
-  { address }: HostReading,
+  { address, hasBackups }: HostReading,
   { folder, freeBytes }: Place,
   minBytes: number,
 ): HostProblem[] {
   if (freeBytes >= minBytes) return [];
   const [free, least] = [freeBytes, minBytes].map((size) => Math.floor(size / MiB));
+  const ofBackups =
+    hasBackups === true ? `, for example by deleting the backups of earlier runs in ${backupsFolder}` : '';
   const seen = `${folder} has ${free} MiB free, and needs ${least} MiB`;
-  return [hostFault(address, seen, `free space in ${folder}`)];
+  return [hostFault(address, seen, `free space in ${folder}${ofBackups}`)];
 }

@@ -78,3 +78,4 @@ if [ "$is_by_hand" = yes ]; then say boots "$({ boot_services "$configuration"; 
 else say boots ''
 fi
 say snapshotBytes "$(find "$data/version-2/" -name 'snapshot.*' -exec stat -c %s {} + 2>/dev/null | sort -n | tail -n 1 | grep . || echo 0)"
+[ ! -d "$data/succession-backup" ] || say hasBackups yes
