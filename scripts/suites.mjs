@@ -81,6 +81,7 @@ export const leftToAll = [
   { file: 'test/existing-ensembles/one-host.test.ts' },
   { file: 'test/existing-ensembles/openrc.test.ts' },
   { file: 'test/existing-ensembles/reboot.test.ts' },
+  { file: 'test/zookeeper-runs/advice.test.ts' },
   { file: 'test/zookeeper-runs/ansible.test.ts' },
   { file: 'test/zookeeper-runs/change-observers.test.ts' },
   { file: 'test/zookeeper-runs/counterexample.test.ts' },
