@@ -126,7 +126,7 @@ export async function readServer<Values extends object>(
   script: string,
   schema: z.ZodType<Values>,
 ): Promise<KnownHost<Values> | HostUnknown> {
-  const reading = await readHost(hosts, dial, script, schema, { timeoutMs: 10_000 });
+  const reading = await readHost(hosts, dial, script, schema, { timeoutMs: 10_000, onlyReads: true });
   if (reading.kind === 'known') return { ...reading, address };
   const reason = `${reading.obstacle === 'script-failed' ? "can't read the state of the server: " : ''}${reading.reason}`;
   return { ...reading, address, reason };
@@ -143,7 +143,7 @@ export async function textAt(hosts: HostReach, address: Address, path: string): 
     `[ -r ${quote(path)} ] || fail ${quote(`there is no ${path}`)}`,
     `say64 text <${quote(path)}`,
   );
-  const answer = await runHostScript(hosts, address, script, { timeoutMs: 30_000 });
+  const answer = await runHostScript(hosts, address, script, { timeoutMs: 30_000, onlyReads: true });
   if (answer.kind === 'unknown') return { kind: 'unknown', reason: `${address}: ${answer.reason}` };
   return { kind: 'text', text: answer.values.get('text') ?? '' };
 }
