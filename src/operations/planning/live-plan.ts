@@ -42,6 +42,7 @@ import { addresses, oneAddress } from './typed-hosts.js';
 import { checkAgrees, namedDcos, namedStageFindings } from './dcos-version.js';
 import type { Input } from './plan-file.js';
 import { observedSecurity } from './observed-security.js';
+import { withObservedSize } from './observed-size.js';
 import { checkReadiness } from './check-readiness.js';
 import { isIpAddress } from '../../model/address.js';
 
@@ -87,7 +88,14 @@ export async function planLive(
       : await (await import('./matching-master-list.js')).matchingMasterList(configuration, live.current);
   const measured = await measuredElections(context.home, versionFor(request, live));
   const serviceGate = dcosVersion(named?.cluster.platformVersion ?? '')?.bootstrapGate;
-  const { kind, plan } = planRequested(context, request, { ...live, serviceGate }, measured, listed);
+  const { kind, plan: forSmallTree } = planRequested(
+    context,
+    request,
+    { ...live, serviceGate },
+    measured,
+    listed,
+  );
+  const plan = withObservedSize(forSmallTree, snapshot?.services.values() ?? [], measured);
   const unexplained = unexplainedSilence(request, live);
   const assumesHealth = unexplained.length + closed.length > 0;
   const notes = [

@@ -1,8 +1,8 @@
 // Gives a plan the size of the live ensemble, and the times that follow from it.
 
-import type { ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
 import { idOf } from '../../model/ensemble.js';
 import { familyOf } from '../../model/family.js';
+import type { ServiceObservation } from '../../model/server-report.js';
 import { roundedSize } from '../../planner/data-size.js';
 import type { MeasuredElections } from '../../planner/durations.js';
 import type { Plan } from '../../planner/plan.js';
@@ -11,13 +11,11 @@ import { expectedOf } from '../../planner/route/build-stages.js';
 /** The plan stays as it is if no member has reported its size. */
 export function withObservedSize(
   plan: Plan,
-  snapshot: Pick<ClusterSnapshot, 'services'> | null,
+  services: Iterable<Pick<ServiceObservation, 'address' | 'nodeCount' | 'dataBytes' | 'connections'>>,
   measured: MeasuredElections | undefined,
 ): Plan {
   const family = familyOf(plan.zookeeper);
-  const reports = [...(snapshot?.services.values() ?? [])].filter(
-    ({ address }) => idOf(plan.from, address) !== undefined,
-  );
+  const reports = [...services].filter(({ address }) => idOf(plan.from, address) !== undefined);
   const nodes = reports.flatMap(({ nodeCount }) => nodeCount ?? []);
   if (family === undefined || nodes.length === 0 || plan.stages.length === 0) return plan;
   const bytes = reports.flatMap(({ dataBytes }) => dataBytes ?? []);

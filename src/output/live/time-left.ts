@@ -84,10 +84,11 @@ function stepsPart(state: RunState, stage: Stage, now: number): PlanPart {
   const own = timesOf([state]);
   // Rehearsals of a DC/OS plan use plain servers.
   const platform = isBare(state) ? 'zookeeper' : state.plan.platform;
+  const size = state.purpose === 'apply' ? state.plan.size : undefined;
   const leftMs = stepsOf(stage, begun).reduce((sum, { step, progress, taken }) => {
     if (progress !== 'planned' && progress !== 'running') return sum;
     const spentMs = taken === null ? 0 : now - taken.startedAt;
-    return sum + Math.max(0, stepTime({ platform, stages: [stage] }, step, own).ms - spentMs);
+    return sum + Math.max(0, stepTime({ platform, stages: [stage], size }, step, own).ms - spentMs);
   }, 0);
   return { begun: begun !== undefined, open: (begun?.endedAt ?? null) === null, leftMs };
 }

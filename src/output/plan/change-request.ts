@@ -44,6 +44,7 @@ import {
   wipeSentences,
 } from './wording.js';
 import { type ConfigChange, restartWorkOf, type StageWork, workOf } from '../../planner/work/stage-work.js';
+import { sizeSentence } from './size-wording.js';
 
 /** The whole change request. */
 export function changeRequest(plan: Plan, measured: MeasuredTimes | null): Document {
@@ -192,6 +193,7 @@ function planFacts(plan: Plan, measured: MeasuredTimes | null): readonly Fact[] 
         `${countWords(plan.stages.length, 'stage')}, one host at a time.`,
         ...soakSentences(times.soakMs),
         sourceWords(times),
+        sizeSentence(plan),
       ].join(' '),
     },
   ];

@@ -19,6 +19,7 @@ import {
 import { plannedBlocks, type SummaryContext } from './summary.js';
 import { sourceWords, timetable } from './timetable.js';
 import { headline, isExplored, proofWords, settingWords, wipeSentences } from './wording.js';
+import { sizeSentence } from './size-wording.js';
 
 /** The whole plan for a terminal, ending in a line break. */
 export function planText(plan: Plan, palette: Palette = plainPalette, about: SummaryContext = {}): string {
@@ -35,7 +36,7 @@ export function planText(plan: Plan, palette: Palette = plainPalette, about: Sum
           settingWords(plan),
           ...assumedLeaderSentences(plan),
           ...(isExplored(plan) ? [`Proof: ${proofWords(plan)}`] : []),
-          ...(isPlanned ? [sourceWords(timetable(plan, measured))] : []),
+          ...(isPlanned ? [sourceWords(timetable(plan, measured)), sizeSentence(plan)] : []),
         ]),
       ),
       ...clientsSection(plan),

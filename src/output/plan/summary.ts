@@ -17,6 +17,7 @@ import { assumedLeaderSentences } from './assumed-leader.js';
 import { stageTable } from './stage-table.js';
 import { changeWords, faultWords, wipeSentences } from './wording.js';
 import { newConfigurationOf } from '../../planner/work/stage-work.js';
+import { sizeNote } from './size-wording.js';
 
 /** A command that continues, and what it does. */
 export interface NextCommand {
@@ -113,7 +114,7 @@ export function plannedBlocks(
       `Cost: ${countWords(elections, 'election')}, about ${secondsWords(unavailableMs)} without writes in all${refusedNote(plan.expected)}${longestWriteGapNote(plan)}`,
       // On DC/OS the clients are its services, and the time without them says more.
       ...(mesos.length > 0 ? mesos : disconnectionSentences(plan)),
-      `Duration: ${aboutTime(times.totalMs)}${soakNote(times.soakMs)}, ${countWords(steps.length, 'step')} in ${countWords(plan.stages.length, 'stage')}`,
+      `Duration: ${aboutTime(times.totalMs)}${soakNote(times.soakMs)}, ${countWords(steps.length, 'step')} in ${countWords(plan.stages.length, 'stage')}${sizeNote(plan)}`,
     ]),
   ];
 }

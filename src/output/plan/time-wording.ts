@@ -1,6 +1,7 @@
 // Words for the time without a leading Mesos master and for the soak, the same in every view of a plan.
 
 import { familyOf } from '../../model/family.js';
+import { addedMs } from '../../planner/data-size.js';
 import { electionMs } from '../../planner/durations.js';
 import { slowElectionMs, slowElections } from '../../planner/slow-elections.js';
 import { countWords, secondsWords } from '../../model/wording.js';
@@ -16,7 +17,7 @@ export function gapTime(ms: number): string {
 }
 
 /** Null for a platform without a supervisor: its gaps are single elections. */
-function longestOutages({ platform, zookeeper, stages, gone, serviceGate }: Plan): Outages | null {
+function longestOutages({ platform, zookeeper, stages, gone, serviceGate, size }: Plan): Outages | null {
   const [timing, family] = [traitsOf(platform).supervised, familyOf(zookeeper)];
   if (timing === null || family === undefined) return null;
   const gate = serviceGate ?? assumedServiceGate;
@@ -24,7 +25,7 @@ function longestOutages({ platform, zookeeper, stages, gone, serviceGate }: Plan
     timing,
     gate,
     start: timing.asked,
-    electionMs: electionMs[family],
+    electionMs: electionMs[family] + addedMs('election', size),
   });
   const slowMs = slowElections(stages, gone, family).length > 0 ? slowElectionMs : 0;
   return { ...longest, unavailableMs: Math.max(longest.unavailableMs, slowMs) };

@@ -1,7 +1,8 @@
 // Expected durations of a plan: from earlier runs, or estimated.
 
 import { sameEnsemble } from '../../model/ensemble.js';
-import type { Plan, Stage } from '../../planner/plan.js';
+import { addedStepMs } from '../../planner/durations.js';
+import type { Plan, Stage, Step } from '../../planner/plan.js';
 import { reboots, usualRebootMs } from '../../planner/reboots.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { type TaskKind, taskTraits } from '../../engine/contract/task-kinds.js';
@@ -47,14 +48,11 @@ export function timetable(plan: Plan, measured: MeasuredTimes | null): Timetable
     planned.map((task) => ({ when, ...taskTime(task, measured) }));
   const rows = [
     ...tasks('before', beforeRun),
-    ...plan.stages.flatMap((stage, index) => {
-      const when = `stage ${stage.number}`;
-      return [
-        ...tasks(when, stages[index]?.before),
-        { when, ...stepsTime(plan, stage, measured) },
-        ...tasks(when, stages[index]?.after),
-      ];
-    }),
+    ...stageRows(plan, measured).flatMap((row, index) => [
+      ...tasks(row.when, stages[index]?.before),
+      row,
+      ...tasks(row.when, stages[index]?.after),
+    ]),
     ...tasks('after', afterRun),
   ];
   return {
@@ -87,9 +85,10 @@ export function taskTime(
   { kind, sentence, ms }: PlannedTask,
   measured: Pick<MeasuredTimes, 'tasks'> | null,
 ): TimedPart {
-  if (ms !== undefined) return { what: sentence, ms, measured: 0 };
-  const known = isTaskKind(kind) ? measured?.tasks[kind] : undefined;
-  const estimateMs = isTaskKind(kind) ? taskTraits[kind].estimateMs : 60_000;
+  // The operator has chosen the length of a soak, so earlier runs say nothing about it.
+  const isChosen = kind === 'soak' && ms !== undefined;
+  const known = isTaskKind(kind) && !isChosen ? measured?.tasks[kind] : undefined;
+  const estimateMs = ms ?? (isTaskKind(kind) ? taskTraits[kind].estimateMs : 60_000);
   return { what: sentence, ms: known?.ms ?? estimateMs, measured: known?.count ?? 0 };
 }
 
@@ -116,15 +115,33 @@ function hasOtherList({ from, ensemble }: Stage): boolean {
 
 /** The duration of a step with its gate. */
 export function stepTime(
-  plan: Pick<Plan, 'platform' | 'stages'>,
-  { kind, elections = 0 }: { readonly kind: StepKind; readonly elections?: number },
+  plan: Pick<Plan, 'platform' | 'stages' | 'size'>,
+  step: Pick<Step, 'kind'> & Partial<Pick<Step, 'elections' | 'leader'>>,
   measured: Pick<MeasuredTimes, 'steps'> | null,
 ): TimedPart {
+  const { kind, elections = 0, leader } = step;
   const known = measured?.steps[kind];
   const { stepMs, holdMs = 0 } = traitsOf(plan.platform);
   const bootMs = kind === 'restart' && reboots(plan) ? usualRebootMs : 0;
-  const estimateMs = stepMs[kind] + bootMs + (elections > 0 ? holdMs : 0);
+  // A gate also waits where a server has started and no leader is expected.
+  const isHeld = elections > 0 || (leader === null && kind !== 'stop' && kind !== 'fence');
+  const estimateMs = stepMs[kind] + addedStepMs(step, plan.size) + bootMs + (isHeld ? holdMs : 0);
   return { what: kind, ms: known?.ms ?? estimateMs, measured: known?.count ?? 0 };
+}
+
+/**
+ * The steps of each stage. Writes pause only during steps, so all steps take at least the time without writes. The usual
+ * times of the steps can be shorter, for example if they were measured in runs without a slow election.
+ */
+function stageRows(plan: Plan, measured: MeasuredTimes | null): Timetable['rows'] {
+  const rows = plan.stages.map((stage) => ({
+    when: `stage ${stage.number}`,
+    ...stepsTime(plan, stage, measured),
+  }));
+  const usualMs = rows.reduce((sum, row) => sum + row.ms, 0);
+  const { unavailableMs } = plan.expected;
+  if (usualMs === 0 || usualMs >= unavailableMs) return rows;
+  return rows.map((row) => ({ ...row, ms: Math.ceil((row.ms * unavailableMs) / usualMs), measured: 0 }));
 }
 
 /** Counts as measured when every kind of its steps was measured. */

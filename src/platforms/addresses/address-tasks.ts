@@ -74,7 +74,7 @@ function leftFrom(from: Ensemble, stages: readonly Stage[], reached: Ensemble): 
   return all.filter((address) => idOf(reached, address) === undefined);
 }
 
-type HandoverWork = Pick<Task, 'sentence' | 'check' | 'perform'>;
+type HandoverWork = Pick<Task, 'sentence' | 'estimateMs' | 'check' | 'perform'>;
 
 function hookTask(plan: AddressChange, stage: Stage, addressing: Addressing): HandoverWork {
   const isNew = (address: Address): boolean => idOf(plan.from, address) === undefined;
@@ -111,6 +111,8 @@ function askingTask(plan: AddressChange, { stage, step }: Handover, clients: Cli
   });
   return {
     sentence: 'wait until the clients know the new members',
+    // A plan does not count the time that people take.
+    estimateMs: 1000,
     check: async ({ run, signal }) => {
       if (answer?.kind === 'approved')
         return { kind: 'done', evidence: [`${answer.by} says that the clients know the new members`] };

@@ -4,6 +4,7 @@ import type { Backup } from '../../../engine/contract/task-data.js';
 import type { Address } from '../../../model/ensemble.js';
 import { invariant } from '../../../model/invariant.js';
 import { countWords, formatList } from '../../../model/wording.js';
+import { backupMs } from '../../../planner/durations.js';
 import type { Plan } from '../../../planner/plan.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import type { Transport } from '../../../remote/transport.js';
@@ -34,7 +35,7 @@ type Attempt =
 export function backupTasks(
   cluster: Cluster,
   transport: Transport,
-  { from, down }: Pick<Plan, 'from' | 'down'>,
+  { from, down, size }: Pick<Plan, 'from' | 'down' | 'size'>,
 ): RunTasks {
   const members = from.map(({ address }) => address).filter((address) => !down.includes(address));
   let attempts: readonly Attempt[] | null = null;
@@ -42,6 +43,7 @@ export function backupTasks(
     id: 'backup',
     kind: 'backup',
     sentence: `copy the present snapshots and logs of ${countWords(members.length, 'member')}`,
+    estimateMs: backupMs({ from, size }),
     check: () => Promise.resolve(attempts === null ? { kind: 'to-do', evidence: [] } : judge(attempts)),
     perform: async (context) => {
       const { signal } = context;

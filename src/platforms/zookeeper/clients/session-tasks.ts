@@ -157,6 +157,7 @@ function readingTask(id: string, sentence: string, check: Task['check']): Task {
     kind: 'checks',
     isAboutClients: true,
     sentence,
+    estimateMs: 500,
     check,
     perform: () => Promise.resolve({ kind: 'done', evidence: [] }),
   };

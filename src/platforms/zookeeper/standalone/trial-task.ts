@@ -25,6 +25,7 @@ import { portsAt } from '../host/host-view.js';
 import { observeSeed } from '../host/observe-seed.js';
 import { zookeeperPlatform } from '../platform.js';
 import { openPeerPorts, pathBetween } from '../preflight/check-network.js';
+import { zookeeperTraits } from '../traits.js';
 
 /** An empty server answers after a few seconds, also on a busy host. */
 const startLimitMs = 60_000;
@@ -63,6 +64,7 @@ function trialTask(
     id: `${stage.number}.trial`,
     kind: 'preflight',
     sentence: `test ${formatList(fresh)} with a server that has no vote, while ${formatList(addressesIn(stage.from))} still serves`,
+    estimateMs: fresh.length * zookeeperTraits.stepMs.seed,
     check: async ({ signal }) =>
       tested.size === fresh.length ? { kind: 'done', evidence } : checkBeforeTest(platform, stage, signal),
     perform: async (context) => {
