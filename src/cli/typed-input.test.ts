@@ -171,9 +171,10 @@ test.each([['apply'], ['plan', ...long]])(
   },
 );
 
+const hostsOf = (words: readonly string[], user?: string) =>
+  namedHosts(words, 'ip-or-host-name', 'HOST', user);
+
 test('init takes a user and a connection string, and refuses two users', () => {
-  const hostsOf = (words: readonly string[], user?: string) =>
-    namedHosts(words, 'ip-or-host-name', 'HOST', user);
   expect(hostsOf(['admin@zk1:2181,zk1:2182,', 'zk2/kafka'])).toEqual({
     addresses: ['zk1', 'zk2'],
     sshUser: 'admin',

@@ -20,13 +20,13 @@ export function schemaFaults(schema: z.ZodType, value: unknown): readonly Schema
 }
 
 /** `'stages.0.kind' is missing`. `whole`: the name of the value, for a fault of all of it. */
-export function faultWords({ path, message }: SchemaFault, whole: string): string {
+export function schemaFaultWords({ path, message }: SchemaFault, whole: string): string {
   return `${path.length === 0 ? whole : `'${path.map(String).join('.')}'`} ${message}`;
 }
 
 /** The first faults of a refused value, in one line. */
 export function faultSummary(schema: z.ZodType, value: unknown, whole: string): string {
-  const faults = schemaFaults(schema, value).map((fault) => faultWords(fault, whole));
+  const faults = schemaFaults(schema, value).map((fault) => schemaFaultWords(fault, whole));
   const more = faults.length > 3 ? `; and ${faults.length - 3} more` : '';
   return `${faults.slice(0, 3).join('; ').slice(0, 280)}${more}`;
 }
@@ -145,12 +145,16 @@ function knownKeys(schema: unknown): readonly string[] {
 }
 
 function unknownKeyWords(keys: readonly string[], known: readonly string[]): string {
-  const plain = (key: string): string => key.toLowerCase().replaceAll(/[-_]/g, '');
   const named = keys.slice(0, 5).map((key) => {
     const shown = key.slice(0, 60);
-    const near = known.find((name) => plain(name) === plain(shown)) ?? nearMiss(shown, known);
+    const near = known.find((name) => lettersOf(name) === lettersOf(shown)) ?? nearMiss(shown, known);
     return `'${shown}'${near === undefined ? '' : ` (did you mean '${near}'?)`}`;
   });
   const more = keys.length > named.length ? ` and ${keys.length - named.length} more` : '';
   return `has the unknown key${keys.length === 1 ? '' : 's'} ${named.join(', ')}${more}`;
+}
+
+/** The same text for `keyFile`, `key-file` and `key_file`. */
+function lettersOf(key: string): string {
+  return key.toLowerCase().replaceAll(/[-_]/g, '');
 }

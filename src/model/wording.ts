@@ -17,6 +17,11 @@ export function capital(text: string): string {
   return text.slice(0, 1).toUpperCase() + text.slice(1);
 }
 
+/** The sentence as a part of a longer text. */
+export function withoutFullStop(text: string): string {
+  return text.replace(/\.$/, '');
+}
+
 /** `1 host`, `2 hosts`. */
 export function countWords(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? '' : 's'}`;

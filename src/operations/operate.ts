@@ -1,7 +1,7 @@
 // What all operations share: the request is checked, connections are closed, and problems become results.
 
 import * as z from 'zod';
-import { faultWords, schemaFaults } from '../model/schema-faults.js';
+import { schemaFaultWords, schemaFaults } from '../model/schema-faults.js';
 import { joinLines } from '../model/visible.js';
 import { plainPalette } from '../output/text/palette.js';
 import { type TunnelNotice, withConnections } from '../platforms/connections.js';
@@ -73,7 +73,7 @@ export async function operate<Request extends z.output<z.ZodObject<typeof common
 function parseRequest<Request>(schema: z.ZodType<Request>, given: unknown): Request {
   const parsed = schema.safeParse(given);
   if (parsed.success) return parsed.data;
-  const faults = schemaFaults(schema, given).map((fault) => `  ${faultWords(fault, 'It')}.`);
+  const faults = schemaFaults(schema, given).map((fault) => `  ${schemaFaultWords(fault, 'It')}.`);
   throw badInput('The request is not valid:', ...faults);
 }
 

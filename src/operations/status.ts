@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import { withReachabilityMonitor } from '../clients/reachability-monitor.js';
 import { commandsAfterStatus } from '../output/status/next-commands.js';
-import type { ClusterStatus } from '../output/status/status.js';
+import type { ClusterStatus } from '../output/status/status-schema.js';
 import { deadline, deepCheckLimitMs } from './cluster/cluster.js';
 import { clusterFile, readCluster } from './cluster/cluster-file.js';
 import { localRuns } from './cluster/local-runs.js';

@@ -8,7 +8,7 @@ import { type Document, isNode, type LineCounter } from 'yaml';
 import type * as z from 'zod';
 import { type Checked, refuse } from '../model/fault.js';
 import { withPlainBlanks } from '../model/saved-text.js';
-import { faultWords, schemaFaults } from '../model/schema-faults.js';
+import { schemaFaultWords, schemaFaults } from '../model/schema-faults.js';
 import { decodedText } from './decoded-text.js';
 import { type HostPlaces, valueAt, withPlainHosts } from './plain-hosts.js';
 import { replaceList } from './yaml-list.js';
@@ -79,7 +79,7 @@ export function parseClusterDocument<T>(
   const faults = found.map((fault) => ({
     rule: 'cluster-file',
     place: `${fileName}:${lineOf(yaml.document, yaml.lines, [...fault.path, ...(fault.unknownKey === undefined ? [] : [fault.unknownKey])])}`,
-    message: `${faultWords(fault, 'The document')}.`,
+    message: `${schemaFaultWords(fault, 'The document')}.`,
     remedy: `Correct it. ${example}`,
   }));
   return { ok: false, faults };

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { chromium } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { reportSchema } from '../../src/output/report/report.js';
-import { statusSchema } from '../../src/output/status/status.js';
+import { statusSchema } from '../../src/output/status/status-schema.js';
 import { planSchema } from '../../src/planner/plan.js';
 import { accessibilityFaults } from '../support/commands/accessibility.js';
 import { begin, run, type RunningCommand } from '../support/commands/command.js';

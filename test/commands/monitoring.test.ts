@@ -6,7 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { memberFinding, type MemberFinding } from '../../src/engine/contract/member-checks.js';
-import { clusterStatus, type ClusterStatus } from '../../src/output/status/status.js';
+import { clusterStatus } from '../../src/output/status/status.js';
+import type { ClusterStatus } from '../../src/output/status/status-schema.js';
 
 const page = readFileSync(join(import.meta.dirname, '../../docs/how-to/check-an-ensemble.md'), 'utf8');
 const [prometheus = '', nagios = ''] = [...page.matchAll(/```sh\n([^]*?)```/g)].map(([, script]) => script);

@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { listRuns } from '../../src/engine/journal/run-folder.js';
 import { reportSchema, type RunReport } from '../../src/output/report/report.js';
-import { statusSchema } from '../../src/output/status/status.js';
+import { statusSchema } from '../../src/output/status/status-schema.js';
 import { whyNoHosts } from '../../tools/dcos-lab/lab/requirements.js';
 import { type DcosLab, dcosLab } from '../support/dcos-lab/dcos-lab.js';
 import { innerProcess } from '../support/dcos-lab/hosts-lab.js';

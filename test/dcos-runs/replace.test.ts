@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { z } from 'zod';
 import { reportSchema } from '../../src/output/report/report.js';
-import { statusSchema } from '../../src/output/status/status.js';
+import { statusSchema } from '../../src/output/status/status-schema.js';
 import { whyNoHosts } from '../../tools/dcos-lab/lab/requirements.js';
 import { parseDcosClusterFile } from '../../src/platforms/dcos/cluster-file.js';
 import { allCases } from '../support/all-cases.js';

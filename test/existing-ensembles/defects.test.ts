@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { MemberFinding } from '../../src/engine/contract/member-checks.js';
-import { type ClusterStatus, statusSchema } from '../../src/output/status/status.js';
+import { type ClusterStatus, statusSchema } from '../../src/output/status/status-schema.js';
 import { quote } from '../../src/remote/quote.js';
 import { whyNoHosts } from '../../tools/dcos-lab/lab/requirements.js';
 import type { CommandEnd } from '../support/commands/command.js';

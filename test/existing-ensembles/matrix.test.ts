@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { whyNoHosts } from '../../tools/dcos-lab/lab/requirements.js';
 import { reportSchema } from '../../src/output/report/report.js';
 import { serverListValues } from '../../src/output/report/server-list-values.js';
-import { statusSchema } from '../../src/output/status/status.js';
+import { statusSchema } from '../../src/output/status/status-schema.js';
 import { allCases } from '../support/all-cases.js';
 import type { CommandEnd } from '../support/commands/command.js';
 import { type HostsLab, hostsLab } from '../support/dcos-lab/hosts-lab.js';

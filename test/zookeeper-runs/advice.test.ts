@@ -4,7 +4,7 @@ import { readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { orderServer } from '../../src/lab/processes/lab.js';
-import { type ClusterStatus, statusSchema } from '../../src/output/status/status.js';
+import { type ClusterStatus, statusSchema } from '../../src/output/status/status-schema.js';
 import { hostView } from '../../src/platforms/zookeeper/host/host-view.js';
 import { type CommandEnd, run } from '../support/commands/command.js';
 import { type TestLab, testLab } from '../support/zookeeper/lab.js';

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { listRuns } from '../../src/engine/journal/run-folder.js';
 import { waitServing } from '../../src/lab/processes/lab.js';
 import { reportSchema, type RunReport } from '../../src/output/report/report.js';
-import { type ClusterStatus, statusSchema } from '../../src/output/status/status.js';
+import { type ClusterStatus, statusSchema } from '../../src/output/status/status-schema.js';
 import { hostView } from '../../src/platforms/zookeeper/host/host-view.js';
 import { localTransport } from '../../src/remote/local.js';
 import { allCases } from '../support/all-cases.js';

@@ -2,7 +2,7 @@
 
 import { readFile } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { statusSchema } from '../../src/output/status/status.js';
+import { statusSchema } from '../../src/output/status/status-schema.js';
 import { run } from '../support/commands/command.js';
 import { type TestLab, testLab } from '../support/zookeeper/lab.js';
 import { addObserver, zooCfgOf } from '../support/zookeeper/observer.js';

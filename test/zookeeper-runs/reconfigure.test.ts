@@ -5,7 +5,7 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { statusSchema } from '../../src/output/status/status.js';
+import { statusSchema } from '../../src/output/status/status-schema.js';
 import { reportSchema } from '../../src/output/report/report.js';
 import { orderServer } from '../../src/lab/processes/lab.js';
 import { begin, type CommandEnd, run, runKilledAtEachRecord } from '../support/commands/command.js';

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { serverReach } from '../../src/clients/zookeeper/access.js';
 import { withConnection } from '../../src/clients/zookeeper/connection.js';
 import { clientReach } from '../../src/platforms/zookeeper/host/host-view.js';
-import { statusSchema } from '../../src/output/status/status.js';
+import { statusSchema } from '../../src/output/status/status-schema.js';
 import { reportSchema } from '../../src/output/report/report.js';
 import { run } from '../support/commands/command.js';
 import { type TestLab, testLab } from '../support/zookeeper/lab.js';

@@ -10,7 +10,7 @@ import { replaySchema } from '../../output/plan/replay-document.js';
 import { reportSchema } from '../../output/report/report.js';
 import { agentsReportSchema } from '../../output/status/agents.js';
 import { explanationSchema } from '../../output/status/failure-pages.js';
-import { statusSchema } from '../../output/status/status.js';
+import { statusSchema } from '../../output/status/status-schema.js';
 import { planSchema } from '../../planner/plan.js';
 import { verificationSchema } from '../../planner/verify/verification.js';
 import { runsSchema } from '../commands/runs.js';

@@ -2,12 +2,7 @@
 
 import * as z from 'zod';
 import type { Address, Ensemble } from '../../model/ensemble.js';
-import {
-  clusterOptionFor,
-  type OfferedCommand,
-  offeredCommandSchema,
-  rebuildCommand,
-} from './lost-member.js';
+import { clusterOptionFor, type OfferedCommand, offeredCommandSchema } from './lost-member.js';
 
 /**
  * What a finding means, the worst first.
@@ -82,6 +77,8 @@ const memberFindingSchema = z.object({
   remedy: z.string(),
   /** The commands of Succession that `remedy` consists of. Absent: the remedy is work by hand. */
   commands: z.array(offeredCommandSchema).readonly().optional(),
+  /** What `commands` do: `rebuild` erases the disk of `host`, and copies the data of the others. */
+  repair: z.enum(['rebuild', 'other']).optional(),
   /** Lines of the server's log that show it. */
   log: z.array(z.string()).readonly(),
 });
@@ -122,7 +119,8 @@ export interface CheckRequest {
 }
 
 /** An instruction for work by hand, or commands of Succession without their option `--cluster`. */
-export type Remedy = string | readonly OfferedCommand[];
+export type Remedy =
+  string | { readonly repair: 'rebuild' | 'other'; readonly commands: readonly OfferedCommand[] };
 
 /** What the check `code` has found on `host`. */
 export function memberFinding(
@@ -141,22 +139,28 @@ export function withRemedy(
   remedy: Remedy,
 ): MemberFinding {
   if (typeof remedy === 'string') return { code, effect, host, seen, remedy, log };
-  const text = remedy.map(({ purpose, command }) => `${purpose}: ${command}`).join(' or ');
-  return { code, effect, host, seen, remedy: text, commands: remedy, log };
+  const text = remedy.commands.map(({ purpose, command }) => `${purpose}: ${command}`).join(' or ');
+  return { code, effect, host, seen, remedy: text, ...remedy, log };
+}
+
+/** The same finding, with `edit` applied to each command of its remedy. */
+export function withEditedCommands(
+  finding: MemberFinding,
+  edit: (offered: OfferedCommand) => OfferedCommand,
+): MemberFinding {
+  const { commands, repair = 'other' } = finding;
+  return commands === undefined ? finding : withRemedy(finding, { repair, commands: commands.map(edit) });
 }
 
 /** The same finding, whose commands name this cluster file. */
 export function withClusterFile(finding: MemberFinding, clusterFile: string): MemberFinding {
   const option = clusterOptionFor(clusterFile);
-  const commands = finding.commands?.map((offered) => ({ ...offered, command: offered.command + option }));
-  return withRemedy(finding, commands ?? finding.remedy);
+  return withEditedCommands(finding, (offered) => ({ ...offered, command: offered.command + option }));
 }
 
 /** Whether the remedy is to erase the member's disk, and to copy the data of the others. */
-export function needsRebuild({ host, commands = [] }: MemberFinding): boolean {
-  return (
-    host !== null && commands.some(({ command }) => `${command} `.startsWith(`${rebuildCommand([host])} `))
-  );
+export function needsRebuild({ repair }: MemberFinding): boolean {
+  return repair === 'rebuild';
 }
 
 /** The check `code` could not be made on `host`. */

@@ -9,7 +9,7 @@ import type { RunState } from '../../engine/journal/run-state.js';
 import { type ClusterSnapshot, takeSnapshot } from '../../engine/observe/cluster-snapshot.js';
 import { simulatedService } from '../../lab/simulation/platform.js';
 import { addressesIn } from '../../model/ensemble.js';
-import type { ClusterStatus } from '../../output/status/status.js';
+import type { ClusterStatus } from '../../output/status/status-schema.js';
 import { isHealthy, statusOf } from './read-status.js';
 import { surveyCluster } from './survey-cluster.js';
 

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import * as z from 'zod';
 import { currentPlan } from '../../compat/stored/plan.js';
 import { withPlainBlanks } from '../../model/saved-text.js';
-import { faultWords, schemaFaults } from '../../model/schema-faults.js';
+import { schemaFaultWords, schemaFaults } from '../../model/schema-faults.js';
 import { decodedText } from '../../platforms/decoded-text.js';
 import { type Plan, planSchema } from '../../planner/plan.js';
 import { checkPlan } from '../../planner/verify/check-plan.js';
@@ -97,7 +97,7 @@ export function planIn(content: string, file: string): Plan {
       );
     throw badInput(
       `${file} is not a valid plan:`,
-      ...faults.slice(0, maxFaults).map((fault) => `  ${faultWords(fault, 'It')}.`),
+      ...faults.slice(0, maxFaults).map((fault) => `  ${schemaFaultWords(fault, 'It')}.`),
       ...(faults.length > maxFaults ? [`  And ${faults.length - maxFaults} more.`] : []),
       '  Make it again with `succession plan --output json`.',
     );

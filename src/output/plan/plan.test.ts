@@ -286,14 +286,15 @@ test('--details has the reason of every step, and explains each kind of step', (
   }
 });
 
+const replacing = (first: string, second: string): string => {
+  const replace = [
+    { old: '10.0.0.1', new: first },
+    { old: '10.0.0.2', new: second },
+  ];
+  return summaryOf({ ...threeMasters, change: edits({ replace }) });
+};
+
 test('a plan says if the sort order pairs the hosts in another way than --replace', () => {
-  const replacing = (first: string, second: string): string => {
-    const replace = [
-      { old: '10.0.0.1', new: first },
-      { old: '10.0.0.2', new: second },
-    ];
-    return summaryOf({ ...threeMasters, change: edits({ replace }) });
-  };
   expect(replacing('10.0.0.25', '10.0.0.15')).toMatch(/Warning: .*10.0.0.25 replaces 10.0.0.2, not 10.0.0.1/);
   expect(replacing('10.0.0.15', '10.0.0.25')).not.toContain('Warning');
 });

@@ -7,7 +7,7 @@ import { recipeSentence, timesWords } from '../plan/client-wording.js';
 import type { RunReport } from './report.js';
 
 /** The sentences about the clients, each with a blank before it. */
-export function clientSentences(report: RunReport): string {
+export function observedClientSentences(report: RunReport): string {
   const short = report.tasks.find(({ outputs }) => outputs.clientSessions?.short !== undefined)?.outputs
     .clientSessions?.short;
   const expiring = short === undefined ? null : shortSessionWords(short);

@@ -5,7 +5,7 @@ import { capital, clock, countWords, formatList, secondsWords } from '../../mode
 import { gapTime } from '../plan/time-wording.js';
 import { failureWords, unmeasuredWords } from '../status/health-wording.js';
 import type { Fact } from '../text/document.js';
-import { clientSentences, missingSessions } from './client-facts.js';
+import { observedClientSentences, missingSessions } from './client-facts.js';
 import type { RunReport } from './report.js';
 
 type Answer = Omit<Fact, 'label'>;
@@ -20,7 +20,7 @@ export function serviceAnswer(report: RunReport): Answer {
   return {
     ...(missingSessions(report).length > 0 && { tone: 'warn' }),
     ...answer,
-    more: answer.more + mesosWords(report) + clientSentences(report),
+    more: answer.more + mesosWords(report) + observedClientSentences(report),
   };
 }
 

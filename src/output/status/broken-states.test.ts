@@ -9,7 +9,8 @@ import { instructionsText } from './failure-text.js';
 import { withFittingRemedies } from './fit-remedies.js';
 import { commandsAfterStatus } from './next-commands.js';
 import type { OpenRun } from './open-run.js';
-import { type ClusterStatus, type MemberStatus, statusDocument, withChecks } from './status.js';
+import { statusDocument, withChecks } from './status.js';
+import type { ClusterStatus, MemberStatus } from './status-schema.js';
 
 function member(id: number | null, state: Partial<MemberStatus>): MemberStatus {
   const unknown = { mode: null, epoch: null, zxid: null, version: null, enabled: null, noAnswer: null };
@@ -68,9 +69,10 @@ test('a spare host is not a member, but a stopped host of a half-done change is 
   expect(textOf(statusOf(members, { lists }))).toMatch(/zk4 +stopped/);
 });
 
+const listWith = (first: string) =>
+  [first, 'zk2', 'zk3'].map((address, index) => ({ id: index + 1, address }));
+
 test('each --target command says whether it finishes or undoes the change', () => {
-  const listWith = (first: string) =>
-    [first, 'zk2', 'zk3'].map((address, index) => ({ id: index + 1, address }));
   const lists = [
     { list: listWith('zk1'), holders: ['zk3'], isFiled: true },
     { list: listWith('zk4'), holders: ['zk2', 'zk4'], isFiled: false },
@@ -116,7 +118,10 @@ test('sentences and clauses are joined with one full stop', () => {
 
 test('a remedy says when its command is not refused', () => {
   const checks = checksOf(
-    memberFinding('epoch-files', 'zk1', 'bad', [{ purpose: 'copy', command: rebuildCommand(['zk1']) }]),
+    memberFinding('epoch-files', 'zk1', 'bad', {
+      repair: 'rebuild',
+      commands: [{ purpose: 'copy', command: rebuildCommand(['zk1']) }],
+    }),
   );
   const remedyIn = (more: Partial<ClusterStatus>) =>
     withFittingRemedies(statusOf([], more), checks).findings[0]?.remedy;

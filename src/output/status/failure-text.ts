@@ -4,7 +4,7 @@ import type { Finding } from '../../planner/plan.js';
 import type { Failure, FailureSummary } from '../../engine/contract/failure.js';
 import { taskKinds, taskTraits } from '../../engine/contract/task-kinds.js';
 import { seenLines } from '../../engine/journal/event-wording.js';
-import { capital } from '../../model/wording.js';
+import { capital, withoutFullStop } from '../../model/wording.js';
 import type { Palette } from '../text/palette.js';
 
 /** Who must act on a failure. */
@@ -72,7 +72,7 @@ export function corrections({ code, next }: FailureSummary): readonly string[] {
 
 /** Instructions as running text, without the last full stop. Some are whole sentences, and others are clauses. */
 export function instructionsText(next: readonly string[]): string {
-  return next.map((text, index) => (index === 0 ? text : capital(text)).replace(/\.$/, '')).join('. ');
+  return next.map((text, index) => withoutFullStop(index === 0 ? text : capital(text))).join('. ');
 }
 
 /** The lines of a finding, remedy included. */

@@ -4,9 +4,10 @@ import {
   type CheckCode,
   type MemberChecks,
   type MemberFinding,
+  withEditedCommands,
   withRemedy,
 } from '../../engine/contract/member-checks.js';
-import type { ClusterStatus } from './status.js';
+import type { ClusterStatus } from './status-schema.js';
 
 /** A change stops and empties members on purpose. The advice to start such a member could give two servers one id. */
 const usualInChange: readonly CheckCode[] = ['cause-unknown', 'no-data', 'waits-for-others'];
@@ -25,8 +26,8 @@ function fitted({ writes, run }: ClusterStatus, finding: MemberFinding): MemberF
   if (code === 'cause-unknown')
     return withRemedy(finding, 'it has data, so start its service by hand. `apply` needs a quorum');
   const condition = writes === 'yes' ? `after the end of run ${run}` : 'when a quorum serves';
-  return withRemedy(
-    finding,
-    commands.map(({ command, purpose }) => ({ command, purpose: `${purpose} (only ${condition})` })),
-  );
+  return withEditedCommands(finding, ({ command, purpose }) => ({
+    command,
+    purpose: `${purpose} (only ${condition})`,
+  }));
 }

@@ -2,7 +2,7 @@
 
 import { quorumOf } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
-import type { ClusterStatus, MemberStatus } from './status.js';
+import type { ClusterStatus, MemberStatus } from './status-schema.js';
 
 type Members = { readonly members: readonly MemberStatus[] };
 

@@ -14,7 +14,7 @@ import { traitsOf } from '../../planner/platform-traits.js';
 import { lacksDataForQuorum, seesNoQuorum } from './lost-quorum.js';
 import { hasRunProcess, openRunCommands } from './open-run.js';
 import { targetCommands } from './server-lists.js';
-import type { ClusterStatus, MemberStatus } from './status.js';
+import type { ClusterStatus, MemberStatus } from './status-schema.js';
 
 /** Empty for a whole ensemble. A defect of a member that serves has its remedy among the findings. */
 export function commandsAfterStatus(

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { plainPalette } from '../text/palette.js';
 import { documentText } from '../text/document-text.js';
-import { type ClusterStatus, type MemberStatus, statusDocument } from './status.js';
+import { statusDocument } from './status.js';
+import type { ClusterStatus, MemberStatus } from './status-schema.js';
 
 const member: MemberStatus = {
   id: 1,

@@ -1,16 +1,15 @@
 // The status of a cluster: its members, their services, and contradictions between them.
 
 import { runningWithoutService } from '../../engine/observe/idle-members.js';
-import * as z from 'zod';
 import { type Ensemble, idOf, sameEnsemble } from '../../model/ensemble.js';
 import { familyOf } from '../../model/family.js';
 import { firstOf, formatList } from '../../model/wording.js';
 import { conditionOf } from '../../model/member-condition.js';
-import { conflictKinds, ensembleConflicts } from '../../engine/observe/ensemble-conflicts.js';
+import { ensembleConflicts } from '../../engine/observe/ensemble-conflicts.js';
 import { type EnsembleHealth, ensembleHealth, type Writes } from '../../engine/observe/ensemble-health.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
 import { observersIn } from '../../engine/observe/observers.js';
-import { type ServiceStatus, serviceStatusSchema } from '../../engine/contract/service-status.js';
+import type { ServiceStatus } from '../../engine/contract/service-status.js';
 import type { ServerReport, ServiceObservation } from '../../model/server-report.js';
 import { reconfigurableHost, type ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
 import { type Document, list, section, type Span, span, table } from '../text/document.js';
@@ -20,105 +19,11 @@ import { heldLists } from '../../engine/observe/server-lists.js';
 import { listLines, markFiled } from './server-lists.js';
 import { closedPort, silenceWords, unmonitoredWords } from './silence.js';
 import { halfGrownLines } from './standalone-wording.js';
-import { offeredCommandSchema } from '../../engine/contract/lost-member.js';
-import { commandBlocks, openRunSchema, openRunWords } from './open-run.js';
+import { commandBlocks, openRunWords } from './open-run.js';
 import { seesNoQuorum, unseenQuorumWords } from './lost-quorum.js';
-import { type MemberChecks, memberChecksSchema } from '../../engine/contract/member-checks.js';
+import type { MemberChecks } from '../../engine/contract/member-checks.js';
 import { findingBlocks, weakMembers, weaknessNotes } from './check-findings.js';
-
-/** One host of `status`, as JSON. */
-const memberSchema = z.object({
-  id: z.int().nullable(),
-  address: z.string(),
-  mode: z.string().nullable(),
-  /** Whether its client port accepts only TLS, so that it can't be observed. */
-  speaksTls: z.boolean().optional(),
-  /** Whether the members' server lists name it as an observer. Absent: see `mode`. */
-  observer: z.boolean().optional(),
-  /** False: neither `mntr` nor the admin server tells its synced followers and digests. Absent: one does. */
-  monitored: z.boolean().optional(),
-  epoch: z.int().min(0).nullable(),
-  zxid: z.string().nullable(),
-  version: z.string().nullable(),
-  running: z.boolean().nullable(),
-  /** True: it runs, and certainly does not follow the leader. Absent: it does, or that is not known. */
-  idle: z.literal(true).optional(),
-  /** True: a member is stopped, and its data folder is empty. Absent: it is not, or that is not known. */
-  empty: z.literal(true).optional(),
-  enabled: z.boolean().nullable(),
-  /** Why the host or the server did not answer; null when both did. */
-  noAnswer: z.string().nullable(),
-  /** A code that is equal for all hosts that fail in the same way, such as `unreachable`. `busy`: a step changes the host. */
-  noAnswerCause: z.string().optional(),
-});
-
-export type MemberStatus = z.infer<typeof memberSchema>;
-
-/** `succession.status/1`: what `status` prints. */
-export const statusSchema = z.object({
-  schema: z.literal('succession.status/1'),
-  cluster: z.string(),
-  /** Null: no leader, or several. */
-  leader: z.string().nullable(),
-  /**
-   * How many further servers can fail, at least. Members do not count if they do not answer, have other data, or
-   * could not survive an election and start again. -1: no quorum, or unknown.
-   */
-  failureTolerance: z.int().min(-1),
-  /** Whether clients can write. */
-  writes: z.enum(['yes', 'no', 'unknown']),
-  /** Contradictions between the members. */
-  conflicts: z
-    .array(
-      z.object({
-        kind: z.enum(conflictKinds),
-        about: z.array(z.string()).readonly(),
-        found: z.string().nullable(),
-      }),
-    )
-    .readonly(),
-  members: z.array(memberSchema).readonly(),
-  /** Who has which server list, if no run explains that. Absent: all have that of the cluster file. */
-  lists: z
-    .array(
-      z.object({
-        list: z.array(z.object({ id: z.int(), address: z.string() })).readonly(),
-        holders: z.array(z.string()).readonly(),
-        /** Whether it is the list of the cluster file. */
-        isFiled: z.boolean().optional(),
-      }),
-    )
-    .readonly()
-    .optional(),
-  /** Commands that lead to a whole ensemble. `NEW_HOST` stands for a host that the operator chooses. Absent: none. */
-  next: z.array(offeredCommandSchema).readonly().optional(),
-  /** The run that holds the lock of the cluster. */
-  run: z.string().nullable(),
-  /** What the unfinished run on this cluster does. Absent: there is none, or its journal is on another machine. */
-  openRun: openRunSchema.optional(),
-  /** Set while a run changes the cluster. `members` omits the hosts that take no part at this moment. */
-  change: z
-    .object({
-      run: z.string(),
-      /** Hosts that the run adds, and that do not serve yet. Only the journal of the run names all of them. */
-      joining: z.array(z.string()).readonly(),
-      /** Former members and observers: the server list lacks them, and no server runs there. */
-      left: z.array(z.string()).readonly(),
-      /** Whether the cluster file has other members than the server list in force. */
-      isFileOutdated: z.boolean(),
-    })
-    .optional(),
-  /**
-   * Why no run can take the lock, and the remedy. Absent: the lock was read, or the cluster did not answer.
-   */
-  lockRefusal: z.string().optional(),
-  /** What the checks of the members have found. Absent: they did not run. */
-  checks: memberChecksSchema.optional(),
-  /** The services of the platform beside ZooKeeper; absent for a plain ensemble. */
-  services: serviceStatusSchema.optional(),
-});
-
-export type ClusterStatus = z.infer<typeof statusSchema>;
+import type { ClusterStatus, MemberStatus } from './status-schema.js';
 
 /** The status of a cluster. During a change, the server list of the leader counts, not that of the file. */
 export function clusterStatus(

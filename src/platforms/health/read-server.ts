@@ -1,7 +1,8 @@
 // Reads what the checks need to know about one server, on any platform.
 
 import * as z from 'zod';
-import { type OfferedCommand, rebuildCommand } from '../../engine/contract/lost-member.js';
+import { rebuildCommand } from '../../engine/contract/lost-member.js';
+import type { Remedy } from '../../engine/contract/member-checks.js';
 import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { shellFile, type ShellPart, shellScript } from '../../remote/shell-file.js';
@@ -115,11 +116,11 @@ export function isSettingOn({ settings }: Pick<CheckedMember, 'settings'>, key: 
 export function rebuildRemedy(
   address: Address,
   purpose = 'copy the data from the other members again',
-): readonly OfferedCommand[] {
-  return [{ purpose, command: rebuildCommand([address]) }];
+): Remedy {
+  return { repair: 'rebuild', commands: [{ purpose, command: rebuildCommand([address]) }] };
 }
 
 /** The remedy that restarts one member, or starts it if it is stopped. */
-export function restartRemedy(address: Address, purpose: string): readonly OfferedCommand[] {
-  return [{ purpose, command: `succession apply --restart ${address}` }];
+export function restartRemedy(address: Address, purpose: string): Remedy {
+  return { repair: 'other', commands: [{ purpose, command: `succession apply --restart ${address}` }] };
 }

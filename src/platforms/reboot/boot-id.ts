@@ -8,7 +8,7 @@ import { printed } from '../hosts/run-script.js';
 const bootFile = shellFile(new URL('./shell/boot.sh', import.meta.url));
 
 /** boot.sh. It needs output.sh before it. */
-export const bootLibrary: ShellPart = bootFile({});
+export const rebootLibrary: ShellPart = bootFile({});
 
 /** A boot id that a script has printed. */
 export const printedBootId = printed.text.pipe(z.string().regex(/^[0-9a-f-]{32,36}$/));

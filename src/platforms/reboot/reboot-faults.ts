@@ -8,7 +8,7 @@ import type { Stage } from '../../planner/plan.js';
 import { rebootWorkOf } from '../../planner/work/stage-work.js';
 import { shellFile } from '../../remote/shell-file.js';
 import { type HostReach, type KnownHost, printed, readHost } from '../hosts/run-script.js';
-import { bootLibrary, ownBootId, printedBootId } from './boot-id.js';
+import { rebootLibrary, ownBootId, printedBootId } from './boot-id.js';
 import type { RebootedHost } from './reboot-host.js';
 
 const readReadiness = shellFile(new URL('./shell/read-readiness.sh', import.meta.url));
@@ -40,7 +40,7 @@ export async function rebootFaults(
   if (rebooted.length === 0) return [];
   const answers = await Promise.all(
     [...servers].map(async ([address, { dial, script }]) => ({
-      ...(await readHost(reach, dial, script(bootLibrary, readReadiness({})), readinessSchema, {
+      ...(await readHost(reach, dial, script(rebootLibrary, readReadiness({})), readinessSchema, {
         timeoutMs: 10_000,
       })),
       address,

@@ -17,7 +17,7 @@ import { shellFile, type ShellPart, shellScript } from '../../remote/shell-file.
 import { type HostReach, printed, readHost, runHostScript } from '../hosts/run-script.js';
 import { outputLibrary } from '../hosts/shell-report.js';
 import { failed } from '../outcome.js';
-import { bootLibrary, ownBootId, printedBootId } from './boot-id.js';
+import { rebootLibrary, ownBootId, printedBootId } from './boot-id.js';
 
 const readRecord = shellFile(new URL('./shell/read-record.sh', import.meta.url));
 const readBoot = shellFile(new URL('./shell/read-boot.sh', import.meta.url));
@@ -58,7 +58,7 @@ export async function rebootHost(
   action: RebootAction,
 ): Promise<Outcome> {
   const { address, stamp, whileStopped } = action;
-  const script = host.script(bootLibrary, readRecord({}));
+  const script = host.script(rebootLibrary, readRecord({}));
   const found = await readHost(reach, host.dial, script, recordSchema, scriptLimit);
   if (found.kind === 'unknown') return notKnown(address, found.reason);
   if (found.boot === (await ownBootId()))
@@ -119,7 +119,7 @@ type Request =
   { readonly kind: 'accepted' | 'unanswered' } | { readonly kind: 'refused'; readonly reason: string };
 
 async function askForReboot(reach: HostReach, dial: string, formerBoot: string): Promise<Request> {
-  const script = shellScript(outputLibrary, bootLibrary, requestReboot({ former_boot: formerBoot }));
+  const script = shellScript(outputLibrary, rebootLibrary, requestReboot({ former_boot: formerBoot }));
   const answer = await runHostScript(reach, dial, script, { timeoutMs: 30_000 });
   if (answer.kind === 'answered') return { kind: 'accepted' };
   return answer.ran ? { kind: 'refused', reason: answer.reason } : { kind: 'unanswered' };
@@ -139,7 +139,7 @@ function readBootOf(reach: HostReach, dial: string) {
   return readHost(
     reach,
     dial,
-    shellScript(outputLibrary, bootLibrary, readBoot({})),
+    shellScript(outputLibrary, rebootLibrary, readBoot({})),
     bootSchema,
     scriptLimit,
   );

@@ -1,7 +1,7 @@
 // Faults that never heal, during a replacement on real hosts. The operator types only the commands that Succession prints.
 
 import { describe } from 'vitest';
-import { statusSchema } from '../../../src/output/status/status.js';
+import { statusSchema } from '../../../src/output/status/status-schema.js';
 import type { CommandEnd } from '../../support/commands/command.js';
 import { dataFolder } from '../../support/existing-ensembles/service.js';
 import { inTurn, seeds, type Tried } from '../campaign.js';

@@ -29,13 +29,19 @@ export async function checkPlainMembers(
       ...hosts,
       reach: clientReach(hosts.cluster),
       observeService,
-      newerDataRemedy: (member, leader) => [
-        {
-          purpose: `do not restart or wipe ${member}, and decide which data are right. To keep those of ${member}`,
-          command: `succession recover --from-disk ${member}`,
-        },
-        { purpose: 'to keep those that are served now', command: `succession recover --from-disk ${leader}` },
-      ],
+      newerDataRemedy: (member, leader) => ({
+        repair: 'other',
+        commands: [
+          {
+            purpose: `do not restart or wipe ${member}, and decide which data are right. To keep those of ${member}`,
+            command: `succession recover --from-disk ${member}`,
+          },
+          {
+            purpose: 'to keep those that are served now',
+            command: `succession recover --from-disk ${leader}`,
+          },
+        ],
+      }),
       readMember: (service) => readMember(hosts, service, request),
       ownFindings: (running) => {
         models = running;

@@ -68,13 +68,13 @@ const manySnapshots = 20;
 function purging({ address, settings, host }: PlainMember): readonly MemberFinding[] {
   if (Number(settings.get('autopurge.purgeInterval')) > 0 || host.snapshots < manySnapshots) return [];
   const seen = `nothing deletes old data: it has ${host.snapshots} snapshots (${bytesWords(host.allSnapshotBytes)}) and ${host.logs} logs`;
-  const remedy = [
+  const commands = [
     {
       purpose: 'let ZooKeeper delete old files every hour',
       command: 'succession apply --restart --set autopurge.purgeInterval=1',
     },
   ];
-  return [memberFinding('no-autopurge', address, seen, remedy)];
+  return [memberFinding('no-autopurge', address, seen, { repair: 'other', commands })];
 }
 
 /** Clients or the other members notice if these differ. Paths and addresses differ for good reasons. */
