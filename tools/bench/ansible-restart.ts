@@ -63,13 +63,13 @@ function spoil(line: string, directory: string): string {
 /** Restarts the hosts in this order. `change`: a shell command for the time in which the server is stopped. */
 export async function runPlaybook(
   lab: Lab,
-  order: readonly { readonly address: string; readonly change?: string }[],
+  order: readonly { readonly address: string; readonly change?: string; readonly mode_retries?: number }[],
   checksMode: boolean,
   folder: string,
 ): Promise<{ readonly status: number | null; readonly output: string }> {
-  const hosts = order.map(({ address, ...change }) => {
+  const hosts = order.map(({ address, ...variables }) => {
     const ip = lab.hosts.find((host) => host.address === address)?.standIn;
-    return [address, { home: hostDirectory(lab.directory, address), ip, ...change }] as const;
+    return [address, { home: hostDirectory(lab.directory, address), ip, ...variables }] as const;
   });
   const vars = {
     checks_mode: checksMode,

@@ -4,7 +4,7 @@
 // npm run bench [-- --zookeeper 3.4.8] [-- --tick 2000] [-- --only masters]
 //
 // The first table has medians of `--rounds` runs. `--keep FILE` saves each run, and a later call makes only the missing ones.
-// `--by runbook,before` makes only the runs of these columns.
+// `--by runbook,seeds` makes only the runs of these columns.
 //
 // As root: the last comparison needs its own network.
 
@@ -23,7 +23,7 @@ const { values } = parseArgs({
     zookeeper: { type: 'string' },
     tick: { type: 'string', default: '1000' },
     rounds: { type: 'string', default: '5' },
-    by: { type: 'string', default: 'runbook,before,now,seeds' },
+    by: { type: 'string', default: 'runbook,succession,seeds' },
     keep: { type: 'string' },
     only: { type: 'string' },
   },

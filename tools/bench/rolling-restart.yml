@@ -26,7 +26,7 @@
         executable: /bin/bash
       register: mode
       until: mode.rc == 0
-      retries: 30
+      retries: '{{ mode_retries | default(30) }}'
       delay: 1
       changed_when: false
       when: checks_mode

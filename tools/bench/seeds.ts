@@ -110,7 +110,7 @@ const withoutSeed = {
   })),
 };
 const rows: (readonly string[])[] = [['data', 'empty disk', 'copied before', 'ratio']];
-for (const { name, nodes } of sizes.filter((size) => size.name.includes(values.only))) {
+for (const { name, nodes } of sizes.filter((size) => `seed of ${size.name}`.includes(values.only))) {
   const empty = await exposure(withoutSeed, nodes);
   const seeded = await exposure(plan, nodes);
   rows.push([name.replace('seed: ', ''), duration(empty), duration(seeded), (empty / seeded).toFixed(1)]);

@@ -23,7 +23,7 @@ export const kazoo: ClientProgram = [
 export interface Sessions {
   /** Gives all sessions another connection string. They keep their connections, and use it when they next connect. */
   readonly setHosts: (hosts: string) => Promise<void>;
-  /** Waits until each session has written once more. Throws after a minute. */
+  /** Waits until each session has written once more. Throws after 150 s. */
   readonly untilWriting: () => Promise<void>;
   /** Verifies the writes and ends the program. The figures are in the order of the timeouts, and begin when all sessions had written. */
   readonly stop: () => Promise<readonly SessionFigures[]>;
@@ -31,7 +31,8 @@ export interface Sessions {
   readonly kill: () => Promise<void>;
 }
 
-const limitMs = 60_000;
+/** After a long outage, kazoo waits up to 84 s before its next attempt. */
+const limitMs = 150_000;
 
 /** Starts one session for each timeout, and returns when all of them have written. `hosts`: such as `127.0.0.1:2181,127.0.0.2:2181`. */
 export async function startSessions(

@@ -138,6 +138,9 @@ async function measureRun(
   const fromMs = performance.now();
   const plan = await make(lab, change, folder);
   const tookMs = performance.now() - fromMs;
+  // A playbook can end while a member that it has restarted earlier has lost its leader.
+  const [late] = await waitServing(lab.cluster, addressesIn(change.to), 300_000);
+  if (late !== undefined) throw new Error(`${late} does not serve after the change`);
   await Promise.all([ofKazoo.untilWriting(), ofCurator.untilWriting()]);
   const figures = await Promise.all([ofKazoo.stop(), ofCurator.stop()]);
   return {

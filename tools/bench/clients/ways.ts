@@ -45,7 +45,8 @@ const byAnsible: Way = async (lab, change, folder) => {
   const order = stayingFollowers(change).toSpliced(-1, 0, change.leader);
   for (const address of order)
     await perform(platform, { kind: 'write-list', address, ensemble: change.to, observers: 'unchanged' });
-  const hosts = order.map((address) => ({ address }));
+  // A server with a large tree can need more than the usual 30 s.
+  const hosts = order.map((address) => ({ address, mode_retries: 180 }));
   const { status, output } = await runPlaybook(lab, hosts, true, folder);
   if (status !== 0) throw new Error(output);
   return null;
