@@ -1,6 +1,5 @@
 // Checks key stores, snapshots and transaction logs with java/CheckFiles.java. Their content stays on the host.
 
-import * as z from 'zod';
 import {
   type CheckRequest,
   memberFinding,
@@ -8,36 +7,9 @@ import {
   unchecked,
 } from '../../engine/contract/member-checks.js';
 import { bytesWords, countWords } from '../../model/wording.js';
-import { shellFile, shellScript } from '../../remote/shell-file.js';
-import { type HostReach, printed, readHost } from '../hosts/run-script.js';
-import { checkFilesClass } from './java/check-files-class.js';
-import {
-  asServerLibrary,
-  type CheckedMember,
-  isSettingOn,
-  rebuildRemedy,
-  restartRemedy,
-} from './read-server.js';
-
-const runJavaFile = shellFile(new URL('./shell/run-java.sh', import.meta.url));
-const checkFilesFile = shellFile(new URL('./shell/check-files.sh', import.meta.url), ['run_java']);
-
-/** An answer of the program. */
-interface FileResult {
-  readonly kind: 'good' | 'bad' | 'unknown';
-  readonly text: string;
-}
-
-const resultsSchema = z.object({
-  result: printed.texts.pipe(
-    z.array(
-      z
-        .string()
-        .transform((line) => ({ kind: line.split(' ')[0], text: line.replace(/^\w+ ?/, '') }))
-        .pipe(z.object({ kind: z.enum(['good', 'bad', 'unknown']), text: z.string() })),
-    ),
-  ),
-});
+import type { HostReach } from '../hosts/run-script.js';
+import { askJava, type FileResult, pathIn, storeFields } from './java/ask-java.js';
+import { type CheckedMember, isSettingOn, rebuildRemedy, restartRemedy } from './read-server.js';
 
 /** A request to the program, and what its answer means. */
 interface FileRequest {
@@ -56,7 +28,7 @@ export async function fileContentFindings(
   member: CheckedMember,
   { depth, say }: Pick<CheckRequest, 'depth' | 'say'>,
 ): Promise<readonly MemberFinding[]> {
-  const { address, host, shell } = member;
+  const { address, host } = member;
   const isDeep = depth === 'deep' || depth === 'every-disk';
   const isStopped = host.account === undefined;
   const requests = [...(isStopped ? [] : keyRequests(member)), ...(isDeep ? [dataRequest(member)] : [])];
@@ -65,20 +37,12 @@ export async function fileContentFindings(
   const isLong = isDeep && host.snapshotBytes > longReadBytes;
   if (isLong)
     say?.(`${address}: checking a snapshot of ${bytesWords(host.snapshotBytes)} and the logs after it`);
-  const program = checkFilesFile({ run_java: shellScript(runJavaFile({})) });
-  // Passwords travel on the standard input.
-  const stdin = [checkFilesClass, ...requests.flatMap(({ fields }) => fields)]
-    .map((field) => `${field.replaceAll(/[\r\n]/g, ' ')}\n`)
-    .join('');
-  const answer = await readHost(hosts, shell.dial, shell.script(asServerLibrary, program), resultsSchema, {
-    stdin,
-    timeoutMs: isDeep ? limitMs.deep : limitMs.quick,
-  });
+  const asked = requests.map(({ fields }) => fields);
+  const answer = await askJava(hosts, member, asked, isDeep ? limitMs.deep : limitMs.quick);
   if (isLong) say?.(`${address}: the check of its files has ended`);
-  if (answer.kind === 'known' && answer.result.length === requests.length)
-    return answer.result.flatMap((result, index) => requests[index]?.judge(result) ?? []);
-  const reason = answer.kind === 'known' ? 'it gave no answer' : answer.reason;
-  const seen = `${isStopped ? 'Java' : "the server's Java"} could not check its files: ${reason}`;
+  if (answer.kind === 'known')
+    return answer.results.flatMap((result, index) => requests[index]?.judge(result) ?? []);
+  const seen = `${isStopped ? 'Java' : "the server's Java"} could not check its files: ${answer.reason}`;
   const remedy = isStopped
     ? 'read the log of its last start. The check of a stopped server needs Java on the host, and no container'
     : `let ${host.account} run Java and create a temporary folder`;
@@ -130,26 +94,15 @@ function keyRequests(member: CheckedMember): readonly FileRequest[] {
   ];
 }
 
-/** The absolute path in a setting. Empty without one, and for names that Java could not open in every locale. */
-function pathIn({ settings, host }: CheckedMember, key: string): string {
-  const path = settings.get(key) ?? '';
-  if (!/^[ -~]+$/.test(path) || /^(?:=|\w+:)/.test(path)) return '';
-  return path.startsWith('/') ? path : `${host.folder}/${path}`;
-}
-
-/** `KeyStoreFileType`: without the setting, the ending of the file names the type. */
-const typeOfEnding: Readonly<Record<string, string>> = { jks: 'JKS', pem: 'PEM', p12: 'PKCS12' };
 /** The operator needs some weeks to get and install a new certificate. */
 const warningDays = 30;
 
 function storeRequest(member: CheckedMember, store: string, path: string): FileRequest {
-  const { address, settings } = member;
-  const type =
-    settings.get(`${store}.type`)?.toUpperCase() || typeOfEnding[path.split('.').at(-1) ?? ''] || '';
-  const password = [settings.get(`${store}.password`) ?? '', pathIn(member, `${store}.passwordPath`)];
+  const { address } = member;
+  const opened = storeFields(member, store);
   const remedy = restartRemedy(address, `renew the certificate in ${path}, then restart the server`);
   return {
-    fields: Object.values(typeOfEnding).includes(type) ? ['store', path, type, ...password] : ['read', path],
+    fields: opened === null ? ['read', path] : ['store', ...opened],
     judge: (result) => {
       // A trust store can have old authorities that nothing uses.
       if (result.kind !== 'good' || result.text === '' || store.endsWith('trustStore'))
