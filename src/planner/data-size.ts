@@ -30,11 +30,11 @@ const measuredMs = {
   /** A new leader writes a snapshot before it serves (`ZooKeeperServer.loadData`). */
   election: 7000,
   /** A server reads its snapshot at each start. */
-  start: 7000,
+  start: 12_000,
   /** A new member receives a snapshot from the leader, and writes it to its disk. */
-  transfer: 14_000,
+  transfer: 20_000,
   /** One member copies its snapshots and logs. */
-  backup: 2000,
+  backup: 3000,
   /** The members read their snapshots and logs before a run. */
   check: 6000,
 };

@@ -7,7 +7,7 @@ const plannedTaskSchema = z.object({
   kind: z.string(),
   /** What the task does, without a full stop. */
   sentence: z.string(),
-  /** Duration in ms, of a wait or of a task that is much shorter than others of its kind. Absent for all other tasks. */
+  /** Duration in ms, of a wait or of a task with an estimate of its own. Absent for all other tasks. */
   ms: z.number().min(0).optional(),
 });
 export type PlannedTask = Readonly<z.infer<typeof plannedTaskSchema>>;

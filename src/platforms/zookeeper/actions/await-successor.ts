@@ -12,9 +12,6 @@ import { clientReach } from '../host/host-view.js';
 
 const pollMs = 100;
 
-/** The Java client waits up to a second before it tries a server, and another second after it has tried all of them. */
-const reconnectMs = 2000;
-
 /**
  * Resolves when the former leader can start, or when `signal` aborts. Call it before the stop. Never rejects. The script on the
  * host has the time limit: see `await_successor` in service.sh.
@@ -31,9 +28,8 @@ export async function awaitSuccessor(
     );
     // Nothing would show the end of the election, or one of the others has failed, so that they can need this server.
     if (reports.some(({ isStatusUnknown, port }) => isStatusUnknown === true || port !== 'open')) return;
-    // A server with few data binds its port for only a moment before it answers. Then the election is short too.
-    if (reports.some(({ mode }) => mode === 'leader'))
-      return pause(Math.min(reconnectMs, performance.now() - servedAtMs), signal);
+    // kazoo doubles its wait after each attempt. So after an election of 6 s, its next attempt can be 6 s away.
+    if (reports.some(({ mode }) => mode === 'leader')) return pause(performance.now() - servedAtMs, signal);
     if (reports.every(({ mode }) => mode !== null)) servedAtMs = performance.now();
     await pause(pollMs, signal);
   }
