@@ -4,7 +4,7 @@ import { type Command, Option } from 'commander';
 import { visible } from '../model/visible.js';
 import { badInput } from '../operations/problem.js';
 import { EnvironmentCommand } from './options/environment-command.js';
-import { refuseStrayHosts } from './options/meant-command.js';
+import { refuseStrayHosts, refuseYesForRecovery } from './options/meant-command.js';
 import { commandContext, type Program, type GlobalOptions, type Terminal } from './terminal/terminal.js';
 import { commit, version } from '../operations/version.js';
 
@@ -70,7 +70,7 @@ export async function buildProgram(
     end,
   };
   const program = new EnvironmentCommand('succession')
-    .description('Replace, add and remove members of a running ZooKeeper ensemble without an outage.')
+    .description('Replace, add and remove members of a running ZooKeeper ensemble without losing a write.')
     // Commander prints this text as soon as it reads --version, before it reads further options.
     .version(
       argv?.includes('--details') === true ? versionDetails() : version,
@@ -116,7 +116,10 @@ export async function buildProgram(
       hidden: true,
     });
   program.hook('preAction', (_, command) => refuseControlCharacters(command));
-  program.hook('preSubcommand', (_, command) => refuseStrayHosts(command, program.args.slice(1)));
+  program.hook('preSubcommand', (_, command) => {
+    refuseStrayHosts(command, program.args.slice(1));
+    refuseYesForRecovery(command, program.args.slice(1));
+  });
   return prepare(program);
 }
 

@@ -7,6 +7,7 @@ import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { type Plan, plan, rehearse } from '../index.js';
 import { foundClusterFile } from '../operations/cluster/cluster-file.js';
 import { operationContext } from '../operations/operate.js';
+import { readPlanFile } from '../operations/planning/plan-file.js';
 import { lostHostsOf, sourceOf } from '../operations/recovery/recovery-fields.js';
 import { namedHosts } from './init/named-hosts.js';
 import { main } from './main.js';
@@ -15,10 +16,12 @@ import { processTerminal } from './terminal/terminal.js';
 const home = mkdtempSync(join(tmpdir(), 'succession-typed-'));
 afterAll(() => rmSync(home, { recursive: true }));
 
+const ownTerminal = processTerminal();
+
 async function command(...args: readonly string[]) {
   let [out, err] = ['', ''];
   const terminal = {
-    ...processTerminal(),
+    ...ownTerminal,
     out: (text: string) => void (out += text),
     err: (text: string) => void (err += text),
   };
@@ -197,8 +200,20 @@ test('succession.yml is found, unless succession.yaml exists too', () => {
 test('a plan file from Windows or from a web page is read like a clean one', async () => {
   const text = JSON.stringify(await planned(...long, '--restart', 'zk1'), null, 2);
   const indented = text.replaceAll(/^ +/gm, (blanks) => '\u00a0'.repeat(blanks.length));
-  const clean = await command('verify', saved('plan.json', text));
-  expect(clean.status).toBe(0);
+  const clean = await readPlanFile(saved('plan.json', text));
+  expect(clean.stages).toHaveLength(1);
   for (const content of [`\ufeff${text}`, Buffer.from(`\ufeff${text}`, 'utf16le'), indented])
-    expect(await command('verify', saved('plan.json', content))).toEqual(clean);
+    expect(await readPlanFile(saved('plan.json', content))).toEqual(clean);
+});
+
+test('recover --yes prints the option that confirms a recovery', async () => {
+  const { status, err } = await command('recover', '--gone', 'zk1', '--yes');
+  expect(status).toBe(2);
+  expect(err).toContain('succession recover --gone zk1 --confirm NAME');
+});
+
+test('the command that wipes a host says that DC/OS is only assumed', async () => {
+  const change = ['plan', ...masters, '--replace', '10.0.0.2=10.0.0.4'];
+  expect((await command(...change)).out).toContain('Only if these are DC/OS masters');
+  expect((await command(...change, '--platform', 'dcos')).out).toContain('To keep this target');
 });

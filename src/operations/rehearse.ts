@@ -7,7 +7,7 @@ import type { Plan } from '../planner/plan.js';
 import { traitsOf } from '../planner/platform-traits.js';
 import { commonFields, operate, type OperationContext } from './operate.js';
 import type { Operator, Planned } from './operator.js';
-import { changeFields, currentEnsemble, memberFields } from './planning/change-request.js';
+import { changeFields, currentEnsemble, memberFields, platformFor } from './planning/change-request.js';
 import { namedDcos } from './planning/dcos-version.js';
 import { withDuration } from '../output/plan/timetable.js';
 import { planRequested } from './planning/live-plan.js';
@@ -26,6 +26,7 @@ import { rehearseRecovery } from './recovery/rehearse-recovery.js';
 const requestSchema = z.strictObject({
   ...commonFields,
   ...memberFields,
+  platform: memberFields.platform.unwrap().optional(),
   ...changeFields,
   ...notifyFields,
   /** The path of a plan file, or a plan. It is proved again, and replaces the fields that name a change. */
@@ -46,7 +47,7 @@ const requestSchema = z.strictObject({
   simulateFaults: z.int().min(0).optional(),
 });
 
-type Request = z.output<typeof requestSchema>;
+type Request = z.output<typeof requestSchema> & { readonly platform: string };
 
 export type RehearseOptions = z.input<typeof requestSchema>;
 
@@ -55,7 +56,9 @@ export type RehearseOutcome = Rehearsed | Planned | Failed;
 
 /** Runs a plan on test servers. It reaches no cluster, so it needs no consent. */
 export function rehearse(options: RehearseOptions, operator: Operator = {}): Promise<RehearseOutcome> {
-  return operate(requestSchema, options, operator, rehearseRequested);
+  return operate(requestSchema, options, operator, (context, request) =>
+    rehearseRequested(context, { ...request, platform: platformFor(request) }),
+  );
 }
 
 async function rehearseRequested(context: OperationContext, request: Request): Promise<Rehearsed | Planned> {

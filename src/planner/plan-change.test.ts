@@ -52,7 +52,7 @@ describe('the replacement of 172.31.31.63 by 172.31.22.240', () => {
     const hint = plan.findings.find((finding) => finding.rule === 'address-keeps-order');
     expect(hint?.message).toContain('after 172.31.29.82');
     expect(hint?.remedy).toMatch(
-      /none in 172\.31\.22\.0\/24; in 172\.31\.30\.0\/24: 172\.31\.30\.1, .*; 172\.31\.29\.99/,
+      /none in 172\.31\.22\.0\/24; in 172\.31\.30\.0\/24: for example 172\.31\.30\.1, .*; 172\.31\.29\.99/,
     );
   });
 

@@ -255,7 +255,13 @@ function summaryOf(stages: readonly Stage[], expected: Expected): string {
   const moved = stages.filter((stage) => !stage.fullStop).flatMap((stage) => stage.renumbered);
   return [
     ...(rebuilt.length === 0 ? [] : [`${formatList(rebuilt)} wiped and rebuilt`]),
-    ...(moved.length === 0 ? [] : [`new ids for ${formatList(moved)}, one after the other`]),
+    ...(moved.length === 0
+      ? []
+      : [
+          moved.length === 1
+            ? `a new id for ${formatList(moved)}`
+            : `new ids for ${formatList(moved)}, one after the other`,
+        ]),
     ...(stops === 0 ? [] : [stops === 1 ? 'all servers stop once' : `all servers stop ${stops} times`]),
     countWords(stages.length, 'stage'),
     `about ${secondsWords(expected.unavailableMs)} without writes${refusedNote(expected)}`,

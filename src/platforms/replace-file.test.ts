@@ -69,7 +69,7 @@ describe('the cluster file', () => {
 });
 
 test.each([
-  ['UTF-16', Buffer.from('\uFEFFname: lab', 'utf16le')],
+  ['UTF-16 without a byte order mark', Buffer.from('name: lab', 'utf16le')],
   ['Latin-1', Buffer.from('name: caf\u00E9', 'latin1')],
   ['a binary file', Buffer.from([0x7f, 0x45, 0x4c, 0x46, 0, 0, 1])],
 ])('a cluster file in %s is refused', async (_name, bytes) => {

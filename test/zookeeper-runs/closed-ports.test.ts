@@ -42,6 +42,6 @@ test.each([{ closed: members }, { closed: ['10.0.0.1'] }])(
 test('status gives the least failure tolerance', async () => {
   expect(await withClosed(['10.0.0.1'], 'status')).toMatchObject({
     status: 0,
-    out: expect.stringContaining('Tolerates at least 0 failures') as string,
+    out: expect.stringContaining('Perhaps tolerates no failure') as string,
   });
 });

@@ -21,6 +21,7 @@ export function explainCommand(program: Program): Command {
       if (code === undefined)
         throw badInput(
           `There is no failure code '${text}'.${didYouMean(text, explainedCodes)}`,
+          '  The findings of `plan` are explained in docs/reference/findings.md.',
           `  The codes are: ${explainedCodes.join(', ')}.`,
         );
       printResult(program.context(command), explanationOf(code), viewsOf(explanationDocument(code)));

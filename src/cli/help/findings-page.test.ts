@@ -11,7 +11,7 @@ async function rulesInSources(): Promise<ReadonlySet<string>> {
     (file) => file.endsWith('.ts') && !file.endsWith('.test.ts'),
   );
   const texts = await Promise.all(files.map((file) => readFile(join(root, 'src', file), 'utf8')));
-  const named = texts.flatMap((text) => [...text.matchAll(/\brule: '([a-z-]+)'/g)]);
+  const named = texts.flatMap((text) => [...text.matchAll(/(?:\brule:|const \w+Rule =) '([a-z-]+)'/g)]);
   return new Set(named.map(([, rule = '']) => rule));
 }
 

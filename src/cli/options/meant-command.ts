@@ -111,3 +111,13 @@ function statusOfHosts(words: Words): Error {
         `  ${shown(['init', ...hostsOr(words, [])])}`,
       );
 }
+
+/** Throws bad input for `recover --yes`. `words`: all that follow the name of `command`. */
+export function refuseYesForRecovery(command: Command, words: Words): void {
+  const others = words.filter((word) => word !== '--yes' && word !== '-y');
+  if (command.name() !== 'recover' || others.length === words.length) return;
+  throw badInput(
+    '`recover` has no --yes, because writes can be lost. Confirm with the `name` in the cluster file:',
+    `  ${shown(['recover', ...others, ...(others.includes('--confirm') ? [] : ['--confirm', 'NAME'])])}`,
+  );
+}

@@ -7,12 +7,13 @@ import { processTerminal } from '../terminal/terminal.js';
 const journalled = {
   plan: `--platform --current --ensemble --target --replace --add --remove --rebuild --restart --upgrade-to --while-stopped --set
     --add-observer --promote --demote --down --gone --leader --spare --candidate --zookeeper --dcos --allow-rebuild --allow-renumber
-    --allow-outage --reconfig --faults --recover --from-disk --from-backup --from-folder --take-over`,
+    --allow-outage --reconfig --faults --recover --from-disk --from-backup --from-folder --take-over --reboot --reboot-limit`,
   clusterFile: '--cluster',
   settings: '--tick',
   approvals: '--approve',
   simulation: '--simulate --seed --simulate-faults',
-  options: '--no-backup --ignore --clients --pause --notify-command --notify-url --soak --allow-task-loss',
+  options:
+    '--no-backup --ignore --clients --pause --notify-command --notify-url --soak --allow-task-loss --clients-ready',
   force: '--force',
 };
 

@@ -7,6 +7,7 @@ import { versionsOf } from '../../output/plan/wording.js';
 import type { Consent, Plan } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { reboots } from '../../planner/reboots.js';
+import { assumedPlatformLines } from '../options/assumed-platform.js';
 import { programName } from '../options/program-name.js';
 import { quote } from '../../remote/quote.js';
 
@@ -14,17 +15,28 @@ import { quote } from '../../remote/quote.js';
 export function commandAfterPlan(plan: Plan, command: Command, hasCluster: boolean): NextCommand | null {
   if (plan.stages.length > 0)
     return hasCluster
-      ? { purpose: 'Run it', command: commandLine('apply', command) }
+      ? { purpose: runPurpose(plan), command: commandLine('apply', command) }
       : rehearsal(plan, command);
   const [alternative] = plan.alternatives;
   if (alternative === undefined) return null;
   const consents = alternative.needs.map((consent) => `--${consent}`);
   const prices = formatList(alternative.needs.map((consent) => priceOf[consent]));
-  const avoidsStop = plan.alternatives.length > 1 && !alternative.needs.includes('allow-outage');
+  const isAssumed = assumedPlatformLines(command.opts()).length > 0;
+  const goal = isAssumed ? 'Only if these are DC/OS masters' : 'To keep this target';
+  // The proof is closest to real servers if no running server changes its id (docs/explanation/proof.md).
+  const isSurest =
+    plan.alternatives.length > 1 && alternative.needs.every((need) => need === 'allow-rebuild');
   return {
-    purpose: `To keep this target, plan it ${prices}${avoidsStop ? '. That needs no stop of all servers' : ''}`,
+    purpose: `${goal}, plan it ${prices}${isSurest ? '. Then no running server changes its id' : ''}`,
     command: commandLine(command.name(), command, consents),
   };
+}
+
+function runPurpose({ findings }: Plan): string {
+  const keys = findings.filter(({ rule }) => rule === 'unknown-setting').map(({ subject }) => subject);
+  return keys.length === 0
+    ? 'Run it'
+    : `Check the spelling of ${formatList(keys)}. If it is right, run the plan`;
 }
 
 const priceOf: Readonly<Record<Consent, string>> = {

@@ -3,6 +3,7 @@
 import { hostname } from 'node:os';
 import { createInterface } from 'node:readline';
 import type { Operator, RunAttached } from '../../operations/operator.js';
+import { isCutInFrame } from '../../output/live/terminal-display.js';
 import type { CommandContext } from '../terminal/terminal.js';
 import { terminalOperator } from '../terminal/terminal-operator.js';
 import { operatorInterrupts } from './interrupts.js';
@@ -76,6 +77,8 @@ function typedApproval({
           ...about.map((line) => `  ${line}`),
           `${here} from another terminal: succession approve ${run} --yes`,
         );
+      // The frame cuts off a word that is wider than the window, such as a connection string.
+      else for (const line of about) if (isCutInFrame(line, terminal.size().columns)) warn(line);
       if (!terminal.canPrompt) return;
       const prompt = createInterface({ input: process.stdin });
       closed.addEventListener('abort', () => prompt.close());

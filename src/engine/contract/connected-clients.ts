@@ -70,13 +70,17 @@ function connectedWords(connected: ConnectedClients): string {
 
 /** `2 clients were connected to zk2: 10.0.1.7 and 10.0.1.8; 10.0.1.8 is connected to no member now`. */
 export function formerWords(former: FormerClients): string {
-  const { member, clients, lost = [] } = former;
+  const { member, clients, lost } = former;
   if (clients.length === 0) return `no client was connected to ${member}`;
-  const now =
-    lost.length === 0
-      ? ''
-      : `; ${withOthers(lost, 0)} ${lost.length === 1 ? 'is' : 'are'} connected to no member now`;
+  const now = lost === undefined ? '' : `; ${whereNowWords(former, lost)}`;
   return `${numberOf(former)} ${clients.length === 1 ? 'was' : 'were'} connected to ${member}: ${namesOf(former)}${now}`;
+}
+
+function whereNowWords({ clients, unlisted }: ConnectedClients, lost: readonly string[]): string {
+  if (lost.length > 0)
+    return `${withOthers(lost, 0)} ${lost.length === 1 ? 'is' : 'are'} connected to no member now`;
+  if (clients.length === 1) return 'this address is connected to a member now';
+  return `${unlisted === undefined ? 'all these' : `the first ${clients.length}`} addresses are connected to members now`;
 }
 
 function numberOf({ clients, unlisted = 0 }: ConnectedClients): string {

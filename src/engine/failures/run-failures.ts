@@ -244,7 +244,7 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
     remedy: [
       'Keep every disk, also those of removed members.',
       'Compare the members before you wipe anything.',
-      'Report it, with the folder of the run.',
+      'Report it, with the files that `docs/how-to/report-a-bug.md` lists.',
     ],
   },
 };

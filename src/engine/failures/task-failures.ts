@@ -34,7 +34,7 @@ export const taskFailures: Readonly<Record<TaskKind, FailureEntry>> = {
     ],
   },
   audit: {
-    meaning: 'The address of an outgoing master is hard-coded in an app, a file or a DNS name.',
+    meaning: 'The address of an outgoing master is hard-coded in an app or a file.',
     cause: 'The address was used where a name that follows the masters is needed.',
     responsible: 'operator',
     evidence: 'Each place with the address; for a file only the line number.',

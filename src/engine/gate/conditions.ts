@@ -271,9 +271,14 @@ function digestsAgree(expectation: Expectation, services: Services, digests: Dig
       .map(([address, track]) => `${address}: ${track.count}`);
   const unknown = counts('unknown');
   if (unknown.length > 0)
-    return condition('digests', 'wait', `${unknown.join(', ')}, not known whether they still rise`);
+    return condition(
+      'digests',
+      'wait',
+      `earlier mismatches (${unknown.join(', ')}) are harmless unless they rise`,
+    );
   const differing = counts('differs');
-  if (differing.length === 0) return condition('digests', 'pass', `${counts('agrees').join(', ')}, constant`);
+  if (differing.length === 0)
+    return condition('digests', 'pass', `no new mismatch (earlier ones: ${counts('agrees').join(', ')})`);
   const about = counting.filter(([, { verdict }]) => verdict === 'differs').map(([address]) => address);
   return alarm('digests', 'diverged', `mismatches rise with each write: ${differing.join(', ')}`, about);
 }

@@ -97,7 +97,8 @@ export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
     message: ({ id, tookMs, evidence, outputs, ignoredBy }) => {
       if ((outputs.clientSessions?.missing ?? 0) > 0) return `Warning: ${evidence.join('; ')}`;
       const result = ignoredBy === null ? 'done' : `ignored by ${ignoredBy}`;
-      const found = evidence.length > 0 ? `: ${evidence.slice(0, 3).join('; ')}` : '';
+      const more = evidence.length > 3 ? `; and ${evidence.length - 3} more` : '';
+      const found = evidence.length > 0 ? `: ${evidence.slice(0, 3).join('; ')}${more}` : '';
       return `${id} ${result} in ${duration(tookMs)}${found}`;
     },
   },

@@ -115,7 +115,7 @@ export function checkDuringLastGate<T>(
     check: async (context) => {
       const reading = await earlyReadings.get(task);
       if (reading?.kind === 'done')
-        return { ...reading, evidence: [...reading.evidence, 'seen while the gate after the stage held'] };
+        return { ...reading, evidence: [...reading.evidence, 'checked at the end of the stage'] };
       // This task can now wait for minutes. The early readings of the later tasks would be too old by then.
       dropReadings();
       return task.check(context);

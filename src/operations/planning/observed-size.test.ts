@@ -24,7 +24,7 @@ test('a million nodes make the times longer, and the stored plan passes its chec
   expect(plan.expected.unavailableMs).toBeGreaterThan(3 * assumed.expected.unavailableMs);
   expect(timetable(plan, null).totalMs).toBeGreaterThan(1.5 * timetable(assumed, null).totalMs);
   expect(derivePlan(plan).differences).toEqual([]);
-  expect(summaryLines(plan, plainPalette).join(' ')).toContain('1,000,000 nodes');
+  expect(summaryLines(plan, plainPalette).join(' ')).toContain('1,000,000 znodes');
 });
 
 test('two small trees give the same plan, with the usual times', () => {
@@ -35,7 +35,7 @@ test('two small trees give the same plan, with the usual times', () => {
 
 test('without a reported size, the plan says what it assumes', () => {
   const plan = withObservedSize(assumed, reports(null, null, 0), undefined);
-  expect(summaryLines(plan, plainPalette).join(' ')).toContain('assume at most 10,000 nodes');
+  expect(summaryLines(plan, plainPalette).join(' ')).toContain('assume at most 10,000 znodes');
 });
 
 test('elections that were measured on a small tree do not count for a large one', () => {

@@ -24,6 +24,8 @@ const goals: readonly (readonly [code: string, goal: (check: Check) => string])[
   ['synced-followers', ({ seen }) => `the followers to be in sync: ${seen}`],
   ['same-epoch', ({ seen }) => `all members to have the same epoch: ${seen}`],
   ['writes', ({ seen }) => `an acknowledged write: ${seen}`],
+  // A server can count false mismatches after its start. Only a count that rises with new writes shows other data.
+  ['digests', () => 'further writes, to compare the data checksums of the members'],
   ['few-in-flight', ({ seen }) => `fewer requests in flight than ${seen}`],
   ['mesos-leader', ({ seen }) => `a leading Mesos master: ${seen}`],
 ];

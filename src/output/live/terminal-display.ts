@@ -33,7 +33,7 @@ import { stepVerb } from '../../planner/reboots.js';
 import { aboutTime } from '../plan/timetable.js';
 import type { TaskProgress } from '../../engine/contract/task-data.js';
 import { taskProgressText, untilWords } from './task-progress-text.js';
-import { clipped, wrapped } from '../text/wrapped.js';
+import { clipped, textWidth, wrapped } from '../text/wrapped.js';
 
 /** What a frame shows. `now` in ms since the epoch. */
 export interface LiveView {
@@ -141,7 +141,7 @@ function approvalLines({ state, now }: LiveView, width: number, palette: Palette
     ),
     ...weighed(
       3,
-      about.flatMap((line) => wrapped(line, '    ', '  ', width)),
+      about.flatMap((line) => aboutLines(line, width)),
     ),
     ...weighed(9, [
       'Type y or n and Enter, or in another terminal:',
@@ -149,6 +149,15 @@ function approvalLines({ state, now }: LiveView, width: number, palette: Palette
       '',
     ]),
   ];
+}
+
+function aboutLines(text: string, width: number): readonly string[] {
+  return wrapped(text, '    ', '  ', width);
+}
+
+/** Whether a frame in a window of this width lacks a part of this explanation of an approval. */
+export function isCutInFrame(text: string, columns: number): boolean {
+  return aboutLines(text, Math.min(columns, maxColumns)).some((line) => textWidth(line) > columns);
 }
 
 function taskLines({ state, task, now }: LiveView, palette: Palette): readonly string[] {

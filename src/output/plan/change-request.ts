@@ -234,7 +234,7 @@ function riskAnswer({ stages }: Plan): Answer {
       : { text: `Always tolerates ${countWords(least, 'failure')}`, more: '' };
   return {
     text: `Tolerates no failure during ${fragile.length === steps.length ? 'any step' : `${fragile.length} of ${countWords(steps.length, 'step')}`}`,
-    more: `In ${namedSteps(fragile)}, one failure stops all writes.`,
+    more: `If a member fails in ${namedSteps(fragile)}, writes pause until it is back.`,
     tone: 'warn',
   };
 }

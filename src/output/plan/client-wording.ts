@@ -43,7 +43,7 @@ export function handoverBlocks(plan: Plan): readonly Block[] {
   return [
     paragraph([
       span('warn', 'Warning'),
-      `: ${finding.message} Before stage ${handover.stage.number}, the run waits until the clients have this connection string:`,
+      `: ${finding.message} Before stage ${handover.stage.number}, the run waits for you to update the DNS names or the clients. This connection string is valid throughout:`,
     ]),
     verbatim([lastingConnectionString(plan)]),
   ];
@@ -56,7 +56,7 @@ export function clientsSection(plan: Plan): readonly Section[] {
   return section(
     'What clients notice',
     paragraph(
-      `Each client loses its connection ${timesWords(count)}: at every election, and when its own server stops. ${recipeSentence} A session keeps its ephemeral nodes and watches if its client connects again within the session timeout.`,
+      `Each client loses its connection ${timesWords(count)}: at every election, and when its own server stops. ${recipeSentence} Client libraries wait between two attempts, so an application can see about twice the time without writes. A session keeps its ephemeral nodes and watches if its client connects again within the session timeout.`,
     ),
     ...(handoverOf(plan) === null ? [] : stringBlocks(plan)),
   );

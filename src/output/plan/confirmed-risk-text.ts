@@ -5,7 +5,7 @@ import type { ConfirmedRisk } from '../../planner/confirmed-risks.js';
 export function confirmedRiskText(risk: ConfirmedRisk): string {
   switch (risk.kind) {
     case 'gone':
-      return `The plan assumes that ${formatList(risk.addresses)} never ${risk.addresses.length === 1 ? 'returns' : 'return'}. Otherwise two servers can have one id.`;
+      return `The plan assumes that ${formatList(risk.addresses)} never ${risk.addresses.length === 1 ? 'returns with its old disk' : 'return with their old disks'}. Otherwise two servers can have one id.`;
     case 'outage':
       return `The service stops during ${countWords(risk.steps, 'step')} of this plan.`;
     case 'full-stop':

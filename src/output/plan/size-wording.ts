@@ -4,9 +4,9 @@ import { bytesWords } from '../../model/wording.js';
 import { smallSize } from '../../planner/data-size.js';
 import type { DataSize, Plan } from '../../planner/plan.js';
 
-/** For the summary: `. Times assume at most 10,000 nodes.` Empty if the members have reported a small size. */
+/** For the summary: `. Times assume at most 10,000 znodes.` Empty if the members have reported a small size. */
 export function sizeNote({ size }: Plan): string {
-  if (size === undefined) return `. Times assume at most ${numberWords(smallSize.nodes)} nodes.`;
+  if (size === undefined) return `. Times assume at most ${numberWords(smallSize.nodes)} znodes.`;
   const large = partsOf(size).filter(({ isSmall }) => !isSmall);
   return large.length === 0 ? '' : `. Times are for ${large.map(({ text }) => text).join(', ')}.`;
 }
@@ -23,7 +23,7 @@ export function sizeSentence({ size }: Plan): string {
 
 function partsOf({ nodes, bytes, sessions }: DataSize): readonly { text: string; isSmall: boolean }[] {
   return [
-    { text: `${numberWords(nodes)} nodes`, isSmall: nodes <= smallSize.nodes },
+    { text: `${numberWords(nodes)} znodes`, isSmall: nodes <= smallSize.nodes },
     ...(bytes === null ? [] : [{ text: bytesWords(bytes), isSmall: bytes <= smallSize.bytes }]),
     { text: `${numberWords(sessions)} sessions`, isSmall: sessions <= smallSize.sessions },
   ];

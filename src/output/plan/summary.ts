@@ -13,7 +13,7 @@ import { refusedNote } from '../../planner/wording.js';
 import { longestWriteGapNote, mesosSentences, soakNote } from './time-wording.js';
 import { refusalBlocks, remediesOf } from './refusal.js';
 import { aboutTime, type MeasuredTimes, timetable } from './timetable.js';
-import { assumedLeaderSentences } from './assumed-leader.js';
+import { assumedLeaderOf, assumedLeaderSentences } from './assumed-leader.js';
 import { stageTable } from './stage-table.js';
 import { changeWords, faultWords, wipeSentences } from './wording.js';
 import { newConfigurationOf } from '../../planner/work/stage-work.js';
@@ -108,8 +108,7 @@ export function plannedBlocks(
         ]),
     ...handoverBlocks(plan),
     list(serviceSentences(steps)),
-    settingsTable(plan, rows) ??
-      stageTable(plan, rows === Infinity ? 'change' : 'change (--details shows the steps)', rows),
+    settingsTable(plan, rows) ?? stageTable(plan, rows === Infinity ? 'change' : summaryHeading(plan), rows),
     list([
       `Cost: ${countWords(elections, 'election')}, about ${secondsWords(unavailableMs)} without writes in all${refusedNote(plan.expected)}${longestWriteGapNote(plan)}`,
       // On DC/OS the clients are its services, and the time without them says more.
@@ -117,6 +116,12 @@ export function plannedBlocks(
       `Duration: ${aboutTime(times.totalMs)}${soakNote(times.soakMs)}, ${countWords(steps.length, 'step')} in ${countWords(plan.stages.length, 'stage')}${sizeNote(plan)}`,
     ]),
   ];
+}
+
+/** A full summary can lack the room for the sentence about the leader, on which the order of the stages depends. */
+function summaryHeading(plan: Plan): string {
+  const leader = plan.stages.length > 1 ? assumedLeaderOf(plan) : null;
+  return `change${leader === null ? '' : `, if ${leader} leads`} (--details shows the steps)`;
 }
 
 function verdict({ proof }: Plan, assumesHealth: boolean): Span {
@@ -148,7 +153,7 @@ function serviceSentences(steps: readonly Step[]): readonly Inline[] {
       ? [
           [
             span('warn', 'Tolerates no failure'),
-            ` during ${fragile.length === steps.length ? 'any step' : partOf(fragile, steps)}: one failure stops all writes.`,
+            ` during ${fragile.length === steps.length ? 'any step' : partOf(fragile, steps)}: if a member fails then, writes pause until it is back.`,
           ],
         ]
       : []),

@@ -101,3 +101,9 @@ test('another order is a deviation, also if it leaves out the fence', () => {
   const { report } = runWith({ kind: 'steps-reordered', leader: '10.0.0.1', planned, remaining });
   expect([report.deviations.length, report.unneededSteps?.length]).toEqual([1, 1]);
 });
+
+test('after --set, the report says where the settings must change too', () => {
+  const report = buildReport({ state: stateAfter(records.length), records, measured });
+  const toDo = reportFacts({ ...report, tasks: [], settings: ['syncLimit=8'] }).at(-1);
+  expect(toDo?.more).toContain('zookeeper.settings');
+});

@@ -83,6 +83,7 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
     platform: state.plan.platform,
     change: `${isRollback(state) ? `roll back stage ${state.undoes} of the plan to ` : ''}${changeWords(planned)}`,
     ...(settings.length === 0 ? {} : { settings }),
+    ...(state.undoes === null ? {} : { undoes: state.undoes }),
     ...(recovery === null ? {} : { recovery }),
     program: begun?.version ?? '',
     ...(begun?.commit === undefined ? {} : { commit: begun.commit }),

@@ -126,13 +126,18 @@ function toDoAnswer(report: RunReport): Answer {
   };
 }
 
-function toDoAfterChange({ purpose, tasks, hosts, stages }: RunReport): Answer {
+function toDoAfterChange({ purpose, tasks, hosts, stages, settings, undoes }: RunReport): Answer {
   if (purpose !== 'apply') return { text: 'Nothing', more: `The ${purpose} changed no cluster.` };
   const version = stages.at(-1)?.upgrade?.to;
   if (version !== undefined)
     return {
       text: 'Update your configuration management',
       more: `If a tool manages the hosts, give it ZooKeeper ${version} and the present zoo.cfg. Clients connect as before.`,
+    };
+  if (settings !== undefined && undoes === undefined)
+    return {
+      text: 'Keep the new settings',
+      more: 'If your configuration management, or zookeeper.settings in the cluster file, has these keys, change them there too. Otherwise the former values can return. Clients connect as before.',
     };
   const addresses = (isMatch: (host: RunReport['hosts'][number]) => boolean): readonly string[] =>
     hosts.filter(isMatch).map(({ address }) => address);
@@ -143,7 +148,8 @@ function toDoAfterChange({ purpose, tasks, hosts, stages }: RunReport): Answer {
   );
   const boot = bootWords(tasks);
   if (clients === null) return { text: 'Nothing', more: `Clients connect as before.${boot}` };
-  const disks = removed.length === 0 ? '' : ' Until then, keep the disks of removed hosts.';
+  const disks =
+    removed.length === 0 ? '' : ' Keep the disks of removed hosts until all clients have the new string.';
   return { text: 'Update connection strings', more: clients + formerClientsWords(tasks) + disks + boot };
 }
 

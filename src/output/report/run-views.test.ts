@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { measured, records, stateAfter } from '../../../test/support/run-model/sample-run.js';
 import { applyRecord } from '../../engine/journal/fold-journal.js';
 import type { RunState } from '../../engine/journal/run-state.js';
-import { liveFrame } from '../live/terminal-display.js';
+import { isCutInFrame, liveFrame } from '../live/terminal-display.js';
 import { colourPalette, plainPalette } from '../text/palette.js';
 import { recordLine } from '../../cli/run/run-display.js';
 import { buildReport, reportMarkdown, reportText } from './report-document.js';
@@ -155,4 +155,11 @@ describe('views of a run', () => {
     );
     await expect(reportMarkdown(report)).toMatchFileSnapshot('../../../test/golden/view/simulated.md');
   });
+});
+
+test('only a word that is wider than the window needs a line outside the frame', () => {
+  const hosts = Array.from({ length: 6 }, (_, index) => `zk${index}.example.org:2181`);
+  expect(isCutInFrame(`Use ${hosts.join()}`, 100)).toBe(true);
+  expect(isCutInFrame(`Use ${hosts.join()}`, 140)).toBe(false);
+  expect(isCutInFrame(`Use ${hosts.join(', ')}`, 100)).toBe(false);
 });

@@ -129,3 +129,13 @@ test('a remedy says when its command is not refused', () => {
   expect(remedyIn({ run: 'r1' })).toContain('only after the end of run r1');
   expect(remedyIn({ writes: 'no' })).toContain('only when a quorum serves');
 });
+
+test('a question of a task comes with what the operator must know', () => {
+  const asking = {
+    ...run,
+    state: 'waits-for-approval',
+    question: 'ready?',
+    about: ['Use zk4:2181'],
+  } as const;
+  expect(textOf(during(asking, [follower, leader]))).toContain('ready? Use zk4:2181');
+});

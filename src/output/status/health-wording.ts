@@ -14,11 +14,13 @@ export interface HealthWords {
 }
 
 /** `2 of 3 members serve, the quorum is 2`. */
-export function servingWords({ votes, list, quorum, serving }: EnsembleHealth): string {
+export function servingWords({ votes, list, quorum, serving, failureTolerance }: EnsembleHealth): string {
   const members = `${votes} of ${countWords(list.length, 'member')} ${votes === 1 ? 'serves' : 'serve'}`;
   const others = serving.length - votes;
   const more = others > 0 ? `, and ${countWords(others, 'server')} without a vote` : '';
-  return `${members}${more}, the quorum is ${quorum}`;
+  // A majority alone would tolerate more. But members with different server lists can't always elect each other.
+  const isReduced = failureTolerance !== null && failureTolerance >= 0 && failureTolerance < votes - quorum;
+  return `${members}${more}, the quorum is ${quorum}${isReduced ? `, but not every ${quorum} can elect a leader` : ''}`;
 }
 
 /** `3120 writes acknowledged, 1.2 s without writes in all, longest gap 0.9 s`. */
@@ -27,7 +29,11 @@ export function writesWords(writes: WriteFigures): string {
   const unmeasured = unmeasuredWords(writes)
     .map((words) => `; ${words}`)
     .join('');
-  return `${countWords(acknowledged, 'write')} acknowledged, ${duration(unavailableMs)} without writes in all, longest gap ${duration(longestGapMs)}${unmeasured}`;
+  const gaps =
+    unavailableMs === 0
+      ? `at most ${duration(longestGapMs)} between two`
+      : `${duration(unavailableMs)} without writes in all, longest gap ${duration(longestGapMs)}`;
+  return `${countWords(acknowledged, 'write')} acknowledged, ${gaps}${unmeasured}`;
 }
 
 /** One phrase for each reason why the write probe has not measured a part of the run. */
@@ -65,11 +71,13 @@ export function failureToleranceWords(
 ): HealthWords {
   if (writes === 'no') return { tone: 'bad', text: 'No quorum: clients cannot write.' };
   if (writes === 'unknown') return { tone: 'warn', text: 'It is unknown whether clients can write.' };
-  if (unreachable.length > 0)
-    return {
-      tone: 'warn',
-      text: `Tolerates at least ${countWords(Math.max(0, failureTolerance ?? 0), 'failure')}: it is unknown whether ${formatList(unreachable)} ${unreachable.length === 1 ? 'serves' : 'serve'}.`,
-    };
+  if (unreachable.length > 0) {
+    const least = Math.max(0, failureTolerance ?? 0);
+    const verdict =
+      least === 0 ? 'Perhaps tolerates no failure' : `Tolerates at least ${failureWords(least)}`;
+    const verb = unreachable.length === 1 ? 'serves' : 'serve';
+    return { tone: 'warn', text: `${verdict}: it is unknown whether ${formatList(unreachable)} ${verb}.` };
+  }
   if (failureTolerance === null || failureTolerance <= 0)
     return { tone: 'warn', text: 'Tolerates no failure: the next one can stop all writes.' };
   return { tone: 'good', text: `Tolerates ${countWords(failureTolerance, 'failure')}.` };

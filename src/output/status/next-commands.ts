@@ -61,7 +61,7 @@ export function commandsAfterStatus(
     code === 'cause-unknown'
       ? commands.map(({ command }) => ({
           command,
-          purpose: `unless somebody has stopped ${host} on purpose, start it`,
+          purpose: `unless somebody has stopped ${host} on purpose, start it${checks?.isDeep === true ? '' : '. To check its files first, repeat `status` with --deep'}`,
         }))
       : [],
   );
@@ -112,10 +112,13 @@ function recoveryCommands(
       ? ''
       : `. Name a new host for ${namesOf(gone)} only if ${gone.length === 1 ? 'it is' : 'they are'} gone for good`;
   return [
-    { command, purpose: `${reason}, start anew from the disk with the newest data${newHosts}` },
+    {
+      command,
+      purpose: `${reason}, start anew from the disk with the newest data. The command shows its plan and asks first${newHosts}`,
+    },
     {
       command: `${command} --dry-run`,
-      purpose: 'to see first what that recovery would keep, without a change',
+      purpose: 'to see only what that recovery would keep',
     },
   ];
 }

@@ -19,7 +19,12 @@ export const openRunSchema = z
     z.discriminatedUnion('state', [
       /** `interrupted`: its process has died. */
       z.object({ state: z.enum(['running', 'paused', 'interrupted']) }),
-      z.object({ state: z.literal('waits-for-approval'), question: z.string() }),
+      /** `about`: what the operator must know to answer the question of a task. */
+      z.object({
+        state: z.literal('waits-for-approval'),
+        question: z.string(),
+        about: z.array(z.string()).readonly(),
+      }),
       /** The run only watches the cluster. `until` is in ISO 8601. */
       z.object({ state: z.enum(['soak', 'quiet-time']), until: z.string() }),
       /** `commands`: those that the run has offered at its stop, besides `resume` and `rollback`. */
@@ -45,7 +50,12 @@ export function openRunOf(journal: RunState, hasProcess: boolean): OpenRun | nul
   const request = approvals.findLast(({ given }) => given === null);
   if (request === undefined) return { ...about, state: 'running' };
   if (request.until === undefined)
-    return { ...about, state: 'waits-for-approval', question: request.question };
+    return {
+      ...about,
+      state: 'waits-for-approval',
+      question: request.question,
+      about: request.task === undefined ? [] : request.about,
+    };
   const until = new Date(request.until).toISOString();
   return { ...about, state: isSoakRequest(request) ? 'soak' : 'quiet-time', until };
 }
@@ -66,7 +76,7 @@ export function openRunWords(open: OpenRun): string {
     case 'interrupted':
       return `${subject} was interrupted: its process has ended.`;
     case 'waits-for-approval':
-      return `${subject} waits for an approval: ${open.question}`;
+      return [`${subject} waits for an approval: ${open.question}`, ...open.about].join(' ');
     case 'soak':
       return `${subject} has made its changes, and only watches the cluster (the soak) until ${moment(open.until)}.`;
     case 'quiet-time':
@@ -83,7 +93,7 @@ export function openRunCommands(open: OpenRun): readonly OfferedCommand[] {
     case 'running':
       return [];
     case 'waits-for-approval':
-      return [{ command: approve, purpose: 'approve' }];
+      return [{ command: approve, purpose: 'if the answer is yes, approve' }];
     case 'soak':
     case 'quiet-time':
       return [{ command: approve, purpose: `end the ${open.state === 'soak' ? 'soak' : 'quiet time'} now` }];

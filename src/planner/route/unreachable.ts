@@ -97,7 +97,7 @@ function openingFinding({ current, target, candidates }: UnreachableTarget, open
       ? `none in ${block.text}`
       : block.first === block.last && block.text === addresses[0]
         ? block.text
-        : `in ${block.text}: ${formatList(addresses)}${addresses.length === 3 ? ' and maybe more' : ''}`,
+        : `in ${block.text}: ${addresses.length === 3 ? 'for example ' : ''}${formatList(addresses)}`,
   );
   return {
     rule: 'address-keeps-order',

@@ -120,6 +120,7 @@ async function keepFiles(hosts: HostReach, host: HostView, { run }: TaskContext)
       ...(kept.logFolder === kept.folder ? {} : { logFolder: kept.logFolder }),
       bytes,
     },
-    evidence: `${address}: ${megabytes(bytes)} in ${backupsFolder}${deleted}`,
+    // ZooKeeper pads each log to 64 MB with zeros, which take no space on most file systems.
+    evidence: `${address}: at most ${megabytes(bytes)} in ${backupsFolder}${deleted}`,
   };
 }
