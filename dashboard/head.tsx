@@ -183,7 +183,7 @@ function serviceTile(live: LiveReading | null, picture: EnsemblePicture | null):
   const silenceMs = live === null ? null : writeSilenceMs(live.writeProbe);
   if (silenceMs !== null)
     return ['Down', `no write for ${lasting(silenceMs)}`, silenceMs < ELECTION_MS ? 'warn' : 'bad'];
-  if (health === null || health.writes === 'unknown') return ['Unknown', 'whether clients can write', 'warn'];
+  if (health === null || health.writes === 'unknown') return ['Unknown', 'if clients can write', 'warn'];
   const seenAt = picture?.seenAt ?? null;
   const isUp = health.writes === 'yes';
   const words = seenAt === null ? `clients ${isUp ? 'can' : 'cannot'} write` : `at ${clockTime(seenAt)} UTC`;
@@ -194,11 +194,11 @@ function timeTile(state: RunState, isAlive: boolean, now: number): Tile {
   const { status, tookMs, lastAt, approvals } = state;
   if (status === 'finished' || status === 'abandoned') return [lasting(tookMs), 'from start to end'];
   const at = isAlive ? now : lastAt;
-  if (isOverdue(state, at)) return ['Near the end', 'time left is not known'];
+  if (isOverdue(state, at)) return ['Near the end', 'time left unknown'];
   const left = `≈ ${lasting(remainingMs(state, at))}`;
   if (!isAlive) return [left, 'left after you resume'];
   const isWaiting = approvals.some((approval) => approval.given === null && approval.until === undefined);
-  return [left, isWaiting ? 'left after the approval' : 'left'];
+  return [left, isWaiting ? 'left after approval' : 'left'];
 }
 
 function stepsTile(state: RunState): Tile {
