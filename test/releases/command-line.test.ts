@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import * as z from 'zod';
 import { buildProgram } from '../../src/cli/program.js';
+import { platformFor } from '../../src/operations/planning/change-request.js';
 import { planSchema } from '../../src/planner/plan.js';
 import { optionLines } from '../../tools/releases/option-lines.js';
 import { start } from '../support/commands/command.js';
@@ -32,7 +33,12 @@ const program = () => buildProgram(quietTerminal, () => undefined, null);
 
 test.each(releases)('every command, option, variable, default and value of %s exists', async (release) => {
   const before = sampleText(release, 'options.txt').trimEnd().split('\n');
-  expect(missing(before, optionLines(await program()))).toEqual([]);
+  // This default depends on the members. Without `--platform`, these releases have accepted only IPv4 addresses.
+  const platform = platformFor({ current: '10.0.0.1,10.0.0.2,10.0.0.3' });
+  const defaults = ['plan', 'rehearse', 'lab up'].map(
+    (name) => `succession ${name} --platform defaults to ${platform}`,
+  );
+  expect(missing(before, [...optionLines(await program()), ...defaults])).toEqual([]);
 });
 
 const callSchema = z.object({ args: z.array(z.string()), status: z.int(), output: z.unknown() });

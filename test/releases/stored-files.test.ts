@@ -81,7 +81,7 @@ describe('plans', () => {
     const text = sampleText(firstRelease, 'plans/replace.json').replace('"kind":"fence"', '"kind":"fance"');
     writeFileSync(join(home, 'plan.json'), text);
     const { status, err } = await succession(home, 'verify', join(home, 'plan.json'));
-    expect(err).toContain('stages[0].steps[1].kind');
+    expect(err).toContain('stages.0.steps.1.kind');
     expect(status).toBe(2);
   });
 });

@@ -31,8 +31,10 @@ export function resumeCommand(program: Program): Command {
     .description('Continue a run that was paused, stopped or killed. The run checks the cluster first.')
     .example('Continue the newest run', 'succession resume')
     .example('Continue without the rest of the soak', 'succession resume --soak 0')
-    .example('Finish the stage without a lost machine', 'succession resume --gone zk4')
-    .example('Continue another run', 'succession resume 20261123-063144-9f3a');
+    .example(
+      'Continue a named run without a lost machine',
+      'succession resume 20261123-063144-9f3a --gone zk4',
+    );
 }
 
 /** `succession rollback`. */

@@ -29,7 +29,7 @@ export function clusterOptionFor(clusterFile: string): string {
 
 /** `succession status`, for this cluster file. */
 export function statusCommandFor(clusterFile: string): string {
-  return `succession status${clusterOptionFor(clusterFile)}`;
+  return ['succession status', clusterOptionFor(clusterFile)].join('');
 }
 
 /** The word that the operator replaces by the address of a new host. Several are numbered. */

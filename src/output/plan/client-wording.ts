@@ -43,7 +43,7 @@ export function handoverBlocks(plan: Plan): readonly Block[] {
   return [
     paragraph([
       span('warn', 'Warning'),
-      `: ${finding.message} Before stage ${handover.stage.number}, the run waits for you to update the DNS names or the clients. This connection string is valid throughout:`,
+      `: ${finding.message} Before stage ${handover.stage.number}, the run waits for you to update DNS, or to give the clients this string:`,
     ]),
     verbatim([lastingConnectionString(plan)]),
   ];

@@ -153,7 +153,7 @@ function serviceSentences(steps: readonly Step[]): readonly Inline[] {
       ? [
           [
             span('warn', 'Tolerates no failure'),
-            ` during ${fragile.length === steps.length ? 'any step' : partOf(fragile, steps)}: if a member fails then, writes pause until it is back.`,
+            ` during ${fragile.length === steps.length ? 'any step' : partOf(fragile, steps)}: writes would pause.`,
           ],
         ]
       : []),

@@ -82,7 +82,7 @@ async function readIdentity(
     return hostFault(
       address,
       `the ending of ${untyped}.location names no type`,
-      `add --set ${untyped}.type=JKS, PKCS12 or PEM`,
+      `name the type with --set ${untyped}.type=JKS, PKCS12 or PEM`,
     );
   const path = pathIn(member, `${keyStore}.location`);
   const store = storeFields(member, keyStore);

@@ -85,7 +85,11 @@ function refusals({ member, path, uses }: Logins, all: readonly Logins[]): reado
   const forbidsDigest = compareVersions(version, version.startsWith('3.8.') ? '3.8.5' : '3.9.4') >= 0;
   if (uses !== 'kerberos' && forbidsDigest && isInFipsMode(member))
     return [
-      hostFault(address, 'in FIPS mode, it does not log in with a password', 'add --set fips-mode=false'),
+      hostFault(
+        address,
+        'in FIPS mode, it does not log in with a password',
+        'turn that mode off with --set fips-mode=false',
+      ),
     ];
   const refusing = all.filter((other) => other.member.address !== address && !other.accepts.includes(uses));
   if (refusing.length === 0) return [];

@@ -225,7 +225,7 @@ export const zookeeperParsers: readonly Parser[] = [
     name: 'what the next start of a member depends on',
     files: [
       ...inZookeeper('health/read-member', 'discover/own-units'),
-      'platforms/health/check-files',
+      'platforms/health/java/ask-java',
       'platforms/dcos/check-masters',
     ],
     seeds: [
