@@ -12,6 +12,19 @@
 # shellcheck disable=SC2115 # Neither the name of the folder nor that of the run is ever empty.
 discard() { rm -rf "$data/$backups/$run" "$log/$backups/$run"; }
 
+# copy_file FROM TO. After `cp`, the kernel writes a whole snapshot to the disk at once, and the server's `fsync` of
+# its log waits for that: about a second for 460 MB. So a snapshot goes to the disk in pieces, if these programs can
+# do that. A log is mostly a hole, which only `cp` keeps.
+copy_file() {
+  case ${1##*/} in
+    snapshot.*)
+      { cp -p --attributes-only "$1" "$2" && nice dd if="$1" of="$2" bs=4M oflag=dsync && touch -r "$1" "$2"; } \
+        2>/dev/null && return
+      ;;
+  esac
+  nice cp -p "$1" "$2"
+}
+
 snapshots=0
 complete=0
 command -v cmp >/dev/null || fail 'the program cmp is not installed'
@@ -25,7 +38,7 @@ while read -r name; do
   file=$place/version-2/$name
   # Not `copy`: host.sh deletes the path in that variable when the script ends.
   saved=$place/$backups/$run/version-2/$name
-  text=$(nice cp -p "$file" "$saved" 2>&1) || { discard; fail copy "$text"; }
+  text=$(copy_file "$file" "$saved" 2>&1) || { discard; fail copy "$text"; }
   case $name in
     log.*)
       # The server writes to its newest log meanwhile. A copy can have later bytes without earlier ones, and
