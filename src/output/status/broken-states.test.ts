@@ -56,7 +56,12 @@ test('a server that a supervisor starts again and again does not serve, and its 
   const status = statusOf([starting, follower, leader]);
   expect(textOf(withChecks(status, checksOf()))).toContain('it is unknown whether zk1 serves');
   const text = textOf(
-    withChecks(status, checksOf(memberFinding('not-serving', 'zk1', 'its disk is full', 'free space'))),
+    withChecks(
+      status,
+      checksOf(
+        memberFinding('not-serving', 'zk1', 'its disk is full', 'free space', ['No space left on device']),
+      ),
+    ),
   );
   expect(text).toMatch(/zk1 +not serving/);
   expect(text).not.toMatch(/unknown|reach the port/);

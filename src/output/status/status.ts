@@ -88,8 +88,10 @@ export function withChecks(status: ClusterStatus, checks: MemberChecks): Cluster
     ({ address, mode }) => mode !== null && mode !== 'observer' && weakMembers(checks).includes(address),
   );
   const { failureTolerance: serving } = status;
-  // A closed client port alone leaves open whether a server serves. If the checks have found a cause, it does not.
-  const failing = checks.findings.flatMap(({ effect, host }) => (effect === 'cause' ? [host] : []));
+  // A closed client port alone leaves open whether a server serves. If its log shows a failure, it does not.
+  const failing = checks.findings.flatMap(({ effect, host, log }) =>
+    effect === 'cause' && log.length > 0 ? [host] : [],
+  );
   const members = status.members.map((member): MemberStatus => {
     const { noAnswerCause, ...rest } = member;
     return noAnswerCause === 'client-port' && failing.includes(member.address)
