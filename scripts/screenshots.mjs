@@ -80,8 +80,9 @@ async function finishedRun() {
 /** A member crashes during a replacement. */
 async function stoppedRun() {
   const ended = replaceMember('10.0.0.13=10.0.0.135');
-  await recorded('step-intent', '1.3');
+  await recorded('step-intent', '1.1');
   const { page, server } = await watched();
+  await recorded('step-intent', '1.2');
   succession('lab', 'kill', '10.0.0.11');
   await page.locator('.conditions .alarm').waitFor();
   // The alarm lasts only some seconds, so the page gets no news while the pictures are taken.

@@ -12,7 +12,7 @@ const members = ['zk1.example.net', 'zk2.example.net', 'zk3.example.net'];
 let lab: TestLab;
 
 beforeAll(async () => {
-  lab = await testLab(members, ['zk4.example.net']);
+  lab = await testLab(members, ['zk4.example.net'], null, 300, { idPolicy: 'explicit' });
 });
 
 afterAll(() => lab.end());
@@ -25,7 +25,7 @@ test('short names, a user and a port replace a member of a file that Windows has
   const change = ['apply', '--cluster', file, '--replace', 'zk2:2181 = admin@zk4:9,\n', '--yes'];
 
   const killed = await beginKilled(lab.home, { begins: 'run-started' }, change).end;
-  expect(killed.signal, killed.err).toBe('SIGKILL');
+  expect(killed.signal, killed.out + killed.err).toBe('SIGKILL');
   expect(killed.err).toMatch(/The user in admin@zk4\.example\.net:9 is not used[^]*The port in/);
   const both = await run(lab.home, 'resume', '--gone', 'zk3', '--down', 'zk3.example.net:2181');
   expect([both.status, both.err]).toEqual([2, expect.stringContaining('zk3.example.net is named with both')]);

@@ -26,7 +26,7 @@ import { type MeasuredRun, tables } from './table.js';
 import { type Change, type Way, ways } from './ways.js';
 
 const trees = {
-  small: { nodes: 1000, sessions: 0, rounds: 3 },
+  small: { nodes: 1000, sessions: 0, rounds: 5 },
   large: { nodes: 1_000_000, sessions: 2000, rounds: 1 },
 };
 /** The sessions of each library. 6 s was the default of Kafka, and 18 s is. */
