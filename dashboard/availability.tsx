@@ -25,12 +25,7 @@ export function WritesBeside(view: RunView & { readonly isAlive: boolean }): JSX
     return (
       <div class="writes-now">
         <WritesChart {...lastMinute(view)} id="hatch-small" size={SMALL} />
-        <p class="soft">
-          {live?.writeProbe.held ??
-            (measured.total.acknowledged === 0
-              ? 'No write has been acknowledged yet'
-              : `${countWords(recentWrites(view, SHOWN_SECONDS), 'write')} acknowledged in the last minute`)}
-        </p>
+        <p class="soft">{live?.writeProbe.held ?? recentWords(view)}</p>
       </div>
     );
   return (
@@ -44,6 +39,14 @@ export function WritesBeside(view: RunView & { readonly isAlive: boolean }): JSX
       </p>
     </div>
   );
+}
+
+function recentWords(view: RunView): string {
+  const { acknowledged } = view.measured.total;
+  if (acknowledged === 0) return 'No write has been acknowledged yet';
+  // The chart lacks the newest seconds, which are all that a young run has.
+  if (shownSeconds(view) < SHOWN_SECONDS) return `${countWords(acknowledged, 'write')} acknowledged so far`;
+  return `${countWords(recentWrites(view, SHOWN_SECONDS), 'write')} acknowledged in the last minute`;
 }
 
 /** A minute, or the time since the start of a younger run. */

@@ -59,7 +59,7 @@ export function headWords(
     finished: [
       isRollback(state) ? 'Rolled back to the members before the stage' : `Done: ${changeTitle(state)}`,
       recoveryOf(state.plan) === null
-        ? ['Nothing to do', 'the run is complete']
+        ? ['Complete', 'read the report']
         : ['Read the report', 'writes can have been lost', 'warn', 'now-title'],
     ],
     stopped: [
