@@ -100,3 +100,9 @@ export function expectedGapMs({ stages, expected }: Pick<Plan, 'stages' | 'expec
   const { least } = disconnectionsIn(stages.flatMap(({ steps }) => steps));
   return Math.round(expected.unavailableMs / Math.max(1, least)) + reconnectMs;
 }
+
+/** For how long an average application is expected to be without writes in the whole run, in ms. */
+export function applicationGapsMs({ stages, expected }: Pick<Plan, 'stages' | 'expected'>): number {
+  const { least, most } = disconnectionsIn(stages.flatMap(({ steps }) => steps));
+  return expected.unavailableMs + ((least + most) / 2) * reconnectMs;
+}

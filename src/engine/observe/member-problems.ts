@@ -155,9 +155,15 @@ function failedStartHints(
   findings: readonly MemberFinding[],
 ): readonly HostProblem[] {
   const restarted = stages.flatMap((stage) => restartWorkOf(stage)?.servers ?? []);
-  return findings.flatMap(({ code, host, seen }) =>
+  return findings.flatMap(({ code, host, seen, remedy }) =>
     code === 'not-serving' && host !== null && restarted.includes(host)
-      ? [hostHint(host, `can fail to start again, because ${seen}`, '`succession status` has the remedy')]
+      ? [
+          hostHint(
+            host,
+            `can fail to start again, because ${seen}`,
+            `unless you have corrected that, ${remedy}`,
+          ),
+        ]
       : [],
   );
 }

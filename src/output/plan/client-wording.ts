@@ -2,6 +2,7 @@
 
 import { addressesIn } from '../../model/ensemble.js';
 import {
+  applicationGapsMs,
   connectionString,
   type Disconnections,
   disconnectionsIn,
@@ -11,6 +12,7 @@ import {
 } from '../../planner/client-impact.js';
 import type { Plan } from '../../planner/plan.js';
 import { type Block, paragraph, type Section, section, span, table, verbatim } from '../text/document.js';
+import { aboutTime } from './timetable.js';
 
 /** `once`, `1 to 3 times`, `up to 2 times`. */
 export function timesWords({ least, most }: Disconnections): string {
@@ -32,7 +34,7 @@ export function disconnectionSentences(plan: Plan): readonly string[] {
   return count.most === 0
     ? []
     : [
-        `Clients: each is disconnected ${timesWords(count)}, and Curator’s recipes then give up their leadership`,
+        `Clients: each is disconnected ${timesWords(count)}, ${aboutTime(applicationGapsMs(plan))} in all; Curator’s recipes give up their leadership`,
       ];
 }
 
@@ -56,7 +58,7 @@ export function clientsSection(plan: Plan): readonly Section[] {
   return section(
     'What clients notice',
     paragraph(
-      `Each client loses its connection ${timesWords(count)}: at every election, and when its own server stops. ${recipeSentence} Client libraries wait between two attempts, so an application can see about twice the time without writes. A session keeps its ephemeral nodes and watches if its client connects again within the session timeout.`,
+      `Each client loses its connection ${timesWords(count)}: at every election, and when its own server stops. ${recipeSentence} Client libraries wait between two attempts, so an application is without writes for ${aboutTime(applicationGapsMs(plan))} in all. A session keeps its ephemeral nodes and watches if its client connects again within the session timeout.`,
     ),
     ...(handoverOf(plan) === null ? [] : stringBlocks(plan)),
   );

@@ -3,6 +3,7 @@
 import { duration } from '../../../src/model/duration.js';
 import { timetable } from '../../../src/output/plan/timetable.js';
 import { markdownTable } from '../../../src/output/text/document-markdown.js';
+import { applicationGapsMs } from '../../../src/planner/client-impact.js';
 import type { Plan } from '../../../src/planner/plan.js';
 import type { SessionFigures } from '../../clients/session-figures.js';
 import { median } from '../measure.js';
@@ -32,7 +33,7 @@ export function tables(all: readonly MeasuredRun[]): string {
   const seen = [
     ['change', 'by', 'kazoo', 'Curator', 'ratio', 'longest gap', 'elections', 'expired', 'lost', 'duration'],
   ];
-  const predicted = [['change', 'without writes: plan', 'measured', 'duration: plan', 'measured']];
+  const predicted = [['change', 'ensemble: plan', 'clients: plan', 'measured', 'duration: plan', 'measured']];
   for (const job of new Set(all.map((run) => run.job))) {
     const names = [...new Set(all.map(({ way }) => way))];
     const runsBy = (way: string) => all.filter((run) => run.job === job && run.way === way);
@@ -57,13 +58,15 @@ export function tables(all: readonly MeasuredRun[]): string {
         Number.isNaN(lost) ? 'unknown' : String(lost),
         time(({ tookMs }) => tookMs),
       ]);
-      const plan = runs[0]?.plan ?? null;
-      if (plan !== null)
+      // The tree grows with the writes of the clients, so the plans of later runs differ.
+      const plans = runs.flatMap(({ plan }) => plan ?? []);
+      if (plans.length > 0)
         predicted.push([
           job,
-          duration(plan.expected.unavailableMs),
+          duration(median(plans.map(({ expected }) => expected.unavailableMs))),
+          duration(median(plans.map(applicationGapsMs))),
           duration(withoutWritesMs(runs)),
-          duration(timetable(plan, null).totalMs),
+          duration(median(plans.map((plan) => timetable(plan, null).totalMs))),
           time(({ tookMs }) => tookMs),
         ]);
     }
