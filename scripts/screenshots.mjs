@@ -80,9 +80,11 @@ async function finishedRun() {
 /** A member crashes during a replacement. */
 async function stoppedRun() {
   const ended = replaceMember('10.0.0.13=10.0.0.135');
-  await recorded('step-intent', '1.1');
+  await recorded('run-started');
   const { page, server } = await watched();
-  await recorded('step-intent', '1.2');
+  // Only a gate shows an alarm, so the member must crash while one waits.
+  await recorded('step-acted', '1.4');
+  await page.locator('.conditions:not(.past) .wait').first().waitFor();
   succession('lab', 'kill', '10.0.0.11');
   await page.locator('.conditions .alarm').waitFor();
   // The alarm lasts only some seconds, so the page gets no news while the pictures are taken.

@@ -103,7 +103,7 @@ describe.skipIf(lacking !== null)(
       expect(killed.err).toContain(`no client is connected to ${old}`);
 
       const resume = lab.begin('resume', '--verbose');
-      await resume.says(`${fresh} missing`);
+      await resume.says(`waiting for ${fresh} to serve`);
       await operatorFirewall(lab, 'drop');
       await resume.says('the SSH connections to the members are interrupted');
       await operatorFirewall(lab, ...onlyTo(jump));
