@@ -81,7 +81,10 @@ function Gate({
   readonly isOpen: boolean;
   readonly alarm: Alarm | null;
 }): JSX.Element {
-  const { conditions } = gate;
+  // `members-up` leaves out the server of the present step. "No failures" would contradict an alarm about that server.
+  const conditions = gate.conditions.filter(
+    ({ code, state }) => alarm === null || code !== 'members-up' || state !== 'pass',
+  );
   const met = conditions.filter((condition) => condition.state === 'pass').length;
   const progress = isOpen
     ? gateProgress(gate, alarm)

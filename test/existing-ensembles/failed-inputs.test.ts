@@ -219,7 +219,7 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
 nft add chain inet closed in '{ type filter hook input priority 0; }'
 nft add rule inet closed in tcp dport '{ 2888, 3888 }' drop`,
         );
-        await apply.says('zk4 missing');
+        await apply.says('waiting for zk4 to serve');
         apply.child.kill('SIGTERM');
         expect(await apply.end).toMatchObject({ status: 4 });
         expect(await hosts.cli('rollback')).toMatchObject({ status: 0 });
