@@ -62,10 +62,10 @@ export function changeRequest(plan: Plan, measured: MeasuredTimes | null): Docum
       ...pictured('ensemble', changeSection(plan)),
       ...(stages.length === 0 ? findingsSection(plan) : pictured('tolerance', risksSection(plan))),
       ...alternativesSection(plan),
-      ...clientsSection(plan),
       ...needsSection(plan),
       ...wayBackSection(plan),
       ...reference(
+        ...clientsSection(plan),
         ...timesSection(plan, measured),
         ...orderSection(plan),
         ...stepKindsSection(plan),
