@@ -202,8 +202,11 @@ test('a plan file from Windows or from a web page is read like a clean one', asy
   const indented = text.replaceAll(/^ +/gm, (blanks) => '\u00a0'.repeat(blanks.length));
   const clean = await readPlanFile(saved('plan.json', text));
   expect(clean.stages).toHaveLength(1);
-  for (const content of [`\ufeff${text}`, Buffer.from(`\ufeff${text}`, 'utf16le'), indented])
-    expect(await readPlanFile(saved('plan.json', content))).toEqual(clean);
+  for (const content of [`\ufeff${text}`, Buffer.from(`\ufeff${text}`, 'utf16le'), indented]) {
+    const file = saved('plan.json', content);
+    expect(await readPlanFile(file)).toEqual(clean);
+    expect(await command('verify', file)).toMatchObject({ status: 0, err: '' });
+  }
 });
 
 test('recover --yes prints the option that confirms a recovery', async () => {

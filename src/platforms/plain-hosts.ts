@@ -4,6 +4,7 @@ import { listItems } from '../model/address-sets/list-items.js';
 import { parseHost, type TypedHost } from '../model/address-sets/typed-host.js';
 import type { AddressKind } from '../model/address.js';
 import type { SchemaFault } from '../model/schema-faults.js';
+import { withoutFullStop } from '../model/wording.js';
 
 type Path = readonly (string | number)[];
 
@@ -105,5 +106,5 @@ export function withPlainHosts(
 
 /** The fault of an address, as the end of a sentence about its key. */
 export function hostFaultWords({ message, remedy }: Readonly<Record<'message' | 'remedy', string>>): string {
-  return `is not valid: ${message} ${remedy.replace(/\.$/, '')}`;
+  return `is not valid: ${message} ${withoutFullStop(remedy)}`;
 }

@@ -156,7 +156,7 @@ describe.skipIf(lacking !== null)(
         await healthy();
         const apply = beginReplacement();
         await apply.says(`install ${fresh}`);
-        await apply.says('to serve (');
+        await apply.says(`waiting for ${fresh} to serve`);
         await operatorFirewall(
           lab,
           'tcp flags & rst == rst accept',

@@ -29,9 +29,6 @@ function partsOf({ nodes, bytes, sessions }: DataSize): readonly { text: string;
   ];
 }
 
-/** `10,000`. `toLocaleString` would depend on the locales that Node was built with. */
 function numberWords(count: number): string {
-  return count < 1000
-    ? String(count)
-    : `${numberWords(Math.floor(count / 1000))},${String(count % 1000).padStart(3, '0')}`;
+  return count.toLocaleString('en-US');
 }

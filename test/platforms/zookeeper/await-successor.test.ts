@@ -58,3 +58,11 @@ test('a former leader starts at once when a member fails during the election', a
   await vi.waitFor(() => expect(runs()).toBe(true), soonMs);
   expect(await outcome).toMatchObject({ kind: 'done' });
 });
+
+test('the other members are still watched while the clients look for the new leader', async () => {
+  const { successor, outcome } = await duringElection();
+  await vi.waitFor(() => expect(successor.asked).toBeGreaterThan(20), soonMs);
+  Object.assign(successor, { answer: asLeader, asked: 0 });
+  expect(await outcome).toMatchObject({ kind: 'done' });
+  expect(successor.asked).toBeGreaterThan(2);
+});

@@ -22,15 +22,18 @@ export async function awaitSuccessor(
 ): Promise<void> {
   const { dial, clientPort, access } = clientReach(cluster);
   let servedAtMs = performance.now();
-  while (!signal.aborted) {
+  let startAtMs = Infinity;
+  while (!signal.aborted && performance.now() < startAtMs) {
     const reports = await Promise.all(
       successors.map((address) => observeService(dial(address), clientPort(address), { signal, access })),
     );
     // Nothing would show the end of the election, or one of the others has failed, so that they can need this server.
     if (reports.some(({ isStatusUnknown, port }) => isStatusUnknown === true || port !== 'open')) return;
+    const nowMs = performance.now();
     // kazoo doubles its wait after each attempt. So after an election of 6 s, its next attempt can be 6 s away.
-    if (reports.some(({ mode }) => mode === 'leader')) return pause(performance.now() - servedAtMs, signal);
-    if (reports.every(({ mode }) => mode !== null)) servedAtMs = performance.now();
+    if (reports.some(({ mode }) => mode === 'leader'))
+      startAtMs = Math.min(startAtMs, nowMs + (nowMs - servedAtMs));
+    else if (reports.every(({ mode }) => mode !== null)) servedAtMs = nowMs;
     await pause(pollMs, signal);
   }
 }
