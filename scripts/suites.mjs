@@ -61,6 +61,10 @@ export const leftToAll = [
       'a rehearsal recovers a lab',
     ],
   },
+  {
+    file: 'test/zookeeper-runs/earlier-releases.test.ts',
+    tests: ['has all data: recovery-copied', 'a killed run of ba62f26e'],
+  },
   { file: 'test/zookeeper-runs/recover-losing-states.test.ts' },
   { file: 'test/zookeeper-runs/recover-restore.test.ts' },
   { file: 'test/zookeeper-runs/recover-trouble.test.ts' },

@@ -1,10 +1,10 @@
-// Earlier releases left out the wait for Exhibitor. Their plans still run, with the corrected times.
+// The releases of 0.1.0 left out the wait for Exhibitor. Their plans still run, with the corrected times.
 
 import { expect, test } from 'vitest';
 import { parsePlanFile } from '../../src/operations/planning/plan-file.js';
 import { planToRun } from '../../src/operations/planning/plan-to-run.js';
 import type { Plan } from '../../src/planner/plan.js';
-import { releases, samplePath } from './samples.js';
+import { firstVersionReleases, samplePath } from './samples.js';
 
 /** What `apply` runs for a plan file, and the rules of its findings about the file. */
 function toRun(stored: Plan) {
@@ -18,7 +18,7 @@ function toRun(stored: Plan) {
   };
 }
 
-const samples = releases.flatMap((release) =>
+const samples = firstVersionReleases.flatMap((release) =>
   ['replace-dcos.json', 'outage.json'].map((name) => [release, name] as const),
 );
 

@@ -9,9 +9,9 @@ import { reportSchema } from '../../src/output/report/report.js';
 import {
   acceptedBy,
   checkout,
+  firstVersionReleases,
   jsonOf,
   publishedSchema,
-  releases,
   scratchFolder,
   succession,
 } from './samples.js';
@@ -48,7 +48,7 @@ test('`verify` refuses its plan', async () => {
   expect([status, err]).toEqual([2, expect.stringContaining('succession recover')]);
 });
 
-test.each(releases)('the schemas of release %s refuse both files', (release) => {
+test.each(firstVersionReleases)('the schemas of release %s refuse both files', (release) => {
   expect([acceptedBy(release, 'plan', plan), acceptedBy(release, 'journal-record', records[0])]).toEqual([
     false,
     false,

@@ -18,6 +18,9 @@ export const releases = readdirSync(samples).filter((name) => /^[0-9a-f]{8}$/.te
 export const firstRelease = 'db89dd94';
 export const laterReleases = releases.filter((release) => release !== firstRelease);
 
+/** The releases that call themselves 0.1.0. They have no recoveries and no reboots. */
+export const firstVersionReleases = [firstRelease, 'c547619d'];
+
 export function samplePath(release: string, ...path: readonly string[]): string {
   return join(samples, release, ...path);
 }

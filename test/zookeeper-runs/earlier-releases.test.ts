@@ -5,11 +5,15 @@ import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } 
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import * as z from 'zod';
+import { serverReach } from '../../src/clients/zookeeper/access.js';
+import { readNode, syncServer } from '../../src/clients/zookeeper/client.js';
+import { withConnection } from '../../src/clients/zookeeper/connection.js';
 import { firstDigest, lineDigest } from '../../src/engine/journal/read-journal.js';
 import { markOriginal, runFolder } from '../../src/engine/journal/run-folder.js';
 import { orderServer, stopLab, waitServing } from '../../src/lab/processes/lab.js';
 import { addressesIn, sortedEnsemble } from '../../src/model/ensemble.js';
 import { reportSchema } from '../../src/output/report/report.js';
+import { clientReach } from '../../src/platforms/zookeeper/host/host-view.js';
 import {
   firstRelease,
   jsonOf,
@@ -17,6 +21,7 @@ import {
   releases,
   runIn,
   samplePath,
+  samplesIn,
   scratchFolder,
   unpack,
 } from '../releases/samples.js';
@@ -47,13 +52,13 @@ async function startLab(home: string) {
  * Puts the stored run and hosts into a new lab, like after a reboot of all hosts. Only what belongs to the lab is replaced in the
  * stored files: its folder, its loopback subnet, and a command that today's lab lacks. The journal's digests are computed again.
  */
-async function restoreKilledRun(release: string) {
+async function restoreRun(archive: string) {
   const home = scratchFolder();
   const lab = await startLab(home);
   for (const address of before) await orderServer(lab.directory, 'kill', address);
   for (const address of before) rmSync(join(lab.directory, 'hosts', address, 'data'), { recursive: true });
   for (const address of before) rmSync(join(lab.directory, 'hosts', address, 'enabled'));
-  unpack(samplePath(release, 'runs/plain-killed.tar.gz'), home);
+  unpack(archive, home);
 
   const subnet = lab.hosts[0]?.standIn.replace(/\d+$/, '') ?? '';
   const moved = (text: string) =>
@@ -78,7 +83,12 @@ async function restoreKilledRun(release: string) {
   // The mark has the inodes of the recording. With it, the folder would count as a copy, whose earlier writes are not verified.
   const folder = runFolder(home, name);
   if (existsSync(folder.origin)) await markOriginal(folder);
+  return { home, lab };
+}
 
+/** The killed replacement, with the members that served at the kill. */
+async function restoreKilledRun(release: string) {
+  const { home, lab } = await restoreRun(samplePath(release, 'runs/plain-killed.tar.gz'));
   const staying = ['10.0.0.2', '10.0.0.3'];
   for (const address of staying) await orderServer(lab.directory, 'start', address);
   expect(await waitServing(lab.cluster, staying)).toEqual([]);
@@ -116,6 +126,36 @@ describe.each(releases)('a killed run of %s', (release) => {
     },
   );
 });
+
+const recoveries = samplesIn('runs').filter(([, name]) => name.startsWith('recovery-'));
+
+test.each(recoveries)(
+  'a killed recovery of %s ends with `resume`, and has all data: %s',
+  async (release, name) => {
+    const { home, lab } = await restoreRun(samplePath(release, 'runs', name));
+    const ended = await run(home, 'resume', '-o', 'json');
+    expect(ended.status, ended.err).toBe(0);
+    const report = reportSchema.parse(jsonOf(ended.out));
+    expect(report).toMatchObject({ status: 'finished', recovery: { source: { host: '10.0.0.2' } } });
+    expect(addressesIn(report.reached).toSorted()).toEqual(after.toSorted());
+
+    // Only the disk of 10.0.0.2 has the children of /late.
+    const indexes = Array.from({ length: 100 }, (_, index) => index);
+    for (const address of after)
+      await withConnection(serverReach(clientReach(lab.cluster), address), async (connection) => {
+        await syncServer(connection);
+        for (const parent of ['/early', '/late']) {
+          const nodes = await Promise.all(indexes.map((index) => readNode(connection, `${parent}/${index}`)));
+          expect(nodes.map(({ value }) => value.toString())).toEqual(
+            indexes.map((index) => `value ${index}`),
+          );
+        }
+      });
+    const status = await run(home, 'status', '--cluster', lab.clusterFile, '-o', 'json');
+    expect(status.status, status.out).toBe(0);
+    expect(jsonOf(status.out)).toMatchObject({ run: null });
+  },
+);
 
 test.runIf(allCases).each(releases)('a plan file of %s is applied', async (release) => {
   const home = scratchFolder();

@@ -3,6 +3,11 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { parse } from 'yaml';
+import * as z from 'zod';
+import { createNode, makeNode } from '../../src/clients/zookeeper/client.js';
+import { withConnection } from '../../src/clients/zookeeper/connection.js';
 import {
   checkout,
   expectStatus,
@@ -44,32 +49,42 @@ async function planLive(place: Place, name: string, cluster: string, ...change: 
   writeFileSync(join(place.home, 'plan.json'), plan);
 }
 
+const plainLab = 'labs/default';
+
+/** The cluster file of the release's lab, and the files of its hosts. */
+function labFiles({ home }: Place): readonly string[] {
+  const hosts = readdirSync(join(home, plainLab, 'hosts')).flatMap((address) =>
+    readdirSync(join(home, plainLab, 'hosts', address))
+      // The lab writes `ctl` for its own daemon. Logs of servers have the environment of this machine.
+      .filter((name) => name !== 'ctl' && name !== 'logs')
+      .map((name) => join(plainLab, 'hosts', address, name)),
+  );
+  return [join(plainLab, 'cluster.yaml'), ...hosts];
+}
+
+/** Starts three members and two spare hosts. Returns the JSON of `lab up`. */
+function startPlainLab(place: Place): Promise<string> {
+  const members = ['--platform', 'zookeeper', '--current', '10.0.0.1,10.0.0.2,10.0.0.3'];
+  const spares = ['--spare', '10.0.0.4', '--spare', '10.0.0.5'];
+  return expectStatus(place, 0, 'lab', 'up', ...members, ...spares, '--tick', '500', ...json);
+}
+
 /** After this record the outgoing member is stopped and fenced, and the new member is not yet a voter. */
 const afterFence = /"kind":"fence".*\n.*"kind":"step-acted"/;
 
 /** One replacement that is killed, stopped and finished; a second one that is paused at an approval and rolled back. */
 export async function recordPlainRuns(release: Release): Promise<void> {
   const place = freshPlace(release, 'plain');
-  const lab = 'labs/default';
-  const cluster = join(place.home, lab, 'cluster.yaml');
+  const cluster = join(place.home, plainLab, 'cluster.yaml');
   const apply = ['apply', 'plan.json', '--cluster', cluster, '--yes'];
-  const members = ['--platform', 'zookeeper', '--current', '10.0.0.1,10.0.0.2,10.0.0.3'];
   try {
-    const spares = ['--spare', '10.0.0.4', '--spare', '10.0.0.5'];
-    const up = await expectStatus(place, 0, 'lab', 'up', ...members, ...spares, '--tick', '500', ...json);
-    store(release, 'outputs/lab.json', up);
+    store(release, 'outputs/lab.json', await startPlainLab(place));
     await planLive(place, 'plain-lab', cluster, '--replace', '10.0.0.1=10.0.0.4');
     await killAt(place, afterFence, ...apply);
-    const hosts = readdirSync(join(place.home, lab, 'hosts')).flatMap((address) =>
-      readdirSync(join(place.home, lab, 'hosts', address))
-        // The lab writes `ctl` for its own daemon. Logs of servers have the environment of this machine.
-        .filter((name) => name !== 'ctl' && name !== 'logs')
-        .map((name) => join(lab, 'hosts', address, name)),
-    );
-    await storeRun(place, 'plain-killed', [join(lab, 'cluster.yaml'), ...hosts]);
+    await storeRun(place, 'plain-killed', labFiles(place));
 
     // Without its service commands, the host of the new member can't be observed.
-    const commands = join(place.home, lab, 'hosts/10.0.0.4/ctl');
+    const commands = join(place.home, plainLab, 'hosts/10.0.0.4/ctl');
     renameSync(commands, `${commands}.away`);
     await expectStatus(place, 4, 'resume');
     await storeRun(place, 'plain-stopped');
@@ -91,6 +106,52 @@ export async function recordPlainRuns(release: Release): Promise<void> {
   }
 }
 
+/** The journal's last record when `kill -9` ends the recovery. */
+const recoveryMoments = {
+  'recovery-comparing': /"kind":"task-intent","id":"compare-disks".*\n$/,
+  'recovery-copied': /"kind":"task-done","id":"copy-data".*\n(?:.*"kind":"task-intent".*\n)?$/,
+};
+
+/** Two recoveries that are killed. 10.0.0.1 is gone, 10.0.0.2 has all znodes, and 10.0.0.3 lacks those of `/late`. */
+export async function recordRecoveries(release: Release): Promise<void> {
+  for (const [name, moment] of Object.entries(recoveryMoments)) {
+    const place = freshPlace(release, 'plain');
+    const cluster = join(place.home, plainLab, 'cluster.yaml');
+    try {
+      await startPlainLab(place);
+      await writeNodes(cluster, '10.0.0.3', '/early');
+      await expectStatus(place, 0, 'lab', 'kill', '10.0.0.3');
+      await writeNodes(cluster, '10.0.0.2', '/late');
+      await expectStatus(place, 0, 'lab', 'kill', '10.0.0.1');
+      const loss = ['--gone', '10.0.0.1', '--replace', '10.0.0.1=10.0.0.4'];
+      await killAt(place, moment, 'recover', '--cluster', cluster, ...loss, '--confirm', 'lab');
+      await storeRun(place, name, labFiles(place));
+    } finally {
+      await run(place, ['lab', 'down']);
+    }
+  }
+}
+
+/** Creates `PARENT/0` to `PARENT/99` with the data `value 0` to `value 99`, as soon as the server serves. */
+async function writeNodes(clusterFile: string, address: string, parent: string): Promise<void> {
+  const { hosts } = labClusterSchema.parse(parse(readFileSync(clusterFile, 'utf8')));
+  const host = hosts.find((one) => one.address === address)?.standIn ?? address;
+  for (let tries = 1; ; tries += 1) {
+    try {
+      return await withConnection({ address: host, port: 2181 }, async (connection) => {
+        await makeNode(connection, parent);
+        for (let index = 0; index < 100; index += 1)
+          await createNode(connection, `${parent}/${index}`, Buffer.from(`value ${index}`), 'persistent');
+      });
+    } catch (error) {
+      if (tries === 60) throw error;
+      await sleep(500);
+    }
+  }
+}
+
+const labClusterSchema = z.object({ hosts: z.array(z.object({ address: z.string(), standIn: z.string() })) });
+
 /** Answers the next question of the running run. */
 async function answer(place: Place, decision: '--yes' | '--no'): Promise<void> {
   for (let tries = 0; tries < 200; tries += 1) {
@@ -102,7 +163,7 @@ async function answer(place: Place, decision: '--yes' | '--no'): Promise<void> {
       await expectStatus(place, 0, 'approve', decision);
       return;
     }
-    await new Promise((wake) => setTimeout(wake, 500));
+    await sleep(500);
   }
   throw new Error('The run asked for no approval.');
 }

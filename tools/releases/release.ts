@@ -26,10 +26,19 @@ export function buildRelease(commit: string): Release {
     const archive = execFileSync('git', ['archive', commit], { cwd: checkout, maxBuffer: 1 << 30 });
     execFileSync('tar', ['-x', '-C', folder], { input: archive });
     execFileSync('npm', ['ci', '--ignore-scripts'], { cwd: folder, stdio: 'inherit' });
-    execFileSync('npm', ['run', 'prepack'], { cwd: folder, stdio: 'inherit' });
+    makePackageContent(folder);
     writeFileSync(join(folder, 'built'), '');
   }
   return { folder, samples: join(checkout, 'test/releases/samples', commit) };
+}
+
+/** The build and the declarations. `prepare.mjs` makes them only if it is told, as by `npm pack`, what is packed. */
+function makePackageContent(folder: string): void {
+  const options = { cwd: folder, stdio: 'inherit' } as const;
+  const env = { ...process.env, npm_package_resolved: folder };
+  if (existsSync(join(folder, 'scripts/prepare.mjs')))
+    execFileSync(process.execPath, ['scripts/prepare.mjs'], { ...options, env });
+  else execFileSync('npm', ['run', 'prepack'], options);
 }
 
 export interface Ended {
