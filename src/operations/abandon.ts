@@ -7,11 +7,13 @@ import type { RunState } from '../engine/journal/run-state.js';
 import { type AbandonPorts, abandonRun } from '../engine/lifecycle/abandon.js';
 import { discardSeeds } from '../engine/lifecycle/remove-seeds.js';
 import { formatList } from '../model/wording.js';
+import type { LiveCluster } from '../platforms/live-cluster.js';
 import { zookeeperLock } from '../platforms/zookeeper/cluster-lock.js';
 import { clearWrites } from '../platforms/zookeeper/platform.js';
 import { pause } from '../remote/pause.js';
 import { readCluster } from './cluster/cluster-file.js';
 import { deadline, knownAddresses, withTransport } from './cluster/cluster.js';
+import { historyOfCluster, identityOf } from './cluster/cluster-runs.js';
 import { commonFields, lineSchema, operate, type OperationContext } from './operate.js';
 import type { Operator } from './operator.js';
 import { badInput, type Failed, notAsExpected, ProblemError } from './problem.js';
@@ -50,15 +52,22 @@ async function abandonRequested(
   { run, cluster: clusterFile, force }: z.output<typeof requestSchema>,
 ): Promise<Ended> {
   const runs = await listRuns(context.home);
-  const folder = runs.includes(run) ? runFolder(context.home, run) : null;
-  const file = clusterFile ?? (folder === null ? undefined : clusterFileOfRun(folder));
+  const local = runs.includes(run) ? runFolder(context.home, run) : null;
+  const file = clusterFile ?? (local === null ? undefined : clusterFileOfRun(local));
   if (file === undefined)
     throw badInput(
       `There is no run ${run} in ${context.home}.${didYouMean(run, runs)}`,
       '  For a run of another machine, add --cluster FILE.',
     );
-  const state = folder === null ? null : await readableRun(folder);
-  const cluster = state?.purpose === 'simulation' ? null : await readCluster(file, context.signal);
+  const stored = local === null ? null : await readableRun(local);
+  const cluster = stored?.purpose === 'simulation' ? null : await readCluster(file, context.signal);
+  const isOfOther =
+    cluster !== null &&
+    clusterFile !== undefined &&
+    stored?.purpose === 'apply' &&
+    !(await hasRun(context, cluster, file, run));
+  if (isOfOther) await requireLock(context, cluster, file, stored);
+  const [folder, state] = isOfOther ? [null, null] : [local, stored];
   const addresses = cluster === null ? [] : knownAddresses(cluster, state?.plan ?? null);
   const end = await abandonRun(
     {
@@ -99,4 +108,33 @@ async function abandonRequested(
       }
       return { kind: 'abandoned', state };
   }
+}
+
+async function hasRun(
+  { home }: OperationContext,
+  cluster: LiveCluster,
+  file: string,
+  run: string,
+): Promise<boolean> {
+  return (await historyOfCluster(home, identityOf(cluster, file))).some(({ folder }) => folder.run === run);
+}
+
+/**
+ * Throws bad input unless the lock of `cluster` names this run of another cluster. Such a lock comes with the data when a
+ * backup of that cluster is restored. It can be released, and the run stays as it is.
+ */
+async function requireLock(
+  { signal }: OperationContext,
+  cluster: LiveCluster,
+  file: string,
+  { run, clusterFile }: RunState,
+): Promise<void> {
+  const lock = await zookeeperLock(cluster.reach, knownAddresses(cluster, null)).holder(
+    deadline(30_000, signal),
+  );
+  if (lock.kind === 'held' && lock.by.run === run) return;
+  throw badInput(
+    `Run ${run} has worked on other servers than those of ${file}. Its cluster file was ${clusterFile}. Nothing was changed.`,
+    `  To abandon it on its own cluster, leave out --cluster: succession runs --abandon ${run}`,
+  );
 }

@@ -23,9 +23,11 @@ import type { LiveCluster } from '../platforms/live-cluster.js';
 import { zookeeperLock } from '../platforms/zookeeper/cluster-lock.js';
 import { pause } from '../remote/pause.js';
 import { withTransport, within } from './cluster/cluster.js';
+import { historyOfCluster, identityOf } from './cluster/cluster-runs.js';
 import { clusterFile, readCluster } from './cluster/cluster-file.js';
 import {
   type AppendRecord,
+  agentsJournalPlace,
   earlierRounds,
   earlierRuns,
   withAgentsJournal,
@@ -103,9 +105,11 @@ export function workOnAgents(
       const { openAgents } = cluster;
       if (openAgents === undefined)
         throw badInput(`${file} is not a DC/OS cluster.`, '  Only DC/OS has agents.');
+      const runs = await historyOfCluster(context.home, identityOf(cluster, file));
+      const place = agentsJournalPlace(context.home, cluster, runs);
       const doWork = async (append: AppendRecord): Promise<AgentsOutcome> => {
-        const rounds = await earlierRounds(context.home, cluster.name);
-        const earlier = await earlierRuns(context.home, cluster.name, rounds);
+        const rounds = await earlierRounds(place);
+        const earlier = earlierRuns(runs, rounds);
         if (work.kind !== 'check') await refuseDuringRun(context, cluster, earlier);
         operator.beforeRound();
         return withTransport(cluster, async (transport) => {
@@ -128,9 +132,7 @@ export function workOnAgents(
           );
         });
       };
-      return work.kind === 'update'
-        ? withAgentsJournal(context.home, cluster.name, doWork)
-        : doWork(refuseRecord);
+      return work.kind === 'update' ? withAgentsJournal(context.home, place, doWork) : doWork(refuseRecord);
     },
   );
 }

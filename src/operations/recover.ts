@@ -4,6 +4,7 @@ import { resolve } from 'node:path';
 import * as z from 'zod';
 import { confirmedRisks } from '../planner/confirmed-risks.js';
 import { clusterFile, readCluster } from './cluster/cluster-file.js';
+import { identityOf } from './cluster/cluster-runs.js';
 import { commonFields, lineSchema, operate } from './operate.js';
 import type { Operator, Planned } from './operator.js';
 import { namesOf } from './planning/full-names.js';
@@ -45,7 +46,7 @@ export function recover(options: RecoverOptions, operator: Operator = {}): Promi
       source: sourceOf(fields, names),
       takesOver: fields.takeOver,
     };
-    const history = await localHistory(context.home, described.name);
+    const history = await localHistory(context.home, identityOf(described, file));
     const { cluster, plan, notes } = await planRecovery(
       context,
       described,

@@ -121,7 +121,15 @@ async function continueRun(
     const work = direction === 'resume' ? onResume : onRollback;
     const end = await driveRun(
       context,
-      { folder, plan, settings, choices, servers: { kind: 'live', cluster, observers } },
+      {
+        folder,
+        plan,
+        settings,
+        choices,
+        purpose: state.purpose,
+        clusterFile: state.clusterFile,
+        servers: { kind: 'live', cluster, observers },
+      },
       (ports) => work({ ...ports, force: request.force, givenUp: losses.givenUp }, folder),
     );
     const outcome = await concludeRun(context, folder, end);

@@ -6,9 +6,10 @@ import { commandsAfterStatus } from '../output/status/next-commands.js';
 import type { ClusterStatus } from '../output/status/status-schema.js';
 import { deadline, deepCheckLimitMs } from './cluster/cluster.js';
 import { clusterFile, readCluster } from './cluster/cluster-file.js';
+import { identityOf } from './cluster/cluster-runs.js';
 import { localRuns } from './cluster/local-runs.js';
 import { isHealthy, readStatus } from './cluster/read-status.js';
-import { readOpenRun } from './history/read-open-run.js';
+import { asOpenRun } from './history/read-open-run.js';
 import { commonFields, lineSchema, operate } from './operate.js';
 import type { Operator } from './operator.js';
 import type { Failed } from './problem.js';
@@ -35,16 +36,17 @@ export function status(options: StatusOptions = {}, operator: Operator = {}): Pr
       async (monitor) => {
         const file = clusterFile(context, request.cluster);
         const cluster = await readCluster(file, context.signal, monitor);
+        const runs = localRuns(context, identityOf(cluster, file));
         const observed = await readStatus(cluster, {
           stop: context.signal,
           monitor,
           depth: request.deep ? 'every-disk' : 'quick',
           clusterFile: request.cluster,
           say: context.say,
-          runs: localRuns(context, file),
+          runs,
         });
         const run = observed.run ?? observed.change?.run;
-        const openRun = run === undefined ? null : await readOpenRun(context.home, run);
+        const openRun = run === undefined ? null : await asOpenRun(context.home, await runs.namedRun(run));
         const found = openRun === null ? observed : { ...observed, openRun };
         const next = commandsAfterStatus(found, cluster.platform, request.cluster ?? '');
         const kind = isHealthy(found) ? 'healthy' : 'unhealthy';

@@ -13,6 +13,7 @@ import type { RunSettings } from '../engine/contract/settings.js';
 import type { Plan } from '../planner/plan.js';
 import type { StageFindings } from '../planner/request.js';
 import type { Transport } from '../remote/transport.js';
+import type { ServerPlace } from './cluster-identity.js';
 import type { NotifySettings } from './cluster-keys.js';
 import type { ClusterAgents, EarlierRuns } from './dcos/agents/cluster-agents.js';
 import type { AddressAudit } from './dcos/audit/address-audit.js';
@@ -35,6 +36,8 @@ export interface LiveCluster {
   readonly idPolicy: IdPolicy;
   /** The members expected now. */
   readonly ensemble: Ensemble;
+  /** Where the server with this address is, or would be as a new member. */
+  readonly placeOf: (address: Address) => ServerPlace;
   /** The ZooKeeper that is expected to run. */
   readonly zookeeperVersion: string;
   /** The hosts that the file names; `others`: whether a plan can name more. */
@@ -125,6 +128,8 @@ export interface LiveCluster {
 
 /** A cluster file that was read. */
 export interface ClusterFile {
+  /** Where the server with this address is, as far as the file tells it. Asks no host. */
+  readonly placeOf: (address: Address) => ServerPlace;
   /** Whether the file names exactly these members. */
   hasMembers(ensemble: Ensemble): boolean;
   /** Writes these members into the file at `path`; every other byte stays. */

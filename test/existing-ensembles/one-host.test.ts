@@ -185,7 +185,7 @@ runuser -u zookeeper -- /usr/share/zookeeper/bin/zkServer.sh start zoo${id}.cfg`
         `until /usr/share/zookeeper/bin/zkServer.sh status zoo${id}.cfg | grep -q ^Mode; do sleep 0.5; done`,
       );
     const cli = `cd /srv/localhost; ${checkout}/bin/succession`;
-    await on(`mkdir /srv/localhost; ${cli} init localhost`);
+    await on(`mkdir /srv/localhost; ${cli} init localhost --name zookeeper`);
     const status = await on(`${cli} status --output json`);
     expect(JSON.parse(status), status).toMatchObject({ failureTolerance: 1 });
     // The other lines stay as they are, with the shared address.

@@ -27,7 +27,7 @@ export function initCommand(program: Program): Command {
       'Write a cluster file. For ZooKeeper, read everything from the members. For DC/OS, read the genconf folder.',
     )
     .argument('[hosts...]', 'one or more members of a ZooKeeper ensemble, as HOST or USER@HOST')
-    .option('--name <name>', 'name of the ensemble; default: from the names of its members')
+    .option('--name <name>', 'name of the ensemble; default: from its members, such as zk-staging-3f9a')
     .option('--zoo-cfg <file>', 'zoo.cfg of the member, if several servers run on its host')
     .option('--genconf <folder>', 'genconf folder of DC/OS on this machine')
     .option('--bootstrap <address>', 'bootstrap node of DC/OS, to read the folder over SSH')

@@ -1,5 +1,6 @@
 // Finds a running ZooKeeper ensemble for `succession init`.
 
+import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
 import { isLoopback } from '../../model/address.js';
 import type { Address } from '../../model/ensemble.js';
@@ -12,7 +13,7 @@ import {
   findEnsemble,
   type FoundEnsemble,
 } from '../../platforms/zookeeper/discover/complete-cluster.js';
-import { parseGivenFile } from '../../platforms/zookeeper/given-file.js';
+import { parseGivenFile, placeIn } from '../../platforms/zookeeper/given-file.js';
 import { liveZookeeper } from '../../platforms/zookeeper/live-cluster.js';
 import type { LiveCluster } from '../../platforms/live-cluster.js';
 import { readServers } from '../../platforms/zookeeper/discover/read-servers.js';
@@ -31,6 +32,8 @@ export interface PlainOptions extends AccessOptions {
 }
 
 const limitMs = 60_000;
+
+const usualName = 'zookeeper';
 
 type Access = Pick<GivenCluster, 'transport' | 'ssh'>;
 
@@ -63,13 +66,14 @@ export async function plainStarter(hosts: readonly string[], typed: PlainOptions
         : addressesOf(local.found).filter((address) => !isLoopback(address));
   const { access, notes } =
     remote.length === 0 ? { access: {}, notes: [] } : await sshAccess(remote, options, signal);
-  const { given, found } =
+  const { given: unnamed, found } =
     local !== null && remote.length === 0 ? local : await find(remote, access, options, signal);
   const portNotes = unusualPorts.map(
     (port) =>
       `The port ${port} was not used. If it is the port of SSH, write it into your SSH configuration.`,
   );
   checkFound(found, [...notes, ...portNotes]);
+  const given = { ...unnamed, name: options.name ?? nameOf(unnamed, found) };
   const command = ['succession init', ...named].join(' ');
   const text = starterText(given, found, command);
   return {
@@ -91,13 +95,13 @@ function addressesOf({ servers }: FoundEnsemble): readonly Address[] {
 async function find(
   members: readonly Address[],
   access: Access,
-  { name, zooCfg }: PlainOptions,
+  { zooCfg }: PlainOptions,
   signal: AbortSignal,
 ): Promise<{ readonly given: GivenCluster; readonly found: FoundEnsemble }> {
   const given: GivenCluster = {
     schema: 'succession.cluster/1',
     platform: 'zookeeper',
-    name: name ?? nameOf(members),
+    name: usualName,
     ensemble: members.map((address) => ({ address })),
     hosts: [],
     paths: { configuration: zooCfg },
@@ -173,8 +177,18 @@ function summaryOf(name: string, found: FoundEnsemble): readonly string[] {
   ];
 }
 
-/** `zk` for `zk1.example.com`. An address gives no name. */
-function nameOf([first = '']: readonly Address[]): string {
-  const name = /^[a-z][a-z0-9-]*?(?=-?\d*(?:\.|$))/i.exec(first)?.[0] ?? '';
-  return name === '' || name === 'localhost' ? 'zookeeper' : name;
+/**
+ * `zk-staging-3f9a` for `zk1.staging.example.com`. `--confirm NAME` must not fit another ensemble, and zk1 to zk3 and zk4
+ * to zk6 can be two. So the name ends with a digest of where the servers are, whichever member was asked.
+ */
+function nameOf(given: GivenCluster, found: FoundEnsemble): string {
+  const complete = completedWith(given, '', found);
+  const addresses = addressesOf(found).toSorted();
+  const places = addresses.map((address) => placeIn(complete.ok ? complete.value : given, address));
+  const digest = createHash('sha256').update(JSON.stringify(places)).digest('hex').slice(0, 4);
+  const [, host = '', domain] =
+    /^([a-z][a-z0-9-]*?)-?\d*(?:\.([a-z0-9-]+)|$)/i.exec(addresses[0] ?? '') ?? [];
+  const words =
+    host === '' || host === 'localhost' ? [usualName] : [host, ...(domain === undefined ? [] : [domain])];
+  return [...words, digest].join('-');
 }

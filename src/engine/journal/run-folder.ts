@@ -43,6 +43,12 @@ export function runFolder(home: string, run: string) {
 /** The files of one run. */
 export type RunFolder = Readonly<ReturnType<typeof runFolder>>;
 
+/** A run whose journal can be read. */
+export interface RunWithState {
+  readonly folder: RunFolder;
+  readonly state: RunState;
+}
+
 /** A name for a new run that sorts by time: `20261123-063144-9f3a`. `now` is in ms since 1970. */
 export function newRunName(now: number): string {
   return `${timeStamp(now)}-${randomBytes(2).toString('hex')}`;

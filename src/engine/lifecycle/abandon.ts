@@ -4,7 +4,13 @@ import type { ClusterLock, LockHolder } from '../contract/cluster-lock.js';
 import { Journal } from '../journal/journal.js';
 import { type LockAccess, readHolder } from '../lock/living-holder.js';
 import { lockFolder } from '../lock/process-lock.js';
-import { listRuns, readableRun, readMark, type RunFolder, runFolder } from '../journal/run-folder.js';
+import {
+  readableRun,
+  readMark,
+  type RunFolder,
+  runFolder,
+  type RunWithState,
+} from '../journal/run-folder.js';
 import type { RunState } from '../journal/run-state.js';
 
 export interface AbandonPorts extends Omit<LockAccess, 'lock'> {
@@ -88,22 +94,22 @@ export async function hasEnded(home: string, run: string): Promise<boolean> {
 }
 
 /**
- * Ends the earlier runs in the state folder `home` that stopped on the same cluster before they had its lock. Otherwise a later
- * `resume` would begin a change that `begun` has made outdated.
+ * Ends the earlier runs that stopped before they had the cluster's lock. Otherwise a later `resume` would begin a change that
+ * the run `begun` has made outdated.
+ *
+ * @param runs the runs of the cluster, newest first
  */
 export async function abandonUnbegun(
   ports: Omit<AbandonPorts, 'force'>,
-  home: string,
-  begun: Pick<RunState, 'run' | 'cluster'>,
+  runs: AsyncIterable<RunWithState> | readonly RunWithState[],
+  begun: string,
 ): Promise<void> {
-  for (const run of (await listRuns(home)).filter((other) => other !== begun.run).toReversed()) {
-    const folder = runFolder(home, run);
-    const state = await readableRun(folder);
-    if (state?.cluster !== begun.cluster) continue;
+  for await (const { folder, state } of runs) {
+    if (folder.run === begun) continue;
     // This run had the lock, so it has ended the runs before it in the same way.
     if ((await readMark(folder)) !== 'none') return;
     if (state.status === 'stopped')
-      await abandonRun({ ...ports, force: false }, folder, run, `run ${begun.run} has begun instead`);
+      await abandonRun({ ...ports, force: false }, folder, folder.run, `run ${begun} has begun instead`);
   }
 }
 

@@ -32,7 +32,14 @@ import { type JournalFault, readJournal } from '../journal/read-journal.js';
 import { takeLock, pidSpace } from '../lock/living-holder.js';
 import type { KnownObserver } from '../contract/observer.js';
 import { preflight } from '../observe/preflight.js';
-import { type FolderMark, markOriginal, readMark, type RunFolder, unmark } from '../journal/run-folder.js';
+import {
+  type FolderMark,
+  markOriginal,
+  readMark,
+  type RunFolder,
+  type RunWithState,
+  unmark,
+} from '../journal/run-folder.js';
 import { lockFolder } from '../lock/process-lock.js';
 import { applyRecord, foldJournal } from '../journal/fold-journal.js';
 import { hasChangedCluster, isRollback, type RunState } from '../journal/run-state.js';
@@ -49,6 +56,8 @@ export interface RunPorts extends Omit<Run, 'log' | 'lock'> {
   readonly force?: boolean;
   /** `--down` and `--gone` of `resume` and `rollback`, as `reviewLosses` has checked them and the operator has agreed. */
   readonly givenUp?: GivenUp | undefined;
+  /** The runs in the state folder that have worked on the same servers, newest first. A rehearsal has none. */
+  readonly runsOfCluster?: () => AsyncIterable<RunWithState>;
   /** Shows the operator what the run waits for before it continues. */
   readonly note?: (text: string) => void;
   /** This program's version. */
@@ -121,7 +130,7 @@ export async function startRun(ports: RunPorts, request: NewRun): Promise<Lifecy
         return removeFolder(folder, { kind: 'refused', failure: unanswered(answer, request.clusterFile) });
       }
       await markOriginal(folder);
-      await abandonUnbegun(ports, home, log.state());
+      await abandonUnbegun(ports, ports.runsOfCluster?.() ?? [], folder.run);
       const lock = heldLock(ports, holder, true, request.clusterFile);
       const run = { ...ports, log, lock };
       const tasksEnd = await doTasks(run, beforeRun, ports.runTasks?.beforeRun() ?? []);

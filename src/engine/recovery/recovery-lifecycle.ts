@@ -1,20 +1,12 @@
 // Starts, resumes and gives up recoveries. Unlike other runs (../lifecycle), they begin without the cluster's lock.
 
 import { mkdir } from 'node:fs/promises';
-import { dirname } from 'node:path';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import type { Failure } from '../contract/failure.js';
 import { contextOf, doTasks } from '../tasks/run-tasks.js';
 import { foldJournal } from '../journal/fold-journal.js';
 import { readJournal } from '../journal/read-journal.js';
-import {
-  listRuns,
-  markOriginal,
-  readableRun,
-  readMark,
-  type RunFolder,
-  runFolder,
-} from '../journal/run-folder.js';
+import { markOriginal, readMark, type RunFolder } from '../journal/run-folder.js';
 import type { RunState } from '../journal/run-state.js';
 import { recordAbandoned } from '../lifecycle/abandon.js';
 import {
@@ -46,7 +38,7 @@ export async function startRecovery(ports: RunPorts, request: NewRun): Promise<L
       await log.append(runStartedEvent(ports, request));
       const run = recoveryRun(ports, log);
       const early = await prepare(run);
-      if (early === null) return stopAndRecover(run, folder);
+      if (early === null) return stopAndRecover(ports, run);
       if (early.kind === 'paused') return recordEnd(run, early);
       await leaveHosts(run);
       return removeFolder(folder, early);
@@ -59,7 +51,7 @@ export function resumeRecovery(ports: RunPorts, folder: RunFolder): Promise<Life
   return reopenRecovery(ports, folder, async (run) => {
     await run.log.append({ kind: 'run-resumed', ...aboutProcess(ports) });
     const early = hasBegunToStop(run.log.state()) ? null : await prepare(run);
-    if (early === null) return stopAndRecover(run, folder);
+    if (early === null) return stopAndRecover(ports, run);
     if (early.kind === 'refused')
       return recordEnd(run, { kind: 'stopped', failure: await withOtherRecoveries(run, early.failure) });
     return early.kind === 'paused' ? recordEnd(run, early) : early;
@@ -104,18 +96,15 @@ async function prepare(run: RecoveryRun): Promise<EarlyEnd | null> {
   return end.kind === 'failed' ? { kind: 'refused', failure: end.failure } : paused;
 }
 
-async function stopAndRecover(run: RecoveryRun, folder: RunFolder): Promise<LifecycleEnd> {
-  if (!hasBegunToStop(run.log.state())) await endOtherRuns(run, dirname(dirname(folder.path)));
+async function stopAndRecover(ports: RunPorts, run: RecoveryRun): Promise<LifecycleEnd> {
+  if (!hasBegunToStop(run.log.state())) await endOtherRuns(ports, run.log.state().run);
   return executeRecovery(run);
 }
 
 /** The plans of unfinished runs assume members and data that the recovery replaces. */
-async function endOtherRuns({ log, now, by }: RecoveryRun, home: string): Promise<void> {
-  const { run, cluster, purpose } = log.state();
-  for (const name of (await listRuns(home)).filter((other) => other !== run)) {
-    const folder = runFolder(home, name);
-    const state = await readableRun(folder);
-    if (state?.cluster !== cluster || state.purpose !== purpose) continue;
+async function endOtherRuns({ runsOfCluster, now, by }: RunPorts, run: string): Promise<void> {
+  for await (const { folder } of runsOfCluster?.() ?? []) {
+    if (folder.run === run) continue;
     const folderLock = await lockFolder(folder.path);
     if (folderLock.kind === 'in-use') continue;
     try {

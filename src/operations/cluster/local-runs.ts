@@ -1,10 +1,10 @@
-// The runs of this machine that have changed a cluster.
+// The runs of this machine that `status` and `plan` consult about a cluster.
 
-import { resolve } from 'node:path';
-import { listRuns, readableRun, runFolder } from '../../engine/journal/run-folder.js';
+import { listRuns, type RunWithState } from '../../engine/journal/run-folder.js';
 import type { RunState } from '../../engine/journal/run-state.js';
 import type { OperationContext } from '../operate.js';
 import { clusterFileOfRun } from '../trusted-files.js';
+import { type ClusterIdentity, runOfCluster, runsOfCluster } from './cluster-runs.js';
 import type { SurveyPorts } from './survey-cluster.js';
 
 export type LocalRuns = Pick<SurveyPorts, 'namedRun' | 'newestRun'>;
@@ -15,36 +15,29 @@ export const noLocalRuns: LocalRuns = { namedRun: async () => null, newestRun: a
 /** A state folder can have hundreds of runs, and `status` must stay fast. */
 const maxJournals = 10;
 
-/** The runs in the state folder. `file` is the path of the cluster file. */
-export function localRuns(context: Pick<OperationContext, 'home'>, file: string): LocalRuns {
-  const find = async (
-    isNamed: (name: string) => boolean,
-    fits: (state: RunState) => boolean,
-  ): Promise<RunState | null> => {
-    try {
-      const names = (await listRuns(context.home)).filter(isNamed);
-      for (const name of names.slice(-maxJournals).reverse()) {
-        const folder = runFolder(context.home, name);
-        // This throws if another user can have written the journal, whose hosts `status` connects to.
-        clusterFileOfRun(folder);
-        const state = await readableRun(folder);
-        if (state !== null && fits(state)) return state;
-      }
-    } catch {
-      // Without a usable state folder, the server lists still tell the members.
-    }
-    return null;
-  };
+/** The runs of this cluster in the state folder. */
+export function localRuns(context: Pick<OperationContext, 'home'>, cluster: ClusterIdentity): LocalRuns {
   return {
-    namedRun: (run) =>
-      find(
-        (name) => name === run,
-        () => true,
-      ),
+    // A lock can name the run of another cluster: it comes with the data when a backup of that cluster is restored.
+    namedRun: (name) => trustedState(() => runOfCluster(context.home, cluster, name)),
     newestRun: () =>
-      find(
-        () => true,
-        ({ purpose, clusterFile }) => purpose === 'apply' && clusterFile === resolve(file),
-      ),
+      trustedState(async () => {
+        const newest = (await listRuns(context.home)).slice(-maxJournals);
+        for await (const run of runsOfCluster(context.home, cluster, newest)) return run;
+        return null;
+      }),
   };
+}
+
+/** The state of the run that `find` returns. Null if the state folder can't be read, or is not the operator's own. */
+export async function trustedState(find: () => Promise<RunWithState | null>): Promise<RunState | null> {
+  try {
+    const run = await find();
+    // This throws if another user can have written the journal, whose hosts `status` connects to.
+    if (run !== null) clusterFileOfRun(run.folder);
+    return run?.state ?? null;
+  } catch {
+    // Without a usable state folder, the server lists still tell the members.
+    return null;
+  }
 }

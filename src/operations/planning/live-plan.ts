@@ -21,6 +21,7 @@ import type { LiveCluster, PlannedHost } from '../../platforms/live-cluster.js';
 import { clientNotes, withClientAddresses } from '../cluster/client-notes.js';
 import { within, withTransport } from '../cluster/cluster.js';
 import { planStart } from '../cluster/half-done.js';
+import { identityOf } from '../cluster/cluster-runs.js';
 import { localRuns } from '../cluster/local-runs.js';
 import {
   firstSnapshot,
@@ -147,7 +148,8 @@ async function liveFacts(
   const { cluster, file } = named;
   const { signal: stop } = context;
   const change = requestedChange({ ...given, platform: cluster.platform });
-  const former = (): Promise<Ensemble> => membersOfAbandonedRun(localRuns(context, file));
+  const former = (): Promise<Ensemble> =>
+    membersOfAbandonedRun(localRuns(context, identityOf(cluster, file)));
   const start = await planStart(named, change, await firstSnapshot(cluster, stop), { former, stop });
   if (start.kind === 'other-lists') throw otherListError(cluster, file, start.snapshot, start.lines);
   const facts = planningFacts(cluster, start.current, start.snapshot);

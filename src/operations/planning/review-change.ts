@@ -154,7 +154,8 @@ function* misfits(plan: Plan, cluster: LiveCluster, file: string): Iterable<stri
     yield `The plan needs ${formatList(unlisted)}, but ${file} has no such entry under hosts.`;
   const unknown = plan.from.filter(({ id, address }) => idOf(cluster.ensemble, address) !== id);
   // After a half-done change, the file can have either list. The checks before the run compare the plan with the hosts.
-  if (unknown.length > 0 && plan.halfDone === undefined)
+  const isElsewhere = plan.from.every(({ address }) => idOf(cluster.ensemble, address) === undefined);
+  if (unknown.length > 0 && (plan.halfDone === undefined || isElsewhere))
     yield `The plan starts with ${describeEnsemble(unknown)}, but \`${cluster.membersKey}\` in ${file} does not.`;
   if (cluster.idPolicy === 'sorted' && plan.idPolicy !== 'sorted')
     for (const fault of checkPlan({ ...plan, idPolicy: 'sorted' }))

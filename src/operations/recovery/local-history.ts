@@ -1,29 +1,26 @@
 // What the runs in the state folder tell a recovery about its cluster.
 
-import { listRuns, readableRun, runFolder } from '../../engine/journal/run-folder.js';
 import type { RunState } from '../../engine/journal/run-state.js';
 import { isWorkedOn } from '../../engine/lock/process-lock.js';
 import { outputsOf } from '../../engine/contract/task.js';
 import { type Address, addressesIn } from '../../model/ensemble.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import type { LocalHistory } from '../../platforms/recovery-request.js';
+import { type ClusterIdentity, historyOfCluster } from '../cluster/cluster-runs.js';
 import { ProblemError } from '../problem.js';
 import { clusterFileOfRun } from '../trusted-files.js';
 
-/** Throws if a process of this machine still works on a run of the cluster with this name. */
-export async function localHistory(home: string, cluster: string): Promise<LocalHistory> {
+/** Throws if a process of this machine still works on a run of this cluster. */
+export async function localHistory(home: string, cluster: ClusterIdentity): Promise<LocalHistory> {
   const states: RunState[] = [];
-  for (const run of await listRuns(home)) {
-    const folder = runFolder(home, run);
-    const state = await readableRun(folder);
-    if (state?.cluster !== cluster || state.purpose !== 'apply') continue;
+  for (const { folder, state } of await historyOfCluster(home, cluster)) {
     // This throws if another user can have written the journal, whose hosts the recovery connects to.
     clusterFileOfRun(folder);
     if (await isWorkedOn(folder.path))
       throw new ProblemError({
         kind: 'in-use',
         lines: [
-          `A process on this machine still works on run ${run} of ${cluster}. Nothing was changed.`,
+          `A process on this machine still works on run ${folder.run} of ${state.cluster}. Nothing was changed.`,
           '  Stop it with Ctrl-C in its terminal, twice if it waits. Then repeat this command.',
         ],
       });

@@ -18,6 +18,7 @@ import { zookeeperLock } from '../../platforms/zookeeper/cluster-lock.js';
 import { zookeeperWriteProbe } from '../../platforms/zookeeper/platform.js';
 import { pause } from '../../remote/pause.js';
 import { knownAddresses, withoutBackup, withTransport } from '../cluster/cluster.js';
+import { identityOf, runsOfCluster } from '../cluster/cluster-runs.js';
 import type { OperationContext } from '../operate.js';
 import type { RunProgress } from '../operator.js';
 import { withProver } from '../proof/prove-ahead.js';
@@ -50,13 +51,13 @@ export interface RunSetup {
   readonly settings: RunSettings;
   readonly servers: LiveServers | SimulatedEnsemble;
   readonly choices: RunChoices;
+  readonly purpose: Purpose;
+  /** The absolute path of the cluster file; empty for a simulation. */
+  readonly clusterFile: string;
 }
 
 /** A run that has no journal yet. */
 export interface RunToBegin extends RunSetup {
-  readonly purpose: Purpose;
-  /** The absolute path of the cluster file; empty for a simulation. */
-  readonly clusterFile: string;
   /** Whether the hosts were checked for this plan a moment ago, and can run it. */
   readonly areHostsReady?: boolean;
   readonly approvals?: ApprovalScope | undefined;
@@ -131,7 +132,7 @@ function driveLive(
   { cluster, observers }: LiveServers,
   work: EngineWork,
 ): Promise<LifecycleEnd> {
-  const { folder, plan, choices } = run;
+  const { folder, plan, choices, purpose, clusterFile } = run;
   return withTransport(cluster, (transport) => {
     const runTasks = (choices.backup ? cluster : withoutBackup(cluster)).runTasks(transport, plan, observers);
     const probeSetup = { run: folder.run, ledgerFile: folder.ledger, ...choices.load };
@@ -150,6 +151,9 @@ function driveLive(
             platform: cluster.platformOver(transport, observers),
             lock: zookeeperLock(cluster.reach, lockAddresses(cluster, plan)),
             ...(runTasks === null ? {} : { runTasks }),
+            ...(purpose === 'apply' && {
+              runsOfCluster: () => runsOfCluster(context.home, identityOf(cluster, clusterFile)),
+            }),
             ignored: choices.ignore,
             options: journalOptions(choices),
             elapsedMs: () => performance.now(),

@@ -12,6 +12,7 @@ import { mesosAccess } from './services/mesos-access.js';
 import { supervisedSettings } from '../../engine/contract/settings.js';
 import { sameEnsemble, sortedEnsemble } from '../../model/ensemble.js';
 import { editDocument } from '../cluster-document.js';
+import { serverPlace } from '../cluster-identity.js';
 import type { LiveCluster, ParseFile } from '../live-cluster.js';
 import { transportFor } from '../transport-for.js';
 import { openAgents } from './agents/later-round.js';
@@ -32,6 +33,8 @@ import { checkMasters } from './check-masters.js';
 /** `tickTime` in DC/OS (`packages/exhibitor/extra/start_exhibitor.py` in dcos/dcos). */
 const tickMs = 2000;
 
+const clientPort = 2181;
+
 /** Parses the file of a DC/OS cluster. */
 export const parseDcosFile: ParseFile = (text, fileName) => {
   const parsed = parseDcosClusterFile(text, fileName);
@@ -40,6 +43,7 @@ export const parseDcosFile: ParseFile = (text, fileName) => {
   return {
     ok: true,
     value: {
+      placeOf: cluster.placeOf,
       hasMembers: (ensemble) => sameEnsemble(cluster.ensemble, ensemble),
       updateMembers: (path, ensemble) => editDocument(path, (old) => withMasters(old, ensemble, path)),
       open: async () => ({ ok: true, value: cluster }),
@@ -50,7 +54,7 @@ export const parseDcosFile: ParseFile = (text, fileName) => {
 /** How clients reach the ZooKeeper of the masters. */
 function reachOver(transport: Transport): ClientReach {
   return {
-    clientPort: () => 2181,
+    clientPort: () => clientPort,
     dial: (address) => address,
     access: plainAccess(connectorOver(transport)),
   };
@@ -65,6 +69,7 @@ function liveDcos(cluster: DcosCluster, completeFile: string): LiveCluster {
     platformVersion: cluster.dcos.version,
     idPolicy: 'sorted',
     ensemble: sortedEnsemble(cluster.masters),
+    placeOf: (address) => serverPlace({ transport: 'ssh', ssh: cluster.ssh }, address, clientPort),
     zookeeperVersion: version.zookeeper,
     hosts: { listed: cluster.masters, others: 'allowed' },
     stageFindings: (stages) => [

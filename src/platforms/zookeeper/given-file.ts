@@ -1,9 +1,10 @@
 // Cluster files that need not be complete: read them, and write their members.
 
 import { isScalar } from 'yaml';
-import { type Ensemble, idOf } from '../../model/ensemble.js';
+import { type Address, type Ensemble, idOf } from '../../model/ensemble.js';
 import { type Checked, refuse } from '../../model/fault.js';
 import { parseClusterDocument, replaceMembers } from '../cluster-document.js';
+import { type ServerPlace, serverPlace } from '../cluster-identity.js';
 import { readYaml } from '../yaml-text.js';
 import { type GivenCluster, givenSchema, hostPlaces, parseClusterFile } from './cluster-file.js';
 
@@ -45,6 +46,20 @@ export function namesMembers(given: GivenCluster, ensemble: Ensemble): boolean {
       const real = idOf(ensemble, address);
       return real !== undefined && (id === undefined || id === real);
     })
+  );
+}
+
+/** Where the server with this address is, as far as the file tells it. */
+export function placeIn(
+  { transport = 'ssh', ssh, hosts, zookeeper }: GivenCluster,
+  address: Address,
+): ServerPlace {
+  const host = hosts.find((candidate) => candidate.address === address);
+  return serverPlace(
+    { transport, ssh },
+    address,
+    host?.clientPort ?? zookeeper.clientPort ?? null,
+    host?.standIn,
   );
 }
 

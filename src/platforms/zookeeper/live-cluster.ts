@@ -12,6 +12,7 @@ import {
   saysEverything,
   namesMembers,
   parseGivenFile,
+  placeIn,
   withEnsemble,
   withZookeeperVersion,
 } from './given-file.js';
@@ -44,6 +45,7 @@ export const parseZookeeperFile: ParseFile = (text, fileName) => {
   return {
     ok: true,
     value: {
+      placeOf: (address) => placeIn(complete?.value ?? given, address),
       hasMembers: (ensemble) => namesMembers(given, ensemble),
       updateMembers: (path, ensemble) => editDocument(path, (old) => withEnsemble(old, ensemble, path)),
       ...(given.zookeeper.version !== undefined && {
@@ -69,6 +71,7 @@ export function liveZookeeper(cluster: Cluster): LiveCluster {
     platformVersion: null,
     idPolicy: cluster.idPolicy,
     ensemble: cluster.ensemble,
+    placeOf: (address) => placeIn(cluster, address),
     zookeeperVersion: cluster.zookeeper.version,
     hosts: {
       listed: cluster.hosts.map((host) => host.address),

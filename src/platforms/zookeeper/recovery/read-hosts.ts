@@ -67,14 +67,19 @@ export interface FoundHosts {
   /** It has all these hosts that commands can reach. */
   readonly cluster: Cluster;
   readonly states: ReadonlyMap<Address, HostState>;
-  /** Everything that belongs to this ensemble: in the cluster file, on a survivor's list, or in an unfinished run. */
+  /** Everything that belongs to this ensemble: in the cluster file, on a survivor's list, or unreadable and in an unfinished run. */
   readonly ours: readonly Address[];
 }
 
 /** A list can name a host whose list names a further one. Real ensembles need two rounds at most. */
 const maxRounds = 5;
 
-/** Reads the hosts of the cluster file, `added`, `changed`, and every server on a list of this ensemble. Read-only. */
+/**
+ * Reads the hosts of the cluster file, `added`, `changed`, and every server on a list of this ensemble. Read-only.
+ *
+ * A journal only suggests the hosts in `changed`: such a host can serve another ensemble by now, so its own server list
+ * must confirm it. If it can't be read, it can still be a voter of this ensemble, and counts as ours.
+ */
 export async function findHosts(
   given: ClusterHosts,
   addHosts: AddHosts,
@@ -87,15 +92,15 @@ export async function findHosts(
   const { gone, added, changed } = named;
   const states = new Map<Address, HostState>();
   let cluster = await addHosts(given.cluster, added);
-  let ours = [...new Set([...addressesIn(cluster.ensemble), ...changed])];
+  let ours = addressesIn(cluster.ensemble);
   for (let round = 0; round < maxRounds; round += 1) {
     const wanted = [
       ...ours,
+      ...changed,
       ...added.map(({ address }) => address),
       ...cluster.hosts.map(({ address }) => address),
     ];
     const unread = [...new Set(wanted)].filter((address) => !gone.includes(address) && !states.has(address));
-    if (unread.length === 0) break;
     cluster = await addHosts(
       cluster,
       unread.map((address) => ({ address, replaces: null })),
@@ -103,9 +108,12 @@ export async function findHosts(
     const hosts = { ...given, cluster };
     for (const state of await Promise.all(unread.map((address) => readHostState(hosts, address))))
       states.set(state.address, state);
-    ours = withListed(ours, [...states.values()]);
+    const before = ours.length;
+    ours = withListed(ours, [...states.values()], changed);
+    if (ours.length === before) break;
   }
-  return { cluster, states, ours };
+  const unconfirmable = changed.filter((address) => states.get(address)?.kind !== 'answers');
+  return { cluster, states, ours: [...new Set([...ours, ...unconfirmable])] };
 }
 
 /** Whether the server list of this host names a server of `ours`. */
@@ -113,13 +121,20 @@ export function listsOneOf({ server }: AnsweringHost, ours: readonly Address[]):
   return addressesIn(server.ensemble ?? []).some((address) => ours.includes(address));
 }
 
-/** Adds the servers on the lists of our hosts, and the hosts that could join us. A fenced former member can't. */
-function withListed(ours: readonly Address[], states: readonly HostState[]): Address[] {
+/**
+ * Adds the servers on the lists of our hosts, and the hosts that could join us. A fenced former member can't,
+ * unless an unfinished run has `changed` it.
+ */
+function withListed(
+  ours: readonly Address[],
+  states: readonly HostState[],
+  changed: readonly Address[],
+): Address[] {
   const listed = states.flatMap((state) => {
     if (state.kind !== 'answers' || !listsOneOf(state, ours)) return [];
     const { address, server } = state;
     const isFenced = !server.running && server.start === 'blocked';
-    if (isFenced && !ours.includes(address) && state.place.claimedBy === '') return [];
+    if (isFenced && ![...ours, ...changed].includes(address) && state.place.claimedBy === '') return [];
     return [address, ...addressesIn(server.ensemble ?? [], server.observers ?? [])];
   });
   return [...new Set([...ours, ...listed])];
