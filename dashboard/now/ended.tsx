@@ -7,7 +7,7 @@ import { Blocks } from '../../src/output/html/blocks.js';
 import { Commands } from '../../src/output/html/commands.js';
 import { changeWords } from '../../src/output/plan/wording.js';
 import { recoveredDataWords } from '../../src/output/recovery/recovery-report.js';
-import { nextCommands } from '../../src/output/status/failure-text.js';
+import { continuable, nextCommands } from '../../src/output/status/failure-text.js';
 import { list } from '../../src/output/text/document.js';
 import { CopyCommand } from '../copy.js';
 import type { RunView } from '../run-feed.js';
@@ -39,7 +39,7 @@ export function EndedPanel({ state, report }: RunView): JSX.Element {
         commands={[
           ...(isOver
             ? [{ command: `succession show ${run} -o html > report.html`, purpose: 'save the report' }]
-            : nextCommands({}, simulation === null ? run : undefined)),
+            : nextCommands({}, simulation === null ? continuable(state) : undefined)),
           ...(statusCommand === null ? [] : [{ command: statusCommand, purpose: 'check the cluster' }]),
         ]}
         Command={CopyCommand}

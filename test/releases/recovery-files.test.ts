@@ -1,10 +1,12 @@
 // test/fixtures/recovery has the plan and the journal of one recovery of three real servers. Never edit them: every
 // later release must read them, and no earlier one may take them for those of another change.
 
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import * as z from 'zod';
+import { Journal } from '../../src/engine/journal/journal.js';
+import { runFolder } from '../../src/engine/journal/run-folder.js';
 import { reportSchema } from '../../src/output/report/report.js';
 import {
   acceptedBy,
@@ -42,6 +44,48 @@ test('the stored recovery fits the published schemas, and its report names the l
     expect(out).not.toMatch(/No write lost|without writes/);
   }
 });
+
+/** The stored recovery, as if it had stopped after its first `count` records. */
+async function stoppedAfter(count: number): Promise<{ readonly home: string; readonly run: string }> {
+  const { run } = z.object({ run: z.string() }).parse(records[0]);
+  const home = scratchFolder();
+  const { path, journal: file } = runFolder(home, run);
+  cpSync(folder, path, { recursive: true });
+  const lines = readFileSync(file, 'utf8').split('\n');
+  writeFileSync(file, `${lines.slice(0, count).join('\n')}\n`);
+  const journal = await Journal.continue(file, { now: Date.now, onRecord: () => undefined });
+  const failure = {
+    code: 'start-all',
+    responsible: 'cluster',
+    message: 'm',
+    seen: [],
+    expected: 'e',
+    next: [],
+  } as const;
+  await journal.append({ kind: 'run-stopped', failure });
+  await journal.close();
+  return { home, run };
+}
+
+test.each([
+  ['before its first stop', 4, true],
+  ['at the start of the servers', 19, false],
+])(
+  'a recovery that has stopped %s lists its new hosts, and offers only what works',
+  async (_, count, canRollBack) => {
+    const { home, run } = await stoppedAfter(count);
+    const report = reportSchema.parse(jsonOf((await succession(home, 'show', '-o', 'json')).out));
+    expect
+      .soft(report.hosts.map(({ address }) => address).toSorted())
+      .toEqual(['zk1', 'zk2', 'zk3', 'zk4', 'zk5']);
+    for (const words of [['show'], ['show', '-o', 'markdown'], ['runs']]) {
+      const { out, err } = await succession(home, ...words);
+      const text = `${out}${err}`.replaceAll(/\s+/g, ' ');
+      expect(text).toContain(`succession resume ${run}`);
+      expect.soft(text.includes(`succession rollback ${run}`), words.join(' ')).toBe(canRollBack);
+    }
+  },
+);
 
 test('`verify` refuses its plan', async () => {
   const { status, err } = await succession(scratchFolder(), 'verify', planFile);

@@ -11,7 +11,7 @@ import { readOpenRun } from '../../operations/history/read-open-run.js';
 import { reportOfRun } from '../../operations/history/run-report.js';
 import type { RunOutcome } from '../../operations/run/conclude-run.js';
 import { serverListLines, serverListValues } from '../../output/report/server-list-values.js';
-import { failureLines } from '../../output/status/failure-text.js';
+import { continuable, failureLines, nextCommands } from '../../output/status/failure-text.js';
 import { hasRunProcess, openRunCommands, openRunWords } from '../../output/status/open-run.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { agentsCommandLine } from '../../platforms/dcos/agents/cluster-agents.js';
@@ -91,14 +91,20 @@ async function explainEnd(
   switch (end.kind) {
     case 'finished':
       return exitStatus.done;
-    case 'paused':
+    case 'paused': {
+      const state = await readableRun(runFolder(context.home, run));
+      const commands = nextCommands({}, continuable(state ?? { run, tasks: [] }));
       say(
         `${palette.warn('Paused')}: ${end.reason}.`,
-        ...(repeat ?? [`  continue: succession resume ${run}`, `  roll back: succession rollback ${run}`]),
+        ...(repeat ?? commands.map(({ command, purpose }) => `  ${purpose}: ${command}`)),
       );
       return exitStatus.stopped;
+    }
     case 'stopped':
-      say(...failureLines(end.failure, palette, repeat === undefined ? run : undefined), ...(repeat ?? []));
+      say(
+        ...failureLines(end.failure, palette, repeat === undefined ? continuable(end.state) : undefined),
+        ...(repeat ?? []),
+      );
       return exitStatus.stopped;
     case 'refused':
       say(...failureLines(end.failure, palette), 'Nothing was changed.');

@@ -78,6 +78,11 @@ export const taskOutputsSchema = z.object({
     .optional(),
   /** New members that will not start after a reboot, although other members do. */
   withoutBoot: z.array(address).readonly().optional(),
+  /** The servers that a recovery has started, although it could not make them start after a reboot. */
+  notEnabled: z
+    .array(z.object({ host: address, reason: z.string() }))
+    .readonly()
+    .optional(),
   authorityKey,
   /** The data and the epoch that a recovery gives to all servers. */
   recoveryChoice: recoveryChoiceSchema.optional(),

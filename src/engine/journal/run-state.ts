@@ -217,6 +217,14 @@ export function hasChangedCluster({ stages, tasks, undoes }: RunState): boolean 
   );
 }
 
+/**
+ * Whether the run is a recovery that has begun to stop the servers. From then on, `rollback` is refused, unless the hosts
+ * show that none was stopped.
+ */
+export function hasBegunToStop({ tasks }: { readonly tasks: readonly Pick<TaskState, 'kind'>[] }): boolean {
+  return tasks.some(({ kind }) => kind === 'stop-all');
+}
+
 /** Whether the gate before the first step of `stage` has passed. */
 export function hasBegun(state: RunState, stage: Stage): boolean {
   return state.stages.some((begun) => begun.number === stage.number);

@@ -11,6 +11,7 @@ import type { Failure } from '../contract/failure.js';
 import type { Task } from '../contract/task.js';
 import { type GateResult, waitForGate } from '../gate/wait-for-gate.js';
 import { writing } from '../journal/journal.js';
+import { hasBegunToStop } from '../journal/run-state.js';
 import { describeHolder, heldLock, unanswered } from '../lock/held-lock.js';
 import { areWritesVerified, leaveCluster, runTasks } from '../loop/run-plan.js';
 import { withCauses } from '../observe/failure-causes.js';
@@ -40,7 +41,32 @@ export async function executeRecovery(run: RecoveryRun): Promise<RunEnd> {
   if (end.kind === 'finished' || end.kind === 'lock-lost') return end;
   return recordEnd(
     run,
-    end.kind === 'stopped' ? { ...end, failure: await withOtherRecoveries(run, end.failure) } : end,
+    end.kind === 'stopped'
+      ? { ...end, failure: await withRollback(run, await withOtherRecoveries(run, end.failure)) }
+      : end,
+  );
+}
+
+/** Views offer no rollback once a recovery has begun to stop the servers. Only the hosts show that it is still possible. */
+async function withRollback(run: Run, failure: Failure): Promise<Failure> {
+  const state = run.log.state();
+  if (!hasBegunToStop(state) || (await hasStoppedServer(run))) return failure;
+  const rollback = {
+    command: `succession rollback ${state.run}`,
+    purpose: 'end this recovery, which has stopped no server',
+  };
+  return { ...failure, commands: [...(failure.commands ?? []), rollback] };
+}
+
+/** The task that stops the servers can also end before its first stop. Then no `myid` has the mark. */
+export async function hasStoppedServer({ log, platform, signal }: Run): Promise<boolean> {
+  const state = log.state();
+  const stop = state.tasks.find(({ kind }) => kind === 'stop-all');
+  if (stop === undefined || stop.done !== null) return stop !== undefined;
+  const survivors = recoveryOf(state.plan)?.survivors ?? [];
+  const hosts = await Promise.all(survivors.map((address) => platform.observeHost(address, signal)));
+  return hosts.some(
+    (host) => host.kind === 'unknown' || (host.start === 'blocked' && host.serverId !== null),
   );
 }
 

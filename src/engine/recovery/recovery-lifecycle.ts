@@ -7,7 +7,7 @@ import { contextOf, doTasks } from '../tasks/run-tasks.js';
 import { foldJournal } from '../journal/fold-journal.js';
 import { readJournal } from '../journal/read-journal.js';
 import { markOriginal, readMark, type RunFolder } from '../journal/run-folder.js';
-import type { RunState } from '../journal/run-state.js';
+import { hasBegunToStop, type RunState } from '../journal/run-state.js';
 import { recordAbandoned } from '../lifecycle/abandon.js';
 import {
   aboutProcess,
@@ -24,7 +24,12 @@ import {
 import { unanswered } from '../lock/held-lock.js';
 import { lockFolder } from '../lock/process-lock.js';
 import { recordEnd, type RunLog } from '../run/run.js';
-import { executeRecovery, type RecoveryRun, withOtherRecoveries } from './execute-recovery.js';
+import {
+  executeRecovery,
+  hasStoppedServer,
+  type RecoveryRun,
+  withOtherRecoveries,
+} from './execute-recovery.js';
 import { lockBeforeStop, lockByHostMarks } from './recovery-lock.js';
 
 /** A recovery that is refused before its first stop leaves no folder, and no mark on a host. */
@@ -117,22 +122,6 @@ async function endOtherRuns({ runsOfCluster, now, by }: RunPorts, run: string): 
 
 function servedAtStart({ plan }: RunState): boolean {
   return (recoveryOf(plan)?.leaders ?? []).length > 0;
-}
-
-function hasBegunToStop({ tasks }: RunState): boolean {
-  return tasks.some(({ kind }) => kind === 'stop-all');
-}
-
-/** The task that stops the servers can also end before its first stop. Then no `myid` has the mark. */
-async function hasStoppedServer({ log, platform, signal }: RecoveryRun): Promise<boolean> {
-  const state = log.state();
-  const stop = state.tasks.find(({ kind }) => kind === 'stop-all');
-  if (stop === undefined || stop.done !== null) return stop !== undefined;
-  const survivors = recoveryOf(state.plan)?.survivors ?? [];
-  const hosts = await Promise.all(survivors.map((address) => platform.observeHost(address, signal)));
-  return hosts.some(
-    (host) => host.kind === 'unknown' || (host.start === 'blocked' && host.serverId !== null),
-  );
 }
 
 /** Removes the marks and the copies from the hosts that answer, and releases the lock of a serving ensemble. */

@@ -4,7 +4,7 @@ import { capital } from '../../model/wording.js';
 import type { JSX } from 'preact';
 import type { Failure } from '../../engine/contract/failure.js';
 import { seenLines } from '../../engine/journal/event-wording.js';
-import { corrections, nextCommands, responsibleWords } from '../status/failure-text.js';
+import { type ContinuableRun, corrections, nextCommands, responsibleWords } from '../status/failure-text.js';
 import { list, paragraph, span } from '../text/document.js';
 import { Blocks } from './blocks.js';
 import { Commands, type CommandElement } from './commands.js';
@@ -17,7 +17,7 @@ export function FailureBox({
 }: {
   readonly failure: Failure;
   /** The stopped run, when it can be continued. */
-  readonly run: string | undefined;
+  readonly run: ContinuableRun | undefined;
   readonly Command?: CommandElement;
 }): JSX.Element {
   return (

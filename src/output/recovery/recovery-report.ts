@@ -6,6 +6,7 @@ import { countWords, moment } from '../../model/wording.js';
 import type { Recovery, RecoveryChoice } from '../../planner/recovery/recovery.js';
 import { recoverySourceWords, transactionWords } from '../../planner/recovery/recovery-wording.js';
 import type { ReportBody, RunReport } from '../report/report.js';
+import { bootWords } from '../report/boot-words.js';
 import { type Fact, list, type Section, section } from '../text/document.js';
 import { diskTable } from './recovery-document.js';
 import { clientSentences, neverStartSentences } from './recovery-warnings.js';
@@ -101,7 +102,11 @@ function dataAnswer(report: ReportBody, recovery: Recovery): Answer {
   };
 }
 
-function toDoAnswer({ run, status, failure, purpose }: RunReport, { gone }: Recovery, usual: Answer): Answer {
+function toDoAnswer(
+  { run, status, failure, purpose, tasks }: RunReport,
+  { gone }: Recovery,
+  usual: Answer,
+): Answer {
   if (failure !== null || status === 'running' || status === 'stopped' || purpose !== 'apply') return usual;
   if (status === 'abandoned')
     return { text: 'Check the members', more: 'The recovery was given up or replaced.', tone: 'warn' };
@@ -109,7 +114,7 @@ function toDoAnswer({ run, status, failure, purpose }: RunReport, { gone }: Reco
     return { text: 'Continue the run', more: `succession resume ${run}.`, tone: 'warn' };
   return {
     text: gone.length === 0 ? 'Check the clients' : 'Keep the lost hosts off, and check the clients',
-    more: 'The sections below say why.',
+    more: `The sections below say why.${bootWords(tasks)}`,
     tone: 'warn',
   };
 }

@@ -273,13 +273,16 @@ function hostReports(state: RunState, picture: EnsemblePicture | null): RunRepor
     [...plan.from, ...from],
     [...reached, ...observers],
   ];
-  const planned = plan.stages.map((stage) => stage.ensemble);
+  // A recovery works on all its hosts at once, in tasks and not in steps.
+  const recovered = recoveryOf(plan) === null ? [] : [...plan.to, ...to];
+  const planned = [...plan.stages.map((stage) => stage.ensemble), recovered];
   return addressesIn(plan.from, ...planned, from, observers).flatMap((address) => {
     const taken = steps.filter(({ step }) => step.host === address);
     const [idBefore, idAfter] = [idOf(before, address) ?? null, idOf(after, address) ?? null];
     const joined = planned.findLast((ensemble) => idOf(ensemble, address) !== undefined);
     const id = idAfter ?? idBefore ?? idOf(joined ?? [], address);
-    if (id === undefined || (taken.length === 0 && idBefore === null && idAfter === null)) return [];
+    const isTouched = taken.length > 0 || idOf(recovered, address) !== undefined;
+    if (id === undefined || (!isTouched && idBefore === null && idAfter === null)) return [];
     const wasObserver = idOf(from, address) !== undefined && idAfter === null;
     const isLost = state.lost.some((member) => member.address === address);
     const isObserver = idOf(observers, address) !== undefined;

@@ -9,6 +9,7 @@ import { responsibleWords } from '../status/failure-text.js';
 import type { Fact } from '../text/document.js';
 import type { RunReport } from './report.js';
 import { isCutShort, serviceAnswer } from './service-answer.js';
+import { bootWords } from './boot-words.js';
 import { recoveryFacts } from '../recovery/recovery-report.js';
 
 /** Four answers. One that needs attention has a tone. */
@@ -151,14 +152,6 @@ function toDoAfterChange({ purpose, tasks, hosts, stages, settings, undoes }: Ru
   const disks =
     removed.length === 0 ? '' : ' Keep the disks of removed hosts until all clients have the new string.';
   return { text: 'Update connection strings', more: clients + formerClientsWords(tasks) + disks + boot };
-}
-
-/** ` Nothing on zk4 starts ZooKeeper after a reboot. Add what starts it on the other members.` */
-function bootWords(tasks: RunReport['tasks']): string {
-  const hosts = tasks.findLast(({ outputs }) => outputs.withoutBoot !== undefined)?.outputs.withoutBoot;
-  return hosts === undefined
-    ? ''
-    : ` Nothing on ${formatList(hosts)} starts ZooKeeper after a reboot. Add what starts it on the other members.`;
 }
 
 /** ` 2 clients were connected to zk2: 10.0.1.7 and 10.0.1.8. 10.0.1.8 is connected to no member now.` */

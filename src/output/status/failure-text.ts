@@ -4,6 +4,7 @@ import type { Finding } from '../../planner/plan.js';
 import type { Failure, FailureSummary } from '../../engine/contract/failure.js';
 import { taskKinds, taskTraits } from '../../engine/contract/task-kinds.js';
 import { seenLines } from '../../engine/journal/event-wording.js';
+import { hasBegunToStop } from '../../engine/journal/run-state.js';
 import { capital, withoutFullStop } from '../../model/wording.js';
 import type { Palette } from '../text/palette.js';
 
@@ -14,21 +15,28 @@ export const responsibleWords: Readonly<Record<Failure['responsible'], string>> 
   tool: 'the maintainers of succession',
 };
 
-/** The run, when it is stopped and can be continued. */
-export function openRun({
-  run,
-  status,
-  simulation,
-}: {
+/** An unfinished run that `resume` can continue. */
+export interface ContinuableRun {
   readonly run: string;
-  readonly status: string;
-  readonly simulation: object | null;
-}): string | undefined {
-  return status === 'stopped' && simulation === null ? run : undefined;
+  readonly canRollBack: boolean;
+}
+
+/** From the state or the report of a run. */
+export function continuable(
+  run: { readonly run: string } & Parameters<typeof hasBegunToStop>[0],
+): ContinuableRun {
+  return { run: run.run, canRollBack: !hasBegunToStop(run) };
+}
+
+/** The run, when it is stopped and can be continued. */
+export function openRun(
+  run: Parameters<typeof continuable>[0] & { readonly status: string; readonly simulation: object | null },
+): ContinuableRun | undefined {
+  return run.status === 'stopped' && run.simulation === null ? continuable(run) : undefined;
 }
 
 /** The lines of a failure, evidence and remedy included. `run`: the stopped run, when it can be continued. */
-export function failureLines(failure: Failure, palette: Palette, run?: string): readonly string[] {
+export function failureLines(failure: Failure, palette: Palette, run?: ContinuableRun): readonly string[] {
   const commands = nextCommands(failure, run).map(({ command, purpose }) => `${purpose}: ${command}`);
   const next = [...corrections(failure), ...commands];
   return [
@@ -50,13 +58,14 @@ export interface HelpfulCommand {
 /** The commands that help after a stop or a pause. `run`: the run, when it can be continued. */
 export function nextCommands(
   { commands = [] }: Pick<FailureSummary, 'commands'>,
-  run?: string,
+  open?: ContinuableRun,
 ): readonly HelpfulCommand[] {
-  if (run === undefined) return commands;
+  if (open === undefined) return commands;
+  const { run, canRollBack } = open;
   const condition = commands.length === 0 ? '' : 'if you have corrected the cause instead, ';
   const plain = [
     { command: `succession resume ${run}`, purpose: `${condition}continue` },
-    { command: `succession rollback ${run}`, purpose: `${condition}roll back` },
+    ...(canRollBack ? [{ command: `succession rollback ${run}`, purpose: `${condition}roll back` }] : []),
   ];
   return [
     ...commands,

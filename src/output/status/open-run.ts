@@ -7,13 +7,15 @@ import { isSoakRequest } from '../../engine/journal/soak-state.js';
 import { capital, moment } from '../../model/wording.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import { type Block, paragraph, verbatim } from '../text/document.js';
-import { nextCommands } from './failure-text.js';
+import { continuable, nextCommands } from './failure-text.js';
 
 /** An unfinished run whose journal is on this machine. */
 export const openRunSchema = z
   .object({
     run: z.string(),
     isRecovery: z.boolean(),
+    /** Only for a recovery: whether it has not begun to stop the servers. */
+    canRollBack: z.boolean().optional(),
   })
   .and(
     z.discriminatedUnion('state', [
@@ -41,7 +43,8 @@ export type OpenRun = z.infer<typeof openRunSchema>;
 /** Null if the run is over. `hasProcess`: whether a process of this machine works on it. */
 export function openRunOf(journal: RunState, hasProcess: boolean): OpenRun | null {
   const { run, status, failure, approvals, plan } = journal;
-  const about = { run, isRecovery: recoveryOf(plan) !== null };
+  const about =
+    recoveryOf(plan) === null ? { run, isRecovery: false } : { ...continuable(journal), isRecovery: true };
   if (status === 'finished' || status === 'abandoned') return null;
   if (status === 'stopped' && failure !== null)
     return { ...about, state: status, reason: failure.message, commands: failure.commands ?? [] };
@@ -100,11 +103,8 @@ export function openRunCommands(open: OpenRun): readonly OfferedCommand[] {
     case 'paused':
     case 'interrupted':
     case 'stopped': {
-      const commands = nextCommands(open.state === 'stopped' ? open : {}, open.run);
-      // A recovery that has stopped a server can't be rolled back.
-      return commands.filter(
-        ({ command }) => !open.isRecovery || command !== `succession rollback ${open.run}`,
-      );
+      const canRollBack = open.canRollBack ?? !open.isRecovery;
+      return nextCommands(open.state === 'stopped' ? open : {}, { run: open.run, canRollBack });
     }
   }
 }

@@ -113,7 +113,9 @@ async function answerTo(desk: Desk, end: Ending): Promise<Answer> {
     return {
       isDone: false,
       code: end.failure.code,
-      offered: without(nextCommands(end.failure, end.kind === 'stopped' ? run : undefined)),
+      offered: without(
+        nextCommands(end.failure, end.kind === 'stopped' ? { run, canRollBack: true } : undefined),
+      ),
     };
   if (end.kind === 'locked') return { isDone: false, offered: [`runs --abandon ${end.by.run}`] };
   if (end.kind !== 'finished') return { isDone: true, offered: [`runs --abandon ${run}`] };

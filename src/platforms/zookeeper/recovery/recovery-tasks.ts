@@ -9,6 +9,7 @@
 
 import type { Outcome } from '../../../engine/contract/platform.js';
 import type { RunTasks, Task, TaskContext, TaskReading } from '../../../engine/contract/task.js';
+import type { TaskOutputs } from '../../../engine/contract/task-data.js';
 import type { TaskKind } from '../../../engine/contract/task-kinds.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import { invariant } from '../../../model/invariant.js';
@@ -32,13 +33,13 @@ import { copyData, diskWorkLimitMs } from './copy-data.js';
 import { onEachHost, type RecoveryHosts, runOn, targetOn } from './host-work.js';
 import { otherRecoveries, requestOf } from './other-recoveries.js';
 import { recoveredFiles, recoveredList } from './recovered-files.js';
+import { startAll } from './start-all.js';
 import { leadersAmong } from './survey.js';
 
 const claimHostFile = shellFile(new URL('./shell/claim-host.sh', import.meta.url), ['takes_over']);
 const stopSurvivorFile = shellFile(new URL('./shell/stop-survivor.sh', import.meta.url), ['is_left_out']);
 const keepDiskFile = shellFile(new URL('./shell/keep-disk.sh', import.meta.url), ['backups']);
 const replaceDataFile = shellFile(new URL('./shell/replace-data.sh', import.meta.url), ['epoch']);
-const startRecoveredFile = shellFile(new URL('./shell/start-recovered.sh', import.meta.url));
 const releaseHostFile = shellFile(new URL('./shell/release-host.sh', import.meta.url));
 
 /** What the work of a task gets. `targets`: the hosts of the new server list. */
@@ -92,9 +93,7 @@ export function recoveryTasks(
         'give each server the data, a much higher epoch and the new server list',
         replaceData,
       ),
-      change('start-all', 'start all servers', ({ hosts }) =>
-        onEachHost(targets, (address) => runOn(hosts, address, startRecoveredFile({}))),
-      ),
+      change('start-all', 'start all servers', ({ hosts }) => startAll(hosts, targets)),
     ],
     afterStage: () => [
       readingTask('compare-data', 'compare the data of all servers', (context) =>
@@ -118,12 +117,16 @@ function repeatableTask(
   sentence: string,
   perform: (context: TaskContext) => Promise<Outcome>,
 ): Task {
-  let last: Outcome | null = null;
+  let last: (Outcome & { readonly outputs?: TaskOutputs }) | null = null;
   return {
     id: kind,
     kind,
     sentence,
-    check: async () => ({ kind: last?.kind === 'done' ? 'done' : 'to-do', evidence: last?.evidence ?? [] }),
+    check: async () => ({
+      kind: last?.kind === 'done' ? 'done' : 'to-do',
+      evidence: last?.evidence ?? [],
+      outputs: last?.outputs ?? {},
+    }),
     perform: async (context) => {
       const isLastTry = last !== null;
       last = await perform(context);

@@ -1,9 +1,15 @@
-# Enables and starts a server that has the data of the recovery.
+# Enables and starts a server that has the data of the recovery. It reports nothing before `enable` has succeeded.
 
 . ./claim.sh
 . ../../shell/service.sh
 
+: "${enables?}" # no: the command `enable` has failed, and the server starts without it.
+
 require_claim
 [ "$(cat "$stamp_file" 2>/dev/null)" = "$run/1" ] || fail no-copy "$data/version-2"
-enable_server
+if [ "$enables" = yes ]; then
+  run_command enable "$enable_command"
+  say did 'enabled across reboots'
+fi
+allow_server
 alive || start_server
