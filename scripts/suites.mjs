@@ -69,6 +69,7 @@ export const leftToAll = [
   { file: 'test/zookeeper-runs/recover-restore.test.ts' },
   { file: 'test/zookeeper-runs/recover-trouble.test.ts' },
   { file: 'test/existing-ensembles/recover.test.ts' },
+  { file: 'test/existing-ensembles/recover-stopped.test.ts' },
   { file: 'test/existing-ensembles/same-name.test.ts' },
 
   // Further variants of a change that the default suite also makes on real servers.

@@ -3,7 +3,7 @@
 import { resolve } from 'node:path';
 import * as z from 'zod';
 import { confirmedRisks } from '../planner/confirmed-risks.js';
-import { clusterFile, readCluster } from './cluster/cluster-file.js';
+import { clusterFile, readClusterInOutage } from './cluster/cluster-file.js';
 import { identityOf } from './cluster/cluster-runs.js';
 import { commonFields, lineSchema, operate } from './operate.js';
 import type { Operator, Planned } from './operator.js';
@@ -39,7 +39,7 @@ export type RecoverOutcome = RunOutcome | Planned | Declined | Failed;
 export function recover(options: RecoverOptions, operator: Operator = {}): Promise<RecoverOutcome> {
   return operate(requestSchema, options, operator, async (context, fields): Promise<RecoverOutcome> => {
     const file = clusterFile(context, fields.cluster);
-    const described = await readCluster(file, context.signal);
+    const described = await readClusterInOutage(context, file);
     const names = namesOf(described);
     const wanted = {
       ...lostHostsOf(fields, names),

@@ -5,7 +5,7 @@ import { withReachabilityMonitor } from '../clients/reachability-monitor.js';
 import { commandsAfterStatus } from '../output/status/next-commands.js';
 import type { ClusterStatus } from '../output/status/status-schema.js';
 import { deadline, deepCheckLimitMs } from './cluster/cluster.js';
-import { clusterFile, readCluster } from './cluster/cluster-file.js';
+import { clusterFile, readClusterInOutage } from './cluster/cluster-file.js';
 import { identityOf } from './cluster/cluster-runs.js';
 import { localRuns } from './cluster/local-runs.js';
 import { isHealthy, readStatus } from './cluster/read-status.js';
@@ -35,7 +35,7 @@ export function status(options: StatusOptions = {}, operator: Operator = {}): Pr
       deadline(request.deep ? deepCheckLimitMs : 60_000, context.signal),
       async (monitor) => {
         const file = clusterFile(context, request.cluster);
-        const cluster = await readCluster(file, context.signal, monitor);
+        const cluster = await readClusterInOutage(context, file, monitor);
         const runs = localRuns(context, identityOf(cluster, file));
         const observed = await readStatus(cluster, {
           stop: context.signal,

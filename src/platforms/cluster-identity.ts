@@ -1,5 +1,6 @@
 // What tells one cluster from another. A name is only a label: staging and production can both be called `zk`.
 
+import { createHash } from 'node:crypto';
 import * as z from 'zod';
 import type { Address } from '../model/ensemble.js';
 import type { HostAccess } from './cluster-keys.js';
@@ -38,6 +39,12 @@ export function serverPlace(
 export function isOneEnsemble(first: readonly ServerPlace[], second: readonly ServerPlace[]): boolean {
   const shared = first.filter((server) => second.some((other) => isSameServer(server, other))).length;
   return shared > 0 && 2 * shared >= Math.max(first.length, second.length);
+}
+
+/** Hexadecimal digits that differ between ensembles, whatever the order of their servers. */
+export function digestOfPlaces(places: readonly ServerPlace[]): string {
+  const lines = places.map((place) => JSON.stringify(place)).toSorted();
+  return createHash('sha256').update(lines.join('\n')).digest('hex');
 }
 
 function isSameServer(first: ServerPlace, second: ServerPlace): boolean {

@@ -126,8 +126,20 @@ export interface LiveCluster {
   settingsFor(plan: Plan): RunSettings;
 }
 
+/** A complete cluster file that `init` or a run has kept. */
+export interface EarlierFile {
+  readonly text: string;
+  /** The version to which that run has upgraded the servers; null: the file has their version. */
+  readonly zookeeperVersion: string | null;
+}
+
+/** Finds the earlier files of the cluster with these members, newest first. */
+export type FindEarlierFiles = (members: readonly Address[]) => Promise<readonly EarlierFile[]>;
+
 /** A cluster file that was read. */
 export interface ClusterFile {
+  /** The members that the file names, which need not be all. */
+  readonly members: readonly Address[];
   /** Where the server with this address is, as far as the file tells it. Asks no host. */
   readonly placeOf: (address: Address) => ServerPlace;
   /** Whether the file names exactly these members. */
@@ -138,9 +150,13 @@ export interface ClusterFile {
   updateVersion?(path: string, version: string): Promise<Checked<string>>;
   /**
    * The cluster. Asks live members for what the file does not say. With `monitor`, it does not wait for
-   * unreachable ones.
+   * unreachable ones. With `earlier`, it uses those files if no member runs.
    */
-  open(signal: AbortSignal, monitor?: ReachabilityMonitor): Promise<Checked<LiveCluster>>;
+  open(
+    signal: AbortSignal,
+    monitor?: ReachabilityMonitor,
+    earlier?: FindEarlierFiles,
+  ): Promise<Checked<LiveCluster>>;
 }
 
 /** Parses the text of a cluster file. Reports everything that is wrong with it, with `fileName:line`. */

@@ -73,12 +73,14 @@ test('without its copy of the cluster file, a run belongs only to the file that 
   expect(await runsOf({ ...identity, file: state.clusterFile })).toEqual([folder.run]);
 });
 
+function ensembleFrom(first: number) {
+  return [0, 1, 2].map((id) => ({ id: id + 1, address: `10.9.0.${first + id}` }));
+}
+
 test('the runs stay with a cluster whose members were all replaced, and not with the former hosts', async () => {
   const { home, folder, identity, runsOf } = await sample('dcos-finished');
   const reading = await readJournal(folder.journal);
   const records = reading.kind === 'read' ? reading.records : [];
-  const ensembleFrom = (first: number) =>
-    [0, 1, 2].map((id) => ({ id: id + 1, address: `10.9.0.${first + id}` }));
   const names = ['20270101-000001-aaaa', '20270101-000002-aaaa', '20270101-000003-aaaa'];
   for (const [index, run] of names.entries()) {
     const copy = runFolder(home, run);

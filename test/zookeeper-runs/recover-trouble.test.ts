@@ -72,6 +72,20 @@ test('a rollback ends a recovery before its first stop, and later names another 
   expect(await statusOf(lab, late)).toBe('abandoned');
 });
 
+test('a recovery that finds a quorum again offers its rollback, which works', async () => {
+  const lab = await withTwoLost();
+  const name = await killedAt(lab, 'task-done claim-hosts', 'recover');
+  await lab.order('start', 'zk1', 'zk2');
+  await expect
+    .poll(async () => (await run(lab.home, 'status', '--cluster', lab.lab.clusterFile)).out, {
+      timeout: 60_000,
+    })
+    .toContain('leads');
+  const stopped = await run(lab.home, 'resume');
+  expect([stopped.status, stopped.err]).toEqual([4, expect.stringContaining(`succession rollback ${name}`)]);
+  expect((await run(lab.home, 'rollback')).status).toBe(0);
+});
+
 test('a second operator is refused, and can take over a dead recovery, which then can’t continue', async () => {
   const lab = await withTwoLost();
   const first = await killedAt(lab, 'task-done stop-all', 'recover', ...twoLost);

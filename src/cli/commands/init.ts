@@ -2,10 +2,12 @@ import { writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { type Command, Option } from 'commander';
 import { shellWord } from '../../model/shell-word.js';
+import { keepCompleteFile } from '../../operations/cluster/earlier-files.js';
 import { isHealthy, readStatus } from '../../operations/cluster/read-status.js';
 import { badInput } from '../../operations/problem.js';
 import { statusDocument } from '../../output/status/status.js';
 import { openPlaces, starterFile } from '../../platforms/dcos/starter-file.js';
+import type { LiveCluster } from '../../platforms/live-cluster.js';
 import { usualClusterFile } from '../../operations/cluster/cluster-file.js';
 import { exitStatus, type ExitStatus } from '../exit-status.js';
 import { type DcosOptions, dcosStarter } from '../init/dcos-starter.js';
@@ -78,6 +80,7 @@ async function describeEnsemble(
   await writeNew(options.outputFile, text);
   context.say(`${options.outputFile}: ${summary[0] ?? ''}`, ...summary.slice(1));
   const cluster = open(options.outputFile);
+  await keepForOutage(context, cluster);
   const status = await readStatus(cluster);
   printResult(context, status, viewsOf(statusDocument(status)));
   const file = options.outputFile === usualClusterFile ? '' : ` --cluster ${options.outputFile}`;
@@ -88,6 +91,19 @@ async function describeEnsemble(
       : `Replace a member: ${apply} --replace OLD=NEW`,
   );
   return isHealthy(status) ? exitStatus.done : exitStatus.notAsExpected;
+}
+
+/** The cluster file is written, so a state folder that can't be written is no reason to fail. */
+async function keepForOutage(context: CommandContext, cluster: LiveCluster): Promise<void> {
+  try {
+    await keepCompleteFile(context.home, cluster);
+  } catch (error) {
+    const [reason = ''] = (error instanceof Error ? error.message : String(error)).split('\n');
+    context.warn(
+      `How the servers start was not saved: ${reason}`,
+      '  If all servers are down, `succession recover` may need the key `commands` in the cluster file.',
+    );
+  }
 }
 
 async function describeDcos(context: CommandContext, options: InitOptions): Promise<void> {

@@ -1,11 +1,11 @@
 // Finds a running ZooKeeper ensemble for `succession init`.
 
-import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
 import { isLoopback } from '../../model/address.js';
 import type { Address } from '../../model/ensemble.js';
 import { countWords } from '../../model/wording.js';
 import { valueOf } from '../../operations/problem.js';
+import { digestOfPlaces } from '../../platforms/cluster-identity.js';
 import { transportFor } from '../../platforms/transport-for.js';
 import type { GivenCluster } from '../../platforms/zookeeper/cluster-file.js';
 import {
@@ -185,7 +185,7 @@ function nameOf(given: GivenCluster, found: FoundEnsemble): string {
   const complete = completedWith(given, '', found);
   const addresses = addressesOf(found).toSorted();
   const places = addresses.map((address) => placeIn(complete.ok ? complete.value : given, address));
-  const digest = createHash('sha256').update(JSON.stringify(places)).digest('hex').slice(0, 4);
+  const digest = digestOfPlaces(places).slice(0, 4);
   const [, host = '', domain] =
     /^([a-z][a-z0-9-]*?)-?\d*(?:\.([a-z0-9-]+)|$)/i.exec(addresses[0] ?? '') ?? [];
   const words =

@@ -1,12 +1,14 @@
 // The cluster file of an operation: the one that the request names, or the usual file in the current folder.
 
 import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import type { ReachabilityMonitor } from '../../clients/reachability-monitor.js';
-import type { LiveCluster } from '../../platforms/live-cluster.js';
+import type { ClusterFile, FindEarlierFiles, LiveCluster } from '../../platforms/live-cluster.js';
 import type { OperationContext } from '../operate.js';
 import { badInput, valueOf } from '../problem.js';
 import { foreignAccess } from '../trusted-files.js';
 import { within } from './cluster.js';
+import { earlierFiles } from './earlier-files.js';
 
 /** The name that `init` gives it. */
 export const usualClusterFile = 'succession.yaml';
@@ -42,13 +44,31 @@ export function clusterFile(context: OperationContext, named: string | undefined
  * Reads a cluster file, and asks members for what it does not say. Throws bad input with the place of the
  * fault.
  */
-export async function readCluster(
+export async function readCluster(file: string, stop?: AbortSignal): Promise<LiveCluster> {
+  const described = await parsedFile(file);
+  return valueOf(await within(30_000, stop, (signal) => described.open(signal)));
+}
+
+/** Like {@link readCluster}. If no server runs, it also uses what the state folder has kept about the cluster. */
+export async function readClusterInOutage(
+  context: Pick<OperationContext, 'home' | 'signal'>,
   file: string,
-  stop?: AbortSignal,
   monitor?: ReachabilityMonitor,
 ): Promise<LiveCluster> {
+  const described = await parsedFile(file);
+  const earlier: FindEarlierFiles = async (members) => {
+    try {
+      return await earlierFiles(context.home, { file: resolve(file), members, placeOf: described.placeOf });
+    } catch {
+      // Without a usable state folder, the files on the hosts still tell something.
+      return [];
+    }
+  };
+  return valueOf(await within(30_000, context.signal, (signal) => described.open(signal, monitor, earlier)));
+}
+
+async function parsedFile(file: string): Promise<ClusterFile> {
   // `plan` without a cluster starts faster without the YAML parser.
   const { loadClusterFile } = await import('../../platforms/read-cluster.js');
-  const described = valueOf(await loadClusterFile(file));
-  return valueOf(await within(30_000, stop, (signal) => described.open(signal, monitor)));
+  return valueOf(await loadClusterFile(file));
 }

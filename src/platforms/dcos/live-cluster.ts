@@ -43,6 +43,7 @@ export const parseDcosFile: ParseFile = (text, fileName) => {
   return {
     ok: true,
     value: {
+      members: parsed.value.masters,
       placeOf: cluster.placeOf,
       hasMembers: (ensemble) => sameEnsemble(cluster.ensemble, ensemble),
       updateMembers: (path, ensemble) => editDocument(path, (old) => withMasters(old, ensemble, path)),

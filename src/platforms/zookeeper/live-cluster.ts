@@ -45,6 +45,7 @@ export const parseZookeeperFile: ParseFile = (text, fileName) => {
   return {
     ok: true,
     value: {
+      members: given.ensemble.map(({ address }) => address),
       placeOf: (address) => placeIn(complete?.value ?? given, address),
       hasMembers: (ensemble) => namesMembers(given, ensemble),
       updateMembers: (path, ensemble) => editDocument(path, (old) => withEnsemble(old, ensemble, path)),
@@ -52,8 +53,8 @@ export const parseZookeeperFile: ParseFile = (text, fileName) => {
         updateVersion: (path, version) =>
           editDocument(path, (old) => withZookeeperVersion(old, version, path)),
       }),
-      open: async (signal, monitor) => {
-        const cluster = complete ?? (await completeCluster(given, fileName, signal, monitor));
+      open: async (signal, monitor, earlier) => {
+        const cluster = complete ?? (await completeCluster(given, fileName, signal, monitor, earlier));
         return cluster.ok ? { ok: true, value: liveZookeeper(cluster.value) } : cluster;
       },
     },

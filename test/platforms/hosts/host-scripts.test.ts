@@ -33,6 +33,7 @@ const ofOneSystem = new Set([
   'runuser',
   'ss',
   'su',
+  'supervisorctl',
   'sv',
   'update-rc.d',
 ]);

@@ -9,6 +9,7 @@ import type { Address } from '../../../model/ensemble.js';
 import type { Checked, Fault } from '../../../model/fault.js';
 import { capital } from '../../../model/wording.js';
 import type { HostReach } from '../../hosts/run-script.js';
+import type { FindEarlierFiles } from '../../live-cluster.js';
 import { skippingTransport } from '../../skip-unreachable.js';
 import { transportFor } from '../../transport-for.js';
 import {
@@ -20,6 +21,7 @@ import {
 } from '../cluster-file.js';
 import type { ClusterHost, Ports } from '../host-keys.js';
 import { type Aliases, findAliases } from './aliases.js';
+import { withEarlierFacts } from './earlier-facts.js';
 import { secureClient } from '../security/client-access.js';
 import {
   aloneOrNone,
@@ -55,13 +57,28 @@ export async function completeCluster(
   fileName: string,
   signal: AbortSignal,
   monitor?: ReachabilityMonitor,
+  earlier?: FindEarlierFiles,
 ): Promise<Checked<Cluster>> {
   const patient = transportFor({ transport: given.transport ?? 'ssh', ssh: given.ssh });
   const portOf = (address: Address): number =>
     given.hosts.find((host) => host.address === address)?.clientPort ?? given.zookeeper.clientPort ?? 2181;
   const transport = monitor === undefined ? patient : skippingTransport(patient, monitor, portOf);
   try {
-    return completedWith(given, fileName, await findEnsemble({ transport, signal }, given));
+    const found = await findEnsemble({ transport, signal }, given);
+    const cluster = completedWith(given, fileName, found);
+    if (found.isRunning || earlier === undefined || (cluster.ok && given.commands !== undefined))
+      return cluster;
+    const addresses = [...new Set([...given.ensemble, ...found.servers].map(({ address }) => address))];
+    const unreachable = found.silent.flatMap(({ asked, isUnreachable }) => (isUnreachable ? [asked] : []));
+    const stopped = {
+      addresses,
+      unreachable,
+      members: found.members,
+      cluster: cluster.ok ? cluster.value : null,
+    };
+    return (
+      (await withEarlierFacts({ transport, signal }, given, stopped, await earlier(addresses))) ?? cluster
+    );
   } finally {
     await transport.close();
   }

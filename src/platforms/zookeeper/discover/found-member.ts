@@ -27,7 +27,14 @@ export interface FoundMember {
 /** A member, or why the host has none that can be used. */
 export type MemberReading =
   | { readonly kind: 'member'; readonly member: FoundMember }
-  | { readonly kind: 'none'; readonly asked: Address; readonly reason: string; readonly remedy: string };
+  | {
+      readonly kind: 'none';
+      readonly asked: Address;
+      readonly reason: string;
+      readonly remedy: string;
+      /** Set if no command has reached the host. */
+      readonly isUnreachable?: true;
+    };
 
 /** Newer versions read all lists of 3.4 to 3.9. */
 const usualVersion = '3.8';
@@ -38,7 +45,13 @@ const usualVersion = '3.8';
 export function memberOn(host: HostServers): MemberReading {
   const { address: asked } = host;
   if (host.kind === 'unknown')
-    return none(asked, host.reason, `check that \`ssh ${asked} true\` works without a question`);
+    return {
+      kind: 'none',
+      asked,
+      reason: host.reason,
+      remedy: `check that \`ssh ${asked} true\` works without a question`,
+      isUnreachable: true,
+    };
   const readings = host.servers.map((server) => readMember(asked, host.account, server));
   const [only, ...further] = readings;
   if (only === undefined)

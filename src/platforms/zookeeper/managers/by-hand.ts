@@ -9,6 +9,7 @@ import { formatList } from '../../../model/wording.js';
 import { quote } from '../../../remote/quote.js';
 import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
 import { commandOf, copyRemedy, findServer, processCommands, readyCommand, sameShell } from './commands.js';
+import { exampleCommands } from './example-commands.js';
 import { initScriptLibrary } from './init-script.js';
 import { type ServerProcess, variableIn } from './server-process.js';
 import {
@@ -57,7 +58,10 @@ export function byHand(server: ServerProcess): DetectedService {
 export function manualStartOf(server: ServerProcess): ManualStart | UnknownService {
   const { zkServer, user, folder, configuration } = server;
   if (server.pid === 0)
-    return unknownService('it is stopped, and no systemd unit and no script in /etc/init.d starts it');
+    return unknownService(
+      'it is stopped, and no systemd unit and no script in /etc/init.d starts it',
+      `check this line, give \`start\` the variables that the server needs, and add it to the cluster file: ${exampleCommands(server)}`,
+    );
   // s6 and daemontools.
   const [supervisor] = server.ancestors.flatMap(
     (text) => / (?:\S*\/)?((?:s6-)?supervise) /.exec(text)?.[1] ?? [],

@@ -10,6 +10,7 @@ import type { ServiceCommands } from './service-manager.js';
 
 const processesFile = shellFile(new URL('./shell/server-processes.sh', import.meta.url));
 const findServerFile = shellFile(new URL('./shell/find-server.sh', import.meta.url), ['zoo_cfg']);
+const stoppedServiceFile = shellFile(new URL('./shell/stopped-service.sh', import.meta.url));
 
 /** The shell functions that find the processes of servers, whatever started them. */
 export const processLibrary: ShellPart = processesFile({});
@@ -22,6 +23,22 @@ export function commandOf(...parts: readonly ShellPart[]): string {
 /** The command `running` for the server with this `zoo.cfg`, outside of containers. */
 export function findServer(configuration: string): string {
   return commandOf(processLibrary, findServerFile({ zoo_cfg: configuration }));
+}
+
+/** A probe that calls this function of stopped-service.sh, if the server is stopped. */
+export function stoppedProbe(name: 'runit_services' | 'supervised_programs'): string {
+  return commandOf(stoppedServiceFile({}), `[ "$id" != 0 ] || ${name}`);
+}
+
+/**
+ * The service that a {@link stoppedProbe} has found. There is none if it has found several, or if something else starts the
+ * server after a reboot.
+ */
+export function stoppedService(
+  { startsAtBoot }: ServerProcess,
+  probed: readonly string[],
+): string | undefined {
+  return probed.length === 1 && startsAtBoot.length === 0 ? probed[0] : undefined;
 }
 
 /** What a service manager does when the process of a server has ended without a `stop`. */

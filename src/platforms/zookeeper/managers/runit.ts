@@ -1,15 +1,28 @@
 // Servers that runit runs.
 
 import { quote } from '../../../remote/quote.js';
-import { copyRemedy, findServer, processCommands, readyCommand } from './commands.js';
+import {
+  copyRemedy,
+  findServer,
+  processCommands,
+  readyCommand,
+  stoppedProbe,
+  stoppedService,
+} from './commands.js';
 import { knownService, type ServiceCommands, type ServiceManager } from './service-manager.js';
 
-/** Recognizes a server by a `runsv` above it. The working folder of `runsv` is the service. */
+/**
+ * Recognizes a server by a `runsv` above it. The working folder of `runsv` is the service. A stopped server is
+ * recognized by the file `run` of a service.
+ */
 export const runit: ServiceManager = {
   name: 'runit',
   parentCommand: 'runsv ',
-  detect: ({ ancestors }) => {
-    const folder = ancestors.map((text) => /^\d+ (\/.*) (?:\S*\/)?runsv /.exec(text)?.[1]).find(Boolean);
+  probe: stoppedProbe('runit_services'),
+  detect: (server, probed) => {
+    const folder =
+      server.ancestors.map((text) => /^\d+ (\/.*) (?:\S*\/)?runsv /.exec(text)?.[1]).find(Boolean) ??
+      stoppedService(server, probed);
     if (folder === undefined) return null;
     return knownService(`runit, from ${folder}`, (configuration) => commands(folder, configuration));
   },

@@ -14,7 +14,8 @@ export interface ServiceManager {
   readonly name: string;
   /**
    * A read-only command for the host, if {@link ServerProcess} lacks something that `detect` needs.
-   * Discovery runs it for each server, with `$id` set to the process id, or to 0 for a stopped server.
+   * Discovery runs it for each server, with `$id` set to the process id, or to 0 for a stopped server, and
+   * `$file` to the path of its `zoo.cfg`.
    */
   readonly probe?: string;
   /**

@@ -2,7 +2,14 @@
 
 import { quote } from '../../../remote/quote.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { commandOf, findServer, processCommands, readyCommand } from './commands.js';
+import {
+  commandOf,
+  findServer,
+  processCommands,
+  readyCommand,
+  stoppedProbe,
+  stoppedService,
+} from './commands.js';
 import { variableIn } from './server-process.js';
 import { knownService, type ServiceCommands, type ServiceManager } from './service-manager.js';
 
@@ -23,16 +30,24 @@ interface Supervised {
   readonly file: string | null;
 }
 
-/** Recognizes a server by a supervisord above it, which names the process in its environment. */
+/**
+ * Recognizes a server by a supervisord above it, which names the process in its environment. A stopped server is
+ * recognized by the command of a program.
+ */
 export const supervisord: ServiceManager = {
   name: 'supervisord',
   parentCommand: 'supervisord',
-  detect: ({ ancestors, environment }) => {
+  probe: stoppedProbe('supervised_programs'),
+  detect: (server, probed) => {
+    const { ancestors, environment } = server;
     const supervisor = ancestors.find((text) => /\bsupervisord\b/.test(text));
-    const program = variableIn(environment, 'SUPERVISOR_PROCESS_NAME');
-    if (supervisor === undefined || program === undefined) return null;
+    const program =
+      supervisor === undefined
+        ? stoppedService(server, probed)
+        : variableIn(environment, 'SUPERVISOR_PROCESS_NAME');
+    if (program === undefined) return null;
     const group = variableIn(environment, 'SUPERVISOR_GROUP_NAME') ?? program;
-    const file = /\s(?:-c|--configuration)[\s=]*(\/\S+)/.exec(supervisor)?.[1] ?? null;
+    const file = /\s(?:-c|--configuration)[\s=]*(\/\S+)/.exec(supervisor ?? '')?.[1] ?? null;
     return knownService(`supervisord, as ${group}:${program}`, (configuration) =>
       commands({ group, program, file }, configuration),
     );

@@ -42,7 +42,10 @@ describe() {
   say_unit
   say_ancestors
   say_zk_server
-  [ "$id" = 0 ] || [ -n "$root" ] || say_script_start
+  if [ "$id" = 0 ]; then
+    case $file in *.properties) say kafkaScript "$(beside_settings zookeeper-server-start.sh zookeeper-server-start)" ;; esac
+  elif [ -z "$root" ]; then say_script_start
+  fi
   say_init_scripts
   eval "say_probes $manager_probes"
   for name in $(boot_services "$root$file"; boot_files); do
@@ -139,11 +142,22 @@ say_ancestors() {
   done
 }
 
+# beside_settings NAME...
+# For a stopped server: prints the first such script in the bin beside the folder of its zoo.cfg, or in that of a package.
+beside_settings() {
+  for bin in "$(dirname "$(dirname "$file")")/bin" /usr/hdp/current/zookeeper-server/bin /usr/lib/zookeeper/bin /usr/bin; do
+    for name do
+      if [ -f "$bin/$name" ] && [ -x "$bin/$name" ]; then echo "$bin/$name"; return; fi
+    done
+  done
+}
+
 # Apache's zkServer.sh puts paths such as /opt/zookeeper/bin/../lib on the class path, which name its own
 # folder. Debian's has a fixed place.
 say_zk_server() {
   # shellcheck disable=SC2020 # Both characters become a line break.
   script=$(tr '\0:' '\n\n' 2>/dev/null <"/proc/$id/cmdline" | sed -n 's|^\(/.*/bin\)/\.\./.*|\1/zkServer.sh|p' | head -n 1)
+  [ "$id" != 0 ] || script=$(beside_settings zkServer.sh)
   for script in "$script" /usr/share/zookeeper/bin/zkServer.sh ''; do [ ! -x "$root$script" ] || [ -d "$root$script" ] || break; done
   say zkServer "$script"
 }
