@@ -6,6 +6,9 @@ import { Journal } from '../../src/engine/journal/journal.js';
 import { readJournal } from '../../src/engine/journal/read-journal.js';
 import { readableRun, runFolder } from '../../src/engine/journal/run-folder.js';
 import { addressesIn } from '../../src/model/ensemble.js';
+import { planSchema } from '../../src/planner/plan.js';
+import { renderClusterFile } from '../../src/platforms/zookeeper/cluster-file.js';
+import { fakePlatform } from '../support/zookeeper/fake-host.js';
 import { readCluster } from '../../src/operations/cluster/cluster-file.js';
 import {
   type ClusterIdentity,
@@ -14,7 +17,16 @@ import {
 } from '../../src/operations/cluster/cluster-runs.js';
 import { localRuns } from '../../src/operations/cluster/local-runs.js';
 import { agentsJournalPlace, withAgentsJournal } from '../../src/operations/history/earlier-agents.js';
-import { releases, runIn, samplePath, scratchFolder, unpack } from './samples.js';
+import {
+  checkout,
+  jsonOf,
+  releases,
+  runIn,
+  samplePath,
+  scratchFolder,
+  succession,
+  unpack,
+} from './samples.js';
 
 const elsewhere = '/other/succession.yaml';
 
@@ -111,4 +123,27 @@ test('two DC/OS clusters of one name have a journal each for their agents', asyn
   const files = [await claim(first), await claim(second), await claim(first), await claim(second)];
   const [own, other] = [first.name, `${first.name}~2`].map((name) => `${home}/agents/${name}/journal.jsonl`);
   expect(files).toEqual([own, other, own, other]);
+});
+
+test('the plan for a half-done change is refused for another cluster of the same name', async () => {
+  const planFile = `${checkout}/test/fixtures/lost-member/half-done-plan.json`;
+  const plan = planSchema.parse(jsonOf(readFileSync(planFile, 'utf8')));
+  const { cluster } = fakePlatform();
+  const ensemble = [{ id: 1, address: 'staging' }];
+  const hosts = addressesIn(ensemble, plan.from, plan.to).map((address, index) => ({
+    address,
+    standIn: `127.0.0.${index + 1}`,
+    directory: scratchFolder(),
+  }));
+  const file = `${scratchFolder()}/succession.yaml`;
+  writeFileSync(file, renderClusterFile({ ...cluster, name: plan.cluster ?? cluster.name, ensemble, hosts }));
+  const { status, err } = await succession(
+    scratchFolder(),
+    'apply',
+    planFile,
+    '--cluster',
+    file,
+    '--dry-run',
+  );
+  expect([status, err]).toEqual([5, expect.stringContaining('The plan starts with')]);
 });

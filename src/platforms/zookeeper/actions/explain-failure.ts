@@ -1,11 +1,11 @@
 import type { HostView } from '../host/host-view.js';
 
 /**
- * Explains `fail CODE DETAIL` of a script to the operator. Each code that is not listed here names a command
+ * Explains `fail CODE DETAIL` of a script to the operator. A code that is not listed here can name a command
  * of the cluster file. `code` is undefined if the script ended without `fail`.
  */
 export function explainScriptFailure(
-  { address, configurationPath }: HostView,
+  { address, configurationPath, commands }: HostView,
   code: string | undefined,
   detail: string,
 ): { readonly reason: string; readonly remedy: string } {
@@ -80,9 +80,10 @@ export function explainScriptFailure(
   const explanations = new Map<string | undefined, readonly string[]>(Object.entries(known));
   const [reason = '', remedy = ''] = explanations.get(code) ?? [
     `${code === undefined ? 'the script' : `'${code}'`} failed on ${address}: ${detail}`,
-    code === undefined
-      ? `check the server on ${address}`
-      : `run \`commands.${code}\` of the cluster file on ${address}, and correct what it reports`,
+    // The operator's own file can lack `commands`. The copy of the run has those that discovery has found.
+    code !== undefined && code in commands
+      ? `correct on ${address} what the command reports. Its text is \`commands.${code}\` of cluster.yaml in the folder of the run`
+      : `check the server on ${address}`,
   ];
   return { reason, remedy };
 }
