@@ -74,6 +74,10 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
     const options = `cat /proc/$(pgrep -f '[Q]uorumPeerMain')/environ`;
 
     await breakDown(killServer);
+    // This finds no process, and must not replace what the first `init` has found.
+    const access = ['--ssh-config', join(lab.folder, 'ssh_config')];
+    const again = await lab.cli('init', first, ...access, '--output-file', `${ensemble.file}.again`);
+    expect(again.err).toContain('No server runs');
     await expectRecovery();
     expect(await lab.on(first, options)).toContain('-Dvault.login=hunter2');
     const stored = readdirSync(lab.home, { recursive: false, encoding: 'utf8' })

@@ -76,11 +76,12 @@ async function describeEnsemble(
   hosts: readonly string[],
   options: InitOptions,
 ): Promise<ExitStatus> {
-  const { text, summary, open } = await plainStarter(hosts, options);
+  const { text, isRunning, summary, open } = await plainStarter(hosts, options);
   await writeNew(options.outputFile, text);
   context.say(`${options.outputFile}: ${summary[0] ?? ''}`, ...summary.slice(1));
   const cluster = open(options.outputFile);
-  await keepForOutage(context, cluster);
+  // An `init` during an outage must not replace what an earlier one has found.
+  if (isRunning) await keepForOutage(context, cluster);
   const status = await readStatus(cluster);
   printResult(context, status, viewsOf(statusDocument(status)));
   const file = options.outputFile === usualClusterFile ? '' : ` --cluster ${options.outputFile}`;

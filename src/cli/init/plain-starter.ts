@@ -40,6 +40,8 @@ type Access = Pick<GivenCluster, 'transport' | 'ssh'>;
 /** A new cluster file. */
 interface Starter {
   readonly text: string;
+  /** Whether a server runs. Otherwise only files were read. */
+  readonly isRunning: boolean;
   /** What the operator must know. */
   readonly summary: readonly string[];
   /** What the file describes. Throws bad input if the members do not tell enough. */
@@ -78,6 +80,7 @@ export async function plainStarter(hosts: readonly string[], typed: PlainOptions
   const text = starterText(given, found, command);
   return {
     text,
+    isRunning: found.isRunning,
     summary: [...summaryOf(given.name, found), ...notes],
     open: (fileName) =>
       liveZookeeper(valueOf(completedWith(valueOf(parseGivenFile(text, fileName)), fileName, found))),
