@@ -9,8 +9,8 @@ import { inlineShell } from './inline-shell.mjs';
 /** esbuild needs the name of a folder, although it writes nothing here. */
 const outdir = join(root, 'dist');
 
-/** The script of the dashboard has 80 kB; schemas would add 450 kB. */
-const maxPageBytes = 200_000;
+/** The script of the dashboard has about 120 kB; zod would add 80 kB. */
+const maxPageBytes = 160_000;
 
 const programs = {
   main: 'src/cli/main.ts',

@@ -15,6 +15,7 @@ export const buildPackages = [
   'get-east-asian-width',
   'hono',
   'preact',
+  'snappyjs',
   'yaml',
   'zod',
 ].map((name) => `node_modules/${name}`);

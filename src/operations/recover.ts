@@ -45,6 +45,10 @@ export function recover(options: RecoverOptions, operator: Operator = {}): Promi
       ...lostHostsOf(fields, names),
       source: sourceOf(fields, names),
       takesOver: fields.takeOver,
+      overrides: [
+        ...(fields.allowDamagedSource ? (['--allow-damaged-source'] as const) : []),
+        ...(fields.ignoreLogs ? (['--ignore-logs'] as const) : []),
+      ],
     };
     const history = await localHistory(context.home, identityOf(described, file));
     const { cluster, plan, notes } = await planRecovery(

@@ -122,6 +122,7 @@ export interface LiveCluster {
     request: RecoveryRequest,
     history: LocalHistory,
     signal: AbortSignal,
+    say: (progress: string) => void,
   ) => Promise<RecoverySurvey<LiveCluster>>;
   settingsFor(plan: Plan): RunSettings;
 }

@@ -21,6 +21,8 @@ export interface RecoveryRequest {
   readonly source: WantedSource;
   /** `--take-over`: unfinished recoveries of other machines. */
   readonly takesOver: readonly string[];
+  /** The options that turn a refusal off. */
+  readonly overrides: readonly ('--allow-damaged-source' | '--ignore-logs')[];
 }
 
 /** What the state folder knows about the cluster. */
@@ -71,11 +73,16 @@ export function withFurtherGone(request: RecoveryRequest, lost: readonly Address
   const isSourceLost = 'host' in source && source.host !== null && lost.includes(source.host);
   const other: WantedSource = source.kind === 'backup' ? { ...source, host: null } : { kind: 'best-disk' };
   return {
-    ...request,
+    ...(isSourceLost ? withSource(request, other) : request),
     gone: [...new Set([...request.gone, ...lost])],
     replacements: request.replacements.filter(({ added }) => !lost.includes(added)),
-    source: isSourceLost ? other : source,
   };
+}
+
+/** The same request with another source. A consent to the damage of one source does not count for another. */
+export function withSource(request: RecoveryRequest, source: WantedSource): RecoveryRequest {
+  const overrides = request.overrides.filter((option) => option !== '--allow-damaged-source');
+  return { ...request, source, overrides };
 }
 
 /** The command line, without `--confirm`: the operator must first read what that command would lose. */
@@ -85,6 +92,7 @@ export function recoverCommandLine({
   replacements,
   source,
   takesOver,
+  overrides,
 }: RecoveryRequest): string {
   const words = [
     ['succession', 'recover', '--cluster', clusterFile],
@@ -92,6 +100,7 @@ export function recoverCommandLine({
     ...replacements.map(({ lost, added }) => ['--replace', `${lost}=${added}`]),
     sourceOptions(source),
     ...takesOver.map((run) => ['--take-over', run]),
+    overrides,
   ];
   return words
     .flat()

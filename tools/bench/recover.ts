@@ -11,12 +11,11 @@ import { createNode, listChildren } from '../../src/clients/zookeeper/client.js'
 import { withConnection } from '../../src/clients/zookeeper/connection.js';
 import { orderServer } from '../../src/lab/processes/lab.js';
 import { markdownTable } from '../../src/output/text/document-markdown.js';
-import { sizeOf } from '../../src/platforms/health/disk/disk-content.js';
-import { readDisk } from '../../src/platforms/health/disk/read-disk.js';
+import { partBytes } from '../../src/platforms/health/disk/disk-content.js';
 import { viewOf } from '../../src/platforms/zookeeper/backup/backup-task.js';
 import { renderClusterFile } from '../../src/platforms/zookeeper/cluster-file.js';
 import { clientReach } from '../../src/platforms/zookeeper/host/host-view.js';
-import { diskOwnerOf } from '../../src/platforms/zookeeper/recovery/read-hosts.js';
+import { readOnHost } from '../../src/platforms/zookeeper/recovery/read-sources.js';
 import { localTransport } from '../../src/remote/local.js';
 import { quote } from '../../src/remote/quote.js';
 import { testLab } from '../../test/support/zookeeper/lab.js';
@@ -130,9 +129,10 @@ try {
   for (const address of [...lost, survivor]) await orderServer(directory, 'kill', address);
   for (const address of lost) await orderServer(directory, 'wipe', address);
   execFileSync('cp', ['-a', homeOf(survivor), saved]);
-  const disk = await readDisk(
-    { transport: localTransport(), signal },
-    diskOwnerOf(viewOf(cluster, survivor)),
+  const disk = await readOnHost(
+    { cluster, transport: localTransport(), signal, say: () => undefined },
+    survivor,
+    null,
   );
   if (disk.kind === 'unknown') throw new Error(disk.reason);
   const change = [
@@ -145,12 +145,12 @@ try {
   const recover = ['recover', '--home', state, '--cluster', lab.clusterFile, ...change, '--confirm', 'test'];
   const [byScript, byRecover]: [number[], number[]] = [[], []];
   for (let round = 0; round < rounds; round += 1) {
-    byScript.push(await secondsToFirstWrite('sh', ['-c', script(disk.needed.map(({ name }) => name))]));
+    byScript.push(await secondsToFirstWrite('sh', ['-c', script(disk.needed.map(({ file }) => file.name))]));
     rmSync(state, { recursive: true, force: true });
     byRecover.push(await secondsToFirstWrite(succession, recover));
   }
   const row = [
-    `${Math.round(sizeOf(disk.needed) / 1e6)} MB`,
+    `${Math.round(partBytes(disk.needed) / 1e6)} MB`,
     cell(byScript),
     cell(byRecover),
     (median(byRecover) / median(byScript)).toFixed(2),

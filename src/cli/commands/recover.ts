@@ -29,6 +29,8 @@ interface RecoverCommandOptions extends NotifyOptions {
   readonly fromBackup?: string;
   readonly fromFolder?: string;
   readonly takeOver: readonly string[];
+  readonly allowDamagedSource?: true;
+  readonly ignoreLogs?: true;
   readonly dryRun?: true;
   readonly confirm?: string;
 }
@@ -48,10 +50,18 @@ export function recoverCommand(program: Program): Command {
       ),
     )
     .addOption(repeatable('--replace <OLD=NEW>', 'give the server id of a gone host to a new host'))
-    .option('--from-disk <A>', 'use the data of this host; default: the surviving disk with the newest data')
+    .option('--from-disk <A>', 'use the data of this host; default: the whole disk with the newest data')
     .option('--from-backup <run>', 'use the backup of this run; with --from-disk, the backup on that host')
     .option('--from-folder <path>', 'use the snapshots and logs in this folder of this machine')
     .addOption(repeatable('--take-over <run>', 'replace an unfinished recovery that another machine began'))
+    .option(
+      '--allow-damaged-source',
+      'accept a source that lacks transactions; --confirm does not include this',
+    )
+    .option(
+      '--ignore-logs',
+      'go on although the log of a stopped server names a cause that would keep it down',
+    )
     .option('--dry-run', 'show the disks and the plan, and change nothing')
     .option('--confirm <name>', 'name of the cluster, to accept the outage and the loss of writes')
     .common(
@@ -85,19 +95,10 @@ export function recoverCommand(program: Program): Command {
           terminal.err(`${documentText(documentOf(review, null), palette, terminal.size().columns)}\n`);
         return promptForConsent(terminal, review, options, confirmedCommand(self, review.cluster));
       };
-      const {
-        cluster,
-        gone,
-        replace,
-        fromDisk,
-        fromBackup,
-        fromFolder,
-        takeOver,
-        dryRun,
-        notifyCommand,
-        notifyUrl,
-      } = options;
-      const wanted = { cluster, gone, replace, fromDisk, fromBackup, fromFolder, takeOver, dryRun };
+      const { cluster, gone, replace, takeOver, dryRun, notifyCommand, notifyUrl } = options;
+      const { fromDisk, fromBackup, fromFolder, allowDamagedSource, ignoreLogs } = options;
+      const source = { fromDisk, fromBackup, fromFolder, allowDamagedSource };
+      const wanted = { cluster, gone, replace, takeOver, ignoreLogs, dryRun, ...source };
       const request = { ...wanted, notifyCommand, notifyUrl, home: context.home, signal };
       const outcome = unlessFailed(context, await recover(request, { ...operator, confirm }));
       if (outcome.kind === 'declined') throw declinedError();

@@ -1,19 +1,11 @@
 // A member or observer that the operator gives up in the middle of a run, and the commands that name it.
 
-import * as z from 'zod';
+import type * as z from 'zod';
 import { shellWord } from '../../model/shell-word.js';
 import type { Failure } from './failure.js';
-
-/**
- * - `gone`: its machine never returns. The run does not log in to it any more.
- * - `down`: its host answers, but its server can't serve. The run stops and fences that server.
- */
-export const lostMemberSchema = z.object({ address: z.string().min(1), condition: z.enum(['down', 'gone']) });
+import type { lostMemberSchema } from './lost-member-schemas.js';
 
 export type LostMember = Readonly<z.infer<typeof lostMemberSchema>>;
-
-/** A command that helps, and what it does. */
-export const offeredCommandSchema = z.object({ command: z.string(), purpose: z.string() });
 
 export type OfferedCommand = NonNullable<Failure['commands']>[number];
 

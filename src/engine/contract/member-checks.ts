@@ -2,7 +2,8 @@
 
 import * as z from 'zod';
 import type { Address, Ensemble } from '../../model/ensemble.js';
-import { clusterOptionFor, type OfferedCommand, offeredCommandSchema } from './lost-member.js';
+import { clusterOptionFor, type OfferedCommand } from './lost-member.js';
+import { offeredCommandSchema } from './lost-member-schemas.js';
 
 /**
  * What a finding means, the worst first.
@@ -38,6 +39,7 @@ const effectOfCode = {
   'key-store': 'no-start',
   'epoch-files': 'no-start',
   'damaged-data': 'no-start',
+  'large-transaction': 'no-start',
   'no-snapshot': 'no-start',
   'own-address': 'no-start',
   'no-right': 'no-run',
@@ -114,7 +116,7 @@ export interface CheckRequest {
   readonly settings?: Readonly<Record<string, string>>;
   /** Server lists that the file of a running member may have, because a plan writes that file before the next start. */
   readonly passingLists?: readonly Ensemble[];
-  /** Gets a sentence before and after a check that takes long. */
+  /** Gets a sentence every few seconds during a check that takes long. */
   readonly say?: ((text: string) => void) | undefined;
 }
 

@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { clientSessionsSchema } from './client-sessions.js';
 import { formerClientsSchema } from './connected-clients.js';
 import { agentsProgressSchema, dcosOutputsSchema } from './task-data-dcos.js';
-import { recoveryChoiceSchema } from '../../planner/recovery/recovery.js';
+import { dataComparisonSchema, recoveryChoiceSchema } from '../../planner/recovery/recovery.js';
 
 const address = z.string().min(1);
 const count = z.int().min(0);
@@ -88,6 +88,8 @@ export const taskOutputsSchema = z.object({
   recoveryChoice: recoveryChoiceSchema.optional(),
   /** The sessions of applications at the last count. */
   clientSessions: clientSessionsSchema.optional(),
+  /** What a recovery has compared after the start of the servers. */
+  dataComparison: dataComparisonSchema.optional(),
 });
 
 export type TaskOutputs = z.infer<typeof taskOutputsSchema>;

@@ -72,6 +72,6 @@ export const taskTraits: Readonly<Record<TaskKind, TaskTraits>> = {
   'copy-data': { estimateMs: 20_000 },
   'replace-data': { estimateMs: 1000 },
   'start-all': { estimateMs: 4000 },
-  'compare-data': { estimateMs: 2000 },
+  'compare-data': { estimateMs: 2000, ignorable: true },
   'release-hosts': { estimateMs: 1000 },
 };

@@ -80,8 +80,16 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
       'The newest snapshot or a log after it is damaged or deleted. The next start fails, or misses transactions.',
     cause: 'A fault of the disk, a full disk, or a job that deletes logs by their age.',
     evidence:
-      'The file and the place. Only `status --deep`, `plan` and `apply` read the files: they verify each checksum, and that no zxid is missing. Only `status --deep` also reads the files of a stopped member. Snapshots that Snappy has compressed are not read.',
-    remedy: [rebuild],
+      'The file and the place. Only `status --deep`, `plan` and `apply` read the files: they verify each checksum, and that no zxid is missing. Only `status --deep` also reads the files of a stopped member. It also compares the znodes before and after a change of the epoch, where the zxids show no gap.',
+    remedy: [rebuild, 'If the folder of the logs is missing, mount its disk instead.'],
+  },
+  'large-transaction': {
+    meaning:
+      'A transaction in the logs is larger than the server loads. The data are sound, but the next start fails.',
+    cause: 'A session with very many ephemeral znodes has ended, or `jute.maxbuffer` was lowered.',
+    evidence:
+      'The size of the transaction, and the limit that follows from the Java options of the running server.',
+    remedy: ['Give all members the printed option `-Djute.maxbuffer`, and start them again.'],
   },
   'no-snapshot': {
     meaning: 'The member has logs but no snapshot. From 3.5.3, ZooKeeper refuses to start then.',

@@ -38,11 +38,13 @@ export const recoveryFailures = {
   'compare-disks': {
     meaning: 'It is not clear which data a recovery must keep. No data were changed.',
     cause:
-      'A quorum serves, no disk has data, the disks contradict each other, or they have changed since you confirmed the recovery.',
+      'A quorum serves, no disk has data, the source is not whole, a disk with logs is not mounted, the disks have two histories, or they have changed since you confirmed the recovery.',
     responsible: 'operator',
-    evidence: 'The epoch, the last transaction and the size of each disk.',
+    evidence:
+      'The epoch and the size of each disk, up to which transaction it is whole, and what is missing.',
     remedy: [
       'Choose the data with `--from-disk HOST`, `--from-backup RUN` or `--from-folder PATH`. The message has the commands.',
+      'If no source is whole, `--allow-damaged-source` keeps the transactions before the damage.',
     ],
   },
   'copy-data': {
@@ -68,11 +70,16 @@ export const recoveryFailures = {
     remedy: [resume, another],
   },
   'compare-data': {
-    meaning: 'After a recovery, a server has other data than the rest, or not the new epoch.',
-    cause: 'Its `zoo.cfg` or its container uses other folders than the cluster file names.',
+    meaning:
+      'After a recovery, a server has other data than the rest or than the source has recorded, or not the new epoch.',
+    cause:
+      'Its `zoo.cfg` or its container uses other folders than the cluster file names, or the source has lost transactions without a trace.',
     responsible: 'cluster',
     evidence: 'The digests or the numbers of znodes, or the epoch of the leader.',
-    remedy: ['Correct the folders in the cluster file, and run the printed `succession recover`.'],
+    remedy: [
+      'Correct the folders in the cluster file or choose another source, and run the printed `succession recover`.',
+      'To keep the data that are served, resume with `--ignore compare-data`. The report then says that they are in doubt.',
+    ],
   },
   'release-hosts': {
     meaning:

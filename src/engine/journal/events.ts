@@ -7,7 +7,7 @@
 import * as z from 'zod';
 import { lostWritesSchema } from '../../model/write-probe.js';
 import { failureSchema } from '../contract/failure.js';
-import { lostMemberSchema } from '../contract/lost-member.js';
+import { lostMemberSchema } from '../contract/lost-member-schemas.js';
 import { knownObserverSchema } from '../contract/observer.js';
 import { approvalRequestSchema, approvalScopes, approvalSources } from '../contract/approvals.js';
 import { serverReportSchema } from '../../model/server-report.js';
@@ -169,7 +169,12 @@ function event<Kind extends string, Payload extends z.ZodRawShape>(kind: Kind, p
 /** One line of the journal: an event with its number, its time and the digest of the line before. */
 export const journalRecordSchema = z.discriminatedUnion('kind', [
   event('run-started', {
-    schema: z.enum(['succession.journal/1', 'succession.journal/2', 'succession.journal/3']),
+    schema: z.enum([
+      'succession.journal/1',
+      'succession.journal/2',
+      'succession.journal/3',
+      'succession.journal/4',
+    ]),
     version: z.string(),
     run: z.string(),
     purpose: purposeSchema,

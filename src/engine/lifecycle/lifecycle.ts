@@ -201,6 +201,7 @@ const journalVersions = {
   'succession.plan/1': 'succession.journal/1',
   'succession.plan/2': 'succession.journal/2',
   'succession.plan/3': 'succession.journal/3',
+  'succession.plan/4': 'succession.journal/4',
 } as const;
 
 export function runStartedEvent(ports: RunPorts, request: NewRun): RunEvent {

@@ -18,8 +18,8 @@ export interface PlannedRecovery {
   readonly notes: readonly string[];
 }
 
-/** Each question to a host has a shorter limit of its own. */
-const surveyLimitMs = 300_000;
+/** Large disks take long to read. Each question to a host has a shorter limit of its own. */
+const surveyLimitMs = 24 * 3_600_000;
 
 /** Throws if the platform has no recovery. */
 export function requireRecoverable({
@@ -37,7 +37,7 @@ export function requireRecoverable({
 
 /** Throws with the cause and the way on if the recovery can't start. */
 export function planRecovery(
-  { signal: stop }: Pick<OperationContext, 'signal'>,
+  { signal: stop, say }: Pick<OperationContext, 'signal' | 'say'>,
   described: LiveCluster,
   request: RecoveryRequest,
   history: LocalHistory,
@@ -45,7 +45,7 @@ export function planRecovery(
   const surveyRecovery = requireRecoverable(described);
   return withTransport(described, async (transport) => {
     const survey = await within(surveyLimitMs, stop, (signal) =>
-      surveyRecovery(transport, request, history, signal),
+      surveyRecovery(transport, request, history, signal, say),
     );
     if (survey.kind === 'bad-input') throw badInput(...survey.lines);
     if (survey.kind === 'refused') throw new ProblemError({ kind: 'not-ready', failure: survey.failure });

@@ -26,6 +26,10 @@ export const recoveryFields = {
   fromFolder: lineSchema.min(1).optional(),
   /** Unfinished recoveries of other machines that will not continue. */
   takeOver: z.array(runNameSchema).readonly().default([]),
+  /** Accept a source that lacks transactions, or that could not be read to its end. The consent to the plan does not. */
+  allowDamagedSource: z.boolean().default(false),
+  /** Go on although the log of a stopped server names a cause that would keep it down. */
+  ignoreLogs: z.boolean().default(false),
 };
 
 type RecoveryFields = z.output<z.ZodObject<typeof recoveryFields>>;
@@ -67,7 +71,7 @@ export function lostHostsOf(
 
 /** Throws bad input if the options name two sources. */
 export function sourceOf(
-  { fromDisk, fromBackup, fromFolder }: RecoveryFields,
+  { fromDisk, fromBackup, fromFolder }: Pick<RecoveryFields, 'fromDisk' | 'fromBackup' | 'fromFolder'>,
   names: KnownNames = noNames,
 ): WantedSource {
   const host = fromDisk === undefined ? null : oneAddress(fromDisk, kind, '--from-disk', names.servers);

@@ -77,6 +77,7 @@ export async function rehearseRecovery(
       replacements,
       source: { kind: 'best-disk' },
       takesOver: [],
+      overrides: [],
     } as const;
     const { cluster, plan } = await planRecovery(context, described, request, {
       changedHosts: [],

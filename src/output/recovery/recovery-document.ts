@@ -3,7 +3,7 @@
 import { idOf, quorumOf } from '../../model/ensemble.js';
 import { countWords, formatList } from '../../model/wording.js';
 import type { Plan } from '../../planner/plan.js';
-import { rankedDisks } from '../../planner/recovery/choose-disk.js';
+import { isUsable, rankedDisks } from '../../planner/recovery/choose-disk.js';
 import type { Disk, Recovery } from '../../planner/recovery/recovery.js';
 import {
   dataSizeWords,
@@ -23,7 +23,7 @@ import {
   table,
   verbatim,
 } from '../text/document.js';
-import { clientSentences, neverStartSentences } from './recovery-warnings.js';
+import { clientSentences, damageSentences, neverStartSentences } from './recovery-warnings.js';
 
 /** `notes`: facts about the hosts. `next`: the command that starts the recovery. */
 export function recoveryDocument(
@@ -40,9 +40,12 @@ export function recoveryDocument(
       paragraph([
         span('strong', 'The last transaction that is kept'),
         ` is ${transactionWords(source.last)}.`,
+        source.integrity?.kind === 'whole'
+          ? ' All checksums are right, and no zxid up to it is missing.'
+          : '',
       ]),
       paragraph([span('bad', 'Writes can be lost'), `: ${lossSentences(plan, recovery).join(' ')}`]),
-      list([...replaced, ...notes]),
+      list([...damageSentences(recovery), ...replaced, ...notes]),
     ],
     sections: [
       ...section('Surviving disks', diskTable(recovery.disks, recovery.source)),
@@ -57,7 +60,7 @@ export function recoveryDocument(
           ]),
         ),
         paragraph(
-          `All servers stop, and each keeps its present files as a backup. Then each gets the data, a much higher epoch and this server list. The files have ${dataSizeWords(source.bytes)}. The copy can be much smaller: it leaves out the zeros with which ZooKeeper pads its logs. Unfinished runs on this cluster end.`,
+          `All servers stop, and each keeps its present files as a backup. Then each gets the data, a much higher epoch and this server list. The data have ${dataSizeWords(source.bytes)}. Unfinished runs on this cluster end.`,
         ),
       ),
       ...section('What clients will see', list(clientSentences(plan))),
@@ -71,7 +74,7 @@ export function recoveryDocument(
 export function diskTable(disks: readonly Disk[], source: Recovery['source']): Block {
   const chosen = source.kind === 'disk' || source.kind === 'best-disk' ? source.host : null;
   return table(
-    ['host', 'epoch', 'size', 'last transaction'],
+    ['host', 'epoch', 'size', 'usable up to'],
     disks.map((disk) => [
       disk.host === chosen ? span('strong', `${disk.host} (source)`) : disk.host,
       ...cellsOf(disk),
@@ -80,8 +83,13 @@ export function diskTable(disks: readonly Disk[], source: Recovery['source']): B
 }
 
 function cellsOf(disk: Disk): readonly Inline[] {
-  if (disk.kind === 'data') return [disk.epoch, dataSizeWords(disk.bytes), transactionWords(disk.last)];
-  return ['-', '-', disk.kind === 'empty' ? 'no data' : span('warn', `unusable: ${disk.reason}`)];
+  if (!isUsable(disk)) return ['-', '-', disk.kind === 'empty' ? 'no data' : span('warn', 'unusable')];
+  const last = transactionWords(disk.last);
+  return [
+    disk.epoch,
+    dataSizeWords(disk.bytes),
+    disk.kind === 'data' ? last : span('warn', `${last}, damaged`),
+  ];
 }
 
 /** Which writes are lost, as far as the hosts show it. */
@@ -103,12 +111,14 @@ function lossSentences({ from }: Plan, { source, disks, leaders, gone }: Recover
         : ` That includes what only ${formatList(others.map(({ host }) => host))} ${others.length === 1 ? 'has' : 'have'} now.`;
     return [`Every write that ${recoverySourceWords(source)} lacks will be lost.${replaced}`, ...ofLeaders];
   }
-  const voters = withData.filter(({ host }) => idOf(from, host) !== undefined).length;
+  const voters = withData.filter(
+    ({ host, kind }) => kind === 'data' && idOf(from, host) !== undefined,
+  ).length;
   if (voters >= quorumOf(from.length))
     return [
-      `${voters} of ${countWords(from.length, 'member')} still have data, which is a quorum. If their disks are intact, the newest of them has every acknowledged write, but Succession can't prove that.`,
+      `${voters} of ${countWords(from.length, 'member')} have whole disks, which is a quorum. The newest of them has every acknowledged write, unless disks have lost their last transactions without a trace.`,
     ];
-  const lost = gone.length > 0 ? formatList(gone) : 'The members without data';
+  const lost = gone.length > 0 ? formatList(gone) : 'The members without a whole disk';
   return [
     `${lost} can have acknowledged later writes. Those are lost, and nobody can tell how many there were.`,
   ];

@@ -4,12 +4,16 @@
 import { duration } from '../../model/duration.js';
 import { countWords, moment } from '../../model/wording.js';
 import type { Recovery, RecoveryChoice } from '../../planner/recovery/recovery.js';
-import { recoverySourceWords, transactionWords } from '../../planner/recovery/recovery-wording.js';
+import {
+  comparisonWords,
+  recoverySourceWords,
+  transactionWords,
+} from '../../planner/recovery/recovery-wording.js';
 import type { ReportBody, RunReport } from '../report/report.js';
 import { bootWords } from '../report/boot-words.js';
 import { type Fact, list, type Section, section } from '../text/document.js';
 import { diskTable } from './recovery-document.js';
-import { clientSentences, neverStartSentences } from './recovery-warnings.js';
+import { clientSentences, damageSentences, neverStartSentences } from './recovery-warnings.js';
 
 type Answer = Omit<Fact, 'label'>;
 
@@ -32,7 +36,11 @@ export function recoverySections(report: RunReport): readonly Section[] {
   return [
     ...(choice === undefined
       ? []
-      : section('Disks before the recovery', diskTable(choice.disks, choice.source))),
+      : section(
+          'Disks before the recovery',
+          diskTable(choice.disks, choice.source),
+          list(damageSentences(choice)),
+        )),
     ...(hasReplaced ? section('What clients see', list(clientSentences(report))) : []),
     ...(hasReplaced ? section('What must never start again', list(neverStartSentences(recovery))) : []),
   ];
@@ -96,10 +104,32 @@ function dataAnswer(report: ReportBody, recovery: Recovery): Answer {
   const lost = verifiedWrites?.lost ?? 0;
   const probe = lost === 0 ? '' : ` Of the writes since the start of the servers, ${lost} are missing.`;
   return {
-    text: `Kept up to transaction ${transactionWords(source.last)}`,
-    more: `The data are those of ${recoverySourceWords(source)}. Any later write is lost, and their number is unknown.${probe}${kept}`,
-    tone: lost === 0 ? 'warn' : 'bad',
+    text: `${isDisputed(report) ? 'In doubt, but copied' : 'Kept'} up to transaction ${transactionWords(source.last)}`,
+    more: `The data are those of ${recoverySourceWords(source)}. Any later write is lost, and their number is unknown.${probe} ${checkedWords(report, source)}${kept}`,
+    tone: lost === 0 && !isDisputed(report) ? 'warn' : 'bad',
   };
+}
+
+/** Whether the comparison after the start has failed, also if the operator has ignored that. */
+function isDisputed({ tasks, failure }: ReportBody): boolean {
+  return (
+    failure?.code === 'compare-data' ||
+    tasks.some(({ kind, result }) => kind === 'compare-data' && result === 'ignored')
+  );
+}
+
+/** What was verified before the start of the servers, and what was compared after it. */
+function checkedWords(report: ReportBody, { integrity }: Recovery['source']): string {
+  const before = {
+    whole: 'The source was read to its end, and is whole.',
+    damaged: 'The source is not whole, and you have accepted that.',
+    unread: 'Only the last record of the source was read.',
+  }[integrity?.kind ?? 'unread'];
+  if (isDisputed(report)) return `${before} After the start, the comparison of the data has failed.`;
+  const comparison = report.tasks.findLast(({ kind }) => kind === 'compare-data')?.outputs.dataComparison;
+  return comparison === undefined
+    ? `${before} The served tree was not compared with the source.`
+    : `${before} After the start, ${comparisonWords(comparison).join(', and ')}.`;
 }
 
 function toDoAnswer(

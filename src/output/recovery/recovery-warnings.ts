@@ -1,15 +1,54 @@
-// What a recovery means for clients and for the lost hosts. The operator reads it before the run and in its report.
+// What a recovery means for damaged disks, clients and lost hosts. The operator reads it before the run and in its report.
 
 import { missingFrom } from '../../model/change.js';
 import type { Ensemble } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
-import type { Recovery } from '../../planner/recovery/recovery.js';
+import { isLaterZxid, newestZxidOf } from '../../planner/recovery/choose-disk.js';
+import type { Disk, Recovery } from '../../planner/recovery/recovery.js';
+import { recoverySourceWords } from '../../planner/recovery/recovery-wording.js';
 import { clientWords } from '../plan/wording.js';
 
 /** The members before and after a recovery. */
 interface Members {
   readonly from: Ensemble;
   readonly to: Ensemble;
+}
+
+/** What is wrong with the source and with the other disks, and which transactions are given up. */
+export function damageSentences({ source, disks }: Pick<Recovery, 'source' | 'disks'>): readonly string[] {
+  const { integrity, last } = source;
+  const own = source.kind === 'disk' || source.kind === 'best-disk' ? source.host : null;
+  const ofSource =
+    integrity?.kind === 'damaged'
+      ? [`The source, ${recoverySourceWords(source)}, is not whole: ${integrity.damage.reason}.`]
+      : [];
+  const alone =
+    last.foundIn === 'snapshot'
+      ? [
+          'No log has the last transaction. If later logs existed, the snapshot can have parts of their writes.',
+        ]
+      : [];
+  const ofOthers = disks
+    .filter(({ host }) => host !== own)
+    .flatMap((disk) => otherDiskWords(disk, last.zxid));
+  return [...ofSource, ...alone, ...ofOthers];
+}
+
+function otherDiskWords(disk: Disk, kept: string): readonly string[] {
+  if (disk.kind === 'data' || disk.kind === 'empty') return [];
+  const { host } = disk;
+  const what =
+    disk.kind === 'damaged' ? `is damaged: ${disk.damage.reason}` : `can't be used: ${disk.reason}`;
+  const newest = newestZxidOf(disk);
+  const givenUp =
+    newest !== null && isLaterZxid(newest, kept)
+      ? ` Its transactions after ${kept}, up to ${newest}, are given up.`
+      : '';
+  const better =
+    disk.kind === 'damaged' && isLaterZxid(disk.last.zxid, kept)
+      ? ` With --from-disk ${host}, you can keep those up to ${disk.last.zxid}.`
+      : '';
+  return [`The disk of ${host} ${what}.${givenUp}${better}`];
 }
 
 /** What clients will see, one or two sentences each. */

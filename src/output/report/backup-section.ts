@@ -1,11 +1,13 @@
 // Where the data from before a run are, and the command that restores them.
 
+import type { Backup } from '../../engine/contract/task-data.js';
+import { shellWord } from '../../model/shell-word.js';
 import { formatList } from '../../model/wording.js';
 import { paragraph, type Section, section, verbatim } from '../text/document.js';
 import type { RunReport } from './report.js';
 
 /** One backup restores every member: see docs/how-to/recover-a-lost-quorum.md. */
-export function backupSection({ run, tasks, purpose, lost }: RunReport): readonly Section[] {
+export function backupSection({ run, tasks, purpose, lost, recovery }: RunReport): readonly Section[] {
   const made = tasks.findLast(({ outputs }) => outputs.backups !== undefined)?.outputs.backups ?? [];
   const gone = (lost?.members ?? []).filter(({ condition }) => condition === 'gone');
   const backups = made.filter(({ host }) => gone.every(({ address }) => address !== host));
@@ -15,6 +17,7 @@ export function backupSection({ run, tasks, purpose, lost }: RunReport): readonl
     const hosts = backups.filter(({ folder }) => folder === path).map(({ host }) => host);
     return `${path} on ${formatList(hosts)}`;
   });
+  if (recovery !== undefined) return keptDisksSection(run, backups, places);
   return section(
     'Backup',
     paragraph(
@@ -24,5 +27,25 @@ export function backupSection({ run, tasks, purpose, lost }: RunReport): readonl
       'Restore it only if the data are damaged: all servers stop, and all later writes are lost. The command asks first.',
     ),
     verbatim([`succession recover --from-backup ${run}`]),
+  );
+}
+
+function keptDisksSection(
+  run: string,
+  backups: readonly Backup[],
+  places: readonly string[],
+): readonly Section[] {
+  const removals = backups.map(
+    ({ host, folder, logFolder }) =>
+      `rm -r ${[folder, logFolder ?? []].flat().map(shellWord).join(' ')}  # on ${host}`,
+  );
+  return section(
+    'Kept disks',
+    paragraph(
+      `The disks from before the recovery are in ${formatList(places)}. They can have writes that no server has now, so no later run deletes them. To go back to one of them:`,
+    ),
+    verbatim([`succession recover --from-backup ${run} --from-disk HOST`]),
+    paragraph('When you no longer need them, free their space:'),
+    verbatim(removals),
   );
 }

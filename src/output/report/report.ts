@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import { failureSchema } from '../../engine/contract/failure.js';
-import { lostMemberSchema } from '../../engine/contract/lost-member.js';
+import { lostMemberSchema } from '../../engine/contract/lost-member-schemas.js';
 import {
   gateEvidenceSchema,
   mesosTimesSchema,

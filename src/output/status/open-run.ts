@@ -1,7 +1,8 @@
 // What an unfinished run does, and the commands that lead on. `status`, `runs` and a refused `apply` all use this.
 
 import * as z from 'zod';
-import { type OfferedCommand, offeredCommandSchema } from '../../engine/contract/lost-member.js';
+import type { OfferedCommand } from '../../engine/contract/lost-member.js';
+import { offeredCommandSchema } from '../../engine/contract/lost-member-schemas.js';
 import type { RunState } from '../../engine/journal/run-state.js';
 import { isSoakRequest } from '../../engine/journal/soak-state.js';
 import { capital, moment } from '../../model/wording.js';

@@ -1,7 +1,7 @@
 // The status of a cluster as data: what `status --output json` prints, and what the text is made from.
 
 import * as z from 'zod';
-import { offeredCommandSchema } from '../../engine/contract/lost-member.js';
+import { offeredCommandSchema } from '../../engine/contract/lost-member-schemas.js';
 import { memberChecksSchema } from '../../engine/contract/member-checks.js';
 import { serviceStatusSchema } from '../../engine/contract/service-status.js';
 import { conflictKinds } from '../../engine/observe/ensemble-conflicts.js';

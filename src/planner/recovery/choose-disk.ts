@@ -1,5 +1,7 @@
-// Compares the disks of the survivors as a ZooKeeper election would: by `currentEpoch`, then by the last zxid.
+// Compares the disks of the survivors. Whole disks come first, in the order of a ZooKeeper election: by `currentEpoch`,
+// then by the last zxid.
 
+import { beganAnew, type DiskHistory } from './disk-history.js';
 import type { Disk, DiskWithData } from './recovery.js';
 
 /** The upper 32 bits of a zxid `0x…`. */
@@ -12,47 +14,88 @@ export function isLaterZxid(a: string, b: string): boolean {
   return BigInt(a) > BigInt(b);
 }
 
-/** Whether a server with the disk `a` would win an election against one with `b`. */
-export function isNewerDisk(a: DiskWithData, b: DiskWithData): boolean {
-  return a.epoch === b.epoch ? isLaterZxid(a.last.zxid, b.last.zxid) : a.epoch > b.epoch;
+/** Whether a server could start from a part of the disk at least. */
+export function isUsable(disk: Disk): disk is DiskWithData {
+  return disk.kind === 'data' || disk.kind === 'damaged';
+}
+
+/** Whether `a` is the better source. The epoch of a damaged disk says nothing about the transactions that it still has. */
+function isBetterDisk(a: DiskWithData, b: DiskWithData): boolean {
+  if (a.kind !== b.kind) return a.kind === 'data';
+  return a.kind === 'damaged' || a.epoch === b.epoch
+    ? isLaterZxid(a.last.zxid, b.last.zxid)
+    : a.epoch > b.epoch;
 }
 
 /** The disks that have data, the best first. Equal disks keep their order. */
 export function rankedDisks(disks: readonly Disk[]): readonly DiskWithData[] {
-  return disks
-    .filter((disk) => disk.kind === 'data')
-    .toSorted((a, b) => Number(isNewerDisk(b, a)) - Number(isNewerDisk(a, b)));
+  return disks.filter(isUsable).toSorted((a, b) => Number(isBetterDisk(b, a)) - Number(isBetterDisk(a, b)));
+}
+
+/** A disk that was read to its end. */
+export interface ReadDisk {
+  readonly disk: Disk;
+  readonly history: DiskHistory;
 }
 
 export type DiskChoice =
   | { readonly kind: 'chosen'; readonly disk: DiskWithData }
   | { readonly kind: 'no-data' }
-  /** `best` has the highest epoch, but `rival` can have the data that the operator needs. */
+  /** `best` would win an election, but `rival` can have the data that the operator needs. */
   | {
       readonly kind: 'in-doubt';
       readonly best: DiskWithData;
-      readonly rival: DiskWithData;
-      readonly sign: 'later-transaction' | 'more-data';
+      readonly rival: Disk;
+      readonly sign: 'later-transaction' | 'other-history' | 'more-data';
     };
 
 /** A disk with less than a tenth of another one's data is suspect, if that one has at least this size. */
 const leastRivalBytes = 1024 ** 2;
 
 /**
- * The best disk. Empty members that have elected each other can have the highest epoch and none of the data. So if
- * a disk with a lower epoch has a later transaction or far more data, the operator must choose.
+ * The best disk. Empty members that have elected each other can have the highest epoch and none of the data. So the
+ * operator must choose if another disk with valid files has a later transaction, or if two disks have two histories.
  */
-export function chooseDisk(disks: readonly Disk[]): DiskChoice {
-  const [best, ...others] = rankedDisks(disks);
-  if (best === undefined) return { kind: 'no-data' };
-  const later = others.find(({ last }) => isLaterZxid(last.zxid, best.last.zxid));
+export function chooseDisk(read: readonly ReadDisk[]): DiskChoice {
+  // Logs alone never win against an equal disk with a snapshot.
+  const sorted = read.toSorted((a, b) => Number(b.history.hasSnapshot) - Number(a.history.hasSnapshot));
+  const [best, ...others] = rankedDisks(sorted.map(({ disk }) => disk));
+  const own = read.find(({ disk }) => disk === best)?.history;
+  if (best === undefined || own === undefined) return { kind: 'no-data' };
+  const later = others.find((disk) => hasValidFiles(disk) && isLaterZxid(disk.last.zxid, best.last.zxid));
   if (later !== undefined) return { kind: 'in-doubt', best, rival: later, sign: 'later-transaction' };
+  const other = read.find(
+    ({ disk, history }) =>
+      disk !== best && (beganAnew(own, history) || (disk.kind === 'data' && beganAnew(history, own))),
+  );
+  if (other !== undefined) return { kind: 'in-doubt', best, rival: other.disk, sign: 'other-history' };
+  // If a purge has deleted all that `best` had from the time of the other disk, only their sizes are left to compare.
   const larger = others.find(
-    ({ last, bytes }) => last.zxid !== best.last.zxid && bytes >= leastRivalBytes && bytes > 10 * best.bytes,
+    ({ last, bytes }) =>
+      BigInt(last.zxid) < (own.oldest ?? 0n) && bytes >= leastRivalBytes && bytes > 10 * best.bytes,
   );
   return larger === undefined
     ? { kind: 'chosen', disk: best }
     : { kind: 'in-doubt', best, rival: larger, sign: 'more-data' };
+}
+
+/** A disk of which nothing proves that it lacks a transaction. */
+function hasValidFiles(disk: DiskWithData): boolean {
+  return disk.kind === 'data' || disk.damage.kind === 'unproved';
+}
+
+/** The newest transaction that the server of this disk has had, as far as its files show. */
+export function newestZxidOf(disk: Disk): string | null {
+  switch (disk.kind) {
+    case 'data':
+      return disk.last.zxid;
+    case 'damaged':
+      return disk.damage.newest ?? disk.last.zxid;
+    case 'unusable':
+      return disk.newest ?? null;
+    case 'empty':
+      return null;
+  }
 }
 
 /**

@@ -56,8 +56,10 @@ export function recoveryPlan({ recovery, observers, from, to, ...about }: Recove
     reason: 'All servers stop. Each gets the same data, a much higher epoch and the new server list.',
     steps: [],
   } as const;
+  // 0.2.0 would take a damaged source for a whole one.
+  const hasDamage = [recovery.source.integrity, ...recovery.disks].some((one) => one?.kind === 'damaged');
   return {
-    schema: 'succession.plan/2',
+    schema: hasDamage ? 'succession.plan/4' : 'succession.plan/2',
     ...about,
     consents: { allowRebuild: true, allowOutage: true, allowRenumber: false },
     leader: recovery.leaders[0]?.host ?? null,

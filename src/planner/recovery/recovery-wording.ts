@@ -1,7 +1,7 @@
 // The parts of a recovery, in the words that all views and messages use.
 
 import { bytesWords, moment } from '../../model/wording.js';
-import type { Disk, LastTransaction, RecoverySource } from './recovery.js';
+import type { DataComparison, Disk, LastTransaction, RecoverySource } from './recovery.js';
 
 /** `the disk of zk3`, `the backup of run X on zk3`, `the folder /tmp/saved`. */
 export function recoverySourceWords(source: RecoverySource): string {
@@ -32,10 +32,37 @@ export function dataSizeWords(bytes: number): string {
 export function diskLine(disk: Disk): string {
   switch (disk.kind) {
     case 'data':
-      return `${disk.host}: epoch ${disk.epoch}, last transaction ${transactionWords(disk.last)}, ${dataSizeWords(disk.bytes)}`;
+      return `${disk.host}: epoch ${disk.epoch}, whole up to its last transaction ${transactionWords(disk.last)}, ${dataSizeWords(disk.bytes)}`;
+    case 'damaged':
+      return `${disk.host}: epoch ${disk.epoch}, damaged: ${disk.damage.reason}. It is usable up to ${transactionWords(disk.last)}, ${dataSizeWords(disk.bytes)}`;
     case 'empty':
       return `${disk.host}: no data`;
     case 'unusable':
       return `${disk.host}: its data can't be used: ${disk.reason}`;
   }
+}
+
+const betweenServersWords = {
+  digests: 'the digests of all servers agree',
+  'node-counts': 'all servers have the same number of znodes; they report no digests',
+  nothing: 'the servers were not compared with each other',
+} as const;
+
+/** One clause for the comparison with the source, and one for that between the servers. */
+export function comparisonWords({ withSource, betweenServers }: DataComparison): readonly [string, string] {
+  const between = betweenServersWords[betweenServers];
+  if (withSource.kind === 'not-compared') {
+    const reason =
+      withSource.because === 'no-digest'
+        ? 'the source has recorded no digest of that tree'
+        : 'the servers report no digest';
+    return [`the served tree was not compared with the source, because ${reason}`, between];
+  }
+  const isEqual = withSource.kind === 'equal';
+  return [
+    withSource.by === 'first-transaction'
+      ? `the leader has started with ${isEqual ? 'the' : 'another'} digest ${isEqual ? 'that' : 'than'} the source has recorded for its last transaction`
+      : `${isEqual ? 'no' : 'a'} server has found a difference from the digests in the source while it loaded the data`,
+    between,
+  ];
 }

@@ -19,25 +19,62 @@ export const lastTransactionSchema = z.object({
 });
 export type LastTransaction = Readonly<z.infer<typeof lastTransactionSchema>>;
 
+/** Why a set of snapshots and logs is not whole. */
+export const damageSchema = z.object({
+  /**
+   * - `gap`: a log is broken, or transactions are missing before later ones.
+   * - `short`: the last log is cut off, or a snapshot shows later transactions than the logs have.
+   * - `no-logs`: there is no log, as if its disk were not mounted.
+   * - `unreadable`: a file can't be read.
+   * - `unproved`: all files are valid, but transactions can be missing before the first one of an epoch.
+   */
+  kind: z.enum(['gap', 'short', 'no-logs', 'unreadable', 'unproved']),
+  /** The file and the missing range, for people. */
+  reason: z.string(),
+  /** The newest transaction that the server has had, if it is known and no start reaches it. */
+  newest: zxid.nullable(),
+});
+export type Damage = Readonly<z.infer<typeof damageSchema>>;
+
+const dataFields = {
+  host: address,
+  /** `currentEpoch`. Without that file, the epoch of the last transaction. */
+  epoch: count,
+  /** No transaction is missing up to this one. */
+  last: lastTransactionSchema,
+  /** The size of the snapshot and the logs that a server needs to reach it. */
+  bytes: count,
+};
+
 /** What the `version-2` folders of one host contain. */
 export const diskSchema = z.discriminatedUnion('kind', [
-  z.object({
-    kind: z.literal('data'),
-    host: address,
-    /** `currentEpoch`. Without that file, the epoch of the last transaction. */
-    epoch: count,
-    last: lastTransactionSchema,
-    /** The size of the snapshots and logs that a server needs for its start. */
-    bytes: count,
-  }),
+  z.object({ kind: z.literal('data'), ...dataFields }),
   z.object({ kind: z.literal('empty'), host: address }),
-  /** It has files, but no server could start from them. */
-  z.object({ kind: z.literal('unusable'), host: address, reason: z.string() }),
+  /** It has files, but no server could start from them. `newest`: as in {@link damageSchema}. */
+  z.object({ kind: z.literal('unusable'), host: address, reason: z.string(), newest: zxid.optional() }),
+  /** It has had more than `last`, or can have had. A plan with such a disk has the schema `succession.plan/4`. */
+  z.object({ kind: z.literal('damaged'), ...dataFields, damage: damageSchema }),
 ]);
 export type Disk = Readonly<z.infer<typeof diskSchema>>;
-export type DiskWithData = Extract<Disk, { readonly kind: 'data' }>;
+export type DiskWithData = Extract<Disk, { readonly kind: 'data' | 'damaged' }>;
 
-const sourceFields = { last: lastTransactionSchema, bytes: count };
+/** The digest of the tree after the last transaction, as the leader has recorded it. Null before ZooKeeper 3.6. */
+const digest = z
+  .string()
+  .regex(/^-?\d{1,19}$/)
+  .nullable();
+
+const sourceFields = {
+  last: lastTransactionSchema,
+  bytes: count,
+  /** What the reading of all its files has shown. Absent in the plans of 0.2.0, which read only the last record. */
+  integrity: z
+    .discriminatedUnion('kind', [
+      z.object({ kind: z.literal('whole'), digest }),
+      z.object({ kind: z.literal('damaged'), digest, damage: damageSchema }),
+    ])
+    .optional(),
+};
 
 /** Where the data come from. `best-disk`: Succession has chosen the host. `disk`: the operator has named it. */
 export const recoverySourceSchema = z.discriminatedUnion('kind', [
@@ -81,3 +118,19 @@ export const recoveryChoiceSchema = z.object({
   epoch: count,
 });
 export type RecoveryChoice = Readonly<z.infer<typeof recoveryChoiceSchema>>;
+
+/** Whether the servers have loaded the tree whose digest the source has recorded for its last transaction. */
+const sourceComparisonSchema = z.discriminatedUnion('kind', [
+  /** `first-transaction`: by the digest that the new leader has logged first. `servers`: by their counts of mismatches. */
+  z.object({ kind: z.enum(['equal', 'differs']), by: z.enum(['first-transaction', 'servers']) }),
+  /** `no-digest`: the source has recorded none for that tree. `not-reported`: the servers show none. */
+  z.object({ kind: z.literal('not-compared'), because: z.enum(['no-digest', 'not-reported']) }),
+]);
+export type SourceComparison = Readonly<z.infer<typeof sourceComparisonSchema>>;
+
+/** What a recovery has compared after the start of the servers. */
+export const dataComparisonSchema = z.object({
+  withSource: sourceComparisonSchema,
+  betweenServers: z.enum(['digests', 'node-counts', 'nothing']),
+});
+export type DataComparison = Readonly<z.infer<typeof dataComparisonSchema>>;

@@ -1,15 +1,10 @@
-// Checks key stores, snapshots and transaction logs with java/CheckFiles.java. Their content stays on the host.
+// Checks key stores and login files with java/CheckFiles.java. Their content stays on the host.
 
-import {
-  type CheckRequest,
-  memberFinding,
-  type MemberFinding,
-  unchecked,
-} from '../../engine/contract/member-checks.js';
-import { bytesWords, countWords } from '../../model/wording.js';
+import { memberFinding, type MemberFinding, unchecked } from '../../engine/contract/member-checks.js';
+import { countWords } from '../../model/wording.js';
 import type { HostReach } from '../hosts/run-script.js';
 import { askJava, type FileResult, pathIn, storeFields } from './java/ask-java.js';
-import { type CheckedMember, isSettingOn, rebuildRemedy, restartRemedy } from './read-server.js';
+import { type CheckedMember, isSettingOn, restartRemedy } from './read-server.js';
 
 /** A request to the program, and what its answer means. */
 interface FileRequest {
@@ -17,55 +12,24 @@ interface FileRequest {
   readonly judge: (result: FileResult) => readonly MemberFinding[];
 }
 
-/** A slow disk reads 10 MB a second, and the logs can be as large as several snapshots. */
-const limitMs = { quick: 10_000, deep: 1_800_000 };
-/** The operator is told when a member has more data than this. */
-const longReadBytes = 50e6;
+const limitMs = 10_000;
 
-/** Checks the files of a server, and of a stopped one only its data. It starts Java only if there is something to check. */
-export async function fileContentFindings(
+/** Checks the files of a running server. It starts Java only if there is something to check. */
+export async function keyFileFindings(
   hosts: HostReach,
   member: CheckedMember,
-  { depth, say }: Pick<CheckRequest, 'depth' | 'say'>,
 ): Promise<readonly MemberFinding[]> {
   const { address, host } = member;
-  const isDeep = depth === 'deep' || depth === 'every-disk';
-  const isStopped = host.account === undefined;
-  const requests = [...(isStopped ? [] : keyRequests(member)), ...(isDeep ? [dataRequest(member)] : [])];
-  const canRead = isStopped ? host.logs + host.snapshots > 0 : host.access !== undefined;
-  if (requests.length === 0 || !canRead) return [];
-  const isLong = isDeep && host.snapshotBytes > longReadBytes;
-  if (isLong)
-    say?.(`${address}: checking a snapshot of ${bytesWords(host.snapshotBytes)} and the logs after it`);
+  const requests = keyRequests(member);
+  if (requests.length === 0 || host.access === undefined) return [];
   const asked = requests.map(({ fields }) => fields);
-  const answer = await askJava(hosts, member, asked, isDeep ? limitMs.deep : limitMs.quick);
-  if (isLong) say?.(`${address}: the check of its files has ended`);
+  const answer = await askJava(hosts, member, asked, limitMs);
   if (answer.kind === 'known')
     return answer.results.flatMap((result, index) => requests[index]?.judge(result) ?? []);
-  const seen = `${isStopped ? 'Java' : "the server's Java"} could not check its files: ${answer.reason}`;
-  const remedy = isStopped
-    ? 'read the log of its last start. The check of a stopped server needs Java on the host, and no container'
-    : `let ${host.account} run Java and create a temporary folder`;
-  return [unchecked(isDeep ? 'damaged-data' : 'key-store', address, seen, remedy)];
-}
-
-function dataRequest({ address, host, paths, settings }: CheckedMember): FileRequest {
-  // `BinaryInputArchive.checkLength`: from 3.5.7, a server reads records of twice `jute.maxbuffer`.
-  const bufferBytes = Number(settings.get('jute.maxbuffer')) || 0xf_ff_ff;
-  const extraBytes = Number(settings.get('jute.maxbuffer.extrasize')) || bufferBytes;
-  // The options of a stopped server are not known. The check has the memory for records of 64 MB.
-  const ownLimit = host.account === undefined ? 64 * 1024 ** 2 : bufferBytes + Math.max(1024, extraBytes);
-  const longest = Math.min(2 ** 31 - 1, ownLimit);
-  return {
-    fields: ['data', `${paths.data}/version-2`, `${paths.log}/version-2`, String(longest)],
-    judge: ({ kind, text }) => {
-      // A running server can still be writing its first snapshot.
-      if (kind === 'good' && (text === '' || host.account !== undefined)) return [];
-      return kind === 'unknown'
-        ? [unchecked('damaged-data', address, text, 'check these files by hand')]
-        : [memberFinding('damaged-data', address, text, rebuildRemedy(address))];
-    },
-  };
+  const seen = `the server's Java could not check its files: ${answer.reason}`;
+  return [
+    unchecked('key-store', address, seen, `let ${host.account} run Java and create a temporary folder`),
+  ];
 }
 
 /** The prefixes of the stores that a server with these settings loads. */

@@ -23,8 +23,9 @@ import { bytesWords } from '../../model/wording.js';
 import { pause } from '../../remote/pause.js';
 import { withLimit } from '../../time/limit.js';
 import { whyNotServing } from './causes.js';
-import { fileContentFindings } from './check-files.js';
-import { dataFolderFindings, epochFileFindings } from './data-folders.js';
+import { dataFindings } from './check-data.js';
+import { keyFileFindings } from './check-files.js';
+import { dataFolderFindings, epochFileFindings, logFolderFindings } from './data-folders.js';
 import { type CheckedMember, restartRemedy } from './read-server.js';
 import { compareData } from './same-data.js';
 import { newerDataFindings, type NewerDataPorts } from './newer-data.js';
@@ -83,6 +84,7 @@ async function lookOnce<Member extends CheckedMember>(
     ...source.ownFindings(running),
     ...running.flatMap(dataFolderFindings),
     ...stopped.flatMap(epochFileFindings),
+    ...stopped.flatMap(logFolderFindings),
   ];
   const causes = members.flatMap((member) => whyNotServing(member) ?? []);
   if (depth === 'causes')
@@ -92,14 +94,16 @@ async function lookOnce<Member extends CheckedMember>(
       findings: withoutExplained([...causes, ...ofHosts.filter(weakensMember)]),
     };
   const withoutDigests = running.filter(({ settings }) => settings.get('digest.enabled') === 'false');
+  const anyVersion = members.find(({ service }) => service.version !== null)?.service.version ?? null;
   const [data, ...ofFiles] = await Promise.all([
     compareData(
       { observe, touch: (address) => touch(source, address), askSrvr: (address) => askSrvr(source, address) },
       services,
       withoutDigests.map(({ address }) => address),
     ),
-    ...(depth === 'every-disk' ? members : running).map((member) =>
-      fileContentFindings(source, member, request),
+    ...running.map((member) => keyFileFindings(source, member)),
+    ...{ quick: [], deep: running, 'every-disk': members }[depth].map((member) =>
+      dataFindings(source, member, request, member.service.version ?? anyVersion),
     ),
   ]);
   const findings = withoutExplained([

@@ -87,6 +87,18 @@ export function epochFileFindings({
   return accepted < current ? defect(`acceptedEpoch is ${accepted}, below currentEpoch ${current}`) : [];
 }
 
+/** A server would create the folder again, and start with the older state of its snapshot. */
+export function logFolderFindings({
+  address,
+  host: { disk, snapshots, logs },
+  paths,
+}: CheckedMember): MemberFinding[] {
+  if (disk.length !== 1 || snapshots === 0 || logs > 0) return [];
+  const seen = `it has snapshots, but ${paths.log}/version-2 with its logs does not exist`;
+  const remedy = `check that the disk of ${paths.log} is mounted. Do not start the server without its logs`;
+  return [memberFinding('damaged-data', address, seen, remedy)];
+}
+
 function checkOpenLog({ address, host: { openLog }, paths }: CheckedMember): MemberFinding[] {
   const [lost] = openLog;
   if (lost === undefined || openLog.some(({ kind }) => kind === 'found')) return [];

@@ -25,6 +25,69 @@ function chown({ paths, host: { account = 'ACCOUNT' } }: CheckedMember): string 
   return `give the data to the account of the service: chown -R ${account} ${folders}`;
 }
 
+/** A known message whose remedy is work by hand. */
+interface ManualMessage extends KnownMessage {
+  readonly remedy: (member: CheckedMember) => string;
+}
+
+/** From Java, systemd and zkServer.sh. */
+const ofProgram: readonly ManualMessage[] = [
+  {
+    pattern:
+      /status=203\/EXEC|Failed at step EXEC|JAVA_HOME is not set|java: (?:command )?not found|java\S*: No such file/,
+    cause: 'its program or its Java does not exist',
+    remedy: () => 'install it again, or correct the path in its service',
+  },
+  {
+    pattern: /status=(?:217\/USER|216\/GROUP|200\/CHDIR)/,
+    cause: 'the account or the working folder of its unit does not exist',
+    remedy: () => 'create it, or correct User=, Group= or WorkingDirectory= in the unit',
+  },
+  {
+    // A server without Jetty only warns, and runs without its admin server.
+    pattern: /^(?!.*Unable to load jetty).*(?:Could not find or load main class|NoClassDefFoundError)/,
+    cause: 'its class path lacks a jar',
+    remedy: () => 'install the jars of ZooKeeper again, or correct the class path in its service',
+  },
+  {
+    pattern: /UnsupportedClassVersionError/,
+    cause: 'its Java is too old for its jars',
+    remedy: () => 'install a newer Java',
+  },
+  {
+    pattern:
+      /Unrecognized (?:VM )?option|Invalid (?:maximum|initial) heap size|Could not create the Java Virtual/,
+    cause: 'Java refuses one of its options',
+    remedy: () => 'correct that option in its service or in java.env',
+  },
+  {
+    pattern: /Could not reserve enough space|insufficient memory for the Java|killed by the OOM killer/,
+    cause: 'its host has too little memory',
+    remedy: () => 'give the host more memory, or lower -Xmx',
+  },
+  {
+    pattern: /java\.lang\.OutOfMemoryError/,
+    cause: 'it has run out of memory',
+    remedy: () => 'raise its option -Xmx in the service or in java.env, and restart it',
+  },
+];
+
+const keyStore: ManualMessage = {
+  pattern: /Failed to create (?:Key|Trust)Manager/,
+  cause: "it can't load its key store or trust store",
+  remedy: inZooCfg('correct the file, or its path or password'),
+};
+
+/** `BinaryInputArchive.checkLength`. A longer number is the length of a damaged record. */
+export const largeTransaction: ManualMessage = {
+  pattern: /Unreasonable length = \d{1,8}\b/,
+  cause: 'a transaction is larger than its jute.maxbuffer',
+  remedy: () => 'give it the option -Djute.maxbuffer of the other members, or a larger one',
+};
+
+/** The causes that keep a server down whichever data it gets. */
+export const causesBeyondData: readonly ManualMessage[] = [...ofProgram, keyStore];
+
 /** The first entry that matches any error wins. So a cause comes before the errors that follow from it. */
 export const knownMessages: readonly KnownMessage[] = [
   // The operating system, in an exception of FileTxnLog, FileSnap or AtomicFileOutputStream.
@@ -61,44 +124,7 @@ export const knownMessages: readonly KnownMessage[] = [
     cause: "snapshots and logs are in each other's folder",
     remedy: ({ paths }) => `move snapshot.* to ${paths.data}/version-2, and log.* to ${paths.log}/version-2`,
   },
-  // Java, systemd and zkServer.sh.
-  {
-    pattern:
-      /status=203\/EXEC|Failed at step EXEC|JAVA_HOME is not set|java: (?:command )?not found|java\S*: No such file/,
-    cause: 'its program or its Java does not exist',
-    remedy: () => 'install it again, or correct the path in its service',
-  },
-  {
-    pattern: /status=(?:217\/USER|216\/GROUP|200\/CHDIR)/,
-    cause: 'the account or the working folder of its unit does not exist',
-    remedy: () => 'create it, or correct User=, Group= or WorkingDirectory= in the unit',
-  },
-  {
-    pattern: /Could not find or load main class|NoClassDefFoundError/,
-    cause: 'its class path lacks a jar',
-    remedy: () => 'install the jars of ZooKeeper again, or correct the class path in its service',
-  },
-  {
-    pattern: /UnsupportedClassVersionError/,
-    cause: 'its Java is too old for its jars',
-    remedy: () => 'install a newer Java',
-  },
-  {
-    pattern:
-      /Unrecognized (?:VM )?option|Invalid (?:maximum|initial) heap size|Could not create the Java Virtual/,
-    cause: 'Java refuses one of its options',
-    remedy: () => 'correct that option in its service or in java.env',
-  },
-  {
-    pattern: /Could not reserve enough space|insufficient memory for the Java|killed by the OOM killer/,
-    cause: 'its host has too little memory',
-    remedy: () => 'give the host more memory, or lower -Xmx',
-  },
-  {
-    pattern: /java\.lang\.OutOfMemoryError/,
-    cause: 'it has run out of memory',
-    remedy: () => 'raise its option -Xmx in the service or in java.env, and restart it',
-  },
+  ...ofProgram,
   // QuorumPeerConfig and QuorumPeer.
   {
     pattern: /myid file is missing/,
@@ -147,11 +173,7 @@ export const knownMessages: readonly KnownMessage[] = [
     cause: 'its epoch files do not fit its data',
     remedy: rebuild,
   },
-  {
-    pattern: /Unreasonable length = \d{1,8}\b/,
-    cause: 'a transaction is larger than its jute.maxbuffer',
-    remedy: () => 'give it the option -Djute.maxbuffer of the other members, or a larger one',
-  },
+  largeTransaction,
   { pattern: /Unable to load database on disk/, cause: "it can't load its data", remedy: rebuild },
   // ServerCnxnFactory, QuorumCnxManager and Leader. A member serves without its admin server.
   {
@@ -170,11 +192,7 @@ export const knownMessages: readonly KnownMessage[] = [
     remedy: () => 'compare myid on all members',
   },
   // X509Util, ZKTrustManager and the classes in quorum.auth.
-  {
-    pattern: /Failed to create (?:Key|Trust)Manager/,
-    cause: "it can't load its key store or trust store",
-    remedy: inZooCfg('correct the file, or its path or password'),
-  },
+  keyStore,
   {
     pattern: /SSLHandshakeException|Failed to verify (?:both )?host|PKIX path|Blocked insecure connection/,
     cause: 'its TLS handshake with another member fails',

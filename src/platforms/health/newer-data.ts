@@ -9,11 +9,13 @@ import {
 } from '../../engine/contract/member-checks.js';
 import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
-import { isLaterZxid } from '../../planner/recovery/choose-disk.js';
+import { epochOfZxid, isLaterZxid } from '../../planner/recovery/choose-disk.js';
 import type { DiskWithData } from '../../planner/recovery/recovery.js';
 import { transactionWords } from '../../planner/recovery/recovery-wording.js';
 import type { HostReach } from '../hosts/run-script.js';
-import { readDisk } from './disk/read-disk.js';
+import { hostDisk } from './disk/host-disk.js';
+import { newestTransaction } from './disk/log-ends.js';
+import { type DiskUnknown, unknownBecause } from './disk/read-disk.js';
 import type { CheckedMember } from './read-server.js';
 
 /** What the check needs from a platform. */
@@ -38,14 +40,11 @@ export async function newerDataFindings(
   const [leader, ...others] = leaders;
   if (leader === undefined || others.length > 0 || absent.length === 0) return [];
   const readings = await Promise.all(
-    absent.map(async ({ address, shell }) => ({
-      address,
-      reading: await readDisk(ports, { address, ...shell }),
-    })),
+    absent.map(async (member) => ({ address: member.address, reading: await newestOn(ports, member) })),
   );
   const now = await ports.observeService(leader);
   return readings.flatMap(({ address, reading }) => {
-    if (reading.kind === 'unknown')
+    if (reading?.kind === 'unknown')
       return [
         unchecked(
           'newer-data',
@@ -54,16 +53,30 @@ export async function newerDataFindings(
           `check the disk of ${address}`,
         ),
       ];
-    const seen = reading.disk.kind === 'data' ? aheadWords(reading.disk, now) : null;
+    const seen = reading === null ? null : aheadWords(reading, now);
     return seen === null
       ? []
       : [memberFinding('newer-data', address, seen, ports.newerDataRemedy(address, leader))];
   });
 }
 
+type Newest = Pick<DiskWithData, 'epoch' | 'last'>;
+
+/** It reads only the end of the logs, because each `status` asks this. Null: the disk has no transaction. */
+async function newestOn(
+  hosts: HostReach,
+  { address, paths, shell }: CheckedMember,
+): Promise<(Newest & { readonly kind: 'found' }) | DiskUnknown | null> {
+  const disk = await hostDisk(hosts, { address, paths, ...shell });
+  if (disk.kind === 'unknown') return disk;
+  const last = await newestTransaction(disk).catch(unknownBecause);
+  if (last === null || 'kind' in last) return last;
+  return { kind: 'found', last, epoch: Math.max(disk.listing.currentEpoch, epochOfZxid(last.zxid)) };
+}
+
 /** How the disk is ahead of the leader; null if it is not, or if that server no longer leads. Pure. */
 export function aheadWords(
-  { epoch, last }: DiskWithData,
+  { epoch, last }: Newest,
   leader: Pick<ServiceObservation, 'address' | 'mode' | 'epoch' | 'zxid' | 'nodeCount'>,
 ): string | null {
   if (leader.mode !== 'leader' || leader.epoch === null || leader.zxid === null) return null;

@@ -79,9 +79,9 @@ export function liveZookeeper(cluster: Cluster): LiveCluster {
       others: acceptsHosts(cluster) ? 'allowed' : 'unknown',
     },
     withHosts: async (hosts, transport) => liveZookeeper(await withFurtherHosts(cluster, hosts, transport)),
-    surveyRecovery: async (transport, request, history, signal) => {
+    surveyRecovery: async (transport, request, history, signal, say) => {
       const addHosts: AddHosts = (known, hosts) => withFurtherHosts(known, hosts, transport);
-      const survey = await surveyEnsemble({ cluster, transport, signal }, addHosts, request, history);
+      const survey = await surveyEnsemble({ cluster, transport, signal, say }, addHosts, request, history);
       return survey.kind === 'ready' ? { ...survey, cluster: liveZookeeper(survey.cluster) } : survey;
     },
     completeFile: renderClusterFile(cluster),

@@ -39,7 +39,7 @@ test('the newest log is kept if only the container of the server has zoo.cfg', a
 });
 
 /** Makes the backup of run 2 on a member that has these backups of 10 kB. Returns the result, and the backups that remain. */
-async function backUpBeside(earlier: readonly string[], freeKiB: number) {
+async function backUpBeside(earlier: readonly string[], freeKiB: number, further: readonly string[] = []) {
   const fake = fakePlatform();
   const [first = { id: 1, address: '' }] = fake.cluster.ensemble;
   runningMember(fake, first.address);
@@ -47,6 +47,7 @@ async function backUpBeside(earlier: readonly string[], freeKiB: number) {
   put(join(home, 'data/version-2/log.1'), 'x'.repeat(4000));
   for (const run of earlier)
     put(join(home, 'data/succession-backup', run, 'version-2/log.1'), 'x'.repeat(10_000));
+  for (const path of further) put(join(home, 'data/succession-backup', path), '');
   put(join(home, 'bin/df'), `#!/bin/sh\necho; echo disk 0 0 ${freeKiB}\n`, 0o755);
   vi.stubEnv('PATH', `${join(home, 'bin')}:${process.env['PATH']}`);
   onTestFinished(() => void vi.unstubAllEnvs());
@@ -66,3 +67,14 @@ test('an earlier backup that takes the space for a new one is deleted, and the e
 test('the new backup stays although a wrong clock has given earlier ones later names', async () => {
   expect(await backUpBeside(['3', '4'], 1000)).toMatchObject({ result: { kind: 'done' }, kept: ['2', '4'] });
 });
+
+test.each(['kept-by-recovery', 'zoo.cfg', 'version-2/currentEpoch'])(
+  'a disk that a recovery has kept, with the file %s, is never deleted',
+  async (sign) => {
+    expect((await backUpBeside(['0', '1', '3'], 1000, [`0/${sign}`])).kept).toEqual(['0', '2', '3']);
+    expect(await backUpBeside(['0'], 0, [`0/${sign}`])).toMatchObject({
+      result: { kind: 'refused' },
+      kept: ['0'],
+    });
+  },
+);

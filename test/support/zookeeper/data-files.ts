@@ -2,15 +2,18 @@
 
 import { deflateSync } from 'node:zlib';
 
-/** One record of a log. Its time is 1000 ms times the counter of its zxid. */
+/** As a long. A zlib stream ends with the Adler-32 of its content. */
+const sumOf = (bytes: Buffer): Buffer => Buffer.concat([Buffer.alloc(4), deflateSync(bytes).subarray(-4)]);
+
+/** One record of a log, which closes a session. Its time is 1000 ms times the counter of its zxid. */
 export function logRecord(zxid: bigint, data: Buffer = Buffer.from('data')): Buffer {
   const header = Buffer.alloc(32);
   header.writeBigInt64BE(zxid, 12);
   header.writeBigInt64BE((zxid & 0xffff_ffffn) * 1000n, 20);
+  header.writeInt32BE(-11, 28);
   const content = Buffer.concat([header, data]);
   const prefix = Buffer.alloc(12);
-  // A zlib stream ends with the Adler-32 of its content.
-  deflateSync(content).subarray(-4).copy(prefix, 4);
+  sumOf(content).copy(prefix);
   prefix.writeInt32BE(content.length, 8);
   return Buffer.concat([prefix, content, Buffer.from('B')]);
 }
@@ -24,5 +27,7 @@ export function logFile(...records: readonly Buffer[]): Buffer {
   ]);
 }
 
-/** It ends as a complete snapshot does. */
-export const completeSnapshot: Buffer = Buffer.from('ZKSN tree \0\0\0\x01/', 'latin1');
+const tree = Buffer.from('ZKSN and a tree');
+
+/** It has the right checksum and the end of a complete snapshot, but no real tree. */
+export const completeSnapshot: Buffer = Buffer.concat([tree, sumOf(tree), Buffer.from('\0\0\0\u0001/')]);

@@ -1,149 +1,245 @@
-// What the snapshots and logs of a server amount to: its last transaction, and the files that a start needs.
+// What a set of snapshots and logs holds: the newest valid snapshot, and how far an unbroken chain of valid transactions
+// leads from it. `recover`, the deep check of the members and the backup of a run all rely on this judgement. Pure.
 
-import { epochOfZxid } from '../../../planner/recovery/choose-disk.js';
-import type { Disk, LastTransaction } from '../../../planner/recovery/recovery.js';
-import { lastRecordIn, type LogRecord } from './last-record.js';
+import type { DiskHistory } from '../../../planner/recovery/disk-history.js';
+import type { Damage, Disk, LastTransaction } from '../../../planner/recovery/recovery.js';
+import {
+  type DiskFile,
+  type DiskListing,
+  type FileScan,
+  logsAfter,
+  newestFirst,
+  sizeOf,
+  zxidText,
+} from './disk-files.js';
+import { snapshotEnd } from './formats/snapshot-format.js';
+import {
+  type Chain,
+  counterOf,
+  type EpochChange,
+  type FilePart,
+  followChain,
+  missingWords,
+  piecesOf,
+  type ScannedLog,
+} from './transaction-chain.js';
 
-/** A snapshot or a transaction log. */
-export interface DiskFile {
-  readonly name: string;
-  readonly kind: 'snapshot' | 'log';
-  /** The zxid in its name. */
-  readonly zxid: bigint;
-  /** About its size without the zeros at the end of a log. */
-  readonly bytes: number;
-  /** In ms since 1970. */
-  readonly changedAt: number;
-}
-
-/** The file with this name; null if ZooKeeper would not write that name. */
-export function diskFile(name: string, bytes: number, changedAt: number): DiskFile | null {
-  const [, log, snapshot] =
-    /^(?:log\.([\da-f]{1,16})|snapshot\.([\da-f]{1,16})(?:\.gz|\.snappy)?)$/.exec(name) ?? [];
-  const zxid = log ?? snapshot;
-  if (zxid === undefined) return null;
-  return { name, kind: log === undefined ? 'snapshot' : 'log', zxid: BigInt(`0x${zxid}`), bytes, changedAt };
-}
-
-/** The files of this kind, the highest zxid first. */
-export function newestFirst(files: readonly DiskFile[], kind: DiskFile['kind']): readonly DiskFile[] {
-  return files.filter((file) => file.kind === kind).toSorted((a, b) => Number(b.zxid - a.zxid));
-}
-
-/** What a `version-2` folder has. */
-export interface DiskListing {
-  readonly files: readonly DiskFile[];
-  /** The names of the two newest snapshots that were written to their end. */
-  readonly completeSnapshots: readonly string[];
-  /** The texts of these two files. Undefined: there is no such file. */
-  readonly currentEpoch: string | undefined;
-  readonly acceptedEpoch: string | undefined;
-}
-
-/** The end of a log, without the zeros after it. `isWhole`: the log has nothing before these bytes. */
-export interface LogTail {
-  readonly bytes: Buffer;
-  readonly isWhole: boolean;
-}
-
-/** Most transactions are small. The second size is eight times ZooKeeper's default limit, `jute.maxbuffer`. */
-export const tailSizes = [128 * 1024, 8 * 1024 ** 2] as const;
-/** Each crash at the start of a log can leave a log without a transaction. */
-const maxEmptyLogs = 10;
-
-/** The last record of all logs. */
-export type LastLogged =
-  | { readonly kind: 'found'; readonly record: LogRecord }
-  | { readonly kind: 'none' }
-  | { readonly kind: 'unreadable'; readonly reason: string };
-
-/** Searches the logs from the newest on. `readTail` gets a log, its place from 1, and how many bytes are wanted. */
-export async function findLastLogged(
-  files: readonly DiskFile[],
-  readTail: (log: DiskFile, place: number, bytes: number) => Promise<LogTail>,
-): Promise<LastLogged> {
-  for (const [index, log] of newestFirst(files, 'log').entries()) {
-    let isWhole = false;
-    for (const size of tailSizes) {
-      const tail = await readTail(log, index + 1, size);
-      const record = lastRecordIn(tail.bytes, log.zxid);
-      if (record !== null) return { kind: 'found', record };
-      isWhole = tail.isWhole;
-      if (isWhole) break;
-    }
-    if (!isWhole || index === maxEmptyLogs)
-      return {
-        kind: 'unreadable',
-        reason: `the end of ${log.name} has no transaction with a right checksum`,
-      };
-  }
-  return { kind: 'none' };
-}
+/** By the name of the file. */
+export type Scans = ReadonlyMap<string, FileScan>;
 
 /** A disk, with what only the work on its files needs. */
 export interface DiskContent {
   readonly disk: Disk;
-  /** The snapshots and logs that a start needs, snapshots first. */
-  readonly needed: readonly DiskFile[];
-  /** The size of all snapshots and logs. */
-  readonly allBytes: number;
-  /** The highest epoch in the epoch files and in the names of the files, also of a disk that is unusable. */
+  readonly history: DiskHistory;
+  readonly files: readonly DiskFile[];
+  /** What a server needs to reach the last transaction of `disk`: the snapshot, and then the logs in their order. */
+  readonly needed: readonly FilePart[];
+  /** The digest of the tree after that transaction. Null before ZooKeeper 3.6. */
+  readonly digest: string | null;
+  /** The longest transaction in `needed`. */
+  readonly longestBytes: number;
+  readonly epochChanges: readonly EpochChange[];
+  /** The last transaction of which the snapshot can have parts. */
+  readonly snapshotReach: bigint;
+  /** Why the data are not whole, also of an unusable disk. */
+  readonly damage: Damage | null;
+  /** Damage that a server meets at its start, even if other files have the same transactions. */
+  readonly brokenFiles: readonly string[];
+  /** The highest epoch in the epoch files and in the files, also of a disk that is unusable. */
   readonly highestEpoch: number;
 }
 
-/** Pure. `host` names the disk. */
-export function diskContent(host: string, listing: DiskListing, logged: LastLogged): DiskContent {
-  const { files } = listing;
-  const snapshots = newestFirst(files, 'snapshot').filter(({ name }) =>
-    listing.completeSnapshots.includes(name),
+/** The newest snapshot that is not known to be invalid. */
+function startOf({ files }: DiskListing, scans: Scans): DiskFile | undefined {
+  return newestFirst(files, 'snapshot').find(
+    ({ name }) => (scans.get(name)?.kind ?? 'snapshot') === 'snapshot',
   );
-  const logs = newestFirst(files, 'log').toReversed();
-  // A snapshot is made while clients write, so it needs the log that contains its zxid (`FileTxnLog.getLogFiles`).
-  // The older snapshot is for the case that the newer one is damaged.
-  const firstLog = logs.findLastIndex(({ zxid }) => zxid <= (snapshots.at(-1)?.zxid ?? 0n));
-  const lastZxid = logged.kind === 'found' ? logged.record.zxid : -1n;
-  // ZooKeeper does not start if its newest log has not even a header.
-  const neededLogs = logs.slice(Math.max(firstLog, 0)).filter(({ zxid }) => zxid <= lastZxid);
-  const needed = [...snapshots, ...neededLogs];
-  const last = lastOf(snapshots[0], logged);
-  const [current, accepted] = [epochIn(listing.currentEpoch), epochIn(listing.acceptedEpoch)];
-  const lastEpoch = last === null ? 0 : epochOfZxid(last.zxid);
-  const namedEpoch = files.reduce((highest, { zxid }) => Math.max(highest, Number(zxid >> 32n)), 0);
-  const about = {
-    needed,
-    allBytes: sizeOf(files),
-    highestEpoch: Math.max(current, accepted, lastEpoch, namedEpoch),
-  };
-  const reason = logged.kind === 'unreadable' ? logged.reason : whyIncomplete(snapshots, neededLogs);
-  if (reason !== null) return { ...about, disk: { kind: 'unusable', host, reason } };
-  // A new server writes the snapshot of an empty tree, snapshot.0.
-  if (last === null || last.zxid === '0x0') return { ...about, disk: { kind: 'empty', host } };
+}
+
+/** The files that must be scanned next. Empty: {@link diskContent} has all that it needs. */
+export function filesToScan(listing: DiskListing, scans: Scans): readonly DiskFile[] {
+  const start = startOf(listing, scans);
+  const wanted = [...(start === undefined ? [] : [start]), ...logsAfter(listing.files, start?.zxid ?? 0n)];
+  return wanted.filter(({ name }) => !scans.has(name));
+}
+
+/** The scanned files that decide about a disk. */
+interface Evidence {
+  readonly listing: DiskListing;
+  readonly start: DiskFile | undefined;
+  /** The invalid snapshots that are newer than `start`. */
+  readonly skipped: readonly { readonly file: DiskFile; readonly scan: FileScan | undefined }[];
+  readonly logs: readonly ScannedLog[];
+  readonly snapshotReach: bigint;
+  readonly chain: Chain;
+}
+
+/** `host` names the disk. `holes`: see {@link followChain}. */
+export function diskContent(
+  host: string,
+  listing: DiskListing,
+  scans: Scans,
+  holes: readonly bigint[] = [],
+): DiskContent {
+  const evidence = evidenceOf(listing, scans, holes);
+  const { start, chain, logs, skipped, snapshotReach } = evidence;
+  const { files, currentEpoch, acceptedEpoch, origin } = listing;
+  const needed = [...(start === undefined ? [] : [{ file: start, from: 0, to: start.size }]), ...chain.parts];
+  const damage = damageOf(evidence);
+  const flaws = logs.flatMap((log) => piecesOf(log, origin, log === logs.at(-1)));
+  const epochs = [...files.map(({ zxid }) => zxid), newestOf(evidence)].map((zxid) => Number(zxid >> 32n));
   return {
-    ...about,
-    disk: { kind: 'data', host, epoch: Math.max(current, lastEpoch), last, bytes: sizeOf(needed) },
+    disk: diskOf(host, evidence, partBytes(needed), damage),
+    history: historyOf(evidence),
+    files,
+    needed,
+    digest: chain.digest,
+    longestBytes: chain.longestBytes,
+    epochChanges: chain.epochChanges,
+    snapshotReach,
+    damage,
+    brokenFiles: [
+      ...skipped.flatMap(({ file, scan }) => (scan?.kind === 'corrupt' ? [snapshotWords(file, scan)] : [])),
+      ...flaws.flatMap((piece) => ('words' in piece && piece.kind === 'broken' ? [piece.words] : [])),
+    ],
+    highestEpoch: epochs.reduce((a, b) => Math.max(a, b), Math.max(currentEpoch, acceptedEpoch)),
   };
 }
 
-/** The sum of the sizes. */
-export function sizeOf(files: readonly DiskFile[]): number {
-  return files.reduce((sum, { bytes }) => sum + bytes, 0);
+/** The sum of their sizes. */
+export function partBytes(parts: readonly FilePart[]): number {
+  return sizeOf(parts.map(({ from, to }) => ({ bytes: to - from })));
 }
 
-/** A follower that has got the leader's snapshot has that snapshot, but no log with its transactions. */
-function lastOf(snapshot: DiskFile | undefined, logged: LastLogged): LastTransaction | null {
-  if (logged.kind === 'found' && logged.record.zxid >= (snapshot?.zxid ?? 0n))
-    return { zxid: `0x${logged.record.zxid.toString(16)}`, foundIn: 'log', at: logged.record.at };
-  if (snapshot === undefined) return null;
-  return { zxid: `0x${snapshot.zxid.toString(16)}`, foundIn: 'snapshot', at: snapshot.changedAt };
+function evidenceOf(listing: DiskListing, scans: Scans, holes: readonly bigint[]): Evidence {
+  const start = startOf(listing, scans);
+  const zxid = start?.zxid ?? 0n;
+  const snapshots = newestFirst(listing.files, 'snapshot');
+  const skipped = snapshots
+    .slice(0, start === undefined ? undefined : snapshots.indexOf(start))
+    .map((file) => ({ file, scan: scans.get(file.name) }));
+  const logs = logsAfter(listing.files, zxid).flatMap((file) => {
+    const scan = scans.get(file.name);
+    return scan === undefined ? [] : [{ file, scan }];
+  });
+  const scan = scans.get(start?.name ?? '');
+  const end = scan?.kind === 'snapshot' ? snapshotEnd(scan.tail) : null;
+  const digest = end?.zxid === zxid ? end.digest : null;
+  const chain = followChain({ reached: zxid, digest }, logs, listing.origin, holes);
+  return { listing, start, skipped, logs, snapshotReach: highest([zxid, end?.zxid ?? 0n]), chain };
 }
 
-/** ZooKeeper 3.4 starts from logs alone. They have all data only if they begin with the first transaction of all. */
-function whyIncomplete(snapshots: readonly DiskFile[], [firstLog]: readonly DiskFile[]): string | null {
-  if (snapshots.length > 0 || firstLog === undefined || (firstLog.zxid & 0xffff_ffffn) === 1n) return null;
-  return `there is no complete snapshot, and the transactions before ${firstLog.name} are missing`;
+function highest(zxids: readonly bigint[]): bigint {
+  return zxids.reduce((a, b) => (a > b ? a : b), 0n);
 }
 
-/** 0 for a file that is missing or has no number. */
-export function epochIn(text: string | undefined): number {
-  return /^\d{1,10}$/.test(text?.trim() ?? '') ? Number(text) : 0;
+/** The highest zxid that the server is known to have had. */
+function newestOf({ logs, skipped, snapshotReach }: Evidence): bigint {
+  const logged = logs.flatMap(({ scan }) =>
+    scan.kind === 'log' ? scan.runs.map(({ last }) => last.zxid) : [],
+  );
+  // The first transaction of a log can be one that a crash has kept from the disk. The one before it can't.
+  const named = [...skipped.map(({ file }) => file.zxid), ...logs.map(({ file }) => file.zxid - 1n)];
+  // A zxid with the counter 0 only begins an epoch.
+  return highest([snapshotReach, ...logged, ...named.filter((zxid) => counterOf(zxid) > 0n)]);
+}
+
+function damageOf(evidence: Evidence): Damage | null {
+  const { start, skipped, chain } = evidence;
+  const { reached, resumesAt, flaw } = chain;
+  const newest = newestOf(evidence);
+  const damage = (kind: Damage['kind'], ...reasons: readonly (string | undefined)[]): Damage => ({
+    kind,
+    reason: reasons.filter((reason) => reason !== undefined).join(', and '),
+    newest: newest > reached ? zxidText(newest) : null,
+  });
+  const noLogs = whyNoLogs(evidence);
+  if (noLogs !== null) return damage('no-logs', noLogs);
+  const [invalid] = skipped.filter(({ file }) => file.zxid > reached);
+  const cause =
+    flaw?.words ??
+    (invalid && snapshotWords(invalid.file, invalid.scan)) ??
+    (start === undefined ? 'there is no snapshot' : undefined);
+  const isUnreadable = flaw?.kind === 'unreadable' || invalid?.scan?.kind === 'unreadable';
+  if (resumesAt !== null)
+    return damage(isUnreadable ? 'unreadable' : 'gap', cause, missingWords(reached, resumesAt));
+  const lacking = newest > reached ? missingWords(reached, newest + 1n) : undefined;
+  if (isUnreadable) return damage('unreadable', cause, lacking);
+  if (flaw !== null) {
+    const unknown = `any transactions after ${zxidText(reached)} are missing`;
+    return damage(flaw.kind === 'cut' ? 'short' : 'gap', flaw.words, lacking ?? unknown);
+  }
+  if (lacking !== undefined) return damage('short', cause, lacking);
+  const doubt = chain.epochChanges.find(
+    ({ after, digests }) => digests === 'differ' || (after === 0n && start === undefined),
+  );
+  if (doubt === undefined) return null;
+  return damage(
+    'unproved',
+    doubt.digests === 'differ'
+      ? `the digests before and after a change of the leader differ, so transactions between ${zxidText(doubt.after)} and ${zxidText(doubt.first)} can be missing`
+      : `there is no snapshot, so transactions before ${zxidText(doubt.first)} can be missing`,
+  );
+}
+
+function snapshotWords({ name }: DiskFile, scan: FileScan | undefined): string {
+  if (scan?.kind === 'unreadable') return `${name} can't be read: ${scan.reason}`;
+  return `${name} ${scan?.kind === 'corrupt' ? 'has a wrong checksum' : 'is incomplete'}`;
+}
+
+/** A member that has got the leader's snapshot has no log until the next write. Its folder for logs exists, though. */
+function whyNoLogs({ listing, start, snapshotReach }: Evidence): string | null {
+  const { files, absentLogs, origin } = listing;
+  const [absent] = absentLogs;
+  if (files.length > 0 && absent !== undefined) return `its logs are missing: ${absent} does not exist`;
+  if (start === undefined || start.zxid === 0n || files.some(({ kind }) => kind === 'log')) return null;
+  const hasApplied =
+    snapshotReach > start.zxid || files.filter(({ zxid }) => counterOf(zxid) > 0n).length > 1;
+  return origin === 'folder' || hasApplied ? 'it has no transaction log' : null;
+}
+
+function diskOf(
+  host: string,
+  { listing, start, chain }: Evidence,
+  bytes: number,
+  damage: Damage | null,
+): Disk {
+  // A new server writes the snapshot of an empty tree, snapshot.0.
+  if (chain.reached === 0n)
+    return damage === null
+      ? { kind: 'empty', host }
+      : {
+          kind: 'unusable',
+          host,
+          reason: damage.reason,
+          ...(damage.newest !== null && { newest: damage.newest }),
+        };
+  const zxid = zxidText(chain.reached);
+  const last: LastTransaction =
+    chain.last === null
+      ? { zxid, foundIn: 'snapshot', at: start?.changedAt ?? 0 }
+      : { zxid, foundIn: 'log', at: chain.last.at };
+  const about = { host, epoch: Math.max(listing.currentEpoch, Number(chain.reached >> 32n)), last, bytes };
+  return damage === null ? { kind: 'data', ...about } : { kind: 'damaged', ...about, damage };
+}
+
+/** The snapshot of an empty tree has about 300 to 800 bytes, with the server list in `/zookeeper/config`. */
+const maxEmptyTreeBytes = 1024;
+
+function isEmptyTree({ zxid, size }: DiskFile): boolean {
+  return zxid === 0n || (counterOf(zxid) === 0n && size <= maxEmptyTreeBytes);
+}
+
+function historyOf({ listing: { files, logStarts }, logs, start }: Evidence): DiskHistory {
+  const runs = logs.flatMap(({ scan }) => (scan.kind === 'log' ? scan.runs : []));
+  const oldestLog = newestFirst(files, 'log').at(-1)?.zxid ?? 0n;
+  const before = files.filter(({ zxid }) => zxid < oldestLog);
+  const beganEmpty = counterOf(oldestLog) === 1n && before.length > 0 && before.every(isEmptyTree);
+  return {
+    transactions: [...logStarts, ...runs.flatMap(({ first, last }) => [first, last])],
+    oldest:
+      files.filter((file) => !isEmptyTree(file)).toSorted((a, b) => Number(a.zxid - b.zxid))[0]?.zxid ?? null,
+    firstOfAll: beganEmpty ? oldestLog : null,
+    hasSnapshot: start !== undefined,
+  };
 }

@@ -1,90 +1,263 @@
-// The script on a host and the reader of a local folder must find the same in the same files.
+// Java on a host, the bytes of a host, and a local folder must give the same result for the same files.
+// test/zookeeper-servers/damaged-disks.test.ts compares that result with ZooKeeper itself.
 
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { compress } from 'snappyjs';
 import { expect, onTestFinished, test } from 'vitest';
 import { completeSnapshot, logFile, logRecord } from '../../../../test/support/zookeeper/data-files.js';
-import { localTransport } from '../../../remote/local.js';
-import { quote } from '../../../remote/quote.js';
-import { type ShellPart, shellScript } from '../../../remote/shell-file.js';
-import { outputLibrary } from '../../hosts/shell-report.js';
-import { readFolder } from '../../zookeeper/recovery/local-folder.js';
+import { stoppedDisk } from '../../../../test/support/zookeeper/folder-host.js';
+import { type DiskFiles, UnreadableFileError } from './disk-files.js';
+import { folderDisk } from './folder-disk.js';
+import { newestTransaction } from './log-ends.js';
 import { readDisk } from './read-disk.js';
 
+const snapshot = completeSnapshot;
 const first = 0x1_0000_0001n;
-const two = logFile(logRecord(first), logRecord(first + 1n));
-const lastIs = (zxid: string, foundIn = 'log') => ({ kind: 'data', last: { zxid, foundIn } });
+const log = (...zxids: readonly (number | bigint)[]): Buffer =>
+  logFile(...zxids.map((zxid) => logRecord(BigInt(zxid))));
+const two = log(first, first + 1n);
+const recordBytes = logRecord(1n).length;
+/** With `value` in place of these bytes. */
+const filled = (bytes: Buffer, value: number, from: number, to = from + 1): Buffer =>
+  Buffer.from(bytes).fill(value, from, to);
+const block = compress(snapshot);
+const snappy = Buffer.concat([
+  Buffer.from('\u0082SNAPPY\0\0\0\0\u0001\0\0\0\u0001\0\0\0', 'latin1'),
+  Buffer.from([block.length]),
+  block,
+]);
+const nested = logFile(
+  logRecord(first),
+  logRecord(first + 1n, Buffer.concat([logRecord(first + 7n), Buffer.alloc(1_500_000)])),
+);
 
-const cases: readonly (readonly [string, Record<string, Buffer | string>, object, readonly string[]])[] = [
-  ['no files', {}, { kind: 'empty' }, []],
-  ['a new server', { 'snapshot.0': completeSnapshot, currentEpoch: '4' }, { kind: 'empty' }, ['snapshot.0']],
+const whole = (zxid: string, foundIn = 'log') => ({ disk: { kind: 'data', last: { zxid, foundIn } } });
+const damaged = (zxid: string, kind: string, reason: RegExp, newest: string | null = null) => ({
+  disk: {
+    kind: 'damaged',
+    last: { zxid },
+    damage: { kind, reason: expect.stringMatching(reason) as string, newest },
+  },
+});
+
+type Files = Record<string, Buffer | string>;
+
+const cases: readonly (readonly [string, Files, object, needed: string])[] = [
+  ['no files', {}, { disk: { kind: 'empty' } }, ''],
+  ['a new server', { 'snapshot.0': snapshot, currentEpoch: '4' }, { disk: { kind: 'empty' } }, 'snapshot.0'],
   [
     'the epoch and the time',
-    { 'snapshot.0': completeSnapshot, 'log.100000001': two, currentEpoch: '3', acceptedEpoch: '9' },
-    { epoch: 3, last: { zxid: '0x100000002', at: 2000 } },
-    ['snapshot.0', 'log.100000001'],
+    { 'snapshot.0': snapshot, 'log.100000001': two, currentEpoch: '3', acceptedEpoch: '9' },
+    {
+      disk: { kind: 'data', epoch: 3, last: { zxid: '0x100000002', at: 2000 } },
+      highestEpoch: 9,
+      brokenFiles: [],
+    },
+    'snapshot.0 log.100000001',
   ],
   [
     'half a record at the end',
     { 'log.100000001': logFile(logRecord(first), logRecord(first + 1n).subarray(0, 46)) },
-    lastIs('0x100000001'),
-    ['log.100000001'],
+    whole('0x100000001'),
+    'log.100000001',
   ],
   [
     'a large record that is mostly zeros and contains a log',
-    {
-      'log.100000001': logFile(
-        logRecord(first),
-        logRecord(first + 1n, Buffer.concat([logRecord(first + 7n), Buffer.alloc(900_000)])),
-      ),
-    },
-    lastIs('0x100000002'),
-    ['log.100000001'],
+    { 'log.100000001': nested },
+    { ...whole('0x100000002'), longestBytes: 1_500_032 + recordBytes },
+    'log.100000001',
   ],
   [
     'newer logs without a record',
     { 'log.100000001': two, 'log.200000001': logFile(), 'log.300000001': '' },
-    lastIs('0x100000002'),
-    ['log.100000001'],
+    { ...whole('0x100000002'), brokenFiles: [] },
+    'log.100000001',
   ],
   [
     'a snapshot from the leader after the last log',
-    { 'snapshot.200000010': completeSnapshot, 'log.100000001': two },
-    lastIs('0x200000010', 'snapshot'),
-    ['snapshot.200000010', 'log.100000001'],
+    { 'snapshot.200000010': snapshot, 'log.100000001': two },
+    whole('0x200000010', 'snapshot'),
+    'snapshot.200000010',
   ],
   [
     'half a snapshot, and names that sort wrongly as text',
     {
-      'snapshot.9': completeSnapshot,
-      'snapshot.a': completeSnapshot,
-      'snapshot.10': completeSnapshot,
-      'snapshot.12': 'ZKSN half',
-      'log.1': logFile(logRecord(1n)),
-      'log.9': logFile(logRecord(9n)),
-      'log.11': logFile(logRecord(0x11n)),
+      'snapshot.9': snapshot,
+      'snapshot.10': snapshot,
+      'snapshot.11': 'ZKSN half',
+      'log.9': log(9),
+      'log.11': log(0x11),
     },
-    lastIs('0x11'),
-    ['snapshot.10', 'snapshot.a', 'log.9', 'log.11'],
+    { ...whole('0x11'), brokenFiles: [] },
+    'snapshot.10 log.11',
+  ],
+  [
+    'a new epoch',
+    { 'snapshot.2': snapshot, 'log.1': log(1, 2, 3), 'log.4': log(4, first) },
+    whole('0x100000001'),
+    'snapshot.2 log.1 log.4',
+  ],
+  [
+    'a gap below the snapshot',
+    { 'snapshot.8': snapshot, 'log.1': log(1, 2, 9) },
+    whole('0x9'),
+    'snapshot.8 log.1',
+  ],
+  [
+    'repeated transactions',
+    { 'snapshot.0': snapshot, 'log.1': log(1, 2, 1, 2, 3) },
+    whole('0x3'),
+    'snapshot.0 log.1',
+  ],
+  ['gz', { 'snapshot.2.gz': gzipSync(snapshot), 'log.3': log(3) }, whole('0x3'), 'snapshot.2.gz log.3'],
+  ['Snappy', { 'snapshot.2.snappy': snappy, 'log.3': log(3) }, whole('0x3'), 'snapshot.2.snappy log.3'],
+  [
+    'three invalid snapshots after a valid one',
+    {
+      'snapshot.1': snapshot,
+      'snapshot.2': filled(snapshot, 0, 6),
+      'snapshot.3.gz': gzipSync(snapshot).subarray(0, 20),
+      'snapshot.4.snappy': snappy.subarray(0, 30),
+      'log.1': log(1, 2, 3, 4),
+    },
+    { ...whole('0x4'), brokenFiles: ['snapshot.2 has a wrong checksum'] },
+    'snapshot.1 log.1',
+  ],
+  [
+    'damage before the snapshot, which a start reads too',
+    { 'snapshot.8': snapshot, 'log.7': filled(log(7, 8), 9, 30), 'log.9': log(9) },
+    { ...whole('0x9'), brokenFiles: ['log.7 is broken at byte 16'] },
+    'snapshot.8 log.9',
+  ],
+  [
+    'damage in a log that no start reads',
+    { 'snapshot.8': snapshot, 'log.1': 'no log', 'log.8': log(8, 9) },
+    { ...whole('0x9'), brokenFiles: [] },
+    'snapshot.8 log.8',
+  ],
+  [
+    'zeros in the middle',
+    { 'snapshot.0': snapshot, 'log.1': filled(log(1, 2, 3), 0, 16 + recordBytes, 16 + 2 * recordBytes) },
+    damaged('0x1', 'gap', /log\.1 is broken at byte 65, and the transactions 0x2 to 0x2 are/, '0x3'),
+    'snapshot.0 log.1',
+  ],
+  [
+    'a changed last record',
+    { 'snapshot.0': snapshot, 'log.1': filled(log(1, 2), 9, 80) },
+    damaged('0x1', 'gap', /broken at byte 65/),
+    'snapshot.0 log.1',
+  ],
+  [
+    'a log that is cut off',
+    { 'snapshot.0': snapshot, 'log.1': log(1, 2).subarray(0, 100) },
+    damaged('0x1', 'short', /cut off/),
+    'snapshot.0 log.1',
+  ],
+  [
+    'a deleted log',
+    { 'snapshot.2': snapshot, 'log.7': log(7) },
+    damaged('0x2', 'gap', /0x3 to 0x6 are missing/, '0x7'),
+    'snapshot.2',
+  ],
+  [
+    'an epoch without its first log',
+    { 'snapshot.2': snapshot, 'log.100000005': log(first + 4n) },
+    damaged('0x2', 'gap', /between 0x2 and 0x100000005/, '0x100000005'),
+    'snapshot.2',
+  ],
+  [
+    'an invalid snapshot after the last log',
+    { 'snapshot.0': snapshot, 'log.1': log(1), 'snapshot.9': 'ZKSN half' },
+    damaged('0x1', 'short', /snapshot\.9 is incomplete/, '0x9'),
+    'snapshot.0 log.1',
+  ],
+  [
+    'snapshots alone',
+    { 'snapshot.2': snapshot, 'snapshot.5': snapshot },
+    damaged('0x5', 'no-logs', /no transaction log/),
+    'snapshot.5',
+  ],
+  [
+    'logs alone from a later epoch',
+    { 'log.200000001': log(0x2_0000_0001n) },
+    damaged('0x200000001', 'unproved', /no snapshot/),
+    'log.200000001',
   ],
   [
     'logs without their beginning',
-    { 'log.100000002': logFile(logRecord(first + 1n)) },
-    { kind: 'unusable' },
-    ['log.100000002'],
+    { 'log.100000002': log(first + 1n) },
+    { disk: { kind: 'unusable', newest: '0x100000002' } },
+    '',
+  ],
+  [
+    'an empty snapshot beside purged logs',
+    { 'snapshot.0': snapshot, 'log.100000002': log(first + 1n) },
+    { disk: { kind: 'unusable' } },
+    'snapshot.0',
   ],
 ];
 
-test.each(cases)('%s', async (_, files, disk, needed) => {
+function folderWith(files: Files): string {
   const data = mkdtempSync(join(tmpdir(), "succession disk's "));
   onTestFinished(() => rmSync(data, { recursive: true }));
   mkdirSync(join(data, 'version-2'));
   for (const [name, content] of Object.entries(files)) writeFileSync(join(data, 'version-2', name), content);
-  const script = (...parts: readonly ShellPart[]): string =>
-    shellScript(outputLibrary, `data=${quote(data)}; log=$data`, ...parts);
-  const hosts = { transport: localTransport(), signal: new AbortController().signal };
-  const expected = { kind: 'read', disk, needed: needed.map((name) => ({ name })) };
-  expect(await readDisk(hosts, { address: 'zk1', dial: 'zk1', script })).toMatchObject(expected);
-  expect(await readFolder(data)).toMatchObject(expected);
+  return data;
+}
+
+test.each(cases)('%s', async (_, files, expected, needed) => {
+  const data = folderWith(files);
+  const onHost = await stoppedDisk(data, data);
+  const local = await folderDisk(data, new AbortController().signal);
+  if (local.kind === 'unknown') throw new Error(local.reason);
+  const readings = await Promise.all([
+    readDisk(onHost, { transfer: 'never' }),
+    readDisk({ ...onHost, scanInPlace: null }, { transfer: 'as-needed' }),
+    readDisk(local, { transfer: 'as-needed' }),
+  ]);
+  const parts = needed.split(' ').flatMap((name) => (name === '' ? [] : [{ file: { name } }]));
+  for (const reading of readings) expect(reading).toMatchObject({ kind: 'read', ...expected, needed: parts });
+});
+
+test('a link to a log is followed, and one without a target is a question about a mount', async () => {
+  const [data, other] = [folderWith({ 'snapshot.0': snapshot }), folderWith({ 'log.100000001': two })];
+  const read = async () => readDisk(await stoppedDisk(data, data), { transfer: 'never' });
+  symlinkSync(join(other, 'version-2/log.100000001'), join(data, 'version-2/log.100000001'));
+  expect(await read()).toMatchObject(whole('0x100000002'));
+  rmSync(join(other, 'version-2/log.100000001'));
+  expect(await read()).toMatchObject({ disk: { kind: 'unusable' }, damage: { kind: 'no-logs' } });
+});
+
+test('a file that can’t be read is no older state', async () => {
+  const data = folderWith({ 'snapshot.0': snapshot, 'log.1': log(1), 'log.2': log(2) });
+  const disk = await stoppedDisk(data, data);
+  rmSync(join(data, 'version-2/log.2'));
+  expect(await readDisk(disk, { transfer: 'as-needed' })).toMatchObject(
+    damaged('0x1', 'unreadable', /log\.2 can't be read/),
+  );
+  expect(await readDisk(disk, { transfer: 'never' })).toMatchObject({ kind: 'unknown' });
+});
+
+test('the records before a bad sector are usable', async () => {
+  const data = folderWith({ 'snapshot.0': snapshot, 'log.1': log(1, 2, 3) });
+  const disk = await stoppedDisk(data, data);
+  const open: DiskFiles['open'] = async function* (file, range) {
+    yield* disk.open(file, file.kind === 'log' ? { from: 0, to: 16 + 2 * recordBytes + 20 } : range);
+    if (file.kind === 'log') throw new UnreadableFileError('Input/output error');
+  };
+  expect(await readDisk({ ...disk, open, scanInPlace: null }, { transfer: 'as-needed' })).toMatchObject(
+    damaged('0x2', 'unreadable', /log\.1 can't be read: Input/),
+  );
+});
+
+test.each([
+  [{ 'snapshot.0': snapshot }, null],
+  [{ 'log.100000001': nested, 'log.200000001': logFile(), 'log.300000001': '' }, '0x100000002'],
+  [{ 'snapshot.200000010': snapshot, 'log.100000001': two }, '0x200000010'],
+])('the end of the files shows the newest transaction: %#', async (files, zxid) => {
+  const data = folderWith(files);
+  expect((await newestTransaction(await stoppedDisk(data, data)))?.zxid ?? null).toBe(zxid);
 });

@@ -1,84 +1,115 @@
-// Reads the last transaction of a server from its disk. A server without a quorum tells no zxid, and neither does a
-// stopped one.
+// Reads a set of snapshots and logs to its end. Read-only. disk-content.ts says what they hold.
 
-import * as z from 'zod';
-import type { Address } from '../../../model/ensemble.js';
-import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
-import { type HostReach, printed, readHost } from '../../hosts/run-script.js';
-import { type DiskContent, diskContent, diskFile, findLastLogged, tailSizes } from './disk-content.js';
+import { bytesWords } from '../../../model/wording.js';
+import { type DiskContent, diskContent, filesToScan, partBytes } from './disk-content.js';
+import {
+  type DiskFile,
+  type DiskFiles,
+  DiskUnknownError,
+  type FileScan,
+  sizeOf,
+  UnreadableFileError,
+} from './disk-files.js';
+import { findHoles, unprovedChanges } from './epoch-changes.js';
+import { FormatError } from './formats/byte-window.js';
+import { scanLog } from './formats/log-format.js';
+import { scanSnapshot } from './formats/snapshot-format.js';
 
-const usedBytesFile = shellFile(new URL('./shell/used-bytes.sh', import.meta.url));
-const readDiskFile = shellFile(new URL('./shell/read-disk.sh', import.meta.url), [
-  'subfolder',
-  'log_number',
-  'tail_bytes',
-]);
-
-/** used-bytes.sh: finds the end of the transactions in a log. */
-export const usedBytesLibrary: ShellPart = usedBytesFile({});
-
-/** `SIZE BLOCKS BLOCK_SIZE MTIME NAME`. The zeros at the end of a log usually take no blocks. */
-const fileSchema = z
-  .string()
-  .regex(/^\d{1,15} \d{1,15} \d{1,6} \d{1,12} \S+$/)
-  .transform((line) => {
-    const [size, blocks, blockSize, seconds, name = ''] = line.split(' ');
-    const allocated = name.startsWith('log.') ? Number(blocks) * Number(blockSize) : Infinity;
-    return diskFile(name, Math.min(Number(size), allocated), Number(seconds) * 1000);
-  });
-
-const listingSchema = z.object({
-  currentEpoch: printed.text.optional(),
-  acceptedEpoch: printed.text.optional(),
-  file: printed.texts.pipe(z.array(fileSchema)),
-  /** The names of the two newest complete snapshots. */
-  complete: printed.texts,
-  /** Where the content of the requested log ends, and the bytes before that in base64. They can contain secrets. */
-  logEnd: printed.count.default(0),
-  tail: printed.text.default(''),
-  /** `dataDir` and `dataLogDir` on the host. */
-  dataFolder: printed.text,
-  logFolder: printed.text,
-});
-
-/** A server whose disk can be read. `script` makes a script for its host that sets `data` and `log` before `parts`. */
-export interface DiskOwner {
-  readonly address: Address;
-  readonly dial: string;
-  readonly script: (...parts: readonly ShellPart[]) => string;
+export interface DiskUnknown {
+  readonly kind: 'unknown';
+  readonly reason: string;
 }
 
-export type DiskReading =
-  | (DiskContent & { readonly kind: 'read'; readonly dataFolder: string; readonly logFolder: string })
-  | { readonly kind: 'unknown'; readonly reason: string };
+export type DiskReading = (DiskContent & { readonly kind: 'read' }) | DiskUnknown;
 
-/** A busy disk can need seconds for the 64 MB of a log. */
-const timeoutMs = 30_000;
+export interface ReadingOptions {
+  /**
+   * When the content of the files may travel to this machine. `without-java`: if no Java can read them on the host.
+   * `as-needed`: also to compare the znodes before and after a change of the epoch.
+   */
+  readonly transfer: 'never' | 'without-java' | 'as-needed';
+  /** Gets a sentence every few seconds during a long reading. */
+  readonly say?: ((text: string) => void) | undefined;
+}
 
-/** Read-only; never throws. `subfolder`: the folder of a backup below `dataDir`, or `.` for the server's own data. */
-export async function readDisk(hosts: HostReach, owner: DiskOwner, subfolder = '.'): Promise<DiskReading> {
-  const read = (place: number, bytes: number) => {
-    const part = readDiskFile({ subfolder, log_number: place, tail_bytes: bytes });
-    return readHost(hosts, owner.dial, owner.script(usedBytesLibrary, part), listingSchema, { timeoutMs });
-  };
-  const first = await read(1, tailSizes[0]);
-  if (first.kind === 'unknown') return { kind: 'unknown', reason: first.reason };
-  const files = first.file.filter((file) => file !== null);
-  const failures: string[] = [];
-  const logged = await findLastLogged(files, async (log, place, size) => {
-    const answer = place === 1 && size === tailSizes[0] ? first : await read(place, size);
-    const bytes = Buffer.from(answer.kind === 'known' ? answer.tail : '', 'base64');
-    if (answer.kind === 'known' && bytes.length === Math.min(answer.logEnd, size))
-      return { bytes, isWhole: answer.logEnd <= size };
-    failures.push(answer.kind === 'unknown' ? answer.reason : `can't read the end of ${log.name}`);
-    return { bytes: Buffer.alloc(0), isWhole: false };
+/** Never throws because of a host or a file. */
+export async function readDisk(disk: DiskFiles, options: ReadingOptions): Promise<DiskReading> {
+  try {
+    return { kind: 'read', ...(await contentOf(disk, options)) };
+  } catch (error) {
+    return unknownBecause(error);
+  }
+}
+
+/** Throws the error again unless a host or a file has caused it. */
+export function unknownBecause(error: unknown): DiskUnknown {
+  const isExpected = [DiskUnknownError, UnreadableFileError].some((kind) => error instanceof kind);
+  if (isExpected && error instanceof Error) return { kind: 'unknown', reason: error.message };
+  throw error;
+}
+
+async function contentOf(disk: DiskFiles, { transfer, say }: ReadingOptions): Promise<DiskContent> {
+  const { name, listing } = disk;
+  const scans = new Map<string, FileScan>();
+  for (let files = filesToScan(listing, scans); files.length > 0; files = filesToScan(listing, scans)) {
+    const inPlace = await disk.scanInPlace?.(files, progress(`${name}: checked`, sizeOf(files), say));
+    const open = counting(disk, progress(`${name}: read`, sizeOf(files), say));
+    for (const [index, file] of files.entries()) {
+      const scan = inPlace?.[index];
+      if (scan?.kind === 'unreadable' && transfer === 'never') throw new DiskUnknownError(scan.reason);
+      scans.set(
+        file.name,
+        scan === undefined || scan.kind === 'unreadable' ? await scanHere(open, file) : scan,
+      );
+    }
+  }
+  const content = diskContent(name, listing, scans);
+  if (transfer !== 'as-needed' || unprovedChanges(content).length === 0) return content;
+  const logs = content.needed.filter(({ file }) => file.kind === 'log');
+  const comparing = progress(`${name}: compared the znodes in`, partBytes([...content.needed, ...logs]), say);
+  const holes = await findHoles(counting(disk, comparing), content).catch((error: unknown) => {
+    // The checksum is right, so a later ZooKeeper has written a tree in a format that is not known here.
+    if (error instanceof FormatError) return [];
+    throw error;
   });
-  if (failures[0] !== undefined) return { kind: 'unknown', reason: failures[0] };
-  const { currentEpoch, acceptedEpoch, complete: completeSnapshots, dataFolder, logFolder } = first;
-  const content = diskContent(
-    owner.address,
-    { files, completeSnapshots, currentEpoch, acceptedEpoch },
-    logged,
-  );
-  return { kind: 'read', ...content, dataFolder, logFolder };
+  return holes.length === 0 ? content : diskContent(name, listing, scans, holes);
+}
+
+async function scanHere(open: DiskFiles['open'], file: DiskFile): Promise<FileScan> {
+  const failures: string[] = [];
+  async function* readable(): AsyncGenerator<Buffer> {
+    try {
+      yield* open(file, 'all');
+    } catch (error) {
+      if (!(error instanceof UnreadableFileError)) throw error;
+      failures.push(error.message);
+    }
+  }
+  const scan = await (file.kind === 'log' ? scanLog(readable()) : scanSnapshot(file.name, readable()));
+  const [reason] = failures;
+  return reason === undefined
+    ? scan
+    : { kind: 'unreadable', reason, ...(scan.kind === 'log' && { before: scan }) };
+}
+
+function counting({ open }: DiskFiles, onBytes: (bytes: number) => void): DiskFiles['open'] {
+  return async function* (file, range) {
+    for await (const chunk of open(file, range)) {
+      onBytes(chunk.length);
+      yield chunk;
+    }
+  };
+}
+
+const progressEveryMs = 2000;
+
+/** Sums up the bytes that it gets, and says `zk1: checked 120 MB of 800 MB`. */
+function progress(work: string, total: number, say: ReadingOptions['say']): (bytes: number) => void {
+  let [done, saidAtMs] = [0, performance.now()];
+  return (bytes) => {
+    done += bytes;
+    if (performance.now() - saidAtMs < progressEveryMs) return;
+    saidAtMs = performance.now();
+    say?.(`${work} ${bytesWords(Math.min(done, total))} of ${bytesWords(total)} of snapshots and logs`);
+  };
 }

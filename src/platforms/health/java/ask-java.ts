@@ -1,7 +1,8 @@
-// Sends requests to CheckFiles.java on the host of a member.
+// Sends requests to CheckFiles.java or ScanData.java on the host of a member.
 
 import * as z from 'zod';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
+import type { CommandOptions } from '../../../remote/transport.js';
 import { type HostReach, printed, readHost } from '../../hosts/run-script.js';
 import { asServerLibrary, type CheckedMember } from '../read-server.js';
 import { checkFilesClass } from './check-files-class.js';
@@ -30,19 +31,30 @@ type JavaAnswer =
   | { readonly kind: 'known'; readonly results: readonly FileResult[] }
   | { readonly kind: 'unknown'; readonly reason: string };
 
-/** One result for each request, which is a list of fields. Read-only. */
-export async function askJava(
+/** One result of CheckFiles.java for each request, which is a list of fields. Read-only. */
+export function askJava(
   hosts: HostReach,
   { shell }: CheckedMember,
   requests: readonly (readonly string[])[],
   timeoutMs: number,
 ): Promise<JavaAnswer> {
+  return runJava(hosts, shell, ['CheckFiles', checkFilesClass], requests, { timeoutMs });
+}
+
+/** `program`: the name of a class, and the class in base64. */
+export async function runJava(
+  hosts: HostReach,
+  shell: CheckedMember['shell'],
+  program: readonly [string, string],
+  requests: readonly (readonly string[])[],
+  options: Pick<CommandOptions, 'timeoutMs' | 'onLine'>,
+): Promise<JavaAnswer> {
   const script = shell.script(asServerLibrary, checkFilesFile({ run_java: shellScript(runJavaFile({})) }));
   // Passwords travel on the standard input.
-  const stdin = [checkFilesClass, ...requests.flat()]
+  const stdin = [...program, ...requests.flat()]
     .map((field) => `${field.replaceAll(/[\r\n]/g, ' ')}\n`)
     .join('');
-  const answer = await readHost(hosts, shell.dial, script, resultsSchema, { stdin, timeoutMs });
+  const answer = await readHost(hosts, shell.dial, script, resultsSchema, { ...options, stdin });
   if (answer.kind !== 'known') return { kind: 'unknown', reason: answer.reason };
   return answer.result.length === requests.length
     ? { kind: 'known', results: answer.result }

@@ -12,7 +12,6 @@ if [ -n "$pid" ]; then
   as_server "$run_java" "$java"
 else
   # No process tells the server's Java and account. The second Java is that of DC/OS.
-  [ -z "${container_name-}" ] || fail 'its container is stopped'
   java=$(command -v java || command -v /opt/mesosphere/bin/java) || fail 'no java is in the PATH'
   sh -c "$run_java" sh "$java"
 fi

@@ -22,7 +22,7 @@ say_epoch() {
 }
 
 say_data_files() {
-  find "$data/version-2/" "$log/version-2/" -maxdepth 1 -type f -exec stat -c '%s %n' {} + 2>/dev/null | awk '
+  find -L "$data/version-2/" "$log/version-2/" -maxdepth 1 -type f -exec stat -L -c '%s %n' {} + 2>/dev/null | awk '
     { name = $NF; sub(/.*\//, "", name) }
     seen[name]++ { next }
     name ~ /^log\./ { logs++ }

@@ -3,22 +3,35 @@ import { filesToKeep, lackOfSpace, roomFor } from './backup-files.js';
 
 test.each([
   [
-    'the newest two snapshots and the logs since the older one',
+    'the verified snapshot, and the logs since it',
     'snapshot.0 snapshot.9 snapshot.10 log.1 log.8 log.a log.11',
-    'snapshot.9 snapshot.10 log.8 log.a log.11',
+    'snapshot.9',
+    'snapshot.9 log.8 log.a log.11',
   ],
-  ['the log that begins with the zxid of the snapshot', 'snapshot.5 log.1 log.5', 'snapshot.5 log.5'],
+  [
+    'the log that begins with the zxid of the snapshot',
+    'snapshot.5 log.1 log.5',
+    'snapshot.5',
+    'snapshot.5 log.5',
+  ],
   [
     'compressed snapshots, and no other file',
     'snapshot.5.gz log.1 currentEpoch log.x',
+    'snapshot.5.gz',
     'snapshot.5.gz log.1',
   ],
-  ['all logs without a snapshot', 'log.1 log.5', 'log.1 log.5'],
-  ['nothing of an empty server', 'acceptedEpoch', ''],
-])('a backup has %s', (_, files, kept) => {
+  [
+    'all files if no snapshot was verified',
+    'snapshot.0 snapshot.5 snapshot.9 log.1 log.5',
+    null,
+    'snapshot.9 snapshot.5 snapshot.0 log.1 log.5',
+  ],
+  ['all logs without a snapshot', 'log.1 log.5', null, 'log.1 log.5'],
+  ['nothing of an empty server', 'acceptedEpoch', null, ''],
+])('a backup has %s', (_, files, verified, kept) => {
   const named = files.split(' ').map((name) => ({ name, bytes: 1, disk: '1' }));
   expect(
-    filesToKeep(named)
+    filesToKeep(named, verified)
       .map(({ name }) => name)
       .join(' '),
   ).toBe(kept);

@@ -1,5 +1,7 @@
 // Which files of `version-2` restore a server.
 
+import { logsAfter, newestFirst, parseFileName } from '../../health/disk/disk-files.js';
+
 /** A snapshot, a transaction log or the folder of a backup, with its size. `disk` identifies its file system. */
 export interface DataFile {
   readonly name: string;
@@ -26,24 +28,15 @@ export function freeSpace(line: string): FreeSpace {
   return { disk, bytes: Number(kib) * 1024, folder: folder.join(' ') };
 }
 
-interface NumberedFile {
-  readonly file: DataFile;
-  readonly kind: 'snapshot' | 'log';
-  readonly zxid: bigint;
-}
-
-/**
- * The two newest snapshots, and the logs that ZooKeeper reads after the older of them. The newest can be incomplete: up to 3.5, a
- * server writes it in place. A snapshot is made while clients write, so it needs the log that contains its zxid, and all later
- * ones (`FileTxnLog.getLogFiles`).
- */
-export function filesToKeep(files: readonly DataFile[]): readonly DataFile[] {
-  const sorted = files.flatMap(numbered).sort((a, b) => (a.zxid < b.zxid ? -1 : 1));
-  const snapshots = sorted.filter(({ kind }) => kind === 'snapshot').slice(-2);
-  const logs = sorted.filter(({ kind }) => kind === 'log');
-  const from = snapshots[0]?.zxid ?? 0n;
-  const first = logs.findLastIndex(({ zxid }) => zxid <= from);
-  return [...snapshots, ...logs.slice(Math.max(first, 0))].map(({ file }) => file);
+/** The snapshot that was verified, and the logs that a server reads after it. Without such a snapshot, all files. */
+export function filesToKeep(files: readonly DataFile[], verified: string | null): readonly DataFile[] {
+  const named = files.flatMap((file) => {
+    const parsed = parseFileName(file.name);
+    return parsed === null ? [] : [{ ...parsed, file }];
+  });
+  const start = named.find(({ name }) => name === verified);
+  const snapshots = start === undefined ? newestFirst(named, 'snapshot') : [start];
+  return [...snapshots, ...logsAfter(named, start?.zxid ?? 0n)].map(({ file }) => file);
 }
 
 /** Why there is no space for copies of the files; null: there is. ZooKeeper stops on a full disk, so half of the space stays free. */
@@ -93,11 +86,4 @@ function bytesOn(disk: string, files: readonly DataFile[]): number {
 /** Bytes as whole MB, rounded up. */
 export function megabytes(bytes: number): string {
   return `${Math.ceil(bytes / 1024 / 1024)} MB`;
-}
-
-/** `log.100000001`, `snapshot.0`, and from 3.6 on also `snapshot.100000001.gz`. */
-function numbered(file: DataFile): readonly NumberedFile[] {
-  const [, kind, zxid] = /^(snapshot|log)\.([0-9a-f]{1,16})(?:\.\w+)?$/.exec(file.name) ?? [];
-  if (kind === undefined) return [];
-  return [{ file, kind: kind === 'log' ? 'log' : 'snapshot', zxid: BigInt(`0x${zxid}`) }];
 }

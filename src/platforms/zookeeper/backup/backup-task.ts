@@ -6,23 +6,24 @@ import { invariant } from '../../../model/invariant.js';
 import { countWords, formatList } from '../../../model/wording.js';
 import { backupMs } from '../../../planner/durations.js';
 import type { Plan } from '../../../planner/plan.js';
-import { shellFile } from '../../../remote/shell-file.js';
+import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
 import type { Transport } from '../../../remote/transport.js';
+import { type DiskOwner, hostDisk } from '../../health/disk/host-disk.js';
+import { type DiskReading, readDisk } from '../../health/disk/read-disk.js';
 import { type HostReach, printed, readHost } from '../../hosts/run-script.js';
 import type { Cluster } from '../cluster-file.js';
 import { hostScript } from '../host/host-script.js';
 import { type HostView, hostView } from '../host/host-view.js';
 import { dataFile, filesToKeep, freeSpace, megabytes, roomFor } from './backup-files.js';
 
-const listDataFiles = shellFile(new URL('./shell/list-data-files.sh', import.meta.url), ['backups']);
-const copyDataFiles = shellFile(new URL('./shell/copy-data-files.sh', import.meta.url), [
-  'backups',
-  'obsolete',
-  'run',
-]);
+const backupsFile = shellFile(new URL('./shell/backups.sh', import.meta.url), ['backups']);
+const listDataFiles = shellFile(new URL('./shell/list-data-files.sh', import.meta.url));
+const copyDataFiles = shellFile(new URL('./shell/copy-data-files.sh', import.meta.url), ['obsolete', 'run']);
 
 /** A folder in `dataDir` and in `dataLogDir`. Servers ignore it, and a wipe by a run leaves it. */
 export const backupsFolder = 'succession-backup';
+/** backups.sh: knows which backups a run may delete. */
+export const backupsLibrary: ShellPart = backupsFile({ backups: backupsFolder });
 /** For a busy disk, and for each byte to copy: 10 MB/s. */
 const timeoutMs = 60_000;
 const copyMsPerByte = 1 / 10_000;
@@ -46,12 +47,21 @@ export function backupTasks(
     estimateMs: backupMs({ from, size }),
     check: () => Promise.resolve(attempts === null ? { kind: 'to-do', evidence: [] } : judge(attempts)),
     perform: async (context) => {
-      const { signal } = context;
+      const hosts = { transport, signal: context.signal };
+      const say = (text: string): void => context.progress({ kind: 'note', text });
+      const read = await Promise.all(
+        members.map(async (address) => {
+          const host = viewOf(cluster, address);
+          const disk = await hostDisk(hosts, diskOwnerOf(host));
+          const options = { transfer: 'without-java', say } as const;
+          return { host, reading: disk.kind === 'unknown' ? disk : await readDisk(disk, options) };
+        }),
+      );
       // One at a time: a copy can delay the writes of a member.
       const made: Attempt[] = [];
-      for (const address of members) {
-        context.progress({ kind: 'note', text: `copying the snapshots and logs of ${address}` });
-        made.push(await keepFiles({ transport, signal }, viewOf(cluster, address), context));
+      for (const { host, reading } of read) {
+        say(`copying the snapshots and logs of ${host.address}`);
+        made.push(await keepFiles(hosts, host, reading, context));
       }
       attempts = made;
       return { kind: 'done', evidence: made.map(({ evidence }) => evidence) };
@@ -85,19 +95,36 @@ export function viewOf(cluster: Cluster, address: Address): HostView {
   return host;
 }
 
+/** The server on this host, for {@link hostDisk}. */
+export function diskOwnerOf(view: HostView): DiskOwner {
+  const { address, dial, dataDirectory: data, dataLogDirectory: log } = view;
+  return { address, dial, paths: { data, log }, script: (...parts) => hostScript(view, 'alive', ...parts) };
+}
+
 const listSchema = z.object({ file: printed.texts, free: printed.texts, earlier: printed.texts });
 const keptSchema = z.object({ folder: printed.text, logFolder: printed.text });
 
-async function keepFiles(hosts: HostReach, host: HostView, { run }: TaskContext): Promise<Attempt> {
+async function keepFiles(
+  hosts: HostReach,
+  host: HostView,
+  reading: DiskReading,
+  { run }: TaskContext,
+): Promise<Attempt> {
   const { address, dial } = host;
   const fail = (reason: string): Attempt => ({
     kind: 'failed',
     evidence: `${address}: no backup: ${reason}`,
   });
-  const listing = hostScript(host, listDataFiles({ backups: backupsFolder }));
+  if (reading.kind === 'unknown') return fail(reading.reason);
+  const { disk, damage, needed } = reading;
+  const verified = needed.find(({ file }) => file.kind === 'snapshot')?.file.name ?? null;
+  if (disk.kind === 'unusable' && verified === null && reading.files.some(({ kind }) => kind === 'snapshot'))
+    return fail(disk.reason);
+  // The server has gone on writing, so the files are listed again.
+  const listing = hostScript(host, backupsLibrary, listDataFiles({}));
   const listed = await readHost(hosts, dial, listing, listSchema, { timeoutMs, onlyReads: true });
   if (listed.kind === 'unknown') return fail(listed.reason);
-  const files = filesToKeep(listed.file.map(dataFile));
+  const files = filesToKeep(listed.file.map(dataFile), verified);
   const bytes = files.reduce((sum, file) => sum + file.bytes, 0);
   if (files.length === 0) return fail(`no data in ${host.dataDirectory}/version-2`);
   const room = roomFor(run, files, listed.free.map(freeSpace), listed.earlier.map(dataFile));
@@ -105,8 +132,10 @@ async function keepFiles(hosts: HostReach, host: HostView, { run }: TaskContext)
   const { obsolete } = room;
   const deleted =
     obsolete.length === 0 ? '' : `; to make room, deleted the backup of ${formatList(obsolete)}`;
+  const damaged =
+    damage?.kind === 'gap' || damage?.kind === 'unreadable' ? `; it is not whole: ${damage.reason}` : '';
   const stdin = files.map(({ name }) => `${name}\n`).join('');
-  const script = hostScript(host, copyDataFiles({ backups: backupsFolder, obsolete, run }));
+  const script = hostScript(host, backupsLibrary, copyDataFiles({ obsolete, run }));
   const kept = await readHost(hosts, dial, script, keptSchema, {
     timeoutMs: timeoutMs + bytes * copyMsPerByte,
     stdin,
@@ -121,6 +150,6 @@ async function keepFiles(hosts: HostReach, host: HostView, { run }: TaskContext)
       bytes,
     },
     // ZooKeeper pads each log to 64 MB with zeros, which take no space on most file systems.
-    evidence: `${address}: at most ${megabytes(bytes)} in ${backupsFolder}${deleted}`,
+    evidence: `${address}: at most ${megabytes(bytes)} in ${backupsFolder}${damaged}${deleted}`,
   };
 }

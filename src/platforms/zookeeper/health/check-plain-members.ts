@@ -59,7 +59,10 @@ export async function checkPlainMembers(
 }
 
 /** A new member gets the `zoo.cfg` of a member, with the settings of the cluster file. */
-function newHostFindings(host: StartReading, members: readonly PlainMember[]): readonly MemberFinding[] {
+export function newHostFindings(
+  host: StartReading,
+  members: readonly PlainMember[],
+): readonly MemberFinding[] {
   const key = 'quorumListenOnAllIPs';
   const listensEverywhere =
     String(host.view.settings[key]) === 'true' ||

@@ -2,13 +2,11 @@
 
 import { join } from 'node:path';
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
-import { isDefect } from '../../../engine/contract/member-checks.js';
 import { addressesIn } from '../../../model/ensemble.js';
 import { bytesWords } from '../../../model/wording.js';
-import { type DiskContent, newestFirst, sizeOf } from '../../health/disk/disk-content.js';
+import { type DiskContent, partBytes } from '../../health/disk/disk-content.js';
+import { type DiskFile, sizeOf } from '../../health/disk/disk-files.js';
 import type { ClusterHosts } from '../cluster-file.js';
-import { readNewHost } from '../health/read-member.js';
-import { rightFindings } from '../health/start-checks.js';
 import { networkFaults } from '../preflight/check-network.js';
 import {
   accountOf,
@@ -21,18 +19,15 @@ import { missingFiles } from '../security/member-files.js';
 import { settingsIn } from '../server-list/properties.js';
 import { openPorts } from '../../hosts/open-ports.js';
 import { connectorOver } from '../../tunnels/cluster-connector.js';
+import { type StartingHosts, startProblems } from './check-start.js';
 import type { AnsweringHost } from './read-hosts.js';
 import { recoveredFiles, type RecoveredServers } from './recovered-files.js';
 import { trustsEmptyKey } from '../../../model/change/release-notes.js';
 import { compareVersions, needsSnapshotSince } from '../../../model/change/upgrade.js';
 
 /** The hosts of a recovery, and the data that they get. */
-export interface Targets {
+export interface Targets extends StartingHosts {
   readonly servers: RecoveredServers;
-  readonly survivors: readonly AnsweringHost[];
-  /** The hosts of the new server list. */
-  readonly targets: readonly AnsweringHost[];
-  readonly content: DiskContent;
 }
 
 /** Read-only. */
@@ -45,7 +40,7 @@ export async function checkTargets(hosts: ClusterHosts, subject: Targets): Promi
   const problems = await Promise.all([
     checkResources(hosts, subject),
     networkFaults(hosts, [stage], peers),
-    ...all.map((host) => checkRights(hosts, host)),
+    startProblems(hosts, subject),
   ]);
   return [
     ...all.flatMap(checkObservable),
@@ -68,35 +63,43 @@ function checkObservable({ address, service, view }: AnsweringHost): readonly Ho
   ];
 }
 
-async function checkRights(
-  hosts: ClusterHosts,
-  { address, view }: AnsweringHost,
-): Promise<readonly HostProblem[]> {
-  const reading = await readNewHost(hosts, view);
-  const defects = reading === null ? [] : rightFindings(reading).filter(isDefect);
-  return defects.map(({ seen, remedy }) => hostFault(address, seen, remedy));
+function isOn(device: string, { identity }: DiskFile): boolean {
+  return identity.startsWith(`${device}:`);
 }
 
 /** ZooKeeper allocates each transaction log in blocks of this size (`preAllocSize`). */
 const logBytes = 64 * 1024 ** 2;
 
-/** The host keeps its former files, gets the new ones, and then writes a snapshot and begins a log. */
+/**
+ * The host keeps its former files, gets the new ones, and then writes a snapshot and begins a log. The first two go
+ * into `dataDir` and `dataLogDir`. The new files then move to `version-2`, which can be on another file system.
+ */
 function checkSpace(
   { address, place, content: own }: AnsweringHost,
   { needed }: DiskContent,
 ): readonly HostProblem[] {
-  const [snapshots, logs] = [newestFirst(needed, 'snapshot'), newestFirst(needed, 'log')];
-  const { dataSpace, logSpace } = place;
-  const keptBytes = dataSpace.isApart || logSpace.isApart ? own.allBytes : 0;
-  const forData = sizeOf(snapshots) + (snapshots[0]?.bytes ?? 0) + keptBytes;
-  const forLogs = sizeOf(logs) + logBytes;
-  const needs =
-    dataSpace.device === logSpace.device
-      ? [{ ...dataSpace, bytes: forData + forLogs }]
-      : [
-          { ...dataSpace, bytes: forData },
-          { ...logSpace, bytes: forLogs + keptBytes },
-        ];
+  const placesOf = (kind: DiskFile['kind']) =>
+    kind === 'log'
+      ? { home: place.logSpace, files: place.logFilesSpace }
+      : { home: place.dataSpace, files: place.dataFilesSpace };
+  const uses = (['snapshot', 'log'] as const).flatMap((kind) => {
+    const { home, files } = placesOf(kind);
+    const newBytes = partBytes(needed.filter(({ file }) => file.kind === kind));
+    const former = own.files.filter((file) => file.kind === kind);
+    // Hard links take no space. But if one file of a folder is on another file system, all its files are copied.
+    const isCopied = own.files.some(
+      (file) => placesOf(file.kind).home.folder === home.folder && !isOn(home.device, file),
+    );
+    const freedBytes = sizeOf(former.filter((file) => isOn(files.device, file)));
+    const movedBytes = files.device === home.device ? 0 : newBytes - freedBytes;
+    return [
+      { ...home, bytes: (isCopied ? sizeOf(former) : 0) + newBytes },
+      { ...files, bytes: movedBytes + (kind === 'log' ? logBytes : newBytes) },
+    ];
+  });
+  const needs = uses
+    .filter(({ device }, index) => uses.findIndex((use) => use.device === device) === index)
+    .map((space) => ({ ...space, bytes: sizeOf(uses.filter(({ device }) => device === space.device)) }));
   return needs
     .filter(({ freeBytes, bytes }) => freeBytes < bytes)
     .map(({ folder, freeBytes, bytes }) =>
@@ -174,7 +177,7 @@ function lacksSnapshot(
   const { version } = cluster.zookeeper;
   const startsFromLogs =
     compareVersions(version, needsSnapshotSince) < 0 || settingsIn(zooCfg).get(trustsEmptyKey) === 'true';
-  if (startsFromLogs || needed.some(({ kind }) => kind === 'snapshot')) return [];
+  if (startsFromLogs || needed.some(({ file }) => file.kind === 'snapshot')) return [];
   const seen = `the source has no complete snapshot, and ZooKeeper ${version} does not start from logs alone`;
   const remedy = `name another source. If no snapshot was deleted, you can instead add ${trustsEmptyKey}=true to the zoo.cfg of each survivor`;
   return [hostFault(address, seen, remedy)];

@@ -1,4 +1,4 @@
-// The last check of a recovery: every server serves, has the new epoch, and has the same data as the others.
+// The last check of a recovery: every server serves, has the new epoch, and has the data of the source.
 
 import type { Failure } from '../../../engine/contract/failure.js';
 import type { Platform } from '../../../engine/contract/platform.js';
@@ -7,23 +7,24 @@ import { withCauses } from '../../../engine/observe/failure-causes.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { formatList } from '../../../model/wording.js';
+import type { RecoveryChoice } from '../../../planner/recovery/recovery.js';
+import { comparisonWords } from '../../../planner/recovery/recovery-wording.js';
+import type { ClusterHosts } from '../cluster-file.js';
+import { zookeeperPlatform } from '../platform.js';
+import { compareWithSource } from './compare-source.js';
 
 const pollMs = 250;
 
-const comparisons = {
-  digests: 'the digests of all servers agree',
-  'node-counts': 'all servers have the same number of znodes; they report no digests',
-  nothing: 'the data of the servers could not be compared',
-} as const;
-
 /** The gate has waited only for the voters. This waits up to `limitMs` for the observers too. Read-only. */
 export async function compareRecoveredData(
-  platform: Platform,
+  hosts: ClusterHosts,
+  choice: RecoveryChoice,
   servers: readonly Address[],
   limitMs: number,
   context: TaskContext,
 ): Promise<TaskReading> {
-  const { signal, outputs } = context;
+  const { signal } = context;
+  const platform = zookeeperPlatform(hosts.cluster, hosts.transport);
   const services = await untilAllServe(platform, servers, limitMs, context);
   const seen = services.map(({ address, evidence }) => `${address}: ${evidence}`);
   const silent = services.filter(({ mode }) => mode === null).map(({ address }) => address);
@@ -37,8 +38,9 @@ export async function compareRecoveredData(
     };
   }
   // A standalone server has no epoch of its own: it continues that of its last transaction.
-  const least = outputs.recoveryChoice?.epoch ?? 0;
-  const behind = services.find(({ mode, epoch }) => mode === 'leader' && epoch !== null && epoch <= least);
+  const behind = services.find(
+    ({ mode, epoch }) => mode === 'leader' && epoch !== null && epoch <= choice.epoch,
+  );
   if (behind !== undefined) {
     const message = `the leader ${behind.address} has the epoch ${behind.epoch}, so it has not started from the files of the recovery`;
     return {
@@ -46,14 +48,26 @@ export async function compareRecoveredData(
       failure: failure(message, seen, ['compare dataDir in its zoo.cfg with the cluster file']),
     };
   }
-  if (servers.length === 1) return { kind: 'done', evidence: seen };
-  const checks = await platform.checkMembers?.({ depth: 'quick', members: servers }, signal);
+  const [withSource, checks] = await Promise.all([
+    compareWithSource(hosts, choice, services),
+    servers.length === 1 ? undefined : platform.checkMembers?.({ depth: 'quick', members: servers }, signal),
+  ]);
   const differing = (checks?.findings ?? []).filter(({ effect }) => effect === 'other-data');
-  if (differing.length === 0)
-    return { kind: 'done', evidence: [comparisons[checks?.dataCompared ?? 'nothing'], ...seen] };
-  const lines = differing.map(({ host, seen: found }) => `${host}: ${found}`);
-  const next = ['compare dataDir and dataLogDir in the zoo.cfg of these servers with the cluster file'];
-  return { kind: 'refused', failure: failure('the servers have different data', lines, next) };
+  if (differing.length > 0) {
+    const lines = differing.map(({ host, seen: found }) => `${host}: ${found}`);
+    const next = ['compare dataDir and dataLogDir in the zoo.cfg of these servers with the cluster file'];
+    return { kind: 'refused', failure: failure('the servers have different data', lines, next) };
+  }
+  const dataComparison = { withSource, betweenServers: checks?.dataCompared ?? 'nothing' };
+  const evidence = [...comparisonWords(dataComparison), ...seen];
+  if (withSource.kind !== 'differs') return { kind: 'done', evidence, outputs: { dataComparison } };
+  const next = [
+    'writes can be missing. Check the data with your applications, or recover from another source',
+  ];
+  return {
+    kind: 'refused',
+    failure: failure('the servers serve another tree than the source has recorded', evidence, next),
+  };
 }
 
 async function untilAllServe(
@@ -78,7 +92,7 @@ function failure(message: string, seen: readonly string[], next: readonly string
     responsible: 'cluster',
     message,
     seen,
-    expected: 'all servers serve the same data',
+    expected: 'all servers serve the data of the source',
     next,
   };
 }

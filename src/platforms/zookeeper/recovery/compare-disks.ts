@@ -6,20 +6,20 @@ import {
   chooseDisk,
   isLaterZxid,
   rankedDisks,
+  type ReadDisk,
   recoveryEpoch,
 } from '../../../planner/recovery/choose-disk.js';
-import type { Disk, Recovery, RecoverySource } from '../../../planner/recovery/recovery.js';
+import type { Recovery, RecoverySource } from '../../../planner/recovery/recovery.js';
 import {
   diskLine,
   recoverySourceWords,
   transactionWords,
 } from '../../../planner/recovery/recovery-wording.js';
-import { readDisk } from '../../health/disk/read-disk.js';
-import { recoverCommandLine, type RecoveryRequest } from '../../recovery-request.js';
-import { viewOf } from '../backup/backup-task.js';
-import { backupSubfolder, doubtWords } from './find-source.js';
+import { sizeOf } from '../../health/disk/disk-files.js';
+import { recoverCommandLine, type RecoveryRequest, withSource } from '../../recovery-request.js';
+import { doubtWords } from './find-source.js';
 import type { RecoveryHosts } from './host-work.js';
-import { diskOwnerOf } from './read-hosts.js';
+import { backupSubfolder, readOnHost, sourceFacts } from './read-sources.js';
 
 /** Reads the backups that the run has just kept, so it also shows that they can be read. Read-only. */
 export async function compareDisks(
@@ -28,13 +28,13 @@ export async function compareDisks(
   request: RecoveryRequest,
 ): Promise<TaskReading> {
   const subfolder = backupSubfolder(hosts.run);
-  const disks: Disk[] = [];
+  const stopped: StoppedDisk[] = [];
   const backups: Backup[] = [];
   let { highestEpoch } = recovery;
   const readings = await Promise.all(
     recovery.survivors.map(async (host) => ({
       host,
-      reading: await readDisk(hosts, diskOwnerOf(viewOf(hosts.cluster, host)), subfolder),
+      reading: await readOnHost(hosts, host, hosts.run),
     })),
   );
   for (const { host, reading } of readings) {
@@ -45,16 +45,23 @@ export async function compareDisks(
         [`let commands reach ${host}`],
         [],
       );
-    const { disk, dataFolder, logFolder, allBytes: bytes } = reading;
-    disks.push(disk);
+    const {
+      disk,
+      history,
+      files,
+      at: { dataFolder, logFolder },
+    } = reading;
+    stopped.push({ disk, history, facts: sourceFacts(reading) });
     highestEpoch = Math.max(highestEpoch, reading.highestEpoch);
     const ofLogs = logFolder === dataFolder ? {} : { logFolder: `${logFolder}/${subfolder}` };
-    if (disk.kind !== 'empty') backups.push({ host, folder: `${dataFolder}/${subfolder}`, ...ofLogs, bytes });
+    if (disk.kind !== 'empty')
+      backups.push({ host, folder: `${dataFolder}/${subfolder}`, ...ofLogs, bytes: sizeOf(files) });
   }
-  const verdict = sourceAfterStop(recovery.source, disks);
+  const disks = stopped.map(({ disk }) => disk);
+  const verdict = sourceAfterStop(recovery.source, stopped);
   if (verdict.kind === 'changed') {
     const commands = rankedDisks(disks).map(({ host }) => ({
-      command: recoverCommandLine({ ...request, source: { kind: 'disk', host } }),
+      command: recoverCommandLine(withSource(request, { kind: 'disk', host })),
       purpose: `give all servers the data of ${host}`,
     }));
     const next = [
@@ -72,28 +79,34 @@ export async function compareDisks(
   };
 }
 
+interface StoppedDisk extends ReadDisk {
+  readonly facts: ReturnType<typeof sourceFacts>;
+}
+
 type SourceVerdict =
   | { readonly kind: 'as-agreed'; readonly source: RecoverySource }
   | { readonly kind: 'changed'; readonly message: string };
 
 /**
  * The servers have run since the operator saw their disks. The agreed disk may have gained transactions meanwhile, but
- * it must not have lost one. If Succession has chosen it, it must still be the best. Pure.
+ * it must not have lost one, and must not have got damaged. If Succession has chosen it, it must still be the best. Pure.
  */
-export function sourceAfterStop(agreed: RecoverySource, disks: readonly Disk[]): SourceVerdict {
+export function sourceAfterStop(agreed: RecoverySource, disks: readonly StoppedDisk[]): SourceVerdict {
   if (agreed.kind === 'backup' || agreed.kind === 'folder') return { kind: 'as-agreed', source: agreed };
   const { host, last } = agreed;
-  const disk = disks.find((one) => one.host === host);
-  if (disk?.kind !== 'data' || isLaterZxid(last.zxid, disk.last.zxid))
+  const facts = disks.find(({ disk }) => disk.host === host)?.facts;
+  if (facts?.integrity?.kind === 'damaged' && agreed.integrity?.kind !== 'damaged')
+    return { kind: 'changed', message: `the disk of ${host} is not whole: ${facts.integrity.damage.reason}` };
+  if (!facts || isLaterZxid(last.zxid, facts.last.zxid))
     return {
       kind: 'changed',
       message: `the disk of ${host} no longer has the transaction ${last.zxid}, which it had when you confirmed`,
     };
-  const source = { ...agreed, last: disk.last, bytes: disk.bytes };
+  const source = { ...agreed, ...facts };
   if (agreed.kind === 'disk') return { kind: 'as-agreed', source };
   const choice = chooseDisk(disks);
   if (choice.kind === 'in-doubt') return { kind: 'changed', message: doubtWords(choice) };
-  if (choice.kind === 'chosen' && choice.disk.last.zxid !== disk.last.zxid)
+  if (choice.kind === 'chosen' && choice.disk.last.zxid !== facts.last.zxid)
     return {
       kind: 'changed',
       message: `${choice.disk.host} now has newer data than ${host}, whose disk you confirmed`,

@@ -2,29 +2,32 @@
 // another one: the files pass through this machine. No server sees them before replace-data.sh moves them.
 
 import type { Writable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
 import type { Outcome } from '../../../engine/contract/platform.js';
 import type { TaskContext } from '../../../engine/contract/task.js';
 import type { Address } from '../../../model/ensemble.js';
 import { countWords } from '../../../model/wording.js';
 import type { RecoverySource } from '../../../planner/recovery/recovery.js';
 import { dataSizeWords, recoverySourceWords } from '../../../planner/recovery/recovery-wording.js';
-import { shellFile, shellScript } from '../../../remote/shell-file.js';
+import { shellFile, type ShellPart, shellScript } from '../../../remote/shell-file.js';
 import type { CommandResult } from '../../../remote/transport.js';
-import { type DiskContent, type DiskFile, sizeOf } from '../../health/disk/disk-content.js';
-import { readDisk, usedBytesLibrary } from '../../health/disk/read-disk.js';
+import { type DiskContent, partBytes } from '../../health/disk/disk-content.js';
+import type { DiskFiles } from '../../health/disk/disk-files.js';
+import { logHeader } from '../../health/disk/formats/log-format.js';
+import type { FilePart } from '../../health/disk/transaction-chain.js';
 import { hostLines } from '../../hosts/shell-report.js';
 import { failed } from '../../outcome.js';
 import { viewOf } from '../backup/backup-task.js';
 import { hostScript } from '../host/host-script.js';
-import { backupSubfolder } from './find-source.js';
 import { onEachHost, type RecoveryHosts, runOn } from './host-work.js';
-import { readFolder, sendLocalFile } from './local-folder.js';
-import { diskOwnerOf } from './read-hosts.js';
+import { PosixChecksum } from './posix-checksum.js';
+import { readFolder, readOnHost, sourceFacts } from './read-sources.js';
 import { type Sent, streamFile } from './stream-file.js';
 
 const beginCopyFile = shellFile(new URL('./shell/begin-copy.sh', import.meta.url));
-const sendFile = shellFile(new URL('./shell/send-file.sh', import.meta.url), ['subfolder', 'name']);
-const receiveFile = shellFile(new URL('./shell/receive-file.sh', import.meta.url), ['name', 'own_subfolder']);
+const sendFile = shellFile(new URL('./shell/send-file.sh', import.meta.url));
+const filePartFile = shellFile(new URL('./shell/file-part.sh', import.meta.url), ['file', 'from', 'to']);
+const receiveFile = shellFile(new URL('./shell/receive-file.sh', import.meta.url), ['name', 'source']);
 const endCopyFile = shellFile(new URL('./shell/end-copy.sh', import.meta.url), ['checksums']);
 
 /** Longer than a script waits for an earlier one on its host (lock.sh). */
@@ -37,12 +40,12 @@ export function diskWorkLimitMs(bytes: number): number {
   return 120_000 + bytes / 10_000;
 }
 
-/** The source with its files. `backup` is null for a folder on this machine. */
+/** The source with its files. `backup` is null for a folder on this machine. Its `script` defines `file_part`. */
 interface OpenSource {
   readonly kind: 'open';
   readonly content: DiskContent;
-  readonly backup: { readonly host: Address; readonly subfolder: string } | null;
-  readonly send: (file: DiskFile, output: Writable, signal: AbortSignal) => Promise<Sent>;
+  readonly backup: { readonly host: Address; readonly script: (part: FilePart) => ShellPart } | null;
+  readonly send: (part: FilePart, output: Writable, signal: AbortSignal) => Promise<Sent>;
 }
 
 /** Safe to repeat: a repetition copies all files again. */
@@ -58,12 +61,17 @@ export async function copyData(
   ]);
   if (opened.kind !== 'open') return opened;
   if (begun.kind !== 'done') return begun;
-  const { disk, needed } = opened.content;
-  if (disk.kind !== 'data' || disk.last.zxid !== source.last.zxid) {
+  const { needed } = opened.content;
+  const facts = sourceFacts(opened.content);
+  if (facts?.integrity?.kind === 'damaged' && source.integrity?.kind !== 'damaged') {
+    const reason = `${recoverySourceWords(source)} is not whole: ${facts.integrity.damage.reason}`;
+    return failed(reason, 'begin another recovery, which shows what each source holds');
+  }
+  if (facts?.last.zxid !== source.last.zxid) {
     const reason = `${recoverySourceWords(source)} no longer ends with the transaction ${source.last.zxid}`;
     return failed(reason, 'find out who has changed these files');
   }
-  const total = Math.ceil(sizeOf(needed) / 1024 ** 2);
+  const total = Math.ceil(partBytes(needed) / 1024 ** 2);
   let copiedBytes = 0;
   let shown = -1;
   const onBytes = (bytes: number): void => {
@@ -73,12 +81,16 @@ export async function copyData(
     shown = done;
   };
   const checksums: string[] = [];
-  for (const file of needed) {
+  for (const part of needed) {
     if (pauseRequested())
       return { kind: 'unknown', reason: 'paused between two files', evidence: [], remedy: 'resume' };
-    const sent = await copyFile(hosts, opened, file, targets, onBytes);
+    const sent = await copyFile(hosts, opened, part, targets, onBytes);
     if (sent.kind !== 'sent') return sent;
-    checksums.push(`${file.name} ${sent.checksum}`);
+    const { name, kind } = part.file;
+    // A read error within a pipe of the shell only shortens its output.
+    if (!sent.checksum.endsWith(` ${partBytes([part]) + (kind === 'log' ? logHeader.length : 0)}`))
+      return failed(`${name} of ${recoverySourceWords(source)} can't be read to its end`, 'check that disk');
+    checksums.push(`${name} ${sent.checksum}`);
   }
   progress({ kind: 'note', text: 'comparing the checksums, and waiting for the disks' });
   const limitMs = diskWorkLimitMs(copiedBytes);
@@ -97,30 +109,32 @@ export async function copyData(
 async function copyFile(
   hosts: RecoveryHosts,
   { backup, send }: OpenSource,
-  file: DiskFile,
+  part: FilePart,
   targets: readonly Address[],
   onBytes: (bytes: number) => void,
 ): Promise<Sent> {
-  const script = (subfolder: string) => [
-    usedBytesLibrary,
-    receiveFile({ name: file.name, own_subfolder: subfolder }),
-  ];
+  const { name } = part.file;
   const own = targets.filter((address) => address === backup?.host);
   const [sent, copied] = await Promise.all([
     streamFile(
       {
         from: backup?.host ?? 'this machine',
-        send: (output, signal) => send(file, output, signal),
+        send: (output, signal) => send(part, output, signal),
         to: targets.filter((address) => !own.includes(address)),
         receive: (address, input, signal) =>
-          runOn({ ...hosts, signal }, address, script(''), { input, limitMs: transferLimitMs }),
+          runOn({ ...hosts, signal }, address, receiveFile({ name, source: 'cat' }), {
+            input,
+            limitMs: transferLimitMs,
+          }),
         onBytes,
         silenceMs,
       },
       hosts.signal,
     ),
     onEachHost(own, (address) =>
-      runOn(hosts, address, script(backup?.subfolder ?? ''), { limitMs: diskWorkLimitMs(file.bytes) }),
+      runOn(hosts, address, [backup?.script(part) ?? [], receiveFile({ name, source: 'file_part' })], {
+        limitMs: diskWorkLimitMs(partBytes([part])),
+      }),
     ),
   ]);
   return sent.kind === 'sent' && copied.kind !== 'done' ? copied : sent;
@@ -131,59 +145,54 @@ async function openSource(hosts: RecoveryHosts, source: RecoverySource): Promise
   const unreadable = (reason: string): Outcome =>
     failed(`${recoverySourceWords(source)} can't be read: ${reason}`, 'correct the cause');
   if (source.kind === 'folder') {
-    const content = await readFolder(source.path);
+    const content = await readFolder(hosts, source.path);
     if (content.kind === 'unknown') return unreadable(content.reason);
     return {
       kind: 'open',
       content,
       backup: null,
-      send: (...file) => sendFromFolder(content.folder, ...file),
+      send: (...sending) => sendFromFolder(content.at, ...sending),
     };
   }
-  const backup = {
-    host: source.host,
-    subfolder: backupSubfolder(source.kind === 'backup' ? source.run : hosts.run),
-  };
-  const content = await readDisk(hosts, diskOwnerOf(viewOf(hosts.cluster, source.host)), backup.subfolder);
+  const { host } = source;
+  const content = await readOnHost(hosts, host, source.kind === 'backup' ? source.run : hosts.run);
   if (content.kind === 'unknown') return unreadable(content.reason);
-  return {
-    kind: 'open',
-    content,
-    backup,
-    send: (file, output, signal) => sendFromHost({ ...hosts, signal }, backup, file, output),
+  const script = ({ file, from, to }: FilePart): ShellPart =>
+    filePartFile({ file: content.at.pathOf(file), from, to });
+  const view = viewOf(hosts.cluster, host);
+  const send: OpenSource['send'] = async (part, output, signal) => {
+    const command = shellScript('exec 3>&1 1>&2', hostScript(view, script(part), sendFile({})));
+    const result = await hosts.transport.run(view.dial, command, {
+      output,
+      timeoutMs: transferLimitMs,
+      signal,
+    });
+    return sentIn(result, host, part.file.name);
   };
+  return { kind: 'open', content, backup: { host, script }, send };
 }
 
 async function sendFromFolder(
-  folder: string,
-  file: DiskFile,
+  folder: DiskFiles,
+  { file, from, to }: FilePart,
   output: Writable,
   signal: AbortSignal,
 ): Promise<Sent> {
+  const checksum = new PosixChecksum();
+  async function* chunks(): AsyncGenerator<Buffer> {
+    for (const bytes of [file.kind === 'log' ? [logHeader] : [], folder.open(file, { from, to })])
+      for await (const chunk of bytes) {
+        checksum.add(chunk);
+        yield chunk;
+      }
+  }
   try {
-    return { kind: 'sent', checksum: await sendLocalFile(folder, file, output, signal) };
+    await pipeline(chunks, output, { signal, end: false });
+    return { kind: 'sent', checksum: checksum.text() };
   } catch (error) {
-    const reason = `can't read ${file.name} in ${folder}: ${error instanceof Error ? error.message : String(error)}`;
+    const reason = `can't read ${file.name} in ${folder.name}: ${error instanceof Error ? error.message : String(error)}`;
     return { kind: signal.aborted ? 'unknown' : 'failed', reason, evidence: [], remedy: 'correct the cause' };
   }
-}
-
-async function sendFromHost(
-  { cluster, transport, signal }: RecoveryHosts,
-  { host, subfolder }: NonNullable<OpenSource['backup']>,
-  { name }: DiskFile,
-  output: Writable,
-): Promise<Sent> {
-  const view = viewOf(cluster, host);
-  const script = shellScript(
-    'exec 3>&1 1>&2',
-    hostScript(view, usedBytesLibrary, sendFile({ subfolder, name })),
-  );
-  return sentIn(
-    await transport.run(view.dial, script, { output, timeoutMs: transferLimitMs, signal }),
-    host,
-    name,
-  );
 }
 
 /** Parses what send-file.sh on `host` has printed beside the file `name`. */

@@ -2,17 +2,24 @@
 
 import type { OfferedCommand } from '../../../engine/contract/lost-member.js';
 import type { Failure } from '../../../engine/contract/failure.js';
+import { type Ensemble, idOf, quorumOf } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import { chooseDisk, type DiskChoice, rankedDisks } from '../../../planner/recovery/choose-disk.js';
-import type { Disk, Recovery, RecoverySource } from '../../../planner/recovery/recovery.js';
-import { diskLine } from '../../../planner/recovery/recovery-wording.js';
+import type { Damage, Disk, Recovery, RecoverySource } from '../../../planner/recovery/recovery.js';
+import {
+  diskLine,
+  recoverySourceWords,
+  transactionWords,
+} from '../../../planner/recovery/recovery-wording.js';
 import type { DiskContent } from '../../health/disk/disk-content.js';
-import { readDisk } from '../../health/disk/read-disk.js';
-import { recoverCommandLine, type RecoveryRequest, type WantedSource } from '../../recovery-request.js';
-import { backupsFolder } from '../backup/backup-task.js';
-import type { ClusterHosts } from '../cluster-file.js';
-import { readFolder } from './local-folder.js';
-import { type AnsweringHost, diskOwnerOf } from './read-hosts.js';
+import {
+  recoverCommandLine,
+  type RecoveryRequest,
+  type WantedSource,
+  withSource,
+} from '../../recovery-request.js';
+import type { AnsweringHost } from './read-hosts.js';
+import { readFolder, type ReadingHosts, readOnHost, sourceFacts } from './read-sources.js';
 
 export type FoundSource =
   | { readonly kind: 'found'; readonly source: RecoverySource; readonly content: DiskContent }
@@ -21,18 +28,52 @@ export type FoundSource =
 /** What the choice of a source depends on. `others`: the hosts that answer and are no survivors. They can have backups. */
 export interface SourceSearch {
   readonly request: RecoveryRequest;
+  readonly members: Ensemble;
   readonly survivors: readonly AnsweringHost[];
   readonly others: readonly AnsweringHost[];
   readonly leaders: Recovery['leaders'];
 }
 
-/** The folder of a run's backup, below `dataDir` and `dataLogDir`. */
-export function backupSubfolder(run: string): string {
-  return `${backupsFolder}/${run}`;
+/** Read-only. */
+export async function findSource(hosts: ReadingHosts, search: SourceSearch): Promise<FoundSource> {
+  const found = await findWanted(hosts, search);
+  if (found.kind !== 'found' || found.source.integrity?.kind !== 'damaged') return found;
+  const isAllowed = search.request.overrides.includes('--allow-damaged-source');
+  return isAllowed ? found : damagedSource(search, found, found.source.integrity.damage);
 }
 
-/** Read-only. */
-export async function findSource(hosts: ClusterHosts, search: SourceSearch): Promise<FoundSource> {
+const askMount =
+  'if that server has a dataLogDir, check that its disk is mounted, and repeat the command. A snapshot alone lacks all later writes, and can have parts of them';
+
+/** Names what is missing, and everything that the operator could use instead. */
+function damagedSource(
+  search: SourceSearch,
+  { source, content }: Extract<FoundSource, { readonly kind: 'found' }>,
+  damage: Damage,
+): FoundSource {
+  const { request } = search;
+  const words = recoverySourceWords(source);
+  const subject =
+    source.kind === 'best-disk' ? `no disk is whole. The best is ${words}, but` : `${words} is not whole:`;
+  const accept = {
+    command: recoverCommandLine({ ...request, overrides: [...request.overrides, '--allow-damaged-source'] }),
+    purpose: `accept that, and keep the data up to ${transactionWords(source.last)}`,
+  };
+  const isOwnDisk = source.kind === 'best-disk' || source.kind === 'disk';
+  const backups = backupOptions(search, source.kind === 'backup' ? source.run : undefined);
+  const next = [
+    ...(damage.kind === 'no-logs' ? [source.kind === 'folder' ? bothFolders : askMount] : []),
+    ...(backups.length === 0
+      ? [`no host that answers has ${source.kind === 'backup' ? 'another' : 'a'} backup`]
+      : []),
+    ...(source.kind === 'folder' ? [] : [bringFolder]),
+  ];
+  const whole = diskOptions(search, ({ kind }) => kind === 'data');
+  const disks = isOwnDisk ? disksOf(search) : [{ ...content.disk, host: words }, ...disksOf(search)];
+  return refusal(search, `${subject} ${damage.reason}`, next, [...whole, ...backups, accept], disks);
+}
+
+async function findWanted(hosts: ReadingHosts, search: SourceSearch): Promise<FoundSource> {
   const { source } = search.request;
   switch (source.kind) {
     case 'best-disk':
@@ -42,7 +83,7 @@ export async function findSource(hosts: ClusterHosts, search: SourceSearch): Pro
     case 'backup':
       return findBackup(hosts, search, source);
     case 'folder':
-      return findFolder(search, source.path);
+      return findFolder(hosts, search, source.path);
   }
 }
 
@@ -53,7 +94,7 @@ function bestDisk(search: SourceSearch): FoundSource {
     const next = [
       'to replace or rebuild members without an outage, use `succession apply` instead: see `succession status`',
     ];
-    return refusal(search, message, next, diskOptions(search));
+    return refusal(search, message, next, sourceOptions(search));
   }
   const half = survivors.find(({ place }) => place.replacedBy !== '');
   if (half !== undefined) {
@@ -68,18 +109,34 @@ function bestDisk(search: SourceSearch): FoundSource {
       search,
       message,
       [`if you can, continue that recovery: succession resume ${run}`],
-      [kept, ...diskOptions(search)],
+      [kept, ...sourceOptions(search)],
     );
   }
-  const choice = chooseDisk(disksOf(search));
-  if (choice.kind === 'in-doubt') return refusal(search, doubtWords(choice), [], diskOptions(search));
-  const content = survivors.find(
-    ({ address }) => choice.kind === 'chosen' && address === choice.disk.host,
-  )?.content;
-  if (choice.kind === 'no-data' || content === undefined)
+  const unmounted = withoutLogs(search);
+  if (unmounted !== undefined) {
+    const message = `${unmounted.address} can have the newest data, but ${unmounted.content.damage?.reason}. Is its disk mounted?`;
+    return refusal(search, message, [askMount], sourceOptions(search));
+  }
+  const choice = chooseDisk(survivors.map(({ content }) => content));
+  if (choice.kind === 'in-doubt') return refusal(search, doubtWords(choice), [], sourceOptions(search));
+  const best = survivors.find(({ address }) => choice.kind === 'chosen' && address === choice.disk.host);
+  const facts = best && sourceFacts(best.content);
+  if (!facts)
     return refusal(search, 'no host that answers has usable data', [bringFolder], backupOptions(search));
-  const { host, last, bytes } = choice.disk;
-  return { kind: 'found', source: { kind: 'best-disk', host, last, bytes }, content };
+  return {
+    kind: 'found',
+    source: { kind: 'best-disk', host: best.address, ...facts },
+    content: best.content,
+  };
+}
+
+/** A survivor without logs, unless a quorum of whole disks has every acknowledged write anyway. */
+function withoutLogs({ members, survivors }: SourceSearch): AnsweringHost | undefined {
+  const whole = survivors.filter(
+    ({ address, content }) => content.disk.kind === 'data' && idOf(members, address) !== undefined,
+  );
+  if (whole.length >= quorumOf(members.length)) return undefined;
+  return survivors.find(({ content }) => content.damage?.kind === 'no-logs');
 }
 
 /** Why Succession does not choose between two disks. */
@@ -88,25 +145,32 @@ export function doubtWords({
   rival,
   sign,
 }: Extract<DiskChoice, { readonly kind: 'in-doubt' }>): string {
-  const has = sign === 'later-transaction' ? 'a later transaction' : 'far more data';
-  return `${best.host} has the highest epoch, but ${rival.host} has ${has}. That happens when empty members have elected each other, so you must choose the disk`;
+  const has = {
+    'later-transaction': 'a later transaction',
+    'other-history': 'another history',
+    'more-data': 'far more data',
+  }[sign];
+  return `${best.host} has the best disk, but ${rival.host} has ${has}. That can happen when empty members have elected each other, so you must choose the disk`;
 }
+
+const bothFolders =
+  'if the server had a dataLogDir, copy the files of both version-2 folders into one. A snapshot alone lacks all later writes, and can have parts of them';
 
 const bringFolder =
   'if you have a copy of a version-2 folder, bring it to this machine and add --from-folder PATH';
 
 function namedDisk(search: SourceSearch, host: string): FoundSource {
   const content = search.survivors.find(({ address }) => address === host)?.content;
-  if (content?.disk.kind !== 'data') {
+  const facts = content && sourceFacts(content);
+  if (!facts) {
     const message = `--from-disk names ${host}, which ${content === undefined ? 'is no surviving server of this ensemble' : 'has no usable data'}`;
-    return refusal(search, message, [], diskOptions(search));
+    return refusal(search, message, [], sourceOptions(search));
   }
-  const { last, bytes } = content.disk;
-  return { kind: 'found', source: { kind: 'disk', host, last, bytes }, content };
+  return { kind: 'found', source: { kind: 'disk', host, ...facts }, content };
 }
 
 async function findBackup(
-  hosts: ClusterHosts,
+  hosts: ReadingHosts,
   search: SourceSearch,
   { run, host }: Extract<WantedSource, { readonly kind: 'backup' }>,
 ): Promise<FoundSource> {
@@ -121,26 +185,17 @@ async function findBackup(
     return refusal(search, message, [bringFolder], backupOptions(search));
   }
   const readings = await Promise.all(
-    holders.map(async ({ address, view }) => ({
-      address,
-      reading: await readDisk(hosts, diskOwnerOf(view), backupSubfolder(run)),
-    })),
+    holders.map(async ({ address }) => ({ address, reading: await readOnHost(hosts, address, run) })),
   );
   const disks = readings.map(({ address, reading }): Disk =>
     reading.kind === 'read' ? reading.disk : { kind: 'unusable', host: address, reason: reading.reason },
   );
-  const choice = chooseDisk(disks);
-  const chosen = readings.find(
-    ({ address }) => choice.kind === 'chosen' && address === choice.disk.host,
-  )?.reading;
-  if (choice.kind === 'chosen' && chosen?.kind === 'read') {
-    const { last, bytes } = choice.disk;
-    return {
-      kind: 'found',
-      source: { kind: 'backup', run, host: choice.disk.host, last, bytes },
-      content: chosen,
-    };
-  }
+  const read = readings.flatMap(({ reading }) => (reading.kind === 'read' ? [reading] : []));
+  const choice = chooseDisk(read);
+  const content = read.find(({ disk }) => choice.kind === 'chosen' && disk === choice.disk);
+  const facts = content && sourceFacts(content);
+  if (facts)
+    return { kind: 'found', source: { kind: 'backup', run, host: content.disk.host, ...facts }, content };
   if (choice.kind !== 'in-doubt')
     return refusal(
       search,
@@ -155,32 +210,35 @@ async function findBackup(
   return refusal(search, `in the backups of run ${run}, ${doubtWords(choice)}`, [], options, disks);
 }
 
-async function findFolder(search: SourceSearch, path: string): Promise<FoundSource> {
-  const content = await readFolder(path);
+async function findFolder(hosts: ReadingHosts, search: SourceSearch, path: string): Promise<FoundSource> {
+  const content = await readFolder(hosts, path);
   const next = [
     'name a folder with the files snapshot.* and log.* of one server. If it had a dataLogDir, copy the files of both version-2 folders into one',
   ];
   if (content.kind === 'unknown')
     return refusal(search, `the folder ${path} can't be read: ${content.reason}`, next, []);
-  if (content.disk.kind !== 'data')
+  const facts = sourceFacts(content);
+  if (facts === null)
     return refusal(search, `the folder ${path} has no usable data`, next, [], [content.disk]);
-  const { last, bytes } = content.disk;
-  return { kind: 'found', source: { kind: 'folder', path, last, bytes }, content };
+  return { kind: 'found', source: { kind: 'folder', path, ...facts }, content };
 }
 
 function option({ request }: SourceSearch, source: WantedSource, purpose: string): OfferedCommand {
-  return { command: recoverCommandLine({ ...request, source }), purpose };
+  return { command: recoverCommandLine(withSource(request, source)), purpose };
 }
 
 function disksOf({ survivors }: SourceSearch): readonly Disk[] {
   return survivors.map(({ content }) => content.disk);
 }
 
-function diskOptions(search: SourceSearch): readonly OfferedCommand[] {
-  const disks = rankedDisks(disksOf(search)).map(({ host }) =>
+function diskOptions(search: SourceSearch, isOffered: (disk: Disk) => boolean): readonly OfferedCommand[] {
+  return rankedDisks(disksOf(search).filter(isOffered)).map(({ host }) =>
     option(search, { kind: 'disk', host }, `give all servers the data of ${host}`),
   );
-  return [...disks, ...backupOptions(search)];
+}
+
+function sourceOptions(search: SourceSearch): readonly OfferedCommand[] {
+  return [...diskOptions(search, () => true), ...backupOptions(search)];
 }
 
 /** So many backups fit on a screen beside the disks. */

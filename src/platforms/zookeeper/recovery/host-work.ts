@@ -6,11 +6,12 @@ import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
 import { type ActionTarget, runScript, type ScriptOptions } from '../actions/run-script.js';
 import { viewOf } from '../backup/backup-task.js';
 import type { ClusterHosts } from '../cluster-file.js';
+import type { ReadingHosts } from './read-sources.js';
 
 const claimFile = shellFile(new URL('./shell/claim.sh', import.meta.url), ['run']);
 
 /** The hosts of one recovery. `run` is its name. */
-export interface RecoveryHosts extends ClusterHosts {
+export interface RecoveryHosts extends ReadingHosts {
   readonly run: string;
 }
 

@@ -5,6 +5,7 @@ import type { RecordedTask } from '../../../engine/contract/task.js';
 import { addressesIn } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import type { Plan } from '../../../planner/plan.js';
+import { isUsable } from '../../../planner/recovery/choose-disk.js';
 import type { Recovery } from '../../../planner/recovery/recovery.js';
 import { replacementsIn } from '../../../planner/recovery/recovery-plan.js';
 import {
@@ -25,12 +26,13 @@ export function requestOf(plan: Plan, { gone, source }: Recovery, clusterFile: s
     replacements: replacementsIn(plan),
     source: wantedSourceOf(source),
     takesOver: [],
+    overrides: [],
   };
 }
 
 /** Asks each host, so that the command leaves out those that were lost during the recovery. Read-only. */
 export async function otherRecoveries(
-  hosts: RecoveryHosts,
+  hosts: Omit<RecoveryHosts, 'say'>,
   plan: Plan,
   recovery: Recovery,
   { clusterFile, tasks }: { readonly clusterFile: string; readonly tasks: readonly RecordedTask[] },
@@ -57,7 +59,7 @@ export async function otherRecoveries(
   const sameData =
     'host' in recovery.source && source.kind !== 'backup' ? kept(recovery.source.host) : source;
   const formerDisks = recovery.disks.flatMap((disk) =>
-    disk.kind === 'data' && !lost.includes(disk.host)
+    isUsable(disk) && !lost.includes(disk.host)
       ? [
           {
             command: command(kept(disk.host)),

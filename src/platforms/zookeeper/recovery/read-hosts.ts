@@ -9,21 +9,22 @@ import type { HostUnknown } from '../../../engine/contract/observation.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { type DiskOwner, type DiskReading, readDisk } from '../../health/disk/read-disk.js';
+import type { DiskContent } from '../../health/disk/disk-content.js';
 import { type HostReach, type KnownHost, printed, readServer } from '../../hosts/run-script.js';
 import type { PlannedHost } from '../../live-cluster.js';
-import type { Cluster, ClusterHosts } from '../cluster-file.js';
+import type { Cluster } from '../cluster-file.js';
 import { hostScript } from '../host/host-script.js';
 import { type HostView, hostView } from '../host/host-view.js';
 import { type ObservedServer, observeHost } from '../host/observe-host.js';
 import { zookeeperPlatform } from '../platform.js';
+import { type ReadingHosts, readOnHost } from './read-sources.js';
 
 const readPlaceFile = shellFile(new URL('./shell/read-place.sh', import.meta.url));
 
-/** `isApart`: `version-2` is a link to another file system, so its files can't be kept as hard links. */
-const spaceSchema = printed.text.pipe(z.string().regex(/^\d+ \d+ (?:yes|no) \//)).transform((text) => {
-  const [device = '', kib, apart, ...path] = text.split(' ');
-  return { device, freeBytes: Number(kib) * 1024, isApart: apart === 'yes', folder: path.join(' ') };
+/** `DEVICE FREE_KIB FOLDER`. */
+const spaceSchema = printed.text.pipe(z.string().regex(/^\d+ \d+ \//)).transform((text) => {
+  const [device = '', kib, ...path] = text.split(' ');
+  return { device, freeBytes: Number(kib) * 1024, folder: path.join(' ') };
 });
 
 /** The name of a run, or empty. It reaches scripts and printed commands. */
@@ -33,8 +34,11 @@ const placeSchema = z.object({
   /** The recovery that has marked the host, and the one that has half replaced its data. */
   claimedBy: runOrNone,
   replacedBy: runOrNone,
+  /** `dataDir` and `dataLogDir`, and the `version-2` in each, which can be a link to another file system. */
   dataSpace: spaceSchema,
   logSpace: spaceSchema,
+  dataFilesSpace: spaceSchema,
+  logFilesSpace: spaceSchema,
   /** The runs of which the host has a backup. */
   backup: printed.texts,
 });
@@ -46,7 +50,7 @@ export interface AnsweringHost {
   readonly view: HostView;
   readonly server: ObservedServer;
   readonly service: ServiceObservation;
-  readonly content: Extract<DiskReading, { readonly kind: 'read' }>;
+  readonly content: DiskContent;
   readonly place: Readonly<z.infer<typeof placeSchema>>;
 }
 
@@ -81,7 +85,7 @@ const maxRounds = 5;
  * must confirm it. If it can't be read, it can still be a voter of this ensemble, and counts as ours.
  */
 export async function findHosts(
-  given: ClusterHosts,
+  given: ReadingHosts,
   addHosts: AddHosts,
   named: {
     readonly gone: readonly Address[];
@@ -140,11 +144,6 @@ function withListed(
   return [...new Set([...ours, ...listed])];
 }
 
-/** The server on this host, for {@link readDisk}. */
-export function diskOwnerOf(view: HostView): DiskOwner {
-  return { address: view.address, dial: view.dial, script: (...parts) => hostScript(view, ...parts) };
-}
-
 /** The marks of recoveries, the backups and the free space of a host. Read-only. */
 export function readPlace(
   hosts: HostReach,
@@ -153,14 +152,14 @@ export function readPlace(
   return readServer(hosts, view, hostScript(view, readPlaceFile({})), placeSchema);
 }
 
-async function readHostState(hosts: ClusterHosts, address: Address): Promise<HostState> {
+async function readHostState(hosts: ReadingHosts, address: Address): Promise<HostState> {
   const view = hostView(hosts.cluster, address);
   if (view === undefined)
     return { kind: 'silent', address, reason: 'the cluster file has no such entry under `hosts`' };
   const [server, service, content, place] = await Promise.all([
     observeHost(hosts, address),
     zookeeperPlatform(hosts.cluster, hosts.transport).observeService(address, hosts.signal),
-    readDisk(hosts, diskOwnerOf(view)),
+    readOnHost(hosts, address, null),
     readPlace(hosts, view),
   ]);
   if (server.kind === 'unknown') {
@@ -183,5 +182,5 @@ async function readHostState(hosts: ClusterHosts, address: Address): Promise<Hos
 function withoutHalfData(content: AnsweringHost['content'], replacedBy: string): AnsweringHost['content'] {
   if (replacedBy === '') return content;
   const reason = `the recovery ${replacedBy} has ended while it replaced them`;
-  return { ...content, disk: { kind: 'unusable', host: content.disk.host, reason } };
+  return { ...content, damage: null, disk: { kind: 'unusable', host: content.disk.host, reason } };
 }

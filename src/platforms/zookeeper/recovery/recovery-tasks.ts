@@ -15,13 +15,14 @@ import { type Address, addressesIn } from '../../../model/ensemble.js';
 import { invariant } from '../../../model/invariant.js';
 import { formatList } from '../../../model/wording.js';
 import type { Plan } from '../../../planner/plan.js';
+import { isUsable } from '../../../planner/recovery/choose-disk.js';
 import type { Recovery, RecoveryChoice } from '../../../planner/recovery/recovery.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import type { Transport } from '../../../remote/transport.js';
 import { failed } from '../../outcome.js';
 import { prepareFiles } from '../actions/prepare-files.js';
 import { checkPortsClosed } from '../actions/fence.js';
-import { backupsFolder } from '../backup/backup-task.js';
+import { backupsLibrary } from '../backup/backup-task.js';
 import type { Cluster } from '../cluster-file.js';
 import { ownershipOn } from '../host/ownership.js';
 import { zookeeperPlatform } from '../platform.js';
@@ -38,7 +39,7 @@ import { leadersAmong } from './survey.js';
 
 const claimHostFile = shellFile(new URL('./shell/claim-host.sh', import.meta.url), ['takes_over']);
 const stopSurvivorFile = shellFile(new URL('./shell/stop-survivor.sh', import.meta.url), ['is_left_out']);
-const keepDiskFile = shellFile(new URL('./shell/keep-disk.sh', import.meta.url), ['backups']);
+const keepDiskFile = shellFile(new URL('./shell/keep-disk.sh', import.meta.url));
 const replaceDataFile = shellFile(new URL('./shell/replace-data.sh', import.meta.url), ['epoch']);
 const releaseHostFile = shellFile(new URL('./shell/release-host.sh', import.meta.url));
 
@@ -60,11 +61,16 @@ export function recoveryTasks(
   limitMs: number,
 ): RunTasks {
   const targets = addressesIn(plan.to, plan.observers?.to ?? []);
-  const hostsOf = ({ run, signal }: Pick<TaskContext, 'run' | 'signal'>): RecoveryHosts => ({
+  const hostsOf = ({
+    run,
+    signal,
+    progress,
+  }: Pick<TaskContext, 'run' | 'signal' | 'progress'>): RecoveryHosts => ({
     cluster,
     transport,
     signal,
     run,
+    say: (text) => progress({ kind: 'note', text }),
   });
   const workOf = (context: TaskContext): Work => ({
     hosts: hostsOf(context),
@@ -84,7 +90,7 @@ export function recoveryTasks(
     beforeStage: () => [
       change('stop-all', 'stop all surviving servers', stopAll),
       change('keep-disks', 'keep the files of each surviving disk', keepDisks),
-      readingTask('compare-disks', 'compare the stopped disks by epoch and last zxid', (context) =>
+      readingTask('compare-disks', 'compare what the stopped disks hold', (context) =>
         compareDisks(hostsOf(context), recovery, requestOf(plan, recovery, context.clusterFile)),
       ),
       ...(isSourceFixed ? [] : [copy]),
@@ -96,15 +102,18 @@ export function recoveryTasks(
       change('start-all', 'start all servers', ({ hosts }) => startAll(hosts, targets)),
     ],
     afterStage: () => [
-      readingTask('compare-data', 'compare the data of all servers', (context) =>
-        compareRecoveredData(zookeeperPlatform(cluster, transport), targets, limitMs, context),
+      readingTask(
+        'compare-data',
+        'compare the data of all servers with each other and with the source',
+        (context) => compareRecoveredData(hostsOf(context), choiceOf(context), targets, limitMs, context),
       ),
     ],
     afterRun: (stages) => [
       ...serverListTasks(cluster, transport, plan).afterRun(stages),
       change('release-hosts', 'remove the mark of the recovery from the hosts', releaseHosts),
     ],
-    otherRecoveries: (state) => otherRecoveries(hostsOf(state), plan, recovery, state),
+    otherRecoveries: (state) =>
+      otherRecoveries({ cluster, transport, signal: state.signal, run: state.run }, plan, recovery, state),
   };
 }
 
@@ -204,10 +213,10 @@ async function stopAll({ hosts, plan, recovery, context }: Work): Promise<Outcom
 function keepDisks({ hosts, recovery }: Work): Promise<Outcome> {
   // Where hard links are impossible, all old snapshots and logs are copied too.
   const limitMs = diskWorkLimitMs(
-    20 * Math.max(0, ...recovery.disks.map((disk) => (disk.kind === 'data' ? disk.bytes : 0))),
+    20 * Math.max(0, ...recovery.disks.map((disk) => (isUsable(disk) ? disk.bytes : 0))),
   );
   return onEachHost(recovery.survivors, (address) =>
-    runOn(hosts, address, keepDiskFile({ backups: backupsFolder }), { limitMs }),
+    runOn(hosts, address, [backupsLibrary, keepDiskFile({})], { limitMs }),
   );
 }
 

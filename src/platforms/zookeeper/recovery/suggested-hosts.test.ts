@@ -16,7 +16,7 @@ async function oursIf(lines: string, changed: string = suggested): Promise<reado
   setMaxListeners(0, signal);
   for (const address of [...members, suggested]) runningMember(fake, address);
   put(join(fake.home(suggested), 'conf/zoo.cfg'), lines);
-  const hosts = { cluster: fake.cluster, transport: localTransport(), signal };
+  const hosts = { cluster: fake.cluster, transport: localTransport(), signal, say: () => undefined };
   const found = await findHosts(hosts, async (cluster) => cluster, {
     gone: [],
     added: [],

@@ -8,6 +8,7 @@ import { type Address, addressesIn, type Ensemble, idOf } from '../../../model/e
 import { formatList } from '../../../model/wording.js';
 import { epochOfZxid, maxRecoveryEpoch, recoveryEpoch } from '../../../planner/recovery/choose-disk.js';
 import type { Recovery } from '../../../planner/recovery/recovery.js';
+import { diskLine } from '../../../planner/recovery/recovery-wording.js';
 import { serversAfter } from '../../../planner/recovery/recovery-plan.js';
 import {
   type LocalHistory,
@@ -17,20 +18,22 @@ import {
   type RecoverySurvey,
   withFurtherGone,
 } from '../../recovery-request.js';
-import type { Cluster, ClusterHosts } from '../cluster-file.js';
+import type { Cluster } from '../cluster-file.js';
 import { checkGone } from './check-gone.js';
 import { checkTargets, otherFolders } from './check-targets.js';
 import { findSource } from './find-source.js';
 import { type AddHosts, type AnsweringHost, findHosts, type FoundHosts, listsOneOf } from './read-hosts.js';
+import { forgetReadings, type ReadingHosts } from './read-sources.js';
 
 /** Read-only; never throws because of a host. */
 export async function surveyEnsemble(
-  given: ClusterHosts,
+  given: ReadingHosts,
   addHosts: AddHosts,
   asked: RecoveryRequest,
   history: LocalHistory,
 ): Promise<RecoverySurvey<Cluster>> {
   const { gone } = asked;
+  forgetReadings();
   const added = asked.replacements.map(({ lost, added: address }) => ({ address, replaces: lost }));
   const found = await findHosts(given, addHosts, { gone, added, changed: history.changedHosts });
   const { cluster } = found;
@@ -54,11 +57,12 @@ export async function surveyEnsemble(
     (run) => run !== '',
   );
 
+  const misplaced = wrongFolders(survivors);
   const refusal =
     // After an unfinished recovery, no server list names the gone hosts any more.
     wrongOptions(found, isRepeated ? { ...request, gone: [] } : request, before, to) ??
     missingHosts(found, request, isAdded) ??
-    wrongFolders(survivors) ??
+    misplaced ??
     foreignRecovery(
       request,
       takesOver.filter((run) => ![...request.takesOver, ...history.runs].includes(run)),
@@ -67,7 +71,16 @@ export async function surveyEnsemble(
       cluster.ensemble,
       targets.filter((target) => !survivors.includes(target)),
     );
-  if (refusal !== null) return refusal;
+  // Whatever stands in the way, the operator sees what the disks hold.
+  const withDisks = (failure: Failure): RecoveryRefusal => ({
+    kind: 'refused',
+    failure: {
+      ...failure,
+      seen: [...failure.seen, ...survivors.map(({ content }) => `disk of ${diskLine(content.disk)}`)],
+    },
+  });
+  if (refusal !== null)
+    return refusal.kind === 'refused' && refusal !== misplaced ? withDisks(refusal.failure) : refusal;
 
   const leaders = leadersAmong(cluster.ensemble, survivors);
   const others = answering.filter((host) => !survivors.includes(host));
@@ -78,9 +91,9 @@ export async function surveyEnsemble(
   };
   const [ofGone, source] = await Promise.all([
     checkGone(hosts, request, servers.survivors),
-    findSource(hosts, { request, survivors, others, leaders }),
+    findSource(hosts, { request, members: cluster.ensemble, survivors, others, leaders }),
   ]);
-  if (ofGone.failure !== null) return { kind: 'refused', failure: ofGone.failure };
+  if (ofGone.failure !== null) return withDisks(ofGone.failure);
   if (source.kind === 'refused') return source;
 
   const highestEpoch = Math.max(
@@ -90,10 +103,15 @@ export async function surveyEnsemble(
   );
   const { faults, hints } = readinessOf([
     ...epochFaults(highestEpoch),
-    ...(await checkTargets(hosts, { servers, survivors, targets, content: source.content })),
+    ...(await checkTargets(hosts, {
+      servers,
+      survivors,
+      targets,
+      content: source.content,
+      ignoresLogs: request.overrides.includes('--ignore-logs'),
+    })),
   ]);
-  if (faults.length > 0)
-    return { kind: 'refused', failure: notReady(faults, 'hosts that are ready for the recovery') };
+  if (faults.length > 0) return withDisks(notReady(faults, 'hosts that are ready for the recovery'));
 
   const recovery = {
     source: source.source,

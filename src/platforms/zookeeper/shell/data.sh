@@ -14,10 +14,10 @@ remove_data() {
   rm -f "$data/initialize"
 }
 
-# Deletes the same files, but keeps the version-2 folders with their owners and modes.
+# Deletes the same files, but keeps the version-2 folders with their owners and modes. Of a link to a file, only the link goes.
 remove_data_files() {
   for folder in "$data/version-2" "$log/version-2"; do
-    [ ! -d "$folder" ] || { find "$folder/" -maxdepth 1 -type f -exec rm -f {} + && sync "$folder/"; } || return 1
+    [ ! -d "$folder" ] || { find "$folder/" -maxdepth 1 ! -type d -exec rm -f {} + && sync "$folder/"; } || return 1
   done
   rm -f "$data/initialize"
 }

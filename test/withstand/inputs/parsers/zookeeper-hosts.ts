@@ -27,7 +27,7 @@ import { quote } from '../../../../src/remote/quote.js';
 import { linesOf, type Parser, reporting } from '../parser.js';
 import { checkMasters } from '../../../../src/platforms/dcos/check-masters.js';
 import { whyNotServing } from '../../../../src/platforms/health/causes.js';
-import { fileContentFindings } from '../../../../src/platforms/health/check-files.js';
+import { keyFileFindings } from '../../../../src/platforms/health/check-files.js';
 import { dataFolderFindings } from '../../../../src/platforms/health/data-folders.js';
 import { withOwnUnits } from '../../../../src/platforms/zookeeper/discover/own-units.js';
 import { fileMismatches } from '../../../../src/platforms/zookeeper/health/file-checks.js';
@@ -286,7 +286,7 @@ export const zookeeperParsers: readonly Parser[] = [
         ...fileMismatches([member]),
         ...startFindings(member),
         ...settingFindings([member]),
-        ...(await fileContentFindings(hosts, member, request)),
+        ...(await keyFileFindings(hosts, member)),
       ];
     },
   },
@@ -328,7 +328,7 @@ export const zookeeperParsers: readonly Parser[] = [
     seeds: [linesOf('9 100 snapshot.1a', '9 50 log.1', '9 7 currentEpoch')],
     parse: (text) => {
       const lines = text.split('\n');
-      const files = filesToKeep(lines.map(dataFile));
+      const files = filesToKeep(lines.map(dataFile), 'snapshot.1a');
       return { lack: lackOfSpace(files, lines.slice(0, 2).map(freeSpace)) };
     },
   },

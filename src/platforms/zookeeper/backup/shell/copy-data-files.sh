@@ -4,13 +4,15 @@
 # Standard input has one file name on each line, snapshots first. In this order, the copied logs contain all
 # transactions that a copied snapshot contains.
 
-. ../../shell/host.sh
-: "${backups?}"  # The name of the folder for all backups, in dataDir and in dataLogDir.
+. ./backups.sh
+
 : "${obsolete?}" # A list of the earlier backups whose space this one needs.
 : "${run?}"      # The name of the run. It begins with its time, so that names sort from old to new.
 
 # shellcheck disable=SC2115 # Neither the name of the folder nor that of the run is ever empty.
 discard() { rm -rf "$data/$backups/$run" "$log/$backups/$run"; }
+
+delete_backup() { is_kept "$1" || rm -rf "$data/$backups/${1:?}" "$log/$backups/${1:?}"; }
 
 # copy_file FROM TO. After `cp`, the kernel writes a whole snapshot to the disk at once, and the server's `fsync` of
 # its log waits for that: about a second for 460 MB. So a snapshot goes to the disk in pieces, if these programs can
@@ -25,11 +27,9 @@ copy_file() {
   nice cp -p "$1" "$2"
 }
 
-snapshots=0
-complete=0
 command -v cmp >/dev/null || fail 'the program cmp is not installed'
 eval "set -- $obsolete"
-for old do rm -rf "$data/$backups/${old:?}" "$log/$backups/${old:?}"; done
+for old do delete_backup "$old"; done
 text=$(umask 077; discard && mkdir -p "$data/$backups/$run/version-2" "$log/$backups/$run/version-2" 2>&1) ||
   fail write "$text"
 while read -r name; do
@@ -47,21 +47,13 @@ while read -r name; do
       missing=$(cmp -l "$saved" "$file" 2>/dev/null | awk '{ print $1; exit }')
       [ -z "$missing" ] || text=$(truncate -s "$((missing - 1))" "$saved" 2>&1) ||
         { discard; fail copy "$text"; }
-      continue
       ;;
-    # The end of a compressed snapshot, such as snapshot.100000001.gz, can't be checked here.
-    snapshot.*.*) complete=$((complete + 1)) ;;
-    # A complete snapshot ends with the string "/" (FileSnap.isValidSnapshot): the bytes 00 00 00 01 2f.
-    snapshot.*) [ "$(tail -c 5 "$saved" | base64)" != AAAAAS8= ] || complete=$((complete + 1)) ;;
   esac
-  snapshots=$((snapshots + 1))
 done
-[ "$snapshots" = 0 ] || [ "$complete" != 0 ] || { discard; fail 'no snapshot is complete'; }
 
 # Keeps this backup and the one before it. After a faulty run, the earlier backup is the better one.
-for place in "$data" "$log"; do
-  find "$place/$backups" -mindepth 1 -maxdepth 1 ! -name "$run" | sort | head -n -1 |
-    while read -r old; do rm -rf "$old"; done
-done
+find "$data/$backups" "$log/$backups" -mindepth 1 -maxdepth 1 ! -name "$run" -exec basename {} \; | sort -u |
+  while read -r old; do is_kept "$old" || echo "$old"; done | head -n -1 |
+  while read -r old; do delete_backup "$old"; done
 say folder "$data/$backups/$run"
 say logFolder "$log/$backups/$run"

@@ -1,0 +1,28 @@
+// Whether a server can load a large transaction. With a right checksum, it is no damage: only `jute.maxbuffer` is too low.
+
+import { memberFinding, type MemberFinding } from '../../engine/contract/member-checks.js';
+import { compareVersions } from '../../model/change/upgrade.js';
+import type { CheckedMember } from './read-server.js';
+
+/** `BinaryInputArchive.checkLength`: from 3.5.7, a server reads records of twice `jute.maxbuffer`. */
+export function transactionLimit(settings: ReadonlyMap<string, string>, version: string | null): number {
+  const bufferBytes = Number(settings.get('jute.maxbuffer')) || 0xf_ff_ff;
+  const hasExtraSize = version === null || compareVersions(version, '3.5.7') >= 0;
+  const extraBytes = hasExtraSize ? Number(settings.get('jute.maxbuffer.extrasize')) || bufferBytes : 0;
+  return bufferBytes + Math.max(1024, extraBytes);
+}
+
+/** Only for a running server: the Java options of a stopped one are not known. Pure. */
+export function largeTransactionFindings(
+  { address, host, settings, service }: CheckedMember,
+  longestBytes: number,
+): readonly MemberFinding[] {
+  const limit = transactionLimit(settings, service.version ?? null);
+  if (host.account === undefined || longestBytes <= limit) return [];
+  const seen = `the data have a transaction of ${longestBytes} bytes, and its server loads at most ${limit}`;
+  return [memberFinding('large-transaction', address, seen, largeTransactionRemedy(longestBytes))];
+}
+
+export function largeTransactionRemedy(longestBytes: number): string {
+  return `give all members the Java option -Djute.maxbuffer=${longestBytes} or more, in their service or in java.env, and start them again`;
+}
