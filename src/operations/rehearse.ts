@@ -14,6 +14,7 @@ import { planRequested } from './planning/live-plan.js';
 import { inputName, planInputSchema, readPlanFile } from './planning/plan-file.js';
 import { planToRun } from './planning/plan-to-run.js';
 import { badInput, type Failed } from './problem.js';
+import { leftOutWarning } from './rehearsal/lab-plan.js';
 import { distributionFor } from './rehearsal/rehearsal-lab.js';
 import { rehearseOnLab } from './rehearsal/rehearse-on-lab.js';
 import { usualRehearsal } from './rehearsal/repeat-simulation.js';
@@ -39,6 +40,8 @@ const requestSchema = z.strictObject({
   pauseMs: z.int().min(1).default(usualRehearsal.pauseMs),
   /** Rehearse `recover`: the lab loses the hosts of `gone`, and `replace` names their replacements. */
   recover: z.boolean().default(false),
+  /** Run the command of `whileStopped` on this machine. By default, a rehearsal leaves it out. */
+  runWhileStopped: z.boolean().default(false),
   /** Simulate the servers. This is fast, and needs no Java. */
   simulate: z.boolean().default(false),
   /** With `simulate`: the same seed repeats a simulation. Default: 1. */
@@ -84,8 +87,10 @@ async function rehearseRequested(context: OperationContext, request: Request): P
       `This rehearsal uses the installed ZooKeeper ${plan.zookeeper}. \`plan\` assumes ${usual}, so its steps can differ.`,
       `  To rehearse that plan, add --zookeeper ${usual}`,
     );
-  if (distribution !== null)
-    return rehearseOnLab(context, plan, { distribution, tickMs, reconfig: request.reconfig }, choices);
+  if (distribution !== null) {
+    const setting = { distribution, tickMs, reconfig: request.reconfig };
+    return rehearseOnLab(context, plan, setting, request.runWhileStopped ? 'run' : 'leave-out', choices);
+  }
   const down = downMembers(plan, request.down);
   const facts = { seed: request.seed ?? 1, faults: request.simulateFaults ?? 0, ...load, down };
   return rehearseSimulated(context, plan, tickMs, facts, choices);
@@ -98,6 +103,8 @@ function planForLab(
   version: string | null,
 ): Pick<Planned, 'kind' | 'plan'> {
   const whileStopped = request.upgradeTo === undefined ? request.whileStopped : labInstallCommand;
+  if (request.whileStopped !== undefined && request.whileStopped !== whileStopped)
+    context.warn(...leftOutWarning(request.whileStopped, 'upgrade'));
   const change = { ...request, whileStopped, zookeeper: version ?? undefined };
   const planned = planRequested(context, change, { current: currentEnsemble(request) });
   // The same plan as that of `plan`, so that both have one fingerprint.

@@ -38,6 +38,7 @@ interface RehearseCommandOptions extends ChangeOptions, NotifyOptions {
   readonly simulateFaults?: number;
   readonly counterexample?: true;
   readonly recover?: true;
+  readonly runWhileStopped?: true;
   readonly watch?: true;
 }
 
@@ -53,6 +54,10 @@ export function rehearseCommand(program: Program): Command {
     .option('--clients <n>', 'clients that write and read', integer(1), usualRehearsal.clients)
     .option('--pause <ms>', 'time between two writes of a client', timeInMs, usualRehearsal.pauseMs)
     .option('--watch', 'show the rehearsal on the dashboard; on a terminal until Ctrl-C')
+    .option(
+      '--run-while-stopped',
+      'run the command of --while-stopped on this machine; default: leave it out',
+    )
     .option('--simulate', 'simulate the servers; fast, and needs no Java')
     .option('--seed <n>', 'seed of the simulation; the same seed repeats it (default 1)', integer(0))
     .option('--simulate-faults <n>', 'random crashes and hangs in the simulation (default 0)', integer(0))
@@ -109,6 +114,7 @@ async function rehearseAndPrint(
     tickMs: options.tick,
     pauseMs: options.pause,
     recover: options.recover,
+    runWhileStopped: options.runWhileStopped,
     signal,
     platform: platformFor(options),
     current,

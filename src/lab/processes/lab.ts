@@ -7,6 +7,7 @@ import { existsSync, openSync, closeSync } from 'node:fs';
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { parseAddress } from '../../model/address.js';
 import { type Address, idOf, type Member } from '../../model/ensemble.js';
 import { invariant } from '../../model/invariant.js';
 import { type Cluster, readClusterFile, renderClusterFile } from '../../platforms/zookeeper/cluster-file.js';
@@ -102,6 +103,10 @@ export async function startLab(options: LabOptions, signal: AbortSignal): Promis
       'servers of ZooKeeper 3.4.5 listen at all addresses, so they can’t share a machine',
       'use 3.4.8, which has the same joining rules',
     );
+  // An address becomes the name of a folder.
+  const malformed = addresses.find((address) => !parseAddress(address, 'ip-or-host-name', 'lab').ok);
+  if (malformed !== undefined)
+    return refused(`${JSON.stringify(malformed)} is not an address`, 'use IP addresses or host names');
   await mkdir(directory, { recursive: true });
   const { lingerMs } = options;
   if (!(await claim(directory, { schema: 'succession.lab-plan/1', addresses, java, classPath, lingerMs }))) {

@@ -2,24 +2,16 @@
 
 import { settingsFor } from '../../engine/contract/settings.js';
 import type { LabOptions } from '../../lab/processes/lab.js';
-import { labInstallCommand, offerVersions } from '../../lab/processes/lab-versions.js';
+import { offerVersions } from '../../lab/processes/lab-versions.js';
 import { addressesIn, idOf, noObservers } from '../../model/ensemble.js';
-import { isSecurityKey } from '../../model/settings/quorum-security.js';
-import { reboots } from '../../planner/reboots.js';
-import type { Plan, Stage } from '../../planner/plan.js';
-import {
-  isByReconfiguration,
-  newSettingsOf,
-  rebootWorkOf,
-  restartWorkOf,
-  stageOf,
-  upgradeWorkOf,
-} from '../../planner/work/stage-work.js';
+import type { Plan } from '../../planner/plan.js';
+import { isByReconfiguration, observerChangeOf, upgradeWorkOf } from '../../planner/work/stage-work.js';
 import { liveZookeeper } from '../../platforms/zookeeper/live-cluster.js';
 import type { OperationContext } from '../operate.js';
 import { concludeRun } from '../run/conclude-run.js';
 import { announceRun, beginRun } from '../run/drive-run.js';
 import type { RunChoices } from '../run/run-choices.js';
+import { confinedToLab, type OwnCommand } from './lab-plan.js';
 import { distributionFor, LINGER_MS, rehearsalLab, removeLab } from './rehearsal-lab.js';
 import type { Rehearsed } from './rehearsed.js';
 
@@ -32,20 +24,19 @@ export async function rehearseOnLab(
   context: OperationContext,
   given: Plan,
   setting: ServerSetting,
+  command: OwnCommand,
   choices: RunChoices,
 ): Promise<Rehearsed> {
+  const { plan, warnings } = confinedToLab(given, command);
   const folder = await announceRun(context);
-  const plan = forThisMachine({ ...given, stages: given.stages.map(withoutSecurity) });
-  if (given.stages.some((stage) => withoutSecurity(stage) !== stage))
-    context.warn(
-      'A lab has no certificates and no JAAS file. So it restarts the servers without the keys for TLS and SASL between them.',
-    );
-  if (reboots(given))
-    context.warn(
-      'A rehearsal reboots nothing. It restarts the servers in the same order, without --while-stopped.',
-    );
-  const { from, to } = plan.observers ?? noObservers;
-  const hosts = addressesIn(plan.from, ...plan.stages.map((stage) => stage.ensemble), from, to);
+  for (const lines of warnings) context.warn(...lines);
+  const { from } = plan.observers ?? noObservers;
+  // A host that the lab does not know would be dialled at its real address.
+  const hosts = addressesIn(
+    plan.from,
+    from,
+    ...plan.stages.flatMap((stage) => [stage.ensemble, observerChangeOf(stage)?.to ?? []]),
+  );
   const offered = [setting.distribution];
   for (const upgrade of plan.stages.map(upgradeWorkOf))
     if (upgrade !== null) offered.push(await distributionFor(upgrade.versions.to));
@@ -82,34 +73,4 @@ export async function rehearseOnLab(
     // Otherwise a kept lab would run as long as the calling program does.
     ownership?.release();
   }
-}
-
-/** The same stage if it has no keys for TLS or SASL between the servers. */
-function withoutSecurity(stage: Stage): Stage {
-  const work = restartWorkOf(stage);
-  const lines = Object.entries(newSettingsOf(stage));
-  if (work === null || !lines.some(([key]) => isSecurityKey(key))) return stage;
-  const others = lines.filter(([key]) => !isSecurityKey(key));
-  const settings = Object.fromEntries(others);
-  return stageOf(stage, {
-    ...work,
-    config: others.length === 0 ? { kind: 'none' } : { kind: 'set', settings },
-  });
-}
-
-/** A lab runs on this machine. So it must neither reboot, nor run a command that patches hosts or installs ZooKeeper. */
-function forThisMachine(plan: Plan): Plan {
-  const stages = plan.stages.map((stage) => {
-    const reboot = rebootWorkOf(stage);
-    if (reboot !== null)
-      return stageOf(stage, {
-        kind: 'restart',
-        servers: reboot.servers,
-        config: reboot.config,
-        whileStopped: null,
-      });
-    const upgrade = upgradeWorkOf(stage);
-    return upgrade === null ? stage : stageOf(stage, { ...upgrade, whileStopped: labInstallCommand });
-  });
-  return { ...plan, stages };
 }
