@@ -1,12 +1,9 @@
 import { type Checked, refuse } from '../fault.js';
+import { isSecretSetting } from '../secrets.js';
 
 /** The plan, or the place of the data, depends on these keys of `zoo.cfg`. */
 const fixed =
   /^(?:(?:server|group|weight)\..*|dataDir|dataLogDir|(?:c|secureC)lientPort(?:Address)?|dynamicConfigFile|electionAlg|peerType|reconfigEnabled)$/;
-
-/** Only the end counts: `ssl.keyStore.passwordPath` and `digest.enabled` have no secret value. */
-const secret =
-  /(?:pass(?:word|wd|phrase)|secret|digest|token|credential|(?:secret|access|api|private)[._-]?key)s?$/i;
 
 /** Parses `KEY=VALUE`, a line for `zoo.cfg`. */
 export function parseSetting(text: string, place: string): Checked<readonly [key: string, value: string]> {
@@ -25,7 +22,7 @@ export function parseSetting(text: string, place: string): Checked<readonly [key
       message: `A restart can't change ${key}: the plan or the place of the data depends on it.`,
       remedy: 'Change members with --replace, --add or --remove. Change other keys by hand, without a run.',
     });
-  if (secret.test(key))
+  if (isSecretSetting(key, value.trim()))
     return refuse({
       rule: 'secret-setting',
       place,

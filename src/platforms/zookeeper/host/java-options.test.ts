@@ -28,3 +28,10 @@ test('a password of the super user is not shown', () => {
   const members = [new Map([['zookeeper.DigestAuthenticationProvider.superDigest', 'super:x7']])];
   expect(JSON.stringify(lackingOptions(none, none, members))).not.toContain('x7');
 });
+
+test.each([
+  ['zookeeper.metricsProvider.token', 'x7'],
+  ['zookeeper.metricsProvider.url', 'https://u:x7@metrics.example'],
+])('the value of %s is not shown', (name, value) => {
+  expect(lackingOptions(none, none, [new Map([[name, value]])])?.wanted).toBe(`-D${name}=…`);
+});

@@ -3,6 +3,7 @@
 
 import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
+import { isSecretSetting } from '../../../model/secrets.js';
 import { formatList } from '../../../model/wording.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { printed, readServer } from '../../hosts/run-script.js';
@@ -52,7 +53,6 @@ export async function settingsOfServer(
 const shared = /^(?:zookeeper\.|jute\.|java\.security\.auth\.login\.config$)/;
 /** Logs, folders and ports can differ from host to host. */
 const local = /^zookeeper\.(?:admin\.|clientPort|console\.|datadir\.|jmx\.|log\.|myid|root\.|tracelog\.)/;
-const secret = /digest|password/i;
 
 /**
  * The longest record that a server accepts, in bytes (`BinaryInputArchive`, 3.4 to 3.9). A leader with a
@@ -100,7 +100,7 @@ export function lackingOptions(
       ...(short ? [`${longestRecord.name}=${limit}`] : []),
     ]),
     wanted: [
-      ...missing.map(([name, value]) => `-D${name}=${secret.test(name) ? '…' : value}`),
+      ...missing.map(([name, value]) => `-D${name}=${isSecretSetting(name, value) ? '…' : value}`),
       ...(short ? [`-D${longestRecord.name}=${needed}`] : []),
     ].join(' '),
   };

@@ -2,6 +2,7 @@
 
 import { isIP } from 'node:net';
 import { isLoopback } from '../../../model/address.js';
+import { isSecretSetting } from '../../../model/secrets.js';
 import { formatList } from '../../../model/wording.js';
 import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
 import type { Cluster } from '../cluster-file.js';
@@ -18,8 +19,6 @@ import { listOf, type MemberFiles, type ServerFiles } from '../server-list/serve
  */
 const local =
   /^(?:server\.|group|weight|(?:dynamicConfigFile|clientPort|clientPortAddress|dataDir|dataLogDir|quorumListenOnAllIPs)$)/;
-
-const secret = /password|secret|digest/i;
 
 /**
  * Where the `zoo.cfg` of a new member differs from those of the members: they differ among each other, or
@@ -50,11 +49,11 @@ export function settingDifferences(
     });
     if (different.length === 0) return [];
     const shown = (text: string | undefined): string =>
-      text === undefined ? `no ${key}` : secret.test(key) ? `another ${key}` : `${key}=${text}`;
+      text === undefined ? `no ${key}` : isSecretSetting(key, text) ? `another ${key}` : `${key}=${text}`;
     const found = different.map(
       ({ member, settings }) => `${member.address} has ${shown(settings.get(key))}`,
     );
-    const seen = `gets ${value === undefined || !secret.test(key) ? shown(value) : key}, but ${formatList(found)}`;
+    const seen = `gets ${value === undefined || !isSecretSetting(key, value) ? shown(value) : key}, but ${formatList(found)}`;
     const remedy = `to change this, set ${key} in zookeeper.settings of the cluster file`;
     return [hostHint(host.address, seen, remedy)];
   });

@@ -64,3 +64,19 @@ test('the files of a new member name its own key store, and the plan names no di
   expect(created.files.zooCfg.text).toContain(settingsOf('zk4'));
   expect(settingDifferences(viewOf('zk4'), created.files, members)).toEqual([]);
 });
+
+test.each([
+  ['metricsProvider.token', 'SECRET'],
+  ['metricsProvider.url', 'https://u:SECRET@metrics.example/'],
+])('the plan names a difference in %s without the values', (key, value) => {
+  const members = ['zk1', 'zk2', 'zk3'].map((name, index) => {
+    const text = `${settingsOf(name)}${key}=${value}${'abc'[index]}\nserver.1=zk1.${domain}:2888:3888\n`;
+    const files = { zooCfg: { path: '/zoo.cfg', text }, dynamic: null, serverId: index + 1 };
+    return { host: viewOf(name), files };
+  });
+  const created = newMemberFiles(cluster, viewOf('zk4'), cluster.ensemble, members);
+  if (created.kind !== 'files') throw new Error(created.reason);
+  const said = JSON.stringify(settingDifferences(viewOf('zk4'), created.files, members));
+  expect(said).toContain(key);
+  expect(said).not.toContain('SECRET');
+});
