@@ -10,10 +10,15 @@ import { execute } from './jobs.mjs';
 /** The bundler, and the packages in its bundles. `npm start` installs no others: it is the first that a user sees. */
 export const buildPackages = [
   '@hono/node-server',
+  'agent-base',
   'commander',
+  'debug',
   'esbuild',
   'get-east-asian-width',
   'hono',
+  'http-proxy-agent',
+  'https-proxy-agent',
+  'ms',
   'preact',
   'snappyjs',
   'yaml',

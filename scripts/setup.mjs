@@ -29,6 +29,7 @@ const systemPrograms = {
   javac: 'default-jdk-headless',
   spin: 'spin',
   jq: 'jq',
+  tinyproxy: 'tinyproxy-bin',
   'ansible-playbook': 'ansible-core python3-venv',
   clush: 'clustershell',
   gcc: 'gcc libc6-dev',

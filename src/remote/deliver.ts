@@ -3,6 +3,7 @@
 import { withLimit } from '../time/limit.js';
 import { runProgram } from './run-program.js';
 import { pause } from './pause.js';
+import { proxyFor } from './proxy-choice.js';
 import type { CommandOptions } from './transport.js';
 
 /** A URL can hold a secret: show only its origin, with `recipientName`. */
@@ -63,20 +64,25 @@ async function toCommand(command: string, options: CommandOptions): Promise<Atte
 }
 
 async function post(url: string, document: string, signal: AbortSignal): Promise<Attempt> {
+  if (!URL.canParse(url)) return { kind: 'failed', reason: 'it is no URL', final: true };
+  const target = new URL(url);
+  const choice = proxyFor(target, process.env);
+  if (choice.kind === 'unusable')
+    return {
+      kind: 'failed',
+      reason: `${choice.variable} is not the URL of an HTTP or HTTPS proxy`,
+      final: true,
+    };
+  const proxy = choice.kind === 'proxy' ? choice.url : null;
+  const way = proxy === null ? '' : `, through the proxy ${proxy.origin}`;
   try {
-    const response = await fetch(url, {
-      method: 'POST',
-      headers: { 'content-type': 'application/json', connection: 'close' },
-      body: document,
-      // Other servers must not receive the document.
-      redirect: 'manual',
-      signal,
-    });
-    await response.body?.cancel();
-    if (response.ok) return { kind: 'delivered' };
-    return { kind: 'failed', reason: `it answered ${response.status}`, final: isFinal(response.status) };
+    // Few commands need HTTP, and each would have to load it.
+    const { postJson } = await import('./post-json.js');
+    const status = await postJson(target, proxy, document, signal);
+    if (status >= 200 && status < 300) return { kind: 'delivered' };
+    return { kind: 'failed', reason: `it answered ${status}${way}`, final: isFinal(status) };
   } catch (error) {
-    return { kind: 'failed', reason: reasonOf(error), final: false };
+    return { kind: 'failed', reason: `${reasonOf(error, signal)}${way}`, final: false };
   }
 }
 
@@ -85,11 +91,10 @@ function isFinal(status: number): boolean {
   return status < 500 && status !== 408 && status !== 429;
 }
 
-/** Never holds the URL. `fetch` reports only `fetch failed`; the cause has a code such as `ECONNREFUSED`. */
-function reasonOf(error: unknown): string {
-  if (!(error instanceof Error)) return 'it could not be reached';
-  if (error.name === 'TimeoutError') return 'no answer in time';
-  const { cause } = error;
-  if (cause instanceof Error && 'code' in cause) return `it could not be reached (${String(cause.code)})`;
-  return error.name === 'AbortError' ? 'stopped before an answer came' : 'it could not be reached';
+/** Never holds the URL, so it has only the code of the error, such as `ECONNREFUSED`. */
+function reasonOf(error: unknown, signal: AbortSignal): string {
+  const cause: unknown = signal.reason;
+  if (cause instanceof Error && cause.name === 'TimeoutError') return 'no answer in time';
+  if (signal.aborted) return 'stopped before an answer came';
+  return `it could not be reached${error instanceof Error && 'code' in error ? ` (${String(error.code)})` : ''}`;
 }

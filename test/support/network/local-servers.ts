@@ -42,6 +42,8 @@ export interface NotificationServer {
 }
 
 export async function notificationServer(statuses: readonly number[]): Promise<NotificationServer> {
+  // Also on a machine with `http_proxy`, notifications must come here directly.
+  process.env['no_proxy'] = `127.0.0.1,${process.env['no_proxy'] ?? process.env['NO_PROXY'] ?? ''}`;
   const bodies: string[] = [];
   let asked = 0;
   const server = createHttpServer((request, response) => {

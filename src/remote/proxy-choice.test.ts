@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import { proxyFor } from './proxy-choice.js';
+
+test.each([
+  ['chat.corp.example', 'corp.example', 'direct'],
+  ['chat.corp.example', 'a.example, .CORP.example', 'direct'],
+  ['chat.corp.example', '*.corp.example', 'direct'],
+  ['chat.corp.example', '*', 'direct'],
+  ['chat.corp.example:8443', 'chat.corp.example:8443', 'direct'],
+  ['10.1.2.3', '10.0.0.0/8', 'direct'],
+  ['[fd00::5]', 'fd00::/8', 'direct'],
+  ['[::1]:8443', '::1', 'direct'],
+  ['chat.notcorp.example', 'corp.example', 'proxy'],
+  ['chat.corp.example', '', 'proxy'],
+  ['11.1.2.3', '10.0.0.0/8,1.2.3,11.0.0.0/99,::/0', 'proxy'],
+])('%s with no_proxy=%s: %s', (host, NO_PROXY, kind) => {
+  expect(proxyFor(new URL(`https://${host}/`), { https_proxy: 'proxy:3128', NO_PROXY }).kind).toBe(kind);
+});
+
+test('each scheme has its own variable', () => {
+  const environment = { https_proxy: 'lower:3128', HTTPS_PROXY: 'upper:3128' };
+  expect(proxyFor(new URL('https://chat.example'), environment)).toHaveProperty(
+    'url.origin',
+    'http://lower:3128',
+  );
+  expect(proxyFor(new URL('http://chat.example'), environment)).toEqual({ kind: 'direct' });
+});
