@@ -97,12 +97,14 @@ export const leftToAll = [
   { file: 'test/zookeeper-runs/kill-observers.test.ts' },
   { file: 'test/zookeeper-runs/missing-clients.test.ts' },
   { file: 'test/zookeeper-runs/no-commands.test.ts' },
+  { file: 'test/zookeeper-runs/notifications.test.ts' },
   {
     file: 'test/zookeeper-runs/quorum-security.test.ts',
     // By default: the checks of certificates and logins.
     tests: ['one command turns o', 'a rollback returns to the stage before', 'a run reports the value that'],
   },
   { file: 'test/zookeeper-runs/rehearsal.test.ts' },
+  { file: 'test/zookeeper-runs/rehearsal-confined.test.ts' },
   { file: 'test/zookeeper-runs/secured-reconfigure.test.ts' },
   { file: 'test/zookeeper-runs/settings.test.ts' },
   { file: 'test/zookeeper-runs/terminal.test.ts' },

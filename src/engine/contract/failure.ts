@@ -62,7 +62,7 @@ export const failureSchema = z.object({
 
 export type Failure = Readonly<z.infer<typeof failureSchema>>;
 
-/** A failure without what was seen on hosts. */
+/** A failure without its evidence. Its `message` and `next` can still quote a host. */
 export const failureSummarySchema = failureSchema.omit({ seen: true, servers: true });
 
 export type FailureSummary = Readonly<z.infer<typeof failureSummarySchema>>;

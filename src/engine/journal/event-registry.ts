@@ -137,7 +137,7 @@ export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
     message: (event) =>
       `rollback by ${operatorWords(event)}: back to ${describeEnsemble(event.stage.ensemble)}`,
   },
-  'run-paused': { level: 'info', message: ({ reason }) => `paused: ${reason}` },
+  'run-paused': { level: 'info', message: ({ reason, seen = [] }) => ['paused', reason, ...seen].join(': ') },
   'run-stopped': {
     level: 'error',
     message: ({ failure }) => `stopped (${failure.code}): ${failure.message}`,

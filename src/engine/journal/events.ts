@@ -255,7 +255,8 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
     version: z.string().optional(),
     ...processFields,
   }),
-  event('run-paused', { reason: z.string() }),
+  /** `seen`: the errors of hosts or connections behind the reason. */
+  event('run-paused', { reason: z.string(), seen: strings.optional() }),
   event('run-stopped', {
     failure: failureSchema,
     /** What the servers reported at the stop. Omitted if `failure` has that, or if they were not asked. */

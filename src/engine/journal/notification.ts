@@ -1,17 +1,21 @@
 // Notifications for people who do not watch the run. They learn when it starts, needs an approval, and ends.
 
 import * as z from 'zod';
-import { failureSummarySchema } from '../contract/failure.js';
+import { conditionOf } from '../../model/member-condition.js';
+import { formatList } from '../../model/wording.js';
+import { stepVerb } from '../../planner/reboots.js';
+import { type Failure, type FailureSummary, failureSummarySchema } from '../contract/failure.js';
+import { failureCatalogue } from '../failures/catalogue.js';
 import { eventMessage } from './event-registry.js';
 import { type JournalRecord, purposeSchema } from './events.js';
-import type { RunState } from './run-state.js';
+import { currentStage, type RunState, stepInFlight } from './run-state.js';
 import { approvalRequestSchema } from '../contract/approvals.js';
 
 const count = z.int().min(0);
 
 /**
- * The document `succession.notification/1`. It omits the evidence of a failure, which can be long.
- * `succession show` prints it.
+ * The document `succession.notification/1`. It has no output of hosts, because more people read a chat than may
+ * log in to a host. `succession show` prints that output.
  */
 export const notificationSchema = z.object({
   schema: z.literal('succession.notification/1'),
@@ -20,7 +24,7 @@ export const notificationSchema = z.object({
   /** `started` also covers a run that is resumed or rolled back. */
   event: z.enum(['started', 'approval-requested', 'paused', 'stopped', 'finished']),
   at: z.iso.datetime(),
-  /** Everything in one line, for people. */
+  /** Everything in one line, for people. `&`, `<` and `>` are written as `&amp;`, `&lt;` and `&gt;`, as Slack requires. */
   text: z.string(),
   /** The same line for a chat that renders Markdown. Succession 0.1.0 did not send it. */
   markdown: z.string().optional(),
@@ -53,7 +57,9 @@ export function notificationOf(record: JournalRecord, state: RunState, by: strin
   const request = record.kind === 'approval-requested' ? record : null;
   // A request with an end time is a quiet time. It ends by itself, so it needs nobody's attention.
   if (event === undefined || request?.until !== undefined) return null;
-  const message = record.kind === 'run-started' ? `started by ${by}` : eventMessage(record, state);
+  const failure = record.kind === 'run-stopped' ? notifiedFailure(record.failure, state) : null;
+  const message =
+    failure === null ? messageOf(record, state, by) : `stopped (${failure.code}): ${failure.message}`;
   return {
     schema: 'succession.notification/1',
     id: `${run}-${record.seq}`,
@@ -69,6 +75,34 @@ export function notificationOf(record: JournalRecord, state: RunState, by: strin
       total: state.plan.stages.length,
     },
     approval: request && { id: request.id, question: request.question, about: request.about },
-    failure: record.kind === 'run-stopped' ? failureSummarySchema.parse(record.failure) : null,
+    failure,
   };
+}
+
+function messageOf(record: JournalRecord, state: RunState, by: string): string | null {
+  if (record.kind === 'run-started') return `started by ${by}`;
+  return eventMessage(record.kind === 'run-paused' ? { ...record, seen: [] } : record, state);
+}
+
+/**
+ * What a notification says about a failure. Any `message` or `next` can quote a host: a failed download prints its URL
+ * with the password, and a server logs what clients send. So both are made anew, from the code and from typed facts.
+ * `stopped`: the state after the record `run-stopped`, or null if the journal does not have the failure.
+ */
+export function notifiedFailure(failure: Failure, stopped: RunState | null): FailureSummary {
+  const { code, responsible, expected, commands } = failure;
+  const { meaning, remedy } = failureCatalogue[code];
+  const facts = stopped === null ? ['The output of the command has the details'] : factsOfStop(stopped);
+  const message = `${meaning} ${facts.join('. ')}`;
+  return { code, responsible, message, expected, next: remedy, ...(commands && { commands }) };
+}
+
+function factsOfStop(state: RunState): readonly string[] {
+  const [step, stage] = [stepInFlight(state)?.step, currentStage(state)];
+  const silent = state.serversAtStop.filter((report) => conditionOf({ report }).kind !== 'serves');
+  return [
+    ...(step && stage ? [`Unfinished step: ${step.id} ${stepVerb(step.kind, stage)} ${step.host}`] : []),
+    ...(silent.length === 0 ? [] : [`Not serving: ${formatList(silent.map(({ address }) => address))}`]),
+    `Details: \`succession show ${state.run}\``,
+  ];
 }

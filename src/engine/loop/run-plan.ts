@@ -191,8 +191,8 @@ export async function leaveCluster(run: Run): Promise<RunEnd> {
     );
   const released = await run.lock.release();
   if (released.kind === 'unknown') {
-    const reason = `everything is done, but the cluster's lock could not be released: ${released.reason}`;
-    return { kind: 'paused', reason };
+    const reason = "everything is done, but the cluster's lock could not be released";
+    return { kind: 'paused', reason, seen: [released.reason] };
   }
   await run.log.append({ kind: 'run-finished' });
   return finished;

@@ -52,7 +52,8 @@ export interface Run extends GatePorts {
 /** How this process's part of a run has ended. */
 export type RunEnd =
   | { readonly kind: 'finished' }
-  | { readonly kind: 'paused'; readonly reason: string }
+  /** `seen`: the errors of hosts or connections behind the reason. */
+  | { readonly kind: 'paused'; readonly reason: string; readonly seen?: readonly string[] }
   | { readonly kind: 'stopped'; readonly failure: Failure }
   /** Another process has the cluster's lock. This process has changed nothing since, not even the journal. */
   | { readonly kind: 'lock-lost'; readonly failure: Failure };
@@ -79,7 +80,7 @@ export async function recordEnd(
 ): Promise<RunEnd> {
   const { log, lock } = run;
   if (end.kind === 'paused') {
-    await log.append({ kind: 'run-paused', reason: end.reason });
+    await log.append({ kind: 'run-paused', reason: end.reason, ...(end.seen && { seen: end.seen }) });
     return end;
   }
   // The cause of the failure can be another process that has taken over the run. On a shared state folder it appends to

@@ -62,6 +62,7 @@ export async function concludeRun(
       await updateClusterFile(context, folder, end.state);
       return { ...end, run };
     case 'paused':
+      return { kind: end.kind, reason: [end.reason, ...(end.seen ?? [])].join(': '), run };
     case 'refused':
     case 'lock-lost':
     case 'locked':

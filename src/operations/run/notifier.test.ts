@@ -7,6 +7,7 @@ import { notificationServer } from '../../../test/support/network/local-servers.
 import type { JournalRecord } from '../../engine/journal/events.js';
 import { applyRecord } from '../../engine/journal/fold-journal.js';
 import type { RunState } from '../../engine/journal/run-state.js';
+import { failureCodes } from '../../engine/contract/failure.js';
 import { settingsFor } from '../../engine/contract/settings.js';
 import { notificationSchema } from '../../engine/journal/notification.js';
 import { notifier } from './notifier.js';
@@ -66,8 +67,8 @@ function play(people: ReturnType<typeof notifier>): void {
 const warn = (text: string): void => void warnings.push(text);
 const stopped = { kind: 'paused', reason: 'as the journal says' } as const;
 
-test('a notification has its text also as Markdown that shows the same', async () => {
-  const cluster = '*west* <b>';
+test('a notification has a text without the control characters of Slack, and Markdown that shows the same', async () => {
+  const cluster = '*west* <b> & <!channel>';
   records = records.slice(0, 1).map((record) => ({ ...record, cluster }));
   const file = join(folder, 'sent');
   const people = notifier([{ kind: 'command', command: `cat >'${file}'` }], 'ada', warn, patience);
@@ -75,8 +76,47 @@ test('a notification has its text also as Markdown that shows the same', async (
   await people.end(stopped);
   const { text, markdown = '' } = notificationSchema.parse(JSON.parse(await readFile(file, 'utf8')));
   const renderer = new MarkdownIt({ html: true });
-  expect(text).toContain(cluster);
-  expect(renderer.renderInline(markdown)).toBe(renderer.utils.escapeHtml(text));
+  expect(text).toContain('*west* &lt;b&gt; &amp; &lt;!channel&gt;');
+  expect(renderer.renderInline(markdown)).toBe(text);
+});
+
+test.each(failureCodes)('the failure %s brings nothing from a host into a notification', async (code) => {
+  const output = 'https://u:SECRET@repo.example/x';
+  const failure = {
+    code,
+    responsible: 'cluster',
+    message: output,
+    seen: [output],
+    expected: 'it works',
+    next: [output],
+  } as const;
+  const server = await notificationServer([]);
+  const [started] = records;
+  if (started === undefined) throw new Error('no records');
+  const stop = { seq: 1, at: started.at, previous: '', kind: 'run-stopped', failure } as const;
+  const ends = [stopped, { kind: 'refused', failure }, { kind: 'lock-lost', failure }] as const;
+  for (const end of ends) {
+    records = end === stopped ? [started, stop] : [started];
+    const people = notifier([{ kind: 'url', url: server.url }], 'ada', warn, patience);
+    play(people);
+    await people.end(end);
+  }
+  await server.close();
+  const got = server.bodies.map((body) => notificationSchema.parse(JSON.parse(body)));
+  expect(got.flatMap((one) => one.failure?.code ?? [])).toEqual([code, code, code]);
+  expect(server.bodies.join()).not.toContain('SECRET');
+});
+
+test('the notification about a pause has its reason, but not the error behind it', async () => {
+  const pause = { kind: 'run-paused', reason: 'the lock stays', seen: ['ssh: SECRET'] } as const;
+  records = records.map((record) => (record.kind === 'run-stopped' ? { ...record, ...pause } : record));
+  const server = await notificationServer([]);
+  const people = notifier([{ kind: 'url', url: server.url }], 'ada', warn, patience);
+  play(people);
+  await people.end(stopped);
+  await server.close();
+  expect(server.bodies.at(-1)).toContain('paused: the lock stays');
+  expect(server.bodies.join()).not.toContain('SECRET');
 });
 
 describe('a URL', () => {
@@ -92,7 +132,7 @@ describe('a URL', () => {
       [
         '20261123-063144-9f3a-2',
         'stopped',
-        'prod: apply 20261123-063144-9f3a stopped (gate-limit): zk2 did not join',
+        'prod: apply 20261123-063144-9f3a stopped (gate-limit): The predicted state was not observed within the limit. Details: `succession show 20261123-063144-9f3a`',
       ],
     ]);
     expect(server.bodies.join('')).not.toContain('what a host printed');

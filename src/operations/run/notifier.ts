@@ -8,8 +8,7 @@ import {
   usualRetries,
 } from '../../remote/deliver.js';
 import type { JournalRecord } from '../../engine/journal/events.js';
-import { type Notification, notificationOf } from '../../engine/journal/notification.js';
-import { failureSummarySchema } from '../../engine/contract/failure.js';
+import { type Notification, notificationOf, notifiedFailure } from '../../engine/journal/notification.js';
 import type { RunState } from '../../engine/journal/run-state.js';
 import type { LifecycleEnd } from '../../engine/lifecycle/lifecycle.js';
 import { settingLines } from '../../output/plan/wording.js';
@@ -44,7 +43,7 @@ export function notifier(
   const tell = (notification: Notification): void => {
     last = notification;
     const markdown = lineMarkdown(valueMarker(settings)(notification.text));
-    for (const queue of queues) queue.add({ ...notification, markdown });
+    for (const queue of queues) queue.add({ ...notification, text: forSlack(notification.text), markdown });
   };
   return {
     onRecord: (record, state) => {
@@ -69,6 +68,11 @@ export function notifier(
   };
 }
 
+/** Slack shows the field `text`, and reads `<!channel>` there as a call to everybody. */
+function forSlack(text: string): string {
+  return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+}
+
 /** The last notification when the journal has no record of the end. */
 function unfinished(last: Notification | null, end: LifecycleEnd | null): Notification | null {
   if (last === null || (last.event !== 'started' && last.event !== 'approval-requested')) return null;
@@ -79,10 +83,12 @@ function unfinished(last: Notification | null, end: LifecycleEnd | null): Notifi
       ...stopped,
       text: `${about} ended with an internal error. Continue it with \`succession resume\``,
     };
-  if (end.kind === 'lock-lost')
-    return { ...stopped, text: `${about} was stopped here: ${end.failure.message}`, failure: end.failure };
+  if (end.kind === 'lock-lost') {
+    const failure = notifiedFailure(end.failure, null);
+    return { ...stopped, text: `${about} was stopped here: ${failure.message}`, failure };
+  }
   if (end.kind === 'refused') {
-    const failure = failureSummarySchema.parse(end.failure);
+    const failure = notifiedFailure(end.failure, null);
     return {
       ...stopped,
       text: `${about} was refused (${failure.code}): ${failure.message}. Nothing was changed`,

@@ -10,8 +10,7 @@ import {
 import { documentMarkdown } from '../text/document-markdown.js';
 import { type Section, list, numbered, paragraph, span } from '../text/document.js';
 import { responsibleWords } from './failure-text.js';
-import { runFailures } from '../../engine/failures/run-failures.js';
-import { taskFailures } from '../../engine/failures/task-failures.js';
+import { failureCatalogue } from '../../engine/failures/catalogue.js';
 import { type CheckCode, checkCodes, isCheckCode } from '../../engine/contract/member-checks.js';
 import { checkPage } from '../../engine/failures/check-pages.js';
 
@@ -83,8 +82,3 @@ function pageEntry(code: ExplainedCode): Section {
     blocks: [paragraph([`${meaning} `, span('strong', 'Cause:'), ` ${cause}`, ...who]), numbered(remedy)],
   };
 }
-
-export const failureCatalogue: Readonly<Record<FailureCode, FailureEntry>> = {
-  ...runFailures,
-  ...taskFailures,
-};
