@@ -22,6 +22,8 @@ const testPrograms = {
   sshd: 'openssh-server',
   openssl: 'openssl',
   shellcheck: 'shellcheck',
+  setfacl: 'acl',
+  setfattr: 'attr',
 };
 /** Maven fetches the ZooKeeper of DC/OS 1.9. `javac` runs ZooKeeper's parser. */
 const systemPrograms = {
@@ -30,6 +32,7 @@ const systemPrograms = {
   spin: 'spin',
   jq: 'jq',
   tinyproxy: 'tinyproxy-bin',
+  sudo: 'sudo',
   'ansible-playbook': 'ansible-core python3-venv',
   clush: 'clustershell',
   gcc: 'gcc libc6-dev',

@@ -1,7 +1,9 @@
+import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { comparable, loginProbe } from '../../test/support/login-probe.js';
 import { activeUnits, detachedUnit, forgetDetached, runDetached } from './detached.js';
 import type { DetachedAction } from './detached.js';
 import { localTransport } from './local.js';
@@ -14,8 +16,12 @@ set -C
 unit=\${1#--unit=}; shift
 [ "$1" = --remain-after-exit ] || exit 64
 shift
+# As systemd does, unless the property says otherwise. With STAND_IN_OLD, it does not know the property.
+if [ "$1" != --property=IgnoreSIGPIPE=no ]; then trap '' PIPE
+elif [ -n "$STAND_IN_OLD" ]; then echo "Unknown assignment $1." >&2; exit 1
+else shift; fi
 { : >"$STAND_IN_UNITS/$unit"; } 2>/dev/null || { echo "Unit $unit.service already exists." >&2; exit 1; }
-setsid "$@" </dev/null >/dev/null 2>&1 &
+env --default-signal=INT,QUIT setsid "$@" </dev/null >/dev/null 2>&1 &
 echo $! >|"$STAND_IN_UNITS/$unit"
 echo "Running as unit: $unit.service" >&2
 `;
@@ -103,6 +109,20 @@ describe('a detached action', () => {
     expect(result).toEqual({ kind: 'exited', status: 9, stdout: 'grüße\n0022\n/\n', stderr: 'oops\n' });
     expect(statSync(join(root, unit)).mode & 0o777).toBe(0o700);
     expect(existsSync(join(root, unit, 'input'))).toBe(false);
+  });
+
+  test("gives the operator's command the state of the login, and the host does not keep that", async () => {
+    const script = `${readFileSync('src/platforms/hosts/shell/login.sh', 'utf8')}\nexport OF_UNIT=1; (become_command ${quote(loginProbe)})`;
+    const plain = execFileSync('sh', ['-c', loginProbe], { encoding: 'utf8' });
+    const result = await runDetached(localTransport(), host, order(script));
+    expect(comparable(result.kind === 'exited' ? result.stdout : '')).toEqual(comparable(plain));
+    expect(existsSync(join(root, unit, 'login'))).toBe(false);
+  });
+
+  test('starts with a systemd-run that knows no IgnoreSIGPIPE', async () => {
+    vi.stubEnv('STAND_IN_OLD', 'yes');
+    onTestFinished(() => void vi.unstubAllEnvs());
+    expect(await runDetached(localTransport(), host, order('echo ran'))).toMatchObject({ stdout: 'ran\n' });
   });
 
   test('runs once, although the connection breaks and it is requested again', async () => {

@@ -1,8 +1,14 @@
+import { leaveLogin } from './leave-login.js';
 import { runProgram } from './run-program.js';
+import { shellScript } from './shell-file.js';
 import type { Transport } from './transport.js';
 
 /** All accounts can read the arguments of a process, but not its environment. */
-const script = 'succession_text=$succession_command; unset succession_command; eval "$succession_text"';
+const script = shellScript(
+  'succession_text=$succession_command; unset succession_command',
+  leaveLogin,
+  'eval "$succession_text"',
+);
 
 /** Runs the commands for every host on this machine: for labs, and for ensembles on one machine. */
 export function localTransport(): Transport {

@@ -27,9 +27,12 @@ export function loginLimitMs({ connectTimeoutMs = defaultConnectTimeoutMs }: Ssh
 /** An idle connection closes itself after this time, also when this process was killed. */
 const persistSeconds = 60;
 
-/** Messages must be in English: `explainSshFailure` reads them. A window must not prompt for a password. */
+/**
+ * A window must not prompt for a password. The locale stays as it is: with `SendEnv LC_*`, it reaches the operator's commands
+ * and the servers. OpenSSH prints its messages in English in every locale.
+ */
 export function sshEnvironment(): NodeJS.ProcessEnv {
-  return { ...process.env, LC_ALL: 'C', SSH_ASKPASS_REQUIRE: 'never' };
+  return { ...process.env, SSH_ASKPASS_REQUIRE: 'never' };
 }
 
 /** Opens the connection to a host, authenticates, and leaves it in the background. `log` gets its messages. */

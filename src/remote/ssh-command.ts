@@ -1,5 +1,6 @@
 // Wraps a command for its way to a host, so that its exit status differs from that of `ssh`.
 
+import { leaveLogin } from './leave-login.js';
 import { base64, quote } from './quote.js';
 import { shellFile, type ShellPart, shellScript } from './shell-file.js';
 import type { SshSettings } from './ssh-arguments.js';
@@ -50,7 +51,7 @@ export function readerCommand(sudo: SshSettings['sudo'], mark: string): string {
 }
 
 function loginCommand(sudo: SshSettings['sudo'], receiver: ShellPart): string {
-  const statements = shellScript(receiver).split('\n');
+  const statements = shellScript(leaveLogin, receiver).split('\n');
   // In one line, because csh refuses a newline between quotes.
   const script = statements.filter((line) => line !== '').join('; ');
   return `exec ${becomeRoot(sudo)}/bin/sh -c ${quote(script)}`;

@@ -38,9 +38,20 @@ async function killAfterSeed({ home, plan }: TestLab, member: string): Promise<s
   return /"run":"([^"]+)"/.exec(err)?.[1] ?? '';
 }
 
+/** The second server has inherited nothing from the scripts that started it. */
+async function expectPlainSecondServer({ lab }: TestLab): Promise<void> {
+  const pid = spawnSync('pgrep', ['-f', `seed=${lab.directory}`], { encoding: 'utf8' }).stdout.trim();
+  const variables = (await readFile(`/proc/${pid}/environ`, 'utf8')).split('\0');
+  for (const name of ['no_proxy', 'LC_ALL'])
+    expect(variables.find((text) => text.startsWith(`${name}=`))?.slice(name.length + 1)).toBe(process.env[name]);
+  // The last digit has SIGHUP, SIGINT and SIGQUIT.
+  expect(await readFile(`/proc/${pid}/status`, 'utf8')).toMatch(/^SigIgn:\s+\w+0$/m);
+}
+
 /** Resumes after {@link killAfterSeed}. No write must be lost. Returns what the second process has printed. */
 async function rebuildWithKill(lab: TestLab, member: string): Promise<string> {
   await killAfterSeed(lab, member);
+  await expectPlainSecondServer(lab);
   const end = await run(lab.home, 'resume', '-o', 'json');
   expect(end.status, end.err).toBe(0);
   expect(JSON.parse(end.out)).toMatchObject({ status: 'finished', verifiedWrites: { lost: 0 } });

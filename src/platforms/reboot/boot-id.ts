@@ -7,7 +7,7 @@ import { printed } from '../hosts/run-script.js';
 
 const bootFile = shellFile(new URL('./shell/boot.sh', import.meta.url));
 
-/** boot.sh. It needs output.sh before it. */
+/** boot.sh. It needs output.sh and login.sh before it. */
 export const rebootLibrary: ShellPart = bootFile({});
 
 /** A boot id that a script has printed. */

@@ -15,7 +15,7 @@ import { typedDuration } from '../../model/typed-duration.js';
 import { pause } from '../../remote/pause.js';
 import { shellFile, type ShellPart, shellScript } from '../../remote/shell-file.js';
 import { type HostReach, printed, readHost, runHostScript } from '../hosts/run-script.js';
-import { outputLibrary } from '../hosts/shell-report.js';
+import { loginLibrary, outputLibrary } from '../hosts/shell-report.js';
 import { failed } from '../outcome.js';
 import { rebootLibrary, ownBootId, printedBootId } from './boot-id.js';
 
@@ -119,7 +119,7 @@ type Request =
   { readonly kind: 'accepted' | 'unanswered' } | { readonly kind: 'refused'; readonly reason: string };
 
 async function askForReboot(reach: HostReach, dial: string, formerBoot: string): Promise<Request> {
-  const script = shellScript(outputLibrary, rebootLibrary, requestReboot({ former_boot: formerBoot }));
+  const script = shellScript(outputLibrary, loginLibrary, rebootLibrary, requestReboot({ former_boot: formerBoot }));
   const answer = await runHostScript(reach, dial, script, { timeoutMs: 30_000 });
   if (answer.kind === 'answered') return { kind: 'accepted' };
   return answer.ran ? { kind: 'refused', reason: answer.reason } : { kind: 'unanswered' };
@@ -139,7 +139,7 @@ function readBootOf(reach: HostReach, dial: string) {
   return readHost(
     reach,
     dial,
-    shellScript(outputLibrary, rebootLibrary, readBoot({})),
+    shellScript(outputLibrary, loginLibrary, rebootLibrary, readBoot({})),
     bootSchema,
     scriptLimit,
   );

@@ -6,13 +6,13 @@ import { planFrom, zookeeperRequest } from '../../../test/support/run-model/plan
 import type { RebootAction } from '../../engine/contract/action.js';
 import { shellScript } from '../../remote/shell-file.js';
 import type { CommandResult, Transport } from '../../remote/transport.js';
-import { outputLibrary } from '../hosts/shell-report.js';
+import { serverLibrary } from '../hosts/shell-report.js';
 import { ownBootId } from './boot-id.js';
 import { rebootFaults } from './reboot-faults.js';
 import { type RebootedHost, rebootHost } from './reboot-host.js';
 
 const bootOf = (digit: number | string) => String(digit).repeat(32);
-const script: RebootedHost['script'] = (...parts) => shellScript(outputLibrary, ...parts);
+const script: RebootedHost['script'] = (...parts) => shellScript(serverLibrary, ...parts);
 const printing = (stdout: string, status = 0): CommandResult => ({
   kind: 'exited',
   status,

@@ -6,9 +6,10 @@
 cd "$folder" || exit 1
 # Only one mkdir can succeed, so a second start of the unit runs nothing.
 mkdir begun || exit 0
-(umask 022; cd / && exec /bin/sh "$folder/script") <input >stdout 2>stderr
+# As below a transport, the script finds `succession_login`, and the programs that it starts do not.
+(umask 022; cd / && exec /bin/sh -c 'succession_login=$(cat "$0/login"); . "$0/script"' "$folder") <input >stdout 2>stderr
 echo $? >status.new
-rm -f input
+rm -f input login
 sync
 # Last, and by a rename: a reader that finds `status` also finds complete outputs, even after a power loss.
 mv -f status.new status

@@ -4,6 +4,7 @@
 #
 # The folder of an action, which only root can read, contains:
 #   script, input   what to run, and its standard input. The input can have secrets, and is removed at the end.
+#   login           what leave-login.sh has recorded at the start; removed together with the input
 #   run             the program of the unit: see detached-run.sh
 #   begun           exists as soon as the action has begun
 #   stdout, stderr  the outputs of the script
@@ -43,7 +44,7 @@ report() {
 # The unit has removed the input already, but a second start that came too late could have written it again.
 exit_if_ended() {
   [ -e "$folder/status" ] || return 0
-  rm -f "$folder/input"
+  rm -f "$folder/input" "$folder/login"
   report ended
   exit 0
 }
@@ -59,7 +60,7 @@ exit_unless_running() {
   [ -e "$folder" ] || { report absent; exit 0; }
   [ -e "$folder/begun" ] || { report not-begun; exit 0; }
   # The action has begun, does not run, and left no status: for example, the host has rebooted.
-  rm -f "$folder/input"
+  rm -f "$folder/input" "$folder/login"
   report cut-off
   exit 0
 }

@@ -19,7 +19,6 @@ succession_i=$(cat)
 # Half a command, from a broken connection, must not run.
 [ ${#succession_c} = "$succession_a" ] && [ ${#succession_i} = "$succession_b" ] || exit 72
 succession_c=$(echo "$succession_c" | base64 -d) || exit 73
-# /etc/environment can name a proxy, but the hosts must reach each other without it.
-echo "$succession_i" | base64 -d | ( unset succession_i; no_proxy="*"; export no_proxy; eval "$succession_c" )
+echo "$succession_i" | base64 -d | ( unset succession_i; eval "$succession_c" )
 # The status travels as text, so that a command's own status 255 differs from a failure of ssh.
 echo "$succession_mark end $?" >&2

@@ -14,7 +14,7 @@ IFS= read -r succession_c
 succession_c=$(echo "$succession_c" | base64 -d) || exit 73
 echo "$succession_w"
 echo "$succession_w" >&2
-( no_proxy="*"; export no_proxy; eval "$succession_c" ) </dev/null
+( eval "$succession_c" ) </dev/null
 echo "$succession_w end $?" >&2
 echo "$succession_w end"
 done

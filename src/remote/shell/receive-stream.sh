@@ -14,5 +14,5 @@ while read -r succession_k succession_a || exit 71; do [ "$succession_k" = "$suc
 IFS= read -r succession_c
 [ ${#succession_c} = "$succession_a" ] || exit 72
 succession_c=$(echo "$succession_c" | base64 -d) || exit 73
-( no_proxy="*"; export no_proxy; eval "$succession_c" )
+( eval "$succession_c" )
 echo "$succession_mark end $?" >&2

@@ -5,7 +5,6 @@
 : "${former_boot?}" # The boot id from before the reboot.
 
 [ "$(boot_id)" = "$former_boot" ] || exit 0
-PATH=$PATH:/usr/sbin:/sbin
 sync
 if [ "$(id -u)" = 0 ]; then set --; else set -- sudo -n; fi
 text=$(with_reboot_command "$@" 2>&1 </dev/null) || fail "$text"

@@ -3,6 +3,7 @@
 # Afterwards `configuration`, `data` and `log` are paths on the host, also if the server runs in a container.
 
 . ../../hosts/shell/output.sh
+. ../../hosts/shell/login.sh
 . ../../hosts/shell/server.sh
 
 : "${configuration?}"          # The path of zoo.cfg, as the server sees it.
@@ -171,7 +172,7 @@ refuse_words() {
     *[!0-9[:space:]-]*) ;;
     *) return 0 ;;
   esac
-  words=$(sh -c "$running" 2>/dev/null </dev/null)
+  words=$(become_command "$running" 2>/dev/null </dev/null)
   case $words in
     *[!0-9[:space:]-]*) fail running "commands.running must print the process id, but printed: $words" ;;
   esac
@@ -183,7 +184,7 @@ refuse_words() {
 # `docker inspect -f '{{.State.Pid}}'` and `supervisorctl pid` print 0, and a pid file can name a process
 # that has ended.
 alive() {
-  running_output=$(sh -c "$running" 2>&1 </dev/null)
+  running_output=$(become_command "$running" 2>&1 </dev/null)
   case $? in
     0)
       if find_process "$running_output"; then

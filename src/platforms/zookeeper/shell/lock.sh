@@ -2,7 +2,7 @@
 #
 # After a lost connection, an earlier script can still run on the host, and two scripts would undo each
 # other's work. The lock is on the data folder, or on the nearest folder above it that exists. It must end
-# with this script, so each command that can start a daemon closes the descriptor 9.
+# with this script, so `enter_login` closes the descriptor 9 for each command that can start a daemon.
 
 . ./host.sh
 

@@ -47,7 +47,7 @@ fi
 if [ -n "$pid" ] && [ "$always_read_boot" = no ]; then
   say enabled ''
 else
-  answer=$(sh -c "$enabled_command" 2>&1 </dev/null)
+  answer=$(become_command "$enabled_command" 2>&1 </dev/null)
   case $? in
     0) say enabled yes ;;
     1) say enabled no ;;

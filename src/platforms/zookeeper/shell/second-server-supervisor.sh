@@ -8,7 +8,6 @@
 : "${logs?}" # Its dataLogDir.
 : "${lifetime_seconds?}"
 
-trap '' HUP
 # If memory runs out, the kernel must end the second server, and not the member.
 echo 1000 >/proc/self/oom_score_adj
 # The name has the process id, so that a new folder of a later attempt does not keep this script running.
@@ -28,17 +27,21 @@ rm "$home/environment" "$home/command"
 # shellcheck disable=SC2164 # The root folder always exists.
 cd "$folder" || cd /
 [ -z "$mask" ] || umask "$mask"
-"$java" "-Dlog4j.configuration=file:$home/log4j.properties" "-Dlogback.configurationFile=$home/logback.xml" \
-  "$@" "$home/zoo.cfg" &
-server=$!
 
-seconds=0
-while [ "$seconds" -lt "$lifetime_seconds" ] && [ -e "$home/supervisor.$$" ]; do
-  sleep 1
-  seconds=$((seconds + 1))
-  # When the server has ended, another process can get its id.
-  kill -0 "$server" 2>/dev/null || server=
-done
-[ -z "$server" ] || kill -9 "$server"
-# The stamp goes first, so that no script trusts half of the copy.
-[ "$seconds" -lt "$lifetime_seconds" ] || rm -rf "$home/succession.stamp" "$home" "$logs"
+# This shell becomes the server, and its child watches. In the background, the server would ignore SIGINT and SIGQUIT.
+(
+  trap '' HUP
+  server=$$
+  seconds=0
+  while [ "$seconds" -lt "$lifetime_seconds" ] && [ -e "$home/supervisor.$$" ]; do
+    sleep 1
+    seconds=$((seconds + 1))
+    # When the server has ended, another process can get its id.
+    kill -0 "$server" 2>/dev/null || server=
+  done
+  [ -z "$server" ] || kill -9 "$server"
+  # The stamp goes first, so that no script trusts half of the copy.
+  [ "$seconds" -lt "$lifetime_seconds" ] || rm -rf "$home/succession.stamp" "$home" "$logs"
+) &
+exec "$java" "-Dlog4j.configuration=file:$home/log4j.properties" "-Dlogback.configurationFile=$home/logback.xml" \
+  "$@" "$home/zoo.cfg"

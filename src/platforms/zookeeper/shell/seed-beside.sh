@@ -105,26 +105,30 @@ print_setup() {
   print_environment | as_file environment
   printf %s "$supervisor" | as_file run.sh
   decode "$stamp" | as_file succession.stamp
+  # The second setsid leads a process group, so it starts its command in the background. Unlike `&`, that makes
+  # the server ignore no signal. The image of a container can lack setsid.
   # shellcheck disable=SC2016 # The shell of the member's account expands it.
-  echo '$(command -v setsid) sh "$home/run.sh" </dev/null >server.log 2>&1 &'
+  printf '%s\n' 'exec >server.log 2>&1' \
+    'if command -v setsid >/dev/null; then setsid setsid sh "$home/run.sh" </dev/null; else sh "$home/run.sh" & fi'
 }
 
 # Runs the script on the standard input with the account of the member, and in its container. Root must not
 # write into the data folder here: that account could put a link there, and so make root overwrite any file.
-run_as_member() {
+run_as_member() (
   if [ -n "$container_name" ]; then
     "$container_program" exec -i -u "$(stat -c %u:%g "/proc/$pid")" "$container_name" sh
-    return
+    exit
   fi
-  account=$(stat -c %U "/proc/$pid")
-  if [ "$(id -un)" = "$account" ]; then
+  set -- "$(stat -c %U "/proc/$pid")"
+  enter_login
+  if [ "$(id -un)" = "$1" ]; then
     sh
   elif command -v runuser >/dev/null; then
-    runuser -u "$account" -- sh
+    runuser -u "$1" -- sh
   else
-    su -s /bin/sh "$account"
+    su -s /bin/sh "$1"
   fi
-}
+)
 
 read_new_files
 alive || fail no-second 'the member has ended'

@@ -14,22 +14,21 @@
 : "${quorum_port?}"
 : "${client_port?}"
 
+# Writes the name of this subshell's process into `command_file`. `$$` would be the script.
+record_command() {
+  read -r own_pid _ </proc/self/stat && { process_name "$own_pid"; echo; } >"$command_file"
+}
+
 # run_command NAME COMMAND: if COMMAND fails, the script ends with the code NAME and the end of its output.
 run_command() {
   # A daemon that the command starts can keep its output open. With a pipe, this script would wait for it.
   output=$(mktemp) || fail write 'no temporary file'
-  # The command can contain secrets, and all accounts can read the arguments of a process. So it travels in
-  # the environment.
-  if [ "$1" = while-stopped ]; then
-    command=$2 sh -c 'text=$command; unset command; eval "$text"' >"$output" 2>&1 </dev/null 9<&- &
-    { process_name "$!"; echo; } 2>/dev/null >"$command_file"
-    wait "$!"
-    status=$?
-    rm -f "$command_file"
-  else
-    command=$2 sh -c 'text=$command; unset command; eval "$text"' >"$output" 2>&1 </dev/null 9<&-
-    status=$?
-  fi
+  (
+    [ "$1" != while-stopped ] || record_command 2>/dev/null
+    become_command "$2"
+  ) >"$output" 2>&1 </dev/null
+  status=$?
+  [ "$1" != while-stopped ] || rm -f "$command_file"
   text=$(tail -c 1000 "$output")
   rm -f "$output"
   [ "$status" -ne 0 ] || return 0

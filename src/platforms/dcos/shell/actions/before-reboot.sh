@@ -1,5 +1,6 @@
 # Stops DC/OS on a master, runs the operator's command, and records that the reboot can come. Safe to repeat.
 
+. ../../../hosts/shell/login.sh
 . ../lib/master.sh
 . ../lib/stop-units.sh
 : "${record?}"        # The stamp and the present boot id.
@@ -10,8 +11,7 @@ report_down
 if [ -n "$while_stopped" ]; then
   # A daemon that the command starts can keep its output open. With a pipe, this script would wait for it.
   output_file=$(mktemp) || fail write 'mktemp failed'
-  # The command can contain secrets, and all accounts can read the arguments of a process.
-  command=$while_stopped sh -c 'text=$command; unset command; eval "$text"' >"$output_file" 2>&1 </dev/null
+  (become_command "$while_stopped") >"$output_file" 2>&1 </dev/null
   status=$?
   output=$(tail -c 1000 "$output_file")
   rm -f "$output_file"

@@ -48,7 +48,7 @@ for unit do
 done
 say missing "$missing"
 
-unready=$(sh -c "$ready_command" 2>&1 </dev/null) && unready=
+unready=$(become_command "$ready_command" 2>&1 </dev/null) && unready=
 say unready "$unready"
 
 if [ -n "$container_name" ]; then
