@@ -9,6 +9,7 @@ import type * as z from 'zod';
 import { type Checked, refuse } from '../model/fault.js';
 import { withPlainBlanks } from '../model/saved-text.js';
 import { schemaFaultWords, schemaFaults } from '../model/schema-faults.js';
+import { runProgram } from '../remote/run-program.js';
 import { decodedText } from './decoded-text.js';
 import { type HostPlaces, valueAt, withPlainHosts } from './plain-hosts.js';
 import { replaceList } from './yaml-list.js';
@@ -147,8 +148,8 @@ function cannotEdit(place: string, reason: string): Checked<string> {
 }
 
 /**
- * Replaces the text `before` of a file by `after`, completely or not at all. Keeps the mode and the owner.
- * Follows a symbolic link. Rejects, and changes nothing, when the text is no longer `before` or the owner
+ * Replaces the text `before` of a file by `after`, completely or not at all. Keeps the mode, the owner, the
+ * access list and the extended attributes. Follows a symbolic link. Rejects, and changes nothing, when the text is no longer `before` or the owner
  * can't be kept.
  */
 export async function replaceFile(path: string, before: string, after: string): Promise<void> {
@@ -158,6 +159,8 @@ export async function replaceFile(path: string, before: string, after: string): 
   try {
     const file = await open(temporary, 'wx', 0o600);
     try {
+      await copyWithAttributes(target, temporary);
+      await file.truncate();
       await file.writeFile(after);
       const own = await file.stat();
       if (own.uid !== uid || own.gid !== gid) await file.chown(uid, gid);
@@ -174,4 +177,13 @@ export async function replaceFile(path: string, before: string, after: string): 
     await rm(temporary, { force: true });
     throw error;
   }
+}
+
+/**
+ * Node has no functions for access lists and extended attributes, so `cp` copies them. A failure is no reason to keep the former
+ * text: the `cp` of BusyBox lacks the option, and the caller sets the mode and the owner itself.
+ */
+async function copyWithAttributes(from: string, to: string): Promise<void> {
+  const args = [process.platform === 'linux' ? '--preserve=all' : '-p', '--', from, to];
+  await runProgram({ program: 'cp', args, timeoutMs: 10_000, signal: new AbortController().signal });
 }

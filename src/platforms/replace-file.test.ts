@@ -16,6 +16,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { addAttributes, attributesOf, hasAttributeTools } from '../../test/support/file-attributes.js';
 import { editDocument, readDocument } from './cluster-document.js';
 
 let folder: string;
@@ -50,6 +51,14 @@ describe('the cluster file', () => {
     await chmod(file, 0o600);
     await editDocument(file, () => ({ ok: true, value: 'new' }));
     expect(await stat(file)).toMatchObject({ uid: 1234, gid: 2345, mode: 0o100600 });
+  });
+
+  test.skipIf(!hasAttributeTools)('keeps its access list and its extended attributes', async () => {
+    const file = join(folder, 'succession.yaml');
+    await writeFile(file, 'old and long', { mode: 0o600 });
+    const before = addAttributes(file);
+    await editDocument(file, () => ({ ok: true, value: 'new' }));
+    expect([await readFile(file, 'utf8'), attributesOf(file)]).toEqual(['new', before]);
   });
 
   test('is left alone when another process changes it in the meantime', async () => {

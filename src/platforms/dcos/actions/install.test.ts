@@ -15,6 +15,7 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { underFolder } from '../../../../test/support/dcos/fake-host.js';
 import { type MasterShell, masterShell, type ShellEnd } from '../../../../test/support/dcos/master-shell.js';
+import { addAttributes, attributesOf, hasAttributeTools } from '../../../../test/support/file-attributes.js';
 import { shellScript } from '../../../remote/shell-file.js';
 import { installLibraries } from './install.js';
 
@@ -51,6 +52,13 @@ test('a wiped host uses the name servers of the configuration, not those of DC/O
   );
   expect(readdirSync(join(folder, 'etc'))).toEqual(['resolv.conf']);
   expect(has('/opt/mesosphere')).toBe(false);
+});
+
+test.skipIf(!hasAttributeTools)('resolv.conf keeps its access list and its extended attributes', async () => {
+  const file = join(folder, 'etc/resolv.conf');
+  const before = addAttributes(file);
+  expect((await wipe()).status).toBe(0);
+  expect([readFileSync(file, 'utf8'), attributesOf(file)]).toEqual([expect.stringContaining('10.0.0.2'), before]);
 });
 
 test('a wipe keeps other name servers', async () => {

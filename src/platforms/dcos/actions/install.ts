@@ -3,6 +3,7 @@ import type { ActionContext, Outcome } from '../../../engine/contract/platform.j
 import { describeEnsemble, idOf } from '../../../model/ensemble.js';
 import { shellFile, type ShellPart, shellScript } from '../../../remote/shell-file.js';
 import { portLibrary } from '../../hosts/blocked-ports.js';
+import { attributesLibrary } from '../../hosts/shell-report.js';
 import { failed } from '../../outcome.js';
 import { withExhibitorCertificates } from '../certificates/exhibitor-tls-task.js';
 import type { DcosHosts } from '../cluster-file.js';
@@ -41,6 +42,7 @@ export const installLibraries: ShellPart = [
   startLibrary,
   stopLibrary,
   resolversLibrary,
+  attributesLibrary,
   wipe({}),
   installerPreflight({}),
   ipDetectLibrary,

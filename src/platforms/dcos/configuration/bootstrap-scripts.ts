@@ -2,7 +2,7 @@
 
 import { earlierConfigCopyName } from '../../../compat/stored/bootstrap-node.js';
 import { shellFile, type ShellPart, shellScript } from '../../../remote/shell-file.js';
-import { outputLibrary } from '../../hosts/shell-report.js';
+import { attributesLibrary, outputLibrary } from '../../hosts/shell-report.js';
 import type { DcosCluster } from '../cluster-file.js';
 import { generatorLibrary } from './generator-library.js';
 
@@ -57,7 +57,7 @@ export type BootstrapFolder = DcosCluster['bootstrap'];
 export const stateFolder = '/var/lib/succession';
 
 /** The start of a script for the bootstrap node. */
-export const bootstrapLibrary: ShellPart = [outputLibrary, bootstrap({})];
+export const bootstrapLibrary: ShellPart = [outputLibrary, attributesLibrary, bootstrap({})];
 
 /** The name of a task's copy of config.yaml, beside the file. */
 export function backupName(taskId: string): string {

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type BootstrapStandIn, bootstrapStandIn } from '../../../../test/support/dcos/bootstrap-stand-in.js';
 import { testCluster, testTask } from '../../../../test/support/dcos/task-context.js';
+import { addAttributes, attributesOf, hasAttributeTools } from '../../../../test/support/file-attributes.js';
 import { addressesIn, sortedEnsemble } from '../../../model/ensemble.js';
 import type { Task, TaskContext, TaskReading } from '../../../engine/contract/task.js';
 import type { TaskOutputs } from '../../../engine/contract/task-data.js';
@@ -87,6 +88,12 @@ describe('configureTask', () => {
       },
     });
     expect(standIn.generations()).toBe(1);
+  });
+
+  test.skipIf(!hasAttributeTools)('keeps the access list and the extended attributes of the file', async () => {
+    const attributes = addAttributes(config());
+    expect(await taskFor(forward).perform()).toMatchObject({ kind: 'done' });
+    expect([await readFile(config(), 'utf8'), attributesOf(config())]).toEqual([text(4), attributes]);
   });
 
   test('restores the former text, and the package that a master still runs', async () => {

@@ -5,6 +5,7 @@ import { appendFile, copyFile, mkdir, readFile, rm, writeFile } from 'node:fs/pr
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { type BootstrapStandIn, bootstrapStandIn } from '../../../../test/support/dcos/bootstrap-stand-in.js';
 import { testCluster, testTask } from '../../../../test/support/dcos/task-context.js';
+import { addAttributes, attributesOf, hasAttributeTools } from '../../../../test/support/file-attributes.js';
 import { sortedEnsemble } from '../../../model/ensemble.js';
 import { configureTask } from './configure.js';
 
@@ -82,6 +83,20 @@ test('without a copy, the generator makes the scripts, and they install the pack
   expect(await installScript()).toContain(running);
   expect(standIn.generations()).toBe(1);
 });
+
+test.skipIf(!hasAttributeTools).each(['restored from its copy', 'edited'])(
+  'dcos_install.sh keeps its access list and its extended attributes when it is %s',
+  async (way) => {
+    const script = standIn.path('genconf/serve/dcos_install.sh');
+    await mkdir(standIn.on('10.0.0.9', 'state'), { recursive: true });
+    if (way !== 'edited') await copyFile(script, standIn.on('10.0.0.9', 'state/earlier.dcos_install.sh'));
+    await standIn.generate();
+    const before = addAttributes(script);
+    expect(await configure()).toEqual(isDone);
+    expect(await installScript()).toContain(running);
+    expect(attributesOf(script)).toBe(before);
+  },
+);
 
 test('a package with other settings is refused', async () => {
   await writeFile(standIn.path('genconf/ip-detect'), '#!/bin/sh\necho 10.0.0.2\n');

@@ -6,7 +6,8 @@ import type { Outcome } from '../../../engine/contract/platform.js';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
 import type { CommandResult } from '../../../remote/transport.js';
-import { actionReport } from '../../hosts/shell-report.js';
+import { asServerLibrary } from '../../health/read-server.js';
+import { actionReport, attributesLibrary } from '../../hosts/shell-report.js';
 import type { ClusterHosts } from '../cluster-file.js';
 import {
   connectionsLibrary,
@@ -22,6 +23,7 @@ import { awaitSuccessor } from './await-successor.js';
 import { explainScriptFailure } from './explain-failure.js';
 
 const lockFile = shellFile(new URL('../shell/lock.sh', import.meta.url));
+const serverReadsFile = shellFile(new URL('../shell/server-reads.sh', import.meta.url));
 const filesFile = shellFile(new URL('../shell/files.sh', import.meta.url), [
   'dynamic',
   'configuration_folder_owner',
@@ -148,6 +150,9 @@ function librariesFor(
     connectionsLibrary,
     secondServerLibrary,
     lockFile({}),
+    attributesLibrary,
+    asServerLibrary,
+    serverReadsFile({}),
     filesFile({
       dynamic: newFiles?.files.dynamic?.path ?? '',
       configuration_folder_owner: ownership.configurationFolder,

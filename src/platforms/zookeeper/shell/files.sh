@@ -4,8 +4,10 @@
 # A temporary name ends with the process id of its script, because on a busy disk the rename of a killed
 # script can still finish while the next script runs.
 
+. ../../hosts/shell/attributes.sh
 . ./host.sh
 . ./lock.sh
+. ./server-reads.sh
 
 : "${dynamic?}" # The path of dynamicConfigFile. Empty if the server list is in zoo.cfg.
 # How another member has its files, each as `user:group mode`. Empty if that is not known.
@@ -20,6 +22,8 @@ changed=no
 keep_time=no
 # If not empty, `write_file` records this name of a process as outdated before it changes a file.
 outdated_process=
+# yes: `write_file` fails if the running server could not read the new file.
+is_for_server=no
 
 # Prints the standard input in base64, without line breaks.
 encode() {
@@ -75,8 +79,13 @@ make_folder() {
   text=$(mv -T "$1.succession.$$" "$1" 2>&1) || fail write "$text"
 }
 
+# fail_unreadable PATH
+fail_unreadable() {
+  fail write "the server's account $(stat -c %U "/proc/$pid") could not read the new $1, so the server was not stopped"
+}
+
 # write_file PATH BASE64 [MEMBER_OWNER]: gives a file this content, unless it has it already. An existing file
-# keeps its owner and mode. If PATH is a link, the link stays and its target changes.
+# keeps the attributes that `write_like` lists. If PATH is a link, the link stays and its target changes.
 write_file() {
   target=$(readlink -f "$1") || fail write "no folder for $1"
   rm -f "$target".succession.*
@@ -84,13 +93,15 @@ write_file() {
     return 0
   fi
   temporary="$target.succession.$$"
-  # Other accounts must not read the new content before it has the mode of the existing file.
-  text=$( { [ ! -e "$target" ] || umask 077; decode "$2" >"$temporary"; } 2>&1) || fail write "$text"
   if [ -e "$target" ]; then
-    chmod --reference="$target" "$temporary"
-    chown --reference="$target" "$temporary" 2>/dev/null
+    text=$(write_like "$target" "$temporary" decode "$2" 2>&1) || fail write "$text"
   else
+    text=$( { decode "$2" >"$temporary"; } 2>&1) || fail write "$text"
     set_owner "$temporary" "${3:-}"
+  fi
+  if [ "$is_for_server" = yes ] && ! server_reads "$temporary" "$target"; then
+    rm -f "$temporary"
+    fail_unreadable "$1"
   fi
   if [ "$keep_time" = yes ] && [ -e "$target" ]; then
     touch -r "$target" "$temporary"
@@ -107,11 +118,25 @@ write_file() {
   say did "wrote ${1#"$copy"}"
 }
 
-# Writes the files that `read_new_files` has read, except the stamp.
+# `write_file` for a file that the server reads at its start. Call `alive` first.
+write_server_file() {
+  if [ -z "${pid-}" ]; then
+    write_file "$@"
+  elif [ -n "$copy" ] && [ "$1" = "$configuration" ]; then
+    write_file "$@"
+    container_reads || fail_unreadable "$path_in_container"
+  else
+    is_for_server=yes
+    write_file "$@"
+    is_for_server=no
+  fi
+}
+
+# Writes the files that `read_new_files` has read, except the stamp. Call `alive` first.
 write_new_files() {
-  [ -z "$dynamic" ] || write_file "$dynamic" "$list" "$configuration_owner"
-  write_file "$configuration" "$zoo_cfg" "$configuration_owner"
-  write_file "$data/myid" "$myid"
+  [ -z "$dynamic" ] || write_server_file "$dynamic" "$list" "$configuration_owner"
+  write_server_file "$configuration" "$zoo_cfg" "$configuration_owner"
+  write_server_file "$data/myid" "$myid"
 }
 
 # `write_new_files` before a restart. Afterwards `changed` tells whether one of these files has changed.

@@ -7,7 +7,10 @@ read_new_files
 
 # A standalone server needs no myid, and ignores one. It gets the file first: with a server list but without
 # myid, it would not start after a reboot.
-[ -e "$data/myid" ] || write_file "$data/myid" "$myid"
+if [ ! -e "$data/myid" ]; then
+  alive
+  write_server_file "$data/myid" "$myid"
+fi
 
 write_configuration
 enable_server

@@ -8,4 +8,5 @@ read_new_files
 # The run suspects a process that is older than the file with its server list. Here the voters stay the same,
 # so the file keeps its time, and the process is not recorded as outdated.
 keep_time=yes
+alive
 write_new_files

@@ -17,9 +17,8 @@ report_upgrade_script "$dcos_version"
 for copy in $(ls -t "$state_folder"/*.dcos_install.sh 2>/dev/null); do
   [ "$(installs_package dcos_install.sh)" = no ] || break
   [ "$(installs_package "$copy")" = yes ] || continue
-  errors=$({
-    cp "$copy" dcos_install.sh.new && chmod --reference=dcos_install.sh dcos_install.sh.new
-  } 2>&1) || fail "dcos_install.sh can't be restored: $errors"
+  errors=$(write_like dcos_install.sh dcos_install.sh.new cat "$copy" 2>&1) ||
+    fail "dcos_install.sh can't be restored: $errors"
   replace_file dcos_install.sh.new dcos_install.sh
   say restored "$copy"
 done

@@ -19,12 +19,8 @@ fi
 [ "$present_sha" = "$read_sha" ] || fail "$changed_meanwhile"
 copy_config_once "$copy"
 
-# config.yaml can contain passwords. Only root can read the new file until it has the mode of the former one.
 new_file="$config.new.$$"
-errors=$({
-  (umask 077 && printf '%s' "$encoded" | base64 -d >"$new_file") && chmod --reference="$config" "$new_file"
-} 2>&1) || fail "$errors"
-chown --reference="$config" "$new_file" 2>/dev/null
+errors=$(printf '%s' "$encoded" | write_like "$config" "$new_file" base64 -d 2>&1) || fail "$errors"
 
 if [ "$(sha256_of "$new_file")" != "$new_sha" ]; then
   rm -f "$new_file"

@@ -1,5 +1,6 @@
 # Functions for the bootstrap node, which has the generator (dcos_generate_config.sh) and its folder genconf/.
 
+. ../../../hosts/shell/attributes.sh
 . ../../../hosts/shell/output.sh
 
 # sha256_of FILE
@@ -8,7 +9,7 @@ sha256_of() {
 }
 
 # replace_file NEW FILE: writes NEW to the disk and renames it to FILE. After a crash at any point, FILE is
-# complete: either the former file or the new one.
+# complete: either the former file or the new one. If FILE is not ours, make NEW with `write_like`.
 replace_file() {
   errors=$({ sync "$1" && mv -f "$1" "$2" && sync "$(dirname "$2")"; } 2>&1) || fail "$errors"
 }

@@ -30,7 +30,7 @@ prepare_rewrite() {
 
 # rewrite_script SCRIPT FILE: writes the edited SCRIPT to FILE, which can be SCRIPT itself.
 rewrite_script() {
-  errors=$({ sed "$edit" "$1" >"$2.new" && chmod --reference="$1" "$2.new"; } 2>&1) || fail "$errors"
+  errors=$(write_like "$1" "$2.new" sed "$edit" "$1" 2>&1) || fail "$errors"
   if [ "$(installs_package "$2.new")" != yes ]; then
     rm -f "$2.new"
     fail "$1 does not name the package"

@@ -1,5 +1,6 @@
 # Removes DC/OS and its data from a host, before a new install.
 
+. ../../../hosts/shell/attributes.sh
 . ./stop-units.sh
 . ./resolvers.sh
 
@@ -19,7 +20,7 @@ restore_resolvers() {
     printf '%s\n' "$upstream"
   )
   if ! {
-    (umask 022 && printf '%s\n' "$resolv_conf" >/etc/resolv.conf.new) &&
+    write_like /etc/resolv.conf /etc/resolv.conf.new printf '%s\n' "$resolv_conf" &&
       mv -f /etc/resolv.conf.new /etc/resolv.conf
   } 2>/dev/null; then
     # The file can be a mount point, which a rename can't replace.
