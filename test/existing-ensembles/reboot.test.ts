@@ -8,6 +8,7 @@ import { whyNoHosts } from '../../tools/dcos-lab/lab/requirements.js';
 import type { CommandEnd } from '../support/commands/command.js';
 import { bareHosts, type HostsLab, innerProcess } from '../support/dcos-lab/hosts-lab.js';
 import { jarsOf, startEnsemble } from '../support/existing-ensembles/ensemble.js';
+import { configurationPath, dataFolder } from '../support/existing-ensembles/service.js';
 import { secure } from '../support/existing-ensembles/security.js';
 
 const hosts = ['10.77.12.11', '10.77.12.12', '10.77.12.13'] as const;
@@ -116,5 +117,56 @@ describe.skipIf(whyNoHosts() !== null)('reboots of real hosts', () => {
     expect(undone.status, undone.err).toBe(0);
     expect(await boots()).toEqual(before);
     expect((await lab.cli('status', ...cluster)).status).toBe(0);
+  });
+
+  const logUnit = '/etc/systemd/system/srv-log.mount';
+
+  test('a log disk needs a unit that mounts it. If it is missing all the same, its server stays stopped', async () => {
+    // The server may write to the mount point, so without the disk it creates version-2 itself.
+    for (const host of hosts)
+      await lab.on(
+        host,
+        `systemctl stop zookeeper
+install -d -o zookeeper /srv/log /srv/disk /srv/disk/version-2
+mv ${dataFolder}/version-2/log.* /srv/disk/version-2
+echo dataLogDir=/srv/log >>${configurationPath}
+mount --bind /srv/disk /srv/log && systemctl start zookeeper
+for round in $(seq 120); do grep -q 'Mode: [fl]' <<END && break; sleep 0.5
+$(bash -c 'exec 3<>/dev/tcp/127.0.0.1/2181; echo srvr >&3; cat <&3' 2>&1)
+END
+done`,
+      );
+    const file = join(lab.home, 'log-disk.yaml');
+    const init = ['init', first, '--ssh-config', join(lab.folder, 'ssh_config'), '--output-file', file];
+    expect((await lab.cli(...init)).status).toBe(0);
+    const reboot = ['--cluster', file, '--reboot', first];
+    const expectRefusal = async () => {
+      const end = await lab.cli('plan', ...reboot);
+      expect(end.status, end.err).not.toBe(0);
+      expect((end.out + end.err).replaceAll(/\s+/g, ' ')).toContain('is on the mount /srv/log');
+    };
+    await expectRefusal();
+    const unit =
+      '[Mount]\\nWhat=/srv/disk\\nWhere=/srv/log\\nOptions=bind\\n[Install]\\nWantedBy=local-fs.target\\n';
+    await onEach(`printf '${unit}' >${logUnit}; systemctl daemon-reload`);
+    await expectRefusal();
+    await onEach('systemctl enable srv-log.mount 2>&1');
+
+    const stopped = await lab.cli(
+      'apply',
+      ...reboot,
+      '--while-stopped',
+      'systemctl disable srv-log.mount',
+      '--yes',
+    );
+    expect(stopped.status, stopped.err).toBe(4);
+    expect((stopped.out + stopped.err).replaceAll(/\s+/g, ' ')).toContain(
+      `/srv/log on ${first} lacks the files`,
+    );
+    expect(await lab.on(first, 'systemctl is-active zookeeper; true')).toBe('inactive\n');
+
+    await lab.on(first, 'systemctl enable --now srv-log.mount 2>&1');
+    finished(await lab.cli('resume', '--output', 'json'));
+    expect(await lab.on(first, `find ${dataFolder} /srv -name '.succession*' -o -name '*.marked'`)).toBe('');
   });
 });

@@ -43,7 +43,9 @@ async function expectPlainSecondServer({ lab }: TestLab): Promise<void> {
   const pid = spawnSync('pgrep', ['-f', `seed=${lab.directory}`], { encoding: 'utf8' }).stdout.trim();
   const variables = (await readFile(`/proc/${pid}/environ`, 'utf8')).split('\0');
   for (const name of ['no_proxy', 'LC_ALL'])
-    expect(variables.find((text) => text.startsWith(`${name}=`))?.slice(name.length + 1)).toBe(process.env[name]);
+    expect(variables.find((text) => text.startsWith(`${name}=`))?.slice(name.length + 1)).toBe(
+      process.env[name],
+    );
   // The last digit has SIGHUP, SIGINT and SIGQUIT.
   expect(await readFile(`/proc/${pid}/status`, 'utf8')).toMatch(/^SigIgn:\s+\w+0$/m);
 }

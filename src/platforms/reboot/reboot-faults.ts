@@ -6,11 +6,13 @@ import type { Address } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
 import type { Stage } from '../../planner/plan.js';
 import { rebootWorkOf } from '../../planner/work/stage-work.js';
-import { shellFile } from '../../remote/shell-file.js';
+import { shellFile, type ShellPart } from '../../remote/shell-file.js';
 import { type HostReach, type KnownHost, printed, readHost } from '../hosts/run-script.js';
 import { rebootLibrary, ownBootId, printedBootId } from './boot-id.js';
+import { erasedProblems, printedErasedFile } from './erased-files.js';
 import type { RebootedHost } from './reboot-host.js';
 
+const findErased = shellFile(new URL('./shell/find-erased.sh', import.meta.url));
 const readReadiness = shellFile(new URL('./shell/read-readiness.sh', import.meta.url));
 
 const readinessSchema = z.object({
@@ -20,11 +22,16 @@ const readinessSchema = z.object({
   /** Whether the host has `command`. */
   possible: printed.flag,
   command: printed.text,
-  /** The folders of the server that a reboot would empty. */
-  inMemory: printed.texts,
+  erased: printed.texts.pipe(z.array(printedErasedFile)),
 });
 
 type Reading = KnownHost<z.infer<typeof readinessSchema>>;
+
+/** A server whose host is checked. */
+export interface CheckedServer extends Pick<RebootedHost, 'dial' | 'script'> {
+  /** Calls `say_erased` of find-erased.sh for each path that the server needs besides the data of ZooKeeper. */
+  readonly furtherFiles: ShellPart;
+}
 
 /**
  * What keeps the hosts of these stages from a safe reboot. Read-only.
@@ -34,17 +41,15 @@ type Reading = KnownHost<z.infer<typeof readinessSchema>>;
 export async function rebootFaults(
   reach: HostReach,
   stages: readonly Stage[],
-  servers: ReadonlyMap<Address, Pick<RebootedHost, 'dial' | 'script'>>,
+  servers: ReadonlyMap<Address, CheckedServer>,
 ): Promise<readonly HostProblem[]> {
   const rebooted = stages.flatMap((stage) => rebootWorkOf(stage)?.servers ?? []);
   if (rebooted.length === 0) return [];
   const answers = await Promise.all(
-    [...servers].map(async ([address, { dial, script }]) => ({
-      ...(await readHost(reach, dial, script(rebootLibrary, readReadiness({})), readinessSchema, {
-        timeoutMs: 10_000,
-      })),
-      address,
-    })),
+    [...servers].map(async ([address, { dial, script, furtherFiles }]) => {
+      const text = script(rebootLibrary, findErased({}), readReadiness({}), furtherFiles);
+      return { ...(await readHost(reach, dial, text, readinessSchema, { timeoutMs: 30_000 })), address };
+    }),
   );
   const readings = answers.filter((answer) => answer.kind === 'known');
   const ownBoot = await ownBootId();
@@ -58,7 +63,7 @@ export async function rebootFaults(
 }
 
 function* faultsOf(host: Reading, all: readonly Reading[], ownBoot: string | null): Iterable<HostProblem> {
-  const { address, boot, allowed, possible, command, inMemory } = host;
+  const { address, boot, allowed, possible, command, erased } = host;
   if (boot === ownBoot) {
     const seen = 'is the machine that runs Succession, so its reboot would end the run';
     yield hostFault(address, seen, 'run Succession on another machine, or use --restart');
@@ -79,10 +84,5 @@ function* faultsOf(host: Reading, all: readonly Reading[], ownBoot: string | nul
       `the account of ssh.user may not run \`${command}\``,
       `set ssh.sudo in the cluster file, or allow \`sudo ${command}\` without a password`,
     );
-  for (const folder of new Set(inMemory))
-    yield hostFault(
-      address,
-      `${folder} is in memory, so a reboot would delete the data of the server`,
-      'move the data to a disk',
-    );
+  yield* erasedProblems(address, erased);
 }

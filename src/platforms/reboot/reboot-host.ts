@@ -119,7 +119,12 @@ type Request =
   { readonly kind: 'accepted' | 'unanswered' } | { readonly kind: 'refused'; readonly reason: string };
 
 async function askForReboot(reach: HostReach, dial: string, formerBoot: string): Promise<Request> {
-  const script = shellScript(outputLibrary, loginLibrary, rebootLibrary, requestReboot({ former_boot: formerBoot }));
+  const script = shellScript(
+    outputLibrary,
+    loginLibrary,
+    rebootLibrary,
+    requestReboot({ former_boot: formerBoot }),
+  );
   const answer = await runHostScript(reach, dial, script, { timeoutMs: 30_000 });
   if (answer.kind === 'answered') return { kind: 'accepted' };
   return answer.ran ? { kind: 'refused', reason: answer.reason } : { kind: 'unanswered' };

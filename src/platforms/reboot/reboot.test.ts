@@ -38,7 +38,9 @@ async function faultsWith(lines: string) {
       `boot=${bootOf(host.slice(2))}\nallowed=yes\npossible=yes\ncommand=systemctl reboot\n${host === 'zk1' ? lines : ''}`,
     ),
   );
-  const servers = new Map(current.map(({ address }) => [address, { dial: address, script }]));
+  const servers = new Map(
+    current.map(({ address }) => [address, { dial: address, script, furtherFiles: [] }]),
+  );
   return (await rebootFaults(reach, stages, servers)).map(({ host, seen }) => `${host} ${seen}`);
 }
 
@@ -50,7 +52,7 @@ test('a reboot is refused where it would fail, lose the data, or stop more than 
   ]);
   expect(await faultsWith('allowed=no')).toEqual([expect.stringContaining('may not run `systemctl reboot`')]);
   expect(await faultsWith('possible=no')).toEqual([expect.stringContaining('neither systemd')]);
-  expect(await faultsWith('inMemory=/zk\ninMemory=/zk')).toEqual([
+  expect(await faultsWith('erased=data\t/zk\t/zk\tmemory\t/zk\n'.repeat(2))).toEqual([
     expect.stringContaining('/zk is in memory'),
   ]);
 });

@@ -79,13 +79,16 @@ describe.skipIf(sshdMissing !== null)('over SSH', () => {
     ['passwordless', undefined],
     ['none', undefined],
     ['none', 'C.UTF-8'],
-  ] as const)('commands find what a plain login has: sudo %s, LC_ALL %s', async ([sudo, locale], { skip }) => {
-    skip(sudo !== 'none' && !hasSudo, 'no sudo without a password');
-    setVariables({ ...ofOperator, LANG: 'C.UTF-8', LC_ALL: locale });
-    const command = `${sudo === 'none' ? '' : 'sudo '}sh -c ${quote(`(${loginProbe})`)}`;
-    const plain = execFileSync('ssh', ['-F', sshd.configFile, '127.0.0.1', command], { encoding: 'utf8' });
-    expectAllLike(await foundByCommands(sshTransport({ configFile: sshd.configFile, sudo })), plain);
-  });
+  ] as const)(
+    'commands find what a plain login has: sudo %s, LC_ALL %s',
+    async ([sudo, locale], { skip }) => {
+      skip(sudo !== 'none' && !hasSudo, 'no sudo without a password');
+      setVariables({ ...ofOperator, LANG: 'C.UTF-8', LC_ALL: locale });
+      const command = `${sudo === 'none' ? '' : 'sudo '}sh -c ${quote(`(${loginProbe})`)}`;
+      const plain = execFileSync('ssh', ['-F', sshd.configFile, '127.0.0.1', command], { encoding: 'utf8' });
+      expectAllLike(await foundByCommands(sshTransport({ configFile: sshd.configFile, sudo })), plain);
+    },
+  );
 
   test("Succession's own scripts read the messages of programs in English", async () => {
     setVariables({ LC_ALL: 'C.UTF-8' });

@@ -19,7 +19,11 @@ const ensemble = [
   { id: 2, address: '10.0.0.2' },
 ];
 const restart = { kind: 'restart', address, ensemble, isInUse: false, whileStopped: null } as const;
-const setting: Action = { ...restart, stamp: 'run/1', change: { kind: 'set', settings: { tickTime: '3000' } } };
+const setting: Action = {
+  ...restart,
+  stamp: 'run/1',
+  change: { kind: 'set', settings: { tickTime: '3000' } },
+};
 const rollback: Action = { ...restart, stamp: 'run/2', change: { kind: 'restore', savedBy: 'run/1' } };
 /** Accounts that exist on every Linux. */
 const [daemon, bin] = [1, 2];
@@ -48,7 +52,10 @@ describe.skipIf(!hasAttributeTools)('a rewritten file', () => {
     execFileSync('touch', ['-d', '2001-01-01', zooCfg]);
     const before = addAttributes(zooCfg);
     expect(await perform(setting)).toMatchObject({ kind: 'done' });
-    expect([readFileSync(zooCfg, 'utf8'), attributesOf(zooCfg)]).toEqual([text.replace('2000', '3000'), before]);
+    expect([readFileSync(zooCfg, 'utf8'), attributesOf(zooCfg)]).toEqual([
+      text.replace('2000', '3000'),
+      before,
+    ]);
     // A run compares this time with the start of the server.
     expect(statSync(zooCfg).mtime.getFullYear()).toBeGreaterThan(2001);
     expect(await perform(rollback)).toMatchObject({ kind: 'done' });
@@ -68,7 +75,11 @@ describe.skipIf(!hasAttributeTools)('a rewritten file', () => {
 const asBin: Transport = {
   ...localTransport(),
   run: (host, script, options) =>
-    localTransport().run(host, quote('chroot', `--userspec=+${bin}:+${bin}`, '/', 'sh', '-c', script), options),
+    localTransport().run(
+      host,
+      quote('chroot', `--userspec=+${bin}:+${bin}`, '/', 'sh', '-c', script),
+      options,
+    ),
 };
 
 describe.skipIf(!hasAttributeTools || process.getuid?.() !== 0)('a server with an account of its own', () => {

@@ -1,7 +1,10 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Action, RestartAction } from '../../../src/engine/contract/action.js';
+import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js';
+import { localTransport } from '../../../src/remote/local.js';
+import type { Transport } from '../../../src/remote/transport.js';
 import { fakePlatform, observed, put, runningMember } from '../../support/zookeeper/fake-host.js';
 import { actionContext } from '../../support/zookeeper/action-context.js';
 
@@ -105,4 +108,47 @@ test('a setting changes one line, and a rollback restores the file', async () =>
   const back: Action = { ...restart, stamp: 'run-1/2', change: { kind: 'restore', savedBy: 'run-1/1' } };
   expect(await fake.platform.perform(back, actionContext(never))).toMatchObject({ kind: 'done' });
   expect(readFileSync(path, 'latin1')).toBe(zooCfg);
+});
+
+test('after a reboot without its log disk, a server is stopped, and starts only when the disk is back', async () => {
+  const fake = fakePlatform();
+  runningMember(fake, address);
+  const home = fake.home(address);
+  put(join(home, 'log/version-2/log.1'), 'precious');
+  const cluster = { ...fake.cluster, paths: { ...fake.cluster.paths, dataLogDirectory: '{directory}/log' } };
+  // This stand-in takes the request to reboot, and does what the boot would do. The request names a boot id that this
+  // machine does not have, so it would do nothing if it ran.
+  let bootId = '1'.repeat(32);
+  const local = localTransport();
+  const run: Transport['run'] = async (host, script, options) => {
+    if (!script.includes('former_boot=')) {
+      const end = await local.run(host, script, options);
+      return end.kind === 'exited'
+        ? { ...end, stdout: end.stdout.replace(/^boot=.*/m, `boot=${bootId}`) }
+        : end;
+    }
+    bootId = '2'.repeat(32);
+    renameSync(join(home, 'log'), join(home, 'disk'));
+    put(join(home, 'log/version-2/log.1'), 'of the server that the boot has started');
+    put(join(home, 'run'), `${process.pid}\n`);
+    return { kind: 'exited', status: 0, stdout: '', stderr: '' };
+  };
+  const platform = zookeeperPlatform(cluster, { ...local, run });
+  const reboot: Action = { ...restart, kind: 'reboot', limitMs: 20_000 };
+  const rollbacks: readonly Action[] = [
+    { kind: 'start', address, replicas: 'keep' },
+    { ...restart, stamp: 'run-1/2', change: { kind: 'restore', savedBy: 'run-1/1' } },
+  ];
+  for (const action of [reboot, ...rollbacks]) {
+    expect(await platform.perform(action, actionContext(never))).toMatchObject({
+      kind: 'failed',
+      reason: expect.stringContaining(`${home}/log on`) as string,
+    });
+    expect(existsSync(join(home, 'run'))).toBe(false);
+  }
+  rmSync(join(home, 'log'), { recursive: true });
+  renameSync(join(home, 'disk'), join(home, 'log'));
+  expect(await platform.perform(reboot, actionContext(never))).toMatchObject({ kind: 'done' });
+  expect(await observed(platform, address)).toMatchObject({ running: true, stamp: 'run-1/1' });
+  expect(readdirSync(join(home, 'log/version-2'))).toEqual(['log.1']);
 });

@@ -19,6 +19,10 @@ export function explainFailure(
       `after the command of --while-stopped, ${detail} on ${host} has no data, so the host was not rebooted`,
       `restore the data and resume, or end the run and rebuild ${host}. Do not start DC/OS there by hand`,
     ],
+    'not-mounted': [
+      `after the reboot, ${detail} on ${host} lacks the files that it had before, so DC/OS is stopped there`,
+      `check that the disk of ${detail} is mounted, then resume. If the data are lost, end the run and rebuild ${host}. Do not start DC/OS there by hand`,
+    ],
     disable: [
       `DC/OS on ${host} would start again after a reboot: ${detail}`,
       `disable dcos.target and dcos-setup on ${host}`,

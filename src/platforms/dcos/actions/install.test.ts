@@ -58,7 +58,10 @@ test.skipIf(!hasAttributeTools)('resolv.conf keeps its access list and its exten
   const file = join(folder, 'etc/resolv.conf');
   const before = addAttributes(file);
   expect((await wipe()).status).toBe(0);
-  expect([readFileSync(file, 'utf8'), attributesOf(file)]).toEqual([expect.stringContaining('10.0.0.2'), before]);
+  expect([readFileSync(file, 'utf8'), attributesOf(file)]).toEqual([
+    expect.stringContaining('10.0.0.2'),
+    before,
+  ]);
 });
 
 test('a wipe keeps other name servers', async () => {

@@ -7,6 +7,7 @@ import { type Address, addressesIn } from '../../../model/ensemble.js';
 import { quote } from '../../../remote/quote.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import type { HostReach } from '../../hosts/run-script.js';
+import { diskMarksLibrary } from '../../reboot/boot-id.js';
 import { rebootFaults } from '../../reboot/reboot-faults.js';
 import { type RebootedHost, rebootHost } from '../../reboot/reboot-host.js';
 import type { DcosHosts } from '../cluster-file.js';
@@ -20,6 +21,8 @@ const beforeReboot = shellFile(new URL('../shell/actions/before-reboot.sh', impo
   'record',
   'while_stopped',
 ]);
+const afterReboot = shellFile(new URL('../shell/actions/after-reboot.sh', import.meta.url));
+const findErasedFiles = shellFile(new URL('../shell/master/find-erased-files.sh', import.meta.url));
 
 /** The command of `--while-stopped` can install packages. */
 const commandLimitMs = 3_600_000;
@@ -34,12 +37,26 @@ export function rebootMaster(
   const { transport } = hosts;
   const shutDown: RebootedHost['shutDown'] = (record, command) => {
     const filled = (command ?? '').replaceAll('{address}', quote(address));
-    const script = shellScript(masterLibrary, stopLibrary, beforeReboot({ record, while_stopped: filled }));
+    const script = shellScript(
+      masterLibrary,
+      stopLibrary,
+      diskMarksLibrary,
+      beforeReboot({ record, while_stopped: filled }),
+    );
     const timeoutMs = stopMs + (command === null ? 0 : commandLimitMs);
     return runHostAction(transport, { address, unitSuffix: 'stop', script, timeoutMs }, context);
   };
-  const start = (): Promise<Outcome> =>
-    startMaster(hosts, { kind: 'start', address, replicas: 'keep' }, context);
+  const start = async (): Promise<Outcome> => {
+    const script = shellScript(masterLibrary, stopLibrary, diskMarksLibrary, afterReboot({}));
+    const disks = await runHostAction(
+      transport,
+      { address, unitSuffix: 'disks', script, timeoutMs: stopMs },
+      context,
+    );
+    return disks.kind === 'done'
+      ? startMaster(hosts, { kind: 'start', address, replicas: 'keep' }, context)
+      : disks;
+  };
   const bringUp = (): Promise<Outcome> => startAndStamp(hosts, action, context, start);
   const reach = { transport, signal: context.signal, say: context.say };
   return rebootHost(reach, { ...reachOf(address), shutDown, bringUp }, action);
@@ -51,7 +68,12 @@ export function masterRebootFaults(
   { from, gone, stages }: PlannedSteps,
 ): Promise<readonly HostProblem[]> {
   const masters = addressesIn(from).filter((address) => !gone.includes(address));
-  return rebootFaults(reach, stages, new Map(masters.map((address) => [address, reachOf(address)])));
+  const furtherFiles = findErasedFiles({});
+  return rebootFaults(
+    reach,
+    stages,
+    new Map(masters.map((address) => [address, { ...reachOf(address), furtherFiles }])),
+  );
 }
 
 function reachOf(address: Address): Pick<RebootedHost, 'dial' | 'script'> {

@@ -16,7 +16,7 @@ export interface HostAction {
    * The end of the unit's name, `succession-<run>-<step>-<suffix>`. A resumed run finds the unit of the
    * crashed process by this name, also if an earlier release has started it. So a suffix never changes.
    */
-  readonly unitSuffix: 'stop' | 'fence' | 'start' | 'install' | 'update' | 'restart' | 'stamp';
+  readonly unitSuffix: 'stop' | 'fence' | 'start' | 'install' | 'update' | 'restart' | 'stamp' | 'disks';
   readonly script: string;
   readonly stdin?: string;
   readonly timeoutMs: number;

@@ -1,6 +1,7 @@
 import type { OtherReplicas, StartAction } from '../../../engine/contract/action.js';
 import type { ActionContext, Outcome } from '../../../engine/contract/platform.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
+import { diskMarksLibrary } from '../../reboot/boot-id.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { masterLibrary, startLibrary } from '../shell-libraries.js';
 import { runHostAction } from './run-action.js';
@@ -19,6 +20,7 @@ export function startMaster(
   const script = shellScript(
     masterLibrary,
     startLibrary,
+    diskMarksLibrary,
     start({ mesos_logs_suffix: mesosLogsSuffix(replicas, context) }),
   );
   return runHostAction(transport, { address, unitSuffix: 'start', script, timeoutMs: startMs }, context);

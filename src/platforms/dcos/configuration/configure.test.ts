@@ -90,11 +90,14 @@ describe('configureTask', () => {
     expect(standIn.generations()).toBe(1);
   });
 
-  test.skipIf(!hasAttributeTools)('keeps the access list and the extended attributes of the file', async () => {
-    const attributes = addAttributes(config());
-    expect(await taskFor(forward).perform()).toMatchObject({ kind: 'done' });
-    expect([await readFile(config(), 'utf8'), attributesOf(config())]).toEqual([text(4), attributes]);
-  });
+  test.skipIf(!hasAttributeTools)(
+    'keeps the access list and the extended attributes of the file',
+    async () => {
+      const attributes = addAttributes(config());
+      expect(await taskFor(forward).perform()).toMatchObject({ kind: 'done' });
+      expect([await readFile(config(), 'utf8'), attributesOf(config())]).toEqual([text(4), attributes]);
+    },
+  );
 
   test('restores the former text, and the package that a master still runs', async () => {
     const old = await standIn.generate();

@@ -4,16 +4,23 @@ import type { RebootAction } from '../../../engine/contract/action.js';
 import type { HostProblem } from '../../../engine/contract/host-problem.js';
 import type { Outcome, PlannedSteps } from '../../../engine/contract/platform.js';
 import { addressesIn } from '../../../model/ensemble.js';
+import { rebootWorkOf } from '../../../planner/work/stage-work.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { rebootFaults } from '../../reboot/reboot-faults.js';
 import { type RebootedHost, rebootHost, type RebootReach } from '../../reboot/reboot-host.js';
 import type { ClusterHosts } from '../cluster-file.js';
 import { hostScript } from '../host/host-script.js';
 import { fillTemplate, type HostView, hostView } from '../host/host-view.js';
+import type { ObservedServer } from '../host/observe-host.js';
+import { keyFilesOf } from '../security/member-files.js';
 import { runRestart } from './restart.js';
 import { type ActionTarget, runScript } from './run-script.js';
 
 const afterRebootFile = shellFile(new URL('../shell/after-reboot.sh', import.meta.url), ['stamp']);
+const findErasedFiles = shellFile(new URL('../shell/find-erased-files.sh', import.meta.url), [
+  'dynamic',
+  'key_files',
+]);
 
 /** Stops a server, reboots its host, and starts the server again. */
 export function rebootServer(
@@ -35,14 +42,24 @@ export function rebootServer(
 }
 
 /** What keeps the hosts of the plan from a safe reboot. */
-export function serverRebootFaults(
+export async function serverRebootFaults(
   hosts: ClusterHosts,
-  { from, gone, observers, stages }: PlannedSteps,
+  { from, gone, observers, stages }: Pick<PlannedSteps, 'from' | 'gone' | 'observers' | 'stages'>,
+  observed: readonly ObservedServer[],
 ): Promise<readonly HostProblem[]> {
+  if (stages.every((stage) => rebootWorkOf(stage) === null)) return [];
   const views = addressesIn(from, observers?.from ?? [])
     .filter((address) => !gone.includes(address))
     .flatMap((address) => hostView(hosts.cluster, address) ?? []);
-  return rebootFaults(hosts, stages, new Map(views.map((host) => [host.address, reachOf(host)])));
+  const servers = views.map(async (host) => {
+    const files = observed.find(({ address }) => address === host.address)?.files;
+    const furtherFiles = findErasedFiles({
+      dynamic: files?.dynamic?.path ?? '',
+      key_files: await keyFilesOf(hosts, host, files?.zooCfg.text ?? ''),
+    });
+    return [host.address, { ...reachOf(host), furtherFiles }] as const;
+  });
+  return rebootFaults(hosts, stages, new Map(await Promise.all(servers)));
 }
 
 function reachOf(host: HostView): Pick<RebootedHost, 'dial' | 'script'> {

@@ -8,6 +8,7 @@ import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
 import type { CommandResult } from '../../../remote/transport.js';
 import { asServerLibrary } from '../../health/read-server.js';
 import { actionReport, attributesLibrary } from '../../hosts/shell-report.js';
+import { diskMarksLibrary } from '../../reboot/boot-id.js';
 import type { ClusterHosts } from '../cluster-file.js';
 import {
   connectionsLibrary,
@@ -170,6 +171,7 @@ function librariesFor(
       client_port: ports.clientPort,
     }),
     dataFile({}),
+    diskMarksLibrary,
   ];
 }
 

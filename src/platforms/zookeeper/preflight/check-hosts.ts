@@ -74,7 +74,7 @@ const checks: readonly Check<Subject>[] = [
   checkResources,
   async ({ hosts, plan, observed }) => checked(await upgradeFaults(hosts, plan, observed)),
   async ({ hosts, plan, observed }) => checked(await growthFaults(hosts, plan, observed)),
-  async ({ hosts, plan }) => checked(await serverRebootFaults(hosts, plan)),
+  async ({ hosts, plan, observed }) => checked(await serverRebootFaults(hosts, plan, observed)),
 ];
 
 /**

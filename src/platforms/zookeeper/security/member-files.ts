@@ -53,6 +53,16 @@ async function filesInOptions(
   });
 }
 
+/** The absolute paths of the files that the running server on `host` has loaded with this `zoo.cfg`. Read-only. */
+export async function keyFilesOf(
+  hosts: ClusterHosts,
+  host: HostView,
+  zooCfg: string,
+): Promise<readonly string[]> {
+  const files = [...storesIn(zooCfg), ...(await filesInOptions(hosts, host, [host]))];
+  return files.map(({ path }) => path).filter((path) => path.startsWith('/'));
+}
+
 const checkKeyFiles = shellFile(new URL('./shell/check-key-files.sh', import.meta.url), ['paths', 'account']);
 const statesSchema = z.object({ file: printed.texts });
 

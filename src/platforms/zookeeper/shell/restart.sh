@@ -6,6 +6,7 @@
 # next attempt only makes sure that the server runs.
 
 . ./service.sh
+. ../../reboot/shell/disk-marks.sh
 
 : "${is_repeated?}"    # yes: do the work although the disk has the stamp.
 : "${needs_snapshot?}" # yes: with its new settings, the server does not start without a snapshot.
@@ -89,6 +90,7 @@ run_operator_command() {
 }
 
 read_new_files
+if [ -z "$reboot_record" ] && has_marks && ! alive; then require_marked_disks; fi
 [ "$is_repeated" = no ] || rm -f "$stamp_file"
 
 # shellcheck disable=SC2031 # `data` is meant to keep its value.
@@ -108,6 +110,7 @@ if ! has_stamp; then
     run_operator_command
   fi
   if [ -n "$reboot_record" ]; then
+    mark_disks
     write_file "$reboot_file" "$(printf %s "$reboot_record" | encode)"
     exit 0
   fi

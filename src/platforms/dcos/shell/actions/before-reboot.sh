@@ -3,6 +3,7 @@
 . ../../../hosts/shell/login.sh
 . ../lib/master.sh
 . ../lib/stop-units.sh
+. ../../../reboot/shell/disk-marks.sh
 : "${record?}"        # The stamp and the present boot id.
 : "${while_stopped?}" # The command of --while-stopped. Empty: none.
 
@@ -20,4 +21,5 @@ if [ -n "$while_stopped" ]; then
   # The boot starts ZooKeeper, and an empty server could help to elect a leader that lacks writes.
   has_data || fail lost-data "$data"
 fi
+mark_disks
 output=$({ printf %s "$record" >"$reboot_file" && sync; } 2>&1) || fail write "$output"
