@@ -119,6 +119,18 @@ describe.skipIf(whyNoHosts() !== null)('reboots of real hosts', () => {
     expect((await lab.cli('status', ...cluster)).status).toBe(0);
   });
 
+  test('a server that reads zoo.cfg by an access list returns with a new setting and from a reboot', async () => {
+    // The hosts have no setfacl.
+    await onEach(`chown root:root ${configurationPath}; chmod 640 ${configurationPath}
+echo 'a+ ${configurationPath} - - - - u:zookeeper:r' | systemd-tmpfiles --create -`);
+    for (const change of [
+      ['--restart', first, '--set', 'maxClientCnxns=70'],
+      ['--reboot', first],
+    ])
+      finished(await lab.cli('apply', ...cluster, ...change, '--yes', '--output', 'json'));
+    expect(await lab.on(first, `ls -l ${configurationPath}`)).toMatch(/^-rw-r-----\+ 1 root root /);
+  });
+
   const logUnit = '/etc/systemd/system/srv-log.mount';
 
   test('a log disk needs a unit that mounts it. If it is missing all the same, its server stays stopped', async () => {

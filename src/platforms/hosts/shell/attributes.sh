@@ -11,6 +11,7 @@ write_like() (
   rm -f "$draft"
   umask 077
   # The copy also has the time of MODEL.
+  # shellcheck disable=SC2094 # Nothing reads NEW.
   { copy_attributes "$model" "$draft" && "$@"; } >"$draft" && touch "$draft"
 )
 

@@ -59,6 +59,7 @@ cause_of() {
 
 # Prints `TYPE PATTERN FILE` for each rule with which systemd-tmpfiles deletes at a boot (tmpfiles.d(5)). A file in
 # an earlier folder hides those of the same name.
+# shellcheck disable=SC2016 # The fields are those of awk.
 removing_rules() {
   names=/
   for file in /etc/tmpfiles.d/*.conf /usr/local/lib/tmpfiles.d/*.conf /usr/lib/tmpfiles.d/*.conf; do

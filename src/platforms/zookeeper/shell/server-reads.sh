@@ -12,7 +12,7 @@ server_reads() (
     *) exit 0 ;;
   esac
   # FILE is on the host, where the server's account has the numbers that /proc shows.
-  container_name=
+  unset container_name
   if find_account; then
     # This link leads to the file without its folders, which only root can enter for the volume of a container.
     [ "$(as_server '[ ! -e /proc/self/fd/0 ] || [ -r /proc/self/fd/0 ] || echo no' <"$1" 2>/dev/null)" != no ]
