@@ -1,7 +1,7 @@
 // Reboots three real hosts with systemd and SSH, while clients write.
 
 import { mkdtempSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../src/output/report/report.js';
 import { whyNoHosts } from '../../tools/dcos-lab/lab/requirements.js';
@@ -121,7 +121,7 @@ describe.skipIf(whyNoHosts() !== null)('reboots of real hosts', () => {
 
   test('a server that reads zoo.cfg by an access list returns with a new setting and from a reboot', async () => {
     // The hosts have no setfacl.
-    await onEach(`chown root:root ${configurationPath}; chmod 640 ${configurationPath}
+    await onEach(`chown root:root ${dirname(configurationPath)} ${configurationPath}; chmod 640 ${configurationPath}
 echo 'a+ ${configurationPath} - - - - u:zookeeper:r' | systemd-tmpfiles --create -`);
     for (const change of [
       ['--restart', first, '--set', 'maxClientCnxns=70'],
@@ -150,7 +150,8 @@ done`,
       );
     const file = join(lab.home, 'log-disk.yaml');
     const init = ['init', first, '--ssh-config', join(lab.folder, 'ssh_config'), '--output-file', file];
-    expect((await lab.cli(...init)).status).toBe(0);
+    const found = await lab.cli(...init);
+    expect(found.status, found.err).toBe(0);
     const reboot = ['--cluster', file, '--reboot', first];
     const expectRefusal = async () => {
       const end = await lab.cli('plan', ...reboot);

@@ -24,9 +24,10 @@ const hasSudo = spawnSync('sudo', ['-n', 'true']).status === 0;
 /** The scripts have variables of these names too. */
 const ofOperator = { no_proxy: 'mirror.example', data: "it's\ntwo lines", text: '$HOME', command: 'own' };
 
+const probe = (name: string): string => `(${loginProbe}) >{directory}/${name}.found`;
+
 /** What each command finds in a restart and a fence, by its name. */
 async function foundByCommands(transport: Transport): Promise<Readonly<Record<string, readonly string[]>>> {
-  const probe = (name: string): string => `(${loginProbe}) >{directory}/${name}.found`;
   const fake = fakeCluster({
     commands: {
       start: `${probe('start')}; echo ${process.pid} >{directory}/run`,
