@@ -26,8 +26,7 @@ test.skipIf(whyNoHosts() !== null)('each master is patched and rebooted, the lea
   const readBootId = 'cat /proc/sys/kernel/random/boot_id';
   const before = await onEach(readBootId);
 
-  const patch = `echo {address} "$(systemctl is-active dcos-exhibitor)" "$(${readBootId})" >>/root/patches
-(${loginProbe}) >/root/found`;
+  const patch = `echo {address} "$(systemctl is-active dcos-exhibitor)" "$(${readBootId})" >>/root/patches; (${loginProbe}) >/root/found`;
   const end = await lab.cli('apply', '--reboot', '--while-stopped', patch, '--yes', '--output', 'json');
 
   expect(end.status, end.err).toBe(0);

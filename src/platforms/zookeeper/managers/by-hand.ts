@@ -231,7 +231,10 @@ function quoteBraces(...words: readonly string[]): string {
   return quote(...words).replaceAll('{', "{''");
 }
 
-/** Repeats the server's command line, so that the server continues when the SSH connection ends. */
+/**
+ * Repeats the server's command line, so that the server continues when the SSH connection ends. The second `setsid` leads a
+ * process group, so it starts Java in the background. With `&`, Java would ignore SIGINT and SIGQUIT.
+ */
 function inBackground({ arguments: words, output }: ServerProcess, configuration: string): string {
   // The original path of `zoo.cfg` can be relative to a folder that a new member lacks.
   const command = words.map((word, index) => (isMainClass(words[index - 1] ?? '') ? configuration : word));
@@ -240,7 +243,7 @@ function inBackground({ arguments: words, output }: ServerProcess, configuration
   const folders = new Set(logs.filter((file) => file.includes('/')).map(dirname));
   return `${folders.size === 0 ? '' : `mkdir -p ${quote(...folders)} 2>/dev/null\n`}output=${quote(output)}
 (: >>"$output") 2>/dev/null || output=/dev/null
-setsid ${quoteBraces(...command)} </dev/null >>"$output" 2>&1 &`;
+setsid setsid ${quoteBraces(...command)} </dev/null >>"$output" 2>&1`;
 }
 
 /** The command `ready` for a command line: a new member needs the same Java and the same jars. */

@@ -1,8 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { addAttributes, attributesOf, hasAttributeTools } from '../../../../test/support/file-attributes.js';
 import { serverProcess } from '../../../../test/support/zookeeper/server-process.js';
 import { localTransport } from '../../../remote/local.js';
 import { fillTemplate } from '../host/host-view.js';
@@ -36,6 +37,7 @@ test.each([
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'supervisord.conf');
   writeFileSync(file, text);
+  const attributes = hasAttributeTools ? addAttributes(file) : null;
   const server = serverProcess({
     ancestors: [`88 / /usr/bin/supervisord -c ${file} `],
     environment: [`SUPERVISOR_PROCESS_NAME=${program}`, `SUPERVISOR_GROUP_NAME=${group}`],
@@ -48,6 +50,7 @@ test.each([
   expect(run(commands.enabled)).toBe(1);
   expect(run(commands.enable)).toBe(0);
   expect(readFileSync(file, 'utf8')).toBe(text);
+  expect(hasAttributeTools ? attributesOf(file) : null).toBe(attributes);
 });
 
 const mainClass = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
@@ -111,6 +114,19 @@ test.each([
   expect(after?.environment).toEqual(
     expect.arrayContaining(before.environment.filter((text) => text.startsWith('KAFKA'))),
   );
+});
+
+test('a server that starts by its command line ignores no signal', async () => {
+  const folder = installation();
+  // Node would reset the signals.
+  writeFileSync(join(folder, 'bin/java'), '#!/bin/sh\ngrep SigIgn /proc/self/status\nread -r line <stay\n');
+  run(`mkfifo ${folder}/stay`);
+  const configuration = join(folder, 'config/zoo.cfg');
+  const output = join(folder, 'server.out');
+  const words = ['bin/java', mainClass, configuration];
+  const server = serverProcess({ folder, output, user: userInfo().username, arguments: words });
+  expect(run(commandsFor(detectService(server), configuration).start)).toBe(0);
+  await expect.poll(() => readFileSync(output, 'utf8')).toMatch(/^SigIgn:\s+0+$/m);
 });
 
 /** What `ready` prints. */

@@ -2,6 +2,7 @@
 
 import { quote } from '../../../remote/quote.js';
 import { shellFile } from '../../../remote/shell-file.js';
+import { attributesLibrary } from '../../hosts/shell-report.js';
 import {
   commandOf,
   findServer,
@@ -69,9 +70,9 @@ function commands({ group, program, file }: Supervised, configuration: string): 
       running: findServer(configuration),
       afterCrash: { kind: 'restarts' },
     }),
-    enable: commandOf(autostart, 'enable_autostart'),
-    disable: commandOf(autostart, 'disable_autostart'),
-    enabled: commandOf(autostart, 'has_autostart'),
+    enable: commandOf(attributesLibrary, autostart, 'enable_autostart'),
+    disable: commandOf(attributesLibrary, autostart, 'disable_autostart'),
+    enabled: commandOf(attributesLibrary, autostart, 'has_autostart'),
     ready: readyCommand(
       `${control} avail | grep -qE ${quote(`^(${name}|${program}) `)}`,
       `program ${name} in supervisord`,

@@ -1,6 +1,7 @@
 # Reads and changes `autostart` of a program, which decides whether supervisord starts it after a reboot.
 # The script first finds the section [program:NAME] of the process. If there is none, it ends with status 2.
 
+. ../../../hosts/shell/attributes.sh
 : "${main_files?}"   # A list. The first of these files that exists has the settings of supervisord.
 : "${group_name?}"   # SUPERVISOR_GROUP_NAME of the server.
 : "${process_name?}" # SUPERVISOR_PROCESS_NAME of the server.
@@ -32,14 +33,20 @@ has_autostart() {
   ! sed -n "/^$section/,/^\[/ p" "$file" | grep -qiE '^autostart[[:space:]]*=[[:space:]]*(false|no|off|0)'
 }
 
+# edit_file SED_ARGUMENT...: `sed -i` would drop the extended attributes of the file, and replace a link to it.
+edit_file() {
+  real=$(readlink -f "$file")
+  write_like "$real" "$real.succession" sed "$@" "$real" && mv -f "$real.succession" "$real"
+}
+
 # Keeps the operator's own line as a comment.
 disable_autostart() {
   has_autostart || return 0
-  sed -i -e "/^$section/,/^\[/ s/^autostart/;succession &/" -e "/^$section/a autostart=false ;succession" "$file"
+  edit_file -e "/^$section/,/^\[/ s/^autostart/;succession &/" -e "/^$section/a autostart=false ;succession"
 }
 
 # Undoes disable_autostart. On a new member, the operator's own line says false, and becomes true.
 enable_autostart() {
-  sed -i -e '/^autostart=false ;succession$/d' -e 's/^;succession autostart/autostart/' "$file"
-  has_autostart || sed -i "/^$section/,/^\[/ s/^autostart.*/autostart=true/" "$file"
+  edit_file -e '/^autostart=false ;succession$/d' -e 's/^;succession autostart/autostart/'
+  has_autostart || edit_file "/^$section/,/^\[/ s/^autostart.*/autostart=true/"
 }
