@@ -141,7 +141,7 @@ echo 'a+ ${configurationPath} - - - - u:zookeeper:r' | systemd-tmpfiles --create
         `systemctl stop zookeeper
 install -d -o zookeeper /srv/log /srv/disk /srv/disk/version-2
 mv ${dataFolder}/version-2/log.* /srv/disk/version-2
-echo dataLogDir=/srv/log >>${configurationPath}
+echo dataLogDir=/srv/log >>${configurationPath}; touch -d '1 minute ago' ${configurationPath}
 mount --bind /srv/disk /srv/log && systemctl start zookeeper
 for round in $(seq 120); do grep -q 'Mode: [fl]' <<END && break; sleep 0.5
 $(bash -c 'exec 3<>/dev/tcp/127.0.0.1/2181; echo srvr >&3; cat <&3' 2>&1)
