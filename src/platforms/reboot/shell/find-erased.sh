@@ -113,7 +113,12 @@ fstab_line() {
     done | tail -n 1
 }
 
-# is_mounted_at_boot POINT
+# is_mounted_at_boot POINT: by a line of /etc/fstab, or by what systemd knows:
+# - An active mount without a start time is older than systemd. The initial RAM disk or the manager of a container
+#   has made it.
+# - systemd keeps the unit of a line that was deleted from /etc/fstab.
+# - Of the units in /run, only those of generators return.
+# - Any other unit counts if a further unit starts it.
 is_mounted_at_boot() {
   line=$(fstab_line "$1" | cut -f 2- | sed 's/.*/,&,/')
   case $line in
@@ -125,9 +130,7 @@ is_mounted_at_boot() {
     -p WantedBy -p RequiredBy -p TriggeredBy "$1" 2>/dev/null | awk -F = -v line="$line" '
     { unit[$1] = $2 }
     END {
-      # The mount is older than systemd: the initial RAM disk or the manager of a container has made it.
       if (unit["ActiveState"] == "active" && unit["ActiveEnterTimestampMonotonic"] == "0") exit 0
-      # systemd still has the unit of a line that was deleted. Of the units in /run, only those of generators return.
       if (unit["SourcePath"] == "/etc/fstab" && line == "") exit 1
       if (unit["FragmentPath"] == "" || unit["FragmentPath"] ~ /^\/run\/systemd\/(transient|system)\//) exit 1
       exit unit["WantedBy"] unit["RequiredBy"] unit["TriggeredBy"] == ""
