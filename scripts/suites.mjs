@@ -67,6 +67,17 @@ export const leftToAll = [
   },
   { file: 'test/zookeeper-runs/recover-losing-states.test.ts' },
   { file: 'test/zookeeper-runs/recover-restore.test.ts' },
+  {
+    file: 'test/zookeeper-runs/recover-sources.test.ts',
+    // By default: a log with a hole, and a loss that only the digest shows.
+    tests: [
+      'later transactions of a damaged disk',
+      'cut compressed snapshots',
+      'logs alone from a later epoch never',
+      'two small histories',
+      'a transaction that is too large',
+    ],
+  },
   { file: 'test/zookeeper-runs/recover-trouble.test.ts' },
   { file: 'test/existing-ensembles/recover.test.ts' },
   { file: 'test/existing-ensembles/recover-stopped.test.ts' },
@@ -149,6 +160,7 @@ export const longestFirst = [
   'test/dcos-runs/rollback.test.ts',
   'test/zookeeper-runs/reconfigure.test.ts',
   'test/zookeeper-runs/upgrade.test.ts',
+  'test/zookeeper-servers/damaged-disks.test.ts',
   'test/zookeeper-runs/faults.test.ts',
   'test/browser/dashboard.test.ts',
   'test/zookeeper-runs/restart.test.ts',

@@ -20,7 +20,9 @@ export function damageSentences({ source, disks }: Pick<Recovery, 'source' | 'di
   const own = source.kind === 'disk' || source.kind === 'best-disk' ? source.host : null;
   const ofSource =
     integrity?.kind === 'damaged'
-      ? [`The source, ${recoverySourceWords(source)}, is not whole: ${integrity.damage.reason}.`]
+      ? [
+          `The source, ${recoverySourceWords(source)}, is not whole: ${integrity.damage.reason}.${givenUpWords(last.zxid, integrity.damage.newest)}`,
+        ]
       : [];
   const alone =
     last.foundIn === 'snapshot'
@@ -39,16 +41,17 @@ function otherDiskWords(disk: Disk, kept: string): readonly string[] {
   const { host } = disk;
   const what =
     disk.kind === 'damaged' ? `is damaged: ${disk.damage.reason}` : `can't be used: ${disk.reason}`;
-  const newest = newestZxidOf(disk);
-  const givenUp =
-    newest !== null && isLaterZxid(newest, kept)
-      ? ` Its transactions after ${kept}, up to ${newest}, are given up.`
-      : '';
   const better =
     disk.kind === 'damaged' && isLaterZxid(disk.last.zxid, kept)
       ? ` With --from-disk ${host}, you can keep those up to ${disk.last.zxid}.`
       : '';
-  return [`The disk of ${host} ${what}.${givenUp}${better}`];
+  return [`The disk of ${host} ${what}.${givenUpWords(kept, newestZxidOf(disk))}${better}`];
+}
+
+function givenUpWords(kept: string, newest: string | null): string {
+  return newest !== null && isLaterZxid(newest, kept)
+    ? ` Its transactions after ${kept}, up to ${newest}, are given up.`
+    : '';
 }
 
 /** What clients will see, one or two sentences each. */

@@ -57,7 +57,7 @@ function damagedSource(
     source.kind === 'best-disk' ? `no disk is whole. The best is ${words}, but` : `${words} is not whole:`;
   const accept = {
     command: recoverCommandLine({ ...request, overrides: [...request.overrides, '--allow-damaged-source'] }),
-    purpose: `accept that, and keep the data up to ${transactionWords(source.last)}`,
+    purpose: `keep the data up to ${transactionWords(source.last)}, and give up all later transactions${damage.newest === null ? '' : `, up to ${damage.newest}`}`,
   };
   const isOwnDisk = source.kind === 'best-disk' || source.kind === 'disk';
   const backups = backupOptions(search, source.kind === 'backup' ? source.run : undefined);
