@@ -118,6 +118,15 @@ printf '%s\\n' log4j.rootLogger=INFO,out log4j.appender.out=org.apache.log4j.Con
       },
     );
 
+    test('`recover` refuses a member whose name is 127.0.1.1, and shows the disks', async () => {
+      await damage('zk1', ownAddress.cause, () => hosts.on('zk1', ownAddress.repair));
+      const { status: exit, err } = await cli('recover', '--from-disk', 'zk2', '--dry-run');
+      expect([exit, err]).toEqual([
+        5,
+        expect.stringMatching(/own name zk1 to 127\.0\.1\.1[^]*disk of zk2: epoch/),
+      ]);
+    });
+
     test('a member at its limit of connections is named at once', async () => {
       // The server closes a connection without a session after some seconds. So each one opens a session, and sends pings.
       const connect =

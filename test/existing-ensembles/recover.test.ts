@@ -3,12 +3,15 @@
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { planSchema } from '../../src/planner/plan.js';
+import { recoveryOf } from '../../src/planner/recovery/recovery-plan.js';
 import { whyNoHosts } from '../../tools/dcos-lab/lab/requirements.js';
 import { bareHosts } from '../support/dcos-lab/hosts-lab.js';
 import type { Combination } from '../support/existing-ensembles/combinations.js';
 import { debianPackages } from '../support/existing-ensembles/debian-packages.js';
 import { jarsOf, startEnsemble } from '../support/existing-ensembles/ensemble.js';
 import { secure } from '../support/existing-ensembles/security.js';
+import { dataFolder } from '../support/existing-ensembles/service.js';
 import { services } from '../support/existing-ensembles/service-managers.js';
 import { finishedReport } from '../support/zookeeper/lost-quorum.js';
 
@@ -65,5 +68,22 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
     const next = await lab.cli('plan', '--cluster', file, '--restart');
     expect(next.status, next.err).toBe(0);
     expect(next.out).not.toContain('Not ready');
+    if (combination.manager !== 'docker') return;
+
+    // The disks of stopped containers are read too, also on a host whose own Java does not work.
+    await Promise.all([survivor, fourth, fifth].map((host) => lab.on(host, 'docker stop zookeeper')));
+    await lab.on(fourth, 'ln -s /bin/false /usr/local/bin/java');
+    await lab.on(
+      fourth,
+      `set -- ${dataFolder}/version-2/log.*; shift $(($# - 1)); printf XXXX | dd of=$1 bs=1 seek=30 conv=notrunc`,
+    );
+    const plan = await lab.cli('recover', '--cluster', file, '--dry-run', '-o', 'json');
+    expect(plan.status, plan.err).toBe(0);
+    const disks = recoveryOf(planSchema.parse(JSON.parse(plan.out)))?.disks ?? [];
+    expect(Object.fromEntries(disks.map(({ host, kind }) => [host, kind]))).toEqual({
+      [survivor]: 'data',
+      [fourth]: 'damaged',
+      [fifth]: 'data',
+    });
   });
 });

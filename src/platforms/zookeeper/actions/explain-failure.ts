@@ -65,7 +65,7 @@ export function explainScriptFailure(
     'lost-files': [`${afterCommand} version-2 has no file ${detail}.* any more`, restoreData],
     'not-mounted': [
       `after the reboot, ${detail} on ${address} lacks the files that it had before`,
-      `check that the disk of ${detail} is mounted, then resume. If the data are lost: ${restoreData}`,
+      `check that the disk of ${detail} is mounted, then resume. If the data are lost: ${restoreData}. After a restore by hand, delete succession.reboot.marked in dataDir`,
     ],
     'no-snapshot': [
       `${detail} on ${address} has no snapshot, so the server would not start again. It was not stopped`,

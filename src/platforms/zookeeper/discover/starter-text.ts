@@ -1,6 +1,7 @@
 // The cluster file that `init` writes for a plain ensemble: keys for what Succession can't find out, and
 // comments with what it has found. Pure.
 
+import { hasSecret } from '../../../model/secrets.js';
 import { emptyQuorumWarning, emptyServersGuide } from '../../../model/empty-servers.js';
 import { capital, formatList } from '../../../model/wording.js';
 import type { GivenCluster } from '../cluster-file.js';
@@ -84,9 +85,7 @@ const notableOption = /^-(?:Xm[sx]|XX:\+Use\w+GC$|Djute\.|Djava\.security\.|Dzoo
 function descriptionOf(member: FoundMember): readonly string[] {
   const { server, settings } = member;
   const { configuration, data, user, version } = server;
-  const options = server.arguments.filter(
-    (text) => notableOption.test(text) && !/password|digest/i.test(text),
-  );
+  const options = server.arguments.filter((text) => notableOption.test(text) && !hasSecret(text));
   const timing = ['tickTime', 'initLimit', 'syncLimit'].flatMap((key) =>
     settings.has(key) ? [`${key} ${settings.get(key)}`] : [],
   );

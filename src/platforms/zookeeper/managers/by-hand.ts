@@ -5,6 +5,7 @@
 // values become a part of the cluster file. So if a password is among them, the run refuses the server.
 
 import { basename, dirname } from 'node:path';
+import { hasSecret } from '../../../model/secrets.js';
 import { formatList } from '../../../model/wording.js';
 import { quote } from '../../../remote/quote.js';
 import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
@@ -81,7 +82,7 @@ export function manualStartOf(server: ServerProcess): ManualStart | UnknownServi
   const kind = isScript ? 'zkServer.sh' : server.kafkaScript === '' ? 'command' : 'kafka';
   const environment = kind === 'command' ? needed : withNewJava(needed, server.newJavaHome);
   const copied = [...(kind === 'command' ? server.arguments : []), ...environment];
-  const secret = copied.find((text) => secretValue.test(text));
+  const secret = copied.find((text) => hasSecret(text));
   if (secret === undefined) return { kind, environment };
   const name = /^[^=:]*/.exec(secret)?.[0];
   return isScript
@@ -114,10 +115,6 @@ function isMainClass(argument: string): boolean {
   return /^org\.apache\.zookeeper\.server\..*Main$/.test(argument);
 }
 
-/** Also matches `http://user:password@host`. Does not match `passwordPath=/file` or `digest.enabled=true`. */
-const secretValue =
-  /(?:pass(?:word|wd|phrase|code)?|pwd|secret|token|credentials?|superDigest)=\S|key=[^/\s]|:\/\/[^/\s@]*:[^/\s@]+@/i;
-
 /** Variables that a start needs besides those of `isRead`. `zkServer.sh` names its log after `USER`. */
 const neededVariable =
   /^(?:PATH|HOME|USER|LANG|LC_\w+|TZ|TMPDIR|LD_\w+|KRB5\w*|MALLOC_ARENA_MAX|\w+_JVMFLAGS)=/;
@@ -132,7 +129,7 @@ function neededEnvironment(environment: readonly string[], javaEnv: string): rea
       .filter((text) => neededVariable.test(text) || isRead(text, javaEnv))
       .map((text) => withoutRepeats(text, isSetAgain))
       // A secret that nothing reads is left out. One that is read makes `manualStartOf` refuse the server.
-      .filter((text) => !secretValue.test(text) || isRead(text, javaEnv))
+      .filter((text) => !hasSecret(text) || isRead(text, javaEnv))
   );
 }
 
