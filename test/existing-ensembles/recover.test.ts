@@ -11,7 +11,6 @@ import type { Combination } from '../support/existing-ensembles/combinations.js'
 import { debianPackages } from '../support/existing-ensembles/debian-packages.js';
 import { jarsOf, startEnsemble } from '../support/existing-ensembles/ensemble.js';
 import { secure } from '../support/existing-ensembles/security.js';
-import { dataFolder } from '../support/existing-ensembles/service.js';
 import { services } from '../support/existing-ensembles/service-managers.js';
 import { finishedReport } from '../support/zookeeper/lost-quorum.js';
 
@@ -75,7 +74,7 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
     await lab.on(fourth, 'ln -s /bin/false /usr/local/bin/java');
     await lab.on(
       fourth,
-      `set -- ${dataFolder}/version-2/log.*; shift $(($# - 1)); printf XXXX | dd of=$1 bs=1 seek=30 conv=notrunc`,
+      `set -- $(docker inspect -f '{{range .Mounts}}{{if eq .Destination "/datalog"}}{{.Source}}{{end}}{{end}}' zookeeper)/version-2/log.*; shift $(($# - 1)); printf XXXX | dd of=$1 bs=1 seek=30 conv=notrunc`,
     );
     const plan = await lab.cli('recover', '--cluster', file, '--dry-run', '-o', 'json');
     expect(plan.status, plan.err).toBe(0);
