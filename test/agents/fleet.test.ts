@@ -220,8 +220,15 @@ describe.skipIf(process.getuid?.() !== 0)('a fleet of agents', { timeout: 300_00
 
   test('`agents` finds the masters of an unfinished run, which the cluster file does not have yet', async () => {
     fleet = await startFleet(1);
-    await prepareRound(fleet, { masters: ['127.2.0.5', '127.2.0.6', '127.2.0.7'] });
-    expect(await agents('--yes')).toMatchObject({ status: 0, left: [] });
+    // The run shares two masters with the file, so it is of this cluster. Only the run names the leader, 127.2.0.2.
+    const keys = { masters: ['127.2.0.1', '127.2.0.4', '127.2.0.5'] };
+    for (const master of keys.masters) fleet.harm(master, 'refuses');
+    fleet.release();
+    fleet.clusterFile(keys);
+    expect(await agents('--yes')).toMatchObject({ status: 5, left: undefined });
+    await prepareRound(fleet, keys);
+    const end = await agents('--yes');
+    expect(end, end.output).toMatchObject({ status: 0, left: [] });
   });
 
   test.runIf(allCases).each(['ansible-playbook', 'clush'])(
