@@ -7,7 +7,8 @@ import { processTerminal } from '../terminal/terminal.js';
 const journalled = {
   plan: `--platform --current --ensemble --target --replace --add --remove --rebuild --restart --upgrade-to --while-stopped --run-while-stopped --set
     --add-observer --promote --demote --down --gone --leader --spare --candidate --zookeeper --dcos --allow-rebuild --allow-renumber
-    --allow-outage --reconfig --faults --recover --from-disk --from-backup --from-folder --take-over --reboot --reboot-limit`,
+    --allow-outage --reconfig --faults --recover --from-disk --from-backup --from-folder --take-over --reboot --reboot-limit
+    --allow-damaged-source`,
   clusterFile: '--cluster',
   settings: '--tick',
   approvals: '--approve',
@@ -19,7 +20,7 @@ const journalled = {
 
 /** Each option that leaves no mark on a run, under the reason. */
 const others = {
-  'answers a question before the run exists': '--yes --confirm',
+  'answers a question before the run exists': '--yes --confirm --ignore-logs',
   'starts no run': '--dry-run --counterexample --version',
   'says where the journal is': '--home',
   'changes only what one command shows': '--output --no-color --quiet --verbose --details --watch',

@@ -44,7 +44,9 @@ const shownGroups = 3;
 export function findingBlocks(checks: MemberChecks, details: boolean): readonly Block[] {
   const groups = new Map<string, MemberFinding[]>();
   for (const [index, finding] of checks.findings.entries()) {
-    const key = details || finding.effect === 'cause' ? String(index) : `${finding.effect} ${finding.code}`;
+    // Two disks never have the same damage.
+    const standsAlone = details || finding.effect === 'cause' || finding.code === 'damaged-data';
+    const key = standsAlone ? String(index) : `${finding.effect} ${finding.code}`;
     groups.set(key, [...(groups.get(key) ?? []), finding]);
   }
   const all = [...groups.values()];

@@ -108,7 +108,7 @@ function progress(work: string, total: number, say: ReadingOptions['say']): (byt
   let [done, saidAtMs] = [0, performance.now()];
   return (bytes) => {
     done += bytes;
-    if (performance.now() - saidAtMs < progressEveryMs) return;
+    if (total < 1024 ** 2 || performance.now() - saidAtMs < progressEveryMs) return;
     saidAtMs = performance.now();
     say?.(`${work} ${bytesWords(Math.min(done, total))} of ${bytesWords(total)} of snapshots and logs`);
   };
