@@ -40,8 +40,8 @@ export type Consents =
 /** A planned change. `parseAddress` has validated all addresses. */
 export interface PlanRequest extends Omit<PlannerRequest, 'consents' | 'stageFindings'> {
   readonly consents: Consents;
-  /** What the platform adds to the findings about the stages. */
-  readonly stageFindings?: (stages: readonly ChangeStage[]) => readonly Finding[];
+  /** What the platform adds to the findings about the stages. As a method, it accepts functions of earlier releases. */
+  readonly stageFindings?: { find(stages: readonly ChangeStage[]): readonly Finding[] }['find'];
 }
 
 /** `makePlan` never plans a recovery, and the functions of earlier programs do not accept that kind. */

@@ -18,7 +18,7 @@ export interface Operator {
   /** Who the journal and the cluster's lock name. Default: `user@host` of this process. */
   readonly name?: string;
   /** Decides whether `apply` starts its run. Nothing has been changed before the answer. */
-  readonly confirm?: (review: Review) => Confirmation | Promise<Confirmation>;
+  readonly confirm?: Callback<Review, Confirmation | Promise<Confirmation>>;
   /**
    * Decides about a stage, a step, or the early end of a quiet time. `false` pauses the run. Meanwhile
    * `succession approve` and the dashboard can decide too, and without this function only they can.
@@ -37,7 +37,7 @@ export interface Operator {
   /** Gets the name of a new run. The operation waits for this function before it creates anything. */
   readonly beforeRun?: (run: string) => void | Promise<void>;
   /** Gets each event. A slow function delays the run. If it is async, the run does not wait for its promise. */
-  readonly onEvent?: (event: OperationEvent) => unknown;
+  readonly onEvent?: Callback<OperationEvent, unknown>;
 }
 
 /** A plan, and what the operator must know about the hosts. */
@@ -117,3 +117,9 @@ export type RunProgress =
   | { readonly kind: 'waiting'; readonly text: string }
   /** The run is not affected. */
   | { readonly kind: 'notification-failed'; readonly text: string };
+
+/**
+ * A function of the caller. Its argument gets new variants in later releases, such as a new version of plans. As the type
+ * of a method, this also accepts a function that was declared with the argument of an earlier release.
+ */
+export type Callback<Argument, Result> = { call(argument: Argument): Result }['call'];

@@ -24,7 +24,7 @@ function webAddress(text: string): string {
 
 /** `--ignore CHECK`. */
 export function ignoreOption(): Option {
-  const option = repeatable('--ignore <check>', 'ignore failures of this check');
+  const option = repeatable('--ignore <check>', 'check to ignore');
   // For help and completion. `choices()` would replace the parser.
   option.argChoices = [...ignorableKinds];
   return option;

@@ -45,7 +45,9 @@ function jsonSchemaOf(schema: z.ZodType): string {
     io: 'output',
     override: ({ jsonSchema }) => void delete jsonSchema.readOnly,
   });
-  return `${JSON.stringify(document, null, 2)}\n`;
+  // With two blanks for each level, more than half of these files would be indentation.
+  const text = JSON.stringify(document, null, '\t');
+  return `${text.replaceAll(/\{\n\t+("type": "\w+")\n\t+\}/g, '{ $1 }')}\n`;
 }
 
 describe('schemas/', () => {

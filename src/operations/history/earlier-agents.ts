@@ -58,8 +58,14 @@ function mastersFileOf(journal: string): string {
 
 /** Null: the folder is new, or a release before 0.3.0 has written it. */
 function mastersBeside(journal: string): readonly ServerPlace[] | null {
+  const file = mastersFileOf(journal);
+  return existsSync(file) ? mastersIn(readFileSync(file, 'utf8')) : null;
+}
+
+/** Parses `masters.json`. Null if it is damaged. */
+export function mastersIn(text: string): readonly ServerPlace[] | null {
   try {
-    return z.array(serverPlaceSchema).parse(JSON.parse(readFileSync(mastersFileOf(journal), 'utf8')));
+    return z.array(serverPlaceSchema).parse(JSON.parse(text));
   } catch {
     return null;
   }

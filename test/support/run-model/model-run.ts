@@ -16,13 +16,8 @@ import type { TaskKind } from '../../../src/engine/contract/task-kinds.js';
 import type { JournalRecord } from '../../../src/engine/journal/events.js';
 import { readJournal } from '../../../src/engine/journal/read-journal.js';
 import type { Platform } from '../../../src/engine/contract/platform.js';
-import {
-  listRuns,
-  readableRun,
-  type RunFolder,
-  runFolder,
-  type RunWithState,
-} from '../../../src/engine/journal/run-folder.js';
+import { type RunFolder, runFolder } from '../../../src/engine/journal/run-folder.js';
+import { runsBeside } from './runs-beside.js';
 import { foldJournal } from '../../../src/engine/journal/fold-journal.js';
 import type { RunState } from '../../../src/engine/journal/run-state.js';
 import {
@@ -230,16 +225,6 @@ function trialOf(
     },
   });
   return trial;
-}
-
-/** The runs of one state folder of the model are all of one cluster. */
-async function* runsBeside({ path }: RunFolder): AsyncGenerator<RunWithState> {
-  const home = dirname(dirname(path));
-  for (const run of (await listRuns(home)).toReversed()) {
-    const folder = runFolder(home, run);
-    const state = await readableRun(folder);
-    if (state !== null) yield { folder, state };
-  }
 }
 
 /** A platform whose actions are checked by the simple rules. Violations go to `breaches`. */

@@ -3,6 +3,7 @@
 import { readSync, writeSync } from 'node:fs';
 import '../../../src/platforms/registry.js';
 import { type NewRun, resumeRun, type RunPorts, startRun } from '../../../src/engine/lifecycle/lifecycle.js';
+import { runsBeside } from '../../support/run-model/runs-beside.js';
 
 /** The first answer of the parent. `host`: its data, and `remote` in the place of each function. */
 export interface Order {
@@ -39,5 +40,7 @@ function connected(shape: unknown, path: readonly string[]): unknown {
 const { command, request, host: shape } = call(['order'], []) as Order;
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the shape is that of a `RunPorts`
 const remote = connected(shape, ['host']) as RunPorts;
-const host = { ...remote, signal: new AbortController().signal, onProgress: () => undefined };
+// A generator does not pass through JSON.
+const runsOfCluster = () => runsBeside(request.folder);
+const host = { ...remote, runsOfCluster, signal: new AbortController().signal, onProgress: () => undefined };
 call(['end'], [await (command === 'start' ? startRun(host, request) : resumeRun(host, request.folder))]);

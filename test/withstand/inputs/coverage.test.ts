@@ -14,6 +14,8 @@ const parsing =
 const callers = new Set([
   'platforms/dcos/configuration/generate-configuration',
   'platforms/dcos/services/exhibitor-access',
+  // It uses only the exit status of its own script.
+  'platforms/zookeeper/discover/earlier-facts',
   // It checks the arguments of a program, which are no text.
   'operations/operate',
   'compat/library',

@@ -1,6 +1,7 @@
 // What the scripts of a recovery print, and the transaction logs that it reads.
 
 import { Readable } from 'node:stream';
+import { mastersIn } from '../../../../src/operations/history/earlier-agents.js';
 import { scanLog } from '../../../../src/platforms/health/disk/formats/log-format.js';
 import { scanSnapshot } from '../../../../src/platforms/health/disk/formats/snapshot-format.js';
 import { znodeChanges } from '../../../../src/platforms/health/disk/formats/znode-versions.js';
@@ -65,7 +66,7 @@ export const recoveryParsers: readonly Parser[] = [
   },
   {
     name: 'the snapshots and logs of a disk',
-    files: ['platforms/health/disk/host-disk'],
+    files: ['platforms/health/disk/host-disk', 'platforms/health/disk/disk-files'],
     seeds: [
       [
         'now=1798000009',
@@ -94,6 +95,12 @@ export const recoveryParsers: readonly Parser[] = [
       'claimedBy=20261227-102559-769c\nreplacedBy=\ndataSpace=64 9000 /d\nlogSpace=65 9000 /l\ndataFilesSpace=64 9000 /d/version-2\nlogFilesSpace=66 90 /l/version-2\nbackup=r1',
     ],
     parse: (text) => readPlace(printing(text), viewOf(cluster, 'a')),
+  },
+  {
+    name: 'the masters to which a journal of agents belongs',
+    files: ['operations/history/earlier-agents'],
+    seeds: ['[{"address":"a","clientPort":2181,"route":"ssh"}]'],
+    parse: mastersIn,
   },
   {
     name: 'the ports of a gone host',
