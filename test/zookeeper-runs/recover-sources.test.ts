@@ -111,6 +111,7 @@ test('an intact disk wins against one with a hole, a damaged source needs a cons
     withSource: { kind: 'equal', by: 'first-transaction' },
     betweenServers: 'digests',
   });
+  for (const member of members) expect((await lab.observe(member)).digestMismatches, member).toBe(0);
   const kept = join(lab.dataOf('zk1'), 'succession-backup', first.run);
   expect((await run(lab.home, 'show', first.run)).out).toContain(`rm -r ${kept}`);
 
@@ -267,6 +268,9 @@ test('writes that are lost without a trace in the files show in the digest after
     4,
     expect.stringContaining('another tree than the source'),
   ]);
+  // If a client had written first, the comparison would rely on these counts from the loading of the logs.
+  for (const member of members)
+    expect((await lab.observe(member)).digestMismatches, member).toBeGreaterThan(0);
   const resumed = await run(lab.home, 'resume', '--ignore', 'compare-data');
   expect([resumed.status, oneLine(resumed.out + resumed.err)]).toEqual([
     0,

@@ -28,7 +28,7 @@ export interface EpochChange {
   readonly digests: 'equal' | 'differ' | 'unknown';
 }
 
-/** Bytes of a log that are no valid records. `cut`: the file ends within a record, or within its header. */
+/** Bytes of a log that are no valid records. `cut`: the file ends within a record. */
 export interface LogFlaw {
   readonly kind: 'broken' | 'cut' | 'unreadable';
   readonly words: string;
