@@ -1,46 +1,28 @@
-import { defineConfig } from 'vitest/config';
-import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { longestFirst } from './scripts/suites.mjs';
-import { allCases } from './test/support/all-cases.js';
+// One project for each tier of tests. A test's folder says what it needs: see CONTRIBUTING.md.
 
-const setupFiles = ['src/platforms/registry.ts', 'test/support/property-seed.ts'];
-/** Pure layers without state. */
-const core = 'src/{model,proof,planner,output}/**/*.test.ts';
-/** It replaces a module, so other files must not have loaded it before. */
-const mocking = 'test/conformance/mutants.test.ts';
-/** They run scripts for hosts on this machine. */
-const hosts = '{src/{platforms,remote},test/platforms}/**/*.test.ts';
-/** Real servers and hosts. They mostly wait for elections and boots, so two of these files fit on two cores. */
-const servers = [
-  'test/browser/dashboard.test.ts',
-  'test/{dcos-runs,existing-ensembles}/*.test.ts',
-  'test/{zookeeper-runs,zookeeper-servers}/**/*.test.ts',
-  'tools/dcos-lab/{,stand-ins/}*.test.ts',
-];
-/** Tries of the campaign on real servers. They wait even more, and accept a busy machine. */
-const tries = 'test/withstand/*/{hosts,servers}.test.ts';
+import { defineConfig } from 'vitest/config';
+
+/** One replacement on real ZooKeeper servers. Projects start in the order of their names, so it runs beside `unit`. */
+const mainJob = 'test/servers/zookeeper-runs/replace.test.ts';
 /** They measure times of real servers, or need the whole processor themselves. */
 const alone = [
-  'test/conformance/servers/*.test.ts',
-  'test/existing-ensembles/matrix.test.ts',
-  'test/zookeeper-servers/write-probe.test.ts',
+  'test/hosts/existing-ensembles/matrix.test.ts',
+  'test/servers/conformance/*.test.ts',
+  'test/servers/zookeeper-servers/write-probe.test.ts',
 ];
+/** It replaces a module, so other files must not have loaded that module before. */
+const mocking = 'test/model/conformance/mutants.test.ts';
 
-/** In a fresh clone, Vitest knows no times and starts large files first. Then a long file can run alone at the end. */
-class LongestFirst extends BaseSequencer {
-  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const sorted = await super.sort(files);
-    const projects = sorted.map(({ project }) => project);
-    return sorted.sort(
-      (a, b) => projects.indexOf(a.project) - projects.indexOf(b.project) || placeOf(a) - placeOf(b),
-    );
-  }
-}
-
-function placeOf({ moduleId }: TestSpecification): number {
-  const place = longestFirst.findIndex((file) => moduleId.endsWith(`/${file}`));
-  return place === -1 ? longestFirst.length : place;
-}
+const common = {
+  setupFiles: ['src/platforms/registry.ts', 'test/support/property-seed.ts', 'test/support/limited-path.ts'],
+  runner: 'test/support/deadline-runner.ts',
+  tags: [{ name: 'long', description: 'Only `npm run test:all` runs it.' }],
+};
+/** Without isolation, the next file finds the modules loaded: a third less processor time. */
+const light = { ...common, isolate: false, testTimeout: 60_000, hookTimeout: 60_000 };
+const real = { ...common, testTimeout: 1_200_000, hookTimeout: 900_000 };
+/** Real servers mostly wait for elections and boots. They start after the light tiers, which need the whole processor. */
+const waiting = { ...real, exclude: [mainJob, ...alone], sequence: { groupOrder: 1 } };
 
 export default defineConfig({
   test: {
@@ -48,82 +30,15 @@ export default defineConfig({
     maxWorkers: '100%',
     // Many tests start `./bin/succession`.
     globalSetup: 'scripts/build.mjs',
-    sequence: { sequencer: LongestFirst },
     projects: [
-      {
-        // In one process: half the time.
-        test: {
-          name: 'core',
-          setupFiles,
-          include: [core],
-          pool: 'threads',
-          isolate: false,
-          testTimeout: 60_000,
-        },
-      },
-      {
-        test: {
-          name: 'edge',
-          setupFiles,
-          include: ['{src,test,tools}/**/*.test.ts'],
-          exclude: [core, hosts, mocking, tries, ...servers, ...alone],
-          pool: 'forks',
-          // The next file finds the modules loaded: a third less processor time.
-          isolate: false,
-          testTimeout: 60_000,
-          hookTimeout: 60_000,
-        },
-      },
-      {
-        test: {
-          name: 'hosts',
-          setupFiles: [...setupFiles, 'test/support/dcos/limited-path.ts'],
-          include: [hosts],
-          pool: 'forks',
-          isolate: false,
-          testTimeout: 60_000,
-          hookTimeout: 60_000,
-        },
-      },
-      {
-        // After the tests above, which need the whole processor.
-        test: {
-          name: 'servers',
-          setupFiles,
-          include: [...servers, mocking],
-          exclude: alone,
-          pool: 'forks',
-          sequence: { groupOrder: 1 },
-          testTimeout: 1_200_000,
-          hookTimeout: 900_000,
-        },
-      },
-      {
-        test: {
-          name: 'tries',
-          setupFiles,
-          include: [tries],
-          pool: 'forks',
-          // In the full campaign, a file has two labs.
-          maxWorkers: allCases ? 2 : 3,
-          sequence: { groupOrder: 2 },
-          testTimeout: 1_200_000,
-          hookTimeout: 900_000,
-        },
-      },
-      {
-        // At the end, one file at a time.
-        test: {
-          name: 'alone',
-          setupFiles,
-          include: alone,
-          pool: 'forks',
-          maxWorkers: 1,
-          fileParallelism: false,
-          testTimeout: 1_200_000,
-          hookTimeout: 900_000,
-        },
-      },
+      { test: { ...real, name: 'main-job', include: [mainJob] } },
+      { test: { ...light, name: 'unit', include: ['src/**/*.test.ts'] } },
+      { test: { ...light, name: 'model', include: ['test/model/**/*.test.ts'], exclude: [mocking] } },
+      { test: { ...light, name: 'model-isolated', include: [mocking], isolate: true } },
+      { test: { ...light, name: 'shell', include: ['{test/shell,tools}/**/*.test.ts'] } },
+      { test: { ...waiting, name: 'servers', include: ['test/servers/**/*.test.ts'] } },
+      { test: { ...waiting, name: 'hosts', include: ['test/hosts/**/*.test.ts'] } },
+      { test: { ...real, name: 'alone', include: alone, fileParallelism: false } },
     ],
   },
 });

@@ -1,38 +1,35 @@
 // Compiles each Java program of the product into a TypeScript file, so that users need no Java compiler.
 
 import { execFileSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import process from 'node:process';
+import { fileURLToPath } from 'node:url';
 
 const folder = join(import.meta.dirname, '../src/platforms/health/java');
-const programs = [
-  { name: 'CheckFiles', file: 'check-files-class.ts', prefix: 'checkFiles' },
-  { name: 'ScanData', file: 'scan-data-class.ts', prefix: 'scanData' },
+export const javaPrograms = [
+  { name: 'CheckFiles', path: join(folder, 'check-files-class.ts'), constant: 'checkFilesClass' },
+  { name: 'ScanData', path: join(folder, 'scan-data-class.ts'), constant: 'scanDataClass' },
 ];
-const output = mkdtempSync(join(tmpdir(), 'succession-java-'));
-try {
-  for (const { name, file, prefix } of programs) {
-    const source = join(folder, `${name}.java`);
-    // ZooKeeper 3.4 often runs on Java 7. Compilers from Java 20 on can't write its format.
-    execFileSync('javac', ['--release', '7', '-Xlint:-options', '-g:none', '-d', output, source], {
-      stdio: 'inherit',
-    });
-    writeFileSync(
-      join(folder, file),
-      `// \`npm run java\` writes this file from ${name}.java.
 
-/** SHA-256 of the source that was compiled. */
-export const ${prefix}SourceHash: string =
-  '${createHash('sha256').update(readFileSync(source)).digest('hex')}';
+/** The text of its TypeScript file. The stored files are from the compiler of Java 17. @param {(typeof javaPrograms)[number]} program */
+export function compiled({ name, constant }) {
+  const output = mkdtempSync(join(tmpdir(), 'succession-java-'));
+  try {
+    // ZooKeeper 3.4 often runs on Java 7. Compilers from Java 20 on can't write its format.
+    const options = ['--release', '7', '-Xlint:-options', '-g:none', '-d', output];
+    execFileSync('javac', [...options, join(folder, `${name}.java`)], { stdio: 'inherit' });
+    return `// \`npm run java\` writes this file from ${name}.java.
 
 /** ${name}.class in base64. */
-export const ${prefix}Class: string =
+export const ${constant}: string =
   '${readFileSync(join(output, `${name}.class`)).toString('base64')}';
-`,
-    );
+`;
+  } finally {
+    rmSync(output, { recursive: true });
   }
-} finally {
-  rmSync(output, { recursive: true });
 }
+
+if (process.argv[1] === fileURLToPath(import.meta.url))
+  for (const program of javaPrograms) writeFileSync(program.path, compiled(program));

@@ -10,23 +10,24 @@ import { doJobs, execute, run, say, stop } from './jobs.mjs';
 import { missingNpmPackages, npmJobs } from './npm-packages.mjs';
 
 /**
- * `test` adds what `npm test` needs to `run`, and `system` what `npm run test:system` needs.
+ * `test` adds the npm packages of the tests to `run`, and `system` the programs that the other tiers need.
  *
  * @typedef {'run' | 'test' | 'system'} Purpose
  */
 /** @typedef {import('./jobs.mjs').Job} Job */
 
 /** Programs and their Debian packages. Debian starts sshd where systemd runs; the tests start their own. */
-const testPrograms = {
+const systemPrograms = {
   ssh: 'openssh-client',
   sshd: 'openssh-server',
   openssl: 'openssl',
   shellcheck: 'shellcheck',
   setfacl: 'acl',
   setfattr: 'attr',
-};
-/** Maven fetches the ZooKeeper of DC/OS 1.9. `javac` runs ZooKeeper's parser. */
-const systemPrograms = {
+  fish: 'fish',
+  zsh: 'zsh',
+  groff: 'groff-base',
+  // Maven fetches the ZooKeeper of DC/OS 1.9. `javac` runs ZooKeeper's parser.
   mvn: 'maven',
   javac: 'default-jdk-headless',
   spin: 'spin',
@@ -43,6 +44,7 @@ const systemPrograms = {
   'krb5-config': 'libkrb5-dev',
   chromium: 'chromium',
 };
+const pythonModules = ['kazoo', 'yaml'];
 const labPrograms = {
   debootstrap: 'debootstrap',
   'systemd-nspawn': 'systemd-container',
@@ -60,9 +62,7 @@ const labPrograms = {
  */
 export async function setUp(purpose, debian = missingDebianPackages(purpose)) {
   const choice = purpose === 'run' ? 'build' : 'all';
-  if (debian.length > 0 && !hasApt())
-    stop(`This machine has no apt-get. Install what these Debian packages contain: ${debian.join(' ')}`);
-  if (debian.length > 0) say(`installing with apt-get: ${debian.join(' ')}`);
+  if (debian.length > 0 && hasApt()) say(`installing with apt-get: ${debian.join(' ')}`);
   const failures = await doJobs([
     ...npmJobs(choice),
     ...(debian.length === 0
@@ -70,11 +70,11 @@ export async function setUp(purpose, debian = missingDebianPackages(purpose)) {
       : [{ name: 'Debian packages', work: installDebianPackages(purpose, debian) }]),
   ]);
   for (const failure of failures) say(failure);
-  // `npm start` simulates the servers without Java.
-  if (failures.length > 0 && (purpose !== 'run' || missingNpmPackages(choice).length > 0)) process.exit(1);
+  // Without Java, `npm start` simulates the servers, and `npm test` leaves out its replacement.
+  if (failures.length > 0 && (purpose === 'system' || missingNpmPackages(choice).length > 0)) process.exit(1);
   if (purpose === 'system' && !existsSync(join(root, 'node_modules', 'kerberos'))) installKerberos();
   const folder = await buildForCommand();
-  if (purpose !== 'run' && run(process.execPath, [join(root, 'tools', 'dcos-lab', 'build.mjs')]) !== 0)
+  if (purpose === 'system' && run(process.execPath, [join(root, 'tools', 'dcos-lab', 'build.mjs')]) !== 0)
     stop('The DC/OS lab was not built: see above.');
   return folder;
 }
@@ -104,9 +104,10 @@ export function missingDebianPackages(purpose) {
   return [
     ...(JAVA_HOME || hasProgram('java') ? [] : ['default-jre-headless']),
     ...(ZOOKEEPER_HOME || existsSync('/usr/share/java/zookeeper.jar') ? [] : ['libzookeeper-java']),
-    ...(purpose === 'run' ? [] : packagesOf(testPrograms)),
     ...(purpose === 'system' ? packagesOf(systemPrograms) : []),
-    ...(purpose === 'system' && !existsSync('/usr/lib/python3/dist-packages/kazoo') ? ['python3-kazoo'] : []),
+    ...(purpose === 'system' ? pythonModules : [])
+      .filter((name) => !existsSync(`/usr/lib/python3/dist-packages/${name}`))
+      .map((name) => `python3-${name}`),
     // Only root on Linux can run the DC/OS lab. Elsewhere its tests are skipped.
     ...(purpose === 'system' && process.platform === 'linux' && process.getuid?.() === 0
       ? packagesOf(labPrograms)
@@ -128,13 +129,15 @@ function installDebianPackages(purpose, missing) {
   ];
   const hint = `Install them as root on Debian or Ubuntu: apt-get install ${missing.join(' ')}`;
   return async (tell) => {
+    if (!hasApt())
+      return `This machine has no apt-get. Install what these Debian packages contain: ${missing.join(' ')}`;
     /** `dlstatus:1:45.2:…` while it downloads, `pmstatus:java:45.2:…` while it installs. @param {string} line */
     const onLine = (line) => {
       const [, kind, percent] = /^(dl|pm)status:[^:]*:(\d+)/.exec(line) ?? [];
       if (percent !== undefined) tell(`${kind === 'dl' ? 'download' : 'installation'} ${percent} %`);
     };
     // Java and ZooKeeper work without the packages that Debian recommends. They take a sixth of the time.
-    const options = purpose === 'run' ? ['--no-install-recommends'] : [];
+    const options = purpose === 'system' ? [] : ['--no-install-recommends'];
     const install = () => execute([...aptGet, 'install', ...options, ...missing], root, onLine);
     const isAllowed = sudo.length === 0 || (await execute(['sudo', '-n', 'true'], root)) === null;
     if (!isAllowed) return `You are not root, and sudo needs a password.\n${hint}`;

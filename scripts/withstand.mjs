@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 
 const usage = `Usage: npm run test:withstand [-- OPTION... PART...]
 Crashes, faults, two operators, mutated inputs, and all property tests with new seeds. Tests on real hosts need root.
-  PART               beginning of a path in test/withstand, such as crash or faults/hosts, or properties; default: all
+  PART               a part of the campaign, such as crash or faults/hosts, or properties; default: all
   --short            the short form
   --rounds N         N times as many seeds; default: 1
   --first-round N    begin with the seeds of this round; default: 1
@@ -29,13 +29,9 @@ export function campaignOf(args) {
     const everything = short === true ? [''] : ['', 'properties'];
     const chosen = positionals.length === 0 ? everything : positionals;
     return {
-      parts: chosen.filter((part) => part !== 'properties').map((part) => `test/withstand/${part}`),
+      parts: chosen.filter((part) => part !== 'properties').map((part) => `/withstand/${part}`),
       propertyRounds: chosen.includes('properties') ? Number(rounds) : 0,
-      environment: {
-        SUCCESSION_ALL_CASES: short === true ? '' : '1',
-        SUCCESSION_ROUNDS: rounds,
-        SUCCESSION_FIRST_ROUND: first,
-      },
+      environment: short === true ? {} : { SUCCESSION_ROUNDS: rounds, SUCCESSION_FIRST_ROUND: first },
     };
   } catch {
     process.stderr.write(usage);
@@ -53,13 +49,9 @@ function tallyOf({ status, tally }) {
   return { row, tries, failures: Math.max(1, failures), lostWrites };
 }
 
-/** Adds up what the tests have counted (`judge` in test/withstand/campaign.ts). @param {readonly import('./test-reporter.mjs').FileResult[]} files */
+/** Adds up what the tests have counted (`judge` in test/support/withstand/campaign.ts). @param {readonly import('./test-reporter.mjs').FileResult[]} files */
 export function campaignTable(files) {
-  const tallies = files.flatMap(({ status, tests }) => {
-    // A file can fail before its first test.
-    const isUnseen = status === 'failed' && tests.every((test) => test.status !== 'failed');
-    return [...tests, ...(isUnseen ? [{ status }] : [])].flatMap(tallyOf);
-  });
+  const tallies = files.flatMap(({ tests }) => tests.flatMap(tallyOf));
   const rows = [...new Set(tallies.map(({ row }) => row))].sort().map((row) => {
     /** @param {'tries' | 'failures' | 'lostWrites'} key */
     const sum = (key) => tallies.reduce((total, one) => total + (one.row === row ? one[key] : 0), 0);

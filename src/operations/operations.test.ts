@@ -1,4 +1,4 @@
-// The operations as a program calls them. test/package.test.ts runs them on real servers.
+// The operations as a program calls them. test/servers/install/package.test.ts runs them on real servers.
 
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

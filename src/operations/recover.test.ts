@@ -1,4 +1,4 @@
-// What `recover` refuses before it contacts a host. test/zookeeper-runs has the runs.
+// What `recover` refuses before it contacts a host. test/servers/zookeeper-runs has the runs.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -7,8 +7,8 @@ import { type Ensemble, ensembleOf } from '../../src/model/ensemble.js';
 import { markdownTable } from '../../src/output/text/document-markdown.js';
 import { scriptOf } from '../../src/planner/schedule/proved-schedule.js';
 import { prepareStages, proveStage, type StageTask } from '../../src/planner/verify/verify-plan.js';
-import { promelaOf } from '../../test/spin/promela.js';
-import { largeModels, runSpin } from '../../test/spin/run-spin.js';
+import { promelaOf } from '../../test/shell/spin/promela.js';
+import { largeModels, runSpin } from '../../test/shell/spin/run-spin.js';
 import { planFor } from './plan-for.js';
 
 const { values } = parseArgs({

@@ -46,7 +46,16 @@ test('any reports have a consistent result', () => {
   fc.assert(
     fc.property(someReports, anyList, families, fc.boolean(), (reports, next, family, reconfigures) => {
       const found = ensembleHealth(reports, { family, expected: old, next, reconfigures });
-      expect(ensembleConflicts(reports, found, old).length).toBeGreaterThanOrEqual(0);
+      const conflicts = ensembleConflicts(reports, found, old);
+      const leaders = reports.filter(({ mode }) => mode === 'leader' || mode === 'standalone');
+      expect(conflicts[0]?.kind === 'two-leaders').toBe(leaders.length > 1);
+      const ids = reports.flatMap(({ mode, serverId }) =>
+        mode === null || mode === 'standalone' ? [] : (serverId ?? []),
+      );
+      expect(conflicts.some(({ kind }) => kind === 'same-id')).toBe(new Set(ids).size < ids.length);
+      // A server that does not serve contradicts nobody.
+      const withMode = reports.filter(({ mode }) => mode !== null).map(({ address }) => address);
+      expect(withMode).toEqual(expect.arrayContaining(conflicts.flatMap(({ about }) => about)));
       expect(found.failureTolerance !== null).toBe(found.writes === 'yes');
       expect(found.failureTolerance ?? 0).toBeGreaterThanOrEqual(0);
       expect(found.votes).toBeLessThanOrEqual(found.list.length);

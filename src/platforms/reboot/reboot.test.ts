@@ -1,5 +1,5 @@
 // The hosts here are stand-ins that only print answers: no script runs. Real hosts reboot in
-// test/existing-ensembles/reboot.test.ts.
+// test/hosts/existing-ensembles/reboot.test.ts.
 
 import { expect, test } from 'vitest';
 import { planFrom, zookeeperRequest } from '../../../test/support/run-model/plan-request.js';

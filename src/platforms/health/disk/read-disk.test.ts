@@ -1,5 +1,5 @@
 // Java on a host, the bytes of a host, and a local folder must give the same result for the same files.
-// test/zookeeper-servers/damaged-disks.test.ts compares that result with ZooKeeper itself.
+// test/servers/withstand/damaged-disks.test.ts compares that result with ZooKeeper itself.
 
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

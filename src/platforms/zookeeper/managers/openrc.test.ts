@@ -1,4 +1,4 @@
-// test/existing-ensembles/openrc.test.ts runs the commands, with the real OpenRC.
+// test/hosts/existing-ensembles/openrc.test.ts runs the commands, with the real OpenRC.
 
 import { expect, test } from 'vitest';
 import { serverProcess } from '../../../../test/support/zookeeper/server-process.js';

@@ -1,6 +1,7 @@
 // The program of the process that speaks to Kerberos. The library reads the paths of its files from the environment, which `ssh` must not
 // get. A key server that does not answer blocks it for half a minute.
 
+import { existsSync } from 'node:fs';
 import * as modules from 'node:module';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
@@ -25,7 +26,9 @@ interface KerberosContext {
 
 /** The package or the checkout. This program runs from its dist/, or from a folder in its dist/builds/. */
 const folder = fileURLToPath(import.meta.url).replace(/\/dist\/(?:builds\/\w+\/)?[^/]+$/, '/');
-const installCommand = `cd ${quote(folder)} && npm install --no-save --save-peer kerberos`;
+/** A checkout needs its tools to build itself. */
+const omit = existsSync(`${folder}scripts`) ? '' : ' --omit=dev';
+const installCommand = `cd ${quote(folder)} && npm install --no-save --save-peer${omit} kerberos`;
 
 const contexts = new Map<number, KerberosContext>();
 

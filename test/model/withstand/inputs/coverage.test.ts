@@ -1,0 +1,36 @@
+// A new parser must get mutated inputs too.
+
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { parsers } from './parsers/all.js';
+
+const src = join(import.meta.dirname, '../../../../src');
+/** The ways in which external text becomes data. */
+const parsing =
+  /JSON\.parse\(|\b(?:jsonIn|yamlIn|readYaml|parseDocument|hostLines|requestJson|requestService|curlOnHost|readHost|readServer|runHostScript)\(|\.safeParse\(|new JuteReader|^export (?:async )?function parse[A-Z]/m;
+
+/** Files that match, but leave the parsing to a file that is covered. */
+const callers = new Set([
+  'platforms/dcos/configuration/generate-configuration',
+  'platforms/dcos/services/exhibitor-access',
+  // It uses only the exit status of its own script.
+  'platforms/zookeeper/discover/earlier-facts',
+  // It checks the arguments of a program, which are no text.
+  'operations/operate',
+  'compat/library',
+  // It words the faults that other parsers have found.
+  'model/schema-faults',
+  // It reads only the JSON of tools/dcos-lab.
+  'compat/hosts-lab',
+  'platforms/read-cluster',
+]);
+
+test('each file that parses external input is covered by a parser of parsers/', () => {
+  const covered = new Set(parsers.flatMap(({ files }) => files));
+  const found = readdirSync(src, { recursive: true, encoding: 'utf8' })
+    .filter((file) => /(?<!\.test)\.tsx?$/.test(file) && parsing.test(readFileSync(join(src, file), 'utf8')))
+    .map((file) => file.replace(/\.tsx?$/, ''));
+  expect(found.filter((file) => !covered.has(file) && !callers.has(file))).toEqual([]);
+  expect([...covered, ...callers].filter((file) => !existsSync(join(src, `${file}.ts`)))).toEqual([]);
+});

@@ -1,0 +1,83 @@
+// What SSH prints, and the lines that all scripts print.
+
+import * as z from 'zod';
+import { explainFailure } from '../../../../../src/platforms/dcos/actions/explain-failure.js';
+import { printed, readHost } from '../../../../../src/platforms/hosts/run-script.js';
+import { actionReport } from '../../../../../src/platforms/hosts/shell-report.js';
+import { detachedAnswer } from '../../../../../src/remote/detached.js';
+import { unwrapOutputs } from '../../../../../src/remote/ssh-command.js';
+import { explainSshFailure } from '../../../../../src/remote/ssh-outcome.js';
+import { linesOf, type Parser, printing } from '../parser.js';
+import { inZookeeper } from './zookeeper-hosts.js';
+
+const schema = z.object({ a: printed.text, b: printed.texts, c: printed.count, d: printed.flag });
+
+export const hostParsers: readonly Parser[] = [
+  {
+    name: 'errors of ssh',
+    files: ['remote/ssh-outcome'],
+    seeds: [
+      '@@@\r\nHost key verification failed.\r\n',
+      'ssh: connect to host a port 22: Connection refused\n',
+      'a@b: Permission denied (publickey).\n',
+    ],
+    parse: (text) => explainSshFailure('a', 22, text).reason,
+  },
+  {
+    name: 'outputs of a command over SSH',
+    files: ['remote/ssh-command'],
+    seeds: ['banner\nmark\nout\nmark end 20\n'],
+    parse: (text) => unwrapOutputs('mark', text, text),
+  },
+  {
+    name: 'state of a detached script',
+    files: ['remote/detached'],
+    seeds: [
+      linesOf('state=ended', 'status=0', 'stdout=YQo=', 'stderr='),
+      linesOf('state=running', 'detail=a'),
+    ],
+    parse: (stdout) => detachedAnswer({ kind: 'exited', status: 0, stdout, stderr: stdout }),
+  },
+  {
+    name: 'report of an action',
+    files: ['platforms/hosts/shell-report'],
+    seeds: [linesOf('did=stopped', 'failed=write', 'detail:ZnVsbAo=')],
+    parse: (stdout) => {
+      const { code, detail } = actionReport({ stdout, stderr: stdout });
+      return explainFailure('a', code, detail).reason !== '' && code;
+    },
+  },
+  {
+    name: 'texts, counts and flags of a host',
+    // The scripts of the other files report nothing but such values.
+    files: [
+      'platforms/hosts/run-script',
+      'platforms/hosts/blocked-ports',
+      'platforms/reboot/reboot-faults',
+      'platforms/reboot/reboot-host',
+      ...inZookeeper(
+        'backup/backup-task',
+        'discover/aliases',
+        'host/observe-seed',
+        'preflight/closed-port',
+        'preflight/new-members-reached',
+        'security/member-files',
+        'server-list/list-command',
+      ),
+      ...[
+        'certificates/exhibitor-tls-hosts',
+        'certificates/identity',
+        'databases/backup',
+        'databases/stores',
+        'configuration/download-task',
+        'actions/electing-members',
+        'actions/fence',
+        'restart/read-change',
+        'mesos-work-dir',
+        'audit/audit-cluster',
+      ].map((name) => `platforms/dcos/${name}`),
+    ],
+    seeds: [linesOf('a:dGV4dAo=', 'b=1', 'b=2', 'c=12', 'd=yes')],
+    parse: (text) => readHost(printing(text), 'a', '', schema, { timeoutMs: 1 }),
+  },
+];

@@ -1,0 +1,117 @@
+// What the scripts of a recovery print, and the transaction logs that it reads.
+
+import { Readable } from 'node:stream';
+import { mastersIn } from '../../../../../src/operations/history/earlier-agents.js';
+import { scanLog } from '../../../../../src/platforms/health/disk/formats/log-format.js';
+import { scanSnapshot } from '../../../../../src/platforms/health/disk/formats/snapshot-format.js';
+import { znodeChanges } from '../../../../../src/platforms/health/disk/formats/znode-versions.js';
+import { hostDisk } from '../../../../../src/platforms/health/disk/host-disk.js';
+import { scanIn } from '../../../../../src/platforms/health/java/scan-data.js';
+import { parseClusterFile } from '../../../../../src/platforms/zookeeper/cluster-file.js';
+import { tryGoneFrom } from '../../../../../src/platforms/zookeeper/recovery/check-gone.js';
+import { sentIn } from '../../../../../src/platforms/zookeeper/recovery/copy-data.js';
+import { readPlace } from '../../../../../src/platforms/zookeeper/recovery/read-hosts.js';
+import { viewOf } from '../../../../../src/platforms/zookeeper/backup/backup-task.js';
+import { completeSnapshot, logRecord } from '../../../../support/zookeeper/data-files.js';
+import { type Parser, printing } from '../parser.js';
+
+const file = parseClusterFile(
+  JSON.stringify({
+    schema: 'succession.cluster/1',
+    name: 'c',
+    platform: 'zookeeper',
+    idPolicy: 'explicit',
+    zookeeper: { version: '3.8.0' },
+    ensemble: [{ id: 1, address: 'a' }],
+    hosts: [{ address: 'a', directory: '/d' }],
+    transport: 'ssh',
+    paths: { configuration: '/z', dataDirectory: '/d' },
+    commands: { start: 'a', stop: 'a', running: 'a', enable: 'a', disable: 'a', enabled: 'a' },
+  }),
+  'file',
+);
+if (!file.ok) throw new Error(JSON.stringify(file.faults));
+const cluster = file.value;
+
+const records = Buffer.concat([logRecord(0x1_0000_0001n), logRecord(0x1_0000_0002n)]);
+const chunksOf = (text: string): AsyncIterable<Buffer> => Readable.from([Buffer.from(text, 'latin1')]);
+
+export const recoveryParsers: readonly Parser[] = [
+  {
+    name: 'a transaction log',
+    files: [],
+    seeds: [records.toString('latin1')],
+    parse: (text) => scanLog(chunksOf(text), 1),
+  },
+  {
+    name: 'a snapshot',
+    files: [],
+    seeds: [completeSnapshot.toString('latin1')],
+    parse: (text) =>
+      Promise.all(
+        ['', '.gz', '.snappy'].map((ending) => scanSnapshot(`snapshot.1${ending}`, chunksOf(text))),
+      ),
+  },
+  {
+    name: 'a transaction',
+    files: [],
+    seeds: [`${'\0'.repeat(31)}\u0005\0\0\0\u0002/a\0\0\0\u0001x\0\0\0\u0007`],
+    parse: (text) => znodeChanges(Buffer.from(text, 'latin1')),
+  },
+  {
+    name: 'the scan of a file by Java',
+    files: ['platforms/health/java/scan-data'],
+    seeds: ['true 114 0 1,1000,2,2000,16,114,,-5,36', '00000000a1b2c3d4000000012f'],
+    parse: (text) => scanIn({ kind: 'good', text }),
+  },
+  {
+    name: 'the snapshots and logs of a disk',
+    files: ['platforms/health/disk/host-disk', 'platforms/health/disk/disk-files'],
+    seeds: [
+      [
+        'now=1798000009',
+        'currentEpoch=3',
+        'acceptedEpoch=3',
+        'file=457 8 512 1798000000 64:7 snapshot.0',
+        'file=67108880 16 512 1798000000 64:8 log.100000001',
+        `logStart=log.100000001 ${Buffer.concat([Buffer.alloc(16), records]).toString('base64', 0, 60)}`,
+        'isRunning=no',
+        'dataFolder=/d',
+        'logFolder=/d',
+      ].join('\n'),
+    ],
+    parse: (text) =>
+      hostDisk(printing(text), {
+        address: 'a',
+        dial: 'a',
+        script: () => '',
+        paths: { data: '/d', log: '/d' },
+      }),
+  },
+  {
+    name: 'the marks, the backups and the free space of a host',
+    files: ['platforms/zookeeper/recovery/read-hosts'],
+    seeds: [
+      'claimedBy=20261227-102559-769c\nreplacedBy=\ndataSpace=64 9000 /d\nlogSpace=65 9000 /l\ndataFilesSpace=64 9000 /d/version-2\nlogFilesSpace=66 90 /l/version-2\nbackup=r1',
+    ],
+    parse: (text) => readPlace(printing(text), viewOf(cluster, 'a')),
+  },
+  {
+    name: 'the masters to which a journal of agents belongs',
+    files: ['operations/history/earlier-agents'],
+    seeds: ['[{"address":"a","clientPort":2181,"route":"ssh"}]'],
+    parse: mastersIn,
+  },
+  {
+    name: 'the ports of a gone host',
+    files: ['platforms/zookeeper/recovery/check-gone'],
+    seeds: ['2181=open\n2888=refused\n3888=silent'],
+    parse: (text) => tryGoneFrom({ ...printing(text), cluster }, 'a', 'b'),
+  },
+  {
+    name: 'the checksum of a sent file',
+    files: ['platforms/zookeeper/recovery/copy-data'],
+    seeds: ['checksum=4294967295 65536\n'],
+    parse: (stderr) => sentIn({ kind: 'exited', status: 0, stdout: '', stderr }, 'a', 'log.1'),
+  },
+];

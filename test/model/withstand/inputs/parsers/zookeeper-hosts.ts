@@ -1,0 +1,348 @@
+// What the scripts on ZooKeeper hosts print, and the files of the servers.
+
+import {
+  dataFile,
+  filesToKeep,
+  freeSpace,
+  lackOfSpace,
+} from '../../../../../src/platforms/zookeeper/backup/backup-files.js';
+import { parseSocketAddress } from '../../../../../src/platforms/hosts/socket-address.js';
+import { parseClusterFile } from '../../../../../src/platforms/zookeeper/cluster-file.js';
+import { withContainerNames } from '../../../../../src/platforms/zookeeper/discover/container-name.js';
+import { memberOn, serversOf } from '../../../../../src/platforms/zookeeper/discover/found-member.js';
+import { readServers } from '../../../../../src/platforms/zookeeper/discover/read-servers.js';
+import { commandsFor, detectService } from '../../../../../src/platforms/zookeeper/managers/registry.js';
+import { clientReach, hostView } from '../../../../../src/platforms/zookeeper/host/host-view.js';
+import { javaOptions, lackingOptions } from '../../../../../src/platforms/zookeeper/host/java-options.js';
+import { observeHost } from '../../../../../src/platforms/zookeeper/host/observe-host.js';
+import { ownershipOn } from '../../../../../src/platforms/zookeeper/host/ownership.js';
+import {
+  hostFaults,
+  readResources,
+} from '../../../../../src/platforms/zookeeper/preflight/read-resources.js';
+import { withSettings } from '../../../../../src/platforms/zookeeper/server-list/edit-settings.js';
+import { rewriteList } from '../../../../../src/platforms/zookeeper/server-list/rewrite-list.js';
+import { withRole } from '../../../../../src/platforms/zookeeper/server-list/seed-files.js';
+import { readServerList } from '../../../../../src/platforms/zookeeper/server-list/server-list.js';
+import { judgeGrowth } from '../../../../../src/platforms/zookeeper/standalone/growth-faults.js';
+import { javaFaults } from '../../../../../src/platforms/zookeeper/upgrade/upgrade-faults.js';
+import { quote } from '../../../../../src/remote/quote.js';
+import { linesOf, type Parser, reporting } from '../parser.js';
+import { checkMasters } from '../../../../../src/platforms/dcos/check-masters.js';
+import { whyNotServing } from '../../../../../src/platforms/health/causes.js';
+import { keyFileFindings } from '../../../../../src/platforms/health/check-files.js';
+import { dataFolderFindings } from '../../../../../src/platforms/health/data-folders.js';
+import { withOwnUnits } from '../../../../../src/platforms/zookeeper/discover/own-units.js';
+import { fileMismatches } from '../../../../../src/platforms/zookeeper/health/file-checks.js';
+import { readMember } from '../../../../../src/platforms/zookeeper/health/read-member.js';
+import { settingFindings } from '../../../../../src/platforms/zookeeper/health/setting-checks.js';
+import { startFindings } from '../../../../../src/platforms/zookeeper/health/start-checks.js';
+
+const file = parseClusterFile(
+  JSON.stringify({
+    schema: 'succession.cluster/1',
+    name: 'c',
+    platform: 'zookeeper',
+    idPolicy: 'explicit',
+    zookeeper: { version: '3.8.0' },
+    ensemble: [
+      { id: 1, address: 'a' },
+      { id: 2, address: 'b' },
+    ],
+    hosts: ['a', 'b', 'c'].map((address) => ({ address, directory: '/d' })),
+    transport: 'ssh',
+    paths: { configuration: '/z', dataDirectory: '/d', container: { program: 'docker', name: 'zk1' } },
+    commands: { start: 'docker start zk1', stop: 'a', running: 'a', enable: 'a', disable: 'a', enabled: 'a' },
+  }),
+  'file',
+);
+if (!file.ok) throw new Error(JSON.stringify(file.faults));
+const cluster = file.value;
+const host = hostView(cluster, 'a');
+if (host === undefined) throw new Error('the cluster has no host a');
+const hostsWith = (text: string) => ({ ...reporting(text), cluster });
+
+const notServing = (address: string) =>
+  ({
+    address,
+    port: 'open',
+    mode: null,
+    zxid: null,
+    epoch: null,
+    serverId: null,
+    syncedFollowers: null,
+    ensemble: null,
+    evidence: '',
+    version: null,
+    leaderUptimeMs: null,
+    digestMismatches: null,
+  }) as const;
+
+const zooCfg = 'dataDir=/d␊server.1=a:1:2␊server.2=b:1:2␊';
+const common = {
+  pid: '7',
+  user: 'zk',
+  folder: '/',
+  umask: '022',
+  output: '',
+  arguments: '',
+  environment: '',
+  javaEnv: '',
+  isContainer: 'no',
+  ownNetwork: '',
+  container: '',
+  containerStarter: '',
+  configuration: '/z',
+  'text+': zooCfg,
+  version: '3.8.0',
+  groups: '',
+  mainPid: '',
+  zkServer: '',
+  beganAt: '1',
+  serviceFile: '',
+  installer: '',
+  'dynamic+': '',
+  myid: '1',
+  owner: 'zk',
+  renderer: '',
+  listChangedAt: '1',
+  dataSince: '1',
+};
+const processes = [
+  { groups: '0::/system.slice/zk.service', mainPid: '7', serviceFile: '/lib/zk.service' },
+  { ancestors: '5 / supervisord -c /s.conf', environment: 'SUPERVISOR_PROCESS_NAME=zk\0' },
+  { ancestors: '5 /etc/sv/zk runsv zk ' },
+  { isContainer: 'yes', container: 'docker|zk|no|host||/d=/v', containerStarter: 'unit zk.service' },
+  {
+    zkServer: '/zkServer.sh',
+    arguments: '-Dzookeeper.log.dir=/l\0',
+    environment: 'JVMFLAGS=-Xmx1g\0',
+    javaEnv: 'JVMFLAGS="-Da=$B"␊',
+  },
+  {
+    arguments: 'java\0-Xloggc:/l/g\0org.apache.zookeeper.server.quorum.QuorumPeerMain\0/z\0',
+    output: '/l/o',
+  },
+];
+const settings = linesOf(
+  '# a',
+  'tickTime : 2\\',
+  ' 000',
+  'server.1=a:1:2;3',
+  'server.2 = b:1:2:participant',
+  'k\\u0041=v',
+);
+const format = { syntax: '3.6', file: 'static' } as const;
+/** Files of the platform. */
+export const inZookeeper = (...names: readonly string[]): readonly string[] =>
+  names.map((name) => `platforms/zookeeper/${name}`);
+
+export const zookeeperParsers: readonly Parser[] = [
+  {
+    name: 'zoo.cfg',
+    files: inZookeeper('server-list/properties', 'server-list/server-list'),
+    seeds: [settings, linesOf('server.1=a:1:2', 'server.2=[::1]:1:2', 'group.1=1:2', 'weight.1=2')],
+    parse: (text) => {
+      readServerList(text, { ...format, syntax: text.length % 2 === 0 ? '3.4' : '3.5', electsOverUdp: true });
+      return readServerList(text, format);
+    },
+  },
+  {
+    name: 'edits of zoo.cfg',
+    files: inZookeeper('server-list/rewrite-list', 'server-list/edit-settings', 'server-list/seed-files'),
+    seeds: [linesOf('t=\\', ' 2', 'server.1=a:1:2;3', 'server.2=b:1:2')],
+    parse: (text) => {
+      withSettings(text, { t: '1', u: '2' });
+      withRole({ zooCfg: { path: '/z', text }, dynamic: null, serverId: 1 }, 'observer');
+      const ensemble = [
+        { id: 1, address: 'a' },
+        { id: 2, address: 'c' },
+      ];
+      return rewriteList({ text, format, owner: 'a', ownerId: 1 }, { cluster, ensemble, reader: 'a' });
+    },
+  },
+  {
+    name: 'state of a ZooKeeper host',
+    files: inZookeeper('host/observe-host'),
+    seeds: [
+      linesOf(
+        'process=b/7/9',
+        'enabled=yes',
+        'myid=1',
+        `configuration+=${zooCfg}`,
+        'dynamicName=',
+        'dynamicPath=',
+        'dynamic+=',
+        'outdated=',
+        'stamp=',
+        'data=yes',
+        'upSeconds=9',
+        'listSeconds=1',
+      ),
+    ],
+    parse: (text) => observeHost(hostsWith(text), 'a'),
+  },
+  {
+    name: 'processes of a ZooKeeper host',
+    files: inZookeeper(
+      'discover/read-servers',
+      'managers/registry',
+      'managers/container',
+      'managers/by-hand',
+    ),
+    seeds: processes.map((own) =>
+      linesOf(...Object.entries({ ...common, ...own }).map((pair) => pair.join('='))),
+    ),
+    parse: async (text) => {
+      const reading = memberOn(await readServers(reporting(text), 'a'));
+      if (reading.kind === 'none') return reading;
+      const { server } = reading.member;
+      // The next scripts have these addresses.
+      quote(...serversOf([reading.member], []).map(({ address }) => address));
+      return commandsFor(detectService(server), server.configuration);
+    },
+  },
+  {
+    name: 'resources of a ZooKeeper host',
+    files: inZookeeper('preflight/read-resources'),
+    seeds: [
+      linesOf(
+        'user=zk',
+        ...['configuration', 'data', 'log'].map((key) => `${key}=yes yes no zk 9 /d`),
+        'missing=a|b',
+        'unready=',
+        'account=zk',
+        'hasAccount=yes',
+        'hasJava=no',
+        'restarts=',
+        'boots=',
+        'snapshotBytes=1',
+      ),
+    ],
+    parse: async (text) => {
+      const reading = await readResources(reporting(text), host, 'zk');
+      return reading.kind === 'known' && hostFaults(reading);
+    },
+  },
+  {
+    name: 'what the next start of a member depends on',
+    files: [
+      ...inZookeeper('health/read-member', 'discover/own-units'),
+      'platforms/health/java/ask-java',
+      'platforms/dcos/check-masters',
+    ],
+    seeds: [
+      linesOf(
+        'process=b/7/9',
+        'enabled=',
+        'myid=1',
+        `configuration+=${zooCfg}`,
+        'dynamicName=',
+        'dynamicPath=',
+        'dynamic=',
+        'outdated=',
+        'stamp=',
+        'data=yes',
+        'upSeconds=9',
+        'listSeconds=9',
+        'user=root',
+        'disk=9000000 9999999 99 ext4 /d',
+        'currentEpoch=1',
+        'acceptedEpoch=1',
+        'logs=1',
+        'snapshots=1',
+        'snapshotBytes=9',
+        'allSnapshotBytes=9',
+        'account=zk',
+        'options=-Xmx1g␊-Djute.maxbuffer=9␊',
+
+        'openLog=found /d/log.1',
+        'access=folder /d',
+        'logSource=l',
+        'error=CRC check failed',
+        'listens=0100007F:0F30',
+
+        'ownAddress=10.0.0.1',
+        'localAddress=10.0.0.1',
+        'gone=/j|/u',
+        'result=good 9',
+        'unitFile=/u.service',
+      ),
+    ],
+    parse: async (text) => {
+      const hosts = hostsWith(text);
+      const request = { depth: 'deep', members: ['a'], added: ['c'] } as const;
+      const observeService = async (address: string) => notServing(address);
+      await checkMasters(
+        { ...hosts, reach: clientReach(cluster), observeService },
+        { ...request, depth: 'causes' },
+      );
+      await withOwnUnits(
+        { ...hosts, cluster: { ...cluster, commands: { ...cluster.commands, isByHand: true } } },
+        ['c'],
+      );
+      const member = await readMember(hosts, notServing('a'), {});
+      if (member.kind === 'unknown') return false;
+      return [
+        whyNotServing(member),
+        ...dataFolderFindings(member),
+        ...fileMismatches([member]),
+        ...startFindings(member),
+        ...settingFindings([member]),
+        ...(await keyFileFindings(hosts, member)),
+      ];
+    },
+  },
+  {
+    name: 'owners of files',
+    files: inZookeeper('host/ownership'),
+    seeds: [linesOf('configurationFolder=a:b 755', 'configuration=a:b 644', 'data=a:b 700', 'log=')],
+    parse: async (text) => quote(...Object.values(await ownershipOn(hostsWith(text), ['a']))),
+  },
+  {
+    name: 'options and version of Java',
+    files: inZookeeper('host/java-options', 'upgrade/upgrade-faults'),
+    seeds: ['options=zookeeper.skipACL=yes␊jute.maxbuffer=9␊\nJAVA_VERSION="1.8.0" /jvm/java-11'],
+    parse: async (text) => {
+      javaFaults('a', text);
+      const options = await javaOptions(hostsWith(text), host);
+      return options && { lacking: lackingOptions(new Map(), new Map(), [options, options]) };
+    },
+  },
+  {
+    name: 'addresses and ports of a standalone server',
+    files: inZookeeper('standalone/growth-faults'),
+    seeds: [linesOf('10.0.0.1', '127.0.0.1', '0100000A:0B48', '00000000000000000000000000000000:0F30')],
+    parse: (text) => {
+      const lines = text.split('\n');
+      const reading = { ignoresList: false, resolved: lines, own: lines.slice(1), listening: lines };
+      return { faults: judgeGrowth(host, 'a', reading) };
+    },
+  },
+  {
+    name: 'containers of a host',
+    files: inZookeeper('discover/container-name'),
+    seeds: [linesOf('container=zk4 zookeeper:3.8', 'container=web nginx')],
+    parse: (text) => withContainerNames(hostsWith(text), ['a']),
+  },
+  {
+    name: 'data files and free space',
+    files: inZookeeper('backup/backup-files'),
+    seeds: [linesOf('9 100 snapshot.1a', '9 50 log.1', '9 7 currentEpoch')],
+    parse: (text) => {
+      const lines = text.split('\n');
+      const files = filesToKeep(lines.map(dataFile), 'snapshot.1a');
+      return { lack: lackOfSpace(files, lines.slice(0, 2).map(freeSpace)) };
+    },
+  },
+  {
+    name: 'address of a socket',
+    files: [...inZookeeper('clients/read-clients'), 'platforms/hosts/socket-address'],
+    seeds: [
+      '0100007F:0885',
+      '0000000000000000FFFF00000100007F:0885',
+      'B80D0120000000000000000001000000:0885',
+    ],
+    parse: parseSocketAddress,
+  },
+];

@@ -1,0 +1,125 @@
+// `succession recover` with a backup as its source, with separate log folders, and over SSH.
+// @module-tag long
+
+import { appendFileSync, cpSync, mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { createNode, deleteNode, readNode } from '../../../src/clients/zookeeper/client.js';
+import { renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file.js';
+import { run } from '../../support/commands/command.js';
+import { finishedReport, losingLab } from '../../support/zookeeper/lost-quorum.js';
+import { sshdMissing, testSshd } from '../../support/zookeeper/ssh-server.js';
+
+const members = ['zk1', 'zk2', 'zk3'];
+
+test('the backup of a run brings a deleted node back, without the lock of that run, and reconfiguration still works', async () => {
+  const lab = await losingLab(members, ['zk4', 'zk5'], { version: '3.9', reconfig: true });
+  await lab.write('zk1', '/before', 10);
+  const change = finishedReport(await lab.command('apply', '--replace', 'zk1=zk4', '--yes', '-o', 'json'));
+  const now = ['zk4', 'zk2', 'zk3'];
+  await lab.elect(1, ...now);
+  await lab.on('zk2', (connection) => deleteNode(connection, '/before/0'));
+  await lab.write('zk2', '/later', 1);
+  expect((await run(lab.home, 'show', change.run, '--details')).out).toContain(
+    `succession recover --from-backup ${change.run}`,
+  );
+
+  const wrong = await lab.command('recover', '--from-backup', 'no-such-run', '--confirm', 'test');
+  expect([wrong.status, wrong.err]).toEqual([5, expect.stringContaining(`--from-backup ${change.run}`)]);
+  const asked = await lab.command('recover', '--from-backup', change.run);
+  expect([asked.status, asked.err]).toEqual([2, expect.stringMatching(/A quorum\s+serves\s+now/)]);
+
+  await lab.recover('--from-backup', change.run);
+  await lab.expectNodes(now, '/before', 10);
+  expect(await lab.namesOn('zk4', '/')).not.toContain('later');
+  expect(await lab.namesOn('zk4', '/succession')).not.toContain('lock');
+  finishedReport(await lab.command('apply', '--replace', 'zk2=zk5', '--yes', '-o', 'json'));
+  await lab.expectNodes(['zk4', 'zk5', 'zk3'], '/before', 10);
+});
+
+test('a folder of the operator restores an ensemble that has lost every disk', async () => {
+  const lab = await losingLab(members);
+  await lab.write('zk1', '/before', 100);
+  await lab.order('kill', ...members);
+  const folder = join(lab.home, "the operator's copy");
+  cpSync(join(lab.dataOf('zk1'), 'version-2'), join(folder, 'version-2'), { recursive: true });
+  await lab.emptyDisks('zk1', 'zk2');
+  await lab.order('wipe', 'zk3');
+
+  const without = await lab.command('recover', '--confirm', 'test');
+  expect([without.status, without.err]).toEqual([5, expect.stringContaining('--from-folder PATH')]);
+  const empty = await lab.command('recover', '--from-folder', lab.home, '--confirm', 'test');
+  expect([empty.status, empty.err]).toEqual([5, expect.stringContaining('has no usable data')]);
+  await lab.recover('--from-folder', folder);
+  await lab.expectNodes(members, '/before', 100);
+});
+
+test.skipIf(sshdMissing !== null)(
+  'over SSH, with separate log folders and a last transaction of 900 kB',
+  async () => {
+    const lab = await losingLab(members, ['zk4', 'zk5']);
+    const { cluster, clusterFile, hosts } = lab.lab;
+    await lab.order('kill', ...members);
+    const logsOf = (address: string): string => join(lab.dataOf(address), '../txlog');
+    for (const member of members) {
+      const [from, to] = [join(lab.dataOf(member), 'version-2'), join(logsOf(member), 'version-2')];
+      mkdirSync(to, { recursive: true });
+      for (const name of readdirSync(from).filter((one) => one.startsWith('log.')))
+        renameSync(join(from, name), join(to, name));
+      appendFileSync(join(lab.dataOf(member), '../conf/zoo.cfg'), `dataLogDir=${logsOf(member)}\n`);
+    }
+    await lab.start(...members);
+    await lab.write('zk3', '/before', 100);
+    const large = Buffer.from(Array.from({ length: 900_000 }, (_, index) => (index * 167) % 251));
+    await lab.on('zk3', async (connection) => {
+      for (let index = 0; index < 10; index += 1)
+        await createNode(connection, `/large-${index}`, large, 'persistent');
+      // So the end of this session is no transaction.
+      await lab.order('kill', 'zk1', 'zk2');
+    });
+
+    // The sshd of zk1 and zk2 has gone with their hosts.
+    const sshd = await testSshd(
+      hosts.filter(({ address }) => !['zk1', 'zk2'].includes(address)).map(({ standIn }) => standIn),
+    );
+    onTestFinished(() => sshd.end());
+    const overSsh = {
+      ...cluster,
+      transport: 'ssh',
+      ssh: { configFile: sshd.configFile, sudo: 'none' },
+    } as const;
+    const lost = ['--gone', 'zk1,zk2', '--replace', 'zk1=zk4,zk2=zk5'];
+    writeFileSync(clusterFile, renderClusterFile(overSsh));
+    const otherFolder = await lab.command('recover', ...lost, '--confirm', 'test');
+    expect([otherFolder.status, otherFolder.err]).toEqual([
+      5,
+      expect.stringContaining('paths.dataLogDirectory'),
+    ]);
+
+    writeFileSync(
+      clusterFile,
+      renderClusterFile({ ...overSsh, paths: { ...cluster.paths, dataLogDirectory: '{directory}/txlog' } }),
+    );
+    const undeclared = await lab.command('recover', '--confirm', 'test');
+    expect([undeclared.status, undeclared.err]).toEqual([
+      5,
+      expect.stringContaining('--gone zk1 --gone zk2'),
+    ]);
+    const answers = await lab.command('recover', ...lost, '--gone', 'zk3', '--confirm', 'test');
+    expect([answers.status, answers.err]).toEqual([
+      5,
+      expect.stringContaining('zk3 accepts our login over SSH'),
+    ]);
+
+    const report = await lab.recover(...lost);
+    expect(report.tasks.flatMap(({ outputs }) => outputs.backups ?? [])).toMatchObject([
+      { host: 'zk3', logFolder: join(logsOf('zk3'), 'succession-backup', report.run) },
+    ]);
+    await lab.expectNodes(['zk3', 'zk4', 'zk5'], '/before', 100);
+    const { value } = await lab.on('zk5', (connection) => readNode(connection, '/large-9'));
+    expect(value.equals(large)).toBe(true);
+    expect(
+      readdirSync(join(lab.dataOf('zk4'), 'version-2')).filter((name) => name.startsWith('log.')),
+    ).toEqual([]);
+  },
+);

@@ -1,0 +1,80 @@
+import { existsSync, readdirSync, renameSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { backupTasks } from '../../../../src/platforms/zookeeper/backup/backup-task.js';
+import { localTransport } from '../../../../src/remote/local.js';
+import { testTask } from '../../../support/dcos/task-context.js';
+import { fakePlatform, put, runningMember } from '../../../support/zookeeper/fake-host.js';
+
+test('data behind a link to another disk are saved too', async () => {
+  const fake = fakePlatform();
+  const [first = { id: 1, address: '' }] = fake.cluster.ensemble;
+  runningMember(fake, first.address);
+  const home = fake.home(first.address);
+  renameSync(join(home, 'data/version-2'), join(home, 'other-disk'));
+  symlinkSync('../other-disk', join(home, 'data/version-2'));
+  const [task] = backupTasks(fake.cluster, localTransport(), { from: [first], down: [] }).beforeRun();
+  const context = { ...testTask().context, run: 'run' };
+  await task?.perform(context);
+  expect(await task?.check(context)).toMatchObject({ kind: 'done', outputs: { backups: { length: 1 } } });
+  expect(existsSync(join(home, 'data/succession-backup/run/version-2/log.1'))).toBe(true);
+});
+
+test('the newest log is kept if only the container of the server has zoo.cfg', async () => {
+  const fake = fakePlatform();
+  const [first = { id: 1, address: '' }] = fake.cluster.ensemble;
+  runningMember(fake, first.address);
+  const home = fake.home(first.address);
+  put(join(home, 'bin/docker'), '#!/bin/sh\n[ "$1" = cp ] && : >"$4"\n', 0o755);
+  vi.stubEnv('PATH', `${join(home, 'bin')}:${process.env['PATH']}`);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const container = { program: 'docker' as const, name: 'zk', mounts: [`/data=${home}/data`] };
+  const paths = { configuration: '/conf/zoo.cfg', dataDirectory: '/data', container };
+  const [task] = backupTasks({ ...fake.cluster, paths }, localTransport(), {
+    from: [first],
+    down: [],
+  }).beforeRun();
+  await task?.perform({ ...testTask().context, run: 'run' });
+  expect(existsSync(join(home, 'data/succession-backup/run/version-2/log.1'))).toBe(true);
+});
+
+/** Makes the backup of run 2 on a member that has these backups of 10 kB. Returns the result, and the backups that remain. */
+async function backUpBeside(earlier: readonly string[], freeKiB: number, further: readonly string[] = []) {
+  const fake = fakePlatform();
+  const [first = { id: 1, address: '' }] = fake.cluster.ensemble;
+  runningMember(fake, first.address);
+  const home = fake.home(first.address);
+  put(join(home, 'data/version-2/log.1'), 'x'.repeat(4000));
+  for (const run of earlier)
+    put(join(home, 'data/succession-backup', run, 'version-2/log.1'), 'x'.repeat(10_000));
+  for (const path of further) put(join(home, 'data/succession-backup', path), '');
+  put(join(home, 'bin/df'), `#!/bin/sh\necho; echo disk 0 0 ${freeKiB}\n`, 0o755);
+  vi.stubEnv('PATH', `${join(home, 'bin')}:${process.env['PATH']}`);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const [task] = backupTasks(fake.cluster, localTransport(), { from: [first], down: [] }).beforeRun();
+  const context = { ...testTask().context, run: '2' };
+  await task?.perform(context);
+  return { result: await task?.check(context), kept: readdirSync(join(home, 'data/succession-backup')) };
+}
+
+test('an earlier backup that takes the space for a new one is deleted, and the evidence says so', async () => {
+  expect(await backUpBeside(['1'], 0)).toMatchObject({
+    result: { kind: 'done', evidence: [expect.stringContaining('deleted the backup of 1')] },
+    kept: ['2'],
+  });
+});
+
+test('the new backup stays although a wrong clock has given earlier ones later names', async () => {
+  expect(await backUpBeside(['3', '4'], 1000)).toMatchObject({ result: { kind: 'done' }, kept: ['2', '4'] });
+});
+
+test.each(['kept-by-recovery', 'zoo.cfg', 'version-2/currentEpoch'])(
+  'a disk that a recovery has kept, with the file %s, is never deleted',
+  async (sign) => {
+    expect((await backUpBeside(['0', '1', '3'], 1000, [`0/${sign}`])).kept).toEqual(['0', '2', '3']);
+    expect(await backUpBeside(['0'], 0, [`0/${sign}`])).toMatchObject({
+      result: { kind: 'refused' },
+      kept: ['0'],
+    });
+  },
+);

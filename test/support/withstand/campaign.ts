@@ -1,0 +1,60 @@
+// What all parts of the campaign share: their seeds, and the figures that `npm run test:withstand` adds up.
+
+import { expect, type TestContext } from 'vitest';
+import { type Random, wholeBetween } from '../../../src/lab/simulation/random.js';
+
+const { SUCCESSION_FIRST_ROUND = '1', SUCCESSION_ROUNDS } = process.env;
+
+/** Whether `npm run test:withstand` runs without `--short`. Each other suite has the short form. */
+export const isFullCampaign = SUCCESSION_ROUNDS !== undefined;
+
+/** The result of one try. */
+export interface Tried {
+  /** Broken rules, one line each. */
+  readonly faults: readonly string[];
+  readonly lostWrites: number;
+}
+
+/** A row of the table in `docs/benchmarks.md`, or a share of it. */
+interface Tally {
+  readonly row: string;
+  readonly tries: number;
+  readonly failures: number;
+  readonly lostWrites: number;
+}
+
+declare module 'vitest' {
+  interface TaskMeta {
+    tally?: Tally;
+  }
+}
+
+/** Counts the tries of a test for a row of the table. The test fails if one of them has failed. */
+export function judge({ task }: Pick<TestContext, 'task'>, row: string, tries: readonly Tried[]): void {
+  const failed = tries.filter(({ faults, lostWrites }) => faults.length + lostWrites > 0);
+  const lostWrites = tries.reduce((sum, one) => sum + one.lostWrites, 0);
+  task.meta.tally = { row, tries: tries.length, failures: failed.length, lostWrites };
+  expect(failed).toEqual([]);
+}
+
+/** The seeds of a part: `short` ones in the short form. The full campaign has `full` in each of its rounds. */
+export function seeds(short: number, full: number): readonly number[] {
+  const before = isFullCampaign ? (Number(SUCCESSION_FIRST_ROUND) - 1) * full : 0;
+  const length = isFullCampaign ? Number(SUCCESSION_ROUNDS) * full : short;
+  return Array.from({ length }, (_, index) => before + index + 1);
+}
+
+/** Options of a test with many tries. Its time grows with the rounds and with the load of the machine. */
+export const slow = { timeout: 600_000 * seeds(1, 1).length };
+
+/** The choice at this place. After the last one, the first follows. */
+export function inTurn<Choice>(choices: readonly Choice[], place: number): Choice {
+  const choice = choices[place % choices.length];
+  if (choice === undefined) throw new Error('there is no choice');
+  return choice;
+}
+
+/** A choice at random. */
+export function oneOf<Choice>(random: Random, choices: readonly Choice[]): Choice {
+  return inTurn(choices, wholeBetween(random, 0, choices.length - 1));
+}
