@@ -19,8 +19,8 @@ export interface ProofFunctions {
 const root = join(import.meta.dirname, '../../..');
 
 const entryPoint = `
-export { proveScript } from '../../mutation/src/proof/prove-script.js';
-export { mergesRightly, modelOf, reachableOf } from '../../mutation/test/support/proof-model/reachable-rules.js';
+export { proveScript } from './src/proof/prove-script.js';
+export { mergesRightly, modelOf, reachableOf } from './test/support/proof-model/reachable-rules.js';
 `;
 
 /** The proof, correct or with a mistake. Throws if the text does not occur exactly once. */
