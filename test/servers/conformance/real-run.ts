@@ -86,9 +86,9 @@ async function startEnsemble(scenario: Scenario, servers: RealServers, sampler: 
   const others = natural ? below : from.filter((member) => member.address !== leader);
   const first = [leader, ...others.slice(0, quorum - 1).map((member) => member.address)];
   const rest = from.map((member) => member.address).filter((address) => !first.includes(address));
-  for (const letter of first) await servers.start(letter);
+  for (const letter of first) servers.start(letter);
   await waitUntil(`${leader} leads`, () => first.every((letter) => sampler.serves(letter)));
-  for (const letter of rest) await servers.start(letter);
+  for (const letter of rest) servers.start(letter);
   await waitUntil('all serve', () => from.every(({ address }) => sampler.serves(address)));
   invariant(sampler.leaders.join() === leader, `${leader} leads at first, not ${sampler.leaders.join()}`);
 }
@@ -128,30 +128,30 @@ async function perform(event: Event, scenario: Scenario, stage: Stage): Promise<
     case 'install':
       await servers.wipe(event.server);
       await servers.configure(event.server, listOf(scenario, event.list));
-      await servers.start(event.server);
+      servers.start(event.server);
       break;
     case 'update':
       await servers.end(event.server, 'SIGTERM');
       await servers.configure(event.server, listOf(scenario, event.list));
-      await servers.start(event.server);
+      servers.start(event.server);
       break;
     case 'seed':
       await servers.configureSeed(event.server, scenario.from);
-      await servers.start(event.server);
+      servers.start(event.server);
       break;
     case 'broken-seed':
       await addBallast(servers.addressOf(sampler.leaders[0] ?? ''));
       await servers.configureSeed(event.server, scenario.from);
-      await servers.start(event.server);
+      servers.start(event.server);
       await servers.receivesCopy(event.server);
       await servers.end(event.server, 'SIGKILL');
       break;
     case 'start':
-      await servers.start(event.server);
+      servers.start(event.server);
       break;
     case 'restart':
       await servers.end(event.server, 'SIGTERM');
-      await servers.start(event.server);
+      servers.start(event.server);
       break;
     case 'wipe':
       await servers.wipe(event.server);

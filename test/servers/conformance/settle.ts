@@ -3,7 +3,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { quorumOf, sameEnsemble } from '../../../src/model/ensemble.js';
 import type { RealMoment } from '../../model/conformance/outcome.js';
-import { type RealServers, tickMs } from './real-servers.js';
+import { tickMs } from '../../support/zookeeper/loopback-servers.js';
+import type { RealServers } from './real-servers.js';
 import type { Sampler } from './sampler.js';
 import type { Letter } from '../../model/conformance/scenarios/scenario.js';
 import type { Writers } from './writers.js';

@@ -13,7 +13,6 @@ const shiftingExpansion: readonly Scenario[] = [
     name: 'shifting-followers-first',
     about: 'the runbook: both new members, the followers, the leader',
     leader: 3,
-    always: '3.8',
     // While the new members sleep, the new side starts only when the old quorum ends. It loses as many writes, without
     // a split.
     race: true,
@@ -124,7 +123,6 @@ const stayingExpansion: readonly Scenario[] = [
     about: 'one new member, the followers, the other new member, the leader',
     leader: 3,
     // A new member with a low id waits for the others only on old versions.
-    always: '3.4.8',
     events: steps('install D', 'update A', 'update B', 'install E', 'update C'),
   },
   {

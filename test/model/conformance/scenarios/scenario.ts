@@ -57,8 +57,6 @@ export interface Scenario {
   /** The id, in `from`, of the first leader. */
   readonly leader: number;
   readonly events: readonly Event[];
-  /** The version on which few-scenarios.test.ts runs it. all-scenarios.test.ts runs each scenario on each version. */
-  readonly always?: '3.4.8' | '3.8';
   /** The outcome depends on timing. The last two runs are recorded. */
   readonly race?: true;
 }

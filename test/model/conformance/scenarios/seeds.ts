@@ -53,7 +53,6 @@ const to = members('1:D 2:B 3:C');
 const instead: readonly Scenario[] = [
   {
     name: 'seed-has-the-writes',
-    always: '3.8',
     about: 'a seeded member and a stale one elect a leader: the seed has every write, so none is lost',
     from,
     to,

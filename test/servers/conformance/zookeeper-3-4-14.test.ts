@@ -1,0 +1,5 @@
+// @module-tag long
+
+import { testScenarios } from './test-scenarios.js';
+
+testScenarios('3.4.14');

@@ -1,0 +1,121 @@
+// ZooKeeper processes on loopback addresses, with the standard ports. Unlike in a lab, the test writes each server list
+// and starts each server itself.
+
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { quickJava } from '../../../src/lab/processes/quick-java.js';
+import type { Distribution } from '../../../src/lab/processes/zookeeper-distribution.js';
+import type { Ensemble } from '../../../src/model/ensemble.js';
+import { invariant } from '../../../src/model/invariant.js';
+
+/** Short ticks make short runs. The limits in ticks are ZooKeeper's usual ones. */
+export const tickMs = 300;
+const stopLimitMs = 5000;
+
+/** Servers by address. An action resolves when it is done, not when the server serves. */
+export interface LoopbackServers {
+  /** The `dataDir` of a server. */
+  readonly dataOf: (address: string) => string;
+  /** Writes `myid` and `zoo.cfg` of a stopped server. */
+  readonly configure: (
+    address: string,
+    id: number,
+    list: Ensemble,
+    settings: readonly string[],
+  ) => Promise<void>;
+  readonly start: (address: string) => void;
+  readonly kill: (address: string, signal: NodeJS.Signals) => Promise<void>;
+  readonly pause: (address: string) => void;
+  readonly unpause: (address: string) => void;
+  readonly stateOf: (address: string) => 'stopped' | 'paused' | 'running';
+  /** Ends all servers and removes their folders. */
+  readonly stopAll: () => Promise<void>;
+}
+
+/** Starts no server. */
+export async function loopbackServers(
+  distribution: Distribution,
+  javaOptions: readonly string[],
+): Promise<LoopbackServers> {
+  const folder = await mkdtemp(join(tmpdir(), 'succession-loopback-'));
+  const running = new Map<string, ChildProcess>();
+  const paused = new Set<string>();
+  const dataOf = (address: string): string => join(folder, address);
+  const kill = async (address: string, signal: NodeJS.Signals): Promise<void> => {
+    const child = running.get(address);
+    if (child === undefined) return;
+    const gone = once(child, 'exit');
+    child.kill(signal);
+    // A paused process handles SIGTERM only after SIGCONT.
+    if (signal === 'SIGTERM') child.kill('SIGCONT');
+    const impatience = setTimeout(() => child.kill('SIGKILL'), stopLimitMs);
+    await gone;
+    clearTimeout(impatience);
+  };
+  return {
+    dataOf,
+    configure: async (address, id, list, settings) => {
+      invariant(!running.has(address), `${address} is down when it gets a list`);
+      const lines = [
+        `tickTime=${tickMs}`,
+        'initLimit=10',
+        'syncLimit=5',
+        `dataDir=${dataOf(address)}`,
+        'clientPort=2181',
+        ...settings,
+        `clientPortAddress=${address}`,
+        ...list.map((member) => `server.${member.id}=${member.address}:2888:3888`),
+      ];
+      await mkdir(dataOf(address), { recursive: true });
+      await writeFile(join(dataOf(address), 'zoo.cfg'), `${lines.join('\n')}\n`);
+      await writeFile(join(dataOf(address), 'myid'), `${id}\n`);
+    },
+    start: (address) => {
+      invariant(!running.has(address), `${address} is down when it is started`);
+      const child = launch(distribution, javaOptions, join(dataOf(address), 'zoo.cfg'));
+      running.set(address, child);
+      child.once('exit', () => {
+        running.delete(address);
+        paused.delete(address);
+      });
+    },
+    kill,
+    pause: (address) => {
+      if (running.get(address)?.kill('SIGSTOP') === true) paused.add(address);
+    },
+    unpause: (address) => {
+      running.get(address)?.kill('SIGCONT');
+      paused.delete(address);
+    },
+    stateOf: (address) => (paused.has(address) ? 'paused' : running.has(address) ? 'running' : 'stopped'),
+    stopAll: async () => {
+      await Promise.all([...running.keys()].map((address) => kill(address, 'SIGKILL')));
+      await rm(folder, { recursive: true, force: true });
+    },
+  };
+}
+
+/**
+ * The kernel kills the server when the thread that started it ends. The disk is synced, although a kill does not need
+ * it: without sync, 3.8.0 nearly always acknowledges a proposal of its DIFF before NEWLEADER, which a leader ignores.
+ * An exact quorum with one outdated server then never starts (ZOOKEEPER-4685).
+ */
+function launch(distribution: Distribution, javaOptions: readonly string[], zooCfg: string): ChildProcess {
+  const server = [
+    distribution.java,
+    ...javaOptions,
+    '-Xmx128m',
+    ...quickJava,
+    '-Dzookeeper.admin.enableServer=false',
+    '-Dzookeeper.jmx.log4j.disable=true',
+    '-Dzookeeper.4lw.commands.whitelist=*',
+    '-cp',
+    distribution.classPath,
+    'org.apache.zookeeper.server.quorum.QuorumPeerMain',
+    zooCfg,
+  ];
+  return spawn('setpriv', ['--pdeathsig', 'KILL', '--', ...server], { stdio: 'ignore' });
+}
