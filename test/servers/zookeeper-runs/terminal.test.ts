@@ -57,7 +57,7 @@ async function textOf({ screen }: TerminalCommand): Promise<string> {
 async function expectScreen(name: string, command: TerminalCommand): Promise<void> {
   expect(await command.end).toBe(0);
   expect((await command.screen.lines()).length).toBeLessThan(24);
-  await expect(await textOf(command)).toMatchFileSnapshot(`../golden/terminal/${name}.txt`);
+  await expect(await textOf(command)).toMatchFileSnapshot(`../../golden/terminal/${name}.txt`);
 }
 
 /** On a busy machine zk3 can start too late for the first election. It wins the next one. */
@@ -87,11 +87,11 @@ test('a change from the first look at the cluster to the last', async () => {
 
   const apply = succession('apply', ...change);
   await apply.shows(/\[y\/N\]/);
-  await expect(await textOf(apply)).toMatchFileSnapshot('../golden/terminal/question.txt');
+  await expect(await textOf(apply)).toMatchFileSnapshot('../../golden/terminal/question.txt');
   apply.type('y\r');
   await apply.shows(/✔ +fence/);
   expect(await apply.end).toBe(0);
-  await expect(await textOf(apply)).toMatchFileSnapshot('../golden/terminal/apply.txt');
+  await expect(await textOf(apply)).toMatchFileSnapshot('../../golden/terminal/apply.txt');
 
   await expectScreen('status-after', succession('status'));
 });
