@@ -21,6 +21,8 @@ import { npmJobs } from './npm-packages.mjs';
 // npm also runs this script after `npm ci` and `npm install` in a checkout, where nothing is to be done: bin/succession
 // builds when it must. Only when npm packs does it name the folder by its absolute path.
 if (isAbsolute(process.env['npm_package_resolved'] ?? '')) {
+  // npm 11 passes the README's --allow-scripts on to us, and refuses it in an install that is not global.
+  delete process.env['npm_config_allow_scripts'];
   const [failure] = await doJobs(npmJobs('all'));
   if (failure !== undefined) stop(`npm could not install the packages that the build needs:\n${failure}`);
   await build();

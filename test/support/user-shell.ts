@@ -4,7 +4,8 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 
-const added = /^(?:npm_(?!config_)|npm_config_(?:local_prefix|global_prefix|prefix)|INIT_CWD)/;
+const added =
+  /^(?:npm_(?!config_)|npm_config_(?:local_prefix|global_prefix|prefix|engine_strict|save_exact|allow_)|INIT_CWD)/;
 
 /** The environment of a user whose state and cache are in `folder`. */
 export function userEnvironment(folder: string): NodeJS.ProcessEnv {

@@ -2,7 +2,7 @@
 
 import { fork, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
@@ -44,9 +44,7 @@ function shell(cwd: string, env: NodeJS.ProcessEnv, command: string) {
 function userWith(...packages: readonly string[]) {
   const tools = join(folder, `tools-${packages.join('-')}`);
   if (packages.length > 0 && !existsSync(tools)) {
-    mkdirSync(tools);
-    writeFileSync(join(tools, 'package.json'), '{}');
-    shell(tools, environment, `npm install --ignore-scripts ${packages.join(' ')}`);
+    shell(folder, environment, `npm install --ignore-scripts --prefix ${tools} ${packages.join(' ')}`);
   }
   const cwd = mkdtempSync(join(folder, 'user-'));
   const prefix = join(cwd, 'global');
