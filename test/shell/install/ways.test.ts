@@ -87,6 +87,8 @@ describe('the command of the README', { timeout: limitMs }, () => {
     expect(user.types('npm --version').stdout).toBe(`${version}\n`);
     expectToInstall(user);
     commit = commitAll(origin);
+    // As the install page says.
+    if (version.startsWith('10.')) user.types('npm uninstall --global succession');
     expectToInstall(user);
   });
 
