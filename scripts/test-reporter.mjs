@@ -8,7 +8,7 @@ import process from 'node:process';
 /** @typedef {import('vitest/node').TestModule} TestModule */
 /** @typedef {import('vitest/node').SerializedError} TestError */
 /** @typedef {'passed' | 'failed' | 'skipped'} Status */
-/** @typedef {{ name: string, status: Status, isLong: boolean, error?: string, tally?: Tally | undefined }} TestResult */
+/** @typedef {{ name: string, status: Status, isLong: boolean, error?: string, details?: string, tally?: Tally | undefined }} TestResult */
 /** @typedef {{ name: string, commit: string, seconds: number, tests: readonly TestResult[] }} FileResult */
 
 /** An error of an import or of a hook counts as a failed test with this name. */
@@ -47,11 +47,10 @@ function record(file, uncaught) {
     const note = result.state === 'skipped' ? result.note : undefined;
     const errors = note === undefined ? (result.errors ?? []) : [{ message: note }];
     const { tally } = test.meta();
-    return { name: test.fullName, status, isLong: test.tags.includes('long'), tally, ...firstLineOf(errors) };
+    return { name: test.fullName, status, isLong: test.tags.includes('long'), tally, ...errorOf(errors) };
   });
   const errors = [...[file, ...file.children.allSuites()].flatMap((suite) => suite.errors()), ...uncaught];
-  if (errors.length > 0)
-    tests.push({ name: outside, status: 'failed', isLong: false, ...firstLineOf(errors) });
+  if (errors.length > 0) tests.push({ name: outside, status: 'failed', isLong: false, ...errorOf(errors) });
   if (tests.length === 0) return;
   const { collectDuration, duration } = file.diagnostic();
   /** @type {FileResult} */
@@ -75,7 +74,10 @@ export function readResults(path) {
   });
 }
 
-/** @param {readonly { message: string }[]} errors */
-function firstLineOf([first]) {
-  return first === undefined ? {} : { error: first.message.trim().split('\n', 1).join('').slice(0, 200) };
+/** Vitest prints the details only at its end, which can be hours later. @param {readonly Partial<TestError>[]} errors */
+function errorOf([first]) {
+  if (first === undefined) return {};
+  const { message = '', stack = message, diff = '' } = first;
+  const details = `${stack}\n${diff}`.slice(0, 20_000);
+  return { error: message.trim().split('\n', 1).join('').slice(0, 200), details };
 }
