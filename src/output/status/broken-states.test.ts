@@ -51,21 +51,27 @@ test('if no host answers, nothing is said about the quorum', () => {
   expect(offered(status)).toEqual([]);
 });
 
-test('a server that a supervisor starts again and again does not serve, and its port is not blamed', () => {
-  const starting = member(1, { noAnswer: 'let this machine reach the port', noAnswerCause: 'client-port' });
-  const status = statusOf([starting, follower, leader]);
-  expect(textOf(withChecks(status, checksOf()))).toContain('it is unknown whether zk1 serves');
-  const text = textOf(
-    withChecks(
-      status,
-      checksOf(
-        memberFinding('not-serving', 'zk1', 'its disk is full', 'free space', ['No space left on device']),
+test.each([
+  { noAnswer: 'let this machine reach the port', noAnswerCause: 'client-port' },
+  { noAnswer: 'port open, closed without an answer' },
+])(
+  'a server that a supervisor starts again and again does not serve, and its port is not blamed: $noAnswer',
+  (port) => {
+    const starting = member(1, port);
+    const status = statusOf([starting, follower, leader]);
+    expect(textOf(withChecks(status, checksOf()))).toContain('it is unknown whether zk1 serves');
+    const text = textOf(
+      withChecks(
+        status,
+        checksOf(
+          memberFinding('not-serving', 'zk1', 'its disk is full', 'free space', ['No space left on device']),
+        ),
       ),
-    ),
-  );
-  expect(text).toMatch(/zk1 +not serving/);
-  expect(text).not.toMatch(/unknown|reach the port/);
-});
+    );
+    expect(text).toMatch(/zk1 +not serving/);
+    expect(text).not.toMatch(/unknown|reach the port/);
+  },
+);
 
 test('a spare host is not a member, but a stopped host of a half-done change is one', () => {
   const members = [member(1, { mode: 'follower' }), follower, leader, member(null, { running: false })];

@@ -88,13 +88,14 @@ export function withChecks(status: ClusterStatus, checks: MemberChecks): Cluster
     ({ address, mode }) => mode !== null && mode !== 'observer' && weakMembers(checks).includes(address),
   );
   const { failureTolerance: serving } = status;
-  // A closed client port alone leaves open whether a server serves. If its log shows a failure, it does not.
+  // A client port without an answer leaves open whether a server serves. If its log shows a failure, it does not. The port
+  // of such a server can be open: ZooKeeper listens before it loads its data.
   const failing = checks.findings.flatMap(({ effect, host, log }) =>
     effect === 'cause' && log.length > 0 ? [host] : [],
   );
   const members = status.members.map((member): MemberStatus => {
     const { noAnswerCause, ...rest } = member;
-    return noAnswerCause === 'client-port' && failing.includes(member.address)
+    return (noAnswerCause ?? 'client-port') === 'client-port' && failing.includes(member.address)
       ? { ...rest, noAnswer: null }
       : member;
   });

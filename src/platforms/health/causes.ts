@@ -26,7 +26,9 @@ export function whyNotServing(member: CheckedMember): MemberFinding | null {
       'a signal has suspended its process',
       `on ${address}, send the signal CONT to the server's process with kill`,
     );
-  if (condition.kind === 'unreachable' && condition.obstacle === 'unusable-answer') return noAnswer(member);
+  // A server that fails to load its data also closes the connections that it has accepted.
+  if (condition.kind === 'unreachable' && condition.obstacle === 'unusable-answer' && !failsToStart(member))
+    return noAnswer(member);
   const known = knownCause(member) ?? socketCause(member) ?? otherPortCause(member);
   if (condition.kind === 'stopped' && host.logs + host.snapshots === 0)
     // The log can still have errors about the data that are gone.

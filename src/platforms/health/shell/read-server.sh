@@ -53,6 +53,11 @@ say_epoch acceptedEpoch
 say_data_files
 say user "$(id -un)"
 if [ -n "$pid" ]; then
-  say_process 2>/dev/null
-  if find_account; then eval "as_server \"\$try_access\" $server_paths" </dev/null 2>/dev/null; fi
+  of_process=$(
+    say_process 2>/dev/null
+    if find_account; then eval "as_server \"\$try_access\" $server_paths" </dev/null 2>/dev/null; fi
+  )
+  # A server that has ended meanwhile has left only a part of these facts. It counts as stopped. With the mount
+  # option hidepid, /proc lacks the processes of other accounts anyway.
+  if [ -d "/proc/$pid" ] || [ ! -r /proc/1/cmdline ]; then printf '%s\n' "$of_process"; fi
 fi

@@ -67,6 +67,16 @@ take_copy() {
   say did "took over the data that the second server has copied"
 }
 
+# Whether the process `pid` ends within 10 s.
+ends_by_itself() {
+  watched=$pid
+  watch_until=$(($(date +%s) + 10))
+  while alive && [ "$pid" = "$watched" ]; do
+    [ "$(date +%s)" -lt "$watch_until" ] || return 1
+    sleep 0.2
+  done
+}
+
 # prepare_disk LEFTOVERS: makes the disk ready for the first start of a new member, and stamps it. LEFTOVERS
 # says what happens to data without the stamp of this action: `wipe` deletes them, `refuse` ends the script.
 #
@@ -75,8 +85,11 @@ take_copy() {
 # data, because an interrupted wipe must not leave it beside half of them.
 prepare_disk() {
   ! has_stamp || return 0
-  ! alive || fail installed-otherwise "$pid"
-  # A service manager can be waiting to start a server again that ends after each start.
+  # A service manager can start a damaged member again and again. Each such process ends by itself, and
+  # `stop_server` prevents the next one. A process that lasts can be in use, so it is never stopped here.
+  if alive; then
+    { [ "$1" = wipe ] && ends_by_itself; } || fail installed-otherwise "$pid"
+  fi
   [ "$1" != wipe ] || stop_server >/dev/null
   end_second "$(decode "$stamp")"
   if has_data; then

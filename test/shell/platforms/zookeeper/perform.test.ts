@@ -1,3 +1,4 @@
+import { spawn } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync, readlinkSync, statSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
@@ -132,6 +133,17 @@ describe('install', () => {
       kind: 'done',
     });
     expect(await observed(platform, newMember)).toMatchObject({ hasData: true, running: true });
+  });
+
+  test('wipes a damaged member whose process was started again, and ends by itself', async () => {
+    const fake = fakePlatform();
+    runningMember(fake, newMember);
+    const failing = spawn('sleep', ['3']);
+    put(join(fake.home(newMember), 'run'), `${failing.pid}\n`);
+    const outcome = await fake.platform.perform({ ...install, leftovers: 'wipe' }, actionContext(never));
+    expect(outcome).toMatchObject({ kind: 'done' });
+    expect(failing.exitCode).toBe(0);
+    expect(await observed(fake.platform, newMember)).toMatchObject({ hasData: false, serverId: 2 });
   });
 
   test('never deletes the data of a running server', async () => {
