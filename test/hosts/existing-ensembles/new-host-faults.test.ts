@@ -184,7 +184,6 @@ nft add rule inet closed in tcp dport 2888 reject with icmpx type port-unreachab
     const firewall = await lab.cli('resume');
     expect(firewall.status, firewall.err).toBe(4);
     expect(firewall.err).toContain(`${formatList(members)} can't reach port 2888 of ${newMember}`);
-    expect(firewall.err).toMatch(/\d of about \d+ MB/);
     expect(await states()).toEqual(before);
     expect(await onNew(`grep -lsE 'Registry''Impl' /proc/[0-9]*/cmdline || :`)).toBe('');
 
@@ -209,8 +208,11 @@ nft add rule inet closed in ip saddr ${newMember} tcp dport 2888 reject with ${i
     expect(await states()).toEqual(before);
 
     for (const follower of followers) await lab.on(follower, 'nft delete table inet closed');
+    // The alarms have hidden the progress of the copy, so it begins again.
+    await onNew(`systemctl stop zookeeper; rm -f ${dataFolder}/version-2/*`);
     const end = await lab.cli('resume', '--output', 'json');
     expect(end.status, end.err).toBe(0);
+    expect(end.err).toMatch(/\d of about \d+ MB/);
     expect(JSON.parse(end.out)).toMatchObject({ status: 'finished', verifiedWrites: { lost: 0 } });
   });
 });
