@@ -1,5 +1,6 @@
 // A lab of whole hosts, controlled by the command line from within the lab's network.
 
+import { spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -62,8 +63,16 @@ export async function hostsLab(file: object, ...options: readonly '--bare'[]): P
   const home = mkdtempSync(join(tmpdir(), 'succession-hosts-'));
   const folder = join(home, 'labs', 'dcos');
   writeFileSync(join(home, 'lab.yaml'), stringify(file));
+  // After Ctrl-C no hook runs. The guard then reads the end of its input, and removes the lab.
+  const removal = 'cat; "$0" "$1" down; rm -rf "$SUCCESSION_HOME"';
+  const guard = spawn('sh', ['-c', removal, process.execPath, program], {
+    env: { ...process.env, SUCCESSION_HOME: home },
+    stdio: ['pipe', 'ignore', 'ignore'],
+    detached: true,
+  });
   const end = async (): Promise<void> => {
     await labCommand(home, 'down');
+    guard.kill();
     rmSync(home, { recursive: true, force: true });
   };
   const up = await labCommand(home, 'up', join(home, 'lab.yaml'), ...options);
