@@ -107,19 +107,13 @@ test('without replacements the survivor serves alone, and can grow again', long,
   await lab.order('kill', 'zk1', 'zk2');
   const report = await lab.recover('--gone', 'zk1,zk2');
   expect(report.reached).toEqual([{ id: 3, address: 'zk3' }]);
-  finishedReport(
-    await lab.command(
-      'apply',
-      '--add',
-      'zk4,zk5',
-      '--allow-outage',
-      '--confirm',
-      'test',
-      '--yes',
-      '-o',
-      'json',
-    ),
-  );
+  const consent = ['--allow-outage', '--confirm', 'test', '--yes', '-o', 'json'];
+  // In a lab the lost hosts still answer, as if they had returned. With their old data they could form a quorum.
+  const refused = await lab.command('apply', '--add', 'zk4,zk5', ...consent);
+  expect([refused.status, refused.err]).toEqual([5, expect.stringContaining('apply --target 3:zk3 ')]);
+  finishedReport(await lab.command('apply', '--target', '3:zk3', ...consent));
+  for (const lost of ['zk1', 'zk2']) expect(await lab.hostOf(lost)).toMatchObject({ enabled: false });
+  finishedReport(await lab.command('apply', '--add', 'zk4,zk5', ...consent));
   await lab.expectNodes(after, '/before', 100);
 });
 
