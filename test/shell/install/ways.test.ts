@@ -145,6 +145,6 @@ test('the printed command installs Kerberos with npm 12', { ...long, timeout: li
   user.types(
     `export npm_config_build_from_source=true npm_config_nodedir=${headers}; ${remedy.replace('Install it: ', '')}`,
   );
-  expect((await ask()).reason).toMatch(/credentials/i);
+  expect((await ask()).reason).toContain('client principal ops@EXAMPLE.TEST');
   expect(existsSync(join(installed, 'node_modules/vitest'))).toBe(false);
 });
