@@ -77,7 +77,7 @@ export function readResults(path) {
 /** Vitest prints the details only at its end, which can be hours later. @param {readonly Partial<TestError>[]} errors */
 function errorOf([first]) {
   if (first === undefined) return {};
-  const { message = '', stack = message, diff = '' } = first;
-  const details = `${stack}\n${diff}`.slice(0, 20_000);
+  const { message = '', stack = message, diff } = first;
+  const details = (typeof diff === 'string' ? `${stack}\n${diff}` : stack).slice(0, 20_000);
   return { error: message.trim().split('\n', 1).join('').slice(0, 200), details };
 }
