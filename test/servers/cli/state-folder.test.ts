@@ -4,9 +4,9 @@ import { mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { main } from './main.js';
-import { defaultHome } from '../operations/state-folder.js';
-import { processTerminal } from './terminal/terminal.js';
+import { main } from '../../../src/cli/main.js';
+import { defaultHome } from '../../../src/operations/state-folder.js';
+import { processTerminal } from '../../../src/cli/terminal/terminal.js';
 
 const change = ['--current', '10.0.0.1,10.0.0.2,10.0.0.3', '--replace', '10.0.0.2=10.0.0.25'];
 let folder: string;

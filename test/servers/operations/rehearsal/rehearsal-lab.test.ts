@@ -2,10 +2,10 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { labPaths } from '../../lab/processes/lab-files.js';
-import { planSchema } from '../../planner/plan.js';
-import { replayCounterexample } from '../replay.js';
-import { removeLab } from './rehearsal-lab.js';
+import { labPaths } from '../../../../src/lab/processes/lab-files.js';
+import { planSchema } from '../../../../src/planner/plan.js';
+import { replayCounterexample } from '../../../../src/operations/replay.js';
+import { removeLab } from '../../../../src/operations/rehearsal/rehearsal-lab.js';
 
 test('a lab that cannot be removed is a warning, so the result of its run is not lost', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'succession-damaged-lab-'));
@@ -20,7 +20,7 @@ test('the replay of a plan file refuses an address that leads out of the folder 
   const home = mkdtempSync(join(tmpdir(), 'succession-replay-'));
   onTestFinished(() => rmSync(home, { recursive: true }));
   const example = readFileSync(
-    join(import.meta.dirname, '../../../examples/hold-back-too-early.json'),
+    join(import.meta.dirname, '../../../../examples/hold-back-too-early.json'),
     'utf8',
   );
   const { from } = planSchema.parse(JSON.parse(example));
