@@ -86,11 +86,14 @@ export async function completeCluster(
 
 /** The complete cluster, or what is missing. */
 export function completedWith(given: GivenCluster, fileName: string, found: FoundEnsemble): Checked<Cluster> {
-  const [model] = found.members.values();
+  const members = [...found.members.values()];
+  const [model] = members;
   if (model === undefined) return { ok: false, faults: silenceFaults(found, fileName) };
-  if (given.zookeeper.version === undefined && model.server.version === '')
+  // A stopped server that was started by hand does not show its jars, but the unit of another member can.
+  const version = members.find(({ server }) => server.version !== '')?.server.version ?? '';
+  if (given.zookeeper.version === undefined && version === '')
     return { ok: false, faults: [versionFault(model, fileName)] };
-  return resolvedCluster(given, found, model);
+  return resolvedCluster(given, found, { ...model, server: { ...model.server, version } });
 }
 
 function silenceFaults({ silent }: FoundEnsemble, place: string): readonly Fault[] {
