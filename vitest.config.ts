@@ -21,8 +21,9 @@ const common = {
 /** Without isolation, the next file finds the modules loaded: a third less processor time. */
 const light = { ...common, isolate: false, testTimeout: 60_000, hookTimeout: 60_000 };
 const real = { ...common, testTimeout: 1_200_000, hookTimeout: 900_000 };
+const withLab = { globalSetup: 'scripts/build-lab.mjs' };
 /** Real servers mostly wait for elections and boots. They start after the light tiers, which need the whole processor. */
-const waiting = { ...real, exclude: [mainJob, ...alone], sequence: { groupOrder: 1 } };
+const waiting = { ...real, ...withLab, exclude: [mainJob, ...alone], sequence: { groupOrder: 1 } };
 
 export default defineConfig({
   test: {
@@ -38,7 +39,7 @@ export default defineConfig({
       { test: { ...light, name: 'shell', include: ['{test/shell,tools}/**/*.test.ts'] } },
       { test: { ...waiting, name: 'servers', include: ['test/servers/**/*.test.ts'] } },
       { test: { ...waiting, name: 'hosts', include: ['test/hosts/**/*.test.ts'] } },
-      { test: { ...real, name: 'alone', include: alone, fileParallelism: false } },
+      { test: { ...real, ...withLab, name: 'alone', include: alone, fileParallelism: false } },
     ],
   },
 });
