@@ -82,11 +82,7 @@ async function attempt(hosts: Hosts, scenario: LossScenario, log: string[]): Pro
   };
   // The operator chooses a new host, and agrees to each question.
   const type = async (command: string): Promise<Answer> =>
-    answerOf(
-      await succession(
-        `${command.replace(/NEW_HOST\w*/, spare)}${command.startsWith('runs') ? '' : ' --yes --confirm test'}`,
-      ),
-    );
+    answerOf(await succession(`${command.replace(/NEW_HOST\w*/, spare)}${consentTo(command)}`));
   const status = `status --cluster ${clusterFile}`;
   try {
     const started = await type(`apply --cluster ${clusterFile} --replace ${outgoing}=${fresh}`);
@@ -106,10 +102,15 @@ async function attempt(hosts: Hosts, scenario: LossScenario, log: string[]): Pro
   }
 }
 
-/** A command stands alone on its line, or after its purpose. */
+function consentTo(command: string): string {
+  if (command.startsWith('runs')) return '';
+  return command.startsWith('recover') ? ' --confirm test' : ' --yes --confirm test';
+}
+
+/** A command stands alone on its line, or after its purpose. Each report also names its backup, which is no advice. */
 function answerOf({ status, out, err }: CommandEnd): Answer {
   const commands = `${err}\n${out}`.matchAll(
-    /(?:^ *|: )succession ((?:resume|rollback|apply|recover|runs --abandon)[\w ./:,=-]*[\w])$/gm,
+    /(?:^ *|: )succession ((?:resume|rollback|apply|recover(?! --from-backup)|runs --abandon)[\w ./:,=-]*[\w])$/gm,
   );
   return {
     isDone: status === 0,
