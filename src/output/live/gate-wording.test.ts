@@ -14,6 +14,10 @@ test.each([
   [restarting, /^waiting for zk4 to serve \(2\.1 s of at most 2 min 00 s\)$/],
   [[...restarting, check('one-leader', 'wait', 'none')], /^waiting for the election of a leader \(/],
   [[...restarting, check('members-up', 'alarm', 'no connection to zk1')], /^alarm: no connection to zk1;/],
+  [
+    [...restarting, check('one-leader', 'wait', 'none'), check('members-up', 'wait', 'not known')],
+    /^waiting for a connection to zk4 \(/,
+  ],
   [[check('of-a-platform', 'wait', '2 of 3')], /^waiting for the check “of-a-platform”: 2 of 3 \(/],
   [[check('writes', 'pass', '')], /^all checks pass$/],
 ])('a gate names only the first cause of its wait: %#', (conditions, sentence) => {

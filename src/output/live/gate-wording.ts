@@ -13,6 +13,8 @@ export interface ShownGate extends Omit<LiveGate, 'conditions'> {
 
 /** Causes come before their effects: without a leader, no member serves and no write is acknowledged. */
 const goals: readonly (readonly [code: string, goal: (check: Check) => string])[] = [
+  // This check only waits if the run can't reach a member. It then knows nothing of a leader.
+  ['members-up', ({ about = [] }) => `a connection to ${formatList(about)}`],
   ['one-leader', () => 'the election of a leader'],
   ['seeded', ({ seen }) => `the copy of the data: ${seen}`],
   [
