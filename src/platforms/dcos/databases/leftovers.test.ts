@@ -212,3 +212,32 @@ describe("etcd's members", () => {
     expect(etcdView('10.0.0.1', 0, 'usage: dcos-etcdctl')).toMatchObject({ kind: 'unknown' });
   });
 });
+
+const node = (id: number, address: string, live = true) =>
+  ({ id, address, live, underReplicated: 0, unavailable: 0, decommissioned: false }) as const;
+
+describe('dead nodes of CockroachDB', () => {
+  const found = (nodes: readonly ReturnType<typeof node>[], down: readonly string[] = []) =>
+    leftoversOf({ cockroach: { kind: 'known', nodes }, etcd: null }, { ...departure, down }, testCluster);
+  const two = [node(2, '10.0.0.2'), node(3, '10.0.0.3')];
+
+  test('one without an address is decommissioned if each master has a living node', () => {
+    expect(found([node(1, '', false), ...two, node(4, '10.0.0.4')])).toMatchObject({
+      cockroachNodes: [1],
+      faults: [],
+    });
+  });
+
+  test('one without an address can be that of a master which is down, so it is only named', () => {
+    expect(found([node(1, '', false), ...two], ['10.0.0.4'])).toMatchObject({
+      cockroachNodes: [],
+      notes: [expect.stringMatching(/node 1 is dead and has no address/)],
+    });
+  });
+
+  test('that of a running master is a fault, also if no range lacks a replica', () => {
+    const { faults, cockroachNodes } = found([node(1, '', false), ...two, node(4, '10.0.0.4', false)]);
+    expect(faults.map(({ seen }) => seen)).toEqual(['the node at 10.0.0.4 is not live']);
+    expect(cockroachNodes).toEqual([]);
+  });
+});

@@ -125,8 +125,20 @@ function cockroachFindings(reading: CockroachReading, departure: Departure): Coc
     living.reduce((total, node) => total + (node[key] ?? 0), 0);
   const [underReplicated, unavailable] = [sum('underReplicated'), sum('unavailable')];
   const lacking = `${underReplicated} ranges are under-replicated`;
+  const silent = living
+    .filter((node) => node.live === false)
+    .map(({ address }) => `the node at ${address} is not live`);
+  // A node loses its address two hours after its end (`NodeDescriptorTTL` in CockroachDB). It is of no master if each
+  // master has another node that lives.
+  const nameless = nodes.filter((node) => node.address === '' && node.live === false && !node.decommissioned);
+  const areAllKnown = masters.every((address) =>
+    living.some((node) => node.address === address && node.live === true),
+  );
   return {
-    nodes: nodes.filter((node) => isDead(node) && !node.decommissioned).map(({ id }) => id),
+    nodes: [
+      ...nodes.filter((node) => isDead(node) && !node.decommissioned),
+      ...(areAllKnown ? nameless : []),
+    ].map(({ id }) => id),
     faults: [
       ...(missing.length > 0 ? [`no node at ${missing.join(', ')}`] : []),
       ...living
@@ -135,11 +147,18 @@ function cockroachFindings(reading: CockroachReading, departure: Departure): Coc
       ...living
         .filter((node) => node.decommissioned)
         .map(({ address }) => `the node at ${address} is decommissioned, although it is a master`),
+      // While a master is down, the services of the others can wait for it.
+      ...(down.length === 0 ? silent : []),
       ...(underReplicated > 0 && down.length === 0 ? [lacking] : []),
       ...(unavailable > 0 ? [`${unavailable} ranges are unavailable`] : []),
     ],
     notes: compact([
       underReplicated > 0 && down.length > 0 && `CockroachDB: ${lacking} while ${down.join(', ')} is down`,
+      ...(down.length === 0 ? [] : silent.map((line) => `CockroachDB: ${line}`)),
+      ...(areAllKnown ? [] : nameless).map(
+        ({ id }) =>
+          `CockroachDB: node ${id} is dead and has no address; it stays until each master has a living node`,
+      ),
       ...nodes
         .filter((node) => ![...masters, ...left, ''].includes(node.address) && !node.decommissioned)
         .map(({ id, address }) => `CockroachDB: node ${id} at ${address} is not a master`),

@@ -24,7 +24,7 @@ export async function checkStores(preflight: Preflight): Promise<CheckResult> {
       : []),
     ...blocked.map((line) => `${line}; it can't start until the run replaces ${blockers.join(', ')}`),
     ...cockroachNodes.map(
-      (id) => `CockroachDB: node ${id} is an earlier node of a master; the run removes it after a stage`,
+      (id) => `CockroachDB: node ${id} is of an earlier master or install; the run removes it after a stage`,
     ),
     ...notes,
   ]);
@@ -44,7 +44,14 @@ function withoutBlocked(
     reading: {
       cockroach:
         cockroach?.kind === 'known'
-          ? { kind: 'known', nodes: nodes.map((node) => ({ ...node, ...ranges })) }
+          ? {
+              kind: 'known',
+              nodes: nodes.map((node) => ({
+                ...node,
+                ...ranges,
+                ...(dead.includes(node.address) && { live: null }),
+              })),
+            }
           : null,
       etcd: views.length === 0 ? null : views,
     },
