@@ -17,6 +17,7 @@ const resolvers = shellFile(new URL('./shell/lib/resolvers.sh', import.meta.url)
 const docker = shellFile(new URL('./shell/lib/docker.sh', import.meta.url));
 const nodeChecks = shellFile(new URL('./shell/lib/node-checks.sh', import.meta.url));
 const httpStatus = shellFile(new URL('./shell/lib/http-status.sh', import.meta.url));
+const servedScripts = shellFile(new URL('./shell/lib/served-scripts.sh', import.meta.url));
 const cockroach = shellFile(new URL('./shell/lib/cockroach.sh', import.meta.url));
 
 /** The start of a script for a master: {@link serverLibrary}, and functions that read the master's state. */
@@ -48,6 +49,9 @@ export const nodeChecksLibrary: ShellPart = nodeChecks({});
 
 /** `report_http_status`. Needs `outputLibrary` before it. */
 export const httpStatusLibrary: ShellPart = httpStatus({});
+
+/** `script_installs` and `count_earlier_scripts`. */
+export const servedScriptsLibrary: ShellPart = servedScripts({});
 
 /** The variable `cockroach_access`. */
 export const cockroachLibrary: ShellPart = cockroach({});

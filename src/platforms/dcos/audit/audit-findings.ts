@@ -1,5 +1,6 @@
 // Turns the answers of hosts, Marathon and DNS into findings of an audit. Pure.
 
+import { countWords } from '../../../model/wording.js';
 import type { AuditFinding } from './address-audit.js';
 import { type Address, byCodeUnit } from '../../../model/ensemble.js';
 import { readConfig } from '../configuration/config-yaml.js';
@@ -62,7 +63,7 @@ function oldScripts(subject: string, count: number): AuditFinding {
     severity: 'info',
     subject,
     address: null,
-    message: `${count} upgrade scripts of earlier runs of the generator are served. Each of them gives a node the masters of its time.`,
+    message: `The bootstrap node serves ${countWords(count, 'upgrade script')} of earlier runs of the generator. Each gives a node the masters of its time.`,
     remedy: 'Remove the scripts that no rollback needs.',
   };
 }

@@ -2,6 +2,7 @@
 
 import { shellFile, type ShellPart, shellScript } from '../../../remote/shell-file.js';
 import { outputLibrary } from '../../hosts/shell-report.js';
+import { servedScriptsLibrary } from '../shell-libraries.js';
 
 const matchAddresses = shellFile(new URL('./shell/match-addresses.sh', import.meta.url), [
   'place',
@@ -26,7 +27,11 @@ export function filesScript(addresses: readonly string[]): string {
 
 /** Searches the folder `genconf` in `directory` of the bootstrap node. */
 export function genconfSearchScript(directory: string, addresses: readonly string[]): string {
-  return shellScript(searchLibrary('genconf', addresses), searchGenconf({ genconf: `${directory}/genconf` }));
+  return shellScript(
+    searchLibrary('genconf', addresses),
+    servedScriptsLibrary,
+    searchGenconf({ genconf: `${directory}/genconf` }),
+  );
 }
 
 function searchLibrary(place: 'host' | 'genconf', addresses: readonly string[]): ShellPart {

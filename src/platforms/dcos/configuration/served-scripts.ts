@@ -2,7 +2,7 @@
 // it prints.
 
 import { shellFile, type ShellPart, shellScript } from '../../../remote/shell-file.js';
-import { httpStatusLibrary } from '../shell-libraries.js';
+import { httpStatusLibrary, servedScriptsLibrary } from '../shell-libraries.js';
 import { type BootstrapFolder, bootstrapLibrary, stateFolder } from './bootstrap-scripts.js';
 import { detectFiles } from './genconf-files.js';
 
@@ -35,7 +35,7 @@ const serveRollbackScript = shellFile(
 );
 
 function servedLibrary({ directory }: BootstrapFolder, configurationPackage: string): ShellPart {
-  return [bootstrapLibrary, served({ directory, package: configurationPackage })];
+  return [bootstrapLibrary, servedScriptsLibrary, served({ directory, package: configurationPackage })];
 }
 
 /** Prints `path` of the newest served upgrade script that installs the package on nodes of this version. */

@@ -8,7 +8,12 @@ import { masterListIn } from '../agents/agent-host.js';
 import { outputLibrary } from '../../hosts/shell-report.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { readGenconfFiles } from '../configuration/genconf-files.js';
-import { dockerLibrary, ipDetectLibrary, resolversLibrary } from '../shell-libraries.js';
+import {
+  dockerLibrary,
+  ipDetectLibrary,
+  resolversLibrary,
+  servedScriptsLibrary,
+} from '../shell-libraries.js';
 import { type HostReach, type KnownHost, printed, readHost } from '../../hosts/run-script.js';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
 
@@ -76,7 +81,7 @@ const bootstrapSchema = z.object({
   /** Exit status of `docker version`. */
   docker: printed.count,
   freeKib: printed.count,
-  /** Upgrade scripts that the web server still has. Each can lead back to an older server list. */
+  /** Served upgrade scripts with an earlier configuration. Each can lead back to an older server list. */
   oldUpgrades: printed.count,
 });
 
@@ -91,7 +96,7 @@ export interface BootstrapReading extends KnownHost<z.infer<typeof bootstrapSche
 /** Asks the bootstrap node. Read-only; never throws. */
 export async function readBootstrap(hosts: DcosHosts & HostReach): Promise<BootstrapReading | HostUnknown> {
   const { bootstrap } = hosts.cluster;
-  const script = shellScript(outputLibrary, readBootstrapFile(bootstrap));
+  const script = shellScript(outputLibrary, servedScriptsLibrary, readBootstrapFile(bootstrap));
   const [reading, genconf] = await Promise.all([
     readHost(hosts, bootstrap.address, script, bootstrapSchema, { timeoutMs: 60_000 }),
     readGenconfFiles(hosts),

@@ -2,6 +2,7 @@
 # scripts upgrade/<32 hex digits>/dcos_node_upgrade.sh, and the packages that these scripts name.
 
 . ./bootstrap.sh
+. ./served-scripts.sh
 : "${directory?}" # The folder of the generator.
 : "${package?}"   # The id of the configuration package that the served scripts should install.
 
@@ -11,26 +12,9 @@ enter_served_folder() {
   cd genconf/serve 2>/dev/null || exit 0
 }
 
-# installs_package SCRIPT: prints yes if SCRIPT installs the package, otherwise no. Since 1.10 a script can
-# name a list of packages instead of each package.
+# installs_package SCRIPT: prints yes if SCRIPT installs the package, otherwise no.
 installs_package() {
-  if [ ! -r "$1" ]; then
-    echo no
-    return
-  fi
-  if grep -qF -e "$package" "$1"; then
-    echo yes
-    return
-  fi
-  for package_list in package_lists/*.package_list.json; do
-    [ -r "$package_list" ] || continue
-    list_name=${package_list##*/}
-    if grep -qF -e "$package" "$package_list" && grep -qF -e "${list_name%%.*}" "$1"; then
-      echo yes
-      return
-    fi
-  done
-  echo no
+  if script_installs "$1" "$package"; then echo yes; else echo no; fi
 }
 
 # report_upgrade_script VERSION: prints `path` of the newest upgrade script that installs the package on

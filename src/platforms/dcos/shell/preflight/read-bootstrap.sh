@@ -2,6 +2,7 @@
 # preflight/read-hosts.ts explains each value.
 
 . ../../../hosts/shell/output.sh
+. ../lib/served-scripts.sh
 : "${directory?}" # The folder of the generator.
 : "${generator?}" # The file name of the generator.
 
@@ -10,5 +11,4 @@ if [ -f "./$generator" ]; then say hasGenerator yes; else say hasGenerator no; f
 timeout 30 docker version >/dev/null 2>&1 </dev/null
 say docker "$?"
 say freeKib "$(df -Pk . | awk 'NR == 2 { print $4 }')"
-# shellcheck disable=SC2010 # The names are hex digits.
-say oldUpgrades "$(ls genconf/serve/upgrade 2>/dev/null | grep -c .)"
+say oldUpgrades "$(if cd genconf/serve 2>/dev/null; then count_earlier_scripts; else echo 0; fi)"
