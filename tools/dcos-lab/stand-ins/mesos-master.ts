@@ -1,9 +1,10 @@
 // Stand-in for the Mesos master: election, two replicated logs, and agents. The rules of the logs are those of `src/log` in Mesos.
 //
 // Differs from DC/OS (Mesos 1.2.3, 1.5, 1.8 and 1.10, dcos-mesos-modules of the same versions):
-// - There are no frameworks and no offers, and only the metrics and documents that a test or `succession` reads.
+// - There are no frameworks and no offers, and only the metrics and documents that a test or `succession` reads. So a
+//   failover costs less: the original offers nothing until 80 % of its agents are back, and Marathon's leader ends.
 // - The metrics have no limit of two requests a second.
-// - The logs have another format on the disk and between masters. They are never truncated, and get an entry at intervals.
+// - The logs have another format on the disk and between masters. They are never truncated.
 // - A leader also ends when it can't write to the overlay's log. In the original, only the overlay waits.
 // - Agents in the registry that do not return stay there. The original marks them as unreachable after ten minutes.
 // - A stopped agent stays active until its removal. The original notices the closed connection.
@@ -13,7 +14,7 @@ import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { quorumOf } from '../../../src/model/ensemble.js';
-import { giveUp, ownAddress, readText, say, thisHost } from './host/host.js';
+import { giveUp, masterList, ownAddress, readText, say, thisHost } from './host/host.js';
 import { zooKeeperSession } from './host/zookeeper-session.js';
 import { type Agents, agentsFrom, dropUnheard, hear, removalGapMs, returned } from './mesos/agents.js';
 import type { Broadcast } from './mesos/coordinator.js';
@@ -43,15 +44,19 @@ const retryMs = host.timing('logRetryMs', 1000);
 /** MESOS_MAX_SLAVE_PING_TIMEOUTS=20, with 15 s each. */
 const agentLimitMs = host.timing('mesosAgentMs', 300_000);
 const removalMs = removalGapMs(process.env['MESOS_SLAVE_REMOVAL_RATE_LIMIT']);
-/** Writes an entry at this interval, so that a test can detect a lost one. The original writes only changes. */
-const entryMs = host.timing('mesosEntryMs', 30_000);
+/** A test can ask for an entry at this interval, to detect a lost one. Otherwise only changes are written, as in the original. */
+const entryMs = host.timing('mesosEntryMs', Infinity);
 
 /** Strict security requires TLS and a token. */
 const scheme = host.security === 'strict' ? 'https' : 'http';
 
 const startedMs = performance.now();
 const id = randomUUID();
-const session = zooKeeperSession(() => [host.local], 10_000);
+// MESOS_ZK names all masters.
+const session = zooKeeperSession(
+  () => [host.local, ...masterList(host).filter((other) => other !== address)],
+  10_000,
+);
 const cache: NodeCache = new Map();
 const present: Record<LogName, readonly string[]> = { registrar: [], overlay: [] };
 const logs: Readonly<Record<LogName, ReplicatedLog>> = {
@@ -256,6 +261,7 @@ function metrics(): Readonly<Record<string, number>> {
   const active = [...(agents?.active.values() ?? [])];
   return masterMetrics(host.version, {
     elected,
+    hasRegistry: agents !== null,
     uptimeSeconds: (performance.now() - startedMs) / 1000,
     activeAgents: active.length,
     unreachableAgents: unreachable,

@@ -4,6 +4,8 @@ import type { DcosVersion } from '../../../../src/platforms/dcos/versions.js';
 
 export interface MasterFigures {
   readonly elected: boolean;
+  /** Whether the master has read the registry, which only a leader does. */
+  readonly hasRegistry: boolean;
   readonly uptimeSeconds: number;
   readonly activeAgents: number;
   readonly unreachableAgents: number;
@@ -38,6 +40,7 @@ export function masterMetrics(
     'master/recovery_slave_removals': 0,
     'master/tasks_running': figures.tasks,
     'registrar/queued_operations': 0,
+    ...(figures.hasRegistry ? { 'registrar/registry_size_bytes': 200 + 300 * figures.activeAgents } : {}),
     'registrar/log/recovered': figures.registrar.recovered ? 1 : 0,
     ...(version.ensembleSize ? { 'registrar/log/ensemble_size': figures.registrar.replicas } : {}),
     [overlay]: figures.overlay.recovered ? 1 : 0,

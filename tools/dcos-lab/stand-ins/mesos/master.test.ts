@@ -6,7 +6,14 @@ import { masterMetrics } from './master-metrics.js';
 function keysOf(version: string): readonly string[] {
   const facts = dcosVersion(version) ?? expect.fail(version);
   const log = { recovered: true, replicas: 5 };
-  const figures = { elected: true, uptimeSeconds: 1, activeAgents: 0, unreachableAgents: 0, tasks: 0 };
+  const figures = {
+    elected: true,
+    hasRegistry: true,
+    uptimeSeconds: 1,
+    activeAgents: 0,
+    unreachableAgents: 0,
+    tasks: 0,
+  };
   const metrics = masterMetrics(facts, {
     ...figures,
     removals: { scheduled: 0, canceled: 0 },
