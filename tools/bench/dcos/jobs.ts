@@ -8,6 +8,10 @@ export type JobName = (typeof jobNames)[number];
 export const ways = ['runbook', 'succession'] as const;
 export type Way = (typeof ways)[number];
 
+/** Who leads Mesos at the start: the outgoing master, or the one that the plan of `succession` updates first or last. */
+export const mesosLeaders = ['outgoing', 'first', 'last'] as const;
+export type MesosLeader = (typeof mesosLeaders)[number];
+
 /** `replace` takes out a master that runs, `recover` one that has lost its power. */
 export type MasterChange =
   | { readonly kind: 'replace' | 'recover'; readonly outgoing: Address; readonly added: readonly [Address] }
@@ -17,6 +21,8 @@ export interface Job {
   readonly masters: readonly Address[];
   /** ZooKeeper's leader at the start. Both ways get the same one, because the order of the upgrades depends on it. */
   readonly leader: Address;
+  /** A job has `outgoing` only if a running master leaves. */
+  readonly mesosLeaders: Readonly<Partial<Record<MesosLeader, Address>>>;
   readonly change: MasterChange;
   /** What `succession plan` needs to accept the change. */
   readonly consents: readonly string[];
@@ -32,12 +38,14 @@ export const jobs: Readonly<Record<JobName, Job>> = {
   replace: {
     masters: ['172.31.16.60', '172.31.18.152', '172.31.29.145', '172.31.29.82', '172.31.31.63'],
     leader: '172.31.29.82',
+    mesosLeaders: { outgoing: '172.31.31.63', first: '172.31.16.60', last: '172.31.29.82' },
     change: { kind: 'replace', outgoing: '172.31.31.63', added: ['172.31.31.70'] },
     consents: [],
   },
   recover: {
     masters: ['172.31.16.60', '172.31.18.152', '172.31.22.240', '172.31.29.145', '172.31.29.82'],
     leader: '172.31.29.82',
+    mesosLeaders: { first: '172.31.29.145', last: '172.31.18.152' },
     change: { kind: 'recover', outgoing: '172.31.22.240', added: ['172.31.22.250'] },
     consents: [],
   },
@@ -45,6 +53,7 @@ export const jobs: Readonly<Record<JobName, Job>> = {
   expand: {
     masters: ['172.31.27.182', '172.31.27.57', '172.31.31.133'],
     leader: '172.31.31.133',
+    mesosLeaders: { first: '172.31.27.182' },
     change: { kind: 'expand', added: ['172.31.30.129', '172.31.30.220'] },
     consents: ['--allow-rebuild'],
   },
@@ -52,6 +61,7 @@ export const jobs: Readonly<Record<JobName, Job>> = {
   'expand-last': {
     masters: ['172.31.27.182', '172.31.27.57', '172.31.31.150'],
     leader: '172.31.31.150',
+    mesosLeaders: { first: '172.31.27.182', last: '172.31.31.150' },
     change: { kind: 'expand', added: ['172.31.31.160', '172.31.31.170'] },
     consents: [],
   },

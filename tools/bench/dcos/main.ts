@@ -4,6 +4,7 @@
 //
 //   --job NAMES    some of replace,recover,expand,expand-last
 //   --by NAMES     runbook or succession
+//   --mesos NAMES  who leads Mesos at the start: some of outgoing,first,last
 //   --labs N       how many labs run at once; default 1
 //   --keep FOLDER  keep the logs, the samples and the run folder of each run in a new folder below FOLDER
 //   --check-ms N   a shorter interval of Exhibitor's checks, to try the benchmark. Do not publish such figures.
@@ -23,6 +24,8 @@ import {
   type JobName,
   jobNames,
   jobs,
+  type MesosLeader,
+  mesosLeaders,
   privateAgent,
   type Way,
   ways,
@@ -33,6 +36,7 @@ const { values } = parseArgs({
   options: {
     job: { type: 'string', default: jobNames.join(',') },
     by: { type: 'string', default: ways.join(',') },
+    mesos: { type: 'string', default: mesosLeaders.join(',') },
     labs: { type: 'string', default: '1' },
     keep: { type: 'string' },
     'check-ms': { type: 'string', default: '30000' },
@@ -40,14 +44,29 @@ const { values } = parseArgs({
 });
 const positive = z.coerce.number().int().positive();
 const parsed = z
-  .object({ job: z.array(z.enum(jobNames)), by: z.array(z.enum(ways)), labs: positive, 'check-ms': positive })
-  .safeParse({ ...values, job: values.job.split(','), by: values.by.split(',') });
+  .object({
+    job: z.array(z.enum(jobNames)),
+    by: z.array(z.enum(ways)),
+    mesos: z.array(z.enum(mesosLeaders)),
+    labs: positive,
+    'check-ms': positive,
+  })
+  .safeParse({
+    ...values,
+    job: values.job.split(','),
+    by: values.by.split(','),
+    mesos: values.mesos.split(','),
+  });
 if (!parsed.success) refuse(z.prettifyError(parsed.error));
-const { job: chosenJobs, by: chosenWays, labs, 'check-ms': checkMs } = parsed.data;
+const { job: chosenJobs, by: chosenWays, mesos, labs, 'check-ms': checkMs } = parsed.data;
 const lacking = whyNoHosts();
 if (lacking !== null) refuse(`No lab: ${lacking.reason}.\n  ${lacking.remedy}`);
 
-const waiting = chosenJobs.flatMap((name) => chosenWays.map((way) => ({ name, way })));
+const waiting = chosenJobs.flatMap((name) =>
+  mesos
+    .filter((leader) => leader in jobs[name].mesosLeaders)
+    .flatMap((leader) => chosenWays.map((way) => ({ name, way, leader }))),
+);
 // The signal also ends the running measurements. This process stays, to take their labs down.
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => waiting.splice(0));
 
@@ -65,7 +84,7 @@ function refuse(reason: string): never {
 async function measureWaitingRuns(): Promise<void> {
   for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
     try {
-      await measureOnNewLab(next.name, next.way);
+      await measureOnNewLab(next.name, next.way, next.leader);
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
       process.stderr.write(`${next.name} by ${next.way} failed: ${reason}\n`);
@@ -74,18 +93,19 @@ async function measureWaitingRuns(): Promise<void> {
   }
 }
 
-async function measureOnNewLab(name: JobName, way: Way): Promise<void> {
+async function measureOnNewLab(name: JobName, way: Way, mesosLeader: MesosLeader): Promise<void> {
   const job = jobs[name];
   const lab = await hostsLab(labFileFor(job));
   try {
     const parent = resolve(values.keep ?? lab.home);
     mkdirSync(parent, { recursive: true });
-    const recordFolder = mkdtempSync(join(parent, `${name}-by-${way}-`));
+    const recordFolder = mkdtempSync(join(parent, `${name}-${mesosLeader}-by-${way}-`));
     const program = [process.execPath, ...process.execArgv, join(import.meta.dirname, 'measure-job.ts')];
     const status = await runInLab(lab.folder, [
       ...program,
       name,
       way,
+      mesosLeader,
       lab.folder,
       recordFolder,
       String(checkMs),

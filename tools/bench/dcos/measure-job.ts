@@ -1,6 +1,6 @@
 // Measures one job on a running lab, and prints its row. `main.ts` starts this program in the network of the lab.
 //
-// Arguments: job, way, folder of the lab, folder for the records, interval of Exhibitor's checks in ms.
+// Arguments: job, way, leader of Mesos, folder of the lab, folder for the records, interval of Exhibitor's checks in ms.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,22 +8,22 @@ import * as z from 'zod';
 import { doByRunbook } from './by-runbook.js';
 import { planBySuccession } from './by-succession.js';
 import { timeDown, timeWithoutLeader } from './down-times.js';
-import { finalMasters, jobNames, jobs, ways } from './jobs.js';
+import { finalMasters, jobNames, jobs, mesosLeaders, ways } from './jobs.js';
 import { demandServing, reachStartingState } from './starting-state.js';
 import { type JobFigures, tableRow } from './table.js';
 import { watchMasters } from './watch-masters.js';
 import { logStep } from './workplace.js';
 import { countLost, startWriters } from './writers.js';
 
-const [name, way, labFolder, recordFolder, checkMs] = z
-  .tuple([z.enum(jobNames), z.enum(ways), z.string(), z.string(), z.coerce.number()])
+const [name, way, mesosLeader, labFolder, recordFolder, checkMs] = z
+  .tuple([z.enum(jobNames), z.enum(ways), z.enum(mesosLeaders), z.string(), z.string(), z.coerce.number()])
   .parse(process.argv.slice(2));
 const place = { labFolder, recordFolder, checkMs };
 const job = jobs[name];
 const save = (file: string, value: object): void =>
   writeFileSync(join(recordFolder, file), `${JSON.stringify(value, null, 2)}\n`);
 
-await reachStartingState(place, job);
+await reachStartingState(place, job, z.string().parse(job.mesosLeaders[mesosLeader]));
 const work = way === 'runbook' ? () => doByRunbook(place, job) : await planBySuccession(place, job);
 
 // A client that tries a host without power waits for seconds. That gap would say nothing about the job.
@@ -54,6 +54,6 @@ const figures: JobFigures = {
   }),
   tookMs: endMs - startMs,
 };
-save('figures.json', { job: name, checkMs, ...figures, ...outcome });
-process.stdout.write(tableRow(name, figures, outcome));
+save('figures.json', { job: name, mesosLeader, checkMs, ...figures, ...outcome });
+process.stdout.write(tableRow(name, mesosLeader, figures, outcome));
 if (way === 'succession' && figures.lost > 0) process.exitCode = 1;

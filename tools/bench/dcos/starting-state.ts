@@ -20,9 +20,13 @@ const maxElections = 8;
 /** Longer than the session of a Mesos master (10 s), so that the election of another one is over before the job. */
 const sessionEndMs = 12_000;
 
-/** Makes `job.leader` the leader. For a recovery, it also cuts the power of the outgoing master. */
-export async function reachStartingState(place: Workplace, job: Job): Promise<void> {
+/**
+ * Makes `job.leader` the leader of ZooKeeper, and `mesosLeader` that of Mesos. For a recovery, it also cuts the power of the
+ * outgoing master.
+ */
+export async function reachStartingState(place: Workplace, job: Job, mesosLeader: Address): Promise<void> {
   await electLeader(place, job);
+  await electMesosLeader(place, job.masters, mesosLeader);
   if (job.change.kind === 'recover') {
     logStep(place, `${job.change.outgoing}: cut the power`);
     const killed = await giveOrder(place.labFolder, `kill ${job.change.outgoing}`);
@@ -57,6 +61,23 @@ async function electLeader(place: Workplace, { masters, leader }: Job): Promise<
     await runOn(place, present, 'curl -fsS http://localhost:8181/exhibitor/v1/cluster/start');
   }
   throw new Error(`${leader} does not lead after ${maxElections} elections`);
+}
+
+/** The master that has run longest leads. The others restart in the order of their ids, so both ways get the same queue. */
+async function electMesosLeader(
+  place: Workplace,
+  masters: readonly Address[],
+  leader: Address,
+): Promise<void> {
+  await demand(() => notHealthy(masters));
+  for (const address of masters.filter((other) => other !== leader)) {
+    await runOn(place, address, 'systemctl restart dcos-mesos-master');
+    await demand(async () =>
+      (await hasRecoveredLogs(address)) ? null : `Mesos has not started on ${address}`,
+    );
+  }
+  await sleep(sessionEndMs);
+  await demand(async () => ((await leadsMesos(leader)) ? null : `${leader} does not lead Mesos`));
 }
 
 async function notHealthy(masters: readonly Address[]): Promise<string | null> {

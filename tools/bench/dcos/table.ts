@@ -3,7 +3,7 @@
 import { duration } from '../../../src/model/duration.js';
 import { median } from '../measure.js';
 import type { DownTime } from './down-times.js';
-import type { JobName } from './jobs.js';
+import type { JobName, MesosLeader } from './jobs.js';
 import type { Outcome } from './workplace.js';
 
 /** The measurements of one run. */
@@ -20,6 +20,7 @@ export interface JobFigures {
 
 const columns = [
   'job',
+  'Mesos leader',
   'by',
   'writes',
   'lost',
@@ -35,11 +36,17 @@ const line = (cells: readonly (string | number)[]): string => `| ${cells.join(' 
 
 export const tableHead: string = line(columns) + line(columns.map(() => '---'));
 
-export function tableRow(job: JobName, figures: JobFigures, outcome: Outcome): string {
+export function tableRow(
+  job: JobName,
+  mesosLeader: MesosLeader,
+  figures: JobFigures,
+  outcome: Outcome,
+): string {
   const { downTimes } = figures;
   const notes = notesOf(outcome);
   return line([
     `\`${job}\``,
+    mesosLeader,
     outcome.way === 'runbook' ? 'runbook' : '`succession`',
     figures.acknowledged,
     figures.lost,

@@ -11,7 +11,8 @@ import { withConnection } from '../../../src/clients/zookeeper/connection.js';
 import type { Address } from '../../../src/model/ensemble.js';
 
 const root = '/benchmark';
-const incarnation = 'writes';
+/** Several processes can write into one lab, one after the other. */
+const incarnation = `writes-${process.pid}`;
 const clientCount = 3;
 const pauseMs = 100;
 const lookUpsAtOnce = 200;
