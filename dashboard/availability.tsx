@@ -6,7 +6,7 @@ import { countWords } from '../src/model/wording.js';
 import type { PageAvailability } from '../src/output/dashboard/page-source.js';
 import { Availability, wholeRun, WritesChart } from '../src/output/html/availability.js';
 import { timedWork } from '../src/output/report/timed-work.js';
-import { writesWords } from '../src/output/status/health-wording.js';
+import { mesosNowWords, writesWords } from '../src/output/status/health-wording.js';
 import { request, type RunView } from './run-feed.js';
 
 const POLL_MS = 1000;
@@ -26,6 +26,9 @@ export function WritesBeside(view: RunView & { readonly isAlive: boolean }): JSX
       <div class="writes-now">
         <WritesChart {...lastMinute(view)} id="hatch-small" size={SMALL} />
         <p class="soft">{live?.writeProbe.held ?? recentWords(view)}</p>
+        {live?.mesos && (
+          <p class={live.mesos.state === 'led' ? 'soft' : 'bad'}>{mesosNowWords(live.mesos)}</p>
+        )}
       </div>
     );
   return (

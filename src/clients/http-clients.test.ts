@@ -117,6 +117,7 @@ test("reads a master's logs by the names of its version, and an agent's registra
   expect(await ask('overlay/master/log/recovered')).toEqual({
     kind: 'answered',
     value: {
+      hasRegistry: false,
       elected: true,
       registrar: { recovered: true, ensembleSize: 5 },
       overlay: { recovered: false, ensembleSize: null },

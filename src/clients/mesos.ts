@@ -20,6 +20,8 @@ interface MesosLog {
 /** The state of a Mesos master. */
 export interface MesosMasterReading {
   readonly elected: boolean;
+  /** Whether it has read the registry from a quorum of replicas. An elected master can't work before that. */
+  readonly hasRegistry: boolean;
   readonly registrar: MesosLog;
   /** Null where there is no overlay network. */
   readonly overlay: MesosLog | null;
@@ -43,7 +45,9 @@ export async function queryMesosMaster(
   if (registrar === null || elected === undefined)
     return { kind: 'unreadable', reason: 'the metrics lack registrar/log/recovered or master/elected' };
   const overlay = logOf(metrics, overlayRecovered);
-  return { kind: 'answered', value: { elected: elected === 1, registrar, overlay } };
+  // The metric is absent until then (`_registry_size_bytes` in src/master/registrar.cpp of Mesos).
+  const hasRegistry = 'registrar/registry_size_bytes' in metrics;
+  return { kind: 'answered', value: { elected: elected === 1, hasRegistry, registrar, overlay } };
 }
 
 function logOf(metrics: Readonly<Record<string, number>>, key: string): MesosLog | null {

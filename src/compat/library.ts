@@ -57,7 +57,7 @@ export function makePlan({ consents, stageFindings, ...request }: PlanRequest): 
   const { allowRenumber, allowOutage } = consents;
   const allowRebuild = (consents.allowCascade ?? consents.allowRebuild) === true;
   const findings: Pick<PlannerRequest, 'stageFindings'> =
-    serviceGate === undefined ? {} : { stageFindings: (stages) => serviceFindings(stages, serviceGate) };
+    serviceGate === undefined ? {} : { stageFindings: serviceFindings };
   const own: Pick<PlannerRequest, 'stageFindings'> =
     stageFindings === undefined
       ? {}

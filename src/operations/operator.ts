@@ -2,6 +2,7 @@
 
 import type { ApprovalRequest, ApprovalDecision } from '../engine/contract/approvals.js';
 import type { TaskProgress } from '../engine/contract/task-data.js';
+import type { DependentReading } from '../engine/contract/dependent.js';
 import type { GateProgress } from '../engine/gate/wait-for-gate.js';
 import type { JournalRecord } from '../engine/journal/events.js';
 import type { RunState } from '../engine/journal/run-state.js';
@@ -112,6 +113,8 @@ export type RunProgress =
   | { readonly kind: 'gate'; readonly progress: GateProgress }
   /** What the servers report while the run waits at no gate. */
   | { readonly kind: 'servers'; readonly services: Services }
+  /** What the run observes of Mesos, on DC/OS. */
+  | { readonly kind: 'mesos'; readonly reading: DependentReading }
   | { readonly kind: 'task'; readonly progress: TaskProgress }
   /** What the run waits for before it can take the cluster's lock. */
   | { readonly kind: 'waiting'; readonly text: string }

@@ -1,6 +1,7 @@
 // `plan`: the steps of a change, for a running cluster or for members that the request lists.
 
 import * as z from 'zod';
+import type { Checklist } from '../platforms/checklist.js';
 import { foundClusterFile, readCluster } from './cluster/cluster-file.js';
 import { commonFields, lineSchema, operate } from './operate.js';
 import type { Operator, Planned } from './operator.js';
@@ -20,11 +21,14 @@ const requestSchema = z.strictObject({
   cluster: lineSchema.optional(),
   /** `genconf/config.yaml` of DC/OS, to compare its master list with the members. Without other members, it names them. */
   configuration: inputSchema.optional(),
+  /** DC/OS: plan without shortcuts, and also return a checklist. The value is the variant, unless a cluster file says it. */
+  byHand: z.enum(['open', 'enterprise']).optional(),
 });
 
 export type PlanOptions = z.input<typeof requestSchema>;
 
-export type PlanOutcome = Planned | Failed;
+/** `checklist`: with `byHand`, if the plan has stages. */
+export type PlanOutcome = (Planned & { readonly checklist?: Checklist }) | Failed;
 
 /** Plans a change and proves the plan. With a cluster file it also checks the hosts. It changes nothing. */
 export function plan(options: PlanOptions, operator: Operator = {}): Promise<PlanOutcome> {
@@ -46,8 +50,15 @@ export function plan(options: PlanOptions, operator: Operator = {}): Promise<Pla
             await (await import('./planning/matching-master-list.js')).configuredMasters(configuration)
           ).addresses.join()
         : request.current;
-    const change = { ...request, current, platform: platformFor(request) };
+    const { byHand } = request;
+    const shortcuts = request.shortcuts && byHand === undefined;
+    const change = { ...request, current, platform: platformFor(request), shortcuts };
+    const writeChecklist =
+      byHand &&
+      (await import('./planning/by-hand.js')).checklistWriter(change, byHand, named?.cluster ?? null);
     const { planned } = await planLive(context, change, named, 'plan', configuration);
-    return { ...planned, plan: withSoak(planned.plan, soakMs) };
+    const checklist = planned.plan.stages.length > 0 &&
+      writeChecklist && { checklist: writeChecklist(planned.plan) };
+    return { ...planned, plan: withSoak(planned.plan, soakMs), ...checklist };
   });
 }

@@ -8,6 +8,7 @@ import { type MeasuredElections, waitsForExhibitor } from './durations.js';
 import type { Expected, Finding, Plan, Stage, Step } from './plan.js';
 import { ownCommandFinding } from './findings/request-findings.js';
 import { stepFindings } from './findings/step-findings.js';
+import { awaitedMachines } from './shortcuts.js';
 import { prepareStages } from './verify/verify-plan.js';
 import { playSteps } from './predict/predict.js';
 import { restartWorkOf } from './work/stage-work.js';
@@ -64,7 +65,7 @@ export function derivePlan(plan: Plan, measured?: MeasuredElections): DerivedPla
   const commands = [...new Set(stages.flatMap((stage) => restartWorkOf(stage)?.whileStopped ?? []))].map(
     ownCommandFinding,
   );
-  const findings = [...commands, ...stepFindings(stages, plan.gone, family), ...others];
+  const findings = [...commands, ...stepFindings(stages, awaitedMachines(plan), family), ...others];
   return { plan: withHandoverFinding({ ...plan, stages, expected, findings }), differences };
 }
 

@@ -13,6 +13,7 @@ import { traitsOf } from './platform-traits.js';
 import { buildStages, type BuiltStages, type StageOptions } from './route/build-stages.js';
 import { membershipChange } from './route/transition.js';
 import { provedSchedule } from './schedule/proved-schedule.js';
+import { gateOfOrder } from './shortcuts.js';
 import type { StageState } from './stage-state.js';
 
 /** The only stage. If no order is safe while the service runs, it stops all servers, provided the operator allows that. */
@@ -29,7 +30,18 @@ export function halfDoneStages(
   const seeds = setting.acceptsSeeds && !setting.quorumKerberos ? fresh : [];
   const attempt = (fullStop: boolean, faults: number): BuiltStages => {
     const start = withServers(
-      { from, to, fresh, gone, family, leader, fullStop, seeds, servers: [] },
+      {
+        from,
+        to,
+        fresh,
+        gone,
+        family,
+        leader,
+        fullStop,
+        seeds,
+        ...gateOfOrder(setting, from, to),
+        servers: [],
+      },
       servers,
     );
     const replicated = storesOfHalfDone(setting.replicated, from, servers);

@@ -1,6 +1,6 @@
 // Finds a plan from the present ensemble to the target.
 
-import { countWords, formatList, secondsWords } from '../model/wording.js';
+import { countWords, formatList } from '../model/wording.js';
 import { parseBlock } from '../model/address-sets/address-block.js';
 import { itemPlace } from '../model/address-sets/address-list.js';
 import { type Change, resolveChange, type Goal } from '../model/change.js';
@@ -12,14 +12,24 @@ import {
   buildStages,
   electionsIn,
   expectedOf,
-  rebuiltHosts,
   type BuiltStages,
   type StageOptions,
   type Unscheduled,
 } from './route/build-stages.js';
-import type { Alternative, Consent, Consents, Expected, Finding, Plan, Proof, Stage } from './plan.js';
+import type {
+  Alternative,
+  Consent,
+  Consents,
+  Expected,
+  Finding,
+  OtherAddress,
+  Plan,
+  Proof,
+  Stage,
+} from './plan.js';
 import { admissionFindings, withAdmission } from './route/admit-stage.js';
 import { withObservers } from './route/observer-stages.js';
+import { substitutesFor } from './route/other-addresses.js';
 import { reconfigureObstacles, reconfigureStages, withFreeIds } from './route/reconfigure-stages.js';
 import type { PlanRequest, PlanResult } from './request.js';
 import {
@@ -33,7 +43,8 @@ import { withHandoverFinding } from './client-impact.js';
 import { halfDoneFindings, halfDoneStages, noOrderFinding } from './half-done.js';
 import { singleMasterReason } from './findings/single-master.js';
 import { reboots } from './reboots.js';
-import { refusedNote } from './wording.js';
+import { alternativeSummary } from './wording.js';
+import { awaitedMachines, usedShortcuts } from './shortcuts.js';
 import { traitsOf } from './platform-traits.js';
 import { rebootStages } from './route/reboot-stages.js';
 import { restartStages, upgradeRounds } from './route/restart-stages.js';
@@ -106,13 +117,13 @@ function planFor(request: PlanRequest, change: Change): PlanResult {
   const found = attempt(request, goal.value, request.consents);
   if (found?.kind === 'built') {
     const { stages, proof } = found;
-    const services = request.stageFindings?.(stages) ?? [];
+    const services = request.stageFindings?.(stages, settingOf(request)) ?? [];
     const findings = [
       ...proofFindings(proof),
       ...(request.halfDone === undefined
         ? []
         : halfDoneFindings({ ...request, from: current }, request.halfDone)),
-      ...stepFindings(stages, request.gone ?? [], settingOf(request).family),
+      ...stepFindings(stages, awaitedMachines(settingOf(request)), settingOf(request).family),
       ...pairFindings(request, stages),
       ...upgradeFindings(stages),
       ...services,
@@ -139,10 +150,17 @@ function planFor(request: PlanRequest, change: Change): PlanResult {
   const single =
     restarts.length + alternatives.length === 0 ? singleMasterFinding(request, target, found) : null;
   const findings = [...(single === null ? why : [single]), ...noted];
-  return {
-    kind: 'unreachable',
-    plan: planOf(request, goal.value, found?.refuted ?? unproved(request), [], alternatives, findings),
-  };
+  const plan = planOf(request, goal.value, found?.refuted ?? unproved(request), [], alternatives, findings);
+  const otherAddresses = otherAddressesFor(request, goal.value);
+  return { kind: 'unreachable', plan: otherAddresses.length === 0 ? plan : { ...plan, otherAddresses } };
+}
+
+function otherAddressesFor(given: PlanRequest, refused: Goal): readonly OtherAddress[] {
+  if (given.shortcuts === undefined || given.halfDone !== undefined) return [];
+  return substitutesFor(given, refused).flatMap(({ kind, hosts, request, goal }) => {
+    const found = attempt(request, goal, request.consents);
+    return found?.kind === 'built' ? [{ kind, hosts, expected: expectedFor(request, found.stages) }] : [];
+  });
 }
 
 /** Maximum number of routes. Each further route avoids the stages that could not be scheduled. */
@@ -215,6 +233,8 @@ function settingOf(request: PlanRequest): StageOptions {
     observers,
     acceptsSeeds,
     changesOneByOne,
+    serviceGate: request.serviceGate,
+    shortcuts: request.shortcuts,
     onStage: request.onStage ?? (() => undefined),
   };
 }
@@ -240,32 +260,12 @@ function alternative(request: PlanRequest, goal: Goal, needs: readonly Consent[]
   if (found?.kind !== 'built') return [];
   const { stages } = found;
   const expected = expectedFor(request, stages);
-  return [{ needs, summary: summaryOf(stages, expected), stages, expected }];
+  return [{ needs, summary: alternativeSummary(stages, expected), stages, expected }];
 }
 
 function expectedFor(request: PlanRequest, stages: readonly Stage[]): Expected {
-  const { platform, serviceGate, gone = [], measured } = request;
-  return expectedOf(stages, { platform, serviceGate, gone, measured, family: settingOf(request).family });
-}
-
-/** `A and B wiped and rebuilt, 3 stages, about 3 s without writes`. */
-function summaryOf(stages: readonly Stage[], expected: Expected): string {
-  const rebuilt = [...new Set(rebuiltHosts(stages))];
-  const stops = stages.filter((stage) => stage.fullStop).length;
-  const moved = stages.filter((stage) => !stage.fullStop).flatMap((stage) => stage.renumbered);
-  return [
-    ...(rebuilt.length === 0 ? [] : [`${formatList(rebuilt)} wiped and rebuilt`]),
-    ...(moved.length === 0
-      ? []
-      : [
-          moved.length === 1
-            ? `a new id for ${formatList(moved)}`
-            : `new ids for ${formatList(moved)}, one after the other`,
-        ]),
-    ...(stops === 0 ? [] : [stops === 1 ? 'all servers stop once' : `all servers stop ${stops} times`]),
-    countWords(stages.length, 'stage'),
-    `about ${secondsWords(expected.unavailableMs)} without writes${refusedNote(expected)}`,
-  ].join(', ');
+  const { platform, measured } = request;
+  return expectedOf(stages, { ...settingOf(request), platform, measured });
 }
 
 /** A warning for a plan that was not explored completely. Otherwise empty. */
@@ -341,6 +341,7 @@ function planOf(
   findings: readonly Finding[],
 ): Plan {
   const { observers: before = [] } = request;
+  const setting = settingOf(request);
   return {
     schema: schemaFor(request, stages),
     createdBy: request.createdBy,
@@ -349,6 +350,7 @@ function planOf(
     idPolicy: request.idPolicy,
     zookeeper: request.zookeeper,
     ...(request.serviceGate === undefined ? {} : { serviceGate: request.serviceGate }),
+    ...(request.shortcuts === undefined ? {} : { shortcuts: usedShortcuts(setting, stages, setting.family) }),
     consents: request.consents,
     leader: request.leader,
     down: request.down ?? [],

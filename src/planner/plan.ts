@@ -190,6 +190,11 @@ const serviceGateSchema = z.enum(['all', 'majority', 'own']);
 /** Which ZooKeeper servers of its list must serve before the services of a restarted DC/OS master start. */
 export type ServiceGate = z.infer<typeof serviceGateSchema>;
 
+const shortcutSchema = z.enum(['early-start', 'early-start-at-new-size', 'leader-node', 'unreachable-route']);
+/** A measure that shortens an outage. `shortcuts.ts` explains each. */
+export type Shortcut = z.infer<typeof shortcutSchema>;
+export const shortcutsSchema = z.array(shortcutSchema).readonly();
+
 /** Rounded, so that two plans for the same ensemble are equal. */
 const dataSizeSchema = z.object({
   nodes: z.int().min(0),
@@ -203,7 +208,7 @@ export type DataSize = Readonly<z.infer<typeof dataSizeSchema>>;
 
 const expectedSchema = z.object({
   elections: count,
-  /** Time without an acknowledged write, in ms, from measured medians (`durations.ts`). */
+  /** Time without an acknowledged write, in ms, from measured medians (`timeline/`). */
   unavailableMs: z.number().min(0),
   /**
    * Number of stages of earlier runs that the time is based on. 0: our own measurements. Plans of 0.1.0 lack
@@ -235,6 +240,16 @@ const alternativeSchema = z.object({
 });
 /** A plan that reaches the target, but needs further consents. */
 export type Alternative = Readonly<z.infer<typeof alternativeSchema>>;
+
+const otherAddressSchema = z.object({
+  /** `in-order`: new addresses that keep all ids. `same`: new machines take the addresses of `hosts`. */
+  kind: z.enum(['in-order', 'same']),
+  /** For `in-order`, the requested addresses that must change. */
+  hosts: addresses,
+  expected: expectedSchema,
+});
+/** What a refused change would cost if the new members had other addresses. */
+export type OtherAddress = Readonly<z.infer<typeof otherAddressSchema>>;
 
 export const proofSchema = z.object({
   /** `unproved`: the limit of states was reached, or no stage was explored. */
@@ -269,6 +284,11 @@ export const planSchema = z.object({
   zookeeper: z.string(),
   /** `ServiceGate`, by the version of DC/OS. Absent: a plain ensemble, or the version is not known. */
   serviceGate: serviceGateSchema.optional(),
+  /**
+   * The shortcuts that the run takes. With this field, also if it is empty, the order of the steps spares the dependent
+   * service. Absent: a plain ensemble, or a plan of 0.2.0 or earlier, whose order only ZooKeeper decides.
+   */
+  shortcuts: shortcutsSchema.optional(),
   consents: consentsSchema,
   leader: address.nullable(),
   /** Members that were down when the plan was made. Plans of 0.1.0 lack it. */
@@ -312,6 +332,8 @@ export const planSchema = z.object({
   proof: proofSchema,
   expected: expectedSchema,
   alternatives: z.array(alternativeSchema).readonly(),
+  /** Only in a refusal on a platform with a dependent service. */
+  otherAddresses: z.array(otherAddressSchema).readonly().optional(),
   findings: z.array(findingSchema).readonly(),
 });
 export type Plan = Readonly<z.infer<typeof planSchema>>;

@@ -52,37 +52,50 @@ export interface Capabilities {
   readonly limits: 'standard' | 'extended';
 }
 
-/** How long a restart of a master takes. Both times count from the stop of its ZooKeeper, in ms. */
+/** How long a restart of a member takes. Both times count from the stop of its ZooKeeper, in ms. */
 export interface StartTimes {
   /** Until ZooKeeper runs again, and can take part in an election. */
   readonly zookeeperMs: number;
-  /** Until Exhibitor says `serving`. The other services of the master wait for that. */
+  /** Until the supervisor reports that it serves. The dependent service waits for that. */
   readonly reportedMs: number;
 }
 
-/** The timing of a platform on which Exhibitor starts ZooKeeper, and Mesos waits for both. All times in ms. */
+/**
+ * A service on every member that needs ZooKeeper, such as Mesos on DC/OS. It stops with the ZooKeeper of its host, and
+ * starts again when its gate opens. It elects a leader through ZooKeeper, and needs a quorum of its own. Times in ms.
+ */
+export interface DependentService {
+  readonly title: string;
+  /** From the moment at which its gate opens until it can lead. */
+  readonly startMs: number;
+  /** The same after the shortcut `early-start`. */
+  readonly earlyStartMs: number;
+  /** From the stop of its leader until another member leads. */
+  readonly failoverMs: number;
+  /** The same with the shortcut `leader-node`. */
+  readonly quickFailoverMs: number;
+}
+
+/** The timing of a platform on which a supervisor, such as Exhibitor, starts ZooKeeper. All times in ms. */
 export interface SupervisedTiming {
-  /** Exhibitor starts ZooKeeper at once, as the run asks it to. */
+  /** The supervisor starts ZooKeeper at once, as the run asks it to. */
   readonly asked: StartTimes;
-  /** The request has failed, so Exhibitor starts ZooKeeper at its own time. */
+  /** The request has failed, so the supervisor starts ZooKeeper at its own time. */
   readonly refused: StartTimes;
   /** How much longer an installation takes than a restart. */
   readonly installMs: number;
   /**
    * What large packages or a slow network add to an installation. The duration of a plan includes it. Beside the
-   * time without a leading Mesos master, plans name it separately.
+   * time without the dependent service, plans name it separately.
    */
   readonly slowInstallMs: number;
   /** A step `stop` or `fence`. */
   readonly stopMs: number;
-  /** From the moment at which a Mesos master may start until it can lead. */
-  readonly mesosStartMs: number;
-  /** From the stop of the leading Mesos master until another one leads. */
-  readonly mesosFailoverMs: number;
   /** How long a gate holds before a server stops. */
   readonly holdMs: number;
   /** How long a gate holds where servers run, but none of them may lead. */
   readonly leaderlessHoldMs: number;
+  readonly dependent: DependentService;
 }
 
 /** Plain data without functions: the dashboard receives it as JSON. */

@@ -4,10 +4,11 @@ import type { Change } from '../model/change.js';
 import type { Address, Ensemble, Member } from '../model/ensemble.js';
 import type { ServerSecurity } from '../model/settings/quorum-security.js';
 import type { MeasuredElections } from './durations.js';
-import type { Finding, HalfDoneServer, Plan, ServiceGate, Stage } from './plan.js';
+import type { Finding, HalfDoneServer, Plan, ServiceGate, Shortcut, Stage } from './plan.js';
+import type { GateBasis } from './shortcuts.js';
 
 /** What the steps mean for the other services of a platform. Pure. */
-export type StageFindings = (stages: readonly Stage[]) => readonly Finding[];
+export type StageFindings = (stages: readonly Stage[], basis: GateBasis) => readonly Finding[];
 
 /** Called before the proof of each stage, and with stage 0 while the stages are searched. */
 export type OnStage = (stage: number, stages: number) => void;
@@ -44,6 +45,8 @@ export interface PlanRequest extends Pick<
   readonly stageFindings?: StageFindings;
   /** On DC/OS: how many servers of its list must serve before the services of a restarted master start. */
   readonly serviceGate?: ServiceGate | undefined;
+  /** The shortcuts that platform and operator allow. Absent: none, and only ZooKeeper decides the order of the steps. */
+  readonly shortcuts?: readonly Shortcut[] | undefined;
   /** Whether the servers run with `reconfigEnabled=true`. The ensemble then changes its own list. */
   readonly reconfigure?: boolean;
   /**

@@ -4,7 +4,7 @@ import { type Address, idOf, type Member, noObservers } from '../model/ensemble.
 import { familyOf } from '../model/family.js';
 import type { ObservedState } from '../proof/zookeeper/script.js';
 import { isGone, type StageEnsembles, topologyOf } from '../proof/zookeeper/topology.js';
-import type { Plan, Stage } from './plan.js';
+import type { Plan, ServiceGate, Stage } from './plan.js';
 import { type StageWork, workOf } from './work/stage-work.js';
 
 /** A stage and its present state. Servers are all addresses of `from` and `to`. */
@@ -28,6 +28,10 @@ export interface StageState extends StageEnsembles, Omit<ObservedState, 'serving
    * Outgoing members that have failed during the run. They start again if that saves an outage. Absent: none.
    */
   readonly startable?: readonly Address[];
+  /** When the dependent service of a restarted member starts. Absent: the order of the steps ignores that service. */
+  readonly serviceGate?: ServiceGate;
+  /** The member that leads the dependent service. It restarts last where the order is free. Absent: not known. */
+  readonly dependentLeader?: Address;
   /** Members that `servers` has as down, although a step must still make that true. Absent: none. */
   readonly idle?: readonly IdleMember[];
 }
@@ -128,5 +132,14 @@ export function goneIn(
   return notRebuiltYet(
     gone,
     stages.filter((stage) => stage.number < number),
+  );
+}
+
+/** Former members that start with an empty disk, in order. */
+export function rebuiltHosts(stages: readonly Stage[]): readonly Address[] {
+  return stages.flatMap((stage, index) =>
+    stage.fresh.filter((address) =>
+      stages.slice(0, index + 1).some((earlier) => idOf(earlier.from, address) !== undefined),
+    ),
   );
 }

@@ -3,9 +3,10 @@
 import { missingFrom } from '../model/change.js';
 import { compareVersions } from '../model/change/upgrade.js';
 import { type Address, describeEnsemble, type Ensemble, idOf } from '../model/ensemble.js';
-import { formatList, secondsWords } from '../model/wording.js';
+import { countWords, formatList, secondsWords } from '../model/wording.js';
 import type { Expected, ObserverChange, Stage } from './plan.js';
 import { type RestartWork, settingsOf, type UpgradeWork, workOf } from './work/stage-work.js';
+import { rebuiltHosts } from './stage-state.js';
 import { waitsForExhibitor } from './durations.js';
 import { recoverySourceWords } from './recovery/recovery-wording.js';
 
@@ -91,4 +92,31 @@ export function refusedNote(expected: Expected): string {
   return ifStartRefused !== undefined && waitsForExhibitor(expected)
     ? ` (${secondsWords(ifStartRefused.unavailableMs)} if Exhibitor refuses to start ZooKeeper at once)`
     : '';
+}
+
+/** `A and B wiped and rebuilt, 3 stages`. */
+export function alternativeWords(stages: readonly Stage[]): string {
+  const rebuilt = [...new Set(rebuiltHosts(stages))];
+  const stops = stages.filter((stage) => stage.fullStop).length;
+  const moved = stages.filter((stage) => !stage.fullStop).flatMap((stage) => stage.renumbered);
+  const ids =
+    moved.length === 1
+      ? `a new id for ${formatList(moved)}`
+      : `new ids for ${formatList(moved)}, one after the other`;
+  return [
+    ...(rebuilt.length === 0 ? [] : [`${formatList(rebuilt)} wiped and rebuilt`]),
+    ...(moved.length === 0 ? [] : [ids]),
+    ...(stops === 0 ? [] : [stops === 1 ? 'all servers stop once' : `all servers stop ${stops} times`]),
+    countWords(stages.length, 'stage'),
+  ].join(', ');
+}
+
+/** `A and B wiped and rebuilt, 3 stages, about 3 s without writes`. */
+export function alternativeSummary(stages: readonly Stage[], expected: Expected): string {
+  const { unavailableMs, withoutMesosLeaderMs: mesosMs } = expected;
+  return [
+    alternativeWords(stages),
+    `about ${secondsWords(unavailableMs)} without writes${refusedNote(expected)}`,
+    ...(mesosMs === undefined ? [] : [`about ${secondsWords(mesosMs)} without a leading Mesos master`]),
+  ].join(', ');
 }

@@ -10,8 +10,9 @@ import type { ServiceStatus } from '../engine/contract/service-status.js';
 import type { Platform } from '../engine/contract/platform.js';
 import type { RunTasks } from '../engine/contract/task.js';
 import type { RunSettings } from '../engine/contract/settings.js';
-import type { Plan } from '../planner/plan.js';
+import type { Plan, Shortcut } from '../planner/plan.js';
 import type { StageFindings } from '../planner/request.js';
+import type { Checklist } from './checklist.js';
 import type { Transport } from '../remote/transport.js';
 import type { ServerPlace } from './cluster-identity.js';
 import type { NotifySettings } from './cluster-keys.js';
@@ -42,8 +43,13 @@ export interface LiveCluster {
   readonly zookeeperVersion: string;
   /** The hosts that the file names; `others`: whether a plan can name more. */
   readonly hosts: { readonly listed: readonly Address[]; readonly others: 'allowed' | 'unknown' };
-  /** What the steps of a plan mean for the other services; null where there are none. */
-  readonly stageFindings: StageFindings | null;
+  /** What the steps of a plan mean for the dependent service, and the shortcuts that this cluster allows. Null: it has none. */
+  readonly dependent: {
+    readonly stageFindings: StageFindings;
+    readonly shortcuts: readonly Shortcut[];
+  } | null;
+  /** A plan as instructions for a person; null: the platform has none. */
+  readonly checklist: ((plan: Plan) => Checklist) | null;
   /**
    * The same cluster, able to reach these hosts. A plan can name a new member that the cluster file does not
    * list. The platform then reads from that host what differs there, such as the paths of its files.

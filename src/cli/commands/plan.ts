@@ -1,4 +1,4 @@
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { addressesIn } from '../../model/ensemble.js';
 import { plan as planChange } from '../../operations/plan.js';
 import { exitStatus } from '../exit-status.js';
@@ -13,7 +13,7 @@ import { detailsOption, EnvironmentCommand } from '../options/environment-comman
 import { clusterOption, inputOf } from '../options/file-options.js';
 import { soakOption } from '../options/run-options.js';
 import { commandAfterPlan } from '../plan/next-command.js';
-import { printPlan } from '../plan/print-plan.js';
+import { printChecklist, printPlan } from '../plan/print-plan.js';
 import { terminalOperator, unlessFailed } from '../terminal/terminal-operator.js';
 import type { Program } from '../terminal/terminal.js';
 
@@ -21,6 +21,7 @@ interface PlanCommandOptions extends ChangeOptions {
   readonly cluster?: string;
   readonly configuration?: string;
   readonly soak?: string;
+  readonly byHand?: 'open' | 'enterprise';
 }
 
 /** `succession plan`: the steps of a change. */
@@ -30,6 +31,11 @@ export function planCommand(program: Program): Command {
     .addOption(clusterOption())
     .option('--configuration <file>', 'genconf/config.yaml; names the members, or is compared with them')
     .addOption(soakOption())
+    .addOption(
+      new Option('--by-hand [variant]', 'DC/OS: print a checklist with each command and its check')
+        .choices(['enterprise', 'open'])
+        .preset('enterprise'),
+    )
     .addOption(detailsOption())
     .common(
       '--cluster',
@@ -59,6 +65,11 @@ export function planCommand(program: Program): Command {
       'succession plan --platform zookeeper --ensemble 1:zk1,2:zk2,3:zk3 --add zk4 --add zk5',
     )
     .example(
+      'Write the commands for a DC/OS cluster that no tool may log in to',
+      'succession plan --by-hand --dcos 1.9.10 --current 10.0.0.1,10.0.0.2,10.0.0.3 --leader 10.0.0.2 \\',
+      '  --replace 10.0.0.3=10.0.0.4',
+    )
+    .example(
       'Find addresses in a subnet that keep the id order',
       'succession plan --current 10.0.0.1,10.0.0.2,10.0.0.3 --replace 10.0.0.3=10.0.0.15 \\',
       '  --candidate 10.0.1.0/24',
@@ -79,16 +90,18 @@ export function planCommand(program: Program): Command {
         current,
         ensemble,
         soak: options.soak,
+        byHand: options.byHand,
       };
       const outcome = await planChange(request, terminalOperator(context));
       const assumption = assumedPlatformLines(options);
       if (outcome.kind === 'failed' && outcome.problem.kind === 'invalid-change') context.warn(...assumption);
-      const { kind, plan, ...about } = unlessFailed(context, outcome);
+      const { kind, plan, checklist, ...about } = unlessFailed(context, outcome);
       // As text, the line is part of the result: it must stay above the advice in a saved plan too.
       for (const line of assumption)
         if (context.output === 'text') context.terminal.out(`${line}\n`);
         else if (kind === 'unreachable') context.warn(line);
         else context.say(line);
+      if (checklist !== undefined) return printChecklist(context, plan, checklist, about);
       const hasCluster = plan.cluster !== null;
       // The next command has no `--configuration`.
       if (!hasCluster && !listsMembers)

@@ -37,6 +37,7 @@ export interface ChangeOptions {
   readonly allowRebuild?: true | undefined;
   readonly allowRenumber?: true | undefined;
   readonly allowOutage?: true | undefined;
+  readonly shortcuts: boolean;
   readonly reconfig?: true | undefined;
   readonly faults: number;
 }
@@ -126,6 +127,7 @@ export function withEditOptions<C extends Command>(command: C): C {
     .option('--allow-rebuild', 'allow hosts that stay to be wiped and rebuilt')
     .option('--allow-renumber', 'allow hosts that stay to change their server id')
     .option('--allow-outage', 'allow all servers to stop at once for some seconds')
+    .option('--no-shortcuts', 'on DC/OS: wait for Mesos as DC/OS does, and touch none of its files or znodes')
     .option('--reconfig', 'assume reconfigEnabled=true; the ensemble changes its server list itself')
     .option('--faults <n>', 'faults that each stage must tolerate', integer(0, 7), 1);
 }
@@ -154,7 +156,7 @@ export function changeFieldsOf(options: Omit<ChangeOptions, 'platform'>): {
   };
   const edits = { target, replace, add, remove, rebuild, addObserver, promote, demote };
   const assumptions = { down, gone, leader, spare, candidate, zookeeper, dcos, reconfig };
-  const limits = { allowRebuild, allowRenumber, allowOutage, faults };
+  const limits = { allowRebuild, allowRenumber, allowOutage, shortcuts: options.shortcuts, faults };
   return { ...edits, ...restarts, upgradeTo, whileStopped, set, ...assumptions, ...limits };
 }
 

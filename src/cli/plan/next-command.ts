@@ -100,7 +100,8 @@ function commandLine(name: string, command: Command, more: readonly string[] = [
 }
 
 function wordsOf(flag: string, value: unknown): readonly string[] {
-  if (value === true) return [flag];
+  // False is the value of an option such as `--no-shortcuts`.
+  if (typeof value === 'boolean') return [flag];
   // Only a value of `--set` can contain a comma.
   const values: readonly unknown[] = !Array.isArray(value)
     ? [value]

@@ -2,13 +2,15 @@
 
 import { joinLines } from '../../model/visible.js';
 import { measuredTimes } from '../../operations/history/measured-times.js';
-import { planHtml } from '../../output/html/plan-page.js';
+import { checklistHtml, planHtml } from '../../output/html/plan-page.js';
 import { planMarkdown } from '../../output/plan/change-request.js';
+import { checklistDocument } from '../../output/plan/checklist-document.js';
 import { planText } from '../../output/plan/plan-document.js';
 import { type SummaryContext, summaryLines } from '../../output/plan/summary.js';
 import type { Palette } from '../../output/text/palette.js';
 import type { Plan } from '../../planner/plan.js';
-import { printResult } from '../terminal/print-result.js';
+import type { Checklist } from '../../platforms/checklist.js';
+import { printResult, viewsOf } from '../terminal/print-result.js';
 import type { CommandContext } from '../terminal/terminal.js';
 
 /** Prints a plan, with durations of earlier runs. As text it fits a screen, unless `--details` is given. */
@@ -25,6 +27,18 @@ export async function printPlan(
     markdown: (value) => planMarkdown(value, measured),
     html: (value) => planHtml(value, measured),
   });
+}
+
+/** Prints a plan as a checklist. As JSON, it prints the plan that the checklist follows. */
+export function printChecklist(
+  context: CommandContext,
+  plan: Plan,
+  checklist: Checklist,
+  { notes = [], notReady = [] }: Pick<SummaryContext, 'notes' | 'notReady'>,
+): void {
+  context.warn(...notReady.map((obstacle) => `Not ready: ${obstacle}`), ...notes);
+  const document = checklistDocument(plan, checklist);
+  printResult(context, plan, { ...viewsOf(document), html: () => checklistHtml(plan, document) });
 }
 
 /** Shows on standard error what a run will do, before it starts. */

@@ -1,5 +1,6 @@
 // The progress of a run: a repainted frame on a terminal, otherwise lines.
 
+import type { DependentReading } from '../../engine/contract/dependent.js';
 import type { TaskProgress } from '../../engine/contract/task-data.js';
 import { taskProgressText } from '../../output/live/task-progress-text.js';
 import type { WriteProbe } from '../../engine/contract/write-probe.js';
@@ -11,7 +12,7 @@ import type { GateProgress } from '../../engine/gate/wait-for-gate.js';
 import { pendingSoak } from '../../engine/journal/soak-state.js';
 import { allConditionsHold, gateLine } from '../../output/live/gate-wording.js';
 import { liveFrame } from '../../output/live/terminal-display.js';
-import { writesWords } from '../../output/status/health-wording.js';
+import { mesosNowWords, writesWords } from '../../output/status/health-wording.js';
 import { joinLines, oneLine } from '../../model/visible.js';
 import { clockTime, clock } from '../../model/wording.js';
 import { wrapped } from '../../output/text/wrapped.js';
@@ -22,7 +23,7 @@ import { eventMessage, eventRegistry } from '../../engine/journal/event-registry
 
 /** Shows what the engine reports. */
 export interface RunDisplay extends Required<
-  Pick<RunPorts, 'onRecord' | 'onProgress' | 'onServices' | 'onTaskProgress' | 'note'>
+  Pick<RunPorts, 'onRecord' | 'onProgress' | 'onServices' | 'onDependent' | 'onTaskProgress' | 'note'>
 > {
   /** Prints a problem that does not affect the run. */
   readonly warn: (text: string) => void;
@@ -48,6 +49,7 @@ const silent = {
   onRecord: nothing,
   onProgress: nothing,
   onServices: nothing,
+  onDependent: nothing,
   onTaskProgress: nothing,
   end: nothing,
 };
@@ -75,6 +77,7 @@ function frames(
   let gate: GateProgress | null = null;
   let services: Services | null = null;
   let task: TaskProgress | null = null;
+  let mesos: DependentReading | undefined;
   const frame = (size: WindowSize): readonly string[] => {
     if (state === null) return [];
     const view = {
@@ -85,6 +88,7 @@ function frames(
       now: terminal.now(),
       pausing: pausing(),
       task,
+      mesos,
     };
     return liveFrame(view, size, palette);
   };
@@ -113,6 +117,9 @@ function frames(
     onServices: (observed) => {
       services = observed;
     },
+    onDependent: (reading) => {
+      mesos = reading;
+    },
     onTaskProgress: (progress) => {
       task = progress;
     },
@@ -133,6 +140,7 @@ function lines(context: CommandContext, writeProbe: Pick<WriteProbe, 'read'>): R
   let isFirst = true;
   /** The name of the run, while it soaks. */
   let soaking: string | null = null;
+  let mesosState: DependentReading['state'] = 'led';
   const beat = (text: (now: number) => string): void => {
     const now = context.terminal.now();
     if (!context.verbose && Math.abs(now - lastAt) < HEARTBEAT_MS) return;
@@ -152,7 +160,15 @@ function lines(context: CommandContext, writeProbe: Pick<WriteProbe, 'read'>): R
     },
     onProgress: (progress) => {
       if (soaking !== null && !context.verbose && allConditionsHold(progress)) return;
-      beat(() => `${gateLine(progress)}; ${writesWords(writeProbe.read())}`);
+      beat(() => {
+        const writes = writeProbe.read();
+        return `${gateLine(progress)}; ${writes.held ?? writesWords(writes)}`;
+      });
+    },
+    onDependent: (reading) => {
+      if (reading.state !== mesosState)
+        context.say(`${clockTime(context.terminal.now())}     ${mesosNowWords(reading)}`);
+      mesosState = reading.state;
     },
     onTaskProgress: (progress) => {
       if (soaking === null) return beat((now) => taskProgressText(progress, now));

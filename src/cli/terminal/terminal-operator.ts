@@ -44,6 +44,7 @@ export function terminalOperator(context: CommandContext): Required<Pick<Operato
         case 'record':
         case 'gate':
         case 'servers':
+        case 'mesos':
         case 'task':
         case 'waiting':
         case 'notification-failed':

@@ -71,9 +71,6 @@ function listOf(
   return idOf(state.configuration, address) === undefined ? [] : [[address, state.configuration]];
 }
 
-/** `unknown`: no master says that it leads, but one that runs has not answered. */
-export type MesosLeadership = 'elected' | 'none' | 'unknown';
-
 /** The result of one check of a gate, for one sample. */
 export interface Condition {
   /** A stable name such as `one-leader`, unique within a gate. A platform can add its own conditions. */
@@ -89,6 +86,6 @@ export interface Condition {
   readonly failureCode: FailureCode | null;
   /** The servers that keep the condition from passing. */
   readonly about: readonly Address[];
-  /** Whether a Mesos master led in this sample. At most one condition of a sample says that, and only on DC/OS. */
-  readonly mesosLeader?: MesosLeadership;
+  /** For programs that follow a run on DC/OS: whether a Mesos master led in this sample. At most one condition says that. */
+  readonly mesosLeader?: 'elected' | 'none' | 'unknown';
 }

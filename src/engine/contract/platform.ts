@@ -4,6 +4,7 @@ import type { Address, Ensemble } from '../../model/ensemble.js';
 import type { RoundTrip, ServiceObservation } from '../../model/server-report.js';
 import type { Plan } from '../../planner/plan.js';
 import type { Action } from './action.js';
+import type { DependentState, StepShortcuts } from './dependent.js';
 import type { Condition, Expectation } from './expectation.js';
 import type { HostProblem } from './host-problem.js';
 import type { CheckRequest, MemberChecks } from './member-checks.js';
@@ -33,6 +34,8 @@ export interface ActionContext {
   readonly outputs: TaskOutputs;
   /** The checks that the operator ignores with `--ignore`. */
   readonly ignored?: readonly TaskKind[] | undefined;
+  /** Absent: the action is no step, or the step has no shortcuts. */
+  readonly shortcuts?: StepShortcuts | undefined;
   readonly signal: AbortSignal;
   /** Shows how far the action is, as one line. */
   readonly say?: (text: string) => void;
@@ -87,6 +90,12 @@ export interface Platform {
    * most 30 s.
    */
   furtherConditions?(moment: GateMoment, signal: AbortSignal): Promise<readonly Condition[]>;
+  /** Asks the dependent service on `address`, if need be through one of `members`. Read-only, and takes at most 3 s. */
+  observeDependent?(
+    address: Address,
+    members: readonly Address[],
+    signal: AbortSignal,
+  ): Promise<DependentState>;
   /** How much the seed on `address` has copied from the member `source`, if that is known. Read-only, at most 10 s. */
   observeSeed?(address: Address, source: Address, signal: AbortSignal): Promise<SeedObservation | null>;
   /** Ends the seed beside the member on `address` and deletes its files, if there is one. The member stays as it is. */

@@ -4,6 +4,7 @@ import { countWords, clockTime, formatList } from '../../model/wording.js';
 import { duration } from '../../model/duration.js';
 import { type Address, describeEnsemble } from '../../model/ensemble.js';
 import type { Plan, Stage } from '../../planner/plan.js';
+import { traitsOf } from '../../planner/platform-traits.js';
 import { stepVerb } from '../../planner/reboots.js';
 import { stageChange } from '../../planner/wording.js';
 import { givenWords, programWords, stepWords } from './event-wording.js';
@@ -63,7 +64,12 @@ export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
   'step-acted': { level: 'warning', message: actedMessage },
   'step-done': {
     level: 'detail',
-    message: ({ id, tookMs, gate }) => `${id} done in ${duration(tookMs)}, ${leadsWords(gate.leader)}`,
+    message: ({ id, tookMs, gate, mesos }, { plan }) => {
+      const { leaderlessMs = 0 } = mesos ?? {};
+      const title = traitsOf(plan.platform).supervised?.dependent.title;
+      const gap = leaderlessMs === 0 ? '' : `; ${duration(leaderlessMs)} without a leader of ${title}`;
+      return `${id} done in ${duration(tookMs)}, ${leadsWords(gate.leader)}${gap}`;
+    },
   },
   'approval-requested': {
     level: 'detail',
@@ -108,10 +114,12 @@ export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
   },
   'steps-reordered': {
     level: 'warning',
-    message: ({ leader, planned, remaining }) => {
+    message: ({ leader, postponed, planned, remaining }, { plan }) => {
       const unneeded = unneededSteps({ planned, remaining });
       if (unneeded !== null) return unneededWords(unneeded);
-      return `new order of steps (${leadsWords(leader)}): ${stepList(remaining)} instead of ${stepList(planned)}`;
+      const title = traitsOf(plan.platform).supervised?.dependent.title;
+      const why = postponed === undefined ? '' : `; ${postponed} leads ${title}, so it restarts later`;
+      return `new order of steps (${leadsWords(leader)}${why}): ${stepList(remaining)} instead of ${stepList(planned)}`;
     },
   },
   'fewer-faults-tolerated': {
@@ -176,5 +184,5 @@ function stepList(steps: readonly StepAction[]): string {
 }
 
 function actedMessage({ id, result, evidence }: EventOf<'step-acted' | 'task-acted'>): string | null {
-  return result === 'done' ? null : `${id} ${result}: ${evidence.join('; ')}`;
+  return result === 'done' ? null : [`${id} ${result}`, evidence.join('; ')].filter(Boolean).join(': ');
 }

@@ -6,6 +6,7 @@
 
 import * as z from 'zod';
 import { lostWritesSchema } from '../../model/write-probe.js';
+import { dependentTimesSchema } from '../contract/dependent.js';
 import { failureSchema } from '../contract/failure.js';
 import { lostMemberSchema } from '../contract/lost-member-schemas.js';
 import { knownObserverSchema } from '../contract/observer.js';
@@ -16,7 +17,7 @@ import { agentEndedSchema, agentsListedSchema, agentsProgressSchema } from '../c
 import { taskKinds } from '../contract/task-kinds.js';
 import { runSettingsSchema } from '../contract/settings.js';
 import { stepKinds } from '../../model/stage.js';
-import { planSchema, stageSchema } from '../../planner/plan.js';
+import { planSchema, shortcutsSchema, stageSchema } from '../../planner/plan.js';
 
 const address = z.string().min(1);
 const addresses = z.array(address).readonly();
@@ -133,12 +134,8 @@ export const gateEvidenceSchema = z.object({
 });
 export type GateEvidence = Readonly<z.infer<typeof gateEvidenceSchema>>;
 
-/**
- * What the gates have observed of Mesos: the time in which no master led, and the time in which the run does not
- * know whether one did. In the remaining time, a master led.
- */
-export const mesosTimesSchema = z.object({ leaderlessMs: ms, unknownMs: ms });
-export type MesosTimes = Readonly<z.infer<typeof mesosTimesSchema>>;
+/** The dependent service since the last record with this field. Omitted if the platform has none. */
+const mesos = dependentTimesSchema.optional();
 
 /** The operator's decision to go on without members, which `resume` and `rollback` take with `--down` and `--gone`. */
 const givenUpSchema = z.object({
@@ -193,7 +190,13 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
   }),
   event('run-resumed', { by: z.string(), version: z.string(), ...processFields }),
   event('stage-started', { stage, ...gateEvidenceSchema.shape, loaded }),
-  event('step-intent', { step: takenStepSchema, proof: stepProofSchema.optional(), loaded }),
+  event('step-intent', {
+    step: takenStepSchema,
+    proof: stepProofSchema.optional(),
+    /** The shortcuts that the platform may take beside this step. The evidence of `step-acted` says what it has done. */
+    shortcuts: shortcutsSchema.optional(),
+    loaded,
+  }),
   event('step-acted', { id: z.string(), result, evidence: strings }),
   event('step-done', {
     id: z.string(),
@@ -202,8 +205,7 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
     /** For how long all conditions of that gate had been met when it passed. */
     heldMs: ms,
     gate: gateEvidenceSchema,
-    /** Since the end of the step before, or the start of the stage. Omitted if no gate has asked Mesos. */
-    mesos: mesosTimesSchema.optional(),
+    mesos,
     loaded,
   }),
   event('approval-requested', approvalRequestSchema.shape),
@@ -231,11 +233,18 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
     agents: agentsProgressSchema.optional(),
     /** The operator who ignored the failure of this task with `--ignore`, or null if the task succeeded. */
     ignoredBy: z.string().nullable(),
+    mesos,
   }),
   /** The data of the server on `host` differ from the leader's, so it will start again from an empty disk. */
   event('reseed', { stage, host: address, evidence: z.string() }),
   /** The remaining steps of a stage are not the `planned` ones: another member leads, or see `unneededSteps`. */
-  event('steps-reordered', { leader: address.nullable(), planned: stepActions, remaining: stepActions }),
+  event('steps-reordered', {
+    leader: address.nullable(),
+    /** The leader of the dependent service, if its step now comes later. */
+    postponed: address.optional(),
+    planned: stepActions,
+    remaining: stepActions,
+  }),
   /** Something has failed, so the remaining steps are proved for fewer further faults than before. */
   event('fewer-faults-tolerated', { before: count, after: count, remaining: stepActions }),
   event('stage-done', { stage, ensemble, epoch: z.int().nullable() }),
@@ -256,17 +265,18 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
     ...processFields,
   }),
   /** `seen`: the errors of hosts or connections behind the reason. */
-  event('run-paused', { reason: z.string(), seen: strings.optional() }),
+  event('run-paused', { reason: z.string(), seen: strings.optional(), mesos }),
   event('run-stopped', {
     failure: failureSchema,
     /** What the servers reported at the stop. Omitted if `failure` has that, or if they were not asked. */
     servers: z.array(serverReportSchema).readonly().optional(),
+    mesos,
   }),
   event('writes-verified', {
     acknowledged: count,
     members: z.array(lostWritesSchema).readonly(),
   }),
-  event('run-finished', {}),
+  event('run-finished', { mesos }),
   event('run-abandoned', { by: z.string(), reason: z.string() }),
 ]);
 

@@ -2,6 +2,7 @@
 // The run never reads it, and works without it. All points in time are in ms since 1970.
 
 import * as z from 'zod';
+import { dependentReadingSchema } from '../contract/dependent.js';
 import { failureCodes } from '../contract/failure.js';
 import { writeProbeReadingSchema } from '../../model/write-probe.js';
 import { serverReportSchema } from '../../model/server-report.js';
@@ -52,6 +53,8 @@ export const liveReadingSchema = z.object({
   /** When `services` were observed, or null before the first observation. */
   servicesAt: ms.nullable(),
   writeProbe: writeProbeReadingSchema,
+  /** Absent: the platform has no dependent service, or it has not been observed yet. */
+  mesos: dependentReadingSchema.optional(),
   /** The progress of the task that runs, or null between tasks. */
   task: taskProgressSchema.nullable(),
   /** Whether the operator requested a pause. */

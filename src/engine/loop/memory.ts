@@ -4,7 +4,6 @@
 // longer at its first gate, and compares the remaining steps with the plan instead of with the previous round.
 
 import type { StepAction } from '../journal/events.js';
-import { emptyTally, type MesosTally } from './mesos-tally.js';
 
 export interface Memory {
   /** The steps that should come next. If the proof finds another order, the run journals that. */
@@ -20,8 +19,6 @@ export interface Memory {
   stepBegunMs: number | null;
   /** How many further faults the last proof tolerated. */
   provedFaults: number | null;
-  /** What the gates have observed of Mesos, and the journal does not have yet. */
-  mesos: MesosTally;
 }
 
 export function emptyMemory(): Memory {
@@ -31,6 +28,5 @@ export function emptyMemory(): Memory {
     owedEpoch: null,
     stepBegunMs: null,
     provedFaults: null,
-    mesos: emptyTally,
   };
 }

@@ -161,7 +161,7 @@ async function proveAfterGate(
   reading: KnownState,
   gate: PassedGate,
 ): Promise<Round> {
-  const stageState = observedState(reading.stageState, gate);
+  const stageState = await withDependentLeader(run, observedState(reading.stageState, gate));
   const rest = await prove(run, stage, stageState);
   if (rest.kind === 'none') return { kind: 'no-schedule', stageState: reading.stageState };
   if (rest.kind === 'refuted') return { kind: 'unsafe', failure: rest.failure };
@@ -183,8 +183,16 @@ async function proveAfterGate(
       steps: rest.steps,
       faults: rest.faults,
       leader: gate.evidence.leader,
+      dependentLeader: stageState.dependentLeader,
     });
   return round;
+}
+
+/** The order spares the leader of the dependent service only if the plan has said so. */
+async function withDependentLeader(run: Run, stageState: StageState): Promise<StageState> {
+  const dependentLeader =
+    stageState.serviceGate === undefined ? null : ((await run.dependentLeader?.()) ?? null);
+  return dependentLeader === null ? stageState : { ...stageState, dependentLeader };
 }
 
 /** Proves the rest of the stage for the faults and stores that the plan was proved for. */

@@ -11,7 +11,6 @@ import { isSameStep } from '../journal/unneeded-steps.js';
 import type { StateReading } from '../observe/stage-reading.js';
 import type { Run } from '../run/run.js';
 import type { Memory } from './memory.js';
-import { mesosTimesOf, restartTally } from './mesos-tally.js';
 
 /**
  * The first gate that passes begins the stage. A later one ends the step before it, if the host shows that step's result.
@@ -28,7 +27,6 @@ export async function recordProgress(
   const state = run.log.state();
   if (!hasBegun(state, stage)) {
     await run.log.append({ kind: 'stage-started', stage: stage.number, ...gate.evidence, loaded });
-    memory.mesos = restartTally(memory.mesos);
     return;
   }
   const inFlight = stepInFlight(state);
@@ -36,15 +34,12 @@ export async function recordProgress(
   // Only the wall clock can measure a step that an earlier process began.
   const tookMs =
     stepBegunMs === null ? Math.max(0, run.now() - inFlight.startedAt) : run.elapsedMs() - stepBegunMs;
-  const mesos = mesosTimesOf(memory.mesos, tookMs);
-  memory.mesos = restartTally(memory.mesos);
   await run.log.append({
     kind: 'step-done',
     id: inFlight.step.id,
     tookMs,
     heldMs: gate.heldMs,
     gate: gate.evidence,
-    ...(mesos === null ? {} : { mesos }),
     loaded,
   });
 }
@@ -82,11 +77,12 @@ function showsResult(
   }
 }
 
-/** The result of a proof, and the leader that it started from. */
+/** The result of a proof, and the leaders that it started from. */
 interface ProvedOrder {
   readonly steps: readonly StepAction[];
   readonly faults: number;
   readonly leader: Address | null;
+  readonly dependentLeader: Address | undefined;
 }
 
 /**
@@ -97,7 +93,7 @@ export async function recordDeviations(
   run: Run,
   stage: Stage,
   memory: Memory,
-  { steps, faults, leader }: ProvedOrder,
+  { steps, faults, leader, dependentLeader }: ProvedOrder,
 ): Promise<void> {
   const { expectedSteps } = memory;
   const remaining = withoutDetails(steps);
@@ -105,8 +101,12 @@ export async function recordDeviations(
     const planned = withoutDetails(
       expectedSteps === 'as planned' ? stepsLeft(run.log.state(), stage) : expectedSteps,
     );
+    const stepsAfter = (order: readonly StepAction[]): number =>
+      order.toReversed().findIndex(({ host }) => host === dependentLeader);
+    const postponed = stepsAfter(remaining) >= 0 &&
+      stepsAfter(remaining) < stepsAfter(planned) && { postponed: dependentLeader };
     if (!isSameOrder(planned, remaining))
-      await run.log.append({ kind: 'steps-reordered', leader, planned, remaining });
+      await run.log.append({ kind: 'steps-reordered', leader, ...postponed, planned, remaining });
   }
   const before = memory.provedFaults ?? run.log.state().plan.proof.faults;
   if (faults < before)

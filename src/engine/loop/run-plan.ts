@@ -19,6 +19,7 @@ import { verifyWrites } from '../tasks/verify-writes.js';
 import { emptyMemory, type Memory } from './memory.js';
 import { beginsWithCopy, checkDuringLastGate, prepareDuringFirstGate } from './overlap.js';
 import { runStage } from './run-stage.js';
+import { watchingDependent } from './watch-dependent.js';
 import { withWaysOn } from './ways-on.js';
 
 const finished: RunEnd = { kind: 'finished' };
@@ -28,7 +29,7 @@ const finished: RunEnd = { kind: 'finished' };
  * record can't be written, and then changes nothing more.
  */
 export function execute(run: Run): Promise<RunEnd> {
-  return runToEnd(run).catch((error: unknown) => endOfTakeover(run, error));
+  return watchingDependent(run, runToEnd).catch((error: unknown) => endOfTakeover(run, error));
 }
 
 async function runToEnd(run: Run): Promise<RunEnd> {

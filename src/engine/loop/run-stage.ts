@@ -9,8 +9,6 @@ import { type Run, interruptionOf, type RunEnd } from '../run/run.js';
 import { awaitStepApproval, type WaitEnd } from '../tasks/wait-for-approval.js';
 import { waitQuietTime } from '../tasks/quiet-time.js';
 import { decide, type Decision } from './decide.js';
-import type { Memory } from './memory.js';
-import { withSample } from './mesos-tally.js';
 import { observeAndProve, type ProvedRound, type StageLoop } from './observe-and-prove.js';
 import { takeStep } from './take-step.js';
 
@@ -27,10 +25,8 @@ const goOn: WaitEnd = { kind: 'continue' };
  * The next step never comes from the plan's list or from the previous round. So a start, a resume after `kill -9` and a
  * rollback are the same path. After every wait a new round begins, because the cluster can have changed meanwhile.
  */
-export async function runStage(given: Run, givenLoop: StageLoop): Promise<RunEnd> {
-  const { stage, memory, lastGateRun } = givenLoop;
-  const run = tallyingMesos(given, memory);
-  const loop = { ...givenLoop, lastGateRun: tallyingMesos(lastGateRun, memory) };
+export async function runStage(run: Run, loop: StageLoop): Promise<RunEnd> {
+  const { stage, memory } = loop;
   run.writeProbe.moveTo(addressesIn(stage.from, stage.ensemble));
   // The stage of a rollback has no planned steps.
   memory.expectedSteps = stage.steps.length > 0 ? 'as planned' : 'anything';
@@ -47,17 +43,6 @@ export async function runStage(given: Run, givenLoop: StageLoop): Promise<RunEnd
     const result = await act(run, loop, decision);
     if (result.kind === 'ended') return result.end;
   }
-}
-
-/** The same run, whose gates add what they observe of Mesos to `memory`. */
-function tallyingMesos(run: Run, memory: Memory): Run {
-  return {
-    ...run,
-    onProgress: (progress) => {
-      memory.mesos = withSample(memory.mesos, progress.conditions, run.elapsedMs());
-      run.onProgress(progress);
-    },
-  };
 }
 
 async function act(run: Run, loop: StageLoop, decision: Decision): Promise<WaitEnd> {

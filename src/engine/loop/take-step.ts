@@ -14,6 +14,7 @@ import type { Run } from '../run/run.js';
 import { evidenceOf } from '../tasks/run-tasks.js';
 import { actionFor } from './action-for.js';
 import type { PassedGate, ProvedRound } from './observe-and-prove.js';
+import { stepShortcuts } from './step-shortcuts.js';
 
 /** Each result is named by what the loop must do about it. */
 export type StepResult =
@@ -61,12 +62,17 @@ async function performStep(
 ): Promise<StepResult> {
   const state = run.log.state();
   const id = nextStepId(state, stage);
-  await run.log.append(intentOf(state, id, step, round));
+  const shortcuts = stepShortcuts(state.plan, stage, round.stageState, step);
+  await run.log.append({
+    ...intentOf(state, id, step, round),
+    ...(shortcuts && { shortcuts: shortcuts.kinds }),
+  });
   check();
   const outcome = await run.platform.perform(actionFor(step, stage, state, round.stageState), {
     id: `${state.run}-${id}`,
     outputs: outputsOf(state),
     ignored: run.ignored,
+    shortcuts,
     signal,
     say: (text) => run.onTaskProgress?.({ kind: 'note', text }),
   });
@@ -97,7 +103,7 @@ function intentOf(
   id: string,
   { kind, host, reason, failureTolerance, serving }: PlannedStep,
   { proof, loaded }: ProvedRound,
-): RunEvent {
+): Extract<RunEvent, { readonly kind: 'step-intent' }> {
   const unrecorded = loaded.filter(
     ({ address, process }) =>
       address === host &&

@@ -7,6 +7,7 @@ import { invariant } from '../../model/invariant.js';
 import type { Stage } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { schedule } from '../../planner/schedule/schedule.js';
+import { gateOfOrder } from '../../planner/shortcuts.js';
 import { goneIn, rulesOf, startedBy } from '../../planner/stage-state.js';
 import { isByReconfiguration, observerChangeOf, rebootWorkOf } from '../../planner/work/stage-work.js';
 import { stampOf } from '../contract/action.js';
@@ -109,6 +110,7 @@ function stageContext(state: RunState, stage: Stage): StageContext {
     down: startedBy(plan).filter((address) => !doneSteps.some(({ step }) => step.host === address)),
     rules: {
       ...rulesOf(plan, stage),
+      ...gateOfOrder(plan, stage.from, stage.ensemble),
       ...(isNewListFinal(state, stage) ? ({ isNewListFinal: true } as const) : {}),
     },
     // The run starts a failed outgoing member only to avoid an outage. Where the operator has accepted one,

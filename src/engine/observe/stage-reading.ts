@@ -29,7 +29,7 @@ export interface StageContext {
   /** Members whose machines the operator has declared gone. The run does not log in to them. */
   readonly gone?: readonly Address[];
   /** Rules of the plan and of the platform. They become a part of the state. */
-  readonly rules?: StageRules & Pick<StageState, 'isNewListFinal'>;
+  readonly rules?: StageRules & Pick<StageState, 'isNewListFinal' | 'serviceGate'>;
   /** For each process that the run has observed before, the server list that it started with. */
   readonly loaded: readonly LoadedList[];
   readonly seeds?: SeedContext;

@@ -1,8 +1,9 @@
 // A run as the engine sees it: the ports that its caller provides, its journal and its lock. Also the ways in which it ends.
 
-import { addressesIn } from '../../model/ensemble.js';
+import { type Address, addressesIn } from '../../model/ensemble.js';
 import { type ServerReport, serverReports } from '../../model/server-report.js';
 import type { ApprovalChannel } from '../contract/approvals.js';
+import type { DependentReading } from '../contract/dependent.js';
 import type { Failure } from '../contract/failure.js';
 import type { RunTasks } from '../contract/task.js';
 import type { TaskProgress } from '../contract/task-data.js';
@@ -43,6 +44,10 @@ export interface Run extends GatePorts {
   readonly onTaskProgress?: (progress: TaskProgress) => void;
   /** Receives the state of the servers during tasks and approvals. At other times the gates report it. */
   readonly onServices?: (services: Services) => void;
+  /** Receives the state of the dependent service, about once a second for each member. */
+  readonly onDependent?: (reading: DependentReading) => void;
+  /** Asks who leads the dependent service now. Null: nobody, or that is not known. Absent: the platform has none. */
+  readonly dependentLeader?: () => Promise<Address | null>;
   /** Whether the operator has asked for a pause after the present action, as with the first Ctrl-C. */
   readonly pauseRequested: () => boolean;
   /** Aborted if the operator stops the run at once, as with the second Ctrl-C. */

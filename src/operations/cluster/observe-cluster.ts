@@ -32,6 +32,7 @@ import { closedPort, type Silence, unmonitoredWords } from '../../output/status/
 import { halfGrownLines } from '../../output/status/standalone-wording.js';
 import { plainPalette } from '../../output/text/palette.js';
 import { traitsOf } from '../../planner/platform-traits.js';
+import type { Shortcut } from '../../planner/plan.js';
 import type { StageFindings } from '../../planner/request.js';
 import { pause } from '../../remote/pause.js';
 import { notAsExpected } from '../problem.js';
@@ -70,6 +71,7 @@ export interface PlanningFacts {
   readonly unchecked?: readonly string[];
   /** What the platform adds to the findings about the stages. */
   readonly stageFindings?: StageFindings;
+  readonly shortcuts?: readonly Shortcut[];
   readonly observers?: readonly KnownObserver[];
   /** Whether the servers run with `reconfigEnabled=true`. */
   readonly reconfigure?: boolean;
@@ -233,7 +235,7 @@ export function planningFacts(
     snapshot,
     platform: cluster.platform,
     cluster: cluster.name,
-    ...(cluster.stageFindings === null ? {} : { stageFindings: cluster.stageFindings }),
+    ...cluster.dependent,
     idPolicy: cluster.idPolicy,
     current: cluster.ensemble,
     leader: leaders.length === 1 ? (leaders[0] ?? null) : null,

@@ -72,6 +72,8 @@ export const changeFields = {
   allowRenumber: flag,
   /** All servers may stop at once for some seconds. */
   allowOutage: flag,
+  /** On DC/OS: whether the run takes the shortcuts that shorten the time without Mesos. Default: true. */
+  shortcuts: z.boolean().default(true),
   /** Assume `reconfigEnabled=true`. */
   reconfig: flag,
   /** The faults that each stage must tolerate, from 0 to 7. Default: 1. */

@@ -1,7 +1,8 @@
 // The DC/OS version that a request names.
 
-import type { StageFindings } from '../../planner/request.js';
+import type { PlanRequest } from '../../planner/request.js';
 import { serviceFindings } from '../../platforms/dcos/services/service-findings.js';
+import { shortcutsOfUnknownCluster } from '../../platforms/dcos/shortcuts/allowed.js';
 import { type DcosVersion, dcosVersion } from '../../platforms/dcos/versions.js';
 import { badInput } from '../problem.js';
 import type { ChangeRequest } from './change-request.js';
@@ -32,12 +33,11 @@ export function namedDcos({
   return known;
 }
 
-/** The findings about Mesos for the version in `--dcos`; undefined without the option. */
-export function namedStageFindings(
-  request: Pick<ChangeRequest, 'dcos' | 'platform'>,
-): StageFindings | undefined {
-  const version = namedDcos(request);
-  return version === undefined ? undefined : (stages) => serviceFindings(stages, version.bootstrapGate);
+/** What a plan without a cluster file assumes of the platform. */
+export function assumedDependent({
+  platform,
+}: Pick<ChangeRequest, 'platform'>): Pick<PlanRequest, 'stageFindings' | 'shortcuts'> {
+  return platform === 'dcos' ? { stageFindings: serviceFindings, shortcuts: shortcutsOfUnknownCluster } : {};
 }
 
 /**

@@ -40,7 +40,7 @@ import { version } from '../version.js';
 import { type ChangeRequest, currentEnsemble, requestedChange } from './change-request.js';
 import { type KnownNames, namesOf, shortNameNotes, unusedPartNotes, withFullNames } from './full-names.js';
 import { addresses, oneAddress } from './typed-hosts.js';
-import { checkAgrees, namedDcos, namedStageFindings } from './dcos-version.js';
+import { checkAgrees, namedDcos, assumedDependent } from './dcos-version.js';
 import type { Input } from './plan-file.js';
 import { observedSecurity } from './observed-security.js';
 import { withObservedSize } from './observed-size.js';
@@ -207,7 +207,7 @@ export function planRequested(
       '  Supported are 3.4.5 and later, such as 3.4.8 or 3.8.',
     );
   }
-  const stageFindings = live.stageFindings ?? namedStageFindings(request);
+  const { stageFindings, shortcuts } = { ...assumedDependent(request), ...live };
   const rebuilt = addresses(request.rebuild, kind, '--rebuild');
   // Where members never resolve a name again, an empty host can be a new machine that they would not find.
   const renewed = resolvesNamesAgain(zookeeper)
@@ -240,6 +240,7 @@ export function planRequested(
     ],
     gone,
     serviceGate: live.serviceGate ?? namedDcos(request)?.bootstrapGate,
+    shortcuts: request.shortcuts || shortcuts === undefined ? shortcuts : [],
     observers: (live.observers ?? []).map(({ id, address }) => ({ id, address })),
     ...(live.versions === undefined ? {} : { versions: live.versions }),
     ...(measured === undefined ? {} : { measured }),

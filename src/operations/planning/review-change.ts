@@ -65,6 +65,11 @@ export async function reviewChange(
   if (given === null && !namesChange(request)) throw noChangeError(request, remedy);
   if (given !== null && namesChange(request))
     throw badInput('The plan file has the change, but options name one too.', `  ${remedy}`);
+  if (!request.shortcuts && (given?.plan.shortcuts ?? []).length > 0)
+    throw badInput(
+      'The plan file has shortcuts, and its order and times depend on them.',
+      '  Make the plan again: succession plan --no-shortcuts …. Nothing was changed.',
+    );
   const file = clusterFile(context, request.cluster);
   const described = await readCluster(file, context.signal);
   const named = { file, cluster: request.backup ? described : withoutBackup(described) };

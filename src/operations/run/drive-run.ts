@@ -242,6 +242,7 @@ function operatorPorts(
     onRecord: (record, state) => report({ kind: 'record', record, state }),
     onProgress: (progress) => report({ kind: 'gate', progress }),
     onServices: (services) => report({ kind: 'servers', services }),
+    onDependent: (reading) => report({ kind: 'mesos', reading }),
     onTaskProgress: (progress) => report({ kind: 'task', progress }),
     note: (text) => report({ kind: 'waiting', text }),
   } satisfies Partial<RunPorts>;

@@ -32,6 +32,7 @@ export function liveFile(
   let servicesAt: number | null = null;
   let conditions: readonly LiveCondition[] = [];
   let task: TaskProgress | null = null;
+  let mesos: LiveReading['mesos'];
   let writing: Promise<void> | null = null;
   const read = (): LiveReading => ({
     schema: 'succession.live/1',
@@ -47,6 +48,7 @@ export function liveFile(
     services,
     servicesAt,
     writeProbe: writeProbe.read(),
+    mesos,
     task,
     pausing: isPausing(),
   });
@@ -88,6 +90,9 @@ export function liveFile(
       case 'servers':
         services = serverReports(event.services);
         servicesAt = now();
+        break;
+      case 'mesos':
+        mesos = event.reading;
         break;
       case 'task':
         task = event.progress;

@@ -6,6 +6,7 @@ import { picturePlanned } from '../dashboard/ensemble-picture.js';
 import { changeRequest } from '../plan/change-request.js';
 import type { MeasuredTimes } from '../plan/timetable.js';
 import { planTitle } from '../plan/wording.js';
+import type { Document } from '../text/document.js';
 import { ChangePicture } from './change-picture.js';
 import { pageHtml } from './page.js';
 import { type BadgeProps, Figure, verdictBadges } from './parts.js';
@@ -26,6 +27,20 @@ export function planHtml(plan: Plan, measured: MeasuredTimes | null = null): str
         </Figure>
       ),
     },
+    signed: 'Approval',
+    foot: null,
+  });
+}
+
+/** The checklist of a plan as a file, ending in a line break. */
+export function checklistHtml(plan: Plan, document: Document): string {
+  const [title, badge] = [planTitle(plan), planBadge(plan)];
+  return pageHtml({
+    document,
+    title,
+    badge,
+    about: 'Checklist',
+    pictures: {},
     signed: 'Approval',
     foot: null,
   });

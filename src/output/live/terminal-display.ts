@@ -16,6 +16,7 @@ import type { GateProgress } from '../../engine/gate/wait-for-gate.js';
 import { blocksText } from '../text/document-text.js';
 import { duration } from '../../model/duration.js';
 import {
+  mesosNowWords,
   servingWords,
   failureToleranceWords,
   writesWords,
@@ -31,6 +32,7 @@ import { unneededWord } from '../../engine/journal/unneeded-steps.js';
 import { capital } from '../../model/wording.js';
 import { stepVerb } from '../../planner/reboots.js';
 import { aboutTime } from '../plan/timetable.js';
+import type { DependentReading } from '../../engine/contract/dependent.js';
 import type { TaskProgress } from '../../engine/contract/task-data.js';
 import { taskProgressText, untilWords } from './task-progress-text.js';
 import { clipped, textWidth, wrapped } from '../text/wrapped.js';
@@ -46,6 +48,8 @@ export interface LiveView {
   readonly pausing: boolean;
   /** Progress of the present task; null: no task runs. */
   readonly task: TaskProgress | null;
+  /** Absent: the run does not observe Mesos. */
+  readonly mesos?: DependentReading | undefined;
 }
 
 /** Lines are short in wide windows too: they are easier to read, and survive a resize. */
@@ -76,6 +80,7 @@ export function liveFrame(
     ...ensembleLines(view, width, palette),
     ...silenceLines(view, palette),
     ...weighed(7, wrapped(writesWords(view.writeProbe), '  ', '', width)),
+    ...mesosLines(view, width, palette),
     ...weighed(4, state.status === 'running' ? [palette.dim(interruptLine(view))] : []),
   ];
   return fitted(lines, rows).map((line) => clipped(line, columns));
@@ -204,6 +209,17 @@ function silenceLines({ writeProbe }: LiveView, palette: Palette): readonly Weig
   return silenceMs === null
     ? []
     : weighed(9, [palette.bad(`No write acknowledged for ${duration(silenceMs)}.`)]);
+}
+
+function mesosLines({ mesos }: LiveView, width: number, palette: Palette): readonly WeighedLine[] {
+  if (mesos === undefined) return [];
+  const lines = wrapped(mesosNowWords(mesos), '  ', '', width);
+  return mesos.state === 'led'
+    ? weighed(7, lines)
+    : weighed(
+        9,
+        lines.map((line) => palette.bad(line)),
+      );
 }
 
 /** A line with its importance. Blank lines have 0. */

@@ -6,7 +6,8 @@ import { isSoakRequest, soakLeftMs, withSoakTask } from '../../engine/journal/so
 import type { TaskPlace } from '../../engine/contract/task-data.js';
 import { stepsOf } from '../dashboard/plan-path.js';
 import { timesOf } from '../report/run-times.js';
-import { stepTime, usualPlannedTasks, taskTime } from '../plan/timetable.js';
+import { usualStepMs } from '../../planner/timeline/timeline.js';
+import { usualPlannedTasks, taskTime } from '../plan/timetable.js';
 import type { PlannedTasks, PlannedTask } from '../../planner/planned-tasks.js';
 
 /** A part of the plan. `leftMs` counts only when no later part was started. */
@@ -88,7 +89,8 @@ function stepsPart(state: RunState, stage: Stage, now: number): PlanPart {
   const leftMs = stepsOf(stage, begun).reduce((sum, { step, progress, taken }) => {
     if (progress !== 'planned' && progress !== 'running') return sum;
     const spentMs = taken === null ? 0 : now - taken.startedAt;
-    return sum + Math.max(0, stepTime({ platform, stages: [stage], size }, step, own).ms - spentMs);
+    const fullMs = own.steps[step.kind]?.ms ?? usualStepMs({ ...state.plan, platform, size }, stage, step);
+    return sum + Math.max(0, fullMs - spentMs);
   }, 0);
   return { begun: begun !== undefined, open: (begun?.endedAt ?? null) === null, leftMs };
 }

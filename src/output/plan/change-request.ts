@@ -44,6 +44,8 @@ import {
   wipeSentences,
 } from './wording.js';
 import { type ConfigChange, restartWorkOf, type StageWork, workOf } from '../../planner/work/stage-work.js';
+import { waysSection } from './refusal.js';
+import { shortcutsSection } from './shortcut-wording.js';
 import { sizeSentence } from './size-wording.js';
 
 /** The whole change request. */
@@ -61,7 +63,9 @@ export function changeRequest(plan: Plan, measured: MeasuredTimes | null): Docum
       ...counterexampleSection(plan),
       ...pictured('ensemble', changeSection(plan)),
       ...(stages.length === 0 ? findingsSection(plan) : pictured('tolerance', risksSection(plan))),
+      ...waysSection(plan),
       ...alternativesSection(plan),
+      ...shortcutsSection(plan),
       ...needsSection(plan),
       ...wayBackSection(plan),
       ...reference(

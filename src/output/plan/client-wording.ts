@@ -11,7 +11,16 @@ import {
   lastingConnectionString,
 } from '../../planner/client-impact.js';
 import type { Plan } from '../../planner/plan.js';
-import { type Block, paragraph, type Section, section, span, table, verbatim } from '../text/document.js';
+import {
+  type Block,
+  list,
+  paragraph,
+  type Section,
+  section,
+  span,
+  table,
+  verbatim,
+} from '../text/document.js';
 import { aboutTime } from './timetable.js';
 
 /** `once`, `1 to 3 times`, `up to 2 times`. */
@@ -38,10 +47,14 @@ export function disconnectionSentences(plan: Plan): readonly string[] {
       ];
 }
 
-/** For the top of a plan in which no present member stays. Empty for other plans. */
-export function handoverBlocks(plan: Plan): readonly Block[] {
+/** For a plan in which no present member stays. Empty for other plans. `short` leaves out the connection string. */
+export function handoverBlocks(plan: Plan, extent: 'short' | 'full' = 'full'): readonly Block[] {
   const [handover, finding] = [handoverOf(plan), plan.findings.find(({ rule }) => rule === handoverRule)];
   if (handover === null || finding === undefined) return [];
+  if (extent === 'short') {
+    const waits = `Before stage ${handover.stage.number}, the run waits for you to update DNS or the clients`;
+    return [list([[span('warn', 'Warning'), `: No present member stays. ${waits}.`]])];
+  }
   return [
     paragraph([
       span('warn', 'Warning'),

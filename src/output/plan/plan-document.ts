@@ -16,6 +16,8 @@ import {
   stageSection,
   stepKindsSection,
 } from './plan-sections.js';
+import { waysSection } from './refusal.js';
+import { shortcutsSection } from './shortcut-wording.js';
 import { plannedBlocks, type SummaryContext } from './summary.js';
 import { sourceWords, timetable } from './timetable.js';
 import { headline, isExplored, proofWords, settingWords, wipeSentences } from './wording.js';
@@ -39,12 +41,14 @@ export function planText(plan: Plan, palette: Palette = plainPalette, about: Sum
           ...(isPlanned ? [sourceWords(timetable(plan, measured)), sizeSentence(plan)] : []),
         ]),
       ),
+      ...shortcutsSection(plan),
       ...clientsSection(plan),
       ...stepKindsSection(plan),
       ...plan.stages.flatMap((stage) => stageSection(plan, stage, measured, 'short')),
       ...plannedTasksSection(plan),
       ...needsSection(plan),
       ...counterexampleSection(plan),
+      ...waysSection(plan),
       ...alternativesSection(plan),
       ...findingsSection(plan),
       ...(next === null ? [] : section(next.purpose, verbatim([next.command]))),

@@ -26,6 +26,7 @@ import {
   timetable,
 } from './timetable.js';
 import { stepVerb } from '../../planner/reboots.js';
+import { planTimeline } from '../../planner/timeline/timeline.js';
 import { stageChange } from '../../planner/wording.js';
 import { consentFlags, onlyRestarts, serverRows, unavailableBasis } from './wording.js';
 
@@ -115,15 +116,21 @@ function stepList(stage: Stage): Block {
 function stepTable(plan: Plan, stage: Stage, measured: MeasuredTimes | null): Block {
   return table(
     ['step', 'action', 'host', 'takes', 'meanwhile', 'expected after it', 'why'],
-    stage.steps.map((step) => [
-      step.id,
-      stepVerb(step.kind, stage),
-      step.host,
-      roundTime(stepTime(plan, step, measured).ms),
-      duringStep(step),
-      afterStep(step),
-      step.reason,
-    ]),
+    planTimeline(plan)
+      .filter((interval) => interval.stage === stage)
+      .map((interval) => {
+        const { step } = interval;
+        const takes = roundTime(stepTime(interval, measured).ms);
+        return [
+          step.id,
+          stepVerb(step.kind, stage),
+          step.host,
+          takes,
+          duringStep(step),
+          afterStep(step),
+          step.reason,
+        ];
+      }),
     5,
   );
 }

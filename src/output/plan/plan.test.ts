@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { dcosRequest, edits, zookeeperRequest } from '../../../test/support/run-model/plan-request.js';
+import { shortcutsOfUnknownCluster } from '../../platforms/dcos/shortcuts/allowed.js';
 import { ensembleOf, sortedEnsemble } from '../../model/ensemble.js';
 import { lastingConnectionString } from '../../planner/client-impact.js';
 import { makePlan } from '../../planner/plan-change.js';
@@ -22,9 +23,12 @@ const seed = sortedEnsemble([
   '172.31.31.63',
 ]);
 
+/** As `plan` makes it without a cluster file. */
+const usualRequest = { ...dcosRequest, shortcuts: shortcutsOfUnknownCluster };
+
 const requests: Readonly<Record<string, PlanRequest>> = {
   'worked-example': {
-    ...dcosRequest,
+    ...usualRequest,
     current: sortedEnsemble(workedExample),
     listed: workedExample,
     leader: '10.10.0.149',
@@ -34,14 +38,14 @@ const requests: Readonly<Record<string, PlanRequest>> = {
     },
   },
   'renumbering-replacement': {
-    ...dcosRequest,
+    ...usualRequest,
     current: seed,
     leader: '172.31.16.60',
     change: edits({ replace: [{ old: '172.31.31.63', new: '172.31.22.240' }] }),
     candidates: ['172.31.22.0/24', '172.31.30.0/24'],
   },
   'expansion-with-rebuild': {
-    ...dcosRequest,
+    ...usualRequest,
     cluster: 'west',
     current: sortedEnsemble(['172.31.27.182', '172.31.27.57', '172.31.31.133']),
     leader: '172.31.31.133',
@@ -49,21 +53,21 @@ const requests: Readonly<Record<string, PlanRequest>> = {
     consents: { allowRebuild: true, allowRenumber: false, allowOutage: false },
   },
   'renumbering-with-outage': {
-    ...dcosRequest,
+    ...usualRequest,
     zookeeper: '3.8.0',
     current: seed,
     change: edits({ replace: [{ old: '172.31.31.63', new: '172.31.22.240' }] }),
     consents: { allowRebuild: false, allowRenumber: false, allowOutage: true },
   },
   'lost-member-of-three': {
-    ...dcosRequest,
+    ...usualRequest,
     current: sortedEnsemble(['172.31.27.182', '172.31.27.57', '172.31.31.133']),
     leader: '172.31.31.133',
     down: ['172.31.27.182'],
     change: edits({ rebuild: ['172.31.27.182'], replace: [{ old: '172.31.31.133', new: '172.31.30.129' }] }),
   },
   'two-of-five-gone': {
-    ...dcosRequest,
+    ...usualRequest,
     current: seed,
     leader: '172.31.16.60',
     down: ['172.31.29.82', '172.31.31.63'],

@@ -1,9 +1,11 @@
 // Why there is no plan, and what helps, for one screen.
 
 import { formatList } from '../../model/wording.js';
-import type { Plan } from '../../planner/plan.js';
-import { type Block, type Inline, list, paragraph, span } from '../text/document.js';
+import type { OtherAddress, Plan } from '../../planner/plan.js';
+import { alternativeWords } from '../../planner/wording.js';
+import { type Block, list, paragraph, type Section, section, span, table } from '../text/document.js';
 import { eventList } from './plan-sections.js';
+import { gapTime } from './time-wording.js';
 import { consentFlags } from './wording.js';
 
 /** More errors are only counted. */
@@ -48,14 +50,47 @@ function shortened(events: readonly string[], maxEvents: number): readonly strin
   return [...events.slice(0, 1), `… ${omitted} events: add --details`, ...events.slice(omitted + 1)];
 }
 
-/** What the operator can do instead. */
-export function remediesOf({ findings, alternatives }: Plan): readonly Inline[] {
-  const remedies = findings
+/** What the operator can do instead, one block for each item. */
+export function remediesOf(plan: Plan): readonly Block[] {
+  const remedies = plan.findings
     .filter(({ severity, rule }) => severity === 'error' || rule === 'address-keeps-order')
     .map(({ remedy }) => remedy);
-  const lines = [
-    ...new Set(remedies),
-    ...alternatives.map(({ needs, summary }) => `${consentFlags(needs)}: ${summary}`),
+  const ways = waysTable(plan);
+  const consents =
+    ways === null ? plan.alternatives.map(({ needs, summary }) => `${consentFlags(needs)}: ${summary}`) : [];
+  const lines = [...new Set(remedies), ...consents].map((line) => `- ${line}`);
+  if (lines.length === 0) return [];
+  return [
+    ...['', 'What helps:', ...lines].map((line) => list([line])),
+    ...(ways === null ? [] : [list(['']), ways]),
   ];
-  return lines.length === 0 ? [] : ['', 'What helps:', ...lines.map((line) => `- ${line}`)];
+}
+
+export function waysSection(plan: Plan): readonly Section[] {
+  const ways = waysTable(plan);
+  return ways === null ? [] : section('What each way costs', ways);
+}
+
+/** Each way out of a refusal with its times. Null without a way, and on a platform without Mesos. */
+function waysTable({ otherAddresses = [], alternatives }: Plan): Block | null {
+  const ways = [
+    ...otherAddresses.map((other) => ({ expected: other.expected, words: otherAddressWords(other) })),
+    ...alternatives.map(({ needs, stages, expected }) => ({
+      expected,
+      words: `${consentFlags(needs)}: ${alternativeWords(stages)}`,
+    })),
+  ];
+  const rows = ways.flatMap(({ expected: { unavailableMs, withoutMesosLeaderMs: mesosMs }, words }) =>
+    mesosMs === undefined ? [] : [[gapTime(mesosMs), gapTime(unavailableMs), words]],
+  );
+  return rows.length === 0 ? null : table(['no Mesos', 'no writes', 'way'], rows);
+}
+
+function otherAddressWords({ kind, hosts }: OtherAddress): string {
+  if (kind === 'in-order')
+    return `${hosts.length === 1 ? 'an address that keeps' : 'addresses that keep'} all ids`;
+  const options = `--gone ${hosts.join()} --rebuild ${hosts.join()}`;
+  return hosts.length === 1
+    ? `a new machine with the old address: ${options}`
+    : `new machines with the old addresses, one after the other: --gone A --rebuild A`;
 }

@@ -17,6 +17,7 @@ import { assumedLeaderOf, assumedLeaderSentences } from './assumed-leader.js';
 import { stageTable } from './stage-table.js';
 import { changeWords, faultWords, wipeSentences } from './wording.js';
 import { newConfigurationOf } from '../../planner/work/stage-work.js';
+import { shortcutSentences } from './shortcut-wording.js';
 import { sizeNote } from './size-wording.js';
 
 /** A command that continues, and what it does. */
@@ -52,8 +53,11 @@ export function summaryLines(plan: Plan, palette: Palette, about: SummaryContext
   const purpose = `${next?.purpose}${notReady.length > 0 ? ' when all is ready' : ''}:`;
   const end = next === null ? [] : ['', ...text(paragraph(purpose)), `  ${next.command}`];
   const isPlanned = plan.stages.length > 0;
-  const own = isPlanned ? [...warningsOf(plan), ...assumedLeaderSentences(plan)] : remediesOf(plan);
-  const items = [...notes.map(warning), ...own].map((item) => text(list([item])));
+  const remarks = isPlanned ? [...warningsOf(plan), ...assumedLeaderSentences(plan)] : [];
+  const items = [
+    ...[...notes.map(warning), ...remarks].map((item) => list([item])),
+    ...(isPlanned ? [] : remediesOf(plan)),
+  ].map((block) => text(block));
   const top = isPlanned
     ? shortest(
         (rows) => text(...plannedBlocks(plan, about, Math.min(rows, maxRows))),
@@ -94,7 +98,10 @@ export function plannedBlocks(
   const steps = plan.stages.flatMap((stage) => stage.steps);
   const { elections, unavailableMs } = plan.expected;
   const times = timetable(plan, measured);
-  const mesos = mesosSentences(plan, 'short');
+  const isSummary = rows !== Infinity;
+  const mesos = mesosSentences(plan, isSummary ? 'short' : 'full');
+  // On DC/OS the clients are its services, and the time without them says more.
+  const hasMesos = mesos.length > 0;
   const change = `${changeWords(plan)}${plan.cluster === null ? '' : ` on ${plan.cluster}`}`;
   return [
     ...(obstacle === undefined
@@ -106,15 +113,16 @@ export function plannedBlocks(
           paragraph([span('bad', 'Not ready'), span('strong', `: ${obstacle}`)]),
           paragraph(`When that is corrected, the plan is: ${change}. ${proofSentence(plan)}`),
         ]),
-    ...handoverBlocks(plan),
+    ...(hasMesos ? [] : handoverBlocks(plan)),
     list(serviceSentences(steps)),
-    settingsTable(plan, rows) ?? stageTable(plan, rows === Infinity ? 'change' : summaryHeading(plan), rows),
+    settingsTable(plan, rows) ?? stageTable(plan, isSummary ? summaryHeading(plan) : 'change', rows),
     list([
-      `Cost: ${countWords(elections, 'election')}, about ${secondsWords(unavailableMs)} without writes in all${refusedNote(plan.expected)}${longestWriteGapNote(plan)}`,
-      // On DC/OS the clients are its services, and the time without them says more.
-      ...(mesos.length > 0 ? mesos : disconnectionSentences(plan)),
+      `Cost: ${countWords(elections, 'election')}, about ${secondsWords(unavailableMs)} without writes in all${isSummary ? '' : refusedNote(plan.expected)}${longestWriteGapNote(plan)}`,
+      ...(hasMesos ? mesos : disconnectionSentences(plan)),
+      ...(isSummary ? shortcutSentences(plan) : []),
       `Duration: ${aboutTime(times.totalMs)}${soakNote(times.soakMs)}, ${countWords(steps.length, 'step')} in ${countWords(plan.stages.length, 'stage')}${sizeNote(plan)}`,
     ]),
+    ...(hasMesos ? handoverBlocks(plan, isSummary ? 'short' : 'full') : []),
   ];
 }
 

@@ -8,6 +8,7 @@ import {
 import { sortedEnsemble } from '../../model/ensemble.js';
 import { plainPalette } from '../text/palette.js';
 import { planMarkdown } from './change-request.js';
+import { planText } from './plan-document.js';
 import { summaryLines } from './summary.js';
 import { timetable, withDuration } from './timetable.js';
 
@@ -20,7 +21,7 @@ const plan = planFrom({ ...dcosRequest, ...request });
 const plain = planFrom({ ...zookeeperRequest, ...request });
 
 const views = {
-  summary: (shown: typeof plan) => summaryLines(shown, plainPalette).join(' ').replaceAll(/ +/g, ' '),
+  'whole plan': (shown: typeof plan) => planText(shown).replaceAll(/\s+/g, ' '),
   'change request': (shown: typeof plan) => planMarkdown(shown),
 };
 
@@ -39,6 +40,16 @@ test.each(Object.entries(views))(
     expect(view(plain)).not.toMatch(/Mesos|Exhibitor|is the soak/);
   },
 );
+
+test('the summary gives only the expected times', () => {
+  const times = { unavailableMs: 16_000, withoutMesosLeaderMs: 95_000 };
+  const ifStartRefused = { unavailableMs: 70_000, withoutMesosLeaderMs: 180_000 };
+  const shown = { ...plan, expected: { ...plan.expected, ...times, ifStartRefused } };
+  const text = summaryLines(shown, plainPalette).join(' ');
+  expect(text).toMatch(/16 s without writes.*Mesos: about 95 s without a leader.*60 min of it is the soak/);
+  expect(text).not.toContain('Exhibitor refuses');
+  expect(summaryLines(plain, plainPalette).join(' ')).not.toMatch(/Mesos|Exhibitor|is the soak/);
+});
 
 test('the JSON of a plan has its duration and its soak', () => {
   expect(withDuration(plan).duration).toEqual({ totalMs: timetable(plan, null).totalMs, soakMs: 3_600_000 });

@@ -1,14 +1,9 @@
 // Words for the time without a leading Mesos master and for the soak, the same in every view of a plan.
 
-import { familyOf } from '../../model/family.js';
-import { addedMs } from '../../planner/data-size.js';
-import { electionMs } from '../../planner/durations.js';
-import { slowElectionMs, slowElections } from '../../planner/slow-elections.js';
 import { countWords, secondsWords } from '../../model/wording.js';
 import type { Plan } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
-import { assumedServiceGate } from '../../planner/supervised/mesos-masters.js';
-import { awaitedInstallations, longestOutagesOf, type Outages } from '../../planner/supervised/outages.js';
+import { longestDependentGapMs, longestWriteGapMs, planTimeline } from '../../planner/timeline/timeline.js';
 import { roundTime } from './timetable.js';
 
 /** `45 s`, `100 s`, `3 min`. Whole minutes are too coarse below two minutes. */
@@ -16,49 +11,34 @@ export function gapTime(ms: number): string {
   return ms < 120_000 ? `${Math.round(ms / 1000)} s` : roundTime(ms);
 }
 
-/** Null for a platform without a supervisor: its gaps are single elections. */
-function longestOutages({ platform, zookeeper, stages, gone, serviceGate, size }: Plan): Outages | null {
-  const [timing, family] = [traitsOf(platform).supervised, familyOf(zookeeper)];
-  if (timing === null || family === undefined) return null;
-  const gate = serviceGate ?? assumedServiceGate;
-  const longest = longestOutagesOf(stages, {
-    timing,
-    gate,
-    start: timing.asked,
-    electionMs: electionMs[family] + addedMs('election', size),
-  });
-  const slowMs = slowElections(stages, gone, family).length > 0 ? slowElectionMs : 0;
-  return { ...longest, unavailableMs: Math.max(longest.unavailableMs, slowMs) };
-}
-
-/** `; longest gap 14 s`. Empty if the time without writes is one gap, or its parts are not known. */
+/** `; longest gap 14 s`. Empty if the time without writes is one gap. Without a supervisor, gaps are single elections. */
 export function longestWriteGapNote(plan: Plan): string {
-  const ms = longestOutages(plan)?.unavailableMs ?? Infinity;
+  if (traitsOf(plan.platform).supervised === null) return '';
+  const ms = longestWriteGapMs(planTimeline(plan));
   return ms < plan.expected.unavailableMs ? `; longest gap ${secondsWords(ms)}` : '';
 }
 
-/** How long Mesos has no leader. `short`: an item of a list. Empty if the plan has no such figure. */
+/** How long Mesos has no leader. `short`: an item of a list, with the expected case only. Empty if the plan has no such figure. */
 export function mesosSentences(plan: Plan, extent: 'short' | 'full'): readonly string[] {
   const { withoutMesosLeaderMs: ms, ifStartRefused } = plan.expected;
   if (ms === undefined) return [];
   if (ms === 0)
     return [extent === 'short' ? 'Mesos: keeps its leading master' : 'Mesos keeps its leading master.'];
-  const installations = awaitedInstallations(plan.stages, plan.serviceGate ?? assumedServiceGate);
+  const timeline = planTimeline(plan);
+  // Their duration depends most on the hosts and their network.
+  const installations = timeline.filter(
+    ({ step, dependent }) => step.kind === 'install' && dependent !== null,
+  ).length;
   const slowMs = installations * (traitsOf(plan.platform).supervised?.slowInstallMs ?? 0);
   const refusedMs = ifStartRefused?.withoutMesosLeaderMs ?? ms;
   const isLonger = gapTime(refusedMs) !== gapTime(ms);
-  const longestMs = Math.min(ms, longestOutages(plan)?.withoutMesosLeaderMs ?? ms);
+  const longestMs = Math.min(ms, longestDependentGapMs(timeline));
   const gap = `about ${gapTime(ms)} without a leading Mesos master`;
   const longest = gapTime(longestMs) === gapTime(ms) ? ', in one gap' : `; longest gap ${gapTime(longestMs)}`;
-  if (extent === 'short') {
-    const notes = [
-      ...(isLonger ? [`${gapTime(refusedMs)} if Exhibitor refuses to start ZooKeeper at once`] : []),
-      ...(installations > 0 ? [`slow installations can add ${gapTime(slowMs)}`] : []),
-    ];
+  if (extent === 'short')
     return [
-      `DC/OS services are out: ${gap}${notes.length > 0 ? ` (${notes.join('; ')})` : ''}${longest}. Tasks keep running, but none can start.`,
+      `Mesos: about ${gapTime(ms)} without a leader${longest}. Tasks keep running, but none can start.`,
     ];
-  }
   return [
     `Expect ${gap}${isLonger ? ` (${gapTime(refusedMs)} if Exhibitor refuses to start ZooKeeper at once)` : ''}${longest}.`,
     'The services of DC/OS are out in that time: tasks keep running, but none can start.',

@@ -1,9 +1,8 @@
 // Expected durations of a plan: from earlier runs, or estimated.
 
 import { sameEnsemble } from '../../model/ensemble.js';
-import { addedStepMs } from '../../planner/durations.js';
-import type { Plan, Stage, Step } from '../../planner/plan.js';
-import { reboots, usualRebootMs } from '../../planner/reboots.js';
+import type { Plan, Stage } from '../../planner/plan.js';
+import { type Interval, planTimeline } from '../../planner/timeline/timeline.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { type TaskKind, taskTraits } from '../../engine/contract/task-kinds.js';
 import { withSoakTask } from '../../engine/journal/soak-state.js';
@@ -113,45 +112,29 @@ function hasOtherList({ from, ensemble }: Stage): boolean {
   return !sameEnsemble(from, ensemble);
 }
 
-/** The duration of a step with its gate. */
+/** The duration of a step with its gate. A measured time counts unless the plan expects a longer gap in this step. */
 export function stepTime(
-  plan: Pick<Plan, 'platform' | 'stages' | 'size'>,
-  step: Pick<Step, 'kind'> & Partial<Pick<Step, 'elections' | 'leader'>>,
+  { step, ms, withoutWritesMs }: Interval,
   measured: Pick<MeasuredTimes, 'steps'> | null,
 ): TimedPart {
-  const { kind, elections = 0, leader } = step;
-  const known = measured?.steps[kind];
-  const { stepMs, holdMs = 0 } = traitsOf(plan.platform);
-  const bootMs = kind === 'restart' && reboots(plan) ? usualRebootMs : 0;
-  // A gate also waits where a server has started and no leader is expected.
-  const isHeld = elections > 0 || (leader === null && kind !== 'stop' && kind !== 'fence');
-  const estimateMs = stepMs[kind] + addedStepMs(step, plan.size) + bootMs + (isHeld ? holdMs : 0);
-  return { what: kind, ms: known?.ms ?? estimateMs, measured: known?.count ?? 0 };
+  const known = measured?.steps[step.kind];
+  return known === undefined || known.ms < withoutWritesMs
+    ? { what: step.kind, ms, measured: 0 }
+    : { what: step.kind, ms: known.ms, measured: known.count };
 }
 
-/**
- * The steps of each stage. Writes pause only during steps, so all steps take at least the time without writes. The usual
- * times of the steps can be shorter, for example if they were measured in runs without a slow election.
- */
+/** The steps of each stage. A row counts as measured when all of its steps do. */
 function stageRows(plan: Plan, measured: MeasuredTimes | null): Timetable['rows'] {
-  const rows = plan.stages.map((stage) => ({
-    when: `stage ${stage.number}`,
-    ...stepsTime(plan, stage, measured),
-  }));
-  const usualMs = rows.reduce((sum, row) => sum + row.ms, 0);
-  const { unavailableMs } = plan.expected;
-  if (usualMs === 0 || usualMs >= unavailableMs) return rows;
-  return rows.map((row) => ({ ...row, ms: Math.ceil((row.ms * unavailableMs) / usualMs), measured: 0 }));
-}
-
-/** Counts as measured when every kind of its steps was measured. */
-function stepsTime(plan: Plan, stage: Stage, measured: MeasuredTimes | null): TimedPart {
-  const times = stage.steps.map((step) => stepTime(plan, step, measured));
-  return {
-    what: `${stage.steps.length} steps with their gates`,
-    ms: times.reduce((sum, time) => sum + time.ms, 0),
-    measured: times.length === 0 ? 0 : Math.min(...times.map((time) => time.measured)),
-  };
+  const timeline = planTimeline(plan);
+  return plan.stages.map((stage) => {
+    const times = timeline.filter((one) => one.stage === stage).map((one) => stepTime(one, measured));
+    return {
+      when: `stage ${stage.number}`,
+      what: `${stage.steps.length} steps with their gates`,
+      ms: times.reduce((sum, time) => sum + time.ms, 0),
+      measured: times.length === 0 ? 0 : Math.min(...times.map((time) => time.measured)),
+    };
+  });
 }
 
 /** The source of the times in a sentence. */

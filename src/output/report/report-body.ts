@@ -2,7 +2,8 @@
 
 import { addressesIn, idOf, noObservers } from '../../model/ensemble.js';
 import { eventMessage, eventRegistry } from '../../engine/journal/event-registry.js';
-import type { JournalRecord, MesosTimes } from '../../engine/journal/events.js';
+import type { JournalRecord } from '../../engine/journal/events.js';
+import { observedMesos } from './observed-mesos.js';
 import {
   isRollback,
   type ApprovalState,
@@ -137,19 +138,6 @@ function expectedReport({ unavailableMs, elections, withoutMesosLeaderMs }: Expe
     unavailableMs,
     elections,
     ...(withoutMesosLeaderMs === undefined ? {} : { withoutMesosLeaderMs }),
-  };
-}
-
-/**
- * The sum of all finished steps; null if no gate has asked Mesos. A step without such a record, as an earlier
- * release wrote it, counts as unknown.
- */
-function observedMesos(records: readonly JournalRecord[]): MesosTimes | null {
-  const steps = records.filter((record) => record.kind === 'step-done');
-  if (steps.every(({ mesos }) => mesos === undefined)) return null;
-  return {
-    leaderlessMs: steps.reduce((sum, { mesos }) => sum + (mesos?.leaderlessMs ?? 0), 0),
-    unknownMs: steps.reduce((sum, { mesos, tookMs }) => sum + (mesos?.unknownMs ?? tookMs), 0),
   };
 }
 

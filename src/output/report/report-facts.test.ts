@@ -122,6 +122,38 @@ test('the summary speaks of Mesos only if the gates have asked it, and says what
   expect(serviceOf(unseen)).toMatch(/never saw Mesos without a leading master .* 12\.0 s it is not known/);
 });
 
+const later = (seconds: number): string =>
+  new Date(Date.parse(at(records, records.length - 1).at) + seconds * 1000).toISOString();
+
+test('the times of Mesos add up, and the time between two processes is unknown', () => {
+  const step = at(records, 4);
+  const mesos = { leaderlessMs: 2000, unknownMs: 0, watchedMs: 30_000, belowQuorumMs: 500, leaderChanges: 1 };
+  const resumed = {
+    seq: 0,
+    previous: '',
+    at: later(70),
+    kind: 'run-resumed',
+    by: 'cy@ops',
+    version: '0',
+  } as const;
+  const watched = [
+    ...records,
+    { ...step, at: later(10), mesos },
+    resumed,
+    { ...step, at: later(100), mesos },
+  ];
+  const report = buildReport({ state: stateAfter(records.length), records: watched, measured });
+  expect(report.mesos).toEqual({
+    leaderlessMs: 4000,
+    // The sample run was resumed once before, after 9 s.
+    unknownMs: 69_000,
+    watchedMs: 60_000,
+    belowQuorumMs: 1000,
+    leaderChanges: 2,
+  });
+  expect(serviceOf(report)).toMatch(/no Mesos master led for about 4\.0 s.*2 failovers.*another 1 min 09 s/);
+});
+
 test('the summary says how much of the run was soak, and who ended it', () => {
   const piece = { ...at(withIgnored.tasks, 0), kind: 'soak', tookMs: 150_000 } as const;
   const changeOf = (via: string) => {

@@ -1,14 +1,10 @@
 // The report of a run as data: the document `succession.report/1`, which the change board reads.
 
 import * as z from 'zod';
+import { dependentTimesSchema } from '../../engine/contract/dependent.js';
 import { failureSchema } from '../../engine/contract/failure.js';
 import { lostMemberSchema } from '../../engine/contract/lost-member-schemas.js';
-import {
-  gateEvidenceSchema,
-  mesosTimesSchema,
-  stepProofSchema,
-  takenStepSchema,
-} from '../../engine/journal/events.js';
+import { gateEvidenceSchema, stepProofSchema, takenStepSchema } from '../../engine/journal/events.js';
 import { stageKindSchema, versionStepSchema } from '../../planner/plan.js';
 import { taskOutputsSchema } from '../../engine/contract/task-data.js';
 import { lostWritesSchema } from '../../model/write-probe.js';
@@ -165,8 +161,8 @@ export const reportSchema = z.object({
   stages: z.array(stage).readonly(),
   tasks: z.array(task).readonly(),
   total: z.object({ ...writeFigures, elections: z.int().nullable() }),
-  /** What the gates observed of Mesos during the finished steps. Absent: nothing, as in a rehearsal. */
-  mesos: mesosTimesSchema.optional(),
+  /** What the run has observed of Mesos. Absent: nothing, as in a rehearsal. */
+  mesos: dependentTimesSchema.optional(),
   /** What the plan expected of the whole run. */
   expected: z.object({ unavailableMs: ms, elections: count, withoutMesosLeaderMs: ms.optional() }),
   /** Null: the ledger of the write probe is missing. */

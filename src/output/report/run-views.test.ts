@@ -19,6 +19,18 @@ const writeProbe = {
 const window = { columns: 100, rows: 40 };
 
 describe('views of a run', () => {
+  test.each([
+    [{ state: 'led', leader: '10.0.0.2', forMs: 9000, leaderlessMs: 0 }, 'Mesos: 10.0.0.2 leads'],
+    [
+      { state: 'leaderless', leader: null, forMs: 3000, leaderlessMs: 5000 },
+      'Mesos: no leader for 3.0 s; 5.0 s without a leader so far',
+    ],
+  ] as const)('a frame shows Mesos below the writes: %j', (mesos, line) => {
+    const view = { state: stateAfter(7), gate: null, services: null, task: null, writeProbe, mesos };
+    const frame = liveFrame({ ...view, now: 1_764_000_009_000, pausing: false }, window, plainPalette);
+    expect(frame[frame.findIndex((text) => text.startsWith('812 writes')) + 1]).toBe(line);
+  });
+
   test('a frame in the middle of a stage matches its golden file', async () => {
     const services = new Map([
       [

@@ -2,10 +2,10 @@
 
 import { duration } from '../../model/duration.js';
 import { capital, clock, countWords, formatList, secondsWords } from '../../model/wording.js';
-import { gapTime } from '../plan/time-wording.js';
 import { failureWords, unmeasuredWords } from '../status/health-wording.js';
 import type { Fact } from '../text/document.js';
 import { observedClientSentences, missingSessions } from './client-facts.js';
+import { mesosWords } from './observed-mesos.js';
 import type { RunReport } from './report.js';
 
 type Answer = Omit<Fact, 'label'>;
@@ -97,23 +97,6 @@ function unmeasuredSentences({ total, availability }: RunReport): string {
   return unmeasuredWords(total)
     .map((words, index) => ` ${capital(words)}${index === 0 ? when : ''}.`)
     .join('');
-}
-
-/** How long no Mesos master led, and how exact that is. Empty if the run has not observed Mesos. */
-function mesosWords({ mesos, expected, status }: RunReport): string {
-  if (mesos === undefined) return '';
-  const { leaderlessMs, unknownMs } = mesos;
-  const steps = status === 'finished' ? 'During the steps' : 'During the finished steps';
-  const planned =
-    expected.withoutMesosLeaderMs === undefined
-      ? ''
-      : ` (the plan expected about ${gapTime(expected.withoutMesosLeaderMs)})`;
-  const seen =
-    leaderlessMs === 0
-      ? `${steps}, the run never saw Mesos without a leading master${planned}.`
-      : `${steps}, no Mesos master led for about ${duration(leaderlessMs)}${planned}.`;
-  if (unknownMs === 0) return ` ${seen}`;
-  return ` ${seen} For ${leaderlessMs === 0 ? '' : 'another '}${duration(unknownMs)} it is not known whether one led: only the gates between the actions ask Mesos.`;
 }
 
 /** `in 5 gaps, at most 1.9 s at a time`. */

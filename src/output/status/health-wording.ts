@@ -1,5 +1,6 @@
 // Words for the state of an ensemble, the same in every view.
 
+import type { DependentReading } from '../../engine/contract/dependent.js';
 import { countWords, formatList } from '../../model/wording.js';
 import type { WriteFigures } from '../report/report.js';
 import { duration } from '../../model/duration.js';
@@ -34,6 +35,17 @@ export function writesWords(writes: WriteFigures): string {
       ? `at most ${duration(longestGapMs)} between two`
       : `${duration(unavailableMs)} without writes in all, longest gap ${duration(longestGapMs)}`;
   return `${countWords(acknowledged, 'write')} acknowledged, ${gaps}${unmeasured}`;
+}
+
+/** `Mesos: 10.0.0.2 leads; 1.8 s without a leader so far`. */
+export function mesosNowWords({ state, leader, forMs, leaderlessMs }: DependentReading): string {
+  const lasting = forMs === 0 ? '' : ` for ${duration(forMs)}`;
+  const now = {
+    led: `${leader} leads`,
+    leaderless: `no leader${lasting}`,
+    unknown: `no leader is seen${lasting}, and a master does not answer`,
+  }[state];
+  return `Mesos: ${now}${leaderlessMs === 0 ? '' : `; ${duration(leaderlessMs)} without a leader so far`}`;
 }
 
 /** One phrase for each reason why the write probe has not measured a part of the run. */

@@ -4,7 +4,9 @@ import { idOf, renumbered, type Address, type Ensemble, type IdPolicy } from '..
 import type { ZooKeeperFamily } from '../../model/family.js';
 import type { Replicated, ScriptProof } from '../../proof/script-proof.js';
 import { explainStage } from '../findings/explain-stage.js';
-import { expectedTimes, fittingElections, type TimeBasis } from '../durations.js';
+import { fittingElections, type TimeBasis } from '../durations.js';
+import { type GateBasis, gateOfOrder } from '../shortcuts.js';
+import { expectedTimes } from '../timeline/timeline.js';
 import type { Consents, Expected, Proof, Stage, Step } from '../plan.js';
 import { provedSchedule, type ProvedSchedule } from '../schedule/proved-schedule.js';
 import { schedule } from '../schedule/schedule.js';
@@ -18,12 +20,13 @@ import {
   acceptedHosts,
   stateAtStart,
   notRebuiltYet,
+  rebuiltHosts,
   type StageRules,
   type StageState,
 } from '../stage-state.js';
 
 /** Settings that apply to all stages of a route. */
-export interface StageOptions {
+export interface StageOptions extends GateBasis {
   /** Whether the servers authenticate each other by Kerberos. */
   readonly quorumKerberos: boolean;
   readonly policy: IdPolicy;
@@ -145,14 +148,18 @@ function stopsAll(transition: Transition, { changesOneByOne, consents }: StageOp
 
 function startOf(
   { from, to, fresh }: Transition,
-  { family, observers, acceptsSeeds, quorumKerberos }: StageOptions,
+  setting: StageOptions,
   { leader, down, gone }: StageStart,
   rules: StageRules & Pick<StageState, 'fullStop'>,
 ): StageState {
+  const { family, observers, acceptsSeeds, quorumKerberos } = setting;
   // With Kerberos, a member accepts only hosts on the server list that it started with.
   const accepted = fresh.filter((host) => !quorumKerberos || idOf(from, host) !== undefined);
   const seeds = acceptsSeeds ? accepted.filter((host) => idOf(observers, host) === undefined) : [];
-  return stateAtStart({ from, to, fresh, gone, family, leader, seeds, ...rules }, down);
+  return stateAtStart(
+    { from, to, fresh, gone, family, leader, seeds, ...gateOfOrder(setting, from, to), ...rules },
+    down,
+  );
 }
 
 /** The elections of the cheapest schedule, before its proof and without the rules for Kerberos. */
@@ -190,13 +197,4 @@ export function expectedOf(stages: readonly Stage[], basis: TimeBasis): Expected
       changesServerList({ kind: stage.kind, work: workOf(stage) }),
     ).length,
   };
-}
-
-/** Former members that start with an empty disk, in order. */
-export function rebuiltHosts(stages: readonly Stage[]): readonly Address[] {
-  return stages.flatMap((stage, index) =>
-    stage.fresh.filter((address) =>
-      stages.slice(0, index + 1).some((earlier) => idOf(earlier.from, address) !== undefined),
-    ),
-  );
 }

@@ -1,15 +1,12 @@
 // Detours: after a fault, additional steps bring a member back before another one stops.
 
 import { membersOf, type ServerSet } from '../../model/bit-set.js';
-import type { Topology } from '../../proof/zookeeper/topology.js';
 import type { Moment, ServerStep } from '../predict/predict.js';
 import { allowedDetour, type AllowedStep } from './rules.js';
-import { cheapestSteps, type ExcludedSteps, stepKey } from './search.js';
+import { cheapestSteps, stepKey, type StepSearch } from './search.js';
 
 /** The search of one stage. */
-export interface DetourSearch {
-  readonly topology: Topology;
-  readonly excluded: ExcludedSteps;
+export interface DetourSearch extends StepSearch {
   /** Whether a member with the new list can get the old one back. */
   readonly canGetOldList: boolean;
   /** Outgoing members that are down, and that the run can start. */
@@ -36,9 +33,9 @@ export function safestSteps(search: DetourSearch, start: Moment): Steps | null {
  * outages.
  */
 function withoutStarts(search: DetourSearch, start: Moment): Steps | null {
-  const strict = cheapestSteps(search.topology, start, search.excluded, 'strict');
+  const strict = cheapestSteps(search, start, 'strict');
   if (strict !== null) return strict;
-  const lenient = cheapestSteps(search.topology, start, search.excluded, 'lenient');
+  const lenient = cheapestSteps(search, start, 'lenient');
   const detour = withOldLists(search, start);
   return outagesIn(detour) <= outagesIn(lenient) ? detour : lenient;
 }
@@ -47,7 +44,7 @@ function withoutStarts(search: DetourSearch, start: Moment): Steps | null {
  * A member with the new list can't join while the leader, or its quorum, needs a server that this list lacks.
  */
 function withOldLists(search: DetourSearch, start: Moment): Steps | null {
-  const { topology, excluded, canGetOldList } = search;
+  const { topology, canGetOldList } = search;
   if (!canGetOldList || start.leader < 0 || topology.restarts || topology.unchanged) return null;
   const waiting = topology.survivors & ~topology.fresh & start.running & start.to & ~start.serving;
   return after(
@@ -55,7 +52,7 @@ function withOldLists(search: DetourSearch, start: Moment): Steps | null {
     start,
     'restart',
     waiting,
-    (moment) => cheapestSteps(topology, moment, excluded, 'strict') ?? withOldLists(search, moment),
+    (moment) => cheapestSteps(search, moment, 'strict') ?? withOldLists(search, moment),
   );
 }
 

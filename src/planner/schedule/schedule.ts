@@ -30,7 +30,15 @@ export function keyedSchedule(stageState: StageState, excluded: ExcludedSteps): 
   const topology = topologyOf(stageState);
   const start = momentOf(topology, stageState);
   const startable = setOf(stageState.startable?.map((address) => topology.addresses.indexOf(address)) ?? []);
-  const search = { topology, excluded, canGetOldList: stageState.isNewListFinal !== true, startable };
+  const leads = topology.addresses.findIndex((address) => address === stageState.dependentLeader);
+  const dependent = { gate: stageState.serviceGate ?? null, leader: leads < 0 ? 0 : 1 << leads };
+  const search = {
+    topology,
+    excluded,
+    dependent,
+    canGetOldList: stageState.isNewListFinal !== true,
+    startable,
+  };
   const found = fullStop ? fullStopSteps(topology, start) : safestSteps(search, start);
   if (found === null) return null;
   const moments = [start, ...found.map((step) => step.effect.after)];

@@ -6,10 +6,18 @@ import { isObservable, type Effect, type Moment, type ServerStep } from '../pred
 import { type Topology } from '../../proof/zookeeper/topology.js';
 import { cheapestPath } from '../search/cheapest-path.js';
 import { isComplete, allowedSteps, type AllowedStep, type Strictness } from './rules.js';
+import { type Dependent, earlyFailovers, timeWithoutQuorum } from './dependent-cost.js';
 import type { RestartStepKind } from '../../model/stage.js';
 
 /** Keys (`stepKey`) of steps that a proof has excluded. */
 export type ExcludedSteps = ReadonlySet<string>;
+
+/** What stays the same in all searches for one schedule. */
+export interface StepSearch {
+  readonly topology: Topology;
+  readonly excluded: ExcludedSteps;
+  readonly dependent: Dependent;
+}
 
 /** The key of a step in a given situation. */
 export function stepKey(moment: Moment, { kind, server }: ServerStep): string {
@@ -18,15 +26,16 @@ export function stepKey(moment: Moment, { kind, server }: ServerStep): string {
 
 /**
  * The cheapest allowed steps that complete the stage. Null when there are none. Costs compare in this order:
- * steps without service; steps that tolerate no failure; elections; lost failure tolerance, summed over the
- * steps; number of steps; how late new members join; distance from ascending ids.
+ * steps without service; time without a quorum of the dependent service; steps that tolerate no failure; elections;
+ * lost failure tolerance, summed over the steps; number of steps; how late new members join; failovers of the dependent
+ * service; distance from ascending ids.
  */
 export function cheapestSteps(
-  topology: Topology,
+  search: StepSearch,
   start: Moment,
-  excluded: ExcludedSteps,
   strictness: Strictness,
 ): readonly AllowedStep[] | null {
+  const { topology, excluded } = search;
   const first: Effect = { after: start, elections: 0, failureTolerance: 0 };
   // A resumed run knows only what it observes. It must predict the same as this search.
   const mustBeObservable = strictness === 'strict' && isObservable(topology, first);
@@ -39,42 +48,49 @@ export function cheapestSteps(
     edgesFrom: (effect) =>
       (isUsable(effect) ? allowedSteps(topology, effect.after, strictness) : [])
         .filter((step) => excluded.size === 0 || !excluded.has(stepKey(effect.after, step)))
-        .map((step) => ({ step, to: step.effect, cost: stepCost(topology, effect.after, step) })),
+        .map((step) => ({ step, to: step.effect, cost: stepCost(search, effect.after, step) })),
   });
   return path?.map(({ step }) => step) ?? null;
 }
 
-/** The parts of a cost, most important first. Each stays below its limit in every stage: see `combined`. */
-interface Cost {
-  readonly outages: number;
-  readonly bare: number;
-  readonly elections: number;
-  readonly lost: number;
-  readonly steps: number;
-  readonly lateness: number;
-  readonly disorder: number;
-}
+/**
+ * The parts of a cost, most important first, each with a number that its sum stays below in a stage. Together they fit into
+ * one number below 2^53.
+ */
+const limits = [
+  ['outages', 32],
+  ['withoutDependent', 32],
+  ['bare', 32],
+  ['elections', 32],
+  ['lost', 256],
+  ['steps', 64],
+  ['lateness', 256],
+  ['failovers', 16],
+  ['disorder', 128],
+] as const;
 
-/** One number below 2^53 that compares in the same way as the parts. */
+/** A part that is left out is 0. */
+type Cost = Readonly<Partial<Record<(typeof limits)[number][0], number>>>;
+
+/** One number that compares in the same way as the parts. */
 function combined(cost: Cost): number {
-  const { outages, bare, elections, lost, steps, lateness, disorder } = cost;
-  return (
-    (((((outages * 64 + bare) * 32 + elections) * 512 + lost) * 64 + steps) * 1024 + lateness) * 1024 +
-    disorder
-  );
+  return limits.reduce((sum, [part, limit]) => sum * limit + (cost[part] ?? 0), 0);
 }
 
-function stepCost(topology: Topology, before: Moment, { kind, server, effect }: AllowedStep): number {
+function stepCost({ topology, dependent }: StepSearch, before: Moment, step: AllowedStep): number {
+  const { kind, server, effect } = step;
   const { failureTolerance, elections } = effect;
   const bit = 1 << server;
   const leader = before.leader < 0 ? 0 : 1 << before.leader;
   return combined({
     outages: failureTolerance < 0 ? 1 : 0,
+    withoutDependent: timeWithoutQuorum(topology, dependent, before, step),
     bare: failureTolerance === 0 ? 1 : 0,
     elections,
     lost: fullFailureTolerance(topology) - failureTolerance,
     steps: 1,
     lateness: count(topology.newMembers & ~before.running & ~bit),
+    failovers: earlyFailovers(topology, dependent, before, step),
     disorder: count(peersOf(topology, before, kind) & ~leader & (bit - 1)),
   });
 }
@@ -108,13 +124,11 @@ function minRest(topology: Topology, { running, to, fenced, installed, leader }:
   const vacant = late + awaited.length;
   const leaderGoes = leader >= 0 && ((1 << leader) & (topology.outgoingMembers | ~to)) !== 0;
   return combined({
-    outages: 0,
     bare: fullFailureTolerance(topology) <= 1 ? updates + vacant : 0,
     elections: leaderGoes ? 1 : 0,
     lost: updates + vacant,
     steps: updates + arrivals + count(departures) + count(fences),
     lateness: late,
-    disorder: 0,
   });
 }
 

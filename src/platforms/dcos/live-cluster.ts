@@ -1,7 +1,6 @@
 import { type ClientReach, plainAccess } from '../../clients/zookeeper/access.js';
 import { observeService } from '../../clients/zookeeper/observe-service.js';
 import { roundTrip } from '../../clients/write-probe/round-trip.js';
-import type { Action } from '../../engine/contract/action.js';
 import type { Platform } from '../../engine/contract/platform.js';
 import { readMasterServices } from './services/read-services.js';
 import { judgeMasters, openGates } from './services/conditions.js';
@@ -9,6 +8,9 @@ import { observeMaster } from './observe-master.js';
 import { performOnMaster } from './actions/perform.js';
 import { masterRebootFaults } from './actions/reboot.js';
 import { mesosAccess } from './services/mesos-access.js';
+import { mesosMasters } from './services/mesos-leader.js';
+import { allowedShortcuts } from './shortcuts/allowed.js';
+import { withShortcuts } from './shortcuts/with-shortcuts.js';
 import { supervisedSettings } from '../../engine/contract/settings.js';
 import { sameEnsemble, sortedEnsemble } from '../../model/ensemble.js';
 import { editDocument } from '../cluster-document.js';
@@ -17,6 +19,7 @@ import type { LiveCluster, ParseFile } from '../live-cluster.js';
 import { transportFor } from '../transport-for.js';
 import { openAgents } from './agents/later-round.js';
 import { auditCluster } from './audit/audit-cluster.js';
+import { dcosChecklist } from './by-hand/checklist.js';
 import { type DcosCluster, type DcosHosts, parseDcosClusterFile, withMasters } from './cluster-file.js';
 import { inferredFacts } from './inferred-facts.js';
 import { dcosTasks } from './platform-tasks.js';
@@ -73,13 +76,17 @@ function liveDcos(cluster: DcosCluster, completeFile: string): LiveCluster {
     placeOf: (address) => serverPlace({ transport: 'ssh', ssh: cluster.ssh }, address, clientPort),
     zookeeperVersion: version.zookeeper,
     hosts: { listed: cluster.masters, others: 'allowed' },
-    stageFindings: (stages) => [
-      ...serviceFindings(stages, version.bootstrapGate),
-      ...inferredFacts(
-        cluster,
-        stages.every(({ kind }) => kind === 'restart'),
-      ),
-    ],
+    dependent: {
+      stageFindings: (stages, basis) => [
+        ...serviceFindings(stages, basis),
+        ...inferredFacts(
+          cluster,
+          stages.every(({ kind }) => kind === 'restart'),
+        ),
+      ],
+      shortcuts: allowedShortcuts(cluster.dcos),
+    },
+    checklist: (plan) => dcosChecklist(cluster, plan),
     membersKey: 'masters',
     notify: cluster.notify ?? null,
     reach: reachOver(openTransport()),
@@ -107,7 +114,7 @@ function liveDcos(cluster: DcosCluster, completeFile: string): LiveCluster {
 function dcosPlatform(hosts: DcosHosts): Platform {
   const { cluster, transport } = hosts;
   const version = clusterVersion(cluster);
-  const access = mesosAccess(hosts);
+  const mesos = mesosMasters(version, mesosAccess(hosts));
   const reach = reachOver(transport);
   const observe: Platform['observeService'] = (address, signal) =>
     observeService(address, reach.clientPort(address), { signal, access: reach.access });
@@ -124,9 +131,14 @@ function dcosPlatform(hosts: DcosHosts): Platform {
       ...(await operatorFileProblems({ ...hosts, signal, plan })),
       ...(await masterRebootFaults({ transport, signal }, plan)),
     ],
-    perform: (action: Action, context) => performOnMaster(hosts, action, context),
+    perform: (action, context) =>
+      withShortcuts({ ...hosts, reach, mesos }, action, context, () =>
+        performOnMaster(hosts, action, context),
+      ),
+    observeDependent: (address, members, signal) =>
+      mesos.state(address, [...new Set([address, ...members])], signal),
     furtherConditions: async (moment, signal) =>
-      judgeMasters(version, moment, await readMasterServices({ ...hosts, signal }, access, moment)),
+      judgeMasters(version, moment, await readMasterServices({ ...hosts, signal }, mesos, moment)),
     isComplete: (moment) => openGates(version, moment).length === moment.expectation.running.length,
     roundTrip: (addresses, signal) => roundTrip(addresses, reach, signal),
   };

@@ -2,7 +2,7 @@ import type { PlatformTraits, SupervisedTiming } from '../../planner/platform-tr
 
 /**
  * How long DC/OS takes to bring a master back, in ms. Plans compute from these values the duration of steps, the
- * time without writes, and the time without a leading Mesos master (`planner/supervised/outages.ts`).
+ * time without writes, and the time without a leading Mesos master (`planner/timeline/`).
  *
  * "Measured" means: in a lab with the real scripts and pkgpanda of DC/OS 1.9.10, ZooKeeper 3.4.8 with almost no
  * data, and the real Exhibitor (dcos/exhibitor f665447) with its checks every 30 s.
@@ -20,18 +20,25 @@ const timing: SupervisedTiming = {
   slowInstallMs: 120_000,
   // An estimate: a script that stops or disables the units, and the observation after it.
   stopMs: 5000,
-  // Half of `RestartSec=15` in dcos-mesos-master.service, and the election among the Mesos masters.
-  mesosStartMs: 10_000,
-  // Mesos' default of `--zk_session_timeout`: the next master leads when the session of the stopped one ends.
-  mesosFailoverMs: 10_000,
   // `holdMs` and `downMs` of `supervisedSettings`.
   holdMs: 10_000,
   leaderlessHoldMs: 120_000,
+  dependent: {
+    title: 'Mesos',
+    // Half of `RestartSec=15` in dcos-mesos-master.service, and the election among the Mesos masters.
+    startMs: 10_000,
+    // An estimate: the run restarts the unit itself, but Mesos waits for the DNS forwarder with its `RestartSec=5`.
+    earlyStartMs: 5000,
+    // Mesos' default of `--zk_session_timeout`: the next master leads when the session of the stopped one ends.
+    failoverMs: 10_000,
+    // An estimate: the deletion, and the new leader's read of the registry.
+    quickFailoverMs: 2000,
+  },
 };
 
 // The steps with their gates. The gate after a restart waits for the Mesos master, and then holds.
 const stopStepMs = timing.stopMs + timing.holdMs;
-const restartStepMs = timing.asked.reportedMs + timing.mesosStartMs + timing.holdMs;
+const restartStepMs = timing.asked.reportedMs + timing.dependent.startMs + timing.holdMs;
 const installStepMs = timing.installMs + timing.slowInstallMs + restartStepMs;
 
 const checks = { kind: 'checks', sentence: 'run the health checks of DC/OS on the masters' };

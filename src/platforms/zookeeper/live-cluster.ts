@@ -85,7 +85,8 @@ export function liveZookeeper(cluster: Cluster): LiveCluster {
       return survey.kind === 'ready' ? { ...survey, cluster: liveZookeeper(survey.cluster) } : survey;
     },
     completeFile: renderClusterFile(cluster),
-    stageFindings: null,
+    dependent: null,
+    checklist: null,
     membersKey: 'ensemble',
     notify: cluster.notify ?? null,
     reach: clientReach(cluster),

@@ -2,6 +2,8 @@
 
 import type { DcosLab } from './dcos-lab.js';
 
+const sampleMs = 100;
+
 /** A time for which a master led. `to` is infinite while it still leads. Times in ms since the epoch. */
 interface Term {
   readonly master: string;
@@ -67,4 +69,29 @@ function historyOf(master: string, journal: string): MesosHistory {
   }
   end(Infinity);
   return { runs, terms };
+}
+
+/** For how long within `[from, to]` no master led, and for how long fewer than `quorum` masters ran. In ms. */
+export function mesosGaps(
+  histories: ReadonlyMap<string, MesosHistory>,
+  { from, to }: { readonly from: number; readonly to: number },
+  quorum: number,
+): { readonly leaderlessMs: number; readonly belowQuorumMs: number; readonly failovers: number } {
+  const terms = [...histories.values()].flatMap((history) => history.terms);
+  const runs = [...histories.values()].flatMap((history) => history.runs);
+  const moments = Array.from(
+    { length: Math.floor((to - from) / sampleMs) },
+    (_, index) => from + index * sampleMs,
+  );
+  const timeWithFewer = (
+    spans: readonly { readonly from: number; readonly to: number }[],
+    least: number,
+  ): number =>
+    moments.filter((at) => spans.filter((span) => span.from <= at && at < span.to).length < least).length *
+    sampleMs;
+  return {
+    leaderlessMs: timeWithFewer(terms, 1),
+    belowQuorumMs: timeWithFewer(runs, quorum),
+    failovers: terms.filter((term) => term.from >= from && term.from <= to).length,
+  };
 }

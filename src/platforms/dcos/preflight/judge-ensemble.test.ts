@@ -43,7 +43,12 @@ function master(address: string, changes: Partial<MasterAnswers> = {}): MasterAn
     },
     mesos: {
       kind: 'answered',
-      value: { elected: address === '10.0.0.3', registrar: log, overlay: log },
+      value: {
+        elected: address === '10.0.0.3',
+        hasRegistry: address === '10.0.0.3',
+        registrar: log,
+        overlay: log,
+      },
     },
     ...changes,
   };

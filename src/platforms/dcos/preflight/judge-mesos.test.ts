@@ -12,7 +12,7 @@ function up({ elected = false, recovered = true, ensembleSize = 4 } = {}): Mesos
   const log = { recovered, ensembleSize };
   return {
     kind: 'answered',
-    value: { elected, registrar: log, overlay: { ...log, recovered: true } },
+    value: { elected, hasRegistry: elected, registrar: log, overlay: { ...log, recovered: true } },
   };
 }
 

@@ -92,6 +92,7 @@ function seen(
               kind: 'answered',
               value: {
                 elected: elected.includes(address),
+                hasRegistry: elected.includes(address),
                 registrar: recovered,
                 overlay: recovered,
                 ...mesos,
@@ -129,15 +130,18 @@ describe('a replacement on 1.9.10 that keeps all ids', () => {
     expect(seen('1.9.10', settled)).toMatchObject({ open: [a, b, c, d, fresh], states: allPass });
   });
 
-  test('after the stop of the old master: no service can start, so only lists and logs count', () => {
-    const { [fresh]: _, ...four } = Object.fromEntries(
-      Object.entries(settled).map(([address, master]) => [address, { ...master, list: from }]),
-    );
-    const { open, states } = seen('1.9.10', four);
-    expect({ open, states }).toEqual({
-      open: [],
-      states: { 'exhibitor-lists': 'pass', 'mesos-logs': 'pass' },
-    });
+  test('after the stop of the old master: no service can start, so only a Mesos that runs is awaited', () => {
+    const four = (master: (mode: Master['mode'], list: Ensemble) => Master) =>
+      Object.fromEntries(
+        [a, b, c, d].map((address) => [address, master(address === a ? 'leader' : 'follower', from)]),
+      );
+    const listsAndLogs = { 'exhibitor-lists': 'pass', 'mesos-logs': 'pass' };
+    expect(seen('1.9.10', four(gated))).toMatchObject({ open: [] });
+    expect(seen('1.9.10', four(gated)).states).toEqual(listsAndLogs);
+    expect(seen('1.9.10', four(up)).states).toEqual({ ...listsAndLogs, 'mesos-leader': 'pass' });
+    expect(seen('1.9.10', four(up), { elected: [] }).states['mesos-leader']).toBe('wait');
+    const twoRun = { ...four(up), [c]: gated('follower', from), [d]: gated('follower', from) };
+    expect(seen('1.9.10', twoRun, { elected: [] }).states).toEqual(listsAndLogs);
   });
 
   test('after the install: reports the Mesos of the new member, and does not wait for it', () => {

@@ -13,7 +13,7 @@ import type { Condition } from '../../../engine/contract/expectation.js';
 import type { GateMoment } from '../../../engine/contract/platform.js';
 import type { DcosVersion } from '../versions.js';
 import { compact } from '../../compact.js';
-import { mesosLeaderOf } from './mesos-leader.js';
+import { mesosState } from './mesos-leader.js';
 
 /** Answers of the running members. */
 export interface MasterReadings {
@@ -34,8 +34,14 @@ export function judgeMasters(
   readings: MasterReadings,
 ): readonly Condition[] {
   const open = openGates(version, moment);
-  const canRecover = withQuorumOfLogs(moment, readings, open);
   const { running } = moment.expectation;
+  // Mesos can run although the gate of its host is closed: it has started before, or by the shortcut `early-start`.
+  const canRun = running.filter(
+    (address) =>
+      open.includes(address) ||
+      (moment.expectation.serving.includes(address) && answerOf(readings.masters, address) !== undefined),
+  );
+  const canRecover = withQuorumOfLogs(moment, readings, canRun);
   return [
     exhibitorLists(moment, readings),
     ...(running.length === 0 ? [] : [logsRecovered(running, readings, canRecover)]),
@@ -71,7 +77,7 @@ function reasonOf(answer: HttpAnswer<unknown> | undefined): string {
  * Before each service, `bootstrap` waits for the ZooKeeper servers of that member's own server list
  * (`packages/bootstrap` in dcos/dcos). By DC/OS version it needs all of them, a quorum, or only the member's
  * own server. Example for `all`: zk1 still lists the stopped zk3, so no service can start on zk1 until it has
- * the new list. Services that started earlier can still run there, but no condition requires them.
+ * the new list. Services that started earlier can still run there.
  */
 export function openGates(version: DcosVersion, { expectation, services }: GateMoment): readonly Address[] {
   const modeOf = (address: Address): string | null => services.get(address)?.mode ?? null;
@@ -164,8 +170,9 @@ function logsRecovered(
     ...missing.map(({ address, fault }) => `${address}: ${fault}`),
     later.length > 0 && `not possible yet: ${later.join(', ')} (services or logs wait for other masters)`,
   ]).join('; ');
-  const state = missing.length === 0 ? 'pass' : 'wait';
-  return { ...condition('mesos-logs', state, seen), mesosLeader: mesosLeaderOf(masters) };
+  const states = [...masters.values()].map(mesosState);
+  const mesosLeader = states.includes('leads') ? 'elected' : states.includes('unknown') ? 'unknown' : 'none';
+  return { ...condition('mesos-logs', missing.length === 0 ? 'pass' : 'wait', seen), mesosLeader };
 }
 
 function oneElected(running: readonly Address[], { masters }: MasterReadings): Condition {

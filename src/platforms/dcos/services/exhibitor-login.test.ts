@@ -7,6 +7,8 @@ import { testCluster } from '../../../../test/support/dcos/task-context.js';
 import { sortedEnsemble } from '../../../model/ensemble.js';
 import type { Transport } from '../../../remote/transport.js';
 import type { GateMoment } from '../../../engine/contract/platform.js';
+import { clusterVersion } from '../versions.js';
+import { mesosMasters } from './mesos-leader.js';
 import { readMasterServices } from './read-services.js';
 import { exhibitorLogin } from './exhibitor-access.js';
 import { mesosAccess } from './mesos-access.js';
@@ -57,9 +59,9 @@ test('a gate with an unreadable password file reports the reason, and does not a
     run: () => Promise.resolve({ kind: 'unknown', reason: 'not used' }),
     close: () => Promise.resolve(),
   };
-  const access = mesosAccess({ cluster: cluster(), transport });
+  const mesos = mesosMasters(clusterVersion(cluster()), mesosAccess({ cluster: cluster(), transport }));
   const { signal } = new AbortController();
-  const readings = await readMasterServices({ cluster: cluster(), transport, signal }, access, moment);
+  const readings = await readMasterServices({ cluster: cluster(), transport, signal }, mesos, moment);
   await new Promise((resolve) => server.close(resolve));
   const reading = readings.exhibitors.get(address);
   expect(reading?.kind).toBe('unreadable');

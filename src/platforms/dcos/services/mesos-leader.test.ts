@@ -1,20 +1,21 @@
 import { expect, test } from 'vitest';
-import { mesosLeaderOf } from './mesos-leader.js';
+import { mesosState } from './mesos-leader.js';
 
-const master = (elected: boolean, recovered = true) =>
+const master = (elected: boolean, hasRegistry: boolean) =>
   ({
     kind: 'answered',
-    value: { elected, registrar: { recovered, ensembleSize: 3 }, overlay: null },
+    value: { elected, hasRegistry, registrar: { recovered: true, ensembleSize: 3 }, overlay: null },
   }) as const;
 const without = (kind: 'refused' | 'silent' | 'forbidden') => ({ kind, reason: '' });
 
 test.each([
-  ['elected', [master(true), without('silent')]],
-  ['none', [master(false), without('refused')]],
-  ['none', [master(true, false), master(false)]],
-  ['none', []],
-  ['unknown', [master(false), without('silent')]],
-  ['unknown', [without('forbidden'), without('refused')]],
-])('the leader is %s: %j', (leader, answers) => {
-  expect(mesosLeaderOf(new Map(answers.map((answer, index) => [`m${index}`, answer])))).toBe(leader);
+  ['leads', master(true, true)],
+  // Its own replica recovers alone, but it has no quorum to read the registry from.
+  ['runs', master(true, false)],
+  ['runs', master(false, false)],
+  ['stopped', without('refused')],
+  ['unknown', without('silent')],
+  ['unknown', without('forbidden')],
+])('a master counts as %s: %j', (state, answer) => {
+  expect(mesosState(answer)).toBe(state);
 });

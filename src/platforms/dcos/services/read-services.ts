@@ -5,14 +5,14 @@ import {
   type ExhibitorConfiguration,
 } from '../../../clients/exhibitor.js';
 import type { HttpAnswer, ServiceOptions } from '../../../clients/http.js';
-import { queryMesosMaster, mesosReplicas } from '../../../clients/mesos.js';
+import { mesosReplicas } from '../../../clients/mesos.js';
 import type { GateMoment } from '../../../engine/contract/platform.js';
 import type { HostReach } from '../../hosts/run-script.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { clusterVersion } from '../versions.js';
 import type { MasterReadings } from './conditions.js';
 import { exhibitorClient, exhibitorLogin } from './exhibitor-access.js';
-import type { MesosAccess } from './mesos-access.js';
+import type { MesosMasters } from './mesos-leader.js';
 import { connectorOver } from '../../tunnels/cluster-connector.js';
 
 /** Exhibitor's status is slow: it asks its peers one after the other. */
@@ -21,7 +21,7 @@ const timeoutMs = 9000;
 /** Reads what the gate needs of Exhibitor and Mesos, from all running members. Read-only; never rejects. */
 export async function readMasterServices(
   hosts: DcosHosts & HostReach,
-  access: MesosAccess,
+  mesos: MesosMasters,
   { expectation: { running }, services }: GateMoment,
 ): Promise<MasterReadings> {
   const { cluster, signal } = hosts;
@@ -29,14 +29,14 @@ export async function readMasterServices(
   const options = { timeoutMs, signal };
   const login = await exhibitorLogin(cluster);
   const serving = running.filter((address) => (services.get(address)?.mode ?? null) !== null);
-  const ask = access.clientThrough([...new Set([...serving, ...running])]);
+  const through = [...new Set([...serving, ...running])];
   const [exhibitors, masters, replicas] = await Promise.all([
     byAddress(running, async (address) =>
       typeof login === 'string'
         ? { kind: 'unreadable' as const, reason: `exhibitor.passwordFile: ${login}` }
         : loadedList(address, { ...options, login, ask: exhibitorClient(hosts, address) }),
     ),
-    byAddress(running, (address) => queryMesosMaster(address, version, { ...options, ask })),
+    byAddress(running, (address) => mesos.read(address, through, timeoutMs, signal)),
     version.ensembleSize
       ? null
       : mesosReplicas(serving, 2181, { ...options, connector: connectorOver(hosts.transport) }),

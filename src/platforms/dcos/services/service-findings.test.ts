@@ -19,7 +19,7 @@ function stepsWithoutMesos(
     down: gone,
     gone,
   });
-  const [finding] = serviceFindings(stages, gate);
+  const [finding] = serviceFindings(stages, { serviceGate: gate });
   return (finding?.message ?? '').match(/\d+\.\d+/g) ?? [];
 }
 

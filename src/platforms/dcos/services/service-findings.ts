@@ -2,19 +2,22 @@
 
 import { formatList } from '../../../model/wording.js';
 import type { Finding, Stage } from '../../../planner/plan.js';
-import { mesosSteps } from '../../../planner/supervised/mesos-masters.js';
+import { earlyStartIn, type GateBasis, usualGate } from '../../../planner/shortcuts.js';
+import { dependentSteps } from '../../../planner/timeline/dependents.js';
 import type { BootstrapGate } from '../versions.js';
 
 /** One warning for all steps after which Mesos has fewer masters than its quorum. */
-export function serviceFindings(stages: readonly Stage[], gate: BootstrapGate): readonly Finding[] {
-  const gaps = mesosSteps(stages, gate).flatMap(({ step, hasQuorumAfter }) => (hasQuorumAfter ? [] : [step]));
-  if (gaps.length === 0) return [];
+export function serviceFindings(stages: readonly Stage[], basis: GateBasis): readonly Finding[] {
+  const without = dependentSteps(stages, basis).filter(({ hasQuorumAfter }) => !hasQuorumAfter);
+  if (without.length === 0) return [];
+  const gaps = without.map(({ step }) => step);
+  const isEarly = without.every(({ stage }) => earlyStartIn(basis, stage.from, stage.ensemble) !== null);
   return [
     {
       rule: 'services-wait',
       severity: 'warning',
       subject: formatList([...new Set(gaps.map((step) => step.host))]),
-      message: `Mesos has no quorum after ${gaps.length === 1 ? 'step' : 'steps'} ${formatList(gaps.map((step) => step.id))}: ${waitReasons[gate]}. Tasks continue, but Mesos starts no new ones.`,
+      message: `Mesos has no quorum after ${gaps.length === 1 ? 'step' : 'steps'} ${formatList(gaps.map((step) => step.id))}: ${waitReasons[isEarly ? 'own' : usualGate(basis)]}. Tasks continue, but Mesos starts no new ones.`,
       remedy: 'Do not pause within these steps: Mesos does not replace failed tasks until it has a quorum.',
     },
   ];

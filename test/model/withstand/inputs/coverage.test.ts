@@ -16,6 +16,10 @@ const callers = new Set([
   'platforms/dcos/services/exhibitor-access',
   // It uses only the exit status of its own script.
   'platforms/zookeeper/discover/earlier-facts',
+  // They use the exit status of their own scripts, and pass on or compare one value.
+  'platforms/dcos/shortcuts/early-start',
+  'platforms/dcos/shortcuts/leader-node',
+  'platforms/dcos/shortcuts/unreachable-route',
   // It checks the arguments of a program, which are no text.
   'operations/operate',
   'compat/library',

@@ -7,6 +7,7 @@ import {
 } from '../../../../../src/clients/exhibitor.js';
 import { queryAgentList, findMesosLeader } from '../../../../../src/clients/mesos-inventory.js';
 import { observeAgent } from '../../../../../src/clients/mesos-agent.js';
+import { masterAddress } from '../../../../../src/clients/mesos-election.js';
 import { queryMesosMaster } from '../../../../../src/clients/mesos.js';
 import { certifiedNames } from '../../../../../src/clients/tls.js';
 import { queryAdminServer } from '../../../../../src/clients/zookeeper/admin-server.js';
@@ -204,6 +205,12 @@ export const networkParsers: readonly Parser[] = [
       '{"master/elected":1,"registrar/log/recovered":1,"registrar/log/ensemble_size":3,"o/recovered":0}',
     ],
     parse: (text) => queryMesosMaster('a', { overlayRecovered: 'o/recovered' }, answering(text)),
+  },
+  {
+    name: 'znode of a Mesos master',
+    files: ['clients/mesos-election'],
+    seeds: ['{"address":{"ip":"10.0.0.1","port":5050},"id":"m","pid":"master@10.0.0.1:5050"}'],
+    parse: masterAddress,
   },
   {
     name: 'state and metrics of a Mesos agent',

@@ -1,25 +1,25 @@
-// Predicts on which hosts a Mesos master runs during each step. It stops with the ZooKeeper of its host, and
+// Predicts on which hosts the dependent service runs during each step. It stops with the ZooKeeper of its host, and
 // starts again only when enough ZooKeeper servers serve.
 
 import { type Address, type Ensemble, idOf, quorumOf } from '../../model/ensemble.js';
 import type { ServiceGate, Stage, Step } from '../plan.js';
+import { earlyStartIn, type GateBasis, usualGate } from '../shortcuts.js';
 
-/** For a plan that does not know its version of DC/OS: the gate with the longest wait. */
-export const assumedServiceGate: ServiceGate = 'all';
-
-/** What a step does to the Mesos masters. */
-export interface MesosStep {
+/** What a step does to the dependent service. */
+export interface DependentStep {
   readonly stage: Stage;
   readonly step: Step;
-  /** Whether the other masters are a quorum while the step works on its host. */
+  /** Whether it runs on a quorum of the other hosts while the step works on its host. */
   readonly hasQuorumDuring: boolean;
   readonly hasQuorumAfter: boolean;
-  /** Whether the step lets at least one master start. */
-  readonly startsMaster: boolean;
+  /** The hosts on which it runs after the step. */
+  readonly running: readonly Address[];
+  /** Whether the step lets it start on a host, and how. */
+  readonly starts: 'nowhere' | 'early' | 'by-gate';
 }
 
-/** One entry for each step. All stages are followed together, because a master can wait from one into the next. */
-export function mesosSteps(stages: readonly Stage[], gate: ServiceGate): readonly MesosStep[] {
+/** One entry for each step. All stages are followed together, because a member can wait from one into the next. */
+export function dependentSteps(stages: readonly Stage[], basis: GateBasis): readonly DependentStep[] {
   const [first] = stages;
   if (first === undefined) return [];
   const lists = new Map<Address, Ensemble>(first.from.map((member) => [member.address, first.from]));
@@ -34,14 +34,24 @@ export function mesosSteps(stages: readonly Stage[], gate: ServiceGate): readonl
   return stages.flatMap((stage) =>
     stage.steps.map((step) => {
       applyStep(step, stage, lists, up);
-      const others = up.size;
-      const hasQuorumDuring = others >= quorumNow(lists, up, stage);
-      for (const [address, list] of lists)
-        if (step.serving.includes(address) && canStart(gate, list, step.serving)) up.add(address);
+      const hasQuorumDuring = up.size >= quorumNow(lists, up, stage);
+      const waiting = [...lists].filter(([address]) => step.serving.includes(address) && !up.has(address));
+      const started = waiting.filter(
+        ([address, list]) =>
+          startsEarly(basis, stage, address) || canStart(usualGate(basis), list, step.serving),
+      );
+      for (const [address] of started) up.add(address);
+      const isEarly = started.some(([address]) => startsEarly(basis, stage, address));
+      const starts = started.length === 0 ? 'nowhere' : isEarly ? 'early' : 'by-gate';
       const hasQuorumAfter = up.size >= quorumNow(lists, up, stage);
-      return { stage, step, hasQuorumDuring, hasQuorumAfter, startsMaster: up.size > others };
+      return { stage, step, hasQuorumDuring, hasQuorumAfter, running: [...up], starts };
     }),
   );
+}
+
+/** The first start on a new member always waits for the gate of the platform. */
+export function startsEarly(basis: GateBasis, { from, ensemble, fresh }: Stage, host: Address): boolean {
+  return earlyStartIn(basis, from, ensemble) !== null && !fresh.includes(host);
 }
 
 /**
@@ -68,7 +78,7 @@ function applyStep(step: Step, stage: Stage, lists: Map<Address, Ensemble>, up: 
       up.delete(step.host);
       break;
     case 'seed':
-      // Not on DC/OS: Exhibitor writes the configuration.
+      // A seed is no member.
       break;
   }
 }
@@ -86,7 +96,7 @@ function canStart(gate: ServiceGate, list: Ensemble, serving: readonly Address[]
 }
 
 /**
- * The smallest quorum in the configuration of a running master. If none runs, the quorum of the stage's first
+ * The smallest quorum in the configuration of a running member. If none runs, the quorum of the stage's first
  * list.
  */
 function quorumNow(lists: ReadonlyMap<Address, Ensemble>, up: ReadonlySet<Address>, { from }: Stage): number {

@@ -1,0 +1,45 @@
+// The shortcuts of a plan, for the operator who approves it.
+
+import { formatList } from '../../model/wording.js';
+import type { Plan, Shortcut } from '../../planner/plan.js';
+import { list, paragraph, type Section, section } from '../text/document.js';
+
+const earlyStart = {
+  short: 'start services early',
+  full: 'The services of an updated master start as soon as its own ZooKeeper serves, as they do from DC/OS 2.1.1 on. For that, the run writes /var/lib/dcos/bootstrap/exhibitor_pid_stat, and restarts dcos-mesos-master while it waits. The value lapses when ZooKeeper restarts.',
+};
+
+const words: Readonly<Record<Shortcut, { readonly short: string; readonly full: string }>> = {
+  'early-start': earlyStart,
+  'early-start-at-new-size': earlyStart,
+  'leader-node': {
+    short: 'delete a stopped Mesos leader’s znode',
+    full: 'When a step stops the leading Mesos master and its process has ended, the run deletes its znode /mesos/json.info_N. Another master then leads at once, and not after 10 s.',
+  },
+  'unreachable-route': {
+    short: 'set a route for the lost master',
+    full: 'During an election, the other masters get the route `unreachable` for the lost one, so that ZooKeeper 3.4 does not wait for it. The run deletes the route after the step. If the run is killed, the route goes by itself within 3 minutes.',
+  },
+};
+
+function wordsOf({ shortcuts = [] }: Plan, extent: 'short' | 'full'): readonly string[] {
+  return [...new Set(shortcuts.map((shortcut) => words[shortcut][extent]))];
+}
+
+/** An item of the summary. Empty without shortcuts. */
+export function shortcutSentences(plan: Plan): readonly string[] {
+  const named = wordsOf(plan, 'short');
+  return named.length === 0 ? [] : [`Shortcuts: ${formatList(named)} (off: --no-shortcuts)`];
+}
+
+export function shortcutsSection(plan: Plan): readonly Section[] {
+  const explained = wordsOf(plan, 'full');
+  if (explained.length === 0) return [];
+  return section(
+    'Shortcuts',
+    list(explained),
+    paragraph(
+      'If a shortcut fails, the run waits longer, and is just as safe. --no-shortcuts plans without them.',
+    ),
+  );
+}

@@ -1,0 +1,39 @@
+// A plan as instructions for a person, who types each command.
+
+/** Commands for one shell. */
+export interface Typed {
+  /** Where to type them: an address, or words such as `each agent`. */
+  readonly on: string;
+  readonly lines: readonly string[];
+}
+
+/** A command that changes nothing, and can be repeated until it prints `expected`. */
+export interface HandCheck extends Typed {
+  readonly expected: readonly string[];
+  /** What to do if it does not. */
+  readonly otherwise: string;
+}
+
+/** A paragraph. It can name commands that the reader must adapt. */
+export type Note = string | readonly (string | { readonly command: string })[];
+
+export interface ChecklistItem {
+  readonly title: string;
+  /** What to know or to do first. */
+  readonly notes: readonly Note[];
+  /** Text to paste into a file that `notes` names. */
+  readonly paste: readonly string[];
+  readonly commands: readonly Typed[];
+  readonly checks: readonly HandCheck[];
+}
+
+export interface Checklist {
+  /** What the commands assume. */
+  readonly assumptions: readonly string[];
+  readonly items: readonly ChecklistItem[];
+}
+
+/** An item without the parts that are left out. */
+export function checklistItem(title: string, parts: Partial<Omit<ChecklistItem, 'title'>>): ChecklistItem {
+  return { title, notes: [], paste: [], commands: [], checks: [], ...parts };
+}
