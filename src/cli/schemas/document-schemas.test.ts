@@ -47,7 +47,9 @@ function jsonSchemaOf(schema: z.ZodType): string {
   });
   // With two blanks for each level, more than half of these files would be indentation.
   const text = JSON.stringify(document, null, '\t');
-  return `${text.replaceAll(/\{\n\t+("type": "\w+")\n\t+\}/g, '{ $1 }')}\n`;
+  // An object or a list that contains no other one gets a single line.
+  const innermost = /[[{]\n(?:\t+[^\t\n].*[^[{\n]\n)+?\t+[\]}]/g;
+  return `${text.replaceAll(innermost, (lines) => lines.replaceAll(/\n\t+/g, ' '))}\n`;
 }
 
 describe('schemas/', () => {
