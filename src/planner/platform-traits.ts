@@ -96,6 +96,9 @@ export interface SupervisedTiming {
   /** How long a gate holds where servers run, but none of them may lead. */
   readonly leaderlessHoldMs: number;
   readonly dependent: DependentService;
+  /** `dependent.startMs` and `dependent.failoverMs`, under the names that scripts read in `succession.run/1`. */
+  readonly mesosStartMs: number;
+  readonly mesosFailoverMs: number;
 }
 
 /** Plain data without functions: the dashboard receives it as JSON. */

@@ -2,8 +2,6 @@ import type { Stage, Step } from '../plan.js';
 
 /** A time without a leader of the dependent service. */
 interface DependentGap {
-  /** `no-quorum`: ZooKeeper or the service itself lacks one. */
-  readonly cause: 'failover' | 'no-quorum';
   readonly ms: number;
   /** Whether the gap continues in the next step. */
   readonly lastsOn: boolean;

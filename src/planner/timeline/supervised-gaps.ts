@@ -22,13 +22,12 @@ export function supervisedGaps(stages: readonly Stage[], basis: SupervisedBasis)
   return steps.map((now, index): StepGaps => {
     const { stage, step, hasQuorumAfter } = now;
     const gaps = { stage, step, withoutWritesMs: writeGapMs(now, steps[index - 1]?.step, basis) };
-    if (failovers.has(now))
-      return { ...gaps, dependent: { cause: 'failover', ms: oneFailoverMs, lastsOn: false } };
+    if (failovers.has(now)) return { ...gaps, dependent: { ms: oneFailoverMs, lastsOn: false } };
     if (!stopsDependent(now)) return { ...gaps, dependent: null };
     const ms = dependentGapMs(now, steps[index + 1]?.step, basis);
     return {
       ...gaps,
-      dependent: { cause: 'no-quorum', ms, lastsOn: step.leader === null || !hasQuorumAfter },
+      dependent: { ms, lastsOn: step.leader === null || !hasQuorumAfter },
     };
   });
 }

@@ -103,3 +103,7 @@ test('steps take as long as in the lab, apart from the allowance for slow instal
   expectNear(stepMs.update, 47_000, 1.5);
   expectNear(stepMs.install - (supervised?.slowInstallMs ?? 0), 55_000, 1.5);
 });
+
+test('the traits keep the fields that the server of the dashboard has given to scripts', () => {
+  expect(dcosTraits.supervised).toMatchObject({ mesosStartMs: 10_000, mesosFailoverMs: 10_000 });
+});

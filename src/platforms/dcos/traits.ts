@@ -1,4 +1,16 @@
-import type { PlatformTraits, SupervisedTiming } from '../../planner/platform-traits.js';
+import type { DependentService, PlatformTraits, SupervisedTiming } from '../../planner/platform-traits.js';
+
+const mesos: DependentService = {
+  title: 'Mesos',
+  // Half of `RestartSec=15` in dcos-mesos-master.service, and the election among the Mesos masters.
+  startMs: 10_000,
+  // An estimate: the run restarts the unit itself, but Mesos waits for the DNS forwarder with its `RestartSec=5`.
+  earlyStartMs: 5000,
+  // Mesos' default of `--zk_session_timeout`: the next master leads when the session of the stopped one ends.
+  failoverMs: 10_000,
+  // An estimate: the deletion, and the new leader's read of the registry.
+  quickFailoverMs: 2000,
+};
 
 /**
  * How long DC/OS takes to bring a master back, in ms. Plans compute from these values the duration of steps, the
@@ -23,17 +35,9 @@ const timing: SupervisedTiming = {
   // `holdMs` and `downMs` of `supervisedSettings`.
   holdMs: 10_000,
   leaderlessHoldMs: 120_000,
-  dependent: {
-    title: 'Mesos',
-    // Half of `RestartSec=15` in dcos-mesos-master.service, and the election among the Mesos masters.
-    startMs: 10_000,
-    // An estimate: the run restarts the unit itself, but Mesos waits for the DNS forwarder with its `RestartSec=5`.
-    earlyStartMs: 5000,
-    // Mesos' default of `--zk_session_timeout`: the next master leads when the session of the stopped one ends.
-    failoverMs: 10_000,
-    // An estimate: the deletion, and the new leader's read of the registry.
-    quickFailoverMs: 2000,
-  },
+  dependent: mesos,
+  mesosStartMs: mesos.startMs,
+  mesosFailoverMs: mesos.failoverMs,
 };
 
 // The steps with their gates. The gate after a restart waits for the Mesos master, and then holds.
