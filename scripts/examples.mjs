@@ -18,7 +18,7 @@ import { sortedEnsemble } from '../src/model/ensemble.js';
 import { makePlan } from '../src/planner/plan-change.js';
 import { runFolder } from '../src/engine/journal/run-folder.js';
 import '../src/platforms/registry.js';
-import { shortcutsOfUnknownCluster } from '../src/platforms/dcos/shortcuts/allowed.js';
+import { shortcutsOfUnknownCluster } from '../src/platforms/dcos/actions/shortcuts/allowed.js';
 import { planHtml } from '../src/output/html/plan-page.js';
 import { reportHtml } from '../src/output/html/report-page.js';
 import { planMarkdown } from '../src/output/plan/change-request.js';

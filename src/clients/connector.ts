@@ -1,4 +1,4 @@
-// How this machine connects to a TCP port of a host. Direct connections are here; `platforms/tunnels/` adds
+// How this machine connects to a TCP port of a host. Direct connections are here; `servers/connections/` adds
 // tunnels.
 
 import { connect } from 'node:net';

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { type Command, Option } from 'commander';
-import { isObject } from './stored/json-edits.js';
+import { isObject } from '../migrations/json-edits.js';
 
 /** A subcommand of `lab` that was called. */
 export interface HostsLabCall {

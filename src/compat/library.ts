@@ -20,8 +20,8 @@ import { makePlan as plan } from '../planner/plan-change.js';
 import { type Finding, type Plan, planSchema, type Stage } from '../planner/plan.js';
 import type { PlanRequest as PlannerRequest, PlanResult } from '../planner/request.js';
 import { checkPlan as check } from '../planner/verify/check-plan.js';
-import { serviceFindings } from '../platforms/dcos/services/service-findings.js';
-import { currentPlan, isEarlierPlan } from './stored/plan.js';
+import { serviceFindings } from '../platforms/dcos/observe/services/service-findings.js';
+import { currentPlan, isEarlierPlan } from '../migrations/plan.js';
 
 // oxlint-disable-next-line typescript/no-explicit-any -- with any other type, programs that read this consent as a boolean would not compile
 type OtherName = any;

@@ -10,17 +10,17 @@ import { addressesIn } from '../model/ensemble.js';
 import { invariant } from '../model/invariant.js';
 import { countWords } from '../model/wording.js';
 import type { AgentsReport } from '../output/status/agents.js';
-import { type JournalledRound, journalledRound } from '../platforms/dcos/agents/agents-journal.js';
+import { type JournalledRound, journalledRound } from '../platforms/dcos/tasks/agents/agents-journal.js';
 import type {
   AgentEnd,
   AgentsContext,
   ClusterAgents,
   EarlierRuns,
   RoundEnd,
-} from '../platforms/dcos/agents/cluster-agents.js';
-import { endingLines } from '../platforms/dcos/agents/ending-tasks.js';
-import type { LiveCluster } from '../platforms/live-cluster.js';
-import { zookeeperLock } from '../platforms/zookeeper/cluster-lock.js';
+} from '../platforms/dcos/tasks/agents/cluster-agents.js';
+import { endingLines } from '../platforms/dcos/tasks/agents/ending-tasks.js';
+import type { LiveCluster } from '../platforms/contract/live-cluster.js';
+import { zookeeperLock } from '../servers/nodes/cluster-lock.js';
 import { pause } from '../remote/pause.js';
 import { withTransport, within } from './cluster/cluster.js';
 import { historyOfCluster, identityOf } from './cluster/cluster-runs.js';

@@ -1,7 +1,7 @@
 // `audit`: searches for hard-coded addresses of DC/OS masters.
 
 import * as z from 'zod';
-import type { AddressAudit } from '../platforms/dcos/audit/address-audit.js';
+import type { AddressAudit } from '../platforms/contract/address-audit.js';
 import { within, withTransport } from './cluster/cluster.js';
 import { clusterFile, readCluster } from './cluster/cluster-file.js';
 import { commonFields, lineSchema, operate } from './operate.js';

@@ -18,7 +18,7 @@ import {
   verify,
 } from '../index.js';
 import { labCluster } from '../lab/processes/lab-cluster.js';
-import { renderClusterFile } from '../platforms/zookeeper/cluster-file.js';
+import { renderClusterFile } from '../platforms/zookeeper/cluster-file/cluster-file.js';
 
 const unsafeFile = join(import.meta.dirname, '../../examples/runbook-expansion.json');
 const replacement = { platform: 'zookeeper', ensemble: '1:zk1,2:zk2,3:zk3', replace: ['zk2=zk4'] };

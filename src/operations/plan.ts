@@ -1,7 +1,7 @@
 // `plan`: the steps of a change, for a running cluster or for members that the request lists.
 
 import * as z from 'zod';
-import type { Checklist } from '../platforms/checklist.js';
+import type { Checklist } from '../platforms/contract/checklist.js';
 import { foundClusterFile, readCluster } from './cluster/cluster-file.js';
 import { commonFields, lineSchema, operate } from './operate.js';
 import type { Operator, Planned } from './operator.js';

@@ -1,8 +1,8 @@
 import type { Checked } from '../model/fault.js';
-import { readDocument } from './cluster-document.js';
-import type { ClusterFile } from './live-cluster.js';
+import { readDocument } from '../cluster-file/cluster-document.js';
+import type { ClusterFile } from './contract/live-cluster.js';
 import { loadParser } from './registry.js';
-import { readYaml } from './yaml-text.js';
+import { readYaml } from '../cluster-file/yaml-text.js';
 
 /** Reads the cluster file of any platform. Reports everything that is wrong with it, with `file:line`. */
 export async function loadClusterFile(path: string): Promise<Checked<ClusterFile>> {

@@ -3,7 +3,7 @@
 
 import { type PlatformTraits, registerPlatforms } from '../planner/platform-traits.js';
 import { dcosTraits } from './dcos/traits.js';
-import type { ParseFile } from './live-cluster.js';
+import type { ParseFile } from './contract/live-cluster.js';
 import { zookeeperTraits } from './zookeeper/traits.js';
 
 const loadZookeeper = async (): Promise<ParseFile> =>

@@ -6,10 +6,10 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Checked } from '../model/fault.js';
 import { valueOf } from '../operations/problem.js';
-import { editDocument, readDocument } from './cluster-document.js';
+import { editDocument, readDocument } from '../cluster-file/cluster-document.js';
 import { parseDcosClusterFile, withMasters } from './dcos/cluster-file.js';
-import { readPasswordFile } from './secret-file.js';
-import { parseGivenFile, withEnsemble } from './zookeeper/given-file.js';
+import { readPasswordFile } from '../cluster-file/secret-file.js';
+import { parseGivenFile, withEnsemble } from './zookeeper/cluster-file/given-file.js';
 
 function saved(content: string | Buffer): string {
   const folder = mkdtempSync(join(tmpdir(), 'succession-saved-'));

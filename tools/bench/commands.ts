@@ -5,7 +5,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import process from 'node:process';
-import { renderClusterFile } from '../../src/platforms/zookeeper/cluster-file.js';
+import { renderClusterFile } from '../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { run } from '../../test/support/commands/command.js';
 import { testLab } from '../../test/support/zookeeper/lab.js';
 import { testSshd } from '../../test/support/zookeeper/ssh-server.js';

@@ -9,8 +9,8 @@ import { type Lab, startLab, stopLab, waitServing } from '../../src/lab/processe
 import { findDistribution } from '../../src/lab/processes/zookeeper-distribution.js';
 import { type Address, addressesIn, type Ensemble, idOf, type IdPolicy } from '../../src/model/ensemble.js';
 import type { Plan } from '../../src/planner/plan.js';
-import { clientReach } from '../../src/platforms/zookeeper/host/host-view.js';
-import { zookeeperWriteProbe, zookeeperPlatform } from '../../src/platforms/zookeeper/platform.js';
+import { clientReach } from '../../src/platforms/zookeeper/observe/host-view.js';
+import { zookeeperPlatform } from '../../src/platforms/zookeeper/platform.js';
 import type { Gap } from '../../src/clients/write-probe/gaps.js';
 import { measureLedger } from '../../src/clients/write-probe/ledger-figures.js';
 import { readLedger } from '../../src/clients/write-probe/ledger.js';
@@ -24,6 +24,7 @@ import { settingsFor, withSyncTime } from '../../src/engine/contract/settings.js
 import { leadersOf, observeServices } from '../../src/engine/observe/cluster-snapshot.js';
 import { duration } from '../../src/model/duration.js';
 import { withProver } from '../../src/operations/proof/prove-ahead.js';
+import { zookeeperWriteProbe } from '../../src/servers/nodes/probe-nodes.js';
 
 /** One change of one ensemble. */
 export interface Scenario {

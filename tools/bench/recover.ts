@@ -11,10 +11,10 @@ import { createNode, listChildren } from '../../src/clients/zookeeper/client.js'
 import { withConnection } from '../../src/clients/zookeeper/connection.js';
 import { orderServer } from '../../src/lab/processes/lab.js';
 import { markdownTable } from '../../src/output/text/document-markdown.js';
-import { partBytes } from '../../src/platforms/health/disk/disk-content.js';
-import { viewOf } from '../../src/platforms/zookeeper/backup/backup-task.js';
-import { renderClusterFile } from '../../src/platforms/zookeeper/cluster-file.js';
-import { clientReach } from '../../src/platforms/zookeeper/host/host-view.js';
+import { partBytes } from '../../src/servers/disk/disk-content.js';
+import { viewOf } from '../../src/platforms/zookeeper/tasks/backup/backup-task.js';
+import { renderClusterFile } from '../../src/platforms/zookeeper/cluster-file/cluster-file.js';
+import { clientReach } from '../../src/platforms/zookeeper/observe/host-view.js';
 import { readOnHost } from '../../src/platforms/zookeeper/recovery/read-sources.js';
 import { localTransport } from '../../src/remote/local.js';
 import { quote } from '../../src/remote/quote.js';

@@ -9,7 +9,7 @@ import { createNode } from '../../src/clients/zookeeper/client.js';
 import { withConnection } from '../../src/clients/zookeeper/connection.js';
 import { findDistribution } from '../../src/lab/processes/zookeeper-distribution.js';
 import { markdownTable } from '../../src/output/text/document-markdown.js';
-import { clientReach, hostView } from '../../src/platforms/zookeeper/host/host-view.js';
+import { clientReach, hostView } from '../../src/platforms/zookeeper/observe/host-view.js';
 import { testLab } from '../../test/support/zookeeper/lab.js';
 import { median, signal } from './measure.js';
 

@@ -5,7 +5,7 @@ import { type RoundReview, workOnAgents } from '../../operations/agents.js';
 import { badInput } from '../../operations/problem.js';
 import { taskProgressText } from '../../output/live/task-progress-text.js';
 import { agentsDocument } from '../../output/status/agents.js';
-import { agentsCommandLine } from '../../platforms/dcos/agents/cluster-agents.js';
+import { agentsCommandLine } from '../../platforms/dcos/tasks/agents/cluster-agents.js';
 import { exitStatus } from '../exit-status.js';
 import { EnvironmentCommand } from '../options/environment-command.js';
 import { clusterOption } from '../options/file-options.js';

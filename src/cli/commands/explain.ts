@@ -1,5 +1,5 @@
 import { Argument, type Command } from 'commander';
-import { currentFailureCode } from '../../compat/stored/journal.js';
+import { currentFailureCode } from '../../migrations/journal.js';
 import { badInput } from '../../operations/problem.js';
 import { explainedCodes, explanationDocument, explanationOf } from '../../output/status/failure-pages.js';
 import { EnvironmentCommand } from '../options/environment-command.js';

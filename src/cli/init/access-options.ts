@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { badInput } from '../../operations/problem.js';
-import type { HostAccess } from '../../platforms/cluster-keys.js';
+import type { HostAccess } from '../../cluster-file/cluster-keys.js';
 
 /** The keys of `ssh` in the cluster file that are about `sudo`. */
 export type SudoAccess = Pick<NonNullable<HostAccess['ssh']>, 'sudo' | 'sudoPasswordFile'>;

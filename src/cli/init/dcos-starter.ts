@@ -8,10 +8,10 @@ import {
   localGenconf,
   remoteGenconf,
   runningVersion,
-} from '../../platforms/dcos/configuration/genconf-folder.js';
-import type { Starter } from '../../platforms/dcos/starter-file.js';
-import type { LiveCluster } from '../../platforms/live-cluster.js';
-import { transportFor } from '../../platforms/transport-for.js';
+} from '../../platforms/dcos/discover/genconf-folder.js';
+import type { Starter } from '../../platforms/dcos/discover/starter-file.js';
+import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
+import { transportFor } from '../../servers/connections/transport-for.js';
 import { deadline, withTransport } from '../../operations/cluster/cluster.js';
 import { type AccessOptions, givenSudo, type SudoAccess } from './access-options.js';
 import { namedHosts } from './named-hosts.js';

@@ -5,17 +5,17 @@ import { isLoopback } from '../../model/address.js';
 import type { Address } from '../../model/ensemble.js';
 import { countWords } from '../../model/wording.js';
 import { valueOf } from '../../operations/problem.js';
-import { digestOfPlaces } from '../../platforms/cluster-identity.js';
-import { transportFor } from '../../platforms/transport-for.js';
-import type { GivenCluster } from '../../platforms/zookeeper/cluster-file.js';
+import { digestOfPlaces } from '../../cluster-file/cluster-identity.js';
+import { transportFor } from '../../servers/connections/transport-for.js';
+import type { GivenCluster } from '../../platforms/zookeeper/cluster-file/cluster-file.js';
 import {
   completedWith,
   findEnsemble,
   type FoundEnsemble,
 } from '../../platforms/zookeeper/discover/complete-cluster.js';
-import { parseGivenFile, placeIn } from '../../platforms/zookeeper/given-file.js';
+import { parseGivenFile, placeIn } from '../../platforms/zookeeper/cluster-file/given-file.js';
 import { liveZookeeper } from '../../platforms/zookeeper/live-cluster.js';
-import type { LiveCluster } from '../../platforms/live-cluster.js';
+import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { readServers } from '../../platforms/zookeeper/discover/read-servers.js';
 import { openQuestions, starterText } from '../../platforms/zookeeper/discover/starter-text.js';
 import type { Transport } from '../../remote/transport.js';

@@ -5,7 +5,7 @@ import { Option } from 'commander';
 import { usualClusterFile } from '../../operations/cluster/cluster-file.js';
 import type { Input } from '../../operations/planning/plan-file.js';
 import { badInput } from '../../operations/problem.js';
-import { decodedText } from '../../platforms/decoded-text.js';
+import { decodedText } from '../../cluster-file/decoded-text.js';
 
 /** `--cluster`. */
 export function clusterOption(): Option {

@@ -9,7 +9,7 @@ import { planText } from '../../output/plan/plan-document.js';
 import { type SummaryContext, summaryLines } from '../../output/plan/summary.js';
 import type { Palette } from '../../output/text/palette.js';
 import type { Plan } from '../../planner/plan.js';
-import type { Checklist } from '../../platforms/checklist.js';
+import type { Checklist } from '../../platforms/contract/checklist.js';
 import { printResult, viewsOf } from '../terminal/print-result.js';
 import type { CommandContext } from '../terminal/terminal.js';
 

@@ -14,7 +14,7 @@ import { serverListLines, serverListValues } from '../../output/report/server-li
 import { continuable, failureLines, nextCommands } from '../../output/status/failure-text.js';
 import { hasRunProcess, openRunCommands, openRunWords } from '../../output/status/open-run.js';
 import { traitsOf } from '../../planner/platform-traits.js';
-import { agentsCommandLine } from '../../platforms/dcos/agents/cluster-agents.js';
+import { agentsCommandLine } from '../../platforms/dcos/tasks/agents/cluster-agents.js';
 import { exitStatus, type ExitStatus } from '../exit-status.js';
 import type { CommandContext } from '../terminal/terminal.js';
 import { printReport } from './print-report.js';

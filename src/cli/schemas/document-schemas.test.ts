@@ -2,7 +2,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import * as z from 'zod';
-import { auditSchema } from '../../platforms/dcos/audit/address-audit.js';
+import { auditSchema } from '../../platforms/contract/address-audit.js';
 import { journalRecordSchema } from '../../engine/journal/events.js';
 import { liveReadingSchema } from '../../engine/journal/live-state.js';
 import { notificationSchema } from '../../engine/journal/notification.js';

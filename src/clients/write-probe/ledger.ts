@@ -4,7 +4,7 @@ import { type FileHandle, open, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import * as z from 'zod';
 import { appendAlone } from './sole-writer.js';
-import { currentLedgerEntry } from '../../compat/stored/run-files.js';
+import { currentLedgerEntry } from '../../migrations/run-files.js';
 
 const at = z.number();
 

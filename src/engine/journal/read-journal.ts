@@ -9,7 +9,7 @@ import type { Stats } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 import * as z from 'zod';
 import { faultSummary } from '../../model/schema-faults.js';
-import { currentRecord } from '../../compat/stored/journal.js';
+import { currentRecord } from '../../migrations/journal.js';
 import { type JournalRecord, journalRecordSchema } from './events.js';
 
 /** Why a journal can't be used. `line` is the first faulty line, from 1. */

@@ -6,7 +6,7 @@ import { readdir, rm, stat, writeFile } from 'node:fs/promises';
 import { createServer, type ListenOptions } from 'node:net';
 import { basename, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isEarlierProcessAtWork } from '../../compat/stored/locks.js';
+import { isEarlierProcessAtWork } from '../../migrations/locks.js';
 import { writing } from '../journal/journal.js';
 import { processExists } from './living-holder.js';
 

@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import type { Address, Ensemble, IdPolicy } from '../../model/ensemble.js';
-import type { Cluster, SettingValue } from '../../platforms/zookeeper/cluster-file.js';
+import type { Cluster, SettingValue } from '../../platforms/zookeeper/cluster-file/cluster-file.js';
 import { hostDirectory, labPaths, standInOf } from './lab-files.js';
 
 /** What the cluster file of a lab depends on. */

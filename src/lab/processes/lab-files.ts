@@ -4,7 +4,7 @@ import { readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { valueBy } from '../../model/schema-faults.js';
-import { earlierDaemonFile } from '../../compat/stored/lab.js';
+import { earlierDaemonFile } from '../../migrations/lab.js';
 
 /** What the daemon must know about its lab. Written before the daemon starts. */
 export const labPlanSchema = z.object({

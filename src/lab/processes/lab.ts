@@ -10,7 +10,11 @@ import { fileURLToPath } from 'node:url';
 import { parseAddress } from '../../model/address.js';
 import { type Address, idOf, type Member } from '../../model/ensemble.js';
 import { invariant } from '../../model/invariant.js';
-import { type Cluster, readClusterFile, renderClusterFile } from '../../platforms/zookeeper/cluster-file.js';
+import {
+  type Cluster,
+  readClusterFile,
+  renderClusterFile,
+} from '../../platforms/zookeeper/cluster-file/cluster-file.js';
 import { zookeeperPlatform } from '../../platforms/zookeeper/platform.js';
 import { localTransport } from '../../remote/local.js';
 import { labCluster, type LabClusterOptions } from './lab-cluster.js';

@@ -5,7 +5,7 @@ import { formatList } from '../../model/wording.js';
 import { type Lab, orderServer, type ServerOrder } from '../processes/lab.js';
 import type { Address } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
-import { dialAddress } from '../../platforms/zookeeper/host/host-view.js';
+import { dialAddress } from '../../platforms/zookeeper/observe/host-view.js';
 import { zookeeperPlatform } from '../../platforms/zookeeper/platform.js';
 import { type Connection, withConnection } from '../../clients/zookeeper/connection.js';
 import { createNode, statNode, syncServer } from '../../clients/zookeeper/client.js';

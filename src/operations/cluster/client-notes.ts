@@ -6,7 +6,7 @@ import { addressesIn } from '../../model/ensemble.js';
 import { capital } from '../../model/wording.js';
 import { expectedGapMs, handoverOf, hostAndPort, withHandoverFinding } from '../../planner/client-impact.js';
 import type { Plan } from '../../planner/plan.js';
-import type { LiveCluster } from '../../platforms/live-cluster.js';
+import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import type { Transport } from '../../remote/transport.js';
 import { within, withTransport } from './cluster.js';
 

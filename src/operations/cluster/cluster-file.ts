@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { ReachabilityMonitor } from '../../clients/reachability-monitor.js';
-import type { ClusterFile, FindEarlierFiles, LiveCluster } from '../../platforms/live-cluster.js';
+import type { ClusterFile, FindEarlierFiles, LiveCluster } from '../../platforms/contract/live-cluster.js';
 import type { OperationContext } from '../operate.js';
 import { badInput, valueOf } from '../problem.js';
 import { foreignAccess } from '../trusted-files.js';

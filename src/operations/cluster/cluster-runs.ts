@@ -4,8 +4,8 @@ import { resolve } from 'node:path';
 import { listRuns, readableRun, runFolder, type RunWithState } from '../../engine/journal/run-folder.js';
 import { hasChangedCluster, type RunState } from '../../engine/journal/run-state.js';
 import type { Address, Ensemble } from '../../model/ensemble.js';
-import { isOneEnsemble, type ServerPlace } from '../../platforms/cluster-identity.js';
-import type { LiveCluster } from '../../platforms/live-cluster.js';
+import { isOneEnsemble, type ServerPlace } from '../../cluster-file/cluster-identity.js';
+import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 
 /** A cluster, as far as its runs can be recognized. */
 export interface ClusterIdentity {

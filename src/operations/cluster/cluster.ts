@@ -3,7 +3,7 @@
 import { setMaxListeners } from 'node:events';
 import type { Address } from '../../model/ensemble.js';
 import type { Plan } from '../../planner/plan.js';
-import type { LiveCluster } from '../../platforms/live-cluster.js';
+import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import type { Transport } from '../../remote/transport.js';
 import { refuseIfAborted } from '../problem.js';
 

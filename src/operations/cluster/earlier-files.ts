@@ -5,8 +5,8 @@ import { mkdir, readdir, readFile, rename, stat, writeFile } from 'node:fs/promi
 import { dirname, join } from 'node:path';
 import { addressesIn } from '../../model/ensemble.js';
 import { upgradeWorkOf } from '../../planner/work/stage-work.js';
-import { digestOfPlaces, isOneEnsemble } from '../../platforms/cluster-identity.js';
-import type { EarlierFile, LiveCluster } from '../../platforms/live-cluster.js';
+import { digestOfPlaces, isOneEnsemble } from '../../cluster-file/cluster-identity.js';
+import type { EarlierFile, LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { makeStateFolder } from '../state-folder.js';
 import { foreignAccess } from '../trusted-files.js';
 import { type ClusterIdentity, runsOfCluster } from './cluster-runs.js';

@@ -17,7 +17,7 @@ import {
   sameEnsemble,
 } from '../../model/ensemble.js';
 import { listLines, markFiled, targetCommands } from '../../output/status/server-lists.js';
-import type { LiveCluster } from '../../platforms/live-cluster.js';
+import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { withFurtherHosts } from './observe-cluster.js';
 
 /** Where a plan starts. */

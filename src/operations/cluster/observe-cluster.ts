@@ -37,7 +37,7 @@ import type { StageFindings } from '../../planner/request.js';
 import { pause } from '../../remote/pause.js';
 import { notAsExpected } from '../problem.js';
 import { deadline, within, withTransport } from './cluster.js';
-import type { LiveCluster } from '../../platforms/live-cluster.js';
+import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 
 /** The current ensemble, and what a live cluster reports. A request overrides `leader` and `zookeeper`. */
 export interface PlanningFacts {

@@ -8,17 +8,17 @@ import {
   type EarlierRounds,
   agentsJournalFile,
   foldAgentsJournal,
-} from '../../platforms/dcos/agents/agents-journal.js';
+} from '../../platforms/dcos/tasks/agents/agents-journal.js';
 import type { RunEvent } from '../../engine/journal/events.js';
 import { Journal, JournalUnwritableError } from '../../engine/journal/journal.js';
 import type { RunWithState } from '../../engine/journal/run-folder.js';
 import { lockFolder } from '../../engine/lock/process-lock.js';
 import { lastSafeEnsemble } from '../../engine/journal/run-state.js';
-import { unfinishedAfter, type UnfinishedAgents } from '../../platforms/dcos/agents/agent-log.js';
+import { unfinishedAfter, type UnfinishedAgents } from '../../platforms/dcos/tasks/agents/agent-log.js';
 import { type Address, addressesIn } from '../../model/ensemble.js';
-import type { EarlierRuns } from '../../platforms/dcos/agents/cluster-agents.js';
-import { isOneEnsemble, type ServerPlace, serverPlaceSchema } from '../../platforms/cluster-identity.js';
-import type { LiveCluster } from '../../platforms/live-cluster.js';
+import type { EarlierRuns } from '../../platforms/dcos/tasks/agents/cluster-agents.js';
+import { isOneEnsemble, type ServerPlace, serverPlaceSchema } from '../../cluster-file/cluster-identity.js';
+import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { ProblemError } from '../problem.js';
 import { makeStateFolder } from '../state-folder.js';
 import { refuseForeign } from '../trusted-files.js';

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
-import { injectedFaultsIn } from '../../compat/stored/run-files.js';
+import { injectedFaultsIn } from '../../migrations/run-files.js';
 import { readLedger } from '../../clients/write-probe/ledger.js';
 import {
   type LedgerFigures,

@@ -1,9 +1,9 @@
 // `plan --by-hand`: which plans have a checklist, and what it assumes without a cluster file.
 
 import type { Plan } from '../../planner/plan.js';
-import type { Checklist } from '../../platforms/checklist.js';
+import type { Checklist } from '../../platforms/contract/checklist.js';
 import { dcosChecklist } from '../../platforms/dcos/by-hand/checklist.js';
-import type { LiveCluster } from '../../platforms/live-cluster.js';
+import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { badInput } from '../problem.js';
 import type { ChangeRequest } from './change-request.js';
 import { namedDcos } from './dcos-version.js';

@@ -1,8 +1,8 @@
 // The DC/OS version that a request names.
 
 import type { PlanRequest } from '../../planner/request.js';
-import { serviceFindings } from '../../platforms/dcos/services/service-findings.js';
-import { shortcutsOfUnknownCluster } from '../../platforms/dcos/shortcuts/allowed.js';
+import { serviceFindings } from '../../platforms/dcos/observe/services/service-findings.js';
+import { shortcutsOfUnknownCluster } from '../../platforms/dcos/actions/shortcuts/allowed.js';
 import { type DcosVersion, dcosVersion } from '../../platforms/dcos/versions.js';
 import { badInput } from '../problem.js';
 import type { ChangeRequest } from './change-request.js';

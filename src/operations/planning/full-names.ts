@@ -5,7 +5,7 @@ import { fullName, longerNames } from '../../model/address-sets/short-names.js';
 import { hostParts } from '../../model/address-sets/typed-host.js';
 import type { Address } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
-import type { LiveCluster } from '../../platforms/live-cluster.js';
+import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { valueOf } from '../problem.js';
 import type { ChangeRequest } from './change-request.js';
 

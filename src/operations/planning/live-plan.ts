@@ -17,7 +17,7 @@ import type { PlannedTasks } from '../../planner/planned-tasks.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import type { PlanRequest } from '../../planner/request.js';
 import { dcosVersion } from '../../platforms/dcos/versions.js';
-import type { LiveCluster, PlannedHost } from '../../platforms/live-cluster.js';
+import type { LiveCluster, PlannedHost } from '../../platforms/contract/live-cluster.js';
 import { clientNotes, withClientAddresses } from '../cluster/client-notes.js';
 import { within, withTransport } from '../cluster/cluster.js';
 import { planStart } from '../cluster/half-done.js';

@@ -1,9 +1,9 @@
 // Compares the master list of a DC/OS configuration file with the members.
 
 import type { Address, Ensemble } from '../../model/ensemble.js';
-import { checkConfiguration } from '../../platforms/dcos/configuration/check-configuration.js';
-import { readConfig } from '../../platforms/dcos/configuration/config-yaml.js';
-import { listedMasters } from '../../platforms/dcos/configuration/master-list.js';
+import { checkConfiguration } from '../../platforms/dcos/tasks/configuration/check-configuration.js';
+import { readConfig } from '../../platforms/dcos/tasks/configuration/config-yaml.js';
+import { listedMasters } from '../../platforms/dcos/tasks/configuration/master-list.js';
 import { ProblemError, valueOf } from '../problem.js';
 import { type Input, inputName, readInput } from './plan-file.js';
 

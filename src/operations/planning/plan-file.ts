@@ -2,10 +2,10 @@
 
 import { readFile } from 'node:fs/promises';
 import * as z from 'zod';
-import { currentPlan } from '../../compat/stored/plan.js';
+import { currentPlan } from '../../migrations/plan.js';
 import { withPlainBlanks } from '../../model/saved-text.js';
 import { schemaFaultWords, schemaFaults } from '../../model/schema-faults.js';
-import { decodedText } from '../../platforms/decoded-text.js';
+import { decodedText } from '../../cluster-file/decoded-text.js';
 import { type Plan, planSchema } from '../../planner/plan.js';
 import { checkPlan } from '../../planner/verify/check-plan.js';
 import { lineSchema } from '../operate.js';

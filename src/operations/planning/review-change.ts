@@ -14,7 +14,7 @@ import type { PlannedTasks } from '../../planner/planned-tasks.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { checkPlan } from '../../planner/verify/check-plan.js';
 import { newConfigurationOf } from '../../planner/work/stage-work.js';
-import type { LiveCluster } from '../../platforms/live-cluster.js';
+import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { clientNotes } from '../cluster/client-notes.js';
 import { withoutBackup } from '../cluster/cluster.js';
 import { clusterFile, readCluster } from '../cluster/cluster-file.js';

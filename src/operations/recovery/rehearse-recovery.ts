@@ -9,7 +9,7 @@ import { type Address, addressesIn, type Ensemble, type IdPolicy } from '../../m
 import { invariant } from '../../model/invariant.js';
 import { formatList } from '../../model/wording.js';
 import type { LostAndNew } from '../../planner/recovery/recovery-plan.js';
-import type { LiveCluster } from '../../platforms/live-cluster.js';
+import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { liveZookeeper } from '../../platforms/zookeeper/live-cluster.js';
 import { deadline } from '../cluster/cluster.js';
 import type { OperationContext } from '../operate.js';

@@ -10,7 +10,7 @@ import type { RunDirection } from '../../engine/loop/ways-on.js';
 import { addressesIn } from '../../model/ensemble.js';
 import { countWords, formatList } from '../../model/wording.js';
 import { traitsOf } from '../../planner/platform-traits.js';
-import type { LiveCluster } from '../../platforms/live-cluster.js';
+import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { pause } from '../../remote/pause.js';
 import { withTransport } from '../cluster/cluster.js';
 import type { OperationContext } from '../operate.js';

@@ -7,7 +7,7 @@ import type { RunOptions } from '../../engine/journal/events.js';
 import { writing } from '../../engine/journal/journal.js';
 import type { RunFolder } from '../../engine/journal/run-folder.js';
 import type { RunState } from '../../engine/journal/run-state.js';
-import type { NotifySettings } from '../../platforms/cluster-keys.js';
+import type { NotifySettings } from '../../cluster-file/cluster-keys.js';
 import type { Recipient } from '../../remote/deliver.js';
 import { quote } from '../../remote/quote.js';
 import { lineSchema, type OperationContext } from '../operate.js';

@@ -4,7 +4,7 @@ import { familyOf } from '../../model/family.js';
 import { invariant } from '../../model/invariant.js';
 import type { Plan } from '../../planner/plan.js';
 import { expectedTimes } from '../../planner/timeline/timeline.js';
-import type { Checklist, ChecklistItem, Note } from '../../platforms/checklist.js';
+import type { Checklist, ChecklistItem, Note } from '../../platforms/contract/checklist.js';
 import {
   type Block,
   type Document,

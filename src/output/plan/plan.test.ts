@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { dcosRequest, edits, zookeeperRequest } from '../../../test/support/run-model/plan-request.js';
-import { shortcutsOfUnknownCluster } from '../../platforms/dcos/shortcuts/allowed.js';
+import { shortcutsOfUnknownCluster } from '../../platforms/dcos/actions/shortcuts/allowed.js';
 import { ensembleOf, sortedEnsemble } from '../../model/ensemble.js';
 import { lastingConnectionString } from '../../planner/client-impact.js';
 import { makePlan } from '../../planner/plan-change.js';

@@ -1,7 +1,7 @@
 // The result of a search for hard-coded addresses as a document.
 
 import { countWords } from '../../model/wording.js';
-import type { AddressAudit } from '../../platforms/dcos/audit/address-audit.js';
+import type { AddressAudit } from '../../platforms/contract/address-audit.js';
 import { findingList } from '../plan/findings.js';
 import { type Document, list, paragraph, section } from '../text/document.js';
 

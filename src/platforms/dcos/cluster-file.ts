@@ -1,12 +1,12 @@
 import * as z from 'zod';
-import { addressSettingsSchema, allNames } from '../addresses/address-settings.js';
+import { addressSettingsSchema, allNames } from '../../servers/addresses/address-settings.js';
 import { addressesIn, type Ensemble } from '../../model/ensemble.js';
 import type { Checked } from '../../model/fault.js';
 import { millisecondsIn } from '../../model/typed-duration.js';
 import type { Transport } from '../../remote/transport.js';
-import { parseClusterDocument, replaceMembers } from '../cluster-document.js';
-import { addressSchema, clusterName, notifySchema, sshSchema } from '../cluster-keys.js';
-import type { HostPlaces } from '../plain-hosts.js';
+import { parseClusterDocument, replaceMembers } from '../../cluster-file/cluster-document.js';
+import { addressSchema, clusterName, notifySchema, sshSchema } from '../../cluster-file/cluster-keys.js';
+import type { HostPlaces } from '../../cluster-file/plain-hosts.js';
 import { dcosVersion } from './versions.js';
 
 const versionRule = 'must be a version of DC/OS from 1.9 to 2.2, in quotes, such as "1.9.10"';

@@ -5,8 +5,8 @@
 
 import type { Finding } from '../../planner/plan.js';
 import type { DcosCluster } from './cluster-file.js';
-import { hasAuthority } from './certificates/identity.js';
-import { waitReasons } from './services/service-findings.js';
+import { hasAuthority } from './tasks/certificates/identity.js';
+import { waitReasons } from './observe/services/service-findings.js';
 import { clusterVersion, type DcosVersion } from './versions.js';
 
 interface InferredFact {

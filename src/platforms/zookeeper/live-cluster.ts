@@ -1,11 +1,16 @@
 import { type RunSettings, settingsFor, withSyncTime } from '../../engine/contract/settings.js';
 import type { Plan } from '../../planner/plan.js';
-import { editDocument } from '../cluster-document.js';
-import type { LiveCluster, ParseFile, PlannedHost } from '../live-cluster.js';
-import { clientReach } from './host/host-view.js';
-import { transportFor } from '../transport-for.js';
-import { type Cluster, parseClusterFile, renderClusterFile, syncTimeMs } from './cluster-file.js';
-import { acceptsHosts, withHosts } from './contradictions.js';
+import { editDocument } from '../../cluster-file/cluster-document.js';
+import type { LiveCluster, ParseFile, PlannedHost } from '../contract/live-cluster.js';
+import { clientReach } from './observe/host-view.js';
+import { transportFor } from '../../servers/connections/transport-for.js';
+import {
+  type Cluster,
+  parseClusterFile,
+  renderClusterFile,
+  syncTimeMs,
+} from './cluster-file/cluster-file.js';
+import { acceptsHosts, withHosts } from './cluster-file/contradictions.js';
 import { completeCluster } from './discover/complete-cluster.js';
 import { withContainerNames } from './discover/container-name.js';
 import {
@@ -15,18 +20,18 @@ import {
   placeIn,
   withEnsemble,
   withZookeeperVersion,
-} from './given-file.js';
-import { observerTasks } from './observers/observer-task.js';
-import { backupTasks } from './backup/backup-task.js';
-import { clientsTasks } from './clients/clients-tasks.js';
-import { newAddressTasks } from './clients/address-tasks.js';
-import { sessionTasks } from './clients/session-tasks.js';
-import { readShortSessions } from './clients/short-sessions.js';
-import { readClients } from './clients/read-clients.js';
-import { joinTasks } from './join-tasks.js';
-import { serverListTasks } from './server-list/list-tasks.js';
-import { settingTasks } from './server-list/setting-tasks.js';
-import { trialTasks } from './standalone/trial-task.js';
+} from './cluster-file/given-file.js';
+import { observerTasks } from './tasks/observers/observer-task.js';
+import { backupTasks } from './tasks/backup/backup-task.js';
+import { clientsTasks } from './tasks/clients/clients-tasks.js';
+import { newAddressTasks } from './tasks/clients/address-tasks.js';
+import { sessionTasks } from './tasks/clients/session-tasks.js';
+import { readShortSessions } from './tasks/clients/short-sessions.js';
+import { readClients } from './tasks/clients/read-clients.js';
+import { joinTasks } from './tasks/join-tasks.js';
+import { serverListTasks } from './tasks/list-tasks.js';
+import { settingTasks } from './tasks/setting-tasks.js';
+import { trialTasks } from './tasks/trial-task.js';
 import { zookeeperPlatform } from './platform.js';
 import { withOwnUnits } from './discover/own-units.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';

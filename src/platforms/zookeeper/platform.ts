@@ -1,27 +1,22 @@
 import type { Address } from '../../model/ensemble.js';
-import { RunningWriteProbe, type WriteProbeOptions } from '../../clients/write-probe/write-probe.js';
-import { forgetPending } from '../../clients/write-probe/pending-writes.js';
 import { observeService, type Refusals } from '../../clients/zookeeper/observe-service.js';
-import { type ClientReach, ownNode, serverReach } from '../../clients/zookeeper/access.js';
-import { removeTree } from '../../clients/zookeeper/node-tree.js';
 import { roundTrip } from '../../clients/write-probe/round-trip.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import type { Transport } from '../../remote/transport.js';
-import type { WriteProbe } from '../../engine/contract/write-probe.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
 import type { Platform } from '../../engine/contract/platform.js';
-import type { Cluster } from './cluster-file.js';
-import { clientReach } from './host/host-view.js';
-import { observeHost } from './host/observe-host.js';
-import { observeSeed } from './host/observe-seed.js';
-import { watchStart } from './host/server-ended.js';
-import { namesFor } from './server-list/named-list.js';
+import type { Cluster } from './cluster-file/cluster-file.js';
+import { clientReach } from './observe/host-view.js';
+import { observeHost } from './observe/observe-host.js';
+import { observeSeed } from './observe/observe-seed.js';
+import { watchStart } from './observe/server-ended.js';
 import { removeSecondServer } from './actions/seed-beside.js';
-import { perform } from './perform.js';
-import { checkPlannedHosts } from './preflight/check-hosts.js';
-import { newMembersReached } from './preflight/new-members-reached.js';
+import { perform } from './actions/perform.js';
+import { checkPlannedHosts } from './examine/check-hosts.js';
+import { newMembersReached } from './observe/new-members-reached.js';
 import type { Action } from '../../engine/contract/action.js';
-import { checkPlainMembers } from './health/check-plain-members.js';
+import { checkPlainMembers } from './examine/check-plain-members.js';
+import { namesFor } from './server-list/server-names.js';
 
 /** The engine's port for a plain ensemble. `observers`: the server lists of new members contain them. */
 export function zookeeperPlatform(
@@ -88,58 +83,4 @@ export function zookeeperPlatform(
     roundTrip: (addresses, signal) => roundTrip(addresses, reach, signal),
   };
   return platform;
-}
-
-/**
- * The parent of all nodes of the write probe. Only the run that holds the lock writes here, so it can delete
- * all of them at its end, also those of an abandoned run.
- */
-const writesNode = (reach: ClientReach): string => `${ownNode(reach)}/writes`;
-
-/** `run`: the name of the run. */
-type WriteProbePlace = Pick<WriteProbeOptions, 'ledgerFile' | 'clients' | 'pauseMs'> & {
-  readonly run: string;
-};
-
-/** The write probe of a run. Start and stop it once. */
-export function zookeeperWriteProbe(reach: ClientReach, place: WriteProbePlace): WriteProbe {
-  const writeProbe = new RunningWriteProbe({ ...place, ...reach, root: `${writesNode(reach)}/${place.run}` });
-  return {
-    forgetEarlier: () => forgetPending(place.ledgerFile, Date.now()),
-    start: (addresses) => writeProbe.start(addresses),
-    moveTo: (addresses) => writeProbe.moveTo(addresses),
-    rest: () => writeProbe.rest(),
-    wake: () => writeProbe.wake(),
-    read: () => writeProbe.read(),
-    stop: () => writeProbe.stop(),
-    verify: async (addresses, signal) => {
-      try {
-        return { kind: 'verified', ...(await writeProbe.verify(addresses, signal)) };
-      } catch (error) {
-        return { kind: 'unknown', reason: error instanceof Error ? error.message : String(error) };
-      }
-    },
-    clear: (addresses, signal) => clearWrites(reach, addresses, 'every run', signal),
-  };
-}
-
-/**
- * Deletes the nodes of the write probe through the first member that answers. Only the holder of the
- * cluster's lock passes `every run`. Never throws: the next run deletes what is left.
- */
-export async function clearWrites(
-  reach: ClientReach,
-  addresses: readonly Address[],
-  of: 'every run' | { readonly run: string },
-  signal: AbortSignal,
-): Promise<void> {
-  const node = of === 'every run' ? writesNode(reach) : `${writesNode(reach)}/${of.run}`;
-  for (const address of addresses) {
-    try {
-      await removeTree({ ...serverReach(reach, address), signal }, node);
-      return;
-    } catch {
-      // Try the next member.
-    }
-  }
 }

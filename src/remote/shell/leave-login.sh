@@ -1,5 +1,5 @@
 # The start of each shell that a transport opens: records the state of the login, and then sets what the scripts of
-# Succession need. `enter_login` in platforms/hosts/shell/login.sh returns to the recorded state.
+# Succession need. `enter_login` in servers/host/shell/login.sh returns to the recorded state.
 #
 # Keep each statement on one line, and use no single quotes: see receive-command.sh.
 

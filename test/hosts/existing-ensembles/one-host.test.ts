@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { onHost } from '../../../tools/dcos-lab/lab/lab-process.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
-import type { Cluster } from '../../../src/platforms/zookeeper/cluster-file.js';
+import type { Cluster } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { readServers } from '../../../src/platforms/zookeeper/discover/read-servers.js';
 import { commandsFor, detectService } from '../../../src/platforms/zookeeper/managers/registry.js';
 import type { ServerProcess } from '../../../src/platforms/zookeeper/managers/server-process.js';

@@ -17,7 +17,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { parseClusterFile } from '../../../src/platforms/zookeeper/cluster-file.js';
+import { parseClusterFile } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { clientAccess } from '../../../src/platforms/zookeeper/security/client-access.js';
 import { deliver } from '../../../src/remote/deliver.js';
 import { localTransport } from '../../../src/remote/local.js';

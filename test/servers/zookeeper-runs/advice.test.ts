@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { orderServer } from '../../../src/lab/processes/lab.js';
 import { type ClusterStatus, statusSchema } from '../../../src/output/status/status-schema.js';
-import { hostView } from '../../../src/platforms/zookeeper/host/host-view.js';
+import { hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { type CommandEnd, run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 

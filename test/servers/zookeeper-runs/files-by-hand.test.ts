@@ -8,8 +8,11 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { orderServer, waitServing } from '../../../src/lab/processes/lab.js';
 import { type Distribution, findDistribution } from '../../../src/lab/processes/zookeeper-distribution.js';
 import type { Address } from '../../../src/model/ensemble.js';
-import { type Cluster, renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file.js';
-import { dialAddress, hostView } from '../../../src/platforms/zookeeper/host/host-view.js';
+import {
+  type Cluster,
+  renderClusterFile,
+} from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
+import { dialAddress, hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { zooCfgOf } from '../../support/zookeeper/observer.js';

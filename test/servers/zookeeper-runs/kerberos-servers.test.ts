@@ -9,8 +9,11 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { orderServer, waitServing } from '../../../src/lab/processes/lab.js';
 import type { Address } from '../../../src/model/ensemble.js';
-import { type Cluster, renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file.js';
-import { dialAddress } from '../../../src/platforms/zookeeper/host/host-view.js';
+import {
+  type Cluster,
+  renderClusterFile,
+} from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
+import { dialAddress } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { begin, run } from '../../support/commands/command.js';
 import { type KerberosRealm, startRealm } from '../../support/network/kerberos-realm.js';

@@ -4,7 +4,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
-import { replaceList } from '../../../src/platforms/yaml-list.js';
+import { replaceList } from '../../../src/cluster-file/yaml-list.js';
 import { beginKilled, run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 

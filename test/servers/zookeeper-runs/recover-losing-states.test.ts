@@ -6,7 +6,7 @@ import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { statusSchema } from '../../../src/output/status/status-schema.js';
-import { renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file.js';
+import { renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { finishedReport, losingLab } from '../../support/zookeeper/lost-quorum.js';
 
 const three = ['zk1', 'zk2', 'zk3'];

@@ -9,7 +9,7 @@ import { listRuns } from '../../../src/engine/journal/run-folder.js';
 import { hostDirectory } from '../../../src/lab/processes/lab-files.js';
 import { labInstallCommand, offerVersions } from '../../../src/lab/processes/lab-versions.js';
 import { reportSchema, type RunReport } from '../../../src/output/report/report.js';
-import { clientReach } from '../../../src/platforms/zookeeper/host/host-view.js';
+import { clientReach } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../../src/remote/local.js';
 import { long } from '../../support/all-cases.js';

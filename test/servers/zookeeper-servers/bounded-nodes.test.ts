@@ -4,10 +4,10 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { zookeeperWriteProbe } from '../../../src/platforms/zookeeper/platform.js';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { sendFourLetterWord } from '../../../src/clients/zookeeper/four-letter.js';
 import { roundTrip } from '../../../src/clients/write-probe/round-trip.js';
+import { zookeeperWriteProbe } from '../../../src/servers/nodes/probe-nodes.js';
 import { distributions, type Servers, startServers } from '../../support/zookeeper/zookeeper-servers.js';
 
 const addresses = ['127.201.4.1', '127.201.4.2', '127.201.4.3'];

@@ -8,7 +8,7 @@ import { createNode, replaceData } from '../../../src/clients/zookeeper/client.j
 import { type Connection, withConnection } from '../../../src/clients/zookeeper/connection.js';
 import type { CheckRequest, MemberChecks } from '../../../src/engine/contract/member-checks.js';
 import { orderServer, waitServing } from '../../../src/lab/processes/lab.js';
-import { clientReach, type HostView, hostView } from '../../../src/platforms/zookeeper/host/host-view.js';
+import { clientReach, type HostView, hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../../src/remote/local.js';
 import { allCases, long } from '../../support/all-cases.js';

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 import { orderServer, waitServing } from '../../../src/lab/processes/lab.js';
-import { hostView } from '../../../src/platforms/zookeeper/host/host-view.js';
+import { hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { run } from '../../support/commands/command.js';
 import { testLab } from '../../support/zookeeper/lab.js';
 

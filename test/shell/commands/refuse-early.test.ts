@@ -1,7 +1,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file.js';
+import { renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { type CommandEnd, run } from '../../support/commands/command.js';
 import { fakeCluster, type FakeCluster, put } from '../../support/zookeeper/fake-host.js';
 

@@ -17,7 +17,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { addAttributes, attributesOf, hasAttributeTools } from '../../support/file-attributes.js';
-import { editDocument, readDocument } from '../../../src/platforms/cluster-document.js';
+import { editDocument, readDocument } from '../../../src/cluster-file/cluster-document.js';
 
 let folder: string;
 

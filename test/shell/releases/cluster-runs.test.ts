@@ -7,7 +7,7 @@ import { readJournal } from '../../../src/engine/journal/read-journal.js';
 import { readableRun, runFolder } from '../../../src/engine/journal/run-folder.js';
 import { addressesIn } from '../../../src/model/ensemble.js';
 import { planSchema } from '../../../src/planner/plan.js';
-import { renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file.js';
+import { renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { fakePlatform } from '../../support/zookeeper/fake-host.js';
 import { readCluster } from '../../../src/operations/cluster/cluster-file.js';
 import {

@@ -112,7 +112,7 @@ describe('a detached action', () => {
   });
 
   test("gives the operator's command the state of the login, and the host does not keep that", async () => {
-    const script = `${readFileSync('src/platforms/hosts/shell/login.sh', 'utf8')}\nexport OF_UNIT=1; (become_command ${quote(loginProbe)})`;
+    const script = `${readFileSync('src/servers/host/shell/login.sh', 'utf8')}\nexport OF_UNIT=1; (become_command ${quote(loginProbe)})`;
     const plain = execFileSync('sh', ['-c', loginProbe], { encoding: 'utf8' });
     const result = await runDetached(localTransport(), host, order(script));
     expect(comparable(result.kind === 'exited' ? result.stdout : '')).toEqual(comparable(plain));

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import type { Plan, Stage } from '../../../src/planner/plan.js';
-import { userConfigIn } from '../../../src/platforms/dcos/configuration/master-configuration.js';
+import { userConfigIn } from '../../../src/platforms/dcos/tasks/configuration/master-configuration.js';
 import { sshTransport } from '../../../src/remote/ssh.js';
 import { type CommandEnd, run } from '../../support/commands/command.js';
 import { testSshd } from '../../support/zookeeper/ssh-server.js';

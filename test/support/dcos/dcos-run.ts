@@ -3,8 +3,8 @@
 import { dcosRequest, planFrom } from '../run-model/plan-request.js';
 import { writeFile } from 'node:fs/promises';
 import { sortedEnsemble } from '../../../src/model/ensemble.js';
-import { agentsTask } from '../../../src/platforms/dcos/agents/agents.js';
-import { mesosAccess } from '../../../src/platforms/dcos/services/mesos-access.js';
+import { agentsTask } from '../../../src/platforms/dcos/tasks/agents/agents.js';
+import { mesosAccess } from '../../../src/platforms/dcos/observe/services/mesos-access.js';
 import { localTransport } from '../../../src/remote/local.js';
 import { Journal } from '../../../src/engine/journal/journal.js';
 import type { LiveReading } from '../../../src/engine/journal/live-state.js';

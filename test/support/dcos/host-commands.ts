@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { parseSync, Visitor } from 'oxc-parser';
 import { forEachChild, parse, type SyntaxNode } from 'unbash';
 
-const folders = ['src/platforms', 'src/remote'];
+const folders = ['src/platforms', 'src/servers', 'src/remote'];
 /** Stands for a value that the product puts into a script. */
 const value = 'VALUE';
 

@@ -10,7 +10,7 @@ import type { AgentEvent, AgentResult, AgentsLeft } from '../../../src/engine/co
 import type { TaskContext } from '../../../src/engine/contract/task.js';
 import type { TaskAnswer, TaskQuestion } from '../../../src/engine/contract/task-question.js';
 import { priorityQueue } from '../../../src/planner/search/priority-queue.js';
-import { agentsTask, interimAgentsTask } from '../../../src/platforms/dcos/agents/agents.js';
+import { agentsTask, interimAgentsTask } from '../../../src/platforms/dcos/tasks/agents/agents.js';
 import { type DcosCluster, rolloutSchema } from '../../../src/platforms/dcos/cluster-file.js';
 import type { CommandOptions, CommandResult } from '../../../src/remote/transport.js';
 import { testCluster, testTask } from './task-context.js';

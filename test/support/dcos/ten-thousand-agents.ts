@@ -3,7 +3,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { randomFrom } from '../../../src/lab/simulation/random.js';
-import { isHarmed } from '../../../src/platforms/dcos/agents/tally.js';
+import { isHarmed } from '../../../src/platforms/dcos/tasks/agents/tally.js';
 import { SimulatedAgents } from './simulated-agents.js';
 
 /** Bytes of the heap that are in use. */

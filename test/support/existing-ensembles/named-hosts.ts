@@ -5,7 +5,10 @@ import { fileURLToPath } from 'node:url';
 import { join } from 'node:path';
 import { quickJava } from '../../../src/lab/processes/quick-java.js';
 import type { Address } from '../../../src/model/ensemble.js';
-import { type Cluster, parseClusterFile } from '../../../src/platforms/zookeeper/cluster-file.js';
+import {
+  type Cluster,
+  parseClusterFile,
+} from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { quote } from '../../../src/remote/quote.js';
 import type { CommandEnd, RunningCommand } from '../commands/command.js';
 import { type HostsLab, startLabCommand } from '../dcos-lab/hosts-lab.js';

@@ -2,7 +2,7 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { GivenCluster } from '../../../src/platforms/zookeeper/cluster-file.js';
+import type { GivenCluster } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import type { Address } from '../../../src/model/ensemble.js';
 import { certificatesIn } from '../network/certificates.js';
 

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import type { HostObservation } from '../../../src/engine/contract/observation.js';
 import type { Platform } from '../../../src/engine/contract/platform.js';
-import type { Cluster } from '../../../src/platforms/zookeeper/cluster-file.js';
-import { type HostView, hostView } from '../../../src/platforms/zookeeper/host/host-view.js';
+import type { Cluster } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
+import { type HostView, hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../../src/remote/local.js';
 

@@ -1,5 +1,8 @@
 import type { Address } from '../../../src/model/ensemble.js';
-import { type Cluster, parseClusterFile } from '../../../src/platforms/zookeeper/cluster-file.js';
+import {
+  type Cluster,
+  parseClusterFile,
+} from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 
 /** A plain ensemble over SSH, as an operator describes it. The first three hosts are its members 1 to 3. */
 export function clusterOf(hosts: readonly Address[], changes: Partial<Cluster['zookeeper']> = {}): Cluster {

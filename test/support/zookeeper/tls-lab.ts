@@ -3,8 +3,11 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { orderServer } from '../../../src/lab/processes/lab.js';
-import { type Cluster, renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file.js';
-import { dialAddress } from '../../../src/platforms/zookeeper/host/host-view.js';
+import {
+  type Cluster,
+  renderClusterFile,
+} from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
+import { dialAddress } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { certificatesIn } from '../network/certificates.js';
 import type { TestLab } from './lab.js';
 import { zooCfgOf } from './observer.js';

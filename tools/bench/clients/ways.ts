@@ -11,7 +11,7 @@ import { listRuns, runFolder } from '../../../src/engine/journal/run-folder.js';
 import { type Lab, waitServing } from '../../../src/lab/processes/lab.js';
 import { type Address, addressesIn, type Ensemble } from '../../../src/model/ensemble.js';
 import type { Plan } from '../../../src/planner/plan.js';
-import { renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file.js';
+import { renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../../src/remote/local.js';
 import { runPlaybook } from '../ansible-restart.js';

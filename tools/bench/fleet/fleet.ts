@@ -10,7 +10,7 @@ import { dirname, join } from 'node:path';
 import process from 'node:process';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import type { AgentTarget } from '../../../src/platforms/dcos/agents/agent-host.js';
+import type { AgentTarget } from '../../../src/platforms/dcos/tasks/agents/agent-host.js';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 export const fleetMasters = ['127.2.0.1', '127.2.0.2', '127.2.0.3'] as const;

@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file.js';
+import { renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { run } from '../../../test/support/commands/command.js';
 import { testSshd } from '../../../test/support/zookeeper/ssh-server.js';
 import { expectStatus, onNewLab, type Table, timed, timedCells } from './timed.js';

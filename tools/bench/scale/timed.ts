@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { duration } from '../../../src/model/duration.js';
-import { type Cluster, readClusterFile } from '../../../src/platforms/zookeeper/cluster-file.js';
+import { type Cluster, readClusterFile } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { type CommandEnd, run, type RunningCommand, start } from '../../../test/support/commands/command.js';
 import { median } from '../measure.js';
 

@@ -6,7 +6,7 @@ import { verifyLedger } from '../../../src/clients/write-probe/verify-writes.js'
 import { serverReach } from '../../../src/clients/zookeeper/access.js';
 import { createNode, deleteNode, makeNode } from '../../../src/clients/zookeeper/client.js';
 import { type Connection, withConnection } from '../../../src/clients/zookeeper/connection.js';
-import { clientReach } from '../../../src/platforms/zookeeper/host/host-view.js';
+import { clientReach } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { median } from '../measure.js';
 import { onNewLab, type Table } from './timed.js';
 

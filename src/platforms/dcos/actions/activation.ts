@@ -4,7 +4,7 @@ import type { TaskOutputs } from '../../../engine/contract/task-data.js';
 import { type Ensemble, sameEnsemble, sortedEnsemble } from '../../../model/ensemble.js';
 import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
 import type { DcosCluster } from '../cluster-file.js';
-import type { GeneratedConfiguration } from '../configuration/configuration-job.js';
+import type { GeneratedConfiguration } from '../tasks/configuration/configuration-job.js';
 import { clusterVersion } from '../versions.js';
 
 const activate = shellFile(new URL('../shell/lib/activate.sh', import.meta.url), [

@@ -1,8 +1,8 @@
 import { type Address, addressesIn, type Ensemble } from '../../../model/ensemble.js';
 import { pause } from '../../../remote/pause.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { runHostScript, type HostReach } from '../../hosts/run-script.js';
-import { portLibrary } from '../../hosts/blocked-ports.js';
+import { runHostScript, type HostReach } from '../../../servers/host/run-script.js';
+import { portLibrary } from '../../../servers/host/blocked-ports.js';
 import { masterLibrary } from '../shell-libraries.js';
 import { openMasterPorts } from './explain-failure.js';
 

@@ -1,4 +1,4 @@
-import { ownProperty } from '../../own-property.js';
+import { ownProperty } from '../../../model/own-property.js';
 
 /** The meaning of a failure code of the scripts in shell/actions/. `detail`: what the script found. */
 export function explainFailure(

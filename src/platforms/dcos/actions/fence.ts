@@ -5,11 +5,11 @@ import type { ActionContext, Outcome } from '../../../engine/contract/platform.j
 import type { Address } from '../../../model/ensemble.js';
 import { pause } from '../../../remote/pause.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { runHostScript, type HostReach } from '../../hosts/run-script.js';
-import { portLibrary } from '../../hosts/blocked-ports.js';
-import { openPorts } from '../../hosts/open-ports.js';
-import { failed } from '../../outcome.js';
-import { connectorOver } from '../../tunnels/cluster-connector.js';
+import { runHostScript, type HostReach } from '../../../servers/host/run-script.js';
+import { portLibrary } from '../../../servers/host/blocked-ports.js';
+import { openPorts } from '../../../servers/host/open-ports.js';
+import { failed } from '../../../engine/contract/outcome.js';
+import { connectorOver } from '../../../servers/connections/cluster-connector.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { masterLibrary, stopLibrary } from '../shell-libraries.js';
 import { runHostAction } from './run-action.js';

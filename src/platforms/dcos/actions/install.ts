@@ -2,15 +2,15 @@ import type { InstallAction } from '../../../engine/contract/action.js';
 import type { ActionContext, Outcome } from '../../../engine/contract/platform.js';
 import { describeEnsemble, idOf } from '../../../model/ensemble.js';
 import { shellFile, type ShellPart, shellScript } from '../../../remote/shell-file.js';
-import { portLibrary } from '../../hosts/blocked-ports.js';
-import { attributesLibrary } from '../../hosts/shell-report.js';
-import { failed } from '../../outcome.js';
-import { withExhibitorCertificates } from '../certificates/exhibitor-tls-task.js';
+import { portLibrary } from '../../../servers/host/blocked-ports.js';
+import { attributesLibrary } from '../../../servers/host/shell-report.js';
+import { failed } from '../../../engine/contract/outcome.js';
+import { withExhibitorCertificates } from '../tasks/certificates/exhibitor-tls-task.js';
 import type { DcosHosts } from '../cluster-file.js';
-import { readGenconfFiles } from '../configuration/genconf-files.js';
+import { readGenconfFiles } from '../tasks/configuration/genconf-files.js';
 import { authorityKeyPath } from '../enterprise-places.js';
-import { mesosWorkDir } from '../mesos-work-dir.js';
-import { copyOperatorFiles } from '../operator-files/copy-files.js';
+import { mesosWorkDir } from '../examine/mesos-work-dir.js';
+import { copyOperatorFiles } from '../tasks/operator-files/copy-files.js';
 import {
   ipDetectLibrary,
   masterLibrary,

@@ -1,6 +1,6 @@
 import type { Action } from '../../../engine/contract/action.js';
 import type { ActionContext, Outcome } from '../../../engine/contract/platform.js';
-import { failed } from '../../outcome.js';
+import { failed } from '../../../engine/contract/outcome.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { fenceMaster } from './fence.js';
 import { installMaster } from './install.js';

@@ -3,13 +3,13 @@ import type { ActionContext, Outcome } from '../../../engine/contract/platform.j
 import { type Address, describeEnsemble } from '../../../model/ensemble.js';
 import { pause } from '../../../remote/pause.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { failed } from '../../outcome.js';
+import { failed } from '../../../engine/contract/outcome.js';
 import type { DcosHosts } from '../cluster-file.js';
-import { checksLimitMs } from '../services/checks.js';
-import { checkCommands, readNodeChecks } from '../services/node-checks.js';
+import { checksLimitMs } from '../observe/services/checks.js';
+import { checkCommands, readNodeChecks } from '../observe/services/node-checks.js';
 import { masterLibrary, startLibrary, stopLibrary } from '../shell-libraries.js';
 import { clusterVersion } from '../versions.js';
-import { waitUntilReady } from '../../wait-until-ready.js';
+import { waitUntilReady } from '../../../servers/host/wait-until-ready.js';
 import { activationLibrary, activationMs } from './activation.js';
 import { type HostAction, runHostAction } from './run-action.js';
 

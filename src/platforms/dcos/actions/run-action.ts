@@ -5,8 +5,8 @@ import type { Address } from '../../../model/ensemble.js';
 import { activeUnits, forgetDetached, runDetached } from '../../../remote/detached.js';
 import { pause } from '../../../remote/pause.js';
 import type { Transport } from '../../../remote/transport.js';
-import type { HostReach } from '../../hosts/run-script.js';
-import { actionReport } from '../../hosts/shell-report.js';
+import type { HostReach } from '../../../servers/host/run-script.js';
+import { actionReport } from '../../../servers/host/shell-report.js';
 import { explainFailure } from './explain-failure.js';
 
 /** A script and its host. */

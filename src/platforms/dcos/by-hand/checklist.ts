@@ -18,10 +18,10 @@ import {
   checklistItem,
   type HandCheck,
   type Note,
-} from '../../checklist.js';
+} from '../../contract/checklist.js';
 import type { DcosCluster } from '../cluster-file.js';
-import { cockroachCommand, etcdStatusCommand, manualLeave } from '../databases/remedies.js';
-import { storesOf } from '../databases/stores.js';
+import { cockroachCommand, etcdStatusCommand, manualLeave } from '../tasks/databases/remedies.js';
+import { storesOf } from '../tasks/databases/stores.js';
 import { clusterVersion } from '../versions.js';
 import {
   emptyCheck,

@@ -1,7 +1,7 @@
 // The checks of a checklist. Together they ask what the gate of a run asks: who runs, who serves, and with which list.
 
 import { type Address, describeEnsemble, type Ensemble } from '../../../model/ensemble.js';
-import type { HandCheck } from '../../checklist.js';
+import type { HandCheck } from '../../contract/checklist.js';
 
 /** What the ZooKeeper servers of a stage must answer. */
 export interface Roles {

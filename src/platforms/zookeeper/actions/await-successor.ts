@@ -7,8 +7,8 @@
 import { observeService } from '../../../clients/zookeeper/observe-service.js';
 import type { Address } from '../../../model/ensemble.js';
 import { pause } from '../../../remote/pause.js';
-import type { ClusterHosts } from '../cluster-file.js';
-import { clientReach } from '../host/host-view.js';
+import type { ClusterHosts } from '../cluster-file/cluster-file.js';
+import { clientReach } from '../observe/host-view.js';
 
 const pollMs = 100;
 

@@ -1,4 +1,4 @@
-import type { HostView } from '../host/host-view.js';
+import type { HostView } from '../observe/host-view.js';
 
 /**
  * Explains `fail CODE DETAIL` of a script to the operator. A code that is not listed here can name a command

@@ -1,8 +1,8 @@
 import type { Outcome } from '../../../engine/contract/platform.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { openPorts } from '../../hosts/open-ports.js';
-import { failed } from '../../outcome.js';
-import { connectorOver } from '../../tunnels/cluster-connector.js';
+import { openPorts } from '../../../servers/host/open-ports.js';
+import { failed } from '../../../engine/contract/outcome.js';
+import { connectorOver } from '../../../servers/connections/cluster-connector.js';
 import { type ActionTarget, runScript } from './run-script.js';
 
 const fenceFile = shellFile(new URL('../shell/fence.sh', import.meta.url));

@@ -6,11 +6,11 @@
 import type { WriteListAction } from '../../../engine/contract/action.js';
 import type { Outcome } from '../../../engine/contract/platform.js';
 import { type Address, addressesIn, describeEnsemble, type Ensemble, idOf } from '../../../model/ensemble.js';
-import { failed } from '../../outcome.js';
-import type { Cluster, ClusterHosts } from '../cluster-file.js';
-import { hostView } from '../host/host-view.js';
-import { observeHost, type ObservedServer } from '../host/observe-host.js';
-import { type Ownership, ownershipOn } from '../host/ownership.js';
+import { failed } from '../../../engine/contract/outcome.js';
+import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
+import { hostView } from '../observe/host-view.js';
+import { observeHost, type ObservedServer } from '../observe/observe-host.js';
+import { type Ownership, ownershipOn } from '../observe/ownership.js';
 import { withSettings } from '../server-list/edit-settings.js';
 import { runListCommand } from '../server-list/list-command.js';
 import { newMemberFiles } from '../server-list/new-member-files.js';

@@ -1,4 +1,4 @@
-// The parts of a reboot that belong to a plain ensemble. ../../reboot/ has the rest.
+// The parts of a reboot that belong to a plain ensemble. src/servers/reboot/ has the rest.
 
 import type { RebootAction } from '../../../engine/contract/action.js';
 import type { HostProblem } from '../../../engine/contract/host-problem.js';
@@ -6,12 +6,12 @@ import type { Outcome, PlannedSteps } from '../../../engine/contract/platform.js
 import { addressesIn } from '../../../model/ensemble.js';
 import { rebootWorkOf } from '../../../planner/work/stage-work.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { rebootFaults } from '../../reboot/reboot-faults.js';
-import { type RebootedHost, rebootHost, type RebootReach } from '../../reboot/reboot-host.js';
-import type { ClusterHosts } from '../cluster-file.js';
-import { hostScript } from '../host/host-script.js';
-import { fillTemplate, type HostView, hostView } from '../host/host-view.js';
-import type { ObservedServer } from '../host/observe-host.js';
+import { rebootFaults } from '../../../servers/reboot/reboot-faults.js';
+import { type RebootedHost, rebootHost, type RebootReach } from '../../../servers/reboot/reboot-host.js';
+import type { ClusterHosts } from '../cluster-file/cluster-file.js';
+import { hostScript } from '../observe/host-script.js';
+import { fillTemplate, type HostView, hostView } from '../observe/host-view.js';
+import type { ObservedServer } from '../observe/observe-host.js';
 import { keyFilesOf } from '../security/member-files.js';
 import { runRestart } from './restart.js';
 import { type ActionTarget, runScript } from './run-script.js';

@@ -6,18 +6,18 @@ import type { Outcome } from '../../../engine/contract/platform.js';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
 import type { CommandResult } from '../../../remote/transport.js';
-import { asServerLibrary } from '../../health/read-server.js';
-import { actionReport, attributesLibrary } from '../../hosts/shell-report.js';
-import { diskMarksLibrary } from '../../reboot/boot-id.js';
-import type { ClusterHosts } from '../cluster-file.js';
+import { asServerLibrary } from '../../../servers/examine/read-server.js';
+import { actionReport, attributesLibrary } from '../../../servers/host/shell-report.js';
+import { diskMarksLibrary } from '../../../servers/reboot/boot-id.js';
+import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import {
   connectionsLibrary,
   hostScript,
   secondServerLibrary,
   serverLogLibrary,
-} from '../host/host-script.js';
-import type { HostView } from '../host/host-view.js';
-import { type Ownership, unknownOwnership } from '../host/ownership.js';
+} from '../observe/host-script.js';
+import type { HostView } from '../observe/host-view.js';
+import { type Ownership, unknownOwnership } from '../observe/ownership.js';
 import { checkListAfterStart } from '../server-list/list-command.js';
 import type { ServerFiles } from '../server-list/server-files.js';
 import { awaitSuccessor } from './await-successor.js';

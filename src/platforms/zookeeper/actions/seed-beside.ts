@@ -5,11 +5,11 @@ import type { SeedBesideAction } from '../../../engine/contract/action.js';
 import type { Outcome } from '../../../engine/contract/platform.js';
 import type { Address, Ensemble } from '../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { type Cluster, type ClusterHosts, syncTimeMs } from '../cluster-file.js';
-import { dialAddress, type HostView, hostView, portsAt } from '../host/host-view.js';
+import { type Cluster, type ClusterHosts, syncTimeMs } from '../cluster-file/cluster-file.js';
+import { dialAddress, type HostView, hostView, portsAt } from '../observe/host-view.js';
 import { withFurther } from '../server-list/edit-settings.js';
-import { javaTrim, propertyLines, settingsIn } from '../server-list/properties.js';
-import { isListLine } from '../server-list/server-list.js';
+import { javaTrim, propertyLines, settingsIn } from '../../../servers/zoo-cfg/properties.js';
+import { isListLine } from '../../../servers/zoo-cfg/server-list.js';
 import { readMemberFiles } from './prepare-files.js';
 import { type ActionTarget, runScript, unknownOn } from './run-script.js';
 

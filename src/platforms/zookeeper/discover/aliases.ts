@@ -5,8 +5,8 @@ import { isLoopback } from '../../../model/address.js';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
-import { runHostScript, type HostReach } from '../../hosts/run-script.js';
-import { outputLibrary } from '../../hosts/shell-report.js';
+import { runHostScript, type HostReach } from '../../../servers/host/run-script.js';
+import { outputLibrary } from '../../../servers/host/shell-report.js';
 import { type FoundMember, type FoundServer } from './found-member.js';
 
 const resolveNames = shellFile(new URL('./shell/resolve-names.sh', import.meta.url), ['names']);

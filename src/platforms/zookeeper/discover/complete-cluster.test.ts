@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { foundEnsemble, serverProcess } from '../../../../test/support/zookeeper/server-process.js';
-import type { Cluster } from '../cluster-file.js';
-import { parseGivenFile } from '../given-file.js';
-import { hostView, hostWith } from '../host/host-view.js';
-import { contradictions } from '../preflight/file-faults.js';
+import type { Cluster } from '../cluster-file/cluster-file.js';
+import { parseGivenFile } from '../cluster-file/given-file.js';
+import { hostView, hostWith } from '../observe/host-view.js';
+import { contradictions } from '../examine/file-faults.js';
 import { resolvedCluster } from './complete-cluster.js';
 import { type FoundMember, memberOn } from './found-member.js';
 import type { ServerProcess } from '../managers/server-process.js';

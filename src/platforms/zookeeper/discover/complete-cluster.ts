@@ -8,18 +8,18 @@ import { serverVersionIn } from '../../../clients/zookeeper/four-letter-answers.
 import type { Address } from '../../../model/ensemble.js';
 import type { Checked, Fault } from '../../../model/fault.js';
 import { capital } from '../../../model/wording.js';
-import type { HostReach } from '../../hosts/run-script.js';
-import type { FindEarlierFiles } from '../../live-cluster.js';
-import { skippingTransport } from '../../skip-unreachable.js';
-import { transportFor } from '../../transport-for.js';
+import type { HostReach } from '../../../servers/host/run-script.js';
+import type { FindEarlierFiles } from '../../contract/live-cluster.js';
+import { skippingTransport } from '../../contract/skip-unreachable.js';
+import { transportFor } from '../../../servers/connections/transport-for.js';
 import {
   type Cluster,
   type GivenCluster,
   parseClusterFile,
   renderClusterFile,
   type SettingValue,
-} from '../cluster-file.js';
-import type { ClusterHost, Ports } from '../host-keys.js';
+} from '../cluster-file/cluster-file.js';
+import type { ClusterHost, Ports } from '../cluster-file/host-keys.js';
 import { type Aliases, findAliases } from './aliases.js';
 import { withEarlierFacts } from './earlier-facts.js';
 import { secureClient } from '../security/client-access.js';
@@ -37,7 +37,7 @@ import {
 import { readServers } from './read-servers.js';
 import { rewriteFault } from './settings-writer.js';
 import { commandsFor, detectService } from '../managers/registry.js';
-import { connectorOver } from '../../tunnels/cluster-connector.js';
+import { connectorOver } from '../../../servers/connections/cluster-connector.js';
 
 /** The members, and all servers that they list. */
 export interface FoundEnsemble {

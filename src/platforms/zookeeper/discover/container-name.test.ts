@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { fakePlatform } from '../../../../test/support/zookeeper/fake-host.js';
 import { localTransport } from '../../../remote/local.js';
-import type { Cluster } from '../cluster-file.js';
+import type { Cluster } from '../cluster-file/cluster-file.js';
 import { containerCommands } from '../managers/container.js';
 import { withContainerNames } from './container-name.js';
 

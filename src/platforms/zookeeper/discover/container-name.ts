@@ -2,9 +2,9 @@
 
 import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
-import { printed, readHost } from '../../hosts/run-script.js';
-import type { Cluster, ClusterHosts } from '../cluster-file.js';
-import type { ContainerName } from '../host-keys.js';
+import { printed, readHost } from '../../../servers/host/run-script.js';
+import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
+import type { ContainerName } from '../cluster-file/host-keys.js';
 
 /** `NAME IMAGE` of each container, also of those that never ran. */
 const schema = z.object({ container: printed.texts });

@@ -7,13 +7,18 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { Checked } from '../../../model/fault.js';
-import { type HostReach, runHostScript } from '../../hosts/run-script.js';
-import type { EarlierFile } from '../../live-cluster.js';
-import { type Cluster, type GivenCluster, parseClusterFile, renderClusterFile } from '../cluster-file.js';
-import { withHosts } from '../contradictions.js';
-import { hostView } from '../host/host-view.js';
-import { type ObservedServer, observeHost } from '../host/observe-host.js';
-import type { ClusterHost } from '../host-keys.js';
+import { type HostReach, runHostScript } from '../../../servers/host/run-script.js';
+import type { EarlierFile } from '../../contract/live-cluster.js';
+import {
+  type Cluster,
+  type GivenCluster,
+  parseClusterFile,
+  renderClusterFile,
+} from '../cluster-file/cluster-file.js';
+import { withHosts } from '../cluster-file/contradictions.js';
+import { hostView } from '../observe/host-view.js';
+import { type ObservedServer, observeHost } from '../observe/observe-host.js';
+import type { ClusterHost } from '../cluster-file/host-keys.js';
 import { detectService } from '../managers/registry.js';
 import type { FoundMember } from './found-member.js';
 import { rewriteFault } from './settings-writer.js';

@@ -4,10 +4,10 @@
 import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { printed, readHost } from '../../hosts/run-script.js';
-import { outputLibrary } from '../../hosts/shell-report.js';
-import type { Cluster, ClusterHosts } from '../cluster-file.js';
-import { hostView } from '../host/host-view.js';
+import { printed, readHost } from '../../../servers/host/run-script.js';
+import { outputLibrary } from '../../../servers/host/shell-report.js';
+import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
+import { hostView } from '../observe/host-view.js';
 import { findServer } from '../managers/commands.js';
 import { systemdLibrary, unitService } from '../managers/systemd.js';
 

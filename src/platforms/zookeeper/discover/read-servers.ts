@@ -3,8 +3,8 @@
 import type { HostUnknown } from '../../../engine/contract/observation.js';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { runHostScript, byKey, type HostReach, readHost } from '../../hosts/run-script.js';
-import { serverLibrary } from '../../hosts/shell-report.js';
+import { runHostScript, byKey, type HostReach, readHost } from '../../../servers/host/run-script.js';
+import { serverLibrary } from '../../../servers/host/shell-report.js';
 import { bootLibrary } from '../managers/by-hand.js';
 import { processLibrary } from '../managers/commands.js';
 import { containerLibrary } from '../managers/container.js';
@@ -15,7 +15,7 @@ import {
   processSchema,
   type ServerProcess,
 } from '../managers/server-process.js';
-import { settingsIn } from '../server-list/properties.js';
+import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
 import { startTimeLibrary } from './settings-writer.js';
 
 const sayFile = shellFile(new URL('./shell/say-file.sh', import.meta.url));

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { serverProcess } from '../../../../test/support/zookeeper/server-process.js';
 import { shellScript } from '../../../remote/shell-file.js';
-import { serverLibrary } from '../../hosts/shell-report.js';
+import { serverLibrary } from '../../../servers/host/shell-report.js';
 import { rewriteFault, startTimeLibrary } from './settings-writer.js';
 
 const [beganAt, dataSince] = [1_700_000_000.5, 1_600_000_000];

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { foundEnsemble, serverProcess } from '../../../../test/support/zookeeper/server-process.js';
-import { parseGivenFile } from '../given-file.js';
+import { parseGivenFile } from '../cluster-file/given-file.js';
 import { memberOn } from './found-member.js';
 import { starterText } from './starter-text.js';
 

@@ -4,7 +4,7 @@
 import { hasSecret } from '../../../model/secrets.js';
 import { emptyQuorumWarning, emptyServersGuide } from '../../../model/empty-servers.js';
 import { capital, formatList } from '../../../model/wording.js';
-import type { GivenCluster } from '../cluster-file.js';
+import type { GivenCluster } from '../cluster-file/cluster-file.js';
 import { detectService } from '../managers/registry.js';
 import type { DetectedService } from '../managers/service-manager.js';
 import type { FoundEnsemble } from './complete-cluster.js';

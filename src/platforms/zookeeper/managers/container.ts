@@ -3,7 +3,7 @@
 import { formatList } from '../../../model/wording.js';
 import { quote } from '../../../remote/quote.js';
 import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
-import { settingsIn } from '../server-list/properties.js';
+import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
 import { commandOf, readyCommand } from './commands.js';
 import type { ServerProcess } from './server-process.js';
 import {

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { serverProcess } from '../../../../test/support/zookeeper/server-process.js';
-import { commandsSchema } from '../host-keys.js';
+import { commandsSchema } from '../cluster-file/host-keys.js';
 import { commandsFor, detectService } from './registry.js';
 
 const scripts = (...names: string[]) => names.map((name) => `/etc/init.d/${name}`);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { serverProcess } from '../../../../test/support/zookeeper/server-process.js';
-import { commandsSchema } from '../host-keys.js';
+import { commandsSchema } from '../cluster-file/host-keys.js';
 import { manualStartOf } from './by-hand.js';
 import { commandsFor, detectService } from './registry.js';
 

@@ -2,7 +2,7 @@
 // recognize their servers by it.
 
 import * as z from 'zod';
-import { printed } from '../../hosts/run-script.js';
+import { printed } from '../../../servers/host/run-script.js';
 
 /** ZooKeeper reads its settings as Latin-1. */
 const latin1 = printed.text.transform((text) => Buffer.from(text, 'base64').toString('latin1'));

@@ -2,7 +2,7 @@
 
 import { quote } from '../../../remote/quote.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { attributesLibrary } from '../../hosts/shell-report.js';
+import { attributesLibrary } from '../../../servers/host/shell-report.js';
 import {
   commandOf,
   findServer,

@@ -5,15 +5,15 @@ import type { Failure } from '../../../engine/contract/failure.js';
 import type { Address } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import { shellScript } from '../../../remote/shell-file.js';
-import { portLibrary, portsScript } from '../../hosts/blocked-ports.js';
-import { openPorts } from '../../hosts/open-ports.js';
-import { runHostScript } from '../../hosts/run-script.js';
-import { outputLibrary } from '../../hosts/shell-report.js';
-import { recoverCommandLine, type RecoveryRequest } from '../../recovery-request.js';
-import { connectorOver } from '../../tunnels/cluster-connector.js';
-import type { ClusterHosts } from '../cluster-file.js';
-import { hostView } from '../host/host-view.js';
-import { observeHost } from '../host/observe-host.js';
+import { portLibrary, portsScript } from '../../../servers/host/blocked-ports.js';
+import { openPorts } from '../../../servers/host/open-ports.js';
+import { runHostScript } from '../../../servers/host/run-script.js';
+import { outputLibrary } from '../../../servers/host/shell-report.js';
+import { recoverCommandLine, type RecoveryRequest } from '../../contract/recovery-request.js';
+import { connectorOver } from '../../../servers/connections/cluster-connector.js';
+import type { ClusterHosts } from '../cluster-file/cluster-file.js';
+import { hostView } from '../observe/host-view.js';
+import { observeHost } from '../observe/observe-host.js';
 
 /** What shows that a gone host is there. `seen` follows its address in a sentence. */
 interface SignOfLife {

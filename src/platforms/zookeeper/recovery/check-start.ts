@@ -2,20 +2,20 @@
 
 import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
 import type { CheckCode, MemberFinding } from '../../../engine/contract/member-checks.js';
-import { dataFolderFindings } from '../../health/data-folders.js';
-import type { DiskContent } from '../../health/disk/disk-content.js';
-import { causesBeyondData, largeTransaction } from '../../health/known-messages.js';
+import { dataFolderFindings } from '../../../servers/examine/data-folders.js';
+import type { DiskContent } from '../../../servers/disk/disk-content.js';
+import { causesBeyondData, largeTransaction } from '../../../servers/examine/known-messages.js';
 import {
   largeTransactionFindings,
   largeTransactionRemedy,
   transactionLimit,
-} from '../../health/large-transactions.js';
-import { isSettingOn } from '../../health/read-server.js';
-import { keyFileFindings } from '../../health/check-files.js';
-import type { ClusterHosts } from '../cluster-file.js';
-import { newHostFindings } from '../health/check-plain-members.js';
-import { type PlainMember, readMember, readNewHost } from '../health/read-member.js';
-import { addressFindings, rightFindings, startFindings } from '../health/start-checks.js';
+} from '../../../servers/examine/large-transactions.js';
+import { isSettingOn } from '../../../servers/examine/read-server.js';
+import { keyFileFindings } from '../../../servers/examine/check-files.js';
+import type { ClusterHosts } from '../cluster-file/cluster-file.js';
+import { newHostFindings } from '../examine/check-plain-members.js';
+import { type PlainMember, readMember, readNewHost } from '../examine/read-member.js';
+import { addressFindings, rightFindings, startFindings } from '../examine/start-checks.js';
 import type { AnsweringHost } from './read-hosts.js';
 
 export interface StartingHosts {

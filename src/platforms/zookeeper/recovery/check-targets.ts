@@ -4,21 +4,21 @@ import { join } from 'node:path';
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { addressesIn } from '../../../model/ensemble.js';
 import { bytesWords } from '../../../model/wording.js';
-import { type DiskContent, partBytes } from '../../health/disk/disk-content.js';
-import { type DiskFile, sizeOf } from '../../health/disk/disk-files.js';
-import type { ClusterHosts } from '../cluster-file.js';
-import { networkFaults } from '../preflight/check-network.js';
+import { type DiskContent, partBytes } from '../../../servers/disk/disk-content.js';
+import { type DiskFile, sizeOf } from '../../../servers/disk/disk-files.js';
+import type { ClusterHosts } from '../cluster-file/cluster-file.js';
+import { networkFaults } from '../examine/check-network.js';
 import {
   accountOf,
   hostFaults,
   type HostReading,
   newMemberFaults,
   readResources,
-} from '../preflight/read-resources.js';
+} from '../examine/read-resources.js';
 import { missingFiles } from '../security/member-files.js';
-import { settingsIn } from '../server-list/properties.js';
-import { openPorts } from '../../hosts/open-ports.js';
-import { connectorOver } from '../../tunnels/cluster-connector.js';
+import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
+import { openPorts } from '../../../servers/host/open-ports.js';
+import { connectorOver } from '../../../servers/connections/cluster-connector.js';
 import { type StartingHosts, startProblems } from './check-start.js';
 import type { AnsweringHost } from './read-hosts.js';
 import { recoveredFiles, type RecoveredServers } from './recovered-files.js';

@@ -9,7 +9,7 @@ import type { ServiceObservation } from '../../../model/server-report.js';
 import { formatList } from '../../../model/wording.js';
 import type { RecoveryChoice } from '../../../planner/recovery/recovery.js';
 import { comparisonWords } from '../../../planner/recovery/recovery-wording.js';
-import type { ClusterHosts } from '../cluster-file.js';
+import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { zookeeperPlatform } from '../platform.js';
 import { compareWithSource } from './compare-source.js';
 

@@ -15,8 +15,8 @@ import {
   recoverySourceWords,
   transactionWords,
 } from '../../../planner/recovery/recovery-wording.js';
-import { sizeOf } from '../../health/disk/disk-files.js';
-import { recoverCommandLine, type RecoveryRequest, withSource } from '../../recovery-request.js';
+import { sizeOf } from '../../../servers/disk/disk-files.js';
+import { recoverCommandLine, type RecoveryRequest, withSource } from '../../contract/recovery-request.js';
 import { doubtWords } from './find-source.js';
 import type { RecoveryHosts } from './host-work.js';
 import { backupSubfolder, readOnHost, sourceFacts } from './read-sources.js';

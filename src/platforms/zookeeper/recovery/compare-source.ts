@@ -3,11 +3,11 @@
 
 import type { ServiceObservation } from '../../../model/server-report.js';
 import type { RecoveryChoice, SourceComparison } from '../../../planner/recovery/recovery.js';
-import { hostDisk } from '../../health/disk/host-disk.js';
-import { firstRunAfter } from '../../health/disk/log-ends.js';
-import { unknownBecause } from '../../health/disk/read-disk.js';
-import { diskOwnerOf, viewOf } from '../backup/backup-task.js';
-import type { ClusterHosts } from '../cluster-file.js';
+import { hostDisk } from '../../../servers/disk/host-disk.js';
+import { firstRunAfter } from '../../../servers/disk/log-ends.js';
+import { unknownBecause } from '../../../servers/disk/read-disk.js';
+import { diskOwnerOf, viewOf } from '../tasks/backup/backup-task.js';
+import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 
 /** `services`: the recovered servers, which all serve. Read-only. */
 export async function compareWithSource(

@@ -11,13 +11,13 @@ import {
   recoverySourceWords,
   transactionWords,
 } from '../../../planner/recovery/recovery-wording.js';
-import type { DiskContent } from '../../health/disk/disk-content.js';
+import type { DiskContent } from '../../../servers/disk/disk-content.js';
 import {
   recoverCommandLine,
   type RecoveryRequest,
   type WantedSource,
   withSource,
-} from '../../recovery-request.js';
+} from '../../contract/recovery-request.js';
 import type { AnsweringHost } from './read-hosts.js';
 import { readFolder, type ReadingHosts, readOnHost, sourceFacts } from './read-sources.js';
 

@@ -4,8 +4,8 @@ import type { Outcome } from '../../../engine/contract/platform.js';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
 import { type ActionTarget, runScript, type ScriptOptions } from '../actions/run-script.js';
-import { viewOf } from '../backup/backup-task.js';
-import type { ClusterHosts } from '../cluster-file.js';
+import { viewOf } from '../tasks/backup/backup-task.js';
+import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import type { ReadingHosts } from './read-sources.js';
 
 const claimFile = shellFile(new URL('./shell/claim.sh', import.meta.url), ['run']);

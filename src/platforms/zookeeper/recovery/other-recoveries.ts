@@ -14,8 +14,8 @@ import {
   wantedSourceOf,
   type WantedSource,
   withFurtherGone,
-} from '../../recovery-request.js';
-import { observeHost } from '../host/observe-host.js';
+} from '../../contract/recovery-request.js';
+import { observeHost } from '../observe/observe-host.js';
 import type { RecoveryHosts } from './host-work.js';
 
 /** The request that has led to this plan. */

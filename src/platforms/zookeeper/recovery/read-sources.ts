@@ -3,13 +3,13 @@
 import type { Address } from '../../../model/ensemble.js';
 import { isUsable } from '../../../planner/recovery/choose-disk.js';
 import type { RecoverySource } from '../../../planner/recovery/recovery.js';
-import type { DiskContent } from '../../health/disk/disk-content.js';
-import type { DiskFiles } from '../../health/disk/disk-files.js';
-import { folderDisk } from '../../health/disk/folder-disk.js';
-import { type HostDisk, hostDisk } from '../../health/disk/host-disk.js';
-import { type DiskUnknown, readDisk } from '../../health/disk/read-disk.js';
-import { backupsFolder, diskOwnerOf, viewOf } from '../backup/backup-task.js';
-import type { ClusterHosts } from '../cluster-file.js';
+import type { DiskContent } from '../../../servers/disk/disk-content.js';
+import type { DiskFiles } from '../../../servers/disk/disk-files.js';
+import { folderDisk } from '../../../servers/disk/folder-disk.js';
+import { type HostDisk, hostDisk } from '../../../servers/disk/host-disk.js';
+import { type DiskUnknown, readDisk } from '../../../servers/disk/read-disk.js';
+import { backupsFolder, diskOwnerOf, viewOf } from '../tasks/backup/backup-task.js';
+import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 
 /** The hosts, and where the progress of a long reading goes. */
 export interface ReadingHosts extends ClusterHosts {

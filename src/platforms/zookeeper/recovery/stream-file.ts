@@ -6,7 +6,7 @@ import { PassThrough, type Readable, type Writable } from 'node:stream';
 import type { Outcome } from '../../../engine/contract/platform.js';
 import type { Address } from '../../../model/ensemble.js';
 import { withLimit } from '../../../time/limit.js';
-import { failed } from '../../outcome.js';
+import { failed } from '../../../engine/contract/outcome.js';
 
 /** `checksum`: `CRC BYTES` of the file at its source, as `cksum` prints them. */
 export type Sent =

@@ -17,8 +17,8 @@ import {
   type RecoveryRequest,
   type RecoverySurvey,
   withFurtherGone,
-} from '../../recovery-request.js';
-import type { Cluster } from '../cluster-file.js';
+} from '../../contract/recovery-request.js';
+import type { Cluster } from '../cluster-file/cluster-file.js';
 import { checkGone } from './check-gone.js';
 import { checkTargets, otherFolders } from './check-targets.js';
 import { findSource } from './find-source.js';

@@ -15,8 +15,8 @@ import {
   securityProtocols,
 } from '../../../model/settings/quorum-security.js';
 import { newSettingsOf, restartWorkOf } from '../../../planner/work/stage-work.js';
-import type { ClusterHosts } from '../cluster-file.js';
-import { type PlainMember, readMember } from '../health/read-member.js';
+import type { ClusterHosts } from '../cluster-file/cluster-file.js';
+import { type PlainMember, readMember } from '../examine/read-member.js';
 import { certificateProblems } from './quorum-certificates.js';
 import { loginProblems } from './quorum-logins.js';
 

@@ -6,13 +6,13 @@ import type { ClientAccess, LoadAccess } from '../../../clients/zookeeper/access
 import { digestLogin } from '../../../clients/zookeeper/digest-md5.js';
 import type { SecureClient } from '../../../clients/socket.js';
 import { quote } from '../../../remote/quote.js';
-import { readPasswordFile, readSecretFile } from '../../secret-file.js';
-import type { Cluster } from '../cluster-file.js';
-import { credentialsFor } from '../credentials.js';
+import { readPasswordFile, readSecretFile } from '../../../cluster-file/secret-file.js';
+import type { Cluster } from '../cluster-file/cluster-file.js';
+import { credentialsFor } from './credentials.js';
 import { kerberosLogin } from './kerberos-login.js';
 import type { Security } from './security-keys.js';
-import { connectorOver } from '../../tunnels/cluster-connector.js';
-import { transportFor } from '../../transport-for.js';
+import { connectorOver } from '../../../servers/connections/cluster-connector.js';
+import { transportFor } from '../../../servers/connections/transport-for.js';
 
 /** Reads the files once, at the first connection. After a failure the next connection reads them again. */
 export function clientAccess(cluster: Cluster): LoadAccess {

@@ -6,7 +6,7 @@ import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import type { StartLogin } from '../../../clients/zookeeper/login.js';
 import { quote } from '../../../remote/quote.js';
-import { readSecretFile } from '../../secret-file.js';
+import { readSecretFile } from '../../../cluster-file/secret-file.js';
 import type { KerberosKeys } from './security-keys.js';
 import { withoutSecrets } from '../../../remote/run-program.js';
 

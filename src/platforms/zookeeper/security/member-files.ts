@@ -3,14 +3,14 @@
 import * as z from 'zod';
 import { shellFile } from '../../../remote/shell-file.js';
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
-import { printed, readServer } from '../../hosts/run-script.js';
-import type { ClusterHosts } from '../cluster-file.js';
-import { hostScript } from '../host/host-script.js';
-import type { HostView } from '../host/host-view.js';
-import { javaOptions } from '../host/java-options.js';
+import { printed, readServer } from '../../../servers/host/run-script.js';
+import type { ClusterHosts } from '../cluster-file/cluster-file.js';
+import { hostScript } from '../observe/host-script.js';
+import type { HostView } from '../observe/host-view.js';
+import { javaOptions } from '../observe/java-options.js';
 import { ownValue } from '../server-list/own-value.js';
-import { settingsIn } from '../server-list/properties.js';
-import { storesInUse } from '../../health/check-files.js';
+import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
+import { storesInUse } from '../../../servers/examine/check-files.js';
 
 /** A path, and the setting or Java option that names it. */
 interface NamedFile {

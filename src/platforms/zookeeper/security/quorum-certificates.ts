@@ -6,9 +6,9 @@ import * as z from 'zod';
 import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { isLoopback } from '../../../model/address.js';
 import { formatList } from '../../../model/wording.js';
-import { askJava, type FileResult, pathIn, storeFields } from '../../health/java/ask-java.js';
-import type { HostReach } from '../../hosts/run-script.js';
-import type { PlainMember } from '../health/read-member.js';
+import { askJava, type FileResult, pathIn, storeFields } from '../../../servers/java/ask-java.js';
+import type { HostReach } from '../../../servers/host/run-script.js';
+import type { PlainMember } from '../examine/read-member.js';
 import { isInFipsMode } from './quorum-logins.js';
 
 const [keyStore, trustStore] = ['ssl.quorum.keyStore', 'ssl.quorum.trustStore'];

@@ -4,9 +4,9 @@ import { randomUUID } from 'node:crypto';
 import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { compareVersions } from '../../../model/change/upgrade.js';
 import { formatList } from '../../../model/wording.js';
-import { askJava, pathIn } from '../../health/java/ask-java.js';
-import type { HostReach } from '../../hosts/run-script.js';
-import type { PlainMember } from '../health/read-member.js';
+import { askJava, pathIn } from '../../../servers/java/ask-java.js';
+import type { HostReach } from '../../../servers/host/run-script.js';
+import type { PlainMember } from '../examine/read-member.js';
 
 const jaasOption = 'java.security.auth.login.config';
 

@@ -1,7 +1,7 @@
 // The key `security` of a cluster file: what clients need beside an address and a port.
 
 import * as z from 'zod';
-import { absolutePath } from '../../cluster-keys.js';
+import { absolutePath } from '../../../cluster-file/cluster-keys.js';
 
 /** The key `kerberos`: who we are, and what proves it. */
 const kerberosSchema = z

@@ -1,6 +1,6 @@
 // Changes lines of a `zoo.cfg`. Texts are Latin-1, as Java reads them.
 
-import { javaTrim, type PropertyLine, propertyLines } from './properties.js';
+import { javaTrim, type PropertyLine, propertyLines } from '../../../servers/zoo-cfg/properties.js';
 
 /** The text with these values. All other lines stay byte for byte. A new key gets a line at the end. */
 export function withSettings(text: string, settings: Readonly<Record<string, string>>): string {

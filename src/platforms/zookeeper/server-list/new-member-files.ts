@@ -3,7 +3,7 @@
 import { type Address, type Ensemble, sameEnsemble } from '../../../model/ensemble.js';
 import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
 import { bracketed, syntaxOf } from '../../../clients/zookeeper/server-value.js';
-import type { Cluster } from '../cluster-file.js';
+import type { Cluster } from '../cluster-file/cluster-file.js';
 import {
   dialAddress,
   haveSamePlaces,
@@ -11,13 +11,18 @@ import {
   hostView,
   hostWith,
   portsAt,
-} from '../host/host-view.js';
+} from '../observe/host-view.js';
 import { latin1, withFurther, withValue } from './edit-settings.js';
-import { isWildcard, type NamedServer } from './named-list.js';
+import { isWildcard, type NamedServer } from '../../../servers/zoo-cfg/named-list.js';
 import { ownValue } from './own-value.js';
-import { javaTrim, type PropertyLine, propertyLines, settingsIn } from './properties.js';
+import {
+  javaTrim,
+  type PropertyLine,
+  propertyLines,
+  settingsIn,
+} from '../../../servers/zoo-cfg/properties.js';
 import { asVoter } from './seed-files.js';
-import { isListLine } from './server-list.js';
+import { isListLine } from '../../../servers/zoo-cfg/server-list.js';
 import {
   listOf,
   type MemberFiles,

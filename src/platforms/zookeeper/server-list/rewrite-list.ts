@@ -9,18 +9,19 @@ import {
   type Member,
   sameEnsemble,
 } from '../../../model/ensemble.js';
-import type { Cluster } from '../cluster-file.js';
-import type { Ports } from '../host-keys.js';
-import { dialAddress, hostListed, hostView, hostWith, portsAt } from '../host/host-view.js';
-import { isWildcard, namedList, type NamedServer, namesFor, observersOf } from './named-list.js';
-import { type PropertyLine, propertyLines } from './properties.js';
+import type { Cluster } from '../cluster-file/cluster-file.js';
+import type { Ports } from '../cluster-file/host-keys.js';
+import { dialAddress, hostListed, hostView, hostWith, portsAt } from '../observe/host-view.js';
+import { isWildcard, namedList, type NamedServer, observersOf } from '../../../servers/zoo-cfg/named-list.js';
+import { type PropertyLine, propertyLines } from '../../../servers/zoo-cfg/properties.js';
 import {
   idIn,
   type ListedGroups,
   type ListFormat,
   readServerList,
   type UnsupportedList,
-} from './server-list.js';
+} from '../../../servers/zoo-cfg/server-list.js';
+import { namesFor } from './server-names.js';
 
 /** The file with another list. */
 export type RewrittenFile = { readonly kind: 'rewritten'; readonly text: string } | UnsupportedList;

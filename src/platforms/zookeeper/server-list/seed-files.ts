@@ -1,8 +1,8 @@
 // Turns the files of a member into those of an observer, and back.
 
 import { type Address, ensembleOf, type Ensemble } from '../../../model/ensemble.js';
-import type { Cluster } from '../cluster-file.js';
-import { javaTrim, propertyLines, settingsIn } from './properties.js';
+import type { Cluster } from '../cluster-file/cluster-file.js';
+import { javaTrim, propertyLines, settingsIn } from '../../../servers/zoo-cfg/properties.js';
 import { valueWithRole } from './rewrite-list.js';
 import { listOf, type NewMemberFiles, type ServerFiles, withList } from './server-files.js';
 

@@ -4,12 +4,13 @@ import { isLoopback } from '../../../model/address.js';
 import { type Address, sameEnsemble } from '../../../model/ensemble.js';
 import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
 import { syntaxOf } from '../../../clients/zookeeper/server-value.js';
-import type { Cluster } from '../cluster-file.js';
-import type { HostView } from '../host/host-view.js';
-import { namedList, type NamedList, namesFor } from './named-list.js';
-import { propertyLines, settingsIn } from './properties.js';
+import type { Cluster } from '../cluster-file/cluster-file.js';
+import type { HostView } from '../observe/host-view.js';
+import { type NamedList, namedList } from '../../../servers/zoo-cfg/named-list.js';
+import { propertyLines, settingsIn } from '../../../servers/zoo-cfg/properties.js';
 import { type ListFile, type NewList, rewriteList } from './rewrite-list.js';
-import { isListLine, readServerList } from './server-list.js';
+import { isListLine, readServerList } from '../../../servers/zoo-cfg/server-list.js';
+import { namesFor } from './server-names.js';
 import { standaloneLines, withEnsembleLimits } from './standalone.js';
 
 /** A text in Latin-1, as Java reads it: one character for each byte. */

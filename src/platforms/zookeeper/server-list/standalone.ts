@@ -1,11 +1,11 @@
 // The files of a standalone server. It needs no server line, no `myid`, and no limits for other servers.
 
 import type { Address, Member } from '../../../model/ensemble.js';
-import type { Cluster } from '../cluster-file.js';
+import type { Cluster } from '../cluster-file/cluster-file.js';
 import { withSettings } from './edit-settings.js';
-import { settingsIn } from './properties.js';
+import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
 import type { ListFile } from './rewrite-list.js';
-import { type ListedServer, readServerList } from './server-list.js';
+import { type ListedServer, readServerList } from '../../../servers/zoo-cfg/server-list.js';
 
 /**
  * The server lines with which a server starts standalone: none, or one. Null: it starts as a member of an

@@ -4,7 +4,7 @@
 # A temporary name ends with the process id of its script, because on a busy disk the rename of a killed
 # script can still finish while the next script runs.
 
-. ../../hosts/shell/attributes.sh
+. ../../../servers/host/shell/attributes.sh
 . ./host.sh
 . ./lock.sh
 . ./server-reads.sh

@@ -2,9 +2,9 @@
 #
 # Afterwards `configuration`, `data` and `log` are paths on the host, also if the server runs in a container.
 
-. ../../hosts/shell/output.sh
-. ../../hosts/shell/login.sh
-. ../../hosts/shell/server.sh
+. ../../../servers/host/shell/output.sh
+. ../../../servers/host/shell/login.sh
+. ../../../servers/host/shell/server.sh
 
 : "${configuration?}"          # The path of zoo.cfg, as the server sees it.
 : "${data?}"                   # dataDir, as the server sees it.

@@ -1,7 +1,7 @@
 # Functions that read the log of the server, to explain a failure.
 
 . ./host.sh
-. ../../hosts/shell/log-errors.sh
+. ../../../servers/host/shell/log-errors.sh
 
 : "${journal_unit?}" # The systemd unit of the server. Empty if `commands.start` names none.
 

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { hostScript, serverLogLibrary } from '../host/host-script.js';
+import { hostScript, serverLogLibrary } from '../observe/host-script.js';
 import { fakeHostView, put } from '../../../../test/support/zookeeper/fake-host.js';
 
 /** Logged by 3.8.0 when a server with the certificate of another authority connected. */

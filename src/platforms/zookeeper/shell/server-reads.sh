@@ -1,7 +1,7 @@
 # Finds out whether the running server, whose process is `pid`, could read a file at its next start.
 
 . ./host.sh
-. ../../health/shell/as-server.sh
+. ../../../servers/examine/shell/as-server.sh
 
 # server_reads FILE FORMER: status 1 only if it is certain that the server can't read FILE, which replaces FORMER.
 # Only the file counts: the server has entered the folders above it before.

@@ -3,7 +3,7 @@
 import { chmodSync, chownSync, mkdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { ownershipOn } from '../../../../src/platforms/zookeeper/host/ownership.js';
+import { ownershipOn } from '../../../../src/platforms/zookeeper/observe/ownership.js';
 import { zookeeperPlatform } from '../../../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../../../src/remote/local.js';
 import { actionContext } from '../../../support/zookeeper/action-context.js';

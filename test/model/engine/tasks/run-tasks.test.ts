@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { Crash } from '../../../support/run-model/model-platform.js';
 import { exampleTrial, planFor } from '../../../support/run-model/model-plans.js';
 import { type Trial, trialsFolder } from '../../../support/run-model/model-run.js';
-import { agentLogOfTask } from '../../../../src/platforms/dcos/agents/agent-log.js';
+import { agentLogOfTask } from '../../../../src/platforms/dcos/tasks/agents/agent-log.js';
 import type { Task, TaskReading, RunTasks } from '../../../../src/engine/contract/task.js';
 import type { TaskKind } from '../../../../src/engine/contract/task-kinds.js';
 import type { Outcome } from '../../../../src/engine/contract/platform.js';

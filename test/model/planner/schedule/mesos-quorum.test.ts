@@ -9,7 +9,7 @@ import { gateOfOrder } from '../../../../src/planner/shortcuts.js';
 import { dependentSteps } from '../../../../src/planner/timeline/dependents.js';
 import { planTimeline } from '../../../../src/planner/timeline/timeline.js';
 import { prepareStages } from '../../../../src/planner/verify/verify-plan.js';
-import { shortcutsOfUnknownCluster as usual } from '../../../../src/platforms/dcos/shortcuts/allowed.js';
+import { shortcutsOfUnknownCluster as usual } from '../../../../src/platforms/dcos/actions/shortcuts/allowed.js';
 import { dcosRequest, edits, planFrom } from '../../../support/run-model/plan-request.js';
 
 const masters = [1, 2, 3, 4, 5].map((id) => `10.0.0.${id}0`);

@@ -12,14 +12,14 @@ const parsing =
 
 /** Files that match, but leave the parsing to a file that is covered. */
 const callers = new Set([
-  'platforms/dcos/configuration/generate-configuration',
-  'platforms/dcos/services/exhibitor-access',
+  'platforms/dcos/tasks/configuration/generate-configuration',
+  'platforms/dcos/observe/services/exhibitor-access',
   // It uses only the exit status of its own script.
   'platforms/zookeeper/discover/earlier-facts',
   // They use the exit status of their own scripts, and pass on or compare one value.
-  'platforms/dcos/shortcuts/early-start',
-  'platforms/dcos/shortcuts/leader-node',
-  'platforms/dcos/shortcuts/unreachable-route',
+  'platforms/dcos/actions/shortcuts/early-start',
+  'platforms/dcos/actions/shortcuts/leader-node',
+  'platforms/dcos/actions/shortcuts/unreachable-route',
   // It checks the arguments of a program, which are no text.
   'operations/operate',
   'compat/library',

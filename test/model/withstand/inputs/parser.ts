@@ -1,7 +1,7 @@
 // A parser of external input, and the ways in which an input reaches it without a network or a host.
 
 import { type RequestJson, parseBody } from '../../../../src/clients/http.js';
-import type { HostReach } from '../../../../src/platforms/hosts/run-script.js';
+import type { HostReach } from '../../../../src/servers/host/run-script.js';
 
 /** One kind of input, with the code that reads it. */
 export interface Parser {

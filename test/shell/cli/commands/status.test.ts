@@ -8,7 +8,7 @@ import { afterEach, expect, test } from 'vitest';
 import { run } from '../../../support/commands/command.js';
 import { ensembleOf } from '../../../../src/model/ensemble.js';
 import { labCluster } from '../../../../src/lab/processes/lab-cluster.js';
-import { renderClusterFile } from '../../../../src/platforms/zookeeper/cluster-file.js';
+import { renderClusterFile } from '../../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 
 const cleanUps: (() => unknown)[] = [];
 afterEach(async () => {

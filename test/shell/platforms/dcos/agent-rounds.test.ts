@@ -6,7 +6,10 @@ import { dcosRequest } from '../../../support/run-model/plan-request.js';
 import { addressesIn, idOf, sortedEnsemble } from '../../../../src/model/ensemble.js';
 import { makePlan } from '../../../../src/planner/plan-change.js';
 import type { Plan, Stage } from '../../../../src/planner/plan.js';
-import { agentsListDuring, needsAgentRound } from '../../../../src/platforms/dcos/agents/agent-rounds.js';
+import {
+  agentsListDuring,
+  needsAgentRound,
+} from '../../../../src/platforms/dcos/tasks/agents/agent-rounds.js';
 
 const host = fc.integer({ min: 1, max: 40 }).map((last) => `10.0.0.${last}`);
 /** Present and future masters, of three or five. */

@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { readConfig } from '../../../../src/platforms/dcos/configuration/config-yaml.js';
-import { userConfigOf } from '../../../../src/platforms/dcos/configuration/master-configuration.js';
-import { jsonIn } from '../../../../src/platforms/json-text.js';
+import { readConfig } from '../../../../src/platforms/dcos/tasks/configuration/config-yaml.js';
+import { userConfigOf } from '../../../../src/platforms/dcos/tasks/configuration/master-configuration.js';
+import { jsonIn } from '../../../../src/model/json-text.js';
 import { loadConfig } from '../../../../tools/dcos-lab/stand-ins/installer/load-config.js';
 
 const hasYaml = spawnSync('/usr/bin/python3', ['-c', 'import yaml']).status === 0;

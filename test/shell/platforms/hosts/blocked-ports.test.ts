@@ -5,8 +5,8 @@ import { afterEach, expect, test } from 'vitest';
 import { localTransport } from '../../../../src/remote/local.js';
 import { listening } from '../../../support/network/local-servers.js';
 import { shellScript } from '../../../../src/remote/shell-file.js';
-import { portLibrary } from '../../../../src/platforms/hosts/blocked-ports.js';
-import { outputLibrary } from '../../../../src/platforms/hosts/shell-report.js';
+import { portLibrary } from '../../../../src/servers/host/blocked-ports.js';
+import { outputLibrary } from '../../../../src/servers/host/shell-report.js';
 
 const address = '127.89.0.1';
 const endings: (() => unknown)[] = [];

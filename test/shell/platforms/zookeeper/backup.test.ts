@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, renameSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { backupTasks } from '../../../../src/platforms/zookeeper/backup/backup-task.js';
+import { backupTasks } from '../../../../src/platforms/zookeeper/tasks/backup/backup-task.js';
 import { localTransport } from '../../../../src/remote/local.js';
 import { testTask } from '../../../support/dcos/task-context.js';
 import { fakePlatform, put, runningMember } from '../../../support/zookeeper/fake-host.js';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { listening } from '../../../support/network/local-servers.js';
-import type { Cluster } from '../../../../src/platforms/zookeeper/cluster-file.js';
+import type { Cluster } from '../../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { zookeeperPlatform } from '../../../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../../../src/remote/local.js';
 import type { Transport } from '../../../../src/remote/transport.js';

@@ -7,19 +7,19 @@ import {
   parseReplacement,
 } from '../../../../src/model/address-sets/address-list.js';
 import { parseBlock } from '../../../../src/model/address-sets/address-block.js';
-import { hostLines } from '../../../../src/platforms/hosts/shell-report.js';
-import { agentHostIn, masterListIn } from '../../../../src/platforms/dcos/agents/agent-host.js';
-import { addressesNamedIn } from '../../../../src/platforms/dcos/audit/audit-findings.js';
+import { hostLines } from '../../../../src/servers/host/shell-report.js';
+import { agentHostIn, masterListIn } from '../../../../src/platforms/dcos/tasks/agents/agent-host.js';
+import { addressesNamedIn } from '../../../../src/platforms/dcos/tasks/audit/audit-findings.js';
 import { parseDcosClusterFile } from '../../../../src/platforms/dcos/cluster-file.js';
-import { readConfig } from '../../../../src/platforms/dcos/configuration/config-yaml.js';
-import { editableList } from '../../../../src/platforms/dcos/configuration/master-list.js';
+import { readConfig } from '../../../../src/platforms/dcos/tasks/configuration/config-yaml.js';
+import { editableList } from '../../../../src/platforms/dcos/tasks/configuration/master-list.js';
 import {
   otherBuild,
   readGeneratorEnd,
   versionIn,
-} from '../../../../src/platforms/dcos/configuration/generator.js';
-import { userConfigIn } from '../../../../src/platforms/dcos/configuration/master-configuration.js';
-import { parseClusterFile } from '../../../../src/platforms/zookeeper/cluster-file.js';
+} from '../../../../src/platforms/dcos/tasks/configuration/generator.js';
+import { userConfigIn } from '../../../../src/platforms/dcos/tasks/configuration/master-configuration.js';
+import { parseClusterFile } from '../../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { parseServersSpec } from '../../../../src/clients/exhibitor.js';
 import {
   parseConfigurationAnswer,
@@ -29,7 +29,7 @@ import {
 import { WireFormatError } from '../../../../src/clients/zookeeper/jute.js';
 import { decodeEntry } from '../../../../src/clients/write-probe/ledger.js';
 import { parseConfiguration } from '../../../../src/clients/zookeeper/reconfigure.js';
-import { etcdView } from '../../../../src/platforms/dcos/databases/etcd-reading.js';
+import { etcdView } from '../../../../src/platforms/dcos/tasks/databases/etcd-reading.js';
 import { explainSshFailure, lastLines } from '../../../../src/remote/ssh-outcome.js';
 import { readJournalText } from '../../../../src/engine/journal/read-journal.js';
 

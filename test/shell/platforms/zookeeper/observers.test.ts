@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import type { Ensemble } from '../../../../src/model/ensemble.js';
 import type { Stage } from '../../../../src/planner/plan.js';
-import { observerTasks } from '../../../../src/platforms/zookeeper/observers/observer-task.js';
+import { observerTasks } from '../../../../src/platforms/zookeeper/tasks/observers/observer-task.js';
 import { zookeeperPlatform } from '../../../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../../../src/remote/local.js';
 import type { TaskContext, TaskReading } from '../../../../src/engine/contract/task.js';

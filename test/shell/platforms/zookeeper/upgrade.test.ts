@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { UpgradeAction } from '../../../../src/engine/contract/action.js';
 import { readinessOf } from '../../../../src/engine/contract/host-problem.js';
-import { javaFaults } from '../../../../src/platforms/zookeeper/upgrade/upgrade-faults.js';
+import { javaFaults } from '../../../../src/platforms/zookeeper/examine/upgrade-faults.js';
 import { actionContext } from '../../../support/zookeeper/action-context.js';
 import { fakePlatform, put, runningMember } from '../../../support/zookeeper/fake-host.js';
 import { planFrom, upgradeRequest } from '../../../support/run-model/plan-request.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { judgeChecks } from '../../../../src/platforms/dcos/services/node-checks.js';
+import { judgeChecks } from '../../../../src/platforms/dcos/observe/services/node-checks.js';
 import { runChecks } from './check-runner.js';
 import type { NodeCheck } from './node-checks.js';
 

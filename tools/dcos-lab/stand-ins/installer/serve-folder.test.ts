@@ -12,7 +12,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { usePackageScript } from '../../../../src/platforms/dcos/configuration/served-scripts.js';
+import { usePackageScript } from '../../../../src/platforms/dcos/tasks/configuration/served-scripts.js';
 import { writeServeFolder, writeUpgradeScript } from './serve-folder.js';
 import { dcosRetry, settingsOf, type Settings } from './settings.js';
 

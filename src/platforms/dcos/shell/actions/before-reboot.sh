@@ -1,9 +1,9 @@
 # Stops DC/OS on a master, runs the operator's command, and records that the reboot can come. Safe to repeat.
 
-. ../../../hosts/shell/login.sh
+. ../../../../servers/host/shell/login.sh
 . ../lib/master.sh
 . ../lib/stop-units.sh
-. ../../../reboot/shell/disk-marks.sh
+. ../../../../servers/reboot/shell/disk-marks.sh
 : "${record?}"        # The stamp and the present boot id.
 : "${while_stopped?}" # The command of --while-stopped. Empty: none.
 

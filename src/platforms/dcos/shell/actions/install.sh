@@ -10,7 +10,7 @@
 . ../lib/wipe.sh
 . ../lib/installer-preflight.sh
 . ../lib/ip-detect.sh
-. ../../../hosts/shell/ports.sh
+. ../../../../servers/host/shell/ports.sh
 : "${own_address?}"      # The address of this host in the server list, which ip-detect must print.
 : "${list?}"             # The server list, as `1:10.0.0.1,2:10.0.0.2`.
 : "${install_url?}"      # The URL of dcos_install.sh.

@@ -1,7 +1,7 @@
 # Prints the scripts of genconf/, each under the name that it has on a node. Read-only.
 # Each input is a path, or empty if config.yaml names no such script.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 : "${detect_ip?}"           # The script for the private address, usually ip-detect.
 : "${detect_ip_public?}"    # The script for the public address.
 : "${detect_ip6?}"          # The script for the IPv6 address.

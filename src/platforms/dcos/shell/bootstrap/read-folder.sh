@@ -1,7 +1,7 @@
 # For `succession init`: prints `text` of config.yaml, and the `names` of the files beside genconf/.
 # Read-only.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 : "${directory?}" # The folder of the generator.
 
 cd "$directory" || fail 'there is no such folder'

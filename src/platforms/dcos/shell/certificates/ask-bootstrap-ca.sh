@@ -3,7 +3,7 @@
 # The standard input is the body of the request. It has the preshared key, which other users of the host could
 # read in an argument. curl sends it only to a server with a certificate of the given root.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 : "${url?}"  # The URL to which Exhibitor will send its request.
 : "${root?}" # The root certificate of the CA, as PEM.
 

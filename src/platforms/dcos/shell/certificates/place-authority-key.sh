@@ -1,7 +1,7 @@
 # Writes the private key of the operator's certificate authority from the standard input to a file that only
 # root can read. Safe to repeat: the file gets its name only when it is complete.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 : "${key_file?}" # The path of the key.
 
 folder=${key_file%/*}

@@ -1,7 +1,7 @@
 # Writes the preshared key of the bootstrap CA from the standard input to a file that only root can read, as
 # the vendor's Ansible roles do. Safe to repeat: the file gets its name only when it is complete.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 : "${key_file?}" # The path of the key.
 
 # Services of DC/OS run as other users, and must be able to enter the folder.

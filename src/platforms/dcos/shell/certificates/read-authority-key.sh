@@ -1,7 +1,7 @@
 # Prints `mode` and `publicKey` of the key of the operator's certificate authority, or nothing if the host has
 # no key. The private key stays on the host. Read-only.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 : "${key_file?}" # The path of the key.
 
 [ -e "$key_file" ] || exit 0

@@ -1,7 +1,7 @@
 # Prints `authority`, the certificates of the cluster's authority, and `name` and `pem` for the certificate of
 # each component on this master. Read-only. It reads no private key.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 : "${certificates?}" # The folder with the certificates of the components.
 
 # shellcheck disable=SC2002 # A missing file must give an empty value. With `<`, say64 would not run.

@@ -1,7 +1,7 @@
 # Prints each `file` in the folder with Exhibitor's certificates, the `root` that Exhibitor trusts, and what
 # the configuration of this host says about TLS. Read-only.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 : "${certificates?}" # The folder with Exhibitor's certificates.
 
 if [ -e "$certificates" ]; then say hasFolder yes; else say hasFolder no; fi

@@ -2,7 +2,7 @@
 # the secret stays on the host. Also prints `authority`, the certificates of the cluster's authority.
 # Read-only.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 : "${cluster_id_file?}" # The file with the id of the cluster.
 : "${secret_file?}"     # The file with the secret of dcos-oauth.
 : "${bundle_file?}"     # The file with the certificates of the authority.

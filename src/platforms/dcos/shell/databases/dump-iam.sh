@@ -1,7 +1,7 @@
 # Prints `dump`: the database of users and permissions (IAM) as SQL, compressed and in base64. The dump
 # contains password hashes, so it is never written to a file on the master. Read-only.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 
 bin=/opt/mesosphere/bin
 

@@ -1,7 +1,7 @@
 # On the bootstrap node: prints `bytes` and `sum` (SHA-256) of a stored dump, or nothing without one.
 # Read-only.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 : "${dump_file?}" # The path of the dump.
 
 if [ -s "$dump_file" ]; then

@@ -1,6 +1,6 @@
 # Prints `nodes`, the status of all nodes of CockroachDB as CSV, or the error of the tool. Read-only.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 . ../lib/cockroach.sh
 
 [ -x /opt/mesosphere/bin/cockroach ] || fail 'there is no /opt/mesosphere/bin/cockroach'

@@ -1,7 +1,7 @@
 # Prints `status` and `diagnostic` of `dcos-etcdctl diagnostic`, or `lacks` if etcd is switched off on this
 # master. Read-only.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 
 # Since 2.1.3, etcd runs only if the file etc/calico/calico_enabled exists. dcos-etcd.service names that file
 # in ConditionPathExists (D2IQ-73299; packages/etcd in dcos/dcos).

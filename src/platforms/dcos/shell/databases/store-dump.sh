@@ -1,7 +1,7 @@
 # On the bootstrap node: writes the output of dump-iam.sh from the standard input to a file that only root can
 # read. gzip fails on an incomplete dump, and the file gets its name only afterwards. Safe to repeat.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 : "${state_folder?}" # The folder for the state and the backups of runs.
 : "${dump_file?}"    # The path of the dump, in that folder.
 

@@ -1,7 +1,7 @@
 # Functions for the bootstrap node, which has the generator (dcos_generate_config.sh) and its folder genconf/.
 
-. ../../../hosts/shell/attributes.sh
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/attributes.sh
+. ../../../../servers/host/shell/output.sh
 
 # sha256_of FILE
 sha256_of() {

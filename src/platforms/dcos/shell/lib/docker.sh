@@ -1,6 +1,6 @@
 # Checks Docker on a node.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 
 # Prints `dockerFault`, and sets `docker_fault` to the same text: why `docker ps` fails, or nothing. The
 # libraries of DC/OS can break docker, so it runs without LD_LIBRARY_PATH.

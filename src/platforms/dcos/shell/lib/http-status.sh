@@ -1,6 +1,6 @@
 # Checks that a host can download a file.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 
 # report_http_status URL: prints `url`, the HTTP status that this host gets, or 000 without an answer.
 report_http_status() {

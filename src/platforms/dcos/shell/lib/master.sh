@@ -6,7 +6,7 @@
 # 3. In zoo.cfg. Exhibitor writes zoo.cfg and myid before each start of ZooKeeper (list_of_zookeeper).
 # Sources: packages/exhibitor in dcos/dcos 1.9.10, and StandardProcessOperations in dcos/exhibitor.
 
-. ../../../hosts/shell/server.sh
+. ../../../../servers/host/shell/server.sh
 
 LC_ALL=C
 export LC_ALL

@@ -1,6 +1,6 @@
 # Runs the health checks that DC/OS has for a master or an agent.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 
 # run_node_checks TOOL: TOOL is 3dt, dcos-diagnostics or dcos-check-runner, as the DC/OS version has it.
 # Prints `checkStatus` and `checkOutput`, and sets `checks_status` and `checks_output`. Does none of this if

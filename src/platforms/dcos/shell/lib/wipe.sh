@@ -1,6 +1,6 @@
 # Removes DC/OS and its data from a host, before a new install.
 
-. ../../../hosts/shell/attributes.sh
+. ../../../../servers/host/shell/attributes.sh
 . ./stop-units.sh
 . ./resolvers.sh
 

@@ -1,7 +1,7 @@
 # Downloads the packages of a configuration, as dcos_node_upgrade.sh does first. A package changes nothing
 # until it is activated. Safe to repeat.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 : "${repository_url?}"   # The URL of genconf/serve.
 : "${config_package?}"   # The id of the package dcos-config.
 : "${metadata_package?}" # The id of the package dcos-metadata.

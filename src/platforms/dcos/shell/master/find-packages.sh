@@ -1,6 +1,6 @@
 # Prints `missing` for each package of a configuration that the master has not downloaded yet. Read-only.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 : "${config_package?}"   # The id of the package dcos-config.
 : "${metadata_package?}" # The id of the package dcos-metadata.
 

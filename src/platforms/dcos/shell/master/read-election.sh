@@ -2,7 +2,7 @@
 # member. Read-only.
 
 . ../lib/master.sh
-. ../../../hosts/shell/ports.sh
+. ../../../../servers/host/shell/ports.sh
 : "${own_address?}" # The address of this member.
 : "${new_member?}"  # The address of the host that the run will install.
 : "${ports?}"       # The ports of the new member to try (a list).

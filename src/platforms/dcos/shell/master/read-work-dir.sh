@@ -2,7 +2,7 @@
 #   freeKib   its free space
 #   mount     its mount point
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 : "${work_dir?}" # An absolute path.
 
 folder=$work_dir

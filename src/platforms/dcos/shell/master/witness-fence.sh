@@ -2,7 +2,7 @@
 # Prints `member`, the state of the host that tries, and the state of each port.
 
 . ../lib/master.sh
-. ../../../hosts/shell/ports.sh
+. ../../../../servers/host/shell/ports.sh
 : "${fenced?}" # The address of the fenced master.
 : "${ports?}"  # The ports to try (a list).
 

@@ -1,6 +1,6 @@
 # Prints `missing` for each of the paths that does not exist on this host. Read-only.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 : "${paths?}" # A list.
 
 eval "set -- $paths"

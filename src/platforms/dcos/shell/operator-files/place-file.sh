@@ -1,7 +1,7 @@
 # Writes a file of the operator. The standard input has two lines: its SHA-256, and its bytes in base64.
 # Never replaces a file. Safe to repeat: the file gets its name only when it is complete.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 : "${file?}"   # The path.
 : "${access?}" # `MODE USER GROUP` of the file, then of each folder above it (a list).
 

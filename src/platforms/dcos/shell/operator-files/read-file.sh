@@ -2,7 +2,7 @@
 #   content  the bytes, in base64
 #   access   mode, user and group: first of the file, then of each folder above it
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 : "${file?}" # The path.
 
 [ -r "$file" ] || fail "there is no $file"

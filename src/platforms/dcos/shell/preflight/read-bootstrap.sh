@@ -1,7 +1,7 @@
 # Prints what the preflight checks on the bootstrap node. Read-only.
 # preflight/read-hosts.ts explains each value.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 . ../lib/served-scripts.sh
 : "${directory?}" # The folder of the generator.
 : "${generator?}" # The file name of the generator.

@@ -1,6 +1,6 @@
 # Prints `now`, the time of the host in ms since 1970. It does nothing else, because half of the round trip is
 # the error of the measurement.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 
 say now "$(date +%s%3N)"

@@ -1,7 +1,7 @@
 # Runs the ip-detect from the standard input on a master or an agent, and prints its result as `detected`.
 # Changes nothing, and removes its temporary file.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 . ../lib/ip-detect.sh
 
 copy=$(mktemp) || fail 'mktemp failed'

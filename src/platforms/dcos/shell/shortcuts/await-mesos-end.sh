@@ -1,7 +1,7 @@
 # Waits up to 10 s for the end of the Mesos master on this host, and prints whether it has ended. Changes nothing.
 
 . ../lib/master.sh
-. ../../../hosts/shell/ports.sh
+. ../../../../servers/host/shell/ports.sh
 : "${own_address?}" # The address of this host in the server list.
 
 mesos_pid=$(unit_property MainPID dcos-mesos-master.service) || fail systemctl "$mesos_pid"

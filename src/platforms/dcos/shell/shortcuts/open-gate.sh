@@ -6,7 +6,7 @@
 # DC/OS 1.9 to 2.1.0). This script writes the same value earlier. The value lapses when ZooKeeper restarts.
 
 . ../lib/master.sh
-. ../../../hosts/shell/attributes.sh
+. ../../../../servers/host/shell/attributes.sh
 : "${list?}" # The planned server list, as `1:10.0.0.1,2:10.0.0.2`.
 
 mark=/var/lib/dcos/bootstrap/exhibitor_pid_stat

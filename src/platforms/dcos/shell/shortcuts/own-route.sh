@@ -2,7 +2,7 @@
 #
 # A transient unit holds the route, and deletes it when it ends. So the route also goes if Succession is killed.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 : "${lost?}" # The IPv4 address of the lost machine.
 
 # The metric tells our route from one of the operator.

@@ -1,7 +1,7 @@
 # Sets the route of own-route.sh for at most 3 minutes. Safe to repeat.
 
 . ./own-route.sh
-. ../../../hosts/shell/ports.sh
+. ../../../../servers/host/shell/ports.sh
 
 remove_route
 routes=$(routes_to_lost) || fail ip "$routes"

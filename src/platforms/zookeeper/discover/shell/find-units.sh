@@ -1,6 +1,6 @@
 # Prints the files of the systemd units that could start a server with this zoo.cfg. Read-only.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 . ../../managers/shell/systemd.sh
 : "${zoo_cfg?}" # It does not exist yet.
 

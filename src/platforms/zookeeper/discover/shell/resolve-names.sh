@@ -1,6 +1,6 @@
 # Prints the addresses of this host, and the addresses that it finds for some names. Read-only.
 
-. ../../../hosts/shell/output.sh
+. ../../../../servers/host/shell/output.sh
 : "${names?}" # A list. The keys of their addresses are name0, name1, and so on.
 
 # The hostname of BusyBox has no -I.

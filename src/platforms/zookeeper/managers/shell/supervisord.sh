@@ -1,7 +1,7 @@
 # Reads and changes `autostart` of a program, which decides whether supervisord starts it after a reboot.
 # The script first finds the section [program:NAME] of the process. If there is none, it ends with status 2.
 
-. ../../../hosts/shell/attributes.sh
+. ../../../../servers/host/shell/attributes.sh
 : "${main_files?}"   # A list. The first of these files that exists has the settings of supervisord.
 : "${group_name?}"   # SUPERVISOR_GROUP_NAME of the server.
 : "${process_name?}" # SUPERVISOR_PROCESS_NAME of the server.

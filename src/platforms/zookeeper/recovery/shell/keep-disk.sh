@@ -5,7 +5,7 @@
 # has the file that it leads to. No later run deletes this backup: see backups.sh.
 
 . ./claim.sh
-. ../../backup/shell/backups.sh
+. ../../tasks/backup/shell/backups.sh
 
 # keep_files FOLDER TARGET CP_OPTION: a missing version-2 and links without a target stay so, and show what was missing.
 keep_files() {

@@ -2,8 +2,8 @@
 
 import * as z from 'zod';
 import { explainFailure } from '../../../../../src/platforms/dcos/actions/explain-failure.js';
-import { printed, readHost } from '../../../../../src/platforms/hosts/run-script.js';
-import { actionReport } from '../../../../../src/platforms/hosts/shell-report.js';
+import { printed, readHost } from '../../../../../src/servers/host/run-script.js';
+import { actionReport } from '../../../../../src/servers/host/shell-report.js';
 import { detachedAnswer } from '../../../../../src/remote/detached.js';
 import { unwrapOutputs } from '../../../../../src/remote/ssh-command.js';
 import { explainSshFailure } from '../../../../../src/remote/ssh-outcome.js';
@@ -40,7 +40,7 @@ export const hostParsers: readonly Parser[] = [
   },
   {
     name: 'report of an action',
-    files: ['platforms/hosts/shell-report'],
+    files: ['servers/host/shell-report'],
     seeds: [linesOf('did=stopped', 'failed=write', 'detail:ZnVsbAo=')],
     parse: (stdout) => {
       const { code, detail } = actionReport({ stdout, stderr: stdout });
@@ -51,30 +51,30 @@ export const hostParsers: readonly Parser[] = [
     name: 'texts, counts and flags of a host',
     // The scripts of the other files report nothing but such values.
     files: [
-      'platforms/hosts/run-script',
-      'platforms/hosts/blocked-ports',
-      'platforms/reboot/reboot-faults',
-      'platforms/reboot/reboot-host',
+      'servers/host/run-script',
+      'servers/host/blocked-ports',
+      'servers/reboot/reboot-faults',
+      'servers/reboot/reboot-host',
       ...inZookeeper(
-        'backup/backup-task',
+        'tasks/backup/backup-task',
         'discover/aliases',
-        'host/observe-seed',
-        'preflight/closed-port',
-        'preflight/new-members-reached',
+        'observe/observe-seed',
+        'examine/closed-port',
+        'observe/new-members-reached',
         'security/member-files',
         'server-list/list-command',
       ),
       ...[
-        'certificates/exhibitor-tls-hosts',
-        'certificates/identity',
-        'databases/backup',
-        'databases/stores',
-        'configuration/download-task',
+        'tasks/certificates/exhibitor-tls-hosts',
+        'tasks/certificates/identity',
+        'tasks/databases/backup',
+        'tasks/databases/stores',
+        'tasks/configuration/download-task',
         'actions/electing-members',
         'actions/fence',
-        'restart/read-change',
-        'mesos-work-dir',
-        'audit/audit-cluster',
+        'tasks/restart/read-change',
+        'examine/mesos-work-dir',
+        'tasks/audit/audit-cluster',
       ].map((name) => `platforms/dcos/${name}`),
     ],
     seeds: [linesOf('a:dGV4dAo=', 'b=1', 'b=2', 'c=12', 'd=yes')],

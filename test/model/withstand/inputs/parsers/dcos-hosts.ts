@@ -1,34 +1,37 @@
 // What the scripts and programs on DC/OS hosts print.
 
-import { agentLogOfTask } from '../../../../../src/platforms/dcos/agents/agent-log.js';
-import { deadAmong, readInventory } from '../../../../../src/platforms/dcos/agents/inventory.js';
+import { agentLogOfTask } from '../../../../../src/platforms/dcos/tasks/agents/agent-log.js';
+import { deadAmong, readInventory } from '../../../../../src/platforms/dcos/tasks/agents/inventory.js';
 import {
   inspectAgent,
   type AgentRound,
   updateAgent,
-} from '../../../../../src/platforms/dcos/agents/update-agent.js';
-import { askMarathon } from '../../../../../src/platforms/dcos/audit/ask-marathon.js';
-import { fileFindings, marathonFindings } from '../../../../../src/platforms/dcos/audit/audit-findings.js';
-import { certificatesIn } from '../../../../../src/platforms/dcos/certificates/component-certificates.js';
+} from '../../../../../src/platforms/dcos/tasks/agents/update-agent.js';
+import { askMarathon } from '../../../../../src/platforms/dcos/tasks/audit/ask-marathon.js';
+import {
+  fileFindings,
+  marathonFindings,
+} from '../../../../../src/platforms/dcos/tasks/audit/audit-findings.js';
+import { certificatesIn } from '../../../../../src/platforms/dcos/tasks/certificates/component-certificates.js';
 import { parseDcosClusterFile } from '../../../../../src/platforms/dcos/cluster-file.js';
-import { stateIn } from '../../../../../src/platforms/dcos/configuration/configuration-job.js';
+import { stateIn } from '../../../../../src/platforms/dcos/tasks/configuration/configuration-job.js';
 import {
   otherBuild,
   readGeneratorEnd,
   versionIn,
-} from '../../../../../src/platforms/dcos/configuration/generator.js';
-import { etcdView } from '../../../../../src/platforms/dcos/databases/etcd-reading.js';
-import { cockroachReading } from '../../../../../src/platforms/dcos/databases/leftovers.js';
-import { observeMaster } from '../../../../../src/platforms/dcos/observe-master.js';
-import { newMasterFaults } from '../../../../../src/platforms/dcos/preflight/judge-hosts.js';
-import { readClusterNode, readNewMaster } from '../../../../../src/platforms/dcos/preflight/read-hosts.js';
-import { mesosAccess } from '../../../../../src/platforms/dcos/services/mesos-access.js';
-import { judgeChecks } from '../../../../../src/platforms/dcos/services/node-checks.js';
+} from '../../../../../src/platforms/dcos/tasks/configuration/generator.js';
+import { etcdView } from '../../../../../src/platforms/dcos/tasks/databases/etcd-reading.js';
+import { cockroachReading } from '../../../../../src/platforms/dcos/tasks/databases/leftovers.js';
+import { observeMaster } from '../../../../../src/platforms/dcos/observe/observe-master.js';
+import { newMasterFaults } from '../../../../../src/platforms/dcos/examine/judge-hosts.js';
+import { readClusterNode, readNewMaster } from '../../../../../src/platforms/dcos/examine/read-hosts.js';
+import { mesosAccess } from '../../../../../src/platforms/dcos/observe/services/mesos-access.js';
+import { judgeChecks } from '../../../../../src/platforms/dcos/observe/services/node-checks.js';
 import { testCluster, testTask } from '../../../../support/dcos/task-context.js';
 import { answering, linesOf, type Parser, printing, reporting } from '../parser.js';
 import { sortedEnsemble } from '../../../../../src/model/ensemble.js';
-import { copyOperatorFiles } from '../../../../../src/platforms/dcos/operator-files/copy-files.js';
-import { findUsedHosts } from '../../../../../src/platforms/dcos/preflight/used-hosts.js';
+import { copyOperatorFiles } from '../../../../../src/platforms/dcos/tasks/operator-files/copy-files.js';
+import { findUsedHosts } from '../../../../../src/platforms/dcos/examine/used-hosts.js';
 
 /** A round whose hosts report this text. */
 function roundWith(text: string): AgentRound {
@@ -84,7 +87,7 @@ const inDcos = (...names: readonly string[]): readonly string[] =>
 export const dcosParsers: readonly Parser[] = [
   {
     name: 'state of a DC/OS master',
-    files: inDcos('observe-master'),
+    files: inDcos('observe/observe-master'),
     seeds: [
       linesOf(
         'exhibitor=active',
@@ -105,7 +108,7 @@ export const dcosParsers: readonly Parser[] = [
   },
   {
     name: 'state of a DC/OS agent',
-    files: inDcos('agents/agent-host'),
+    files: inDcos('tasks/agents/agent-host'),
     seeds: [
       linesOf(
         'dockerFault=',
@@ -121,7 +124,7 @@ export const dcosParsers: readonly Parser[] = [
   },
   {
     name: 'state of an agent before its upgrade',
-    files: inDcos('agents/update-agent'),
+    files: inDcos('tasks/agents/update-agent'),
     seeds: [
       linesOf(
         'dockerFault=',
@@ -143,13 +146,13 @@ export const dcosParsers: readonly Parser[] = [
   },
   {
     name: 'agents in the history of a master, and dead ones',
-    files: inDcos('agents/inventory'),
+    files: inDcos('tasks/agents/inventory'),
     seeds: [linesOf('agent=10.0.1.1', 'dead=10.0.1.1')],
     parse: (text) => Promise.all([readInventory(roundWith(text)), deadAmong(roundWith(text), ['10.0.1.1'])]),
   },
   {
     name: 'preflight of a DC/OS node',
-    files: inDcos('preflight/read-hosts'),
+    files: inDcos('examine/read-hosts'),
     seeds: [
       linesOf(
         ...common,
@@ -164,7 +167,7 @@ export const dcosParsers: readonly Parser[] = [
   },
   {
     name: 'preflight of a new master',
-    files: inDcos('preflight/read-hosts', 'preflight/judge-hosts'),
+    files: inDcos('examine/read-hosts', 'examine/judge-hosts'),
     seeds: [
       linesOf(
         ...common,
@@ -183,13 +186,13 @@ export const dcosParsers: readonly Parser[] = [
   },
   {
     name: 'checks of a node',
-    files: inDcos('services/node-checks'),
+    files: inDcos('observe/services/node-checks'),
     seeds: ['{"status":2,"checks":{"a":{"output":"b  c","status":2}}}', '{"error":"e","checks":["a: b"]}'],
     parse: (text) => judgeChecks('dcos-check-runner', 2, text),
   },
   {
     name: 'members of etcd',
-    files: inDcos('databases/etcd-reading'),
+    files: inDcos('tasks/databases/etcd-reading'),
     seeds: [
       'cmd `member list -w json`, stdout: `{"header":{"member_id":12},"members":[{"ID":12,"name":"a","peerURLs":["https://a:2380"]}]}`, stderr: ``\n',
     ],
@@ -197,7 +200,7 @@ export const dcosParsers: readonly Parser[] = [
   },
   {
     name: 'nodes of CockroachDB',
-    files: inDcos('databases/leftovers'),
+    files: inDcos('tasks/databases/leftovers'),
     seeds: [
       linesOf(
         'id,address,ranges_unavailable,ranges_underreplicated,is_decommissioning',
@@ -208,7 +211,7 @@ export const dcosParsers: readonly Parser[] = [
   },
   {
     name: 'output of the generator',
-    files: inDcos('configuration/generator'),
+    files: inDcos('tasks/configuration/generator'),
     seeds: [
       linesOf(
         `\u001b[33mPackage filename: dcos-config--setup_${'a'.repeat(40)}.tar.xz`,
@@ -223,7 +226,7 @@ export const dcosParsers: readonly Parser[] = [
   },
   {
     name: 'version of DC/OS',
-    files: inDcos('preflight/check-genconf'),
+    files: inDcos('examine/check-genconf'),
     seeds: ['{"version":"1.9.10","variant":"ee"}'],
     parse: (text) => {
       otherBuild(text, cluster.dcos);
@@ -232,7 +235,7 @@ export const dcosParsers: readonly Parser[] = [
   },
   {
     name: 'state of a generated configuration',
-    files: inDcos('configuration/configuration-job'),
+    files: inDcos('tasks/configuration/configuration-job'),
     seeds: [
       '{"configSha":"a","configuration":{"masters":["a"],"package":"p","upgradeUrl":"u","installUrl":"i","previous":{"masters":[],"package":"","upgradeUrl":""}}}',
     ],
@@ -240,14 +243,18 @@ export const dcosParsers: readonly Parser[] = [
   },
   {
     name: 'certificates of a master',
-    files: inDcos('certificates/component-certificates', 'certificates/custom-authority'),
+    files: inDcos('tasks/certificates/component-certificates', 'tasks/certificates/custom-authority'),
     seeds: [certificate],
     parse: (text) => certificatesIn(text).length,
     longest: 20_000,
   },
   {
     name: 'apps and pods of Marathon',
-    files: inDcos('audit/ask-marathon', 'services/curl-on-host', 'services/mesos-access'),
+    files: inDcos(
+      'tasks/audit/ask-marathon',
+      'observe/services/curl-on-host',
+      'observe/services/mesos-access',
+    ),
     seeds: ['{"apps":[{"id":"/a","env":{"ZK":"10.0.0.1:2181"},"args":[["10.0.0.1"]]}]}\n200'],
     parse: async (text) => {
       // The list of pods is the list of apps.
@@ -262,7 +269,7 @@ export const dcosParsers: readonly Parser[] = [
   },
   {
     name: 'files that the operator added to a master',
-    files: inDcos('operator-files/read-files', 'operator-files/copy-files'),
+    files: inDcos('tasks/operator-files/read-files', 'tasks/operator-files/copy-files'),
     seeds: [
       linesOf(
         'isIntact=no',
@@ -282,7 +289,7 @@ export const dcosParsers: readonly Parser[] = [
   },
   {
     name: 'leftovers on a used host',
-    files: inDcos('preflight/used-hosts'),
+    files: inDcos('examine/used-hosts'),
     seeds: [
       linesOf(
         'paths=/opt/mesosphere',
@@ -303,7 +310,7 @@ export const dcosParsers: readonly Parser[] = [
   },
   {
     name: 'search for addresses in files',
-    files: inDcos('audit/audit-findings'),
+    files: inDcos('tasks/audit/audit-findings'),
     seeds: [linesOf('/etc/hosts:3:10.0.0.1', '/etc/a:b/c.conf:12:10.0.0.2')],
     parse: (hits) =>
       fileFindings('a', new Map(Object.entries({ hits, status: '0', find: '0', grep: '0', files: '2' })))

@@ -31,13 +31,13 @@ const events = [
 export const earlierReleaseParsers: readonly Parser[] = [
   {
     name: 'journal of the first release',
-    files: ['compat/stored/journal'],
+    files: ['migrations/journal'],
     seeds: events.map((event) => `${JSON.stringify({ ...header, ...event })}\n`),
     parse: readJournalText,
   },
   {
     name: 'plan file of the first release',
-    files: ['compat/stored/plan'],
+    files: ['migrations/plan'],
     seeds: [JSON.stringify(plan)],
     parse: (text) => refusing(ProblemError, () => checkPlan(planIn(text, 'file'))),
   },

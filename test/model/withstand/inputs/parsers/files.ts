@@ -14,7 +14,7 @@ import { decisionSchema } from '../../../../../src/engine/contract/approvals.js'
 import { settingsFor } from '../../../../../src/engine/contract/settings.js';
 import { readAnswer } from '../../../../../src/lab/processes/daemon-client.js';
 import { daemonSchema, labPlanSchema } from '../../../../../src/lab/processes/lab-files.js';
-import { jsonIn } from '../../../../../src/platforms/json-text.js';
+import { jsonIn } from '../../../../../src/model/json-text.js';
 import type { Parser } from '../parser.js';
 import { smallPlan } from './operator.js';
 

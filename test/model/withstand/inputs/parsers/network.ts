@@ -42,7 +42,7 @@ import {
 import { parseConfiguration } from '../../../../../src/clients/zookeeper/reconfigure.js';
 import { parseSessions } from '../../../../../src/clients/zookeeper/session-timeouts.js';
 import { lockHolderSchema } from '../../../../../src/engine/contract/cluster-lock.js';
-import { jsonIn } from '../../../../../src/platforms/json-text.js';
+import { jsonIn } from '../../../../../src/model/json-text.js';
 import { answering, linesOf, type Parser, refusing } from '../parser.js';
 import { serverSends } from './wire.js';
 
@@ -146,7 +146,7 @@ export const networkParsers: readonly Parser[] = [
   },
   {
     name: 'node of the lock',
-    files: ['platforms/zookeeper/cluster-lock', 'platforms/json-text'],
+    files: ['servers/nodes/cluster-lock', 'model/json-text'],
     seeds: [
       '{"run":"r","owner":"a@b","since":"2026-11-23T06:31:44.000Z","token":"t","pid":7,"pidSpace":"s"}',
     ],

@@ -16,17 +16,20 @@ import { postedDecisionSchema } from '../../../../../src/output/dashboard/page-a
 import { planSchema } from '../../../../../src/planner/plan.js';
 import { checkPlan } from '../../../../../src/planner/verify/check-plan.js';
 import { parseDcosClusterFile } from '../../../../../src/platforms/dcos/cluster-file.js';
-import { withMasterList } from '../../../../../src/platforms/dcos/configuration/config-edit.js';
-import { generatorFaults, readConfig } from '../../../../../src/platforms/dcos/configuration/config-yaml.js';
-import { foundCluster } from '../../../../../src/platforms/dcos/configuration/genconf-folder.js';
+import { withMasterList } from '../../../../../src/platforms/dcos/tasks/configuration/config-edit.js';
+import {
+  generatorFaults,
+  readConfig,
+} from '../../../../../src/platforms/dcos/tasks/configuration/config-yaml.js';
+import { foundCluster } from '../../../../../src/platforms/dcos/discover/genconf-folder.js';
 import {
   userConfigIn,
   userConfigOf,
-} from '../../../../../src/platforms/dcos/configuration/master-configuration.js';
-import { changedSettings } from '../../../../../src/platforms/dcos/restart/changed-settings.js';
+} from '../../../../../src/platforms/dcos/tasks/configuration/master-configuration.js';
+import { changedSettings } from '../../../../../src/platforms/dcos/tasks/restart/changed-settings.js';
 import { dcosVersion } from '../../../../../src/platforms/dcos/versions.js';
-import { jsonIn } from '../../../../../src/platforms/json-text.js';
-import { replaceList } from '../../../../../src/platforms/yaml-list.js';
+import { jsonIn } from '../../../../../src/model/json-text.js';
+import { replaceList } from '../../../../../src/cluster-file/yaml-list.js';
 import { parseZookeeperFile } from '../../../../../src/platforms/zookeeper/live-cluster.js';
 import { linesOf, type Parser, refusing } from '../parser.js';
 import { dcosFile } from './dcos-hosts.js';
@@ -154,10 +157,10 @@ export const operatorParsers: readonly Parser[] = [
   {
     name: 'cluster file of ZooKeeper',
     files: [
-      'platforms/cluster-document',
-      'platforms/yaml-text',
-      'platforms/zookeeper/cluster-file',
-      'platforms/zookeeper/given-file',
+      'cluster-file/cluster-document',
+      'cluster-file/yaml-text',
+      'platforms/zookeeper/cluster-file/cluster-file',
+      'platforms/zookeeper/cluster-file/given-file',
     ],
     seeds: [
       linesOf(...start, 'ensemble: [a, b]', 'ssh: {user: u}'),
@@ -176,7 +179,7 @@ export const operatorParsers: readonly Parser[] = [
   },
   {
     name: 'edit of a list in YAML',
-    files: ['platforms/yaml-list'],
+    files: ['cluster-file/yaml-list'],
     seeds: ['m:\n- a # b\n- "c"\n', 'm: [a, c]\r\n'],
     parse: (text) => replaceList(text, 'm', ['a', 'd']),
     longest,
@@ -185,12 +188,12 @@ export const operatorParsers: readonly Parser[] = [
     name: 'config.yaml',
     files: [
       ...inDcos(
-        'configuration/config-yaml',
-        'configuration/master-list',
-        'configuration/genconf-folder',
-        'configuration/genconf-files',
+        'tasks/configuration/config-yaml',
+        'tasks/configuration/master-list',
+        'discover/genconf-folder',
+        'tasks/configuration/genconf-files',
       ),
-      'platforms/yaml-indentation',
+      'cluster-file/yaml-indentation',
     ],
     seeds: ['master_list:\n- 10.0.0.1\nssh_port: 2\n', 'master_list: \'["10.0.0.1"]\'\n'].map(
       (text) => `bootstrap_url: http://b\n${text}`,
@@ -208,9 +211,9 @@ export const operatorParsers: readonly Parser[] = [
   {
     name: 'user.config.yaml of a master',
     files: inDcos(
-      'configuration/master-configuration',
-      'configuration/served-configuration',
-      'restart/changed-settings',
+      'tasks/configuration/master-configuration',
+      'tasks/configuration/served-configuration',
+      'tasks/restart/changed-settings',
     ),
     seeds: ['resolvers: \'["a"]\'\nb: true\n'],
     parse: (text) => {

@@ -2,16 +2,16 @@
 
 import { Readable } from 'node:stream';
 import { mastersIn } from '../../../../../src/operations/history/earlier-agents.js';
-import { scanLog } from '../../../../../src/platforms/health/disk/formats/log-format.js';
-import { scanSnapshot } from '../../../../../src/platforms/health/disk/formats/snapshot-format.js';
-import { znodeChanges } from '../../../../../src/platforms/health/disk/formats/znode-versions.js';
-import { hostDisk } from '../../../../../src/platforms/health/disk/host-disk.js';
-import { scanIn } from '../../../../../src/platforms/health/java/scan-data.js';
-import { parseClusterFile } from '../../../../../src/platforms/zookeeper/cluster-file.js';
+import { scanLog } from '../../../../../src/servers/disk/formats/log-format.js';
+import { scanSnapshot } from '../../../../../src/servers/disk/formats/snapshot-format.js';
+import { znodeChanges } from '../../../../../src/servers/disk/formats/znode-versions.js';
+import { hostDisk } from '../../../../../src/servers/disk/host-disk.js';
+import { scanIn } from '../../../../../src/servers/java/scan-data.js';
+import { parseClusterFile } from '../../../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { tryGoneFrom } from '../../../../../src/platforms/zookeeper/recovery/check-gone.js';
 import { sentIn } from '../../../../../src/platforms/zookeeper/recovery/copy-data.js';
 import { readPlace } from '../../../../../src/platforms/zookeeper/recovery/read-hosts.js';
-import { viewOf } from '../../../../../src/platforms/zookeeper/backup/backup-task.js';
+import { viewOf } from '../../../../../src/platforms/zookeeper/tasks/backup/backup-task.js';
 import { completeSnapshot, logRecord } from '../../../../support/zookeeper/data-files.js';
 import { type Parser, printing } from '../parser.js';
 
@@ -60,13 +60,13 @@ export const recoveryParsers: readonly Parser[] = [
   },
   {
     name: 'the scan of a file by Java',
-    files: ['platforms/health/java/scan-data'],
+    files: ['servers/java/scan-data'],
     seeds: ['true 114 0 1,1000,2,2000,16,114,,-5,36', '00000000a1b2c3d4000000012f'],
     parse: (text) => scanIn({ kind: 'good', text }),
   },
   {
     name: 'the snapshots and logs of a disk',
-    files: ['platforms/health/disk/host-disk', 'platforms/health/disk/disk-files'],
+    files: ['servers/disk/host-disk', 'servers/disk/disk-files'],
     seeds: [
       [
         'now=1798000009',

@@ -5,38 +5,35 @@ import {
   filesToKeep,
   freeSpace,
   lackOfSpace,
-} from '../../../../../src/platforms/zookeeper/backup/backup-files.js';
-import { parseSocketAddress } from '../../../../../src/platforms/hosts/socket-address.js';
-import { parseClusterFile } from '../../../../../src/platforms/zookeeper/cluster-file.js';
+} from '../../../../../src/platforms/zookeeper/tasks/backup/backup-files.js';
+import { parseSocketAddress } from '../../../../../src/servers/host/socket-address.js';
+import { parseClusterFile } from '../../../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { withContainerNames } from '../../../../../src/platforms/zookeeper/discover/container-name.js';
 import { memberOn, serversOf } from '../../../../../src/platforms/zookeeper/discover/found-member.js';
 import { readServers } from '../../../../../src/platforms/zookeeper/discover/read-servers.js';
 import { commandsFor, detectService } from '../../../../../src/platforms/zookeeper/managers/registry.js';
-import { clientReach, hostView } from '../../../../../src/platforms/zookeeper/host/host-view.js';
-import { javaOptions, lackingOptions } from '../../../../../src/platforms/zookeeper/host/java-options.js';
-import { observeHost } from '../../../../../src/platforms/zookeeper/host/observe-host.js';
-import { ownershipOn } from '../../../../../src/platforms/zookeeper/host/ownership.js';
-import {
-  hostFaults,
-  readResources,
-} from '../../../../../src/platforms/zookeeper/preflight/read-resources.js';
+import { clientReach, hostView } from '../../../../../src/platforms/zookeeper/observe/host-view.js';
+import { javaOptions, lackingOptions } from '../../../../../src/platforms/zookeeper/observe/java-options.js';
+import { observeHost } from '../../../../../src/platforms/zookeeper/observe/observe-host.js';
+import { ownershipOn } from '../../../../../src/platforms/zookeeper/observe/ownership.js';
+import { hostFaults, readResources } from '../../../../../src/platforms/zookeeper/examine/read-resources.js';
 import { withSettings } from '../../../../../src/platforms/zookeeper/server-list/edit-settings.js';
 import { rewriteList } from '../../../../../src/platforms/zookeeper/server-list/rewrite-list.js';
 import { withRole } from '../../../../../src/platforms/zookeeper/server-list/seed-files.js';
-import { readServerList } from '../../../../../src/platforms/zookeeper/server-list/server-list.js';
-import { judgeGrowth } from '../../../../../src/platforms/zookeeper/standalone/growth-faults.js';
-import { javaFaults } from '../../../../../src/platforms/zookeeper/upgrade/upgrade-faults.js';
+import { readServerList } from '../../../../../src/servers/zoo-cfg/server-list.js';
+import { judgeGrowth } from '../../../../../src/platforms/zookeeper/examine/growth-faults.js';
+import { javaFaults } from '../../../../../src/platforms/zookeeper/examine/upgrade-faults.js';
 import { quote } from '../../../../../src/remote/quote.js';
 import { linesOf, type Parser, reporting } from '../parser.js';
-import { checkMasters } from '../../../../../src/platforms/dcos/check-masters.js';
-import { whyNotServing } from '../../../../../src/platforms/health/causes.js';
-import { keyFileFindings } from '../../../../../src/platforms/health/check-files.js';
-import { dataFolderFindings } from '../../../../../src/platforms/health/data-folders.js';
+import { checkMasters } from '../../../../../src/platforms/dcos/examine/check-masters.js';
+import { whyNotServing } from '../../../../../src/servers/examine/causes.js';
+import { keyFileFindings } from '../../../../../src/servers/examine/check-files.js';
+import { dataFolderFindings } from '../../../../../src/servers/examine/data-folders.js';
 import { withOwnUnits } from '../../../../../src/platforms/zookeeper/discover/own-units.js';
-import { fileMismatches } from '../../../../../src/platforms/zookeeper/health/file-checks.js';
-import { readMember } from '../../../../../src/platforms/zookeeper/health/read-member.js';
-import { settingFindings } from '../../../../../src/platforms/zookeeper/health/setting-checks.js';
-import { startFindings } from '../../../../../src/platforms/zookeeper/health/start-checks.js';
+import { fileMismatches } from '../../../../../src/platforms/zookeeper/examine/file-checks.js';
+import { readMember } from '../../../../../src/platforms/zookeeper/examine/read-member.js';
+import { settingFindings } from '../../../../../src/platforms/zookeeper/examine/setting-checks.js';
+import { startFindings } from '../../../../../src/platforms/zookeeper/examine/start-checks.js';
 
 const file = parseClusterFile(
   JSON.stringify({
@@ -140,7 +137,7 @@ export const inZookeeper = (...names: readonly string[]): readonly string[] =>
 export const zookeeperParsers: readonly Parser[] = [
   {
     name: 'zoo.cfg',
-    files: inZookeeper('server-list/properties', 'server-list/server-list'),
+    files: ['servers/zoo-cfg/properties', 'servers/zoo-cfg/server-list'],
     seeds: [settings, linesOf('server.1=a:1:2', 'server.2=[::1]:1:2', 'group.1=1:2', 'weight.1=2')],
     parse: (text) => {
       readServerList(text, { ...format, syntax: text.length % 2 === 0 ? '3.4' : '3.5', electsOverUdp: true });
@@ -163,7 +160,7 @@ export const zookeeperParsers: readonly Parser[] = [
   },
   {
     name: 'state of a ZooKeeper host',
-    files: inZookeeper('host/observe-host'),
+    files: inZookeeper('observe/observe-host'),
     seeds: [
       linesOf(
         'process=b/7/9',
@@ -204,7 +201,7 @@ export const zookeeperParsers: readonly Parser[] = [
   },
   {
     name: 'resources of a ZooKeeper host',
-    files: inZookeeper('preflight/read-resources'),
+    files: inZookeeper('examine/read-resources'),
     seeds: [
       linesOf(
         'user=zk',
@@ -227,9 +224,9 @@ export const zookeeperParsers: readonly Parser[] = [
   {
     name: 'what the next start of a member depends on',
     files: [
-      ...inZookeeper('health/read-member', 'discover/own-units'),
-      'platforms/health/java/ask-java',
-      'platforms/dcos/check-masters',
+      ...inZookeeper('examine/read-member', 'discover/own-units'),
+      'servers/java/ask-java',
+      'platforms/dcos/examine/check-masters',
     ],
     seeds: [
       linesOf(
@@ -295,13 +292,13 @@ export const zookeeperParsers: readonly Parser[] = [
   },
   {
     name: 'owners of files',
-    files: inZookeeper('host/ownership'),
+    files: inZookeeper('observe/ownership'),
     seeds: [linesOf('configurationFolder=a:b 755', 'configuration=a:b 644', 'data=a:b 700', 'log=')],
     parse: async (text) => quote(...Object.values(await ownershipOn(hostsWith(text), ['a']))),
   },
   {
     name: 'options and version of Java',
-    files: inZookeeper('host/java-options', 'upgrade/upgrade-faults'),
+    files: inZookeeper('observe/java-options', 'examine/upgrade-faults'),
     seeds: ['options=zookeeper.skipACL=yes␊jute.maxbuffer=9␊\nJAVA_VERSION="1.8.0" /jvm/java-11'],
     parse: async (text) => {
       javaFaults('a', text);
@@ -311,7 +308,7 @@ export const zookeeperParsers: readonly Parser[] = [
   },
   {
     name: 'addresses and ports of a standalone server',
-    files: inZookeeper('standalone/growth-faults'),
+    files: inZookeeper('examine/growth-faults'),
     seeds: [linesOf('10.0.0.1', '127.0.0.1', '0100000A:0B48', '00000000000000000000000000000000:0F30')],
     parse: (text) => {
       const lines = text.split('\n');
@@ -327,7 +324,7 @@ export const zookeeperParsers: readonly Parser[] = [
   },
   {
     name: 'data files and free space',
-    files: inZookeeper('backup/backup-files'),
+    files: inZookeeper('tasks/backup/backup-files'),
     seeds: [linesOf('9 100 snapshot.1a', '9 50 log.1', '9 7 currentEpoch')],
     parse: (text) => {
       const lines = text.split('\n');
@@ -337,7 +334,7 @@ export const zookeeperParsers: readonly Parser[] = [
   },
   {
     name: 'address of a socket',
-    files: [...inZookeeper('clients/read-clients'), 'platforms/hosts/socket-address'],
+    files: [...inZookeeper('tasks/clients/read-clients'), 'servers/host/socket-address'],
     seeds: [
       '0100007F:0885',
       '0000000000000000FFFF00000100007F:0885',

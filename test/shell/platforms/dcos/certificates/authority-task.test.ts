@@ -20,11 +20,11 @@ import type { Transport } from '../../../../../src/remote/transport.js';
 import {
   authorityTask,
   removeAuthorityTask,
-} from '../../../../../src/platforms/dcos/certificates/authority-task.js';
+} from '../../../../../src/platforms/dcos/tasks/certificates/authority-task.js';
 import type { DcosCluster } from '../../../../../src/platforms/dcos/cluster-file.js';
-import { pathInFolder } from '../../../../../src/platforms/dcos/configuration/genconf-files.js';
-import { checkAuthorityKey } from '../../../../../src/platforms/dcos/preflight/check-certificates.js';
-import { preflightOf } from '../../../../../src/platforms/dcos/preflight/check-subject.js';
+import { pathInFolder } from '../../../../../src/platforms/dcos/tasks/configuration/genconf-files.js';
+import { checkAuthorityKey } from '../../../../../src/platforms/dcos/examine/check-certificates.js';
+import { preflightOf } from '../../../../../src/platforms/dcos/examine/check-subject.js';
 
 const [bootstrap, holder, newMember] = ['10.0.0.100', '10.0.0.1', '10.0.0.4'];
 const order = { stage: 1, newMembers: [newMember], holders: [holder, '10.0.0.2'] };

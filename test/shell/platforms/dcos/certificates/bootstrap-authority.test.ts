@@ -13,14 +13,14 @@ import { sortedEnsemble } from '../../../../../src/model/ensemble.js';
 import { localTransport } from '../../../../../src/remote/local.js';
 import type { DcosHosts } from '../../../../../src/platforms/dcos/cluster-file.js';
 import { exhibitorArtifacts, presharedKeyPath } from '../../../../../src/platforms/dcos/enterprise-places.js';
-import { preflightOf } from '../../../../../src/platforms/dcos/preflight/check-subject.js';
-import { checkBootstrapAuthority } from '../../../../../src/platforms/dcos/certificates/bootstrap-authority.js';
-import { certificatesTask } from '../../../../../src/platforms/dcos/certificates/certificates.js';
-import { bootstrapCaUrl } from '../../../../../src/platforms/dcos/certificates/exhibitor-prospects.js';
+import { preflightOf } from '../../../../../src/platforms/dcos/examine/check-subject.js';
+import { checkBootstrapAuthority } from '../../../../../src/platforms/dcos/tasks/certificates/bootstrap-authority.js';
+import { certificatesTask } from '../../../../../src/platforms/dcos/tasks/certificates/certificates.js';
+import { bootstrapCaUrl } from '../../../../../src/platforms/dcos/tasks/certificates/exhibitor-prospects.js';
 import {
   exhibitorTlsTask,
   withExhibitorCertificates,
-} from '../../../../../src/platforms/dcos/certificates/exhibitor-tls-task.js';
+} from '../../../../../src/platforms/dcos/tasks/certificates/exhibitor-tls-task.js';
 
 const [bootstrap, first, second, newMember] = ['10.0.0.100', '10.0.0.1', '10.0.0.2', '10.0.0.4'];
 const masters = [first, second];

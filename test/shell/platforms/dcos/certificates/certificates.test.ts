@@ -10,8 +10,11 @@ import {
   certificatesTask,
   handshakeFaults,
   servedFaults,
-} from '../../../../../src/platforms/dcos/certificates/certificates.js';
-import { type Identity, identityFaults } from '../../../../../src/platforms/dcos/certificates/identity.js';
+} from '../../../../../src/platforms/dcos/tasks/certificates/certificates.js';
+import {
+  type Identity,
+  identityFaults,
+} from '../../../../../src/platforms/dcos/tasks/certificates/identity.js';
 
 const host = '10.0.0.4';
 const now = Date.parse('2026-01-01T00:00:00Z');

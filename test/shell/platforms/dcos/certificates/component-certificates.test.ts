@@ -9,7 +9,7 @@ import { localTransport } from '../../../../../src/remote/local.js';
 import {
   certificateFaults,
   readCertificates,
-} from '../../../../../src/platforms/dcos/certificates/component-certificates.js';
+} from '../../../../../src/platforms/dcos/tasks/certificates/component-certificates.js';
 
 const host = '10.0.0.4';
 const day = 86_400_000;

@@ -9,9 +9,9 @@ import { addAttributes, attributesOf, hasAttributeTools } from '../../../../supp
 import { addressesIn, sortedEnsemble } from '../../../../../src/model/ensemble.js';
 import type { Task, TaskContext, TaskReading } from '../../../../../src/engine/contract/task.js';
 import type { TaskOutputs } from '../../../../../src/engine/contract/task-data.js';
-import { backupTask } from '../../../../../src/platforms/dcos/databases/backup.js';
-import { sha256 } from '../../../../../src/platforms/dcos/configuration/configuration-job.js';
-import { configureTask } from '../../../../../src/platforms/dcos/configuration/configure.js';
+import { backupTask } from '../../../../../src/platforms/dcos/tasks/databases/backup.js';
+import { sha256 } from '../../../../../src/platforms/dcos/tasks/configuration/configuration-job.js';
+import { configureTask } from '../../../../../src/platforms/dcos/tasks/configuration/configure.js';
 
 const before = sortedEnsemble(['10.0.0.1', '10.0.0.2', '10.0.0.3']);
 const after = sortedEnsemble(['10.0.0.1', '10.0.0.2', '10.0.0.4']);

@@ -7,7 +7,7 @@ import { type BootstrapStandIn, bootstrapStandIn } from '../../../../support/dco
 import { testCluster, testTask } from '../../../../support/dcos/task-context.js';
 import { addAttributes, attributesOf, hasAttributeTools } from '../../../../support/file-attributes.js';
 import { sortedEnsemble } from '../../../../../src/model/ensemble.js';
-import { configureTask } from '../../../../../src/platforms/dcos/configuration/configure.js';
+import { configureTask } from '../../../../../src/platforms/dcos/tasks/configuration/configure.js';
 
 const masters = sortedEnsemble(['10.0.0.1', '10.0.0.2', '10.0.0.3']);
 const mapping =

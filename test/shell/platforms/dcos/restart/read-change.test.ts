@@ -9,8 +9,8 @@ import { sortedEnsemble } from '../../../../../src/model/ensemble.js';
 import { invariant } from '../../../../../src/model/invariant.js';
 import { makePlan } from '../../../../../src/planner/plan-change.js';
 import type { Plan, Stage } from '../../../../../src/planner/plan.js';
-import { dcosTasks } from '../../../../../src/platforms/dcos/platform-tasks.js';
-import { withNewConfiguration } from '../../../../../src/platforms/dcos/restart/read-change.js';
+import { dcosTasks } from '../../../../../src/platforms/dcos/tasks/platform-tasks.js';
+import { withNewConfiguration } from '../../../../../src/platforms/dcos/tasks/restart/read-change.js';
 
 const { masters } = testCluster;
 const ensemble = sortedEnsemble(masters);

@@ -11,7 +11,7 @@ import { queryConfiguration } from '../../../../../src/clients/exhibitor.js';
 import { localTransport } from '../../../../../src/remote/local.js';
 import type { Transport } from '../../../../../src/remote/transport.js';
 import { testCluster } from '../../../../support/dcos/task-context.js';
-import { exhibitorClient } from '../../../../../src/platforms/dcos/services/exhibitor-access.js';
+import { exhibitorClient } from '../../../../../src/platforms/dcos/observe/services/exhibitor-access.js';
 
 const enterprise = (version: string) =>
   ({ ...testCluster, dcos: { version, variant: 'enterprise', security: 'strict' } }) as const;

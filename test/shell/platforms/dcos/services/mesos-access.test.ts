@@ -11,7 +11,10 @@ import { queryAgentList } from '../../../../../src/clients/mesos-inventory.js';
 import { queryMesosMaster } from '../../../../../src/clients/mesos.js';
 import type { Transport } from '../../../../../src/remote/transport.js';
 import type { DcosCluster } from '../../../../../src/platforms/dcos/cluster-file.js';
-import { type MesosAccess, mesosAccess } from '../../../../../src/platforms/dcos/services/mesos-access.js';
+import {
+  type MesosAccess,
+  mesosAccess,
+} from '../../../../../src/platforms/dcos/observe/services/mesos-access.js';
 
 const master = '127.0.0.1';
 const password = 'open sesame';

@@ -10,8 +10,8 @@ import { freePort } from '../../../../support/zookeeper/ssh-server.js';
 import type { Condition } from '../../../../../src/engine/contract/expectation.js';
 import { localTransport } from '../../../../../src/remote/local.js';
 import type { Transport } from '../../../../../src/remote/transport.js';
-import { openPorts } from '../../../../../src/platforms/hosts/open-ports.js';
-import { newMembersReached } from '../../../../../src/platforms/zookeeper/preflight/new-members-reached.js';
+import { openPorts } from '../../../../../src/servers/host/open-ports.js';
+import { newMembersReached } from '../../../../../src/platforms/zookeeper/observe/new-members-reached.js';
 import { directConnector } from '../../../../../src/clients/connector.js';
 
 const members = ['127.93.0.1', '127.93.0.2'] as const;

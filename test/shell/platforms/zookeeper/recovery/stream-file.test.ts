@@ -9,7 +9,7 @@ import { sshdMissing, testSshd } from '../../../../support/zookeeper/ssh-server.
 import { localTransport } from '../../../../../src/remote/local.js';
 import { sshTransport } from '../../../../../src/remote/ssh.js';
 import type { Transport } from '../../../../../src/remote/transport.js';
-import { failed } from '../../../../../src/platforms/outcome.js';
+import { failed } from '../../../../../src/engine/contract/outcome.js';
 import { PosixChecksum } from '../../../../../src/platforms/zookeeper/recovery/posix-checksum.js';
 import { streamFile } from '../../../../../src/platforms/zookeeper/recovery/stream-file.js';
 

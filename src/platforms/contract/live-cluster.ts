@@ -1,0 +1,170 @@
+import type { ReachabilityMonitor } from '../../clients/reachability-monitor.js';
+import type { ClientReach } from '../../clients/zookeeper/access.js';
+import type { Address, Ensemble, IdPolicy } from '../../model/ensemble.js';
+import type { Checked } from '../../model/fault.js';
+import type { HostProblem, OrProblem } from '../../engine/contract/host-problem.js';
+import type { ShortSessions } from '../../engine/contract/client-sessions.js';
+import type { ClientsReading } from '../../engine/contract/connected-clients.js';
+import type { KnownObserver } from '../../engine/contract/observer.js';
+import type { ServiceStatus } from '../../engine/contract/service-status.js';
+import type { Platform } from '../../engine/contract/platform.js';
+import type { RunTasks } from '../../engine/contract/task.js';
+import type { RunSettings } from '../../engine/contract/settings.js';
+import type { Plan, Shortcut } from '../../planner/plan.js';
+import type { StageFindings } from '../../planner/request.js';
+import type { Checklist } from './checklist.js';
+import type { Transport } from '../../remote/transport.js';
+import type { ServerPlace } from '../../cluster-file/cluster-identity.js';
+import type { NotifySettings } from '../../cluster-file/cluster-keys.js';
+import type { ClusterAgents, EarlierRuns } from '../dcos/tasks/agents/cluster-agents.js';
+import type { AddressAudit } from './address-audit.js';
+import type { LocalHistory, RecoveryRequest, RecoverySurvey } from './recovery-request.js';
+
+/** A host that a plan names. */
+export interface PlannedHost {
+  readonly address: Address;
+  /** The member that it replaces. Null: it is a member itself, or is added. */
+  readonly replaces: Address | null;
+}
+
+/** A cluster that can be observed and changed. */
+export interface LiveCluster {
+  readonly name: string;
+  /** The name of a registered platform. */
+  readonly platform: string;
+  /** The version of the platform itself; null for a plain ensemble. */
+  readonly platformVersion: string | null;
+  readonly idPolicy: IdPolicy;
+  /** The members expected now. */
+  readonly ensemble: Ensemble;
+  /** Where the server with this address is, or would be as a new member. */
+  readonly placeOf: (address: Address) => ServerPlace;
+  /** The ZooKeeper that is expected to run. */
+  readonly zookeeperVersion: string;
+  /** The hosts that the file names; `others`: whether a plan can name more. */
+  readonly hosts: { readonly listed: readonly Address[]; readonly others: 'allowed' | 'unknown' };
+  /** What the steps of a plan mean for the dependent service, and the shortcuts that this cluster allows. Null: it has none. */
+  readonly dependent: {
+    readonly stageFindings: StageFindings;
+    readonly shortcuts: readonly Shortcut[];
+  } | null;
+  /** A plan as instructions for a person; null: the platform has none. */
+  readonly checklist: ((plan: Plan) => Checklist) | null;
+  /**
+   * The same cluster, able to reach these hosts. A plan can name a new member that the cluster file does not
+   * list. The platform then reads from that host what differs there, such as the paths of its files.
+   */
+  withHosts(hosts: readonly PlannedHost[], transport: Transport): Promise<LiveCluster>;
+  /**
+   * The text of a complete cluster file. A run keeps it: later, members that tell something now can be down.
+   */
+  readonly completeFile: string;
+  /** The key of the file that names the members. */
+  readonly membersKey: string;
+  /** Who is notified of runs; null when the file says nothing. */
+  readonly notify: NotifySettings | null;
+  /** For the lock and the write probe. */
+  readonly reach: ClientReach;
+  /** Close it. */
+  transport(): Transport;
+  platformOver(transport: Transport, observers: readonly KnownObserver[]): Platform;
+  /** The tasks around the stages of a plan; null where there are none. */
+  runTasks(transport: Transport, plan: Plan, observers: readonly KnownObserver[]): RunTasks | null;
+  /**
+   * The state of the services beside ZooKeeper; null: the platform has none. `signalFor` ends the questions
+   * to one member. `members` replaces those of the cluster file, which is outdated during a run.
+   */
+  readonly serviceStatus:
+    | ((
+        transport: Transport,
+        signal: AbortSignal,
+        signalFor?: (member: Address) => AbortSignal,
+        members?: readonly Address[],
+      ) => Promise<ServiceStatus>)
+    | null;
+  /** Searches for hard-coded addresses of these members, or of all when empty; null: the platform can't. */
+  readonly audit:
+    | ((transport: Transport, members: readonly Address[], signal: AbortSignal) => Promise<AddressAudit>)
+    | null;
+  /** The clients that are connected to these members; null: the platform has no such list. */
+  readonly clientsOf:
+    | ((
+        transport: Transport,
+        members: readonly Address[],
+        signal: AbortSignal,
+      ) => Promise<readonly ClientsReading[]>)
+    | null;
+  /**
+   * The sessions on these members whose timeout is shorter than `gapMs`, or null if the members do not tell. Absent:
+   * the platform does not ask.
+   */
+  readonly shortSessionsOf?: (
+    transport: Transport,
+    members: readonly Address[],
+    gapMs: number,
+    signal: AbortSignal,
+  ) => Promise<ShortSessions | null>;
+  /**
+   * Adds the changed configuration that the restarts of a plan roll out. Read-only. Absent: the platform has
+   * none.
+   */
+  readonly withNewConfiguration?: (
+    transport: Transport,
+    plan: Plan,
+    signal: AbortSignal,
+  ) => Promise<
+    | { readonly kind: 'ok'; readonly value: Plan }
+    | { readonly kind: 'faults'; readonly faults: readonly HostProblem[] }
+  >;
+  /** Reads the agents. Read-only. Absent: the platform has none. */
+  readonly openAgents?: (
+    transport: Transport,
+    earlier: EarlierRuns,
+    signal: AbortSignal,
+  ) => Promise<OrProblem<ClusterAgents>>;
+  /** Reads the hosts for `recover`. Read-only. Absent: Succession can't recover a cluster of this platform. */
+  readonly surveyRecovery?: (
+    transport: Transport,
+    request: RecoveryRequest,
+    history: LocalHistory,
+    signal: AbortSignal,
+    say: (progress: string) => void,
+  ) => Promise<RecoverySurvey<LiveCluster>>;
+  settingsFor(plan: Plan): RunSettings;
+}
+
+/** A complete cluster file that `init` or a run has kept. */
+export interface EarlierFile {
+  readonly text: string;
+  /** The version to which that run has upgraded the servers; null: the file has their version. */
+  readonly zookeeperVersion: string | null;
+}
+
+/** Finds the earlier files of the cluster with these members, newest first. */
+export type FindEarlierFiles = (members: readonly Address[]) => Promise<readonly EarlierFile[]>;
+
+/** A cluster file that was read. */
+export interface ClusterFile {
+  /** The members that the file names, which need not be all. */
+  readonly members: readonly Address[];
+  /** Where the server with this address is, as far as the file tells it. Asks no host. */
+  readonly placeOf: (address: Address) => ServerPlace;
+  /** Whether the file names exactly these members. */
+  hasMembers(ensemble: Ensemble): boolean;
+  /** Writes these members into the file at `path`; every other byte stays. */
+  updateMembers(path: string, ensemble: Ensemble): Promise<Checked<string>>;
+  /** Writes the version of ZooKeeper in the same way. Absent: the file names none. */
+  updateVersion?(path: string, version: string): Promise<Checked<string>>;
+  /**
+   * The cluster. Asks live members for what the file does not say. With `monitor`, it does not wait for
+   * unreachable ones. With `earlier`, it uses those files if no member runs.
+   */
+  open(
+    signal: AbortSignal,
+    monitor?: ReachabilityMonitor,
+    earlier?: FindEarlierFiles,
+  ): Promise<Checked<LiveCluster>>;
+}
+
+/** Parses the text of a cluster file. Reports everything that is wrong with it, with `fileName:line`. */
+export type ParseFile = (text: string, fileName: string) => Checked<ClusterFile>;

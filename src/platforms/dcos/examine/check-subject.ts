@@ -1,0 +1,67 @@
+// What all checks of the preflight get, and helpers for their results.
+
+import { checked, type CheckResult } from '../../../engine/contract/host-check.js';
+import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
+import { type Address, addressesIn } from '../../../model/ensemble.js';
+import type { TaskContext } from '../../../engine/contract/task.js';
+import type { NewConfiguration } from '../../../planner/plan.js';
+import type { HostReach } from '../../../servers/host/run-script.js';
+import { blockedBy, type ListedPlan } from '../tasks/agents/agent-rounds.js';
+import type { DcosHosts } from '../cluster-file.js';
+import { type MesosAccess, mesosAccess } from '../observe/services/mesos-access.js';
+
+/** What the checks before a run can use. */
+export interface Preflight extends DcosHosts, HostReach {
+  readonly access: MesosAccess;
+  readonly plan: ListedPlan;
+  /** Members that are not down. */
+  readonly masters: readonly Address[];
+  /** Hosts that the stages install. */
+  readonly fresh: readonly Address[];
+  /** Dead masters without which no service can start (`blockedBy`). */
+  readonly blockers: readonly Address[];
+  /** What the plan rolls out, if it is a restart with changes in `genconf/`. */
+  readonly newConfiguration: NewConfiguration | null;
+  readonly context: TaskContext;
+}
+
+export function preflightOf(
+  hosts: DcosHosts,
+  plan: ListedPlan,
+  context: TaskContext,
+  access: MesosAccess = mesosAccess(hosts),
+  newConfiguration: NewConfiguration | null = null,
+): Preflight {
+  const masters = addressesIn(plan.from).filter((address) => !plan.down.includes(address));
+  const fresh = [...new Set(plan.stages.flatMap((stage) => stage.fresh))];
+  const blockers = blockedBy(hosts.cluster, plan.down);
+  return {
+    ...hosts,
+    signal: context.signal,
+    access,
+    plan,
+    masters,
+    fresh,
+    blockers,
+    newConfiguration,
+    context,
+  };
+}
+
+/** The result of a check that ends at its first fault. */
+export function oneFault(host: string, seen: string, remedy: string): CheckResult {
+  return checked([hostFault(host, seen, remedy)]);
+}
+
+/** The rows that fail, as faults of a host. */
+export function faultsOn(
+  host: string,
+  rows: readonly (readonly [fails: boolean, seen: string, remedy: string])[],
+): readonly HostProblem[] {
+  return rows.filter(([fails]) => fails).map(([, seen, remedy]) => hostFault(host, seen, remedy));
+}
+
+/** A line about these hosts; no line if there are none. */
+export function lineAbout(hosts: readonly string[], text: string): readonly string[] {
+  return hosts.length === 0 ? [] : [`${hosts.join(', ')}: ${text}`];
+}

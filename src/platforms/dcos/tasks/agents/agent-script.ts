@@ -1,0 +1,104 @@
+// The one script that updates an agent. A run sends it over SSH, and `succession agents --export` writes it
+// to a file. The shell is in shell/: begin with update-agent.sh.
+
+import { stateRoot } from '../../../../remote/detached-scripts.js';
+import { shellFile, type ShellPart, shellScript } from '../../../../remote/shell-file.js';
+import { outputLibrary } from '../../../../servers/host/shell-report.js';
+import type { DcosCluster } from '../../cluster-file.js';
+import { dockerLibrary, nodeChecksLibrary } from '../../shell-libraries.js';
+import { clusterVersion } from '../../versions.js';
+import { type AgentTarget, clockErrorMs } from './agent-host.js';
+
+const inspectAgentFile = shellFile(new URL('./shell/inspect-agent.sh', import.meta.url), [
+  'wanted_package',
+  'wanted_masters',
+  'cluster_id',
+  'check_tool',
+  'is_strict',
+  'clock_error_s',
+  'own_stop_file',
+]);
+const upgradeUnitFile = shellFile(new URL('./shell/upgrade-unit.sh', import.meta.url), [
+  'folder',
+  'upgrade_url',
+  'skips_checks',
+  'limit_s',
+  'download_status',
+]);
+const updateAgentFile = shellFile(new URL('./shell/update-agent.sh', import.meta.url), [
+  'state_root',
+  'unit',
+  'unit_script',
+  'download_status',
+  'settle_s',
+]);
+
+/** The time limit of `dcos_node_upgrade.sh`, which downloads packages. */
+const upgradeSeconds = 1200;
+/**
+ * The time for an updated agent to become healthy. Mesos removes an agent after 5 minutes without an answer.
+ */
+export const settleMs = 600_000;
+/** The time limit of the whole script, with the download. */
+export const agentScriptMs: number = (upgradeSeconds + 400) * 1000 + settleMs;
+/**
+ * For how long the script can print nothing. It prints a line every 5 s, but the node checks can take 90 s.
+ */
+export const agentSilenceMs = 120_000;
+
+/** The same name in all runs and releases, so that each finds an upgrade that another has started. */
+const unit = 'succession-agent-upgrade';
+/** The status of the unit when the download fails. */
+const downloadStatus = 21;
+
+/** Prints the state of an agent. Changes nothing. */
+export function agentInspectionScript(cluster: DcosCluster, target: AgentTarget): string {
+  return shellScript(inspectionLibrary(cluster, target), 'inspect_agent');
+}
+
+/**
+ * Updates an agent, and waits until it is healthy. It does not use `runDetached`, which would need one login
+ * for each part of this work, and polls.
+ */
+export function agentScript(cluster: DcosCluster, target: AgentTarget): string {
+  return shellScript(
+    inspectionLibrary(cluster, target),
+    updateAgentFile({
+      state_root: stateRoot,
+      unit,
+      unit_script: upgradeUnitScript(cluster, target),
+      download_status: downloadStatus,
+      settle_s: settleMs / 1000,
+    }),
+  );
+}
+
+/** The part of {@link agentScript} that runs as a systemd unit. */
+export function upgradeUnitScript(cluster: DcosCluster, { upgradeUrl }: AgentTarget): string {
+  return shellScript(
+    upgradeUnitFile({
+      folder: `${stateRoot}/${unit}`,
+      upgrade_url: upgradeUrl,
+      skips_checks: clusterVersion(cluster).skipsChecks,
+      limit_s: upgradeSeconds,
+      download_status: downloadStatus,
+    }),
+  );
+}
+
+function inspectionLibrary(cluster: DcosCluster, target: AgentTarget): ShellPart {
+  return [
+    outputLibrary,
+    dockerLibrary,
+    nodeChecksLibrary,
+    inspectAgentFile({
+      wanted_package: target.package,
+      wanted_masters: target.masters,
+      cluster_id: target.clusterId ?? '',
+      check_tool: clusterVersion(cluster).checkTool,
+      is_strict: cluster.dcos.security === 'strict',
+      clock_error_s: clockErrorMs / 1000,
+      own_stop_file: `${stateRoot}/${unit}.stopped`,
+    }),
+  ];
+}

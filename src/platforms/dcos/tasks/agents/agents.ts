@@ -1,0 +1,71 @@
+// The round over the agents as a task of a run.
+
+import type { Task } from '../../../../engine/contract/task.js';
+import { invariant } from '../../../../model/invariant.js';
+import type { RoundEnd } from './cluster-agents.js';
+import type { DcosHosts } from '../../cluster-file.js';
+import type { MesosAccess } from '../../observe/services/mesos-access.js';
+import { agentLogOfTask } from './agent-log.js';
+import { type RoundPlace, runRound } from './round.js';
+
+const newList = 'the new list of masters';
+
+/**
+ * Gives every agent the newest configuration. `stage`: number of the stage before. `what`: names the change
+ * for people.
+ */
+export function agentsTask(
+  hosts: DcosHosts,
+  access: MesosAccess,
+  stage: number,
+  what: string = newList,
+): Task {
+  return roundTask(hosts, access, stage, what, 'last');
+}
+
+/** The round between two stages, without which the next stages would take the agents' masters away. */
+export function interimAgentsTask(hosts: DcosHosts, access: MesosAccess, stage: number): Task {
+  return roundTask(hosts, access, stage, newList, 'interim');
+}
+
+function roundTask(
+  hosts: DcosHosts,
+  access: MesosAccess,
+  stage: number,
+  what: string,
+  kind: RoundPlace['kind'],
+): Task {
+  let last: RoundEnd | null = null;
+  const id = `${stage}.agents`;
+  return {
+    id,
+    kind: 'agents',
+    sentence: `give ${what} to the agents`,
+    // The update script inspects its agent before and after the upgrade. To do that from here would take two
+    // more logins for each agent, so this check only reports the end of the last round.
+    check: async ({ outputs }) => {
+      if (outputs.configuration === undefined) return { kind: 'refused', failure: noConfiguration };
+      if (last?.outcome.kind !== 'done') return { kind: 'to-do', evidence: last?.outcome.evidence ?? [] };
+      return { kind: 'done', evidence: last.outcome.evidence, outputs: { agentsLeft: last.left } };
+    },
+    perform: async (context) => {
+      const { configuration: target } = context.outputs;
+      invariant(target !== undefined, noConfiguration.message);
+      const left = context.outputs.agentsLeft?.map(({ agent }) => agent) ?? [];
+      const sources = { ...hosts, signal: context.signal, access, masters: target.masters, left };
+      const agentLog = agentLogOfTask(id, context.journal, context.pauseRequested);
+      const round = { ...sources, target, context: { ...context, agentLog } };
+      last = await runRound(round, agentLog.known(), kind === 'last' ? { kind } : { kind, run: context.run });
+      return last.outcome;
+    },
+  };
+}
+
+const noConfiguration = {
+  code: 'agents',
+  responsible: 'tool',
+  message: 'the run has no configuration for the agents',
+  seen: ['no task of this run generated a configuration'],
+  expected: 'the task `configure` generates it',
+  next: ['run `succession agents` when the masters have their configuration'],
+} as const;

@@ -1,0 +1,225 @@
+// Updates or inspects one agent, with one SSH login.
+
+import { ownProperty } from '../../../../model/own-property.js';
+import { type AgentReading, observeAgent } from '../../../../clients/mesos-agent.js';
+import type { AgentResult } from '../../../../engine/contract/task-data-dcos.js';
+import type { Address } from '../../../../model/ensemble.js';
+import { quote } from '../../../../remote/quote.js';
+import type { CommandResult } from '../../../../remote/transport.js';
+import { hostLines } from '../../../../servers/host/shell-report.js';
+import { jsonIn } from '../../../../model/json-text.js';
+import type { AgentEnd, AgentsContext, SkippedAgent } from './cluster-agents.js';
+import { clusterVersion } from '../../versions.js';
+import { agentFaults, type AgentHost, agentHostIn, type AgentTarget } from './agent-host.js';
+import { agentInspectionScript, agentScriptMs, agentSilenceMs, settleMs } from './agent-script.js';
+import { type AgentBefore, beforeSchema, isWhole, judgeTasks, type Losses } from './agent-tasks.js';
+import { endingTaskWords } from './ending-tasks.js';
+import { agentReach, type AgentSources } from './inventory.js';
+import type { TaskConsent } from './task-consent.js';
+
+/** What a round over the agents needs. */
+export interface AgentRound extends AgentSources {
+  readonly target: AgentTarget;
+  readonly context: AgentsContext;
+}
+
+/** What the update of one agent gets from its round. */
+export interface Update {
+  /** `agentScript`, the same for all. */
+  readonly script: string;
+  readonly losses: Losses;
+  /**
+   * How often the journal has this agent as done or failed. The number becomes part of `AgentBefore.by`, so
+   * that the list of Mesos tasks that the host has stored for an earlier try is not used again.
+   */
+  readonly earlierTries: number;
+  readonly say: (line: string) => void;
+  /** Without it, no task of a framework that does not checkpoint is ended. */
+  readonly consent?: TaskConsent;
+}
+
+/** A healthy agent gets this long to report its tasks. Executors that connect later are lost. */
+const missedMs = 30_000;
+/** After a lost connection the host gets this long to answer again. Then another agent gets its slot. */
+const lostMs = 120_000;
+const pollMs = 5_000;
+
+const readLog = "read `journalctl -u 'dcos-mesos-slave*'` on the agent";
+/** For each code of the script: what comes before its detail, and the remedy. */
+const failures: Readonly<Record<string, readonly [seen: string, remedy: string]>> = {
+  role: ['nothing was changed: ', 'name it in agents.except of the cluster file'],
+  cluster: ['nothing was changed: ', 'name it in agents.except of the cluster file'],
+  docker: ['nothing was changed: ', 'repair docker'],
+  download: ["can't download dcos_node_upgrade.sh: ", 'check the web server of the bootstrap node'],
+  upgrade: ['dcos_node_upgrade.sh ended with ', 'correct what its output names'],
+  'cut-off': ['', 'find out what interrupts it'],
+};
+
+/** Never rejects. Only a lost connection takes a further shell, which finds the same unit. */
+export async function updateAgent(round: AgentRound, agent: Address, update: Update): Promise<AgentEnd> {
+  const { context, signal } = round;
+  const mesos = await mesosOf(round, agent, 'tasks');
+  const by = update.earlierTries === 0 ? context.id : `${context.id}/${update.earlierTries}`;
+  const objection = objectionTo(round, agent, mesos, update);
+  const own: AgentBefore =
+    mesos.kind === 'known'
+      ? { by, id: mesos.id, tasks: mesos.tasks, ending: objection === null ? mesos.ending : [] }
+      : { by, id: null, tasks: [], ending: [] };
+  const script = `before=${quote(JSON.stringify(own))}
+may_restart=${objection === null ? 'yes' : 'no'}
+${update.script}`;
+  const until = context.elapsedMs() + agentScriptMs;
+  let heardAt: number | null = null;
+  const onStart = (): void => void (heardAt = context.elapsedMs());
+  const onLine = (line: string): void => {
+    onStart();
+    const [key, text = ''] = hostLines(line)[0] ?? [];
+    if (key === 'progress' && text !== '') update.say(text);
+  };
+  for (let tries = 1; ; tries += 1) {
+    const timeoutMs = Math.max(1, until - context.elapsedMs());
+    const options = { timeoutMs, silenceMs: agentSilenceMs, signal, onStart, onLine };
+    const end = await agentReach(round).transport.run(agent, script, options);
+    if (end.kind === 'exited') {
+      const isHeldBack = hostLines(end.stdout).some(([key, code]) => key === 'failed' && code === 'tasks');
+      return isHeldBack && objection !== null ? objection : judgeEnd(round, agent, end, own, update);
+    }
+    if (heardAt === null) return notReached(agent, end.reason);
+    const now = context.elapsedMs();
+    if (signal.aborted || end.cause === 'timeout' || now - heardAt >= lostMs || now >= until) {
+      const remedy = 'check that it answers over SSH; the update can still be running';
+      return plainResult(agent, 'unknown', `no result of its update: ${end.reason}`, remedy);
+    }
+    await context.sleep(Math.min(tries * 1000, pollMs), signal);
+  }
+}
+
+/** Why the agent must not restart, as its result in case it needs a restart. Null: it can restart. */
+function objectionTo(
+  { context }: AgentRound,
+  agent: Address,
+  mesos: AgentReading,
+  { consent }: Update,
+): AgentEnd | null {
+  if ((mesos.kind === 'silent' || mesos.kind === 'forbidden') && !context.allowsTaskLoss) {
+    const seen = `nothing was changed: it is not known which tasks a restart would end, because its Mesos agent does not list them: ${mesos.reason}`;
+    const remedy =
+      'check that its port 5051 answers, under strict security to the superuser; --allow-task-loss restarts it anyway';
+    return { ...plainResult(agent, 'unknown', seen, remedy), isReached: false };
+  }
+  if (mesos.kind !== 'known' || mesos.ending.length === 0 || consent?.covers(agent, mesos.ending) === true)
+    return null;
+  const seen = `not restarted, because that needs an approval or --allow-task-loss: it would end ${endingTaskWords(mesos.ending)}`;
+  return { result: 'skipped', reason: 'tasks', agent, seen, tasks: mesos.ending };
+}
+
+async function judgeEnd(
+  round: AgentRound,
+  agent: Address,
+  end: CommandResult & { readonly kind: 'exited' },
+  own: AgentBefore,
+  { losses }: Update,
+): Promise<AgentEnd> {
+  const { context, signal } = round;
+  const { values, host } = readEnd(round, agent, end);
+  if ('result' in host) return host;
+  const kept = beforeSchema.safeParse(jsonIn(values.get('before') ?? '')).data;
+  // An earlier process of this try could have started the unit. The host has then kept the older state.
+  const known = kept?.by === own.by ? { ...kept, id: kept.id ?? (values.get('idBefore') || null) } : own;
+  const wasRead = (kept?.by === own.by ? kept : own).id !== null;
+  const inspectedAt = context.elapsedMs();
+  // The script has read the metrics, unless they need a token.
+  const parts = round.cluster.dcos.security === 'strict' ? 'all' : 'tasks';
+  let healthySince: number | null = null;
+  for (;;) {
+    const { mesos, faults } = await faultsOf(round, host, inspectedAt, parts);
+    if (signal.aborted) return plainResult(agent, 'unknown', 'the run was stopped', 'check the agent');
+    const now = context.elapsedMs();
+    healthySince = faults.length > 0 ? null : (healthySince ?? now);
+    if (healthySince === null) {
+      if (now - inspectedAt >= settleMs) return plainResult(agent, 'failed', faults.join('; '), readLog);
+    } else if (isWhole(known, host, mesos) || now - healthySince >= missedMs) {
+      const result = judgeTasks(known, host, mesos, losses);
+      if (values.get('did') !== 'upgrade' || (wasRead && mesos.kind === 'known')) return result;
+      const note = `its tasks were not compared: Mesos did not list them ${wasRead ? 'after' : 'before'} the update`;
+      return { ...result, seen: result.seen === '' ? note : `${result.seen}; ${note}` };
+    }
+    await context.sleep(pollMs, signal);
+  }
+}
+
+/** Whether an agent is done. `failed`: it is not. Read-only; never rejects. */
+export async function inspectAgent(round: AgentRound, agent: Address): Promise<AgentEnd> {
+  const { cluster, target, context, signal } = round;
+  const options = { timeoutMs: 150_000, signal };
+  const end = await agentReach(round).transport.run(agent, agentInspectionScript(cluster, target), options);
+  if (end.kind === 'unknown') return notReached(agent, end.reason);
+  const { host } = readEnd(round, agent, end);
+  if ('result' in host) return host;
+  if (host.stopped) return stoppedAgent(round, host);
+  const { mesos, faults } = await faultsOf(round, host, context.elapsedMs(), 'all');
+  if (faults.length === 0) return plainResult(agent, 'done', '', '');
+  const ending = mesos.kind === 'known' ? mesos.ending : [];
+  const cost = ending.length === 0 ? [] : [`its restart would end ${endingTaskWords(ending, Infinity)}`];
+  return plainResult(agent, 'failed', [...faults, ...cost].join('; '), 'run the exported script on it');
+}
+
+function stoppedAgent({ target }: AgentRound, host: AgentHost): SkippedAgent {
+  const seen =
+    host.package === target.package
+      ? 'its Mesos agent is stopped, and was not started; it has the configuration of the masters'
+      : 'its Mesos agent is stopped, and an update would start it, so nothing was changed; start it before you update it';
+  return { result: 'skipped', reason: 'stopped', agent: host.address, seen };
+}
+
+/** `host`: its last state, or the result if the script has failed. */
+function readEnd(
+  round: AgentRound,
+  agent: Address,
+  { status, stdout, stderr }: CommandResult & { readonly kind: 'exited' },
+): { readonly values: ReadonlyMap<string, string>; readonly host: AgentHost | AgentEnd } {
+  const lines = hostLines(stdout);
+  const values = new Map(lines);
+  const host = agentHostIn(agent, lines, clusterVersion(round.cluster).checkTool);
+  if (status === 0)
+    return {
+      values,
+      host: host.kind === 'known' ? host : plainResult(agent, 'unknown', host.reason, readLog),
+    };
+  if (values.get('failed') === 'stopped' && host.kind === 'known')
+    return { values, host: stoppedAgent(round, host) };
+  const [seen, remedy] = ownProperty(failures, values.get('failed') ?? '') ?? ['', readLog];
+  const detail =
+    values.get('detail') ?? `the script ended with status ${status}: ${stderr.trim().slice(-300)}`;
+  const checks = host.kind === 'known' ? (host.checks?.faults ?? []) : [];
+  return { values, host: plainResult(agent, 'failed', [seen + detail.trim(), ...checks].join('; '), remedy) };
+}
+
+async function faultsOf(round: AgentRound, host: AgentHost, inspectedAt: number, parts: 'all' | 'tasks') {
+  const mesos = await mesosOf(round, host.address, parts);
+  const strict = round.cluster.dcos.security === 'strict';
+  const laterMs = round.context.elapsedMs() - inspectedAt;
+  return { mesos, faults: agentFaults(round.target, host, mesos, { strict, laterMs }) };
+}
+
+function mesosOf(
+  { access, masters, signal }: AgentRound,
+  agent: Address,
+  parts: 'all' | 'tasks',
+): Promise<AgentReading> {
+  return observeAgent(agent, { timeoutMs: 10_000, signal, ask: access.clientThrough(masters) }, parts);
+}
+
+function notReached(agent: Address, reason: string): AgentResult {
+  const remedy = 'check that it answers over SSH';
+  return { ...plainResult(agent, 'unknown', `does not answer: ${reason}`, remedy), isReached: false };
+}
+
+function plainResult(
+  agent: Address,
+  result: AgentResult['result'],
+  seen: string,
+  remedy: string,
+): AgentResult {
+  return { agent, result, seen, remedy, isReached: true, tasks: 0, lostTasks: 0 };
+}

@@ -1,0 +1,93 @@
+// Performs each kind of action on a plain ensemble. This folder has the TypeScript of each, ../shell/ its script.
+
+import type { Action } from '../../../engine/contract/action.js';
+import type { ListedObserver } from '../../../engine/contract/observer.js';
+import type { ActionContext, Outcome } from '../../../engine/contract/platform.js';
+import { addressesIn } from '../../../model/ensemble.js';
+import { failed } from '../../../engine/contract/outcome.js';
+import { discardSeed } from './discard-seed.js';
+import { fenceServer } from './fence.js';
+import { installServer } from './install.js';
+import { joinServer } from './join.js';
+import { rebootServer } from './reboot.js';
+import { changeList, removeVoter } from './reconfigure.js';
+import { restartServer } from './restart.js';
+import { retireServer } from './retire.js';
+import type { ActionTarget } from './run-script.js';
+import { seedBeside } from './seed-beside.js';
+import { startSeed } from './seed.js';
+import { startServer } from './start.js';
+import { stopServer } from './stop.js';
+import { switchList } from './switch-list.js';
+import { upgradeServer } from './upgrade.js';
+import { writeList } from './write-list.js';
+import type { ClusterHosts } from '../cluster-file/cluster-file.js';
+import { type HostView, hostView } from '../observe/host-view.js';
+
+/**
+ * Performs one action. Each can be killed at any point and repeated. Never throws. The outcome is `unknown`
+ * if nothing shows whether the action has ended.
+ *
+ * @param knownObservers the observers at the start of the run. They can be the target of an action too.
+ * @param say shows what a long action waits for.
+ */
+export function perform(
+  hosts: ClusterHosts,
+  action: Action,
+  knownObservers: readonly ListedObserver[],
+  say?: ActionContext['say'],
+): Promise<Outcome> {
+  const onHost = <Variant extends Action>(
+    act: (target: ActionTarget, action: Variant) => Promise<Outcome>,
+    variant: Variant,
+  ): Promise<Outcome> => withHost(hosts, variant, (host) => act({ hosts, host, knownObservers }, variant));
+  switch (action.kind) {
+    case 'stop':
+      return onHost(stopServer, action);
+    case 'retire':
+      return onHost(retireServer, action);
+    case 'fence':
+      return onHost(fenceServer, action);
+    case 'start':
+      return onHost(startServer, action);
+    case 'seed':
+      return onHost(startSeed, action);
+    case 'seed-beside':
+      return onHost(seedBeside, action);
+    case 'discard-seed':
+      return onHost(discardSeed, action);
+    case 'install':
+      return onHost(installServer, action);
+    case 'join':
+      return onHost(joinServer, action);
+    case 'write-list':
+      return onHost(writeList, action);
+    case 'switch-list':
+      return onHost(switchList, action);
+    case 'restart':
+      return onHost(restartServer, action);
+    case 'upgrade':
+      return onHost(upgradeServer, action);
+    case 'reboot':
+      return onHost((target, reboot) => rebootServer(target, reboot, say), action);
+    case 'add-voter':
+    case 'change-observers':
+      return changeList(hosts, action);
+    case 'remove-voter':
+      return removeVoter(hosts, action);
+  }
+}
+
+/** Calls `act` if the cluster file has the host of the action, and each host of the server list it writes. */
+async function withHost(
+  { cluster }: ClusterHosts,
+  action: Action,
+  act: (host: HostView) => Promise<Outcome>,
+): Promise<Outcome> {
+  const host = hostView(cluster, action.address);
+  const needed = [action.address, ...('ensemble' in action ? addressesIn(action.ensemble) : [])];
+  const missing = needed.find((address) => hostView(cluster, address) === undefined);
+  if (host === undefined || missing !== undefined)
+    return failed(`the cluster file has no host ${missing}`, 'add it to `hosts` in the cluster file');
+  return act(host);
+}

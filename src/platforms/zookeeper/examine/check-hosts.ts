@@ -1,0 +1,317 @@
+// The checks of a plain ensemble's hosts before a change. A new `Check` goes into the list `checks`.
+
+import { type Check, checked, type CheckResult, runChecks } from '../../../engine/contract/host-check.js';
+import { hostFault, hostHint, type HostProblem, ofNewMember } from '../../../engine/contract/host-problem.js';
+import type { HostUnknown } from '../../../engine/contract/observation.js';
+import type { KnownObserver } from '../../../engine/contract/observer.js';
+import type { PlannedSteps } from '../../../engine/contract/platform.js';
+import { otherUse } from '../../../engine/observe/other-ensemble.js';
+import { type Address, idOf } from '../../../model/ensemble.js';
+import type { ServiceObservation } from '../../../model/server-report.js';
+import { isByReconfiguration } from '../../../planner/work/stage-work.js';
+import { openPorts } from '../../../servers/host/open-ports.js';
+import { connectorOver } from '../../../servers/connections/cluster-connector.js';
+import { serverRebootFaults } from '../actions/reboot.js';
+import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
+import { credentialsFor } from '../security/credentials.js';
+import { dialAddress, haveSamePlaces, hostView, portsAt } from '../observe/host-view.js';
+import { observeHost, type ObservedServer } from '../observe/observe-host.js';
+import { settingProblems } from '../security/check-rounds.js';
+import { missingFiles } from '../security/member-files.js';
+import { newMemberFiles } from '../server-list/new-member-files.js';
+import { growthFaults } from './growth-faults.js';
+import { upgradeFaults } from './upgrade-faults.js';
+import { networkFaults } from './check-network.js';
+import { contradictions, type FilesOfHosts, listFaults, membersWith } from './file-faults.js';
+import {
+  accountOf,
+  hostFaults,
+  type HostReading,
+  newMemberFaults,
+  outgoingFaults,
+  readResources,
+  rebootHints,
+} from './read-resources.js';
+import { formatList } from '../../../model/wording.js';
+import { isDefect } from '../../../engine/contract/member-checks.js';
+import { restartedObservers } from '../../../engine/observe/member-problems.js';
+import { readNewHost } from './read-member.js';
+import { rightFindings } from './start-checks.js';
+import { repeatsCommandLine } from '../managers/by-hand.js';
+
+/** The hosts of a plan, by what the plan does with them. */
+interface PlannedHosts {
+  /** The present members, without those that are gone. */
+  readonly members: readonly Address[];
+  /** Hosts that get an empty disk: new members and rebuilt ones. */
+  readonly fresh: readonly Address[];
+  /** Hosts on which the plan takes a step. */
+  readonly changed: readonly Address[];
+  readonly outgoing: readonly Address[];
+  /** Observers that get a new server list. */
+  readonly observers: readonly Address[];
+}
+
+/** What each check gets. Every host of the plan has been observed once. */
+interface Subject {
+  readonly hosts: ClusterHosts;
+  readonly plan: PlannedSteps;
+  readonly planned: PlannedHosts;
+  readonly observed: readonly ObservedServer[];
+  /** Hosts that have not reported the state of their server. */
+  readonly unknown: readonly HostUnknown[];
+  readonly files: FilesOfHosts;
+}
+
+/** The operator reads their problems in this order. */
+const checks: readonly Check<Subject>[] = [
+  checkReadable,
+  checkSettings,
+  ({ hosts, plan, files, planned }) => checked(listFaults(hosts.cluster, plan, files, planned.observers)),
+  checkCredentials,
+  checkCommands,
+  checkFurtherRights,
+  checkResources,
+  async ({ hosts, plan, observed }) => checked(await upgradeFaults(hosts, plan, observed)),
+  async ({ hosts, plan, observed }) => checked(await growthFaults(hosts, plan, observed)),
+  async ({ hosts, plan, observed }) => checked(await serverRebootFaults(hosts, plan, observed)),
+];
+
+/**
+ * What the hosts lack for the steps of a plan. A host that does not answer is no problem here: the engine
+ * reports it when it observes the cluster. Read-only.
+ */
+export async function checkPlannedHosts(
+  hosts: ClusterHosts,
+  plan: PlannedSteps,
+  observers: readonly KnownObserver[],
+  observeService: (address: Address) => Promise<ServiceObservation>,
+): Promise<readonly HostProblem[]> {
+  const subject = await observePlannedHosts(hosts, plan, observers);
+  const { planned, observed } = subject;
+  const running = observed.filter((host) => host.running).map((host) => host.address);
+  const [{ problems }, network, inUse, ofSettings] = await Promise.all([
+    runChecks(checks, subject),
+    networkFaults(hosts, plan.stages, running),
+    inOtherEnsembles(subject, observeService),
+    settingProblems(hosts, plan, planned.observers, observeService),
+  ]);
+  // A member that runs until it is rebuilt is a part of the ensemble.
+  const isNew = (host: Address): boolean =>
+    planned.fresh.includes(host) && !(planned.members.includes(host) && running.includes(host));
+  // A remedy such as "stop the program on port 2181" would harm the other ensemble. So the problems of new
+  // members are left out. The engine refuses such a host before the first step.
+  if (inUse.length > 0) return [...inUse, ...problems.filter(({ host }) => !isNew(host))];
+  return [
+    ...problems.map((problem) => (isNew(problem.host) ? ofNewMember(problem) : problem)),
+    ...network.map(ofNewMember),
+    ...ofSettings,
+  ];
+}
+
+async function observePlannedHosts(
+  hosts: ClusterHosts,
+  plan: PlannedSteps,
+  observers: readonly KnownObserver[],
+): Promise<Subject> {
+  const planned = hostsOf(hosts.cluster, plan, observers);
+  const addresses = [...new Set([...planned.members, ...planned.changed, ...planned.observers])];
+  const answers = await Promise.all(addresses.map((address) => observeHost(hosts, address)));
+  const observed = answers.filter((answer) => answer.kind === 'observed');
+  const unknown = answers.filter((answer) => answer.kind === 'unknown');
+  const files = new Map(observed.map((host) => [host.address, host.files]));
+  return { hosts, plan, planned, observed, unknown, files };
+}
+
+function hostsOf(
+  cluster: Cluster,
+  { from, gone, stages }: PlannedSteps,
+  observers: readonly KnownObserver[],
+): PlannedHosts {
+  // A reconfiguration writes no file of an observer. An observer that is down never stops a run.
+  const updated = stages.every(isByReconfiguration)
+    ? []
+    : observers.filter(({ address, served }) => served && hostView(cluster, address) !== undefined);
+  return {
+    members: from.map((member) => member.address).filter((address) => !gone.includes(address)),
+    fresh: stages.flatMap((stage) => stage.fresh),
+    changed: stages.flatMap((stage) => stage.steps.map((step) => step.host)),
+    outgoing: stages.flatMap(({ from: before, ensemble }) =>
+      before.map(({ address }) => address).filter((address) => idOf(ensemble, address) === undefined),
+    ),
+    observers: updated.map((observer) => observer.address),
+  };
+}
+
+/** A hint for each new member that belongs to another ensemble. */
+async function inOtherEnsembles(
+  { plan: { from, stages }, observed }: Subject,
+  observeService: (address: Address) => Promise<ServiceObservation>,
+): Promise<readonly HostProblem[]> {
+  const added = observed.filter(
+    ({ address }) => idOf(from, address) === undefined && stages.some(({ fresh }) => fresh.includes(address)),
+  );
+  const hints = await Promise.all(
+    added.map(async (host) => {
+      const use = otherUse(from, host, await observeService(host.address));
+      return use === null ? [] : [hostHint(host.address, use.seen, use.remedy)];
+    }),
+  );
+  return hints.flat();
+}
+
+/** Our account can read the files of each server. */
+function checkReadable({ unknown }: Subject): CheckResult {
+  const unreadable = unknown.filter(({ obstacle }) => obstacle === 'script-failed');
+  return checked(
+    unreadable.map(({ address, reason }) =>
+      hostFault(
+        address,
+        reason,
+        `let the account of ssh.user read it, set ssh.sudo, or correct the path in the cluster file; if the machine is lost, plan with --gone ${address}`,
+      ),
+    ),
+  );
+}
+
+/** The `zoo.cfg` of each member agrees with the cluster file and with the plan. */
+function checkSettings({ hosts: { cluster }, plan, planned, files }: Subject): CheckResult {
+  const members = membersWith(cluster, files, planned.members);
+  return checked(members.flatMap((member) => contradictions(cluster, plan, member)));
+}
+
+/** This machine can read the credentials that a reconfiguration needs. */
+async function checkCredentials({ hosts, plan }: Subject): Promise<CheckResult> {
+  if (!plan.stages.some(isByReconfiguration)) return checked();
+  const credentials = await credentialsFor(hosts.cluster);
+  if (credentials.kind !== 'unreadable') return checked();
+  const remedy = 'correct zookeeper.credentialsFile in the cluster file';
+  return checked([hostFault('this machine', credentials.reason, remedy)]);
+}
+
+/** The checks of the members ask for our rights on new hosts and on members that run. This asks on the other hosts. */
+async function checkFurtherRights({ hosts, plan, planned, observed }: Subject): Promise<CheckResult> {
+  const stopped = observed.filter(
+    ({ address, running }) =>
+      !running && planned.members.includes(address) && planned.changed.includes(address),
+  );
+  const observers = planned.observers.filter((address) => !restartedObservers(plan).includes(address));
+  const views = [...stopped.map(({ address }) => address), ...observers].flatMap(
+    (address) => hostView(hosts.cluster, address) ?? [],
+  );
+  const readings = await Promise.all(views.map((view) => readNewHost(hosts, view)));
+  const findings = readings.flatMap((reading) => (reading === null ? [] : rightFindings(reading)));
+  return checked(
+    findings.filter(isDefect).map(({ host, seen, remedy }) => hostFault(host ?? '', seen, remedy)),
+  );
+}
+
+/** The run knows how to stop and start each server that it changes. */
+function checkCommands({ hosts, planned: { changed, observers } }: Subject): CheckResult {
+  const views = [...new Set([...changed, ...observers])].flatMap(
+    (host) => hostView(hosts.cluster, host) ?? [],
+  );
+  const repeated = views.filter(({ commands }) => repeatsCommandLine(commands)).map(({ address }) => address);
+  const seen =
+    'will start with the command line of the running server, so a new Java or new jars take no effect';
+  const remedy = 'to use a script instead, write the key `commands` into the cluster file';
+  return checked([
+    ...views.flatMap(({ address, commands: { unknown } }) =>
+      unknown === undefined ? [] : [hostFault(address, unknown.reason, unknown.remedy)],
+    ),
+    ...(repeated.length > 0 ? [hostHint(formatList(repeated), seen, remedy)] : []),
+  ]);
+}
+
+/**
+ * Each host has the folders, space, programs and rights for its steps, and a new member is like the others.
+ */
+async function checkResources(subject: Subject): Promise<CheckResult> {
+  const { members, fresh, changed, outgoing, observers } = subject.planned;
+  const current = await readResourcesOf(subject, [...members, ...observers], () => '');
+  const running = current.readings.filter(({ address }) => members.includes(address));
+  const added = await readResourcesOf(subject, fresh, (address) =>
+    accountOf(modelsOf(subject.hosts.cluster, address, running)),
+  );
+  const problems = [...current.problems, ...added.problems];
+  for (const reading of added.readings)
+    problems.push(...(await newMemberProblems(subject, reading, running)));
+  const written = [
+    ...current.readings.filter(({ address }) => !fresh.includes(address)),
+    ...added.readings,
+  ].filter(({ address }) => changed.includes(address) || observers.includes(address));
+  const leaving = running.filter(({ address }) => outgoing.includes(address));
+  return checked([...problems, ...written.flatMap(hostFaults), ...leaving.flatMap(outgoingFaults)]);
+}
+
+/**
+ * Reads those of `addresses` that were observed. `accountFor`: the account that will run the server there.
+ */
+async function readResourcesOf(
+  { hosts, observed }: Subject,
+  addresses: readonly Address[],
+  accountFor: (address: Address) => string,
+): Promise<{ readonly readings: readonly HostReading[]; readonly problems: readonly HostProblem[] }> {
+  const answers = await Promise.all(
+    observed.flatMap(({ address }) => {
+      const host = addresses.includes(address) ? hostView(hosts.cluster, address) : undefined;
+      return host === undefined ? [] : [readResources(hosts, host, accountFor(address))];
+    }),
+  );
+  return {
+    readings: answers.filter((answer) => answer.kind === 'known'),
+    // These hosts have just answered `observeHost`, so the connection is not the cause.
+    problems: answers
+      .filter((answer) => answer.kind === 'unknown')
+      .map(({ address, reason }) => hostFault(address, reason, `check ${address}`)),
+  };
+}
+
+/** The members that a new one must be like: those with the same paths, or else all. */
+function modelsOf(
+  cluster: Cluster,
+  address: Address,
+  members: readonly HostReading[],
+): readonly HostReading[] {
+  const others = members.filter((member) => member.address !== address);
+  const alike = others.filter((member) => haveSamePlaces(cluster, address, member.address));
+  return alike.length > 0 ? alike : others;
+}
+
+async function newMemberProblems(
+  subject: Subject,
+  reading: HostReading,
+  members: readonly HostReading[],
+): Promise<readonly HostProblem[]> {
+  const { hosts, observed } = subject;
+  const { cluster } = hosts;
+  const { address } = reading;
+  const { clientPort, quorumPort, electionPort } = portsAt(cluster, address);
+  // A member that runs until it is rebuilt uses these ports itself.
+  const isRunning = observed.some((host) => host.address === address && host.running);
+  const ports = isRunning ? [] : [clientPort, quorumPort, electionPort];
+  const connector = connectorOver(hosts.transport);
+  const usedPorts = await openPorts(connector, dialAddress(cluster, address), ports, hosts.signal);
+  const models = modelsOf(cluster, address, members);
+  const faults = newMemberFaults(reading, models, usedPorts);
+  const host = hostView(cluster, address);
+  if (host === undefined) return faults;
+  const model = {
+    members: models.flatMap((member) => hostView(cluster, member.address) ?? []),
+    account: accountOf(models),
+  };
+  return [
+    ...faults,
+    ...(host.commands.isByHand === true ? rebootHints(reading, members) : []),
+    ...(await missingFiles(hosts, host, newSettings(subject, address), model)),
+  ];
+}
+
+/** The `zoo.cfg` that a new member will get; empty if the run can't make one. */
+function newSettings({ hosts: { cluster }, plan, files }: Subject, address: Address): string {
+  const ensemble = plan.stages.find((stage) => stage.fresh.includes(address))?.ensemble ?? [];
+  const host = hostView(cluster, address);
+  const members = membersWith(cluster, files, [address, ...plan.from.map((member) => member.address)]);
+  const made = host && newMemberFiles(cluster, host, ensemble, members);
+  return made?.kind === 'files' ? made.files.zooCfg.text : '';
+}

@@ -1,0 +1,205 @@
+// Reads what a run needs on a host, and finds what the host lacks: folders, space, commands, accounts.
+
+import * as z from 'zod';
+import type { HostUnknown } from '../../../engine/contract/observation.js';
+import { type HostReach, type KnownHost, printed, readServer } from '../../../servers/host/run-script.js';
+import { shellFile } from '../../../remote/shell-file.js';
+import { backupsFolder } from '../tasks/backup/backup-task.js';
+import { hostScript } from '../observe/host-script.js';
+import type { HostView } from '../observe/host-view.js';
+import { bootLibrary } from '../managers/by-hand.js';
+import { systemdUnit } from '../managers/systemd.js';
+import { formatList } from '../../../model/wording.js';
+import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
+
+const readResourcesFile = shellFile(new URL('./shell/read-resources.sh', import.meta.url), [
+  'account',
+  'programs',
+  'units',
+  'ready_command',
+  'is_by_hand',
+]);
+
+const names = printed.text.transform((text) => text.split('|').filter((name) => name !== ''));
+
+const placeSchema = printed.text
+  .pipe(z.string().regex(/^(?:yes|no) (?:yes|no) (?:yes|no) \S+ \d+ \//))
+  .transform((text) => {
+    const [exists, isWritable, isOpen, owner = '', free] = text.split(' ');
+    return {
+      /** The nearest folder that exists. */
+      folder: text.slice(text.indexOf('/')),
+      /** Whether that is the folder itself. Otherwise the run creates the rest. */
+      exists: exists === 'yes',
+      /** By the account that runs our commands. */
+      isWritable: isWritable === 'yes',
+      /** By the account of the other members' servers; true when it is not known. */
+      isOpen: isOpen === 'yes',
+      owner,
+      freeBytes: Number(free) * 1024,
+    };
+  });
+
+/** The folder that holds a file or folder, or will hold it. */
+export type Place = Readonly<z.infer<typeof placeSchema>>;
+
+const answerSchema = z.object({
+  /** The account that runs our commands. */
+  user: printed.text,
+  configuration: placeSchema,
+  data: placeSchema,
+  log: placeSchema,
+  /** Programs that our scripts or the service commands need, and the host lacks. */
+  missing: names,
+  /** What the host lacks to start the service, and the remedy; empty: nothing. */
+  unready: names,
+  /** The account of the running server; empty when none runs. */
+  account: printed.text,
+  /** Whether the account of the other members' servers exists; true when it is not known. */
+  hasAccount: printed.flag,
+  /** Whether the host has a Java for the server. */
+  hasJava: printed.flag,
+  /** `FILE:LINE` in cron and `rc.local` that starts a server again after the run has stopped it. */
+  restarts: names,
+  /** Units, scripts and files that start a server after a reboot; empty: none, or a service manager does. */
+  boots: names,
+  /** The size of the largest snapshot. */
+  snapshotBytes: printed.count,
+  /** Whether earlier runs have left backups in the data folder. */
+  hasBackups: printed.flag.optional(),
+});
+
+/** The answer of a host. */
+export type HostReading = KnownHost<Readonly<z.infer<typeof answerSchema>>>;
+
+/** Reads the host. `account`: the account of the other members' servers; empty when it is not known. */
+export function readResources(
+  hosts: HostReach,
+  host: HostView,
+  account: string,
+): Promise<HostReading | HostUnknown> {
+  return readServer(hosts, host, script(host, account), answerSchema);
+}
+
+/** The first word of a command, as shell text; undefined when only a shell can find it. */
+function programOf(command: string): string | undefined {
+  return /^\s*((?:'[^']*'|\\'|[\w./@%+,:-])+)(?=\s|$)/.exec(command)?.[1];
+}
+
+function script(host: HostView, account: string): string {
+  const { start, stop, running, enable, disable, enabled, ready, isByHand } = host.commands;
+  const foundIn = (find: (command: string) => string | undefined): readonly string[] => [
+    ...new Set([start, stop, running, enable, disable, enabled].flatMap((command) => find(command) ?? [])),
+  ];
+  return hostScript(
+    host,
+    bootLibrary,
+    readResourcesFile({
+      account,
+      programs: foundIn(programOf).join(' '),
+      // `ready` looks for the unit itself, and knows a better remedy.
+      units: ready === undefined ? foundIn(systemdUnit) : [],
+      ready_command: ready ?? ':',
+      is_by_hand: isByHand === true,
+    }),
+  );
+}
+
+const MiB = 1024 ** 2;
+/** ZooKeeper allocates each transaction log in blocks of this size (`preAllocSize`, 64 MB). */
+const logBytes = 64 * MiB;
+
+/** The faults of a host that the run changes. `zoo.cfg`, `myid` and their copies need a few KiB. */
+export function hostFaults(reading: HostReading): readonly HostProblem[] {
+  const { address: host, user, missing, configuration, data } = reading;
+  const faults = [configuration, data].flatMap((place) => placeFaults(reading, place, MiB));
+  if (missing.length > 0)
+    faults.push(
+      hostFault(
+        host,
+        `${user} finds no ${missing.join(', no ')} there`,
+        'install what is missing, or correct `commands` in the cluster file',
+      ),
+    );
+  return faults;
+}
+
+/** The faults of a member that must stay down. */
+export function outgoingFaults({ address: host, restarts }: HostReading): readonly HostProblem[] {
+  if (restarts.length === 0) return [];
+  const seen = `${restarts.join(' and ')} would start ZooKeeper again after the run has stopped it`;
+  return [hostFault(host, seen, 'remove the line that starts ZooKeeper')];
+}
+
+/** What an operator must add on a new member that no service manager starts. */
+export function rebootHints(
+  { address: host, boots }: HostReading,
+  members: readonly HostReading[],
+): readonly HostProblem[] {
+  const model = members.find((member) => member.boots.length > 0);
+  if (model === undefined || boots.length > 0) return [];
+  const seen = `does not start ZooKeeper after a reboot, but ${formatList(model.boots)} on ${model.address} does`;
+  return [hostHint(host, seen, 'add the same there')];
+}
+
+/** The further faults of a new member. `members`: those that run; `ports`: its own ports that are in use. */
+export function newMemberFaults(
+  reading: HostReading,
+  members: readonly HostReading[],
+  ports: readonly number[],
+): readonly HostProblem[] {
+  const { address: host, data, log } = reading;
+  const snapshotBytes = Math.max(0, ...members.map((member) => member.snapshotBytes));
+  const faults = [
+    // The new member receives a snapshot from the leader, and then writes a snapshot of its own.
+    ...spaceFaults(reading, data, 2 * snapshotBytes + logBytes),
+    ...(log.folder === data.folder ? [] : placeFaults(reading, log, logBytes)),
+  ];
+  const add = (seen: string, remedy: string): void => void faults.push(hostFault(host, seen, remedy));
+  const [lacks, remedy = 'install it'] = reading.unready;
+  if (lacks !== undefined) add(lacks, remedy);
+  if (ports.length > 0)
+    add(
+      `another program listens on port ${ports.join(', ')}`,
+      'use another host, or stop that program if nothing needs it',
+    );
+  if (members.some((member) => member.hasJava) && !reading.hasJava)
+    add('there is no Java', 'install the Java version of the other members');
+  const account = accountOf(members);
+  const closed = [data, log].find((place) => place.exists && !place.isOpen);
+  if (account !== '' && !reading.hasAccount)
+    add(`there is no account ${account}, which runs the other members`, `create the account ${account}`);
+  else if (account !== '' && closed !== undefined)
+    add(
+      `${account}, which runs the other members, can't write to ${closed.folder} of ${closed.owner}`,
+      `change the owner: chown ${account} ${closed.folder}`,
+    );
+  return faults;
+}
+
+/** The account that runs the servers of all these members; empty when they differ or none runs. */
+export function accountOf(members: readonly HostReading[]): string {
+  const accounts = new Set(members.map((member) => member.account).filter((account) => account !== ''));
+  const [account = ''] = accounts;
+  return accounts.size === 1 ? account : '';
+}
+
+function placeFaults(reading: HostReading, place: Place, minBytes: number): HostProblem[] {
+  if (place.isWritable) return spaceFaults(reading, place, minBytes);
+  const seen = `${reading.user} can't create files in ${place.folder}, which belongs to ${place.owner}`;
+  const remedy = 'let the account of ssh.user write there, or set ssh.sudo in the cluster file';
+  return [hostFault(reading.address, seen, remedy)];
+}
+
+function spaceFaults(
+  { address, hasBackups }: HostReading,
+  { folder, freeBytes }: Place,
+  minBytes: number,
+): HostProblem[] {
+  if (freeBytes >= minBytes) return [];
+  const [free, least] = [freeBytes, minBytes].map((size) => Math.floor(size / MiB));
+  const ofBackups =
+    hasBackups === true ? `, for example by deleting the backups of earlier runs in ${backupsFolder}` : '';
+  const seen = `${folder} has ${free} MiB free, and needs ${least} MiB`;
+  return [hostFault(address, seen, `free space in ${folder}${ofBackups}`)];
+}

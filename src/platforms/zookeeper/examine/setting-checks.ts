@@ -1,0 +1,131 @@
+// Checks the settings and releases of the members of a plain ensemble, and compares the members. Pure.
+
+import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
+import { badRelease } from '../../../model/change/bad-releases.js';
+import { knownSettings } from '../../../model/settings/known-settings.js';
+import { bytesWords, formatList } from '../../../model/wording.js';
+import { isSettingOn } from '../../../servers/examine/read-server.js';
+import { systemdUnit } from '../managers/systemd.js';
+import type { PlainMember } from './read-member.js';
+
+export function settingFindings(members: readonly PlainMember[]): readonly MemberFinding[] {
+  return [
+    ...members.flatMap((member) => [...unsupported(member), ...release(member), ...purging(member)]),
+    ...differences(members),
+    ...evenVoters(members),
+  ];
+}
+
+/** Settings with which a run would wait in vain, or with which the proof of a plan is not valid. */
+const unsupportedSettings: readonly {
+  readonly isSet: (member: PlainMember) => boolean;
+  readonly seen: string;
+  readonly change: string;
+}[] = [
+  {
+    // `Leader.lead`.
+    isSet: ({ settings, service }) => settings.get('leaderServes') === 'no' && service.mode !== 'standalone',
+    seen: "with leaderServes=no, a leader answers no client, so a run can't observe it",
+    change: 'remove leaderServes',
+  },
+  {
+    // `QuorumZooKeeperServer.checkUpgradeSession`. 3.4 ignores the key.
+    isSet: (member) =>
+      isSettingOn(member, 'localSessionsEnabled') &&
+      !isSettingOn(member, 'localSessionsUpgradingEnabled') &&
+      member.service.version?.startsWith('3.4.') === false,
+    seen: 'with localSessionsEnabled alone, it refuses the ephemeral nodes that a run needs',
+    change: 'add localSessionsUpgradingEnabled=true',
+  },
+  {
+    // `QuorumOracleMaj.containsQuorum`.
+    isSet: ({ settings }) => settings.has('oraclePath'),
+    seen: 'with oraclePath, one of two servers can be a quorum, and plans are proved only for majorities',
+    change: 'remove oraclePath',
+  },
+];
+
+function unsupported(member: PlainMember): readonly MemberFinding[] {
+  return unsupportedSettings
+    .filter(({ isSet }) => isSet(member))
+    .map(({ seen, change }) => {
+      const remedy = `${change}, and restart the members by hand, one at a time and the leader last`;
+      return memberFinding('unsupported-setting', member.address, seen, remedy);
+    });
+}
+
+function release({ address, service: { version } }: PlainMember): readonly MemberFinding[] {
+  const bad = badRelease(version ?? '');
+  if (bad === undefined) return [];
+  return [
+    memberFinding('bad-release', address, `ZooKeeper ${version} ${bad.fault}`, `upgrade to ${bad.instead}`),
+  ];
+}
+
+/** ZooKeeper keeps 3 snapshots when it purges. So many show that no cron job purges instead. */
+const manySnapshots = 20;
+
+function purging({ address, settings, host }: PlainMember): readonly MemberFinding[] {
+  if (Number(settings.get('autopurge.purgeInterval')) > 0 || host.snapshots < manySnapshots) return [];
+  const seen = `nothing deletes old data: it has ${host.snapshots} snapshots (${bytesWords(host.allSnapshotBytes)}) and ${host.logs} logs`;
+  const commands = [
+    {
+      purpose: 'let ZooKeeper delete old files every hour',
+      command: 'succession apply --restart --set autopurge.purgeInterval=1',
+    },
+  ];
+  return [memberFinding('no-autopurge', address, seen, { repair: 'other', commands })];
+}
+
+/** Clients or the other members notice if these differ. Paths and addresses differ for good reasons. */
+const sharedKeys = knownSettings.filter(({ mixing }) => mixing !== 'free').map(({ key }) => key);
+
+/** Each gives a phrase that follows the address. Null: it can't be compared for this member. */
+const aspects: readonly ((member: PlainMember) => string | null)[] = [
+  ({ host, view }) => (view.container === null ? `runs as ${host.account}` : null),
+  ({ view: { container, commands } }) => {
+    if (commands.isByHand === true) return 'was started by hand';
+    if (container !== null) return 'runs in a container';
+    return systemdUnit(commands.start) === undefined
+      ? 'has a service manager other than systemd'
+      : 'is started by systemd';
+  },
+  ({ service: { version } }) => version && `runs ZooKeeper ${version}`,
+  ...sharedKeys.map(
+    (key) =>
+      ({ settings }: PlainMember): string =>
+        settings.has(key) ? `has ${key}=${settings.get(key)}` : `has no ${key}`,
+  ),
+];
+
+function differences(members: readonly PlainMember[]): readonly MemberFinding[] {
+  return aspects.flatMap((aspectOf) => {
+    const groups = new Map<string, string[]>();
+    for (const member of members) {
+      const phrase = aspectOf(member);
+      if (phrase !== null) groups.set(phrase, [...(groups.get(phrase) ?? []), member.address]);
+    }
+    const [usual, ...others] = [...groups].sort(([, a], [, b]) => b.length - a.length);
+    if (usual === undefined) return [];
+    const [usualPhrase, [model]] = usual;
+    return others.flatMap(([phrase, addresses]) =>
+      addresses.map((address) =>
+        memberFinding(
+          'members-differ',
+          address,
+          `it ${phrase}, but ${model} ${usualPhrase}`,
+          `set it up like ${formatList(usual[1])}`,
+        ),
+      ),
+    );
+  });
+}
+
+/** If the files of the members differ in the number of voters, a change is under way or a file is wrong. */
+function evenVoters(members: readonly PlainMember[]): readonly MemberFinding[] {
+  const [voters = 0, ...otherSizes] = new Set(members.map(({ observed }) => observed.ensemble?.length ?? 0));
+  const hasGroups = members.some(({ observed }) => observed.groups !== undefined);
+  if (voters === 0 || voters % 2 === 1 || otherSizes.length > 0 || hasGroups) return [];
+  const seen = `${voters} voters tolerate no more failures than ${voters - 1}`;
+  return [memberFinding('even-voters', null, seen, 'add or remove one member')];
+}

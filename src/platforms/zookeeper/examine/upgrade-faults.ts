@@ -1,0 +1,136 @@
+// Finds what would keep a server from starting with a new version, while every member still serves.
+
+import * as z from 'zod';
+import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
+import type { PlannedSteps } from '../../../engine/contract/platform.js';
+import { adminPlaceIn } from '../../../clients/zookeeper/admin-server.js';
+import { formerDefaults } from '../../../model/change/release-notes.js';
+import { crosses, type VersionStep } from '../../../model/change/upgrade.js';
+import { settingsOf, upgradeWorkOf } from '../../../planner/work/stage-work.js';
+import { shellFile } from '../../../remote/shell-file.js';
+import { printed, readServer } from '../../../servers/host/run-script.js';
+import { openPorts } from '../../../servers/host/open-ports.js';
+import type { ClusterHosts } from '../cluster-file/cluster-file.js';
+import { hostScript } from '../observe/host-script.js';
+import { type HostView, hostView } from '../observe/host-view.js';
+import type { ObservedServer } from '../observe/observe-host.js';
+import { settingsOfServer } from '../observe/java-options.js';
+import { connectorOver } from '../../../servers/connections/cluster-connector.js';
+import { repeatsCommandLine } from '../managers/by-hand.js';
+import { releaseFolderHints } from './release-folder.js';
+
+const readBeforeUpgradeFile = shellFile(new URL('../shell/read-before-upgrade.sh', import.meta.url));
+
+const answerSchema = z.object({
+  /**
+   * The line `JAVA_VERSION` of the runtime of the server, or else the path of its program. Empty: unknown.
+   */
+  java: printed.text,
+  /** The path of `zoo.cfg` without links. */
+  realConfiguration: printed.text,
+  /** Whether the logs are in the folder of the snapshots, or the reverse. */
+  isSwapped: printed.flag,
+});
+
+/** The problems of the servers that the stages upgrade. Read-only. */
+export async function upgradeFaults(
+  hosts: ClusterHosts,
+  { stages }: PlannedSteps,
+  servers: readonly ObservedServer[],
+): Promise<readonly HostProblem[]> {
+  const upgrades = stages.flatMap((stage) => upgradeWorkOf(stage) ?? []);
+  const found = servers.map(async (server) => {
+    const host = hostView(hosts.cluster, server.address);
+    const [first, ...later] = upgrades.filter((upgrade) => upgrade.servers.includes(server.address));
+    if (host === undefined || first === undefined) return [];
+    const step = { from: first.versions.from, to: (later.at(-1) ?? first).versions.to };
+    const reading = await readServer(hosts, host, hostScript(host, readBeforeUpgradeFile({})), answerSchema);
+    if (reading.kind === 'unknown') return [hostFault(host.address, reading.reason, `check ${host.address}`)];
+    const effective = await settingsOfServer(hosts, host, server.settings, settingsOf(first.config));
+    const upgrade = { host, step, reading, settings: effective ?? server.settings };
+    return [
+      ...(crosses(step, '3.5.0') ? await leaving34Problems(hosts, upgrade) : []),
+      ...startProblems(upgrade),
+      ...releaseFolderHints(host, reading.realConfiguration, step.from, first.whileStopped ?? ''),
+    ];
+  });
+  return (await Promise.all(found)).flat();
+}
+
+/** The upgrade of one server over all stages of a plan. */
+interface ServerUpgrade {
+  readonly host: HostView;
+  readonly step: VersionStep;
+  readonly reading: z.infer<typeof answerSchema>;
+  /** The settings that the server will have at its first restart. */
+  readonly settings: ReadonlyMap<string, string>;
+}
+
+/** `QuorumPeerConfig` of 3.4 turns these keys into Java options that nothing reads. */
+const keysIgnoredBy34 = ['reconfigEnabled', 'dynamicConfigFile', 'sslQuorum', 'localSessionsEnabled'];
+
+/** What 3.5 needs and 3.4 did not: Java 8, a port for the admin server, and keys that mean what they say. */
+async function leaving34Problems(
+  { transport, signal }: ClusterHosts,
+  { host, step, reading, settings }: ServerUpgrade,
+): Promise<readonly HostProblem[]> {
+  // The image of a container brings its own Java.
+  const problems = host.container === null ? [...javaFaults(host.address, reading.java)] : [];
+  const add = (found: string, remedy: string): void =>
+    void problems.push(hostFault(host.address, found, remedy));
+  const admin = adminPlaceIn(new Map([...settings, ...Object.entries(formerDefaults(step, settings))]));
+  if (
+    admin !== null &&
+    (await openPorts(connectorOver(transport), host.dial, [admin.port], signal)).length > 0
+  )
+    add(
+      `another program listens on port ${admin.port}, which the admin server of ZooKeeper ${step.to} needs`,
+      'plan it with --set admin.serverPort=PORT, or --set admin.enableServer=false',
+    );
+  for (const key of keysIgnoredBy34)
+    if (settings.has(key) && settings.get(key)?.toLowerCase() !== 'false')
+      add(
+        `ZooKeeper ${step.from} ignores ${key}, and 3.5 would obey it`,
+        'remove the key until the upgrade is done',
+      );
+  return problems;
+}
+
+/** Settings and files with which the new version would not start, or would not join the other members. */
+function startProblems({ host, step, reading, settings }: ServerUpgrade): readonly HostProblem[] {
+  const problems: HostProblem[] = [];
+  const add = (found: string, remedy: string): void =>
+    void problems.push(hostFault(host.address, found, remedy));
+  const isOn = (key: string): boolean => settings.get(key)?.toLowerCase() === 'true';
+  // zookeeperAdmin.md: this setting changes the protocol of elections, and older servers refuse the new one.
+  if (crosses(step, '3.6.0') && isOn('multiAddress.enabled'))
+    add(
+      'multiAddress.enabled is on, but servers before 3.6 can’t elect with it',
+      'set it only after the upgrade',
+    );
+  if (repeatsCommandLine(host.commands) && host.commands.start.includes(`zookeeper-${step.from}`))
+    add(
+      `a restart repeats the command line of the server, which names the jars of ZooKeeper ${step.from}`,
+      'write the key `commands` into the cluster file, with the script that starts the server',
+    );
+  if (reading.isSwapped)
+    add(
+      `snapshots and logs are not separated into ${host.dataDirectory} and ${host.dataLogDirectory}, which ZooKeeper checks from 3.4.12 (ZOOKEEPER-2960, ZOOKEEPER-2967)`,
+      'let your command move snapshot.* to dataDir and log.* to dataLogDir, with --restart instead of --upgrade-to',
+    );
+  return problems;
+}
+
+/**
+ * From 3.5.5, ZooKeeper needs Java 8, and does not support 9 and 10 ("Required Software" in
+ * zookeeperAdmin.md). `java` is a line such as `JAVA_VERSION="1.7.0_80"`, or a path such as
+ * `/usr/lib/jvm/java-7-openjdk-amd64/jre/bin/java`.
+ */
+export function javaFaults(host: string, java: string): readonly HostProblem[] {
+  const major = Number(/(?:^JAVA_VERSION="|\/(?:java-|jdk-?|jre-?))(?:1\.)?(\d+)/.exec(java)?.[1]);
+  if (major === 8 || major >= 11) return [];
+  const remedy = `first install Java 8, 11 or later: succession apply --restart --while-stopped COMMAND`;
+  return Number.isNaN(major)
+    ? [hostHint(host, 'runs a Java whose version is not known', 'check that it is 8, 11 or later')]
+    : [hostFault(host, `the server runs on Java ${major}, which ZooKeeper 3.5 does not support`, remedy)];
+}

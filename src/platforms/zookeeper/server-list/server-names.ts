@@ -1,0 +1,20 @@
+import { canonicalHost, type NameServer } from '../../../clients/zookeeper/server-lines.js';
+import type { Address } from '../../../model/ensemble.js';
+import { isWildcard } from '../../../servers/zoo-cfg/named-list.js';
+import type { Cluster } from '../cluster-file/cluster-file.js';
+import { hostListed } from '../observe/host-view.js';
+
+/**
+ * Names the servers of the list that the server `self` has. Its own line can hold a wildcard, or an address
+ * that only it uses, such as that of a network card behind a translated one. Other lines must hold an address
+ * that leads to the server.
+ */
+export function namesFor(cluster: Cluster, self: Address): NameServer {
+  return (addresses, isOwn) => {
+    const known = addresses.flatMap((address) => hostListed(cluster, address)?.address ?? [])[0];
+    if (known !== undefined) return known;
+    if (isOwn) return self;
+    const first = addresses[0]?.host ?? '';
+    return isWildcard(first) ? null : canonicalHost(first);
+  };
+}

@@ -1,0 +1,94 @@
+import {
+  type FormerClients,
+  formerWords,
+  outgoingMembers,
+  readingWords,
+} from '../../../../engine/contract/connected-clients.js';
+import type { RunTasks, Task } from '../../../../engine/contract/task.js';
+import { type Ensemble, idOf } from '../../../../model/ensemble.js';
+import { formatList } from '../../../../model/wording.js';
+import type { Plan, Stage } from '../../../../planner/plan.js';
+import { notRebuiltYet } from '../../../../planner/stage-state.js';
+import { observerChangeOf } from '../../../../planner/work/stage-work.js';
+import type { Transport } from '../../../../remote/transport.js';
+import type { Cluster, ClusterHosts } from '../../cluster-file/cluster-file.js';
+import { readClients, readConnections } from './read-clients.js';
+
+/**
+ * Lists the clients of the outgoing members before the run, because their connection strings must change. At the end, looks
+ * where they are connected now. Read-only; never stops a run.
+ */
+export function clientsTasks(
+  cluster: Cluster,
+  transport: Transport,
+  plan: Pick<Plan, 'from' | 'to' | 'down' | 'gone' | 'stages' | 'observers'>,
+): RunTasks {
+  const outgoing = outgoingMembers(plan);
+  const what = `the clients of ${formatList(outgoing)}`;
+  const hosts = (signal: AbortSignal): ClusterHosts => ({ cluster, transport, signal });
+  const first: Task = {
+    id: 'clients',
+    kind: 'server-list',
+    sentence: `list ${what}`,
+    check: async ({ signal }) => {
+      const readings = await Promise.all(outgoing.map((member) => readClients(hosts(signal), member)));
+      return {
+        kind: 'done',
+        evidence: readings.map(readingWords),
+        outputs: {
+          formerClients: readings.flatMap((reading) => (reading.kind === 'known' ? reading.connected : [])),
+        },
+      };
+    },
+    perform: nothing,
+  };
+  const last = (reached: Ensemble): Task => ({
+    id: 'end.clients',
+    kind: 'server-list',
+    sentence: `look where ${what} are connected now`,
+    check: async ({ signal, outputs: { formerClients = [] } }) => {
+      // After a rollback, the members have returned.
+      const gone = formerClients.filter(({ member }) => idOf(reached, member) === undefined);
+      const readings = await Promise.all(
+        reached
+          .filter(({ address }) => !notRebuiltYet(plan.gone, plan.stages).includes(address))
+          .map(({ address }) => readConnections(hosts(signal), address)),
+      );
+      const unknown = readings.find((reading) => reading.kind === 'unknown');
+      if (unknown !== undefined)
+        return {
+          kind: 'done',
+          evidence: [readingWords(unknown)],
+          outputs: { formerClients: gone },
+        };
+      const now = new Set(readings.flatMap((reading) => (reading.kind === 'known' ? reading.clients : [])));
+      const compared = gone.map((former) => whereNow(former, now));
+      return {
+        kind: 'done',
+        evidence: compared.map(formerWords),
+        outputs: { formerClients: compared },
+      };
+    },
+    perform: nothing,
+  });
+  return {
+    beforeRun: () => (outgoing.length === 0 ? [] : [first]),
+    beforeStage: () => [],
+    afterStage: () => [],
+    afterRun: (stages) => (outgoing.length === 0 ? [] : [last(serversAfter(plan, stages))]),
+  };
+}
+
+/** The voters and the observers after these stages. */
+function serversAfter(plan: Pick<Plan, 'from' | 'observers'>, stages: readonly Stage[]): Ensemble {
+  const voters = stages.at(-1)?.ensemble ?? plan.from;
+  const lastChange = stages.flatMap((stage) => observerChangeOf(stage) ?? []).at(-1);
+  return [...voters, ...(lastChange?.to ?? plan.observers?.from ?? [])];
+}
+
+const nothing: Task['perform'] = () => Promise.resolve({ kind: 'done', evidence: [] });
+
+function whereNow(former: FormerClients, connected: ReadonlySet<string>): FormerClients {
+  const lost = former.clients.map(({ address }) => address).filter((address) => !connected.has(address));
+  return { ...former, lost };
+}

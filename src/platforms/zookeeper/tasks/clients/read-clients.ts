@@ -1,0 +1,49 @@
+// Reads which clients are connected to a member.
+
+import * as z from 'zod';
+import { isOwnPort } from '../../../../clients/connector.js';
+import { type ClientsReading, clientsByAddress } from '../../../../engine/contract/connected-clients.js';
+import type { Address } from '../../../../model/ensemble.js';
+import { shellFile } from '../../../../remote/shell-file.js';
+import { printed, readServer } from '../../../../servers/host/run-script.js';
+import { parseSocketAddress } from '../../../../servers/host/socket-address.js';
+import type { ClusterHosts } from '../../cluster-file/cluster-file.js';
+import { hostScript } from '../../observe/host-script.js';
+import { hostView } from '../../observe/host-view.js';
+
+const listClients = shellFile(new URL('./shell/list-clients.sh', import.meta.url), ['client_port']);
+
+const answerSchema = z.object({ client: printed.texts, tunnel: printed.texts });
+
+/** The addresses of all connections, one for each, or why they are not known. */
+type ConnectionsReading =
+  | { readonly kind: 'known'; readonly clients: readonly string[] }
+  | { readonly kind: 'unknown'; readonly address: Address; readonly reason: string };
+
+/** Lists the clients of a member, as {@link readConnections} finds them. Never throws. */
+export async function readClients(hosts: ClusterHosts, member: Address): Promise<ClientsReading> {
+  const reading = await readConnections(hosts, member);
+  return reading.kind === 'unknown'
+    ? reading
+    : { kind: 'known', connected: clientsByAddress(member, reading.clients) };
+}
+
+/**
+ * Reads the clients of a member, without the connections of this process. The kernel of the host knows them for every version
+ * of ZooKeeper, whatever commands it allows, and also behind TLS. A member that does not run has none. Never throws.
+ */
+export async function readConnections(hosts: ClusterHosts, member: Address): Promise<ConnectionsReading> {
+  const host = hostView(hosts.cluster, member);
+  if (host === undefined)
+    return { kind: 'unknown', address: member, reason: 'the cluster file has no such host' };
+  const script = hostScript(host, listClients({ client_port: host.ports.clientPort }));
+  // A gate can open and close connections while the host is being read.
+  const askedAtMs = performance.now();
+  const answer = await readServer(hosts, host, script, answerSchema);
+  if (answer.kind === 'unknown') return answer;
+  const tunnelPorts = new Set(answer.tunnel.map((end) => parseSocketAddress(end).port));
+  const remote = answer.client
+    .map(parseSocketAddress)
+    .filter(({ port }) => !isOwnPort(port, askedAtMs) && !tunnelPorts.has(port));
+  return { kind: 'known', clients: remote.map(({ address }) => address) };
+}

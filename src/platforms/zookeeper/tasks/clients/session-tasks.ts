@@ -1,0 +1,164 @@
+// Counts the connections of applications before the run and after each stage, to see whether they have come back.
+//
+// The kernel of each host has the count, whatever commands the server allows. It has no session ids, so a client that
+// has ended by itself looks like one that is cut off. Therefore only the loss of a majority stops the run.
+
+import type { ClientSessions } from '../../../../engine/contract/client-sessions.js';
+import type { RunTasks, Task, TaskContext, TaskReading } from '../../../../engine/contract/task.js';
+import { type Address, addressesIn } from '../../../../model/ensemble.js';
+import { countWords } from '../../../../model/wording.js';
+import { connectionString, expectedGapMs } from '../../../../planner/client-impact.js';
+import { observersAtEnd } from '../../../../planner/observer-changes.js';
+import type { Plan, Stage } from '../../../../planner/plan.js';
+import { notRebuiltYet } from '../../../../planner/stage-state.js';
+import type { Transport } from '../../../../remote/transport.js';
+import type { Cluster, ClusterHosts } from '../../cluster-file/cluster-file.js';
+import { hostView } from '../../observe/host-view.js';
+import { readConnections } from './read-clients.js';
+import { readShortSessions } from './short-sessions.js';
+
+/** Client libraries wait up to some seconds between two attempts, and a gate has given them some seconds already. */
+const returnLimitMs = 15_000;
+const pollMs = 1000;
+
+type Count =
+  | { readonly kind: 'known'; readonly connections: number }
+  | { readonly kind: 'unknown'; readonly reason: string };
+
+/** The count before the run, and the comparison after each stage. Read-only. */
+export function sessionTasks(cluster: Cluster, transport: Transport, plan: Plan): RunTasks {
+  const { from, down, gone, stages, observers = { from: [], to: [] } } = plan;
+  const countOn = (servers: readonly Address[], signal: AbortSignal): Promise<Count> =>
+    countConnections({ cluster, transport, signal }, servers);
+  const first = readingTask('sessions', 'count the sessions of the clients', async ({ signal, sleep }) => {
+    const servers = addressesIn(from, observers.from).filter((address) => !down.includes(address));
+    const count = await countOn(servers, signal);
+    if (count.kind === 'unknown') return notCounted(count.reason);
+    if (count.connections === 0) return counted({ connections: 0, missing: 0 }, 'no client is connected');
+    // A monitor that asks `ruok` has a connection for a moment only.
+    await sleep(pollMs / 2, signal);
+    const again = await countOn(servers, signal);
+    const connections = Math.min(count.connections, again.kind === 'known' ? again.connections : Infinity);
+    const short = await readShortSessions({ cluster, transport, signal }, servers, expectedGapMs(plan));
+    const sessions = { connections, missing: 0, ...(short === null ? {} : { short }) };
+    return counted(sessions, `clients have ${countWords(connections, 'connection')}`);
+  });
+  const after = (stage: Stage): Task =>
+    readingTask(
+      `${stage.number}.sessions`,
+      'check that the sessions of the clients are back',
+      async (context) => {
+        const before = context.outputs.clientSessions?.connections;
+        if (before === undefined) return notCounted('they were not counted before the stage');
+        if (before === 0) return { kind: 'done', evidence: ['no client was connected before the stage'] };
+        const done = stages.filter(({ number }) => number <= stage.number);
+        const servers = addressesIn(stage.ensemble, observersAtEnd(observers, done)).filter(
+          (address) => !notRebuiltYet(gone, done).includes(address),
+        );
+        const count = await awaitConnections(before, () => countOn(servers, context.signal), context);
+        return count.kind === 'known'
+          ? judge(plan, stage, before, count.connections, context)
+          : notCounted(count.reason);
+      },
+    );
+  return {
+    beforeRun: () => [first],
+    beforeStage: () => [],
+    afterStage: (stage) => [after(stage)],
+    afterRun: () => [],
+  };
+}
+
+async function countConnections(hosts: ClusterHosts, servers: readonly Address[]): Promise<Count> {
+  const listed = servers.filter((address) => hostView(hosts.cluster, address) !== undefined);
+  const readings = await Promise.all(listed.map((address) => readConnections(hosts, address)));
+  let connections = 0;
+  for (const reading of readings) {
+    if (reading.kind === 'unknown')
+      return { kind: 'unknown', reason: `${reading.address}: ${reading.reason}` };
+    connections += reading.clients.length;
+  }
+  return { kind: 'known', connections };
+}
+
+/** Whether each of these servers has shown that no client is connected to it. */
+export async function haveNoClients(hosts: ClusterHosts, servers: readonly Address[]): Promise<boolean> {
+  const count = await countConnections(hosts, servers);
+  return count.kind === 'known' && count.connections === 0;
+}
+
+/** The first count that reaches `before`, or the last one within the limit. */
+async function awaitConnections(
+  before: number,
+  count: () => Promise<Count>,
+  { elapsedMs, sleep, signal, progress }: TaskContext,
+): Promise<Count> {
+  const untilMs = elapsedMs() + returnLimitMs;
+  for (;;) {
+    const now = await count();
+    const leftMs = untilMs - elapsedMs();
+    if (now.kind === 'unknown' || now.connections >= before || leftMs <= 0 || signal.aborted) return now;
+    progress({ kind: 'waiting', for: [`${now.connections} of ${before} client sessions are back`], leftMs });
+    await sleep(pollMs, signal);
+  }
+}
+
+function judge(
+  plan: Plan,
+  stage: Stage,
+  before: number,
+  connections: number,
+  { run }: TaskContext,
+): TaskReading {
+  const missing = Math.max(0, before - connections);
+  if (missing === 0)
+    return counted(
+      { connections, stage: stage.number, missing },
+      `clients have ${countWords(connections, 'connection')}`,
+    );
+  const message = `${missing} of ${countWords(before, 'client session')} did not come back after stage ${stage.number}`;
+  // The stage of a rollback has no planned steps. It is the remedy for missing clients, so they do not stop it.
+  const isRollback = stage.steps.length === 0 && stage.kind !== 'observers';
+  if (missing * 2 <= before || isRollback)
+    return counted({ connections, stage: stage.number, missing }, message);
+  const members = connectionString(plan, addressesIn(stage.ensemble));
+  return {
+    kind: 'refused',
+    failure: {
+      code: 'checks',
+      responsible: 'operator',
+      message,
+      seen: [
+        `the servers had ${countWords(before, 'connection')} of clients before the stage, and have ${connections} now`,
+      ],
+      expected: 'most clients connect again',
+      next: [`check that the connection strings of the clients name a present member: ${members}`],
+      commands: [
+        {
+          command: `succession resume ${run} --ignore checks`,
+          purpose: 'continue if these clients have ended on purpose',
+        },
+      ],
+    },
+  };
+}
+
+function counted(clientSessions: ClientSessions, evidence: string): TaskReading {
+  return { kind: 'done', evidence: [evidence], outputs: { clientSessions } };
+}
+
+function notCounted(reason: string): TaskReading {
+  return { kind: 'done', evidence: [`the sessions of the clients are not known: ${reason}`] };
+}
+
+function readingTask(id: string, sentence: string, check: Task['check']): Task {
+  return {
+    id,
+    kind: 'checks',
+    isAboutClients: true,
+    sentence,
+    estimateMs: 500,
+    check,
+    perform: () => Promise.resolve({ kind: 'done', evidence: [] }),
+  };
+}

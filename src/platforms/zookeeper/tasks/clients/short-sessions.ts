@@ -1,0 +1,49 @@
+// Finds the connected sessions whose timeout is shorter than the gap that a plan expects.
+
+import { isOwnPort } from '../../../../clients/connector.js';
+import { serverReach } from '../../../../clients/zookeeper/access.js';
+import { type AdminPlace, adminPlaceIn } from '../../../../clients/zookeeper/admin-server.js';
+import { type ConnectedSession, readSessions } from '../../../../clients/zookeeper/session-timeouts.js';
+import type { ShortSessions } from '../../../../engine/contract/client-sessions.js';
+import type { Address } from '../../../../model/ensemble.js';
+import type { ClusterHosts } from '../../cluster-file/cluster-file.js';
+import { clientReach } from '../../observe/host-view.js';
+import { observeHost } from '../../observe/observe-host.js';
+
+const maxGroups = 200;
+
+/** Null if a member does not tell the timeouts of its sessions. Read-only; never throws. */
+export async function readShortSessions(
+  hosts: ClusterHosts,
+  members: readonly Address[],
+  expectedGapMs: number,
+): Promise<ShortSessions | null> {
+  const reach = clientReach(hosts.cluster);
+  const askedAtMs = performance.now();
+  const answers = await Promise.all(
+    members.map((member) =>
+      readSessions(serverReach(reach, member), () => adminOf(hosts, member), hosts.signal),
+    ),
+  );
+  if (answers.includes(null)) return null;
+  const sessions = answers
+    .flatMap((answer) => answer ?? [])
+    .filter(({ port }) => !isOwnPort(port, askedAtMs));
+  return shorterThan(expectedGapMs, sessions);
+}
+
+/** Groups the sessions with a shorter timeout by their address and their timeout. */
+export function shorterThan(expectedGapMs: number, all: readonly ConnectedSession[]): ShortSessions {
+  const groups = new Map<string, ShortSessions['sessions'][number]>();
+  for (const { address, timeoutMs } of all.filter((session) => session.timeoutMs < expectedGapMs)) {
+    const key = `${address} ${timeoutMs}`;
+    groups.set(key, { address, timeoutMs, count: (groups.get(key)?.count ?? 0) + 1 });
+  }
+  const sessions = [...groups.values()].sort((a, b) => a.timeoutMs - b.timeoutMs || b.count - a.count);
+  return { expectedGapMs, sessions: sessions.slice(0, maxGroups) };
+}
+
+async function adminOf(hosts: ClusterHosts, member: Address): Promise<AdminPlace | null> {
+  const host = await observeHost(hosts, member);
+  return host.kind === 'observed' ? adminPlaceIn(host.settings) : null;
+}

@@ -1,0 +1,62 @@
+import { type HostProblem, otherVersionFault } from '../../../../engine/contract/host-problem.js';
+import type { KnownObserver } from '../../../../engine/contract/observer.js';
+import type { Platform } from '../../../../engine/contract/platform.js';
+import { stampedRestart, stampOf } from '../../../../engine/contract/action.js';
+import type { Task } from '../../../../engine/contract/task.js';
+import type { Stage } from '../../../../planner/plan.js';
+import { rebootWorkOf, upgradeWorkOf } from '../../../../planner/work/stage-work.js';
+import { failed } from '../../../../engine/contract/outcome.js';
+import { readObserver, waitUntilServes } from './read-observer.js';
+
+/**
+ * Restarts one observer as the stage restarts the members, with the same stamp, and waits until it serves.
+ */
+export function restartObserverTask(
+  platform: Platform,
+  stage: Stage,
+  { address }: KnownObserver,
+  limitMs: number,
+): Task {
+  const { number, ensemble } = stage;
+  const versions = upgradeWorkOf(stage)?.versions;
+  const wrongVersion = async (signal: AbortSignal): Promise<HostProblem | null> => {
+    if (versions === undefined) return null;
+    const { version } = await platform.observeService(address, signal);
+    return version === null || version === versions.to
+      ? null
+      : otherVersionFault(address, version, versions.to);
+  };
+  return {
+    id: `${number}.observers.restart.${address}`,
+    kind: 'observers',
+    sentence: `${rebootWorkOf(stage) === null ? 'restart' : 'reboot'} the observer ${address}, and wait until it serves`,
+    check: async ({ run, signal }) => {
+      const reading = await readObserver(platform, address, ensemble, signal);
+      const isDone = reading.kind === 'observed' && reading.serves && reading.stamp === stampOf(run, number);
+      return {
+        kind: isDone && (await wrongVersion(signal)) === null ? 'done' : 'to-do',
+        evidence: [reading.evidence],
+      };
+    },
+    perform: async (context) => {
+      const { id, run, outputs, signal } = context;
+      const isRepeated = (await wrongVersion(signal)) !== null;
+      const server = { address, ensemble, stamp: stampOf(run, number), isInUse: false };
+      const outcome = await platform.perform(stampedRestart(stage, server, isRepeated), {
+        id,
+        outputs,
+        signal,
+        say: (text) => context.progress({ kind: 'note', text }),
+      });
+      if (outcome.kind !== 'done') return outcome;
+      const served = await waitUntilServes(
+        platform,
+        { address, ensemble, limitMs },
+        context,
+        outcome.evidence,
+      );
+      const fault = served.kind === 'done' ? await wrongVersion(signal) : null;
+      return fault === null ? served : failed(fault.seen, fault.remedy, served.evidence);
+    },
+  };
+}

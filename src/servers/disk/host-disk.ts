@@ -1,0 +1,169 @@
+// The snapshots and logs on the host of a server. The host's Java scans them, and a shell sends their bytes.
+
+import { PassThrough } from 'node:stream';
+import * as z from 'zod';
+import type { Address } from '../../model/ensemble.js';
+import { shellFile, type ShellPart, shellScript } from '../../remote/shell-file.js';
+import { withLimit } from '../../time/limit.js';
+import { type HostReach, printed, readHost } from '../host/run-script.js';
+import { hostLines } from '../host/shell-report.js';
+import { scanWithJava } from '../java/scan-data.js';
+import {
+  type ByteRange,
+  type DiskFile,
+  type DiskFiles,
+  DiskUnknownError,
+  epochIn,
+  listedLogStarts,
+  logStartBytes,
+  logStartIn,
+  parseFileName,
+  sizeOf,
+  UnreadableFileError,
+} from './disk-files.js';
+import type { DiskUnknown } from './read-disk.js';
+
+const usedBytesFile = shellFile(new URL('./shell/used-bytes.sh', import.meta.url));
+const listDiskFile = shellFile(new URL('./shell/list-disk.sh', import.meta.url), [
+  'subfolder',
+  'newest_logs',
+  'start_bytes',
+]);
+const sendBytesFile = shellFile(new URL('./shell/send-bytes.sh', import.meta.url), ['file', 'from', 'to']);
+
+/** `SIZE BLOCKS BLOCK_SIZE MTIME DEVICE:INODE NAME`. The zeros at the end of a log usually take no blocks. */
+const fileSchema = z
+  .string()
+  .regex(/^\d{1,15} \d{1,15} \d{1,6} -?\d{1,12} \d+:\d+ \S+$/)
+  .transform((line): readonly DiskFile[] => {
+    const [size, blocks, blockSize, seconds, identity = '', name = ''] = line.split(' ');
+    const named = parseFileName(name);
+    if (named === null) return [];
+    const bytes = Math.min(
+      Number(size),
+      named.kind === 'log' ? Number(blocks) * Number(blockSize) : Infinity,
+    );
+    return [
+      { ...named, size: Number(size), bytes, changedAt: Math.max(0, Number(seconds) * 1000), identity },
+    ];
+  });
+
+const listingSchema = z.object({
+  currentEpoch: printed.text.optional(),
+  acceptedEpoch: printed.text.optional(),
+  file: printed.texts.pipe(z.array(fileSchema)),
+  absentLogs: printed.texts,
+  /** `NAME BASE64` with the first bytes of a log. */
+  logStart: printed.texts,
+  /** The host's clock, in seconds since 1970. */
+  now: printed.count,
+  isRunning: printed.flag,
+  /** `dataDir` and `dataLogDir` on the host. */
+  dataFolder: printed.text,
+  logFolder: printed.text,
+});
+
+/** A server whose disk can be read. */
+export interface DiskOwner {
+  readonly address: Address;
+  readonly dial: string;
+  /** Makes a script for its host that sets `data`, `log` and `pid` before `parts`. */
+  readonly script: (...parts: readonly ShellPart[]) => string;
+  /** `dataDir` and `dataLogDir` as the server sees them. */
+  readonly paths: { readonly data: string; readonly log: string };
+}
+
+export interface HostDisk extends DiskFiles {
+  readonly kind: 'listed';
+  readonly dataFolder: string;
+  readonly logFolder: string;
+  /** Where the host has this file. */
+  readonly pathOf: (file: DiskFile) => string;
+}
+
+/** Two minutes, and 1 MB/s for a slow line or a failing disk. */
+function readingLimitMs(bytes: number): number {
+  return 120_000 + bytes / 1000;
+}
+
+/** Read-only; never throws. `subfolder`: the folder of a backup below `dataDir`, or `.` for the server's own data. */
+export async function hostDisk(
+  hosts: HostReach,
+  owner: DiskOwner,
+  subfolder = '.',
+): Promise<HostDisk | DiskUnknown> {
+  const part = listDiskFile({ subfolder, newest_logs: listedLogStarts, start_bytes: logStartBytes });
+  const options = { timeoutMs: 30_000, onlyReads: true };
+  const answer = await readHost(hosts, owner.dial, owner.script(part), listingSchema, options);
+  if (answer.kind === 'unknown') return { kind: 'unknown', reason: answer.reason };
+  const { dataFolder, logFolder, absentLogs } = answer;
+  const isOwn = subfolder === '.';
+  const pathIn = (data: string, log: string) => (file: DiskFile) =>
+    `${file.kind === 'log' ? log : data}/${isOwn ? '' : `${subfolder}/`}version-2/${file.name}`;
+  const pathOf = pathIn(dataFolder, logFolder);
+  // The account of a server can't read its backups.
+  const asServer = isOwn && answer.isRunning;
+  const shell = {
+    ...owner,
+    script: (...parts: readonly ShellPart[]) => owner.script(asServer ? [] : 'pid=', parts),
+  };
+  const pathForJava = asServer ? pathIn(owner.paths.data, owner.paths.log) : pathOf;
+  return {
+    kind: 'listed',
+    name: owner.address,
+    dataFolder,
+    logFolder,
+    pathOf,
+    listing: {
+      // A recovery keeps all files of a stopped server. A run copies only the snapshots and logs of a running one.
+      origin: isOwn || answer.currentEpoch !== undefined ? 'server' : 'backup',
+      files: answer.file.flat(),
+      absentLogs,
+      logStarts: answer.logStart.flatMap((line) => {
+        const [name = '', bytes = ''] = line.split(' ');
+        return logStartIn(name, Buffer.from(bytes, 'base64'));
+      }),
+      currentEpoch: epochIn(answer.currentEpoch),
+      acceptedEpoch: epochIn(answer.acceptedEpoch),
+      listedAt: answer.now * 1000,
+    },
+    open: (file, range) => bytesFrom(hosts, owner, pathOf(file), range, readingLimitMs(file.size)),
+    scanInPlace: (files, onBytes) =>
+      scanWithJava(
+        hosts,
+        shell,
+        files.map((file) => ({ kind: file.kind, path: pathForJava(file) })),
+        { onBytes, timeoutMs: readingLimitMs(sizeOf(files)) },
+      ),
+  };
+}
+
+async function* bytesFrom(
+  { transport, signal: stop }: HostReach,
+  { dial, script }: DiskOwner,
+  file: string,
+  range: ByteRange,
+  timeoutMs: number,
+): AsyncGenerator<Buffer> {
+  const { from, to } =
+    range === 'all' ? { from: 0, to: '' } : 'last' in range ? { from: -range.last, to: '' } : range;
+  const command = shellScript('exec 3>&1 1>&2', script(usedBytesFile({}), sendBytesFile({ file, from, to })));
+  const output = new PassThrough({ highWaterMark: 1024 ** 2 });
+  const running = withLimit({ stop }, ({ signal, abort }) => {
+    // The loop below closes the stream if its caller needs no more bytes.
+    output.once('close', () => output.readableEnded || abort());
+    return transport.run(dial, command, { output, timeoutMs, signal });
+  }).finally(() => output.end());
+  let received = 0;
+  const chunks: AsyncIterable<Buffer> = output;
+  for await (const chunk of chunks) {
+    received += chunk.length;
+    yield chunk;
+  }
+  const result = await running;
+  if (result.kind === 'unknown') throw new DiskUnknownError(result.reason);
+  const { bytes, failed, detail = '' } = Object.fromEntries(hostLines(result.stderr));
+  if (bytes === undefined) throw new DiskUnknownError(failed ?? `status ${result.status}`);
+  if (failed !== undefined || Number(bytes) !== received)
+    throw new UnreadableFileError(detail || `only ${received} of ${bytes} bytes can be read`);
+}

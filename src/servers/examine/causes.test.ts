@@ -1,0 +1,53 @@
+// From the log of a server to its cause, through the real script. defects.test.ts has the same on real hosts.
+
+import { execFileSync } from 'node:child_process';
+import { expect, test } from 'vitest';
+import { shellScript } from '../../remote/shell-file.js';
+import { logErrorsLibrary } from '../host/shell-report.js';
+import { knownMessages } from './known-messages.js';
+
+function errorsIn(...lines: readonly string[]): readonly string[] {
+  const input = `${lines.join('\n')}\n`;
+  const out = execFileSync('sh', ['-c', shellScript(logErrorsLibrary, 'log_errors')], {
+    input,
+    encoding: 'utf8',
+  });
+  return out.split('\n').filter((line) => line !== '');
+}
+
+const causeIn = (...lines: readonly string[]): string | undefined =>
+  knownMessages.find(({ pattern }) => errorsIn(...lines).some((error) => pattern.test(error)))?.cause;
+
+const start = 'INFO  [main:QuorumPeerConfig@103] - Reading configuration from: /etc/zookeeper/zoo.cfg';
+const unloadable = 'ERROR [main:QuorumPeer@1168] - Unable to load database on disk';
+const refused = [
+  'WARN  [WorkerSender[myid=2]:QuorumCnxManager@400] - Cannot open channel to 4 at election address /10.0.0.4:3888',
+  'java.net.ConnectException: Connection refused',
+];
+
+test('the error of a crash loop outlasts the next start, and its exception names the cause', () => {
+  const full = 'java.io.IOException: No space left on device';
+  expect(causeIn(start, unloadable, full, '\tat java.io.FileOutputStream.write', start)).toBe(
+    'its disk is full',
+  );
+  expect(causeIn(start, unloadable, full, start, unloadable)).toBe("it can't load its data");
+});
+
+test('a server that has served since has no error', () => {
+  expect(errorsIn(start, unloadable, start, 'INFO - Peer state changed: following - broadcast')).toEqual([]);
+});
+
+test('failed connections from before an election are no evidence', () => {
+  expect(errorsIn(start, ...refused)).toHaveLength(1);
+  expect(errorsIn(start, ...refused, 'INFO  - FOLLOWING - LEADER ELECTION TOOK - 220')).toEqual([]);
+});
+
+test('the first transaction of an epoch is no error', () => {
+  expect(errorsIn(start, 'WARN  Learner: Got zxid 0x100000001 expected 0x1')).toEqual([]);
+});
+
+test('no password is quoted', () => {
+  expect(errorsIn('ERROR - Invalid option -Dzookeeper.ssl.keyStore.password=secret').join()).toMatch(
+    /password=\.\.\.$/,
+  );
+});

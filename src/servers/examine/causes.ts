@@ -1,0 +1,165 @@
+// Says why a member does not serve, from its log and its sockets. Pure.
+
+import {
+  memberFinding,
+  type MemberFinding,
+  needsRebuild,
+  type Remedy,
+} from '../../engine/contract/member-checks.js';
+import { isLoopback } from '../../model/address.js';
+import { emptyQuorumDanger } from '../../model/empty-servers.js';
+import { conditionOf } from '../../model/member-condition.js';
+import { formatList } from '../../model/wording.js';
+import { parseSocketAddress } from '../host/socket-address.js';
+import { knownMessages } from './known-messages.js';
+import { type CheckedMember, rebuildRemedy, restartRemedy } from './read-server.js';
+
+/** Null if the member serves, or if only this machine fails to reach it. */
+export function whyNotServing(member: CheckedMember): MemberFinding | null {
+  const { address, service, host } = member;
+  const condition = conditionOf({ report: service, process: host.account === undefined ? 'none' : 'runs' });
+  if (condition.kind === 'serves' || service.speaksTls === true) return null;
+  if (host.state === 'T')
+    return memberFinding(
+      'not-serving',
+      address,
+      'a signal has suspended its process',
+      `on ${address}, send the signal CONT to the server's process with kill`,
+    );
+  // A server that fails to load its data also closes the connections that it has accepted.
+  if (condition.kind === 'unreachable' && condition.obstacle === 'unusable-answer' && !failsToStart(member))
+    return noAnswer(member);
+  const known = knownCause(member) ?? socketCause(member) ?? otherPortCause(member);
+  if (condition.kind === 'stopped' && host.logs + host.snapshots === 0)
+    // The log can still have errors about the data that are gone.
+    return known === null || needsRebuild(known) ? noData(member) : known;
+  if (known !== null) return known;
+  const readLog = `read the whole log of the server on ${address}`;
+  if (condition.kind === 'unreachable') return failsToStart(member) ? unknownCause(member, readLog) : null;
+  if (condition.kind !== 'stopped') return unreachedPeers(member) ?? unknownCause(member, readLog);
+  return unknownCause(member, restartRemedy(address, 'unless somebody has stopped it on purpose, start it'));
+}
+
+function noData({ address, paths }: CheckedMember): MemberFinding {
+  const seen = `it is stopped, and its data folder is empty: ${paths.data}/version-2 has no snapshot`;
+  const purpose = `check that its disk is mounted. Do not start it without data: ${emptyQuorumDanger}. If its data are lost, copy the data from the other members`;
+  return memberFinding('no-data', address, seen, rebuildRemedy(address, purpose));
+}
+
+/** A supervisor starts a failing server again and again. It then has a process, no client port, and errors in its log. */
+function failsToStart(member: CheckedMember): boolean {
+  const { host, ports, settings } = member;
+  const clientPorts = [ports.clientPort, Number(settings.get('clientPort'))];
+  const isListening = clientPorts.some((port) => addressesAt(member, port).length > 0);
+  return !isListening && host.error.some((line) => /\b(?:ERROR|FATAL)\b|status=[1-9]/.test(line));
+}
+
+function knownCause(member: CheckedMember): MemberFinding | null {
+  for (const { pattern, cause, remedy } of knownMessages) {
+    const lines = member.host.error.filter((error) => pattern.test(error));
+    // ZooKeeper also prints some errors without their exceptions.
+    const line = lines.findLast((error) => error.includes(' | ')) ?? lines.at(-1);
+    if (line !== undefined)
+      return memberFinding('not-serving', member.address, cause, remedy(member), partsWith(line, pattern));
+  }
+  return null;
+}
+
+/** An error has its exceptions after ` | `. The part with the known message and the last cause say most. */
+function partsWith(line: string, pattern: RegExp): readonly string[] {
+  const parts = line.split(' | ');
+  const known = parts.findLast((part) => pattern.test(part));
+  return known === undefined ? [line] : [...new Set([known, ...parts.slice(-1)])];
+}
+
+/** The addresses at which the server listens on this port. */
+function addressesAt({ host }: Pick<CheckedMember, 'host'>, port: number): readonly string[] {
+  return host.listens
+    .map(parseSocketAddress)
+    .flatMap((socket) => (socket.port === port ? [socket.address] : []));
+}
+
+function otherPortCause(member: CheckedMember): MemberFinding | null {
+  const { address, settings, ports, paths } = member;
+  const named = Number(settings.get('clientPort'));
+  if (addressesAt(member, named).length === 0 || addressesAt(member, ports.clientPort).length > 0)
+    return null;
+  const seen = `it listens for clients at port ${named}, and Succession asks port ${ports.clientPort}`;
+  const remedy = `correct clientPort in ${paths.configuration} and restart it, or correct the port in the cluster file`;
+  return memberFinding('not-serving', address, seen, remedy);
+}
+
+function socketCause({ address, host, ports, shell, paths }: CheckedMember): MemberFinding | null {
+  const addresses = addressesAt({ host }, ports.electionPort);
+  // In a lab, all servers have addresses of the loopback.
+  if (addresses.length === 0 || !addresses.every(isLoopback) || isLoopback(shell.dial)) return null;
+  const seen = `its election port ${ports.electionPort} listens only at a loopback address, which no other member reaches`;
+  const remedy = `correct the line for ${shell.dial} in /etc/hosts, or set quorumListenOnAllIPs=true in ${paths.configuration}. Then restart it`;
+  return memberFinding('not-serving', address, seen, remedy);
+}
+
+function noAnswer({ address, service, settings, paths }: CheckedMember): MemberFinding {
+  const limit = settings.get('maxClientCnxns') ?? '60';
+  const remedy = `if that names no cause, count its connections: a server closes those above maxClientCnxns=${limit} from one address, and above maxCnxns in all. Close some, or raise the limit in ${paths.configuration}`;
+  return memberFinding(
+    'no-answer',
+    address,
+    `its client port gives no usable answer: ${service.evidence}`,
+    remedy,
+  );
+}
+
+/** `QuorumCnxManager.connectOne`. The exception tells a stopped peer from a network that drops packets. */
+function unreachedPeers({ address, host }: CheckedMember): MemberFinding | null {
+  const last = new Map(
+    host.error.flatMap((line) => {
+      const peer = /Cannot open (?:secure )?channel to \d+ at election address (\S+)/.exec(line)?.[1];
+      return peer === undefined ? [] : [[peer.replace(/^\//, ''), line] as const];
+    }),
+  );
+  if (last.size === 0) return null;
+  const lines = [...last.values()];
+  const peers = formatList([...last].map(([peer, line]) => `${peer} (${obstacleIn(line)})`));
+  const remedy = lines.every((line) => line.includes('Connection refused'))
+    ? 'start those servers, but only if they still have their data'
+    : 'check that these addresses are right, that the hosts run, and that the network lets this member reach them';
+  return memberFinding(
+    'waits-for-others',
+    address,
+    `it has no leader, and its last attempts to connect to ${peers} have failed`,
+    remedy,
+    lines.slice(-1),
+  );
+}
+
+/** Java's exceptions for a failed connection, each with its words in a finding. */
+const connectionObstacles: readonly (readonly [RegExp, string])[] = [
+  [/UnknownHostException/, 'unknown name'],
+  [/Connection refused/, 'connection refused'],
+  [/No route to host/, 'no route to host'],
+  [/[Cc]onnect timed out/, 'timed out'],
+];
+
+function obstacleIn(line: string): string {
+  return connectionObstacles.find(([pattern]) => pattern.test(line))?.[1] ?? 'see the log';
+}
+
+/** So many errors fit on a screen. */
+const shownErrors = 3;
+
+function unknownCause(
+  { address, host: { account, logSource, error } }: CheckedMember,
+  remedy: Remedy,
+): MemberFinding {
+  const isStopped = account === undefined;
+  // A warning never ends a server.
+  const lines = error.filter((line) => !isStopped || !/\bWARN\b/.test(line)).slice(-shownErrors);
+  const evidence =
+    logSource === undefined
+      ? 'no log was found'
+      : lines.length === 0
+        ? `${logSource} has no error`
+        : `Succession knows none of the errors in ${logSource}. The last ones follow, and they can be unrelated`;
+  const seen = `${isStopped ? 'it is stopped, and ' : ''}the cause is not known: ${evidence}`;
+  return memberFinding('cause-unknown', address, seen, remedy, lines);
+}

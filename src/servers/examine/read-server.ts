@@ -1,0 +1,126 @@
+// Reads what the checks need to know about one server, on any platform.
+
+import * as z from 'zod';
+import { rebuildCommand } from '../../engine/contract/lost-member.js';
+import type { Remedy } from '../../engine/contract/member-checks.js';
+import type { Address } from '../../model/ensemble.js';
+import type { ServiceObservation } from '../../model/server-report.js';
+import { shellFile, type ShellPart, shellScript } from '../../remote/shell-file.js';
+import { printed } from '../host/run-script.js';
+
+const asServerFile = shellFile(new URL('./shell/as-server.sh', import.meta.url));
+const tryAccessFile = shellFile(new URL('./shell/try-access.sh', import.meta.url));
+const readServerFile = shellFile(new URL('./shell/read-server.sh', import.meta.url), [
+  'try_access',
+  'server_paths',
+]);
+const readTroubleFile = shellFile(new URL('./shell/read-trouble.sh', import.meta.url));
+
+/** as-server.sh: acts as the account of the running server. */
+export const asServerLibrary: ShellPart = asServerFile({});
+
+/** read-trouble.sh: prints the errors in the log, and the listening sockets. */
+export const troubleScript: ShellPart = readTroubleFile({});
+
+/** The paths as the server sees them. `files`: those that a start reads, besides the data. */
+export function serverScript(data: string, log: string, files: readonly string[]): ShellPart {
+  const inputs = { try_access: shellScript(tryAccessFile({})), server_paths: [data, log, ...files] };
+  return [asServerLibrary, readServerFile(inputs)];
+}
+
+const diskSchema = z
+  .string()
+  .regex(/^\d+ \d+ \d+ \S+ \//)
+  .transform((text) => {
+    const [free, total, inodes, type = '', ...path] = text.split(' ');
+    const [freeBytes, totalBytes] = [Number(free) * 1024, Number(total) * 1024];
+    return { folder: path.join(' '), freeBytes, totalBytes, freeInodes: Number(inodes), type };
+  });
+
+/** `KIND PATH` as its two parts. */
+function pathWith<const Kind extends string>(
+  kinds: readonly Kind[],
+): z.ZodType<{ readonly kind: Kind; readonly path: string }, string> {
+  return z
+    .string()
+    .transform((text) => ({ kind: text.split(' ')[0], path: text.slice(text.indexOf(' ') + 1) }))
+    .pipe(z.object({ kind: z.enum(kinds), path: z.string() }));
+}
+
+/** What read-server.sh and read-trouble.sh print. */
+export const serverSchema = z.object({
+  /** The account that runs our commands. */
+  user: printed.text,
+  /** The file systems of `version-2` in `dataDir` and in `dataLogDir`. */
+  disk: printed.texts.pipe(z.array(diskSchema)),
+  /** The content of these two files. Absent: there is no such file. */
+  currentEpoch: printed.text.optional(),
+  acceptedEpoch: printed.text.optional(),
+  /** How many such files there are. */
+  logs: printed.count,
+  snapshots: printed.count,
+  /** The size of the largest snapshot, and of all. */
+  snapshotBytes: printed.count,
+  allSnapshotBytes: printed.count,
+  /** The account of the server. Absent: no server runs. */
+  account: printed.text.optional(),
+  /** The letter of its state, as `ps` prints it. */
+  state: printed.text.default(''),
+  /** Its working folder. */
+  folder: printed.text.default(''),
+  /** Its Java options that begin with `-D` or `-Xmx`. They can contain passwords. */
+  options: printed.text.default('').transform((text) => text.split('\n').filter((line) => line !== '')),
+  /** The logs that it writes, and whether `dataLogDir` has them. */
+  openLog: printed.texts.pipe(z.array(pathWith(['found', 'lost']))),
+  /** The first path that its account can't use. Absent: our account can't act as that one. */
+  access: printed.text.pipe(pathWith(['good', 'folder', 'data', 'file'])).optional(),
+  /** Only for a server that does not serve: where its log is, the errors in it, and sockets as in `/proc/net/tcp`. */
+  logSource: printed.text.optional(),
+  error: printed.texts,
+  listens: printed.texts,
+});
+
+/** A member whose host has answered. */
+export interface CheckedMember {
+  readonly address: Address;
+  readonly service: ServiceObservation;
+  readonly host: Readonly<z.infer<typeof serverSchema>>;
+  /** Its Java options `zookeeper.X` and `jute.X`, overridden by its `zoo.cfg`. */
+  readonly settings: ReadonlyMap<string, string>;
+  /** As the server sees them. */
+  readonly paths: { readonly data: string; readonly log: string; readonly configuration: string };
+  readonly ports: { readonly clientPort: number; readonly electionPort: number };
+  /** Makes a script for its host that sets `pid` before `parts`. `dial`: the address for the transport. */
+  readonly shell: { readonly script: (...parts: readonly ShellPart[]) => string; readonly dial: string };
+}
+
+/** The settings of a server with these Java options and this `zoo.cfg`, whose key `X` sets `zookeeper.X`. */
+export function effectiveSettings(
+  options: readonly string[],
+  zooCfg: Iterable<readonly [string, string]>,
+): ReadonlyMap<string, string> {
+  const ofOptions = options.flatMap((option) => {
+    const [, name, value = ''] =
+      /^-D(?:zookeeper\.|(?=jute\.|java\.security\.))([^=]+)=([^]*)$/.exec(option) ?? [];
+    return name === undefined ? [] : [[name, value] as const];
+  });
+  return new Map([...ofOptions, ...zooCfg]);
+}
+
+/** Whether a setting of the member is `true`. */
+export function isSettingOn({ settings }: Pick<CheckedMember, 'settings'>, key: string): boolean {
+  return settings.get(key)?.toLowerCase() === 'true';
+}
+
+/** The remedy for data that can't be repaired in place. */
+export function rebuildRemedy(
+  address: Address,
+  purpose = 'copy the data from the other members again',
+): Remedy {
+  return { repair: 'rebuild', commands: [{ purpose, command: rebuildCommand([address]) }] };
+}
+
+/** The remedy that restarts one member, or starts it if it is stopped. */
+export function restartRemedy(address: Address, purpose: string): Remedy {
+  return { repair: 'other', commands: [{ purpose, command: `succession apply --restart ${address}` }] };
+}
