@@ -1,6 +1,7 @@
 import { type Command, Option } from 'commander';
 import { addressesIn } from '../../model/ensemble.js';
 import { plan as planChange } from '../../operations/plan.js';
+import { withTimesByHand } from '../../output/plan/checklist-document.js';
 import { exitStatus } from '../exit-status.js';
 import { assumedPlatformLines } from '../options/assumed-platform.js';
 import {
@@ -106,7 +107,8 @@ export function planCommand(program: Program): Command {
       // The next command has no `--configuration`.
       if (!hasCluster && !listsMembers)
         command.setOptionValueWithSource('current', addressesIn(plan.from).join(), 'cli');
-      await printPlan(context, plan, { ...about, next: commandAfterPlan(plan, command, hasCluster) });
+      const shown = options.byHand === undefined || context.output === 'json' ? plan : withTimesByHand(plan);
+      await printPlan(context, shown, { ...about, next: commandAfterPlan(plan, command, hasCluster) });
       if (kind === 'unreachable') program.end(exitStatus.noSafePlan);
     });
 }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { checklistHtml } from '../../output/html/plan-page.js';
-import { checklistDocument } from '../../output/plan/checklist-document.js';
+import { checklistDocument, withTimesByHand } from '../../output/plan/checklist-document.js';
+import { gapTime } from '../../output/plan/time-wording.js';
 import { documentText } from '../../output/text/document-text.js';
 import { plainPalette } from '../../output/text/palette.js';
 import { plan, type PlanOptions } from '../plan.js';
@@ -17,7 +18,12 @@ async function checklistFor(more: PlanOptions) {
   const outcome = await plan({ ...request, ...more });
   if (outcome.kind !== 'planned' || outcome.checklist === undefined) throw new Error(JSON.stringify(outcome));
   const document = checklistDocument(outcome.plan, outcome.checklist);
-  return { ...outcome, document, text: documentText(document, plainPalette, 400) };
+  return {
+    ...outcome,
+    checklist: outcome.checklist,
+    document,
+    text: documentText(document, plainPalette, 400),
+  };
 }
 
 test.each([
@@ -38,6 +44,67 @@ test('the times are those without a request to Exhibitor', async () => {
   expect(text).toContain(
     `about ${(planned.expected.ifStartRefused?.unavailableMs ?? NaN) / 1000} s without writes`,
   );
+});
+
+const titlesOf = async (more: PlanOptions) =>
+  (await checklistFor(more)).checklist.items.map(({ title }) => title);
+const five = '10.0.0.1,10.0.0.2,10.0.0.3,10.0.0.4,10.0.0.5';
+
+test('with two lost masters, databases and agents wait until Mesos runs again', async () => {
+  const titles = await titlesOf({
+    dcos: '1.13.9',
+    current: five,
+    gone: ['10.0.0.4', '10.0.0.5'],
+    replace: ['10.0.0.4=10.0.0.40', '10.0.0.5=10.0.0.50'],
+  });
+  expect(titles.filter((title) => title.startsWith('After'))).toEqual([
+    'After stage 2: remove 10.0.0.4 from CockroachDB',
+    'After stage 2: remove 10.0.0.5 from CockroachDB',
+    'After stage 2: update the agents',
+  ]);
+});
+
+test('new and wiped hosts are empty before a stage stops a master', async () => {
+  const { checklist } = await checklistFor({
+    leader: '10.0.0.3',
+    replace: [],
+    add: ['10.0.0.25', '10.0.0.26'],
+    allowRebuild: true,
+  });
+  const prepared = checklist.items.filter(({ title }) => /Prepare|empty/.test(title));
+  expect(prepared.map(({ title, checks }) => [title, checks.map(({ on }) => on)])).toEqual([
+    ['Prepare stage 1', ['10.0.0.25', '10.0.0.26']],
+    ['Prepare stage 2', ['10.0.0.3']],
+  ]);
+});
+
+test('clients learn the new masters before the last old one stops', async () => {
+  const { checklist, text } = await checklistFor({ replace: [], target: '10.0.0.15,10.0.0.25,10.0.0.35' });
+  const titles = checklist.items.map(({ title }) => title);
+  const handover = checklist.items.findIndex(({ notes }) => JSON.stringify(notes).includes('10.0.0.35:2181'));
+  expect(handover).toBeGreaterThan(titles.indexOf('After stage 1: update the agents'));
+  expect(handover).toBeLessThan(titles.indexOf('Before stage 3'));
+  expect(text).not.toContain('the run waits');
+});
+
+test('a master whose ZooKeeper is down is stopped before its id goes to another one', async () => {
+  const { checklist } = await checklistFor({ down: ['10.0.0.3'] });
+  const [first] = checklist.items.filter(({ title }) => /^\d/.test(title));
+  expect(first?.commands).toMatchObject([
+    {
+      on: '10.0.0.3',
+      lines: [expect.stringContaining('systemctl stop'), expect.stringContaining('disable')],
+    },
+  ]);
+});
+
+test('a refusal names the times that the checklist of each way has', async () => {
+  const change = { replace: [], add: ['10.0.0.25', '10.0.0.26'] };
+  const refused = await plan({ ...request, ...change });
+  if (refused.kind !== 'unreachable') throw new Error(refused.kind);
+  const way = withTimesByHand(refused.plan).alternatives.find(({ needs }) => needs.join() === 'allow-outage');
+  const { text } = await checklistFor({ ...change, allowOutage: true });
+  expect(text).toContain(`about ${gapTime(way?.expected.unavailableMs ?? NaN)} without writes`);
 });
 
 test('a command stays text in HTML', async () => {

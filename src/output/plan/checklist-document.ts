@@ -2,6 +2,7 @@
 
 import { familyOf } from '../../model/family.js';
 import { invariant } from '../../model/invariant.js';
+import { handoverRule } from '../../planner/client-impact.js';
 import type { Plan } from '../../planner/plan.js';
 import { expectedTimes } from '../../planner/timeline/timeline.js';
 import type { Checklist, ChecklistItem, Note } from '../../platforms/contract/checklist.js';
@@ -21,7 +22,10 @@ import { gapTime } from './time-wording.js';
 import { planTitle, proofWords, wipeSentences } from './wording.js';
 
 export function checklistDocument(plan: Plan, { assumptions, items }: Checklist): Document {
-  const warnings = plan.findings.filter(({ severity }) => severity === 'warning');
+  // The handover to the new members is an item of the checklist.
+  const warnings = plan.findings.filter(
+    ({ severity, rule }) => severity === 'warning' && rule !== handoverRule,
+  );
   return {
     title: `By hand: ${planTitle(plan)}`,
     blocks: [
@@ -33,11 +37,24 @@ export function checklistDocument(plan: Plan, { assumptions, items }: Checklist)
         timeSentence(plan),
         ...assumedLeaderSentences(plan),
         ...assumptions,
-        ...wipeSentences(plan),
+        ...wipeSentences(plan, 'This checklist'),
         ...warnings.map(({ message, remedy }) => `Warning: ${message} ${remedy}`),
       ]),
     ],
     sections: items.flatMap((item) => section(item.title, ...itemBlocks(item))),
+  };
+}
+
+/** A refused plan whose ways out have the times that their checklists would name. */
+export function withTimesByHand(plan: Plan): Plan {
+  const byHand = <Way extends Pick<Plan, 'expected'>>(way: Way): Way => ({
+    ...way,
+    expected: { ...way.expected, ...way.expected.ifStartRefused },
+  });
+  return {
+    ...plan,
+    alternatives: plan.alternatives.map(byHand),
+    otherAddresses: plan.otherAddresses?.map(byHand),
   };
 }
 

@@ -70,13 +70,13 @@ function wipedToRejoin({ from, to, stages }: Pick<Plan, 'from' | 'to' | 'stages'
 }
 
 /** Says which members lose their data although the request keeps them. Empty if there are none. */
-export function wipeSentences(plan: Plan): readonly string[] {
+export function wipeSentences(plan: Plan, actor = 'The run'): readonly string[] {
   const wiped = wipedToRejoin(plan);
   if (wiped.length === 0) return [];
   const movesId = wiped.some((address) => idOf(plan.from, address) !== idOf(plan.to, address));
   const rejoin = wiped.length === 1 ? 'It leaves, and joins' : 'They leave, and join';
   return [
-    `The run wipes ${formatList(wiped)}. ${rejoin} again with an empty disk${movesId ? ' and a new id' : ''}.`,
+    `${actor} wipes ${formatList(wiped)}. ${rejoin} again with an empty disk${movesId ? ' and a new id' : ''}.`,
   ];
 }
 

@@ -1,10 +1,12 @@
 // A DC/OS plan as a checklist, with the commands of the manual runbook wherever they serve.
 
 import { missingFrom } from '../../../model/change.js';
+import { compact } from '../../../model/compact.js';
 import { type Address, addressesIn, sameEnsemble } from '../../../model/ensemble.js';
 import { at, invariant } from '../../../model/invariant.js';
 import { isByRestart, type RestartStepKind, type ServerState } from '../../../model/stage.js';
 import { formatList } from '../../../model/wording.js';
+import { handoverOf, lastingConnectionString } from '../../../planner/client-impact.js';
 import type { Plan, Stage } from '../../../planner/plan.js';
 import { playSteps, predict } from '../../../planner/predict/predict.js';
 import type { StageState } from '../../../planner/stage-state.js';
@@ -17,13 +19,13 @@ import {
   type ChecklistItem,
   checklistItem,
   type HandCheck,
-  type Note,
 } from '../../contract/checklist.js';
 import type { DcosCluster } from '../cluster-file.js';
 import { cockroachCommand, etcdStatusCommand, manualLeave } from '../tasks/databases/remedies.js';
 import { storesOf } from '../tasks/databases/stores.js';
 import { clusterVersion } from '../versions.js';
 import {
+  downloadCheck,
   emptyCheck,
   fencedCheck,
   leaderCheck,
@@ -45,16 +47,30 @@ export function dcosChecklist(site: DcosSite, plan: Plan): Checklist {
     return prepared.task.stageState;
   });
   const steps = dependentSteps(plan.stages, plan);
+  const stepsOf = (stage: Stage): readonly DependentStep[] => steps.filter((now) => now.stage === stage);
+  // With two lost masters, the services wait from the first stage into the second. So does the work that needs them.
+  const settled = plan.stages.filter(
+    (stage) => stage === plan.stages.at(-1) || stepsOf(stage).slice(-1).every(runsEverywhere),
+  );
   const items = plan.stages.flatMap((stage, index) => [
+    ...preparationItems(plan, stage),
     startItem(plan, stage, at(starts, index)),
     configurationItem(site, stage),
-    ...steps
-      .filter((now) => now.stage === stage)
-      .flatMap((now) => [...emptyHostItems(now), stepItem(site, now, at(starts, index))]),
-    ...databaseItems(site, stage),
-    ...agentItems(site, stage),
+    ...stepsOf(stage).flatMap((now) => [...reinstallItems(now), stepItem(site, now, at(starts, index))]),
+    ...(settled.includes(stage)
+      ? itemsAfter(site, { ...stage, from: settled[settled.indexOf(stage) - 1]?.ensemble ?? plan.from })
+      : []),
   ]);
   return { assumptions: assumptionsOf(site), items: [...items, ...dnsItems(plan)] };
+}
+
+function runsEverywhere({ step, running }: DependentStep): boolean {
+  return step.serving.every((address) => running.includes(address));
+}
+
+/** `from`: the masters that the databases and the agents know. */
+function itemsAfter(site: DcosSite, stage: Stage): readonly ChecklistItem[] {
+  return [...databaseItems(site, stage), ...agentItems(site, stage)];
 }
 
 function assumptionsOf({ dcos: { version, variant, security }, bootstrap }: DcosSite): readonly string[] {
@@ -74,21 +90,43 @@ function assumptionsOf({ dcos: { version, variant, security }, bootstrap }: Dcos
   ];
 }
 
+/** What takes time or can fail is done while all masters serve. */
+function preparationItems(plan: Plan, stage: Stage): readonly ChecklistItem[] {
+  const { from, to, gone, stages } = plan;
+  const isFirst = stage === stages[0];
+  const earlier = stages.slice(0, stages.indexOf(stage));
+  const formerMasters = addressesIn(from, ...earlier.map(({ ensemble }) => ensemble));
+  const wiped = missingFrom(stage.from, stage.ensemble).filter((host) => formerMasters.includes(host));
+  const added = isFirst ? addressesIn(...stages.map(({ ensemble }) => ensemble)) : [];
+  const empty = [...added.filter((host) => !formerMasters.includes(host)), ...wiped];
+  const handover = handoverOf(plan);
+  const notes = compact([
+    isFirst &&
+      'Save genconf/config.yaml. If the cluster has a database of users and permissions, back it up.',
+    isFirst && !sameEnsemble(from, to) && 'Lower the TTL of the DNS names of the masters.',
+    isFirst &&
+      gone.length > 0 &&
+      `Make sure that ${formatList(gone)} can never start again with the old disk.`,
+    wiped.length > 0 && reinstallNote(wiped),
+    handover?.stage === stage &&
+      `No master of the start serves from step ${handover.lastStep.id} on. Go on only when DNS names, load balancers and clients know the new masters. This connection string is valid until the end: ${lastingConnectionString(plan)}`,
+  ]);
+  if (notes.length === 0) return [];
+  return [checklistItem(`Prepare stage ${stage.number}`, { notes, checks: empty.map(emptyCheck) })];
+}
+
+function reinstallNote(hosts: readonly Address[]): string {
+  return `Save the keys and your own files from ${formatList(hosts)}. Then install a new system with an empty disk there, at the same address.`;
+}
+
 /** The order of a stage is proved from this state, and for this leader. */
-function startItem({ gone }: Plan, { number }: Stage, start: StageState): ChecklistItem {
+function startItem({ to }: Plan, { number }: Stage, start: StageState): ChecklistItem {
   const { serving, leader } = predict(start);
   invariant(leader !== null, `the ensemble serves before stage ${number}`);
-  const first = [
-    'Save genconf/config.yaml. Lower the TTL of the DNS names of the masters.',
-    ...(gone.length === 0
-      ? []
-      : [`Make sure that ${formatList(gone)} can never start again with the old disk.`]),
-  ];
   return checklistItem(`Before stage ${number}`, {
-    notes: number === 1 ? first : [],
     checks: [
       rolesCheck(leader, { hosts: addressesIn(start.from), running: runningIn(start.servers), serving }),
-      leaderCheck(leader),
+      leaderCheck(leader, start.from, to),
       listCheck(leader, start.from),
     ],
   });
@@ -100,11 +138,11 @@ function configurationItem({ dcos, bootstrap }: DcosSite, stage: Stage): Checkli
   return checklistItem(`Stage ${stage.number}: ${stageChange(stage)}`, {
     notes: [
       [
-        'The generator below prints "Node upgrade script URL: ADDRESS". In this stage, type ',
-        { command: 'URL=ADDRESS' },
+        'The generator below prints "Node upgrade script URL: http://…". In this stage, type ',
+        { command: 'URL=http://…' },
         ' on each host before its commands.',
       ],
-      'On the bootstrap node, replace master_list in genconf/config.yaml by this, and change nothing else:',
+      'On the bootstrap node, replace master_list in genconf/config.yaml by this, without indentation. Change nothing else:',
     ],
     paste: ['master_list:', ...addressesIn(stage.ensemble).map((address) => `- ${address}`)],
     commands: [
@@ -117,12 +155,15 @@ function configurationItem({ dcos, bootstrap }: DcosSite, stage: Stage): Checkli
             ],
           },
     ],
+    checks: missingFrom(stage.from, stage.ensemble).map(downloadCheck),
   });
 }
 
-function emptyHostItems({ step: { id, kind, host } }: DependentStep): readonly ChecklistItem[] {
-  if (kind !== 'install') return [];
-  return [checklistItem(`Before ${id}: ${host} must be empty`, { checks: [emptyCheck(host)] })];
+/** A master that is rebuilt within one stage can get its new system only after it has stopped. */
+function reinstallItems({ stage, step: { id, kind, host } }: DependentStep): readonly ChecklistItem[] {
+  if (kind !== 'install' || !addressesIn(stage.from).includes(host)) return [];
+  const parts = { notes: [reinstallNote([host])], checks: [emptyCheck(host)] };
+  return [checklistItem(`Before ${id}: ${host} must be empty`, parts)];
 }
 
 function stepItem(site: DcosSite, now: DependentStep, start: StageState): ChecklistItem {
@@ -163,6 +204,8 @@ function stepItem(site: DcosSite, now: DependentStep, start: StageState): Checkl
   });
 }
 
+const stopCommand = 'sudo systemctl stop -- $(systemctl show -p Wants dcos.target | cut -d= -f2)';
+
 function actionOf(
   site: DcosSite,
   kind: RestartStepKind,
@@ -171,14 +214,12 @@ function actionOf(
 ): { readonly lines: readonly string[]; readonly checks: readonly HandCheck[] } {
   switch (kind) {
     case 'stop':
-      return {
-        lines: ['sudo systemctl stop -- $(systemctl show -p Wants dcos.target | cut -d= -f2)'],
-        checks: [stoppedCheck(host)],
-      };
+      return { lines: [stopCommand], checks: [stoppedCheck(host)] };
     case 'fence':
+      // A master whose ZooKeeper is down has no step `stop`, but its Exhibitor and its Mesos can still run.
       return {
-        lines: ['sudo systemctl disable dcos.target dcos-setup.service'],
-        checks: [fencedCheck(host)],
+        lines: [stopCommand, 'sudo systemctl disable dcos.target dcos-setup.service'],
+        checks: [stoppedCheck(host), fencedCheck(host)],
       };
     case 'install':
       return {
@@ -206,28 +247,30 @@ function upgradeCommand(site: DcosSite, role: 'master' | 'slave'): string {
 
 function databaseItems(site: DcosSite, { number, from, ensemble }: Stage): readonly ChecklistItem[] {
   const { cockroach, etcd } = storesOf(site);
-  const left = missingFrom(ensemble, from);
-  if (left.length === 0 || (!cockroach && !etcd)) return [];
-  const ofCockroach: Note = [
-    'Find the id of each in CockroachDB with ',
-    { command: cockroachCommand(site, 'status', '--all') },
-    ', and remove it with ',
-    { command: cockroachCommand(site, 'decommission', 'ID', '--wait=live') },
-    '. Go on only when ranges_underreplicated is 0 on all masters: otherwise the next change can lose users and permissions.',
-  ];
-  const ofEtcd: Note = [
-    'Remove each from etcd, in a shell of root: ',
-    { command: manualLeave(site) },
-    '. Then ',
-    { command: etcdStatusCommand },
-    ' must show only the masters, all healthy.',
-  ];
-  const notes = [
-    'Type these commands on a master that stays.',
-    ...(cockroach ? [ofCockroach] : []),
-    ...(etcd ? [ofEtcd] : []),
-  ];
-  return [checklistItem(`After stage ${number}: remove ${formatList(left)} from the databases`, { notes })];
+  const on = at(ensemble, 0).address;
+  const ofCockroach = (left: Address): ChecklistItem =>
+    checklistItem(`After stage ${number}: remove ${left} from CockroachDB`, {
+      notes: [
+        `The first command lists the nodes. In the second one, replace ID by the id of ${left}, and of no other node.`,
+        'Then repeat the third one until ranges_underreplicated is 0 for all masters. Otherwise the next change can lose users and permissions.',
+      ],
+      commands: [
+        ['status', '--all'],
+        ['decommission', 'ID', '--wait=live'],
+        ['status', '--ranges'],
+      ].map((words) => ({ on, lines: [cockroachCommand(site, ...words)] })),
+    });
+  const ofEtcd = (left: Address): ChecklistItem =>
+    checklistItem(`After stage ${number}: remove ${left} from etcd`, {
+      notes: ['Go on only when the second command shows only the masters, all healthy.'],
+      commands: [`sudo sh -c ${quote(manualLeave(site, left))}`, etcdStatusCommand].map((line) => ({
+        on,
+        lines: [line],
+      })),
+    });
+  return missingFrom(ensemble, from).flatMap((left) =>
+    compact([cockroach && ofCockroach(left), etcd && ofEtcd(left)]),
+  );
 }
 
 function agentItems(site: DcosSite, { number, from, ensemble }: Stage): readonly ChecklistItem[] {
@@ -256,9 +299,6 @@ function dnsItems({ from, to }: Plan): readonly ChecklistItem[] {
   const left = missingFrom(to, from);
   const notes = [
     `Let DNS names and load balancers point to ${formatList(addressesIn(to))}.`,
-    ...(left.length === from.length
-      ? ['No old master stays, so add each new master to them as soon as its stage is complete.']
-      : []),
     ...(left.length === 0 ? [] : [`Never start DC/OS again on ${formatList(left)}.`]),
     'If you have a cluster file of Succession, write the new masters into it.',
   ];

@@ -1,6 +1,6 @@
 // The checks of a checklist. Together they ask what the gate of a run asks: who runs, who serves, and with which list.
 
-import { type Address, describeEnsemble, type Ensemble } from '../../../model/ensemble.js';
+import { type Address, addressesIn, describeEnsemble, type Ensemble } from '../../../model/ensemble.js';
 import type { HandCheck } from '../../contract/checklist.js';
 
 /** What the ZooKeeper servers of a stage must answer. */
@@ -28,13 +28,12 @@ done`.split('\n'),
   };
 }
 
-export function leaderCheck(leader: Address): HandCheck {
+export function leaderCheck(leader: Address, present: Ensemble, target: Ensemble): HandCheck {
   return {
     on: leader,
     lines: ['echo srvr | curl -s -m 3 telnet://localhost:2181 | grep Mode'],
     expected: ['Mode: leader'],
-    otherwise:
-      'The order depends on the leader. Plan again, with the present masters in --current and the one that leads in --leader.',
+    otherwise: `The order depends on the leader. Find it with this command on the other masters. Then plan the rest again, with --current ${addressesIn(present).join()} --target ${addressesIn(target).join()} --leader LEADER`,
   };
 }
 
@@ -93,5 +92,15 @@ export function emptyCheck(on: Address): HandCheck {
     expected: ['0'],
     otherwise:
       'Give this host a new system with an empty disk, at the same address. With old data, it would vote with them.',
+  };
+}
+
+export function downloadCheck(on: Address): HandCheck {
+  return {
+    on,
+    lines: ['curl -fsS -o /dev/null "${URL%/upgrade/*}/dcos_install.sh" && echo reached'],
+    expected: ['reached'],
+    otherwise:
+      'Set URL in this shell, or let this host reach the bootstrap node. No master has stopped in this stage yet.',
   };
 }

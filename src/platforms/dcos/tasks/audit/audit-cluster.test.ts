@@ -41,7 +41,9 @@ const files: Readonly<Record<string, string>> = {
   '10.0.0.9/root/dcos/genconf/config.yaml': config,
   '10.0.0.9/root/dcos/genconf/ip-detect': '#!/bin/sh\nip route get 10.0.0.3\n',
   '10.0.0.9/root/dcos/genconf/config.yaml.succession-r1-1': config,
-  '10.0.0.9/root/dcos/genconf/serve/upgrade/ab/dcos_node_upgrade.sh': '10.0.0.3',
+  '10.0.0.9/root/dcos/genconf/serve/upgrade/ab/dcos_node_upgrade.sh': '10.0.0.3 dcos-config--setup_ab',
+  '10.0.0.9/root/dcos/genconf/serve/upgrade/cd/dcos_node_upgrade.sh': 'dcos-config--setup_cd',
+  '10.0.0.9/root/dcos/genconf/serve/dcos_install.sh': 'dcos-config--setup_cd',
 };
 
 let root: string;
@@ -103,6 +105,14 @@ describe('auditCluster', () => {
       'address-in-genconf 10.0.0.9:/root/dcos/genconf/ip-detect:2 10.0.0.3',
       'old-upgrade-scripts 10.0.0.9:/root/dcos/genconf/serve/upgrade -',
     ]);
+  });
+
+  test('does not count the upgrade script that is in use', async () => {
+    const hosts = { cluster, transport: transport(noApps), signal };
+    const { findings } = await auditCluster(hosts, ['10.0.0.3'], { access: noToken });
+    expect(findings.find(({ rule }) => rule === 'old-upgrade-scripts')?.message).toContain(
+      ' 1 upgrade script ',
+    );
   });
 
   test('searches every master for the other ones when all addresses are given', async () => {

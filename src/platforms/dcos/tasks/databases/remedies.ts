@@ -75,8 +75,8 @@ export function removeById({ dcos }: Edition): string {
   return `/opt/mesosphere/bin/dcos-shell /opt/mesosphere/bin/etcdctl --endpoints="${scheme}://$(/opt/mesosphere/bin/detect_ip):2379" ${access}member remove`;
 }
 
-/** Removes the member at `ADDRESS`. The operator runs it as root on a master. */
-export function manualLeave(cluster: Edition): string {
+/** Removes the member at `address`. The operator runs it as root on a master. */
+export function manualLeave(cluster: Edition, address = 'ADDRESS'): string {
   const variables = cluster.dcos.variant === 'enterprise' ? `set -a; . ${login}; ` : '';
-  return `${variables}${leaveCommand(cluster)} ADDRESS`;
+  return `${variables}${leaveCommand(cluster)} ${address}`;
 }
