@@ -10,6 +10,7 @@ import { type EnsemblePicture, stageAt } from '../src/output/dashboard/ensemble-
 import { type BadgeProps, statusBadges } from '../src/output/html/parts.js';
 import { isOverdue, remainingMs } from '../src/output/live/time-left.js';
 import { writeSilenceMs } from '../src/output/status/health-wording.js';
+import { stepVerb } from '../src/planner/work/stage-work.js';
 import { lasting } from './clock.js';
 import { type Alarm, alarmIn } from './now/gate.js';
 import { Head, type Tile } from './page-head.js';
@@ -17,7 +18,6 @@ import type { RunView } from './run-feed.js';
 import { taskRows } from '../src/output/dashboard/task-rows.js';
 import { planPath } from '../src/output/dashboard/plan-path.js';
 import { changeWords } from '../src/output/plan/wording.js';
-import { stepVerb } from '../src/planner/reboots.js';
 import { stageChange } from '../src/planner/wording.js';
 import { recoveryOf } from '../src/planner/recovery/recovery-plan.js';
 

@@ -11,8 +11,8 @@ import { Quorum, Ring } from '../src/output/html/ensemble-ring.js';
 import { tolerates } from '../src/output/status/health-wording.js';
 import type { Plan } from '../src/planner/plan.js';
 import { unneededWord } from '../src/engine/journal/unneeded-steps.js';
-import { stepVerb } from '../src/planner/reboots.js';
 import { stageChange } from '../src/planner/wording.js';
+import { stepVerb } from '../src/planner/work/stage-work.js';
 
 /** A step with its stage. */
 interface StageStep {

@@ -11,7 +11,7 @@ import { stepFindings } from './findings/step-findings.js';
 import { awaitedMachines } from './shortcuts.js';
 import { prepareStages } from './verify/verify-plan.js';
 import { playSteps } from './predict/predict.js';
-import { restartWorkOf } from './work/stage-work.js';
+import { rollingWorkOf } from './work/stage-work.js';
 
 /** A plan with derived values, and the values in the file that differ. */
 export interface DerivedPlan {
@@ -62,7 +62,7 @@ export function derivePlan(plan: Plan, measured?: MeasuredElections): DerivedPla
   const expected = isStillRight ? withoutSupervisedTimes(derived) : derived;
   const others = plan.findings.filter((finding) => !derivedRules.includes(finding.rule));
   // A file must not hide a command.
-  const commands = [...new Set(stages.flatMap((stage) => restartWorkOf(stage)?.whileStopped ?? []))].map(
+  const commands = [...new Set(stages.flatMap((stage) => rollingWorkOf(stage)?.whileStopped ?? []))].map(
     ownCommandFinding,
   );
   const findings = [...commands, ...stepFindings(stages, awaitedMachines(plan), family), ...others];

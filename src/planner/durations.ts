@@ -4,7 +4,7 @@ import type { ZooKeeperFamily } from '../model/family.js';
 import type { StepKind } from '../model/stage.js';
 import { addedMs, isSimilarSize } from './data-size.js';
 import type { DataSize, Expected, Plan, Stage, Step } from './plan.js';
-import { reboots, usualRebootMs } from './reboots.js';
+import { restartFactsOf } from './work/stage-work.js';
 
 /**
  * Time without an acknowledged write during an election, in ms, by version family. Our own measurements on
@@ -64,7 +64,7 @@ export function waitsForExhibitor({ unavailableMs: askedMs, ifStartRefused }: Ex
 
 /** How long the host of a step needs to boot, in ms. 0 if it does not reboot. */
 export function bootMs(stage: Stage, { kind }: Pick<Step, 'kind'>): number {
-  return kind === 'restart' && reboots({ stages: [stage] }) ? usualRebootMs : 0;
+  return kind === 'restart' ? (restartFactsOf(stage).hostAway?.usualMs ?? 0) : 0;
 }
 
 /** What the server does with its data in each kind of step. */

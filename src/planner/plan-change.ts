@@ -42,7 +42,6 @@ import {
 import { withHandoverFinding } from './client-impact.js';
 import { halfDoneFindings, halfDoneStages, noOrderFinding } from './half-done.js';
 import { singleMasterReason } from './findings/single-master.js';
-import { reboots } from './reboots.js';
 import { alternativeSummary } from './wording.js';
 import { awaitedMachines, usedShortcuts } from './shortcuts.js';
 import { traitsOf } from './platform-traits.js';
@@ -57,6 +56,7 @@ import { upgradeFindings, upgradeObstacles } from './findings/upgrade-findings.j
 import { membershipChange } from './route/transition.js';
 import { unreachableFindings } from './route/unreachable.js';
 import { staleAddressFindings, withNewAddresses } from './route/stale-addresses.js';
+import { restartFactsOf } from './work/stage-work.js';
 
 /** Default number of faults that each stage must tolerate: one server can always fail. */
 const usualFaults = 1;
@@ -324,8 +324,11 @@ function unscheduledFinding(request: PlanRequest, { transition, number, refuted 
 
 /** The oldest version of the format in which no earlier release can misread the plan. */
 function schemaFor({ halfDone }: PlanRequest, stages: readonly Stage[]): Plan['schema'] {
-  // An earlier release would restart the servers, and report the reboots as done.
-  if (reboots({ stages })) return 'succession.plan/3';
+  const format = stages
+    .map((stage) => restartFactsOf(stage).format)
+    .toSorted()
+    .at(-1);
+  if (format !== undefined && format !== 'succession.plan/1') return format;
   // An earlier release would restart the servers without a check of their certificates and logins.
   if (areSecurityRounds(stages)) return 'succession.plan/3';
   // An earlier release would run such a plan as if all members had the list `from`.

@@ -5,6 +5,7 @@ import { familyOf } from '../model/family.js';
 import type { ObservedState } from '../proof/zookeeper/script.js';
 import { isGone, type StageEnsembles, topologyOf } from '../proof/zookeeper/topology.js';
 import type { Plan, ServiceGate, Stage } from './plan.js';
+import { factsOf } from './work/rolling.js';
 import { type StageWork, workOf } from './work/stage-work.js';
 
 /** A stage and its present state. Servers are all addresses of `from` and `to`. */
@@ -98,11 +99,9 @@ export function rulesOfWork(
     case 'admit':
       return accepted === 'all' ? {} : { ...admission, addsObservers: true };
     // A restart brings no new host, so Kerberos does not matter.
-    case 'restart':
-    case 'reboot':
-      return { restarts: work.servers };
-    case 'upgrade': {
-      const [family, nextFamily] = [familyOf(work.versions.from), familyOf(work.versions.to)];
+    case 'rolling': {
+      const { versions } = factsOf(work.how);
+      const [family, nextFamily] = versions === null ? [] : [familyOf(versions.from), familyOf(versions.to)];
       return { restarts: work.servers, ...(family && nextFamily && { family, nextFamily }) };
     }
   }

@@ -5,7 +5,8 @@ import { compareVersions } from '../model/change/upgrade.js';
 import { type Address, describeEnsemble, type Ensemble, idOf } from '../model/ensemble.js';
 import { countWords, formatList, secondsWords } from '../model/wording.js';
 import type { Expected, ObserverChange, Stage } from './plan.js';
-import { type RestartWork, settingsOf, type UpgradeWork, workOf } from './work/stage-work.js';
+import { factsOf } from './work/rolling.js';
+import { type RollingWork, settingsOf, workOf } from './work/stage-work.js';
 import { rebuiltHosts } from './stage-state.js';
 import { waitsForExhibitor } from './durations.js';
 import { recoverySourceWords } from './recovery/recovery-wording.js';
@@ -22,16 +23,8 @@ export function stageChange(stage: Stage): string {
       return `let the members accept ${formatList(work.hosts.map(({ address }) => address))}`;
     case 'recovery':
       return `give every server the data from ${recoverySourceWords(work.recovery.source)}`;
-    case 'restart':
-      return restartWords(work);
-    case 'reboot':
-      return `reboot ${formatList(work.servers)}`;
-    case 'upgrade': {
-      const { from, to } = work.versions;
-      if (from === to) return restartWords(work);
-      const verb = compareVersions(from, to) < 0 ? 'upgrade' : 'go back';
-      return `${verb} from ZooKeeper ${from} to ${to}${newSettingWords(settingsOf(work.config))}`;
-    }
+    case 'rolling':
+      return rollingWords(work);
   }
 }
 
@@ -54,10 +47,16 @@ function membershipWords({ kind, from, ensemble, fresh, fullStop, steps }: Stage
   return `renumber${fullStop ? ' with a full stop' : ''}`;
 }
 
-function restartWords({ servers, config }: RestartWork | UpgradeWork): string {
+function rollingWords({ servers, config, how }: RollingWork): string {
+  const { verb, versions } = factsOf(how);
+  const settings = newSettingWords(settingsOf(config));
+  if (versions !== null && versions.from !== versions.to) {
+    const { from, to } = versions;
+    return `${compareVersions(from, to) < 0 ? 'upgrade' : 'go back'} from ZooKeeper ${from} to ${to}${settings}`;
+  }
   // Only a rollback has a stage in which no server restarts.
   if (servers.length === 0) return 'end the restarts, so that all members serve';
-  return `restart ${formatList(servers)}${newSettingWords(settingsOf(config))}`;
+  return `${verb} ${formatList(servers)}${settings}`;
 }
 
 /** ` with tickTime=3000`; empty without settings. */

@@ -6,8 +6,7 @@ import { formatList } from '../../model/wording.js';
 import { versionsOf } from '../../output/plan/wording.js';
 import type { Consent, Plan } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
-import { reboots } from '../../planner/reboots.js';
-import { restartWorkOf } from '../../planner/work/stage-work.js';
+import { reboots, rollingWorkOf } from '../../planner/work/stage-work.js';
 import { assumedPlatformLines } from '../options/assumed-platform.js';
 import { programName } from '../options/program-name.js';
 import { quote } from '../../remote/quote.js';
@@ -53,7 +52,7 @@ function rehearsal(plan: Plan, command: Command): NextCommand {
   const differences = [
     ...(supervised === null ? [] : [`without ${title} around ZooKeeper`]),
     ...(reboots(plan) ? ['with restarts for the reboots'] : []),
-    ...(plan.stages.some((stage) => (restartWorkOf(stage)?.whileStopped ?? null) !== null)
+    ...(plan.stages.some((stage) => (rollingWorkOf(stage)?.whileStopped ?? null) !== null)
       ? ['without your command']
       : []),
     ...(versionsOf(plan.stages).length === 0 ? [] : ['with the lab’s own command for the installation']),

@@ -7,7 +7,7 @@ import type { VersionStep } from '../../model/change/upgrade.js';
 import { type Address, addressesIn, type Ensemble, type Member } from '../../model/ensemble.js';
 import { invariant } from '../../model/invariant.js';
 import type { Plan, Stage } from '../../planner/plan.js';
-import { type ConfigChange, restartWorkOf } from '../../planner/work/stage-work.js';
+import { type ConfigChange, rollingWorkOf } from '../../planner/work/stage-work.js';
 import type { ListedObserver } from './observer.js';
 
 /** One change of one host. */
@@ -218,16 +218,17 @@ export function stampedRestart(
   server: Omit<StampedRestart, 'change' | 'whileStopped'>,
   isRepeated: boolean,
 ): RestartAction | UpgradeAction | RebootAction {
-  const work = restartWorkOf(stage);
+  const work = rollingWorkOf(stage);
   invariant(work !== null, `stage ${stage.number} restarts servers`);
   const restart = { ...server, change: work.config, whileStopped: work.whileStopped };
-  switch (work.kind) {
+  const { how } = work;
+  switch (how.kind) {
     case 'restart':
       return { kind: 'restart', ...restart };
     case 'upgrade':
-      return { kind: 'upgrade', ...restart, versions: work.versions, isRepeated };
+      return { kind: 'upgrade', ...restart, versions: how.versions, isRepeated };
     case 'reboot':
-      return { kind: 'reboot', ...restart, limitMs: work.limitMs };
+      return { kind: 'reboot', ...restart, limitMs: how.limitMs };
   }
 }
 

@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import { conditionOf } from '../../model/member-condition.js';
 import { formatList } from '../../model/wording.js';
-import { stepVerb } from '../../planner/reboots.js';
+import { stepVerb } from '../../planner/work/stage-work.js';
 import { type Failure, type FailureSummary, failureSummarySchema } from '../contract/failure.js';
 import { failureCatalogue } from '../failures/catalogue.js';
 import { eventMessage } from './event-registry.js';

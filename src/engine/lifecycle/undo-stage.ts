@@ -5,15 +5,17 @@ import { type Address, addressesIn, idOf, sameEnsemble } from '../../model/ensem
 import { serverReports } from '../../model/server-report.js';
 import type { ObserverChange, Stage, StageKind } from '../../planner/plan.js';
 import { goneIn } from '../../planner/stage-state.js';
+import { factsOf } from '../../planner/work/rolling.js';
 import {
   hostsAdmittedBy,
   isByReconfiguration,
   observerChangeOf,
-  restartWorkOf,
+  plainRestarts,
+  restartFactsOf,
   type RollingWork,
+  rollingWorkOf,
   stageOf,
   type StageWork,
-  upgradeWorkOf,
   workOf,
 } from '../../planner/work/stage-work.js';
 import { stampOf } from '../contract/action.js';
@@ -52,7 +54,7 @@ export async function planRollback(ports: RollbackPorts, state: RunState): Promi
   if (earlier !== null) return earlier;
   const last = plannedStage(state, state.stages.at(-1)?.number);
   // No new plan can return to an older version, so a rollback undoes an upgrade also while all members serve.
-  const wasUpgrade = last !== undefined && upgradeWorkOf(last) !== null;
+  const wasUpgrade = restartFactsOf(last).versions !== null;
   const stage = undoStage(state, 'under way') ?? (wasUpgrade ? undoStage(state, 'finished') : null);
   if (stage !== null) return { kind: 'stage', stage, copies: [] };
   const gone = last === undefined ? state.plan.gone : goneIn(state.plan, last);
@@ -168,9 +170,7 @@ function oppositeWork(state: RunState, stage: Stage): StageWork | null {
   switch (work.kind) {
     case 'recovery':
       return null;
-    case 'restart':
-    case 'upgrade':
-    case 'reboot':
+    case 'rolling':
       return oppositeRestarts(state, stage, work);
     case 'membership':
     case 'observers':
@@ -198,14 +198,20 @@ function oppositeRestarts(state: RunState, stage: Stage, work: RollingWork): Sta
   const begun = endedAt === null ? steps.map(({ step }) => step.host) : work.servers;
   const config = { kind: 'restore', savedBy: stampOf(state.run, stage.number) } as const;
   const servers = [...new Set(begun)];
-  if (work.kind === 'upgrade')
-    return { ...work, servers, config, versions: { from: work.versions.to, to: work.versions.from } };
-  if (work.config.kind !== 'none') return { kind: 'restart', servers, config, whileStopped: null };
+  const { versions } = factsOf(work.how);
+  if (versions !== null)
+    return {
+      ...work,
+      servers,
+      config,
+      how: { kind: 'upgrade', versions: { from: versions.to, to: versions.from } },
+    };
+  if (work.config.kind !== 'none') return plainRestarts(servers, config);
   const observers = begun.filter((address) => idOf(stage.ensemble, address) === undefined);
   const failed = work.whileStopped === null ? [] : hostsOfOpenSteps(state);
   return failed.length === 0
-    ? { kind: 'restart', servers: observers, config: work.config, whileStopped: null }
-    : { kind: 'restart', servers: [...new Set([...failed, ...observers])], config, whileStopped: null };
+    ? plainRestarts(observers)
+    : plainRestarts([...new Set([...failed, ...observers])], config);
 }
 
 /**
@@ -241,7 +247,7 @@ function stageToUndo(state: RunState, scope: Scope): Stage | undefined {
   const isInScope =
     scope === 'finished' ? state.verifiedWrites === null : tasksAfter.some(({ done }) => done === null);
   // A restart removes no member, so none of its tasks is final.
-  const isFinal = restartWorkOf(stage) === null && tasksAfter.some(({ kind }) => taskTraits[kind].final);
+  const isFinal = rollingWorkOf(stage) === null && tasksAfter.some(({ kind }) => taskTraits[kind].final);
   return isInScope && !isFinal ? stage : undefined;
 }
 

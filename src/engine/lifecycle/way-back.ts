@@ -6,7 +6,7 @@ import { formatList } from '../../model/wording.js';
 import type { Plan } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
-import { newSettingsOf, upgradeWorkOf } from '../../planner/work/stage-work.js';
+import { newSettingsOf, upgradesIn } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
 import { clusterOptionFor, type OfferedCommand } from '../contract/lost-member.js';
 import { outputsOf } from '../contract/task.js';
@@ -20,7 +20,7 @@ export function wayBack(state: RunState): Failure {
   const isRecovery = recoveryOf(plan) !== null;
   const returning = isRecovery ? [] : missingFrom(plan.to, plan.from);
   const { clearHost } = traitsOf(plan.platform);
-  const isUpgrade = plan.stages.some((stage) => upgradeWorkOf(stage) !== null);
+  const isUpgrade = upgradesIn(plan.stages).length > 0;
   const restore: OfferedCommand = {
     command: `succession recover --from-backup ${run}${cluster}`,
     purpose:

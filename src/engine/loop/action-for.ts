@@ -83,9 +83,7 @@ function observersAfterUpdate({ state, stage }: Target): readonly Member[] | 'un
     }
     case 'membership':
     case 'observers':
-    case 'restart':
-    case 'upgrade':
-    case 'reboot':
+    case 'rolling':
     case 'recovery':
       return 'unchanged';
   }
@@ -96,9 +94,7 @@ function restartAction(target: Target, step: PlannedStep): Action {
   const server = { address, ensemble: stage.from, ...stopOf(target, step) };
   const work = workOf(stage);
   switch (work.kind) {
-    case 'restart':
-    case 'upgrade':
-    case 'reboot':
+    case 'rolling':
       // A server that runs and still needs its upgrade step can have come back with a wrong version.
       return stampedRestart(stage, { ...server, stamp: stampFor(target) }, server.isInUse);
     case 'membership':

@@ -3,7 +3,7 @@
 import type { Address } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
 import { goneIn } from '../../planner/stage-state.js';
-import { restartWorkOf } from '../../planner/work/stage-work.js';
+import { rollingWorkOf } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
 import { notReady, readinessOf } from '../contract/host-problem.js';
 import { hostsOfOpenSteps, isRollback } from '../journal/run-state.js';
@@ -32,7 +32,7 @@ export async function checkMembersAgain(
     const suspects = hostsOfOpenSteps({ ...state, stages: undone });
     return {
       kind: 'ready',
-      withOtherData: suspects.filter((host) => restartWorkOf(stage)?.servers.includes(host) === true),
+      withOtherData: suspects.filter((host) => rollingWorkOf(stage)?.servers.includes(host) === true),
     };
   }
   if (hasChangedMember || state.lost.length > 0) return { kind: 'ready', withOtherData: [] };

@@ -5,7 +5,7 @@ import { startOnlyWithData } from '../../model/empty-servers.js';
 import type { Stage } from '../../planner/plan.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import type { StageState } from '../../planner/stage-state.js';
-import { restartWorkOf } from '../../planner/work/stage-work.js';
+import { rollingWorkOf } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
 import { acceptsOutage, type RunState, type StepState } from '../journal/run-state.js';
 import { downgradeStepObstacle } from '../observe/check-versions.js';
@@ -116,7 +116,7 @@ const maxLeaderMoves = 5;
 function endlessRepetition(state: RunState, stage: Stage, step: PlannedStep): Failure | null {
   const steps = state.stages.find(({ number }) => number === stage.number)?.steps ?? [];
   const sameKind = steps.filter((taken) => taken.session === state.resumes && taken.step.kind === step.kind);
-  const movesLeader = step.kind === 'restart' && restartWorkOf(stage) === null && step.elections > 0;
+  const movesLeader = step.kind === 'restart' && rollingWorkOf(stage) === null && step.elections > 0;
   if (movesLeader) return sameKind.length >= maxLeaderMoves ? leaderNotMoving(step) : null;
   const tries = sameKind.filter((taken) => taken.step.host === step.host);
   return tries.length >= maxTries ? resultNotLasting(step, tries) : null;

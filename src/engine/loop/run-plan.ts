@@ -4,7 +4,7 @@
 import { type Address, addressesIn, idOf } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
 import { goneIn, notRebuiltYet } from '../../planner/stage-state.js';
-import { restartWorkOf } from '../../planner/work/stage-work.js';
+import { rollingWorkOf } from '../../planner/work/stage-work.js';
 import type { Task } from '../contract/task.js';
 import type { TaskPlace } from '../contract/task-data.js';
 import { writing } from '../journal/journal.js';
@@ -46,7 +46,7 @@ function commandNote(state: RunState): string {
   const stage = currentStage(state);
   const step = stepInFlight(state);
   if (stage === undefined || step === null || step.result === 'done' || step.result === 'failed') return '';
-  const hasCommand = (restartWorkOf(stage)?.whileStopped ?? null) !== null;
+  const hasCommand = (rollingWorkOf(stage)?.whileStopped ?? null) !== null;
   return hasCommand
     ? `. The server on ${step.step.host} can be stopped, and the command of --while-stopped can still run there`
     : '';

@@ -1,8 +1,8 @@
 // Takes one step: checks the lock, journals the intent, lets the platform act, and journals the outcome.
 
 import type { Stage } from '../../planner/plan.js';
-import { stepVerb } from '../../planner/reboots.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
+import { stepVerb } from '../../planner/work/stage-work.js';
 import type { PauseWatch } from '../../time/pause-watch.js';
 import type { Failure } from '../contract/failure.js';
 import { outputsOf } from '../contract/task.js';

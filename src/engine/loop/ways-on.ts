@@ -6,7 +6,7 @@ import { formatList } from '../../model/wording.js';
 import type { Stage } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { goneIn } from '../../planner/stage-state.js';
-import { restartWorkOf } from '../../planner/work/stage-work.js';
+import { restartFactsOf, rollingWorkOf } from '../../planner/work/stage-work.js';
 import type { Failure, FailureCode } from '../contract/failure.js';
 import {
   lossOptions,
@@ -198,10 +198,10 @@ function waysAfter(
 /** Such a run leaves nothing half done if it ends at once. */
 function restartsOnly({ plan }: RunState, hosts: readonly Address[]): boolean {
   return plan.stages
-    .map(restartWorkOf)
+    .map(rollingWorkOf)
     .every(
       (work) =>
-        work?.kind === 'restart' &&
+        work?.how.kind === 'restart' &&
         work.config.kind === 'none' &&
         work.servers.every((address) => hosts.includes(address)),
     );
@@ -224,8 +224,8 @@ function waysOutOfStage(
   const isNew = (member: LostMember): boolean =>
     !isPresent(member) && idOf(stage.ensemble, member.address) !== undefined;
   // Restarts can wait until the ensemble is whole. Until then, each one costs a vote that is missing.
-  const kind = restartWorkOf(stage)?.kind;
-  return lost.some(isNew) || kind === 'restart' || kind === 'reboot' ? [back, forward] : [forward, back];
+  const canWait = rollingWorkOf(stage) !== null && restartFactsOf(stage).versions === null;
+  return lost.some(isNew) || canWait ? [back, forward] : [forward, back];
 }
 
 /** All members run and have no leader, or the run has given up members and now needs the consent to an outage. */

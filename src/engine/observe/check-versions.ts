@@ -7,7 +7,7 @@ import { serverReports } from '../../model/server-report.js';
 import type { Stage } from '../../planner/plan.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import type { StageState } from '../../planner/stage-state.js';
-import { restartWorkOf, upgradeWorkOf } from '../../planner/work/stage-work.js';
+import { restartFactsOf, rollingWorkOf, upgradesIn } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
 import { otherVersionFault } from '../contract/host-problem.js';
 import { leadersOf, type Services, servingOf } from './cluster-snapshot.js';
@@ -23,8 +23,8 @@ export function unplannedVersion(
   services: Services,
   changed: readonly Address[] = [],
 ): Failure | null {
-  const work = upgradeWorkOf(stage);
-  if (work === null) return null;
+  const [work] = upgradesIn([stage]);
+  if (work === undefined) return null;
   const { from, to } = work.versions;
   for (const [address, { version }] of services) {
     if (version === null || changed.includes(address)) continue;
@@ -54,8 +54,8 @@ export function wrongVersion(
   { servers }: StageState,
   services: Services,
 ): Failure | null {
-  const work = upgradeWorkOf(stage);
-  if (work === null) return null;
+  const [work] = upgradesIn([stage]);
+  if (work === undefined) return null;
   const { to } = work.versions;
   const steps = state.stages.find(({ number }) => number === stage.number)?.steps ?? [];
   const acted = steps.filter(({ session, result }) => session === state.resumes && result === 'done');
@@ -86,8 +86,8 @@ export function wrongVersion(
  */
 export function downgradeObstacle(state: RunState, undoing: Stage, services: Services): Failure | null {
   // In a rollback stage, `from` is the new version, and `to` is the former one.
-  const upgrade = upgradeWorkOf(undoing)?.versions;
-  if (upgrade === undefined || !endsWayBack({ from: upgrade.to, to: upgrade.from })) return null;
+  const upgrade = restartFactsOf(undoing).versions;
+  if (upgrade === null || !endsWayBack({ from: upgrade.to, to: upgrade.from })) return null;
   if (hasOnlyFormerVersionLed(state, undoing, upgrade.to, services)) return null;
   return {
     code: 'no-way-back',
@@ -118,7 +118,7 @@ function hasOnlyFormerVersionLed(
   if (epoch === null || epochBefore === null || epoch > epochBefore + 1) return false;
   // The first leader had the former version if the stage was to upgrade every member.
   const undone = state.plan.stages.find(isUndone);
-  const upgraded = undone === undefined ? null : restartWorkOf(undone);
+  const upgraded = undone === undefined ? null : rollingWorkOf(undone);
   return members.every((address) => upgraded?.servers.includes(address) === true);
 }
 
@@ -138,7 +138,7 @@ export function downgradeStepObstacle(
   const commands = [
     { command: `succession runs --abandon ${state.run}`, purpose: 'end the rollback' },
     {
-      command: `succession apply --upgrade-to ${upgradeWorkOf(stage)?.versions.from} --while-stopped COMMAND`,
+      command: `succession apply --upgrade-to ${restartFactsOf(stage).versions?.from} --while-stopped COMMAND`,
       purpose: 'then upgrade the other members again',
     },
   ];

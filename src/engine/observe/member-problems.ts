@@ -6,7 +6,7 @@
 import { type Address, addressesIn, idOf, sameEnsemble } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
 import type { Stage, Step } from '../../planner/plan.js';
-import { isByReconfiguration, restartWorkOf, settingsOf } from '../../planner/work/stage-work.js';
+import { isByReconfiguration, rollingWorkOf, settingsOf } from '../../planner/work/stage-work.js';
 import { hostFault, hostHint, type HostProblem, ofNewMember } from '../contract/host-problem.js';
 import {
   type CheckCode,
@@ -33,7 +33,7 @@ export async function checkPlanMembers(
   signal: AbortSignal,
 ): Promise<PlanMembers> {
   const { from, gone, stages } = plan;
-  const restarts = stages.flatMap((stage) => restartWorkOf(stage) ?? []);
+  const restarts = stages.flatMap((stage) => rollingWorkOf(stage) ?? []);
   const present = new Set([
     ...addressesIn(from),
     ...(plan.halfDone ?? []).flatMap(({ address, installed }) => (installed ? [address] : [])),
@@ -135,7 +135,7 @@ function dependsOn(stages: readonly Stage[], { host, effect }: MemberFinding, re
   const steps = repair === null ? all : all.slice(0, all.indexOf(repair));
   const isRestarted =
     steps.some((step) => step.host === host && step.kind !== 'seed') ||
-    stages.some((stage) => host !== null && restartWorkOf(stage)?.servers.includes(host) === true);
+    stages.some((stage) => host !== null && rollingWorkOf(stage)?.servers.includes(host) === true);
   // The seed of a rebuilt leader deletes its copy.
   const isCopied =
     effect === 'other-data' &&
@@ -154,7 +154,7 @@ function failedStartHints(
   stages: readonly Stage[],
   findings: readonly MemberFinding[],
 ): readonly HostProblem[] {
-  const restarted = stages.flatMap((stage) => restartWorkOf(stage)?.servers ?? []);
+  const restarted = stages.flatMap((stage) => rollingWorkOf(stage)?.servers ?? []);
   return findings.flatMap(({ code, host, seen, remedy }) =>
     code === 'not-serving' && host !== null && restarted.includes(host)
       ? [

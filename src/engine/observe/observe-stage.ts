@@ -9,7 +9,7 @@ import { traitsOf } from '../../planner/platform-traits.js';
 import { schedule } from '../../planner/schedule/schedule.js';
 import { gateOfOrder } from '../../planner/shortcuts.js';
 import { goneIn, rulesOf, startedBy } from '../../planner/stage-state.js';
-import { isByReconfiguration, observerChangeOf, rebootWorkOf } from '../../planner/work/stage-work.js';
+import { isByReconfiguration, observerChangeOf, restartFactsOf } from '../../planner/work/stage-work.js';
 import { stampOf } from '../contract/action.js';
 import type { Platform } from '../contract/platform.js';
 import type { RunSettings } from '../contract/settings.js';
@@ -64,7 +64,7 @@ export async function observeStage(ports: ObservePorts, stage: Stage): Promise<S
     const leftMs = limitMs - (ports.elapsedMs() - startedAtMs);
     if (leftMs <= 0 || ports.signal.aborted) return reading;
     const silent = [...snapshot.hosts.values()].filter((host) => host.kind === 'unknown');
-    if (rebootWorkOf(stage) !== null && silent.length > 0) {
+    if (restartFactsOf(stage).hostAway !== null && silent.length > 0) {
       const awaited = silent.map(({ address }) => `${address} has not returned from its reboot yet`);
       ports.onTaskProgress?.({ kind: 'waiting', for: awaited, leftMs });
     }
@@ -154,5 +154,5 @@ function transientLimitMs(
   if (unknown.some((host) => host.obstacle === 'busy')) return settings.gateLimitMs;
   // A host can reboot during its own step.
   if (!unknown.every(({ address }) => openHosts.includes(address))) return 0;
-  return rebootWorkOf(stage)?.limitMs ?? settings.downMs;
+  return restartFactsOf(stage).hostAway?.limitMs ?? settings.downMs;
 }

@@ -15,7 +15,7 @@ import { formatList } from '../../model/wording.js';
 import type { Plan, Stage } from '../../planner/plan.js';
 import { rulesOf, startedBy } from '../../planner/stage-state.js';
 import { changesRunningList } from '../../planner/verify/check-plan.js';
-import { isByReconfiguration, observerChangeOf, upgradeWorkOf } from '../../planner/work/stage-work.js';
+import { isByReconfiguration, observerChangeOf, restartFactsOf } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
 import { notReady, readinessOf } from '../contract/host-problem.js';
 import type { HostObservation } from '../contract/observation.js';
@@ -174,7 +174,7 @@ interface PlanStart {
 /** Refuses servers with a version for which the proof of the plan is not valid. */
 function unfitVersion({ plan, stage, family }: PlanStart, snapshot: ClusterSnapshot): Failure | null {
   const versions = [...snapshot.services.values()].flatMap(({ version }) => version ?? []);
-  const isUpgrade = upgradeWorkOf(stage) !== null;
+  const isUpgrade = restartFactsOf(stage).versions !== null;
   const foreign = isUpgrade ? undefined : versions.find((version) => familyOf(version) !== family);
   if (foreign !== undefined) {
     return notAsPlanned(

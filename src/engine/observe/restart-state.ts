@@ -3,7 +3,8 @@
 import { missingFrom } from '../../model/change.js';
 import { type Address, addressesIn, describeEnsemble, idOf, sameEnsemble } from '../../model/ensemble.js';
 import { type StageSide, type ServerState, withSeed } from '../../model/stage.js';
-import { restartWorkOf, workOf } from '../../planner/work/stage-work.js';
+import { factsOf } from '../../planner/work/rolling.js';
+import { rollingWorkOf, workOf } from '../../planner/work/stage-work.js';
 import type { HostObservation } from '../contract/observation.js';
 import type { LoadedList } from '../journal/events.js';
 import { type ClusterSnapshot, conditionIn, leadersOf, reconfigurableHost } from './cluster-snapshot.js';
@@ -101,7 +102,7 @@ function readInstalled(
  * release that has no `zoo.cfg`. The rollback runs the command with the former version, and brings the saved file back.
  */
 function canRestoreFiles({ stage, openHosts }: StageContext, { address, running }: HostObservation): boolean {
-  const work = restartWorkOf(stage);
+  const work = rollingWorkOf(stage);
   return (
     work?.config.kind === 'restore' &&
     work.servers.includes(address) &&
@@ -211,12 +212,10 @@ function hasHadStep(
       const { observers = [] } = listAtStart(context, host) ?? host;
       return !isProcessOutdated(context, host) && missingFrom(observers, work.hosts).length === 0;
     }
-    case 'restart':
-    case 'reboot':
-      return isRestarted || !work.servers.includes(host.address);
-    case 'upgrade': {
-      const { to } = work.versions;
-      const hasVersion = (services.get(host.address)?.version ?? to) === to;
+    case 'rolling': {
+      const { versions } = factsOf(work.how);
+      const version = services.get(host.address)?.version ?? null;
+      const hasVersion = versions === null || version === null || version === versions.to;
       return (isRestarted && hasVersion) || !work.servers.includes(host.address);
     }
   }

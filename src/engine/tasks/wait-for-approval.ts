@@ -2,8 +2,8 @@
 
 import { addressesIn } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
-import { stepVerb } from '../../planner/reboots.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
+import { stepVerb } from '../../planner/work/stage-work.js';
 import type { ApprovalRequest, ApprovalScope, ApprovalDecision } from '../contract/approvals.js';
 import { decisionPlaceWords } from '../journal/event-wording.js';
 import { isRollback, nextStepId, type RunState } from '../journal/run-state.js';

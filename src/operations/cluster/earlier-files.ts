@@ -4,8 +4,8 @@
 import { mkdir, readdir, readFile, rename, stat, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { addressesIn } from '../../model/ensemble.js';
-import { upgradeWorkOf } from '../../planner/work/stage-work.js';
 import { digestOfPlaces, isOneEnsemble } from '../../cluster-file/cluster-identity.js';
+import { restartFactsOf } from '../../planner/work/stage-work.js';
 import type { EarlierFile, LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { makeStateFolder } from '../state-folder.js';
 import { foreignAccess } from '../trusted-files.js';
@@ -57,7 +57,7 @@ async function filesOfRuns(home: string, cluster: ClusterIdentity): Promise<read
   const files: FoundFile[] = [];
   for await (const { folder, state } of runsOfCluster(home, cluster)) {
     const last = state.status === 'finished' ? state.plan.stages.at(-1) : undefined;
-    const zookeeperVersion = last === undefined ? null : (upgradeWorkOf(last)?.versions.to ?? null);
+    const zookeeperVersion = restartFactsOf(last).versions?.to ?? null;
     if (files.push({ path: folder.cluster, atMs: state.startedAt, zookeeperVersion }) === maxRuns) break;
   }
   return files;

@@ -10,8 +10,8 @@ import { type RunReport, reportSchema } from '../../output/report/report.js';
 import type { MeasuredTimes } from '../../output/plan/timetable.js';
 import { timesOf } from '../../output/report/run-times.js';
 import type { DataSize, Plan } from '../../planner/plan.js';
-import { reboots } from '../../planner/reboots.js';
 import { traitsOf } from '../../planner/platform-traits.js';
+import { reboots } from '../../planner/work/stage-work.js';
 
 /** Newest first. Older runs could have measured another machine. */
 const maxRuns = 5;

@@ -5,13 +5,15 @@ import { knownSetting } from '../../model/settings/known-settings.js';
 import { isSecurityKey } from '../../model/settings/quorum-security.js';
 import { formatList } from '../../model/wording.js';
 import type { Plan } from '../../planner/plan.js';
-import { reboots } from '../../planner/reboots.js';
 import {
   type ConfigChange,
   newSettingsOf,
-  restartWorkOf,
+  plainRestarts,
+  reboots,
   type RollingWork,
+  rollingWorkOf,
   stageOf,
+  upgradesIn,
 } from '../../planner/work/stage-work.js';
 import { badInput } from '../problem.js';
 
@@ -27,7 +29,7 @@ export interface PlanForLab {
 /** The same steps without reboots, and without what would act outside the lab. */
 export function confinedToLab(given: Plan, command: OwnCommand): PlanForLab {
   const stages = given.stages.map((stage) => {
-    const work = restartWorkOf(stage);
+    const work = rollingWorkOf(stage);
     return work === null ? stage : stageOf(stage, workInLab(work, command));
   });
   return {
@@ -44,11 +46,11 @@ export function confinedToLab(given: Plan, command: OwnCommand): PlanForLab {
 
 function workInLab(work: RollingWork, command: OwnCommand): RollingWork {
   const config = configInLab(work.config);
-  switch (work.kind) {
+  switch (work.how.kind) {
     case 'restart':
     case 'reboot': {
       const whileStopped = command === 'run' ? work.whileStopped : null;
-      return { kind: 'restart', servers: work.servers, config, whileStopped };
+      return { ...plainRestarts(work.servers, config), whileStopped };
     }
     case 'upgrade':
       if (command === 'run')
@@ -83,10 +85,10 @@ function staysInLab(key: string, value: string): boolean {
 }
 
 function commandWarnings({ stages }: Plan, command: OwnCommand): PlanForLab['warnings'] {
-  const works = stages.flatMap((stage) => restartWorkOf(stage) ?? []);
+  const works = stages.flatMap((stage) => rollingWorkOf(stage) ?? []);
   const texts = new Set(works.flatMap(({ whileStopped }) => whileStopped ?? []));
   texts.delete(labInstallCommand);
-  const kind = works.some((work) => work.kind === 'upgrade') ? 'upgrade' : 'restart';
+  const kind = upgradesIn(stages).length > 0 ? 'upgrade' : 'restart';
   return [...texts].map((text) =>
     command === 'run'
       ? [`The command of --while-stopped runs on this machine, once for each server: ${text}`]

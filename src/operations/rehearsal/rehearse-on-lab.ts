@@ -5,7 +5,7 @@ import type { LabOptions } from '../../lab/processes/lab.js';
 import { offerVersions } from '../../lab/processes/lab-versions.js';
 import { addressesIn, idOf, noObservers } from '../../model/ensemble.js';
 import type { Plan } from '../../planner/plan.js';
-import { isByReconfiguration, observerChangeOf, upgradeWorkOf } from '../../planner/work/stage-work.js';
+import { isByReconfiguration, observerChangeOf, upgradesIn } from '../../planner/work/stage-work.js';
 import { liveZookeeper } from '../../platforms/zookeeper/live-cluster.js';
 import type { OperationContext } from '../operate.js';
 import { concludeRun } from '../run/conclude-run.js';
@@ -38,8 +38,7 @@ export async function rehearseOnLab(
     ...plan.stages.flatMap((stage) => [stage.ensemble, observerChangeOf(stage)?.to ?? []]),
   );
   const offered = [setting.distribution];
-  for (const upgrade of plan.stages.map(upgradeWorkOf))
-    if (upgrade !== null) offered.push(await distributionFor(upgrade.versions.to));
+  for (const { versions } of upgradesIn(plan.stages)) offered.push(await distributionFor(versions.to));
   const { lab, ownership } = await rehearsalLab(context, folder.run, {
     ...setting,
     idPolicy: plan.idPolicy,

@@ -7,7 +7,7 @@ import type { RunState } from '../../engine/journal/run-state.js';
 import type { LifecycleEnd } from '../../engine/lifecycle/lifecycle.js';
 import { type Ensemble, sameEnsemble } from '../../model/ensemble.js';
 import type { RunReport } from '../../output/report/report.js';
-import { upgradeWorkOf } from '../../planner/work/stage-work.js';
+import { restartFactsOf } from '../../planner/work/stage-work.js';
 import { loadClusterFile } from '../../platforms/read-cluster.js';
 import { keepReport, readRun, reportOfRun } from '../history/run-report.js';
 import type { OperationContext } from '../operate.js';
@@ -99,7 +99,7 @@ async function updateClusterFile(
   const { status, purpose, clusterFile, plan } = state;
   if (status !== 'finished' || purpose !== 'apply') return;
   const last = plan.stages.at(-1);
-  const version = last === undefined ? undefined : upgradeWorkOf(last)?.versions.to;
+  const version = restartFactsOf(last).versions?.to;
   if (version === undefined && sameEnsemble(plan.from, plan.to)) return;
   const known = await loadClusterFile(clusterFile);
   if (!known.ok) return;

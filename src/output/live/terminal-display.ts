@@ -13,6 +13,7 @@ import {
 import { isSoakRequest, pendingSoak } from '../../engine/journal/soak-state.js';
 import type { Services } from '../../engine/observe/cluster-snapshot.js';
 import type { GateProgress } from '../../engine/gate/wait-for-gate.js';
+import { stepVerb } from '../../planner/work/stage-work.js';
 import { blocksText } from '../text/document-text.js';
 import { duration } from '../../model/duration.js';
 import {
@@ -30,7 +31,6 @@ import { isOverdue, remainingMs } from './time-left.js';
 import { allConditionsHold, gateLine } from './gate-wording.js';
 import { unneededWord } from '../../engine/journal/unneeded-steps.js';
 import { capital } from '../../model/wording.js';
-import { stepVerb } from '../../planner/reboots.js';
 import { aboutTime } from '../plan/timetable.js';
 import type { DependentReading } from '../../engine/contract/dependent.js';
 import type { TaskProgress } from '../../engine/contract/task-data.js';

@@ -43,7 +43,13 @@ import {
   unavailableBasis,
   wipeSentences,
 } from './wording.js';
-import { type ConfigChange, restartWorkOf, type StageWork, workOf } from '../../planner/work/stage-work.js';
+import {
+  type ConfigChange,
+  type RollingWork,
+  rollingWorkOf,
+  type StageWork,
+  workOf,
+} from '../../planner/work/stage-work.js';
 import { waysSection } from './refusal.js';
 import { shortcutsSection } from './shortcut-wording.js';
 import { sizeSentence } from './size-wording.js';
@@ -87,7 +93,7 @@ export function changeRequest(plan: Plan, measured: MeasuredTimes | null): Docum
       ),
     ],
   };
-  const commands = stages.flatMap((stage) => restartWorkOf(stage)?.whileStopped ?? []);
+  const commands = stages.flatMap((stage) => rollingWorkOf(stage)?.whileStopped ?? []);
   return withValuesAsCode(document, [...commands, ...settingLines(stages)]);
 }
 
@@ -145,8 +151,15 @@ function wayBackSentences(work: StageWork, stages: Plan['stages']): readonly str
       return [
         'Each survivor keeps its former files. `succession recover --from-backup RUN` brings them back.',
       ];
+    case 'rolling':
+      return rollingWayBack(work, stages);
+  }
+}
+
+function rollingWayBack({ how, config }: RollingWork, stages: Plan['stages']): readonly string[] {
+  switch (how.kind) {
     case 'restart':
-      return [restartWayBack(work.config)];
+      return [restartWayBack(config)];
     case 'reboot':
       return [
         '`succession rollback` starts the server that is stopped, and reboots no further host. It does not undo what your command has changed.',

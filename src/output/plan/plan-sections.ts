@@ -3,6 +3,7 @@
 import { capital } from '../../model/wording.js';
 import { stepKinds } from '../../model/stage.js';
 import type { Plan, Stage } from '../../planner/plan.js';
+import { stepVerb } from '../../planner/work/stage-work.js';
 import {
   type Block,
   list,
@@ -25,7 +26,6 @@ import {
   stepTime,
   timetable,
 } from './timetable.js';
-import { stepVerb } from '../../planner/reboots.js';
 import { planTimeline } from '../../planner/timeline/timeline.js';
 import { stageChange } from '../../planner/wording.js';
 import { consentFlags, onlyRestarts, serverRows, unavailableBasis } from './wording.js';

@@ -5,7 +5,8 @@ import { type Address, addressesIn, idOf } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
 import type { Plan, Stage } from '../../planner/plan.js';
 import { stageChange } from '../../planner/wording.js';
-import { restartWorkOf, stageOf } from '../../planner/work/stage-work.js';
+import { factsOf } from '../../planner/work/rolling.js';
+import { rollingWorkOf, stageOf } from '../../planner/work/stage-work.js';
 import { type Block, span, table } from '../text/document.js';
 
 /** One row for each stage, and one for the members that stay. Stages after `maxRows` share one row. */
@@ -33,20 +34,21 @@ function laterWords(stages: readonly Stage[]): string {
 
 /** The members that keep their id and their data, and that no row names. */
 function untouched({ from, to, stages }: Plan): readonly Address[] {
-  const named = stages.flatMap((stage) => [...stage.fresh, ...(restartWorkOf(stage)?.servers ?? [])]);
+  const named = stages.flatMap((stage) => [...stage.fresh, ...(rollingWorkOf(stage)?.servers ?? [])]);
   return addressesIn(from).filter(
     (address) => idOf(to, address) === idOf(from, address) && !named.includes(address),
   );
 }
 
 function stageWords({ from, stages }: Plan, stage: Stage): string {
-  const work = restartWorkOf(stage);
+  const work = rollingWorkOf(stage);
   if (work !== null) {
     const inSteps = stage.steps.map(({ host }) => host).filter((host) => work.servers.includes(host));
     // Observers have no steps. They restart after the members.
     const servers = [...new Set([...inSteps, ...work.servers])];
     const words = stageChange(stageOf(stage, { ...work, servers }));
-    const isListed = work.kind !== 'upgrade' || work.versions.from === work.versions.to;
+    const { versions } = factsOf(work.how);
+    const isListed = versions === null || versions.from === versions.to;
     return `${words}${isListed ? '' : `: ${formatList(servers)}`}${servers.length > 1 ? ', in this order' : ''}`;
   }
   const later = stages.filter(({ number }) => number > stage.number);

@@ -7,12 +7,13 @@ import { type Address, addressOf, type Ensemble, idOf, noObservers } from '../..
 import type { Expected, Plan, Stage } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { newSettingWords, observerWords, refusedNote } from '../../planner/wording.js';
+import { factsOf } from '../../planner/work/rolling.js';
 import {
   newConfigurationOf,
   newSettingsOf,
   observerChangeOf,
-  restartWorkOf,
-  upgradeWorkOf,
+  rollingWorkOf,
+  upgradesIn,
 } from '../../planner/work/stage-work.js';
 import { securityChangeWords } from '../../planner/route/setting-rounds.js';
 import { gapTime } from './time-wording.js';
@@ -82,11 +83,11 @@ export function wipeSentences(plan: Plan, actor = 'The run'): readonly string[] 
 
 /** `restart 2 of 3 servers`, `restart 1 observer`. Empty for a stage with other work. */
 function restartWords(stage: Stage, members: Ensemble, noun: string): readonly string[] {
-  const work = restartWorkOf(stage);
+  const work = rollingWorkOf(stage);
   if (work === null) return [];
   const voters = work.servers.filter((address) => isAmong(members, address)).length;
   const observers = work.servers.length - voters;
-  const verb = work.kind === 'reboot' ? 'reboot' : 'restart';
+  const { verb } = factsOf(work.how);
   const changed = newConfigurationOf(stage)?.changes.length ?? 0;
   const settings = newSettingWords(newSettingsOf(stage));
   return [
@@ -112,13 +113,13 @@ export function settingLines(stages: Plan['stages']): readonly string[] {
 
 /** The versions of an upgrade, the present one first. Empty for other plans. */
 export function versionsOf(stages: Plan['stages']): readonly string[] {
-  const steps = stages.flatMap((stage) => upgradeWorkOf(stage)?.versions ?? []);
+  const steps = upgradesIn(stages).map(({ versions }) => versions);
   return [...new Set(steps.flatMap(({ from, to }) => [from, to]))];
 }
 
 /** Whether the plan changes no server list. */
 export function onlyRestarts(stages: Plan['stages']): boolean {
-  return stages.every((stage) => restartWorkOf(stage) !== null);
+  return stages.every((stage) => rollingWorkOf(stage) !== null);
 }
 
 function isAmong(servers: Ensemble, address: Address): boolean {

@@ -14,7 +14,6 @@ import {
   stepTookMs,
 } from '../../engine/journal/run-state.js';
 import { unneededWords } from '../../engine/journal/unneeded-steps.js';
-import { reboots } from '../../planner/reboots.js';
 import type { Expected } from '../../planner/plan.js';
 import { stageChange } from '../../planner/wording.js';
 import { type EnsemblePicture, pictureNow } from '../dashboard/ensemble-picture.js';
@@ -29,7 +28,7 @@ import type {
   TaskReport,
   WriteFigures,
 } from './report.js';
-import { isByReconfiguration, upgradeWorkOf } from '../../planner/work/stage-work.js';
+import { isByReconfiguration, reboots, restartFactsOf } from '../../planner/work/stage-work.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 
 /** Acknowledged writes over time. Times in ms since the epoch. */
@@ -185,7 +184,7 @@ function taskReport({ id, kind, sentence, startedAt, result, done }: TaskState):
 
 function stageReport(state: RunState, stage: StageProgress, figures: WriteFigures): StageReport {
   const planned = state.plan.stages.find(({ number }) => number === stage.number);
-  const upgrade = planned && upgradeWorkOf(planned)?.versions;
+  const upgrade = restartFactsOf(planned).versions ?? undefined;
   return {
     stage: stage.number,
     kind: planned?.kind ?? 'replace',

@@ -12,6 +12,7 @@ import {
   type IdPolicy,
 } from '../../model/ensemble.js';
 import type { Transition } from '../route/transition.js';
+import type { RollingKind } from '../work/rolling.js';
 
 interface ExplainedStage {
   readonly transitions: readonly Transition[];
@@ -51,12 +52,19 @@ function whyNow(transition: Transition, context: ExplainedStage): string {
       return 'Observers have no vote, so no voting member restarts.';
     case 'admit':
       return `With Kerberos between the servers, a member accepts only hosts on the server list that it started with. So each member first restarts with ${formatList(work.hosts.map(({ address }) => address))} on its list as an observer.`;
+    case 'rolling':
+      return whyRolling(work.how);
+  }
+}
+
+function whyRolling(how: RollingKind): string {
+  switch (how.kind) {
     case 'restart':
       return 'One member restarts at a time, when all others serve and are in sync. The server list does not change.';
     case 'reboot':
       return 'One host reboots at a time, when all other members serve and are in sync. Each step stops the server, reboots its host, and waits until the host has another boot id.';
     case 'upgrade': {
-      const { from, to } = work.versions;
+      const { from, to } = how.versions;
       return from === to
         ? 'Each server has a snapshot now. It restarts, so that it refuses data without one again.'
         : `The release notes allow ${from} and ${to} in one ensemble. One member restarts at a time, and must then report ${to}.`;

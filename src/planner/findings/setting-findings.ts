@@ -11,6 +11,7 @@ import type { Finding } from '../plan.js';
 import type { PlanRequest } from '../request.js';
 import { upgradeRounds } from '../route/restart-stages.js';
 import { securityRoutes } from '../route/setting-rounds.js';
+import { factsOf } from '../work/rolling.js';
 
 /** Lines without effect, wrong values, and changes of TLS or SASL that this request can't make. */
 export function* settingObstacles(request: PlanRequest, change: RestartRequest): Iterable<Fault> {
@@ -18,7 +19,8 @@ export function* settingObstacles(request: PlanRequest, change: RestartRequest):
   const { down = [] } = request;
   const upgrade = upgradeRounds(request);
   if (upgrade?.ok === false) return;
-  const version = upgrade?.value.at(-1)?.versions.to ?? request.zookeeper;
+  const last = upgrade?.value.at(-1);
+  const version = (last && factsOf(last.how).versions?.to) ?? request.zookeeper;
   const faults = Object.entries(settings).flatMap(([key, value]) => settingFault(key, value, version) ?? []);
   yield* faults;
   if (faults.length > 0) return;

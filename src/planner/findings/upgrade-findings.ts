@@ -10,7 +10,7 @@ import type { Finding, Stage } from '../plan.js';
 import { traitsOf } from '../platform-traits.js';
 import type { PlanRequest } from '../request.js';
 import { upgradeRounds } from '../route/restart-stages.js';
-import { settingsOf, type UpgradeWork, upgradeWorkOf } from '../work/stage-work.js';
+import { settingsOf, type UpgradeRound, upgradesIn } from '../work/stage-work.js';
 
 /** Why this ensemble can't be upgraded now. */
 export function* upgradeObstacles(request: PlanRequest): Iterable<Fault> {
@@ -38,7 +38,7 @@ export function* upgradeObstacles(request: PlanRequest): Iterable<Fault> {
 export function* upgradeFindings(stages: readonly Stage[]): Iterable<Finding> {
   const wayBack = upgradeWayBack(stages);
   if (wayBack === null) return;
-  const rounds = upgradeRoundsIn(stages);
+  const rounds = upgradesIn(stages);
   for (const { to } of rounds.map(({ versions }) => versions)) {
     const bad = badRelease(to);
     if (bad === undefined) continue;
@@ -76,22 +76,12 @@ export function* upgradeFindings(stages: readonly Stage[]): Iterable<Finding> {
       message: `${reason} The stage adds ${key}=${value}.`,
       remedy: '',
     };
-  for (const { number, versions } of rounds)
+  for (const { stage, versions } of rounds)
     for (const { message, remedy } of changesToAdapt(versions))
-      yield { rule: 'upgrade-notes', severity: 'warning', subject: `stage ${number}`, message, remedy };
+      yield { rule: 'upgrade-notes', severity: 'warning', subject: `stage ${stage.number}`, message, remedy };
 }
 
-/** A stage of an upgrade. */
-type Round = Pick<Stage, 'number' | 'steps'> & UpgradeWork;
-
-function upgradeRoundsIn(stages: readonly Stage[]): readonly Round[] {
-  return stages.flatMap((stage) => {
-    const work = upgradeWorkOf(stage);
-    return work === null ? [] : [{ number: stage.number, steps: stage.steps, ...work }];
-  });
-}
-
-function linesAddedBy({ number, versions, config }: Round, next: Round | undefined) {
+function linesAddedBy({ stage: { number }, versions, config }: UpgradeRound, next: UpgradeRound | undefined) {
   const settings = settingsOf(config);
   const snapshot = {
     key: trustsEmptyKey,
@@ -112,9 +102,9 @@ function linesAddedBy({ number, versions, config }: Round, next: Round | undefin
 
 /** How far a rollback goes, and from which step on it is refused. Null: no stage changes the version. */
 export function upgradeWayBack(stages: readonly Stage[]): string | null {
-  const rounds = upgradeRoundsIn(stages);
+  const rounds = upgradesIn(stages);
   if (rounds.length === 0) return null;
-  const limits = rounds.flatMap(({ versions, steps }) => {
+  const limits = rounds.flatMap(({ versions, stage: { steps } }) => {
     if (!endsWayBack(versions)) return [];
     // The leader restarts last.
     return `No way back to ${versions.from} from step ${steps.at(-1)?.id ?? '1'} on, or as soon as ${versions.to} leads.`;

@@ -2,7 +2,7 @@
 
 import type { RebootRequest } from '../../model/change.js';
 import type { Address, Ensemble } from '../../model/ensemble.js';
-import type { RebootWork } from '../work/stage-work.js';
+import { plainRestarts, type RollingWork } from '../work/stage-work.js';
 import { buildStages, type BuiltStages, type StageOptions } from './build-stages.js';
 
 /** One stage in which the hosts of these servers reboot. */
@@ -12,6 +12,6 @@ export function rebootStages(
   servers: readonly Address[],
   setting: StageOptions,
 ): BuiltStages {
-  const work: RebootWork = { kind: 'reboot', servers, config: { kind: 'none' }, whileStopped, limitMs };
+  const work: RollingWork = { ...plainRestarts(servers), whileStopped, how: { kind: 'reboot', limitMs } };
   return buildStages([{ kind: 'restart', from: current, to: current, fresh: [], work }], setting);
 }

@@ -13,7 +13,7 @@ import { type Address, addressesIn } from '../../model/ensemble.js';
 import type { Checked } from '../../model/fault.js';
 import { invariant } from '../../model/invariant.js';
 import type { PlanRequest } from '../request.js';
-import type { RestartWork, UpgradeWork } from '../work/stage-work.js';
+import { plainRestarts, type RollingWork } from '../work/stage-work.js';
 import { buildStages, type BuiltStages, type StageOptions } from './build-stages.js';
 import { settingRounds } from './setting-rounds.js';
 
@@ -26,21 +26,18 @@ export function restartStages(
   const { current, change } = request;
   invariant(change.kind === 'restart', `members restart only on request: ${change.kind}`);
   const { settings, whileStopped = null } = change.work;
-  const build = (works: readonly (RestartWork | UpgradeWork)[]): BuiltStages =>
+  const build = (works: readonly RollingWork[]): BuiltStages =>
     buildStages(
       works.map((work) => ({ kind: 'restart', from: current, to: current, fresh: [], work })),
       setting,
     );
   const upgrade = upgradeRounds(request);
   if (upgrade?.ok === true) return build(upgrade.value);
-  if (settings === undefined)
-    return build([{ kind: 'restart', servers, config: { kind: 'none' }, whileStopped }]);
+  if (settings === undefined) return build([{ ...plainRestarts(servers), whileStopped }]);
   const rounds = settingRounds(request, settings);
   const built = build(
     rounds.map((round, index) => ({
-      kind: 'restart',
-      servers,
-      config: { kind: 'set', settings: round.settings },
+      ...plainRestarts(servers, { kind: 'set', settings: round.settings }),
       whileStopped: index === 0 ? whileStopped : null,
     })),
   );
@@ -57,7 +54,7 @@ export function restartStages(
  * is no upgrade. A round leaves out the servers that have its version already, so the same command
  * completes an upgrade that was abandoned.
  */
-export function upgradeRounds(request: PlanRequest): Checked<readonly UpgradeWork[]> | null {
+export function upgradeRounds(request: PlanRequest): Checked<readonly RollingWork[]> | null {
   const { current, observers = [], zookeeper, versions, change } = request;
   if (change.kind !== 'restart' || change.upgradeTo === undefined) return null;
   const { upgradeTo: named, work } = change;
@@ -72,7 +69,7 @@ export function upgradeRounds(request: PlanRequest): Checked<readonly UpgradeWor
   const isChosen = work.settings?.[trustsEmptyKey] !== undefined;
   const steps =
     !isChosen && lacksSnapshots(last) ? [...found.value, { from: last.to, to: last.to }] : found.value;
-  const rounds = steps.map((upgrade): UpgradeWork => {
+  const rounds = steps.map((upgrade): RollingWork => {
     const installs = upgrade.from !== upgrade.to;
     const settings = {
       // Also in a first round: an abandoned or undone upgrade leaves `true`.
@@ -81,9 +78,9 @@ export function upgradeRounds(request: PlanRequest): Checked<readonly UpgradeWor
       ...lines?.settings,
     };
     return {
-      kind: 'upgrade',
+      kind: 'rolling',
       servers: servers.filter((address) => !installs || compareVersions(versionOf(address), upgrade.to) < 0),
-      versions: upgrade,
+      how: { kind: 'upgrade', versions: upgrade },
       config: Object.keys(settings).length === 0 ? { kind: 'none' } : { kind: 'set', settings },
       whileStopped: installs ? (work.whileStopped ?? null) : null,
     };

@@ -6,6 +6,7 @@ import { resolvesNamesAgain } from '../../model/family.js';
 import { formatList } from '../../model/wording.js';
 import type { Finding, Stage } from '../plan.js';
 import type { PlanRequest } from '../request.js';
+import { plainRestarts } from '../work/stage-work.js';
 import type { Transition } from './transition.js';
 
 /** Those of `members` that get a new server under their name, which the others would look for at its old address. */
@@ -25,7 +26,7 @@ export function withNewAddresses(request: PlanRequest, route: readonly Transitio
   const { current, gone = [] } = request;
   if (renewedNames(request, gone, route).length === 0) return route;
   const servers = addressesIn(current).filter((address) => !gone.includes(address));
-  const work = { kind: 'restart', servers, config: { kind: 'none' }, whileStopped: null } as const;
+  const work = plainRestarts(servers);
   return [{ kind: 'restart', from: current, to: current, fresh: [], work }, ...route];
 }
 

@@ -22,9 +22,7 @@ export function changesServerList({ kind, work }: Pick<Transition, 'kind' | 'wor
     case 'admit':
     case 'recovery':
       return true;
-    case 'restart':
-    case 'upgrade':
-    case 'reboot':
+    case 'rolling':
       return false;
   }
 }

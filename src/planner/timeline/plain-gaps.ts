@@ -13,7 +13,7 @@ import {
 } from '../durations.js';
 import type { Stage, Step } from '../plan.js';
 import { traitsOf } from '../platform-traits.js';
-import { isByReconfiguration, upgradeWorkOf } from '../work/stage-work.js';
+import { isByReconfiguration, restartFactsOf } from '../work/stage-work.js';
 import type { StepGaps } from './step-gaps.js';
 
 export function plainGaps(stages: readonly Stage[], basis: TimeBasis): readonly StepGaps[] {
@@ -38,7 +38,7 @@ function writeGapMs(stage: Stage, step: Step, previous: Step | undefined, basis:
     const gateMs = step.kind === 'stop' || step.kind === 'fence' ? 0 : holdMs;
     return awayMs + stepMs[step.kind] + gateMs + addedStepMs(step, size);
   }
-  const oneMs = oneElectionMs(basis, familyOf(upgradeWorkOf(stage)?.versions.from ?? ''));
+  const oneMs = oneElectionMs(basis, familyOf(restartFactsOf(stage).versions?.from ?? ''));
   if (step.failureTolerance >= 0) return step.elections * oneMs;
   // Without a quorum there is no service until the server is back, and a leader is elected.
   return awayMs + restartMs + loadMs + Math.max(1, step.elections) * oneMs;

@@ -6,9 +6,9 @@ import { addedMs } from '../data-size.js';
 import { addedStepMs, bootMs, oneElectionMs, type TimeBasis } from '../durations.js';
 import type { Expected, Plan, Stage, Step } from '../plan.js';
 import { type SupervisedTiming, traitsOf } from '../platform-traits.js';
-import { reboots, usualRebootMs } from '../reboots.js';
 import { awaitedMachines } from '../shortcuts.js';
 import { slowElectionMs, slowElections } from '../slow-elections.js';
+import { restartFactsOf } from '../work/stage-work.js';
 import { startsEarly } from './dependents.js';
 import { plainGaps } from './plain-gaps.js';
 import type { StepGaps } from './step-gaps.js';
@@ -55,7 +55,7 @@ function gapsUnder(
   stages: readonly Stage[],
   basis: TimeBasis,
 ): readonly StepGaps[] {
-  const laterMs = (reboots({ stages }) ? usualRebootMs : 0) + addedMs('start', basis.size);
+  const laterMs = (restartFactsOf(stages[0]).hostAway?.usualMs ?? 0) + addedMs('start', basis.size);
   const { zookeeperMs, reportedMs } = timing[kind];
   const start = { zookeeperMs: zookeeperMs + laterMs, reportedMs: reportedMs + laterMs };
   return supervisedGaps(stages, { ...basis, timing, start, electionMs: oneElectionMs(basis) });

@@ -20,8 +20,14 @@ const observers = { from: hosts, to: [] };
 const settings = { syncLimit: '7' };
 const versions = { from: '3.8.0', to: '3.9.3' };
 const configuration = { replaces: 'a', digest: 'b', changes: [] };
-const restart = { kind: 'restart', servers, config: { kind: 'none' }, whileStopped: null } as const;
-const upgrade = { ...restart, kind: 'upgrade', versions, whileStopped: 'install' } as const;
+const restart = {
+  kind: 'rolling',
+  servers,
+  config: { kind: 'none' },
+  whileStopped: null,
+  how: { kind: 'restart' },
+} as const;
+const upgrade = { ...restart, how: { kind: 'upgrade', versions }, whileStopped: 'install' } as const;
 
 // The stored fields are in the order in which released plans and journals have them.
 test.each<[string, Partial<Stage>, StageWork]>([

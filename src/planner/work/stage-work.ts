@@ -7,13 +7,12 @@
 
 import type { VersionStep } from '../../model/change/upgrade.js';
 import type { Address, Member } from '../../model/ensemble.js';
+import type { StepKind } from '../../model/stage.js';
 import type { NewConfiguration, ObserverChange, Stage } from '../plan.js';
 import type { Recovery } from '../recovery/recovery.js';
+import { factsOf, type RestartFacts, type RollingKind } from './rolling.js';
 
 export type StageWork = MembershipWork | ObserversWork | AdmitWork | RollingWork | RecoveryWork;
-
-/** Work that stops and starts one server after the other, and changes no server list. */
-export type RollingWork = RestartWork | UpgradeWork | RebootWork;
 
 /** How a server list changes: each server restarts with the new list, or the running ensemble changes it. */
 export type ListMethod = Stage['method'];
@@ -45,30 +44,15 @@ export interface AdmitWork {
   readonly hosts: readonly Member[];
 }
 
-/** Servers restart one after the other. No server list changes. */
-export interface RestartWork {
-  readonly kind: 'restart';
+/** One server after the other stops and starts again. No server list changes. */
+export interface RollingWork {
+  readonly kind: 'rolling';
   /** The members that restart, and the observers that restart after them. */
   readonly servers: readonly Address[];
   readonly config: ConfigChange;
   /** The operator's shell command, if any. It runs on each host while the server there is stopped. */
   readonly whileStopped: string | null;
-}
-
-/**
- * Like a restart, but each server must report `versions.to` afterwards. `whileStopped` installs that
- * version. Both versions are equal in a last round that only changes a setting.
- */
-export interface UpgradeWork extends Omit<RestartWork, 'kind'> {
-  readonly kind: 'upgrade';
-  readonly versions: VersionStep;
-}
-
-/** Like a restart, but each host reboots while its server is stopped. `config` is always `none`. */
-export interface RebootWork extends Omit<RestartWork, 'kind'> {
-  readonly kind: 'reboot';
-  /** The run stops if a host has not returned after this time. */
-  readonly limitMs: number;
+  readonly how: RollingKind;
 }
 
 /** All servers stop, get the same data and the new server list, and start. Tasks do this work: it has no steps. */
@@ -103,18 +87,20 @@ export type StoredWork = Pick<Stage, 'kind' | 'method' | OptionalField>;
  * fields, those fields decide. `checkPlan` refuses such a plan before a run starts.
  */
 export function workOf(stage: StoredWork): StageWork {
-  const { kind, method, admits, restarts, upgrade, reboot, observers, recovery } = stage;
+  const { kind, method, admits, restarts, observers, recovery } = stage;
   if (recovery !== undefined) return { kind: 'recovery', recovery };
   if (restarts !== undefined) {
-    const round = { servers: restarts, config: configOf(stage), whileStopped: stage.whileStopped ?? null };
-    if (reboot !== undefined) return { kind: 'reboot', ...round, ...reboot };
-    return upgrade === undefined
-      ? { kind: 'restart', ...round }
-      : { kind: 'upgrade', ...round, versions: upgrade };
+    const [config, whileStopped] = [configOf(stage), stage.whileStopped ?? null];
+    return { kind: 'rolling', servers: restarts, config, whileStopped, how: howOf(stage) };
   }
   if (admits !== undefined) return { kind: 'admit', hosts: admits };
   if (kind === 'observers' && observers !== undefined) return { kind: 'observers', method, observers };
   return { kind: 'membership', method, observers: observers ?? null };
+}
+
+function howOf({ upgrade, reboot }: StoredWork): RollingKind {
+  if (reboot !== undefined) return { kind: 'reboot', ...reboot };
+  return upgrade === undefined ? { kind: 'restart' } : { kind: 'upgrade', versions: upgrade };
 }
 
 function configOf({ restores, settings, newConfiguration }: StoredWork): ConfigChange {
@@ -122,6 +108,14 @@ function configOf({ restores, settings, newConfiguration }: StoredWork): ConfigC
   if (settings !== undefined) return { kind: 'set', settings };
   if (newConfiguration !== undefined) return { kind: 'roll-out', configuration: newConfiguration };
   return { kind: 'none' };
+}
+
+/** Restarts without a command of the operator. */
+export function plainRestarts(
+  servers: readonly Address[],
+  config: ConfigChange = { kind: 'none' },
+): RollingWork {
+  return { kind: 'rolling', servers, config, whileStopped: null, how: { kind: 'restart' } };
 }
 
 /** The stage that does this work: the inverse of `workOf`. If `frame` is a stage, its work is replaced. */
@@ -141,26 +135,24 @@ function fieldsOf(work: StageWork): Omit<StoredWork, 'kind'> {
       return { method: 'restart', admits: work.hosts };
     case 'recovery':
       return { method: 'restart', recovery: work.recovery };
-    case 'restart':
-      return { method: 'restart', restarts: work.servers, ...commandField(work), ...configField(work) };
-    case 'reboot':
-      return {
-        method: 'restart',
-        restarts: work.servers,
-        ...commandField(work),
-        reboot: { limitMs: work.limitMs },
-      };
-    case 'upgrade': {
-      const [command, config, upgrade] = [commandField(work), configField(work), work.versions];
-      return work.config.kind === 'restore'
-        ? { method: 'restart', restarts: work.servers, ...config, ...command, upgrade }
-        : { method: 'restart', restarts: work.servers, upgrade, ...command, ...config };
-    }
+    case 'rolling':
+      return { method: 'restart', restarts: work.servers, ...rollingFields(work) };
   }
 }
 
-function commandField({ whileStopped }: RollingWork): Pick<Stage, 'whileStopped'> {
-  return whileStopped === null ? {} : { whileStopped };
+function rollingFields(work: RollingWork): Pick<Stage, OptionalField> {
+  const { how, whileStopped } = work;
+  const [command, config] = [whileStopped === null ? {} : { whileStopped }, configField(work)];
+  switch (how.kind) {
+    case 'restart':
+      return { ...command, ...config };
+    case 'reboot':
+      return { ...command, reboot: { limitMs: how.limitMs } };
+    case 'upgrade':
+      return work.config.kind === 'restore'
+        ? { ...config, ...command, upgrade: how.versions }
+        : { upgrade: how.versions, ...command, ...config };
+  }
 }
 
 function configField({ config }: RollingWork): Pick<Stage, OptionalField> {
@@ -186,9 +178,7 @@ export function isByReconfiguration(stage: StoredWork): boolean {
     case 'observers':
       return work.method === 'reconfigure';
     case 'admit':
-    case 'restart':
-    case 'upgrade':
-    case 'reboot':
+    case 'rolling':
     case 'recovery':
       return false;
   }
@@ -202,45 +192,49 @@ export function observerChangeOf(stage: StoredWork): ObserverChange | null {
     case 'observers':
       return work.observers;
     case 'admit':
-    case 'restart':
-    case 'upgrade':
-    case 'reboot':
+    case 'rolling':
     case 'recovery':
       return null;
   }
 }
 
 /** The work of a stage that restarts servers with the server list that they have. Null for other stages. */
-export function restartWorkOf(stage: StoredWork): RollingWork | null {
+export function rollingWorkOf(stage: StoredWork): RollingWork | null {
   const work = workOf(stage);
-  switch (work.kind) {
-    case 'restart':
-    case 'upgrade':
-    case 'reboot':
-      return work;
-    case 'membership':
-    case 'observers':
-    case 'admit':
-    case 'recovery':
-      return null;
-  }
+  return work.kind === 'rolling' ? work : null;
 }
 
-/** The work of a stage that belongs to an upgrade, or to its rollback. Null for other stages. */
-export function upgradeWorkOf(stage: StoredWork): UpgradeWork | null {
-  const work = restartWorkOf(stage);
-  return work?.kind === 'upgrade' ? work : null;
+/** What a step `restart` means in this stage. Outside of rolling work it is a plain restart. */
+export function restartFactsOf(stage: StoredWork | undefined): RestartFacts {
+  return factsOf((stage && rollingWorkOf(stage)?.how) ?? { kind: 'restart' });
 }
 
-/** The work of a stage that reboots hosts. Null for other stages. */
-export function rebootWorkOf(stage: StoredWork): RebootWork | null {
-  const work = workOf(stage);
-  return work.kind === 'reboot' ? work : null;
+/** The word for a step of this stage. Plans and journals store a reboot as the step `restart`. */
+export function stepVerb(kind: StepKind, stage: StoredWork | undefined): string {
+  return kind === 'restart' ? restartFactsOf(stage).verb : kind;
+}
+
+/** Whether hosts reboot in these stages. A reboot shares its plan with no other work. */
+export function reboots({ stages }: { readonly stages: readonly StoredWork[] }): boolean {
+  return stages.some((stage) => restartFactsOf(stage).hostAway !== null);
+}
+
+/** The rolling work of those stages that belong to an upgrade, or to its rollback. */
+export function upgradesIn(stages: readonly Stage[]): readonly UpgradeRound[] {
+  return stages.flatMap((stage) => {
+    const [work, { versions }] = [rollingWorkOf(stage), restartFactsOf(stage)];
+    return work === null || versions === null ? [] : [{ ...work, stage, versions }];
+  });
+}
+
+export interface UpgradeRound extends RollingWork {
+  readonly stage: Stage;
+  readonly versions: VersionStep;
 }
 
 /** The configuration that the stage rolls out, if it does. */
 export function newConfigurationOf(stage: StoredWork): NewConfiguration | null {
-  const config = restartWorkOf(stage)?.config;
+  const config = rollingWorkOf(stage)?.config;
   return config?.kind === 'roll-out' ? config.configuration : null;
 }
 
@@ -252,7 +246,7 @@ export function hostsAdmittedBy(stage: StoredWork): readonly Member[] {
 
 /** The lines that the stage writes into each `zoo.cfg`. Empty if it writes none. */
 export function newSettingsOf(stage: StoredWork): Readonly<Record<string, string>> {
-  const work = restartWorkOf(stage);
+  const work = rollingWorkOf(stage);
   return work === null ? {} : settingsOf(work.config);
 }
 

@@ -5,7 +5,7 @@ import { hostFault, type HostProblem } from '../../engine/contract/host-problem.
 import type { Address } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
 import type { Stage } from '../../planner/plan.js';
-import { rebootWorkOf } from '../../planner/work/stage-work.js';
+import { reboots, rollingWorkOf } from '../../planner/work/stage-work.js';
 import { shellFile, type ShellPart } from '../../remote/shell-file.js';
 import { type HostReach, type KnownHost, printed, readHost } from '../host/run-script.js';
 import { rebootLibrary, ownBootId, printedBootId } from './boot-id.js';
@@ -43,7 +43,7 @@ export async function rebootFaults(
   stages: readonly Stage[],
   servers: ReadonlyMap<Address, CheckedServer>,
 ): Promise<readonly HostProblem[]> {
-  const rebooted = stages.flatMap((stage) => rebootWorkOf(stage)?.servers ?? []);
+  const rebooted = reboots({ stages }) ? stages.flatMap((stage) => rollingWorkOf(stage)?.servers ?? []) : [];
   if (rebooted.length === 0) return [];
   const answers = await Promise.all(
     [...servers].map(async ([address, { dial, script, furtherFiles }]) => {

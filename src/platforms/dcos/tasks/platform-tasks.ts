@@ -1,6 +1,6 @@
 import { type Address, addressesIn, type Ensemble, idOf } from '../../../model/ensemble.js';
 import type { Plan, Stage } from '../../../planner/plan.js';
-import { newConfigurationOf, restartWorkOf } from '../../../planner/work/stage-work.js';
+import { newConfigurationOf, rollingWorkOf } from '../../../planner/work/stage-work.js';
 import type { Task, RunTasks } from '../../../engine/contract/task.js';
 import {
   blockedBy,
@@ -46,7 +46,7 @@ export function dcosTasks(
   const last = plan.stages.at(-1)?.ensemble ?? plan.from;
   const blockers = blockedBy(cluster, plan.down);
   const running = addressesIn(plan.from).filter((address) => !plan.down.includes(address));
-  const isRestart = plan.stages.some((stage) => restartWorkOf(stage) !== null);
+  const isRestart = plan.stages.some((stage) => rollingWorkOf(stage) !== null);
   const isWhole = plan.halfDone === undefined;
   const [first] = plan.stages;
   const change = first === undefined ? null : newConfigurationOf(first);
@@ -84,7 +84,7 @@ export function dcosTasks(
     afterStage: (stage, next) => {
       const after = tasksAfter(hosts, access, plan, stage, next);
       // If a rollback has no master to restore, no agent was changed either.
-      if (change === null || restartWorkOf(stage)?.servers.length === 0 || !hasAgents(cluster)) return after;
+      if (change === null || rollingWorkOf(stage)?.servers.length === 0 || !hasAgents(cluster)) return after;
       const what = `the ${newConfigurationOf(stage) === null ? 'former' : 'new'} configuration`;
       return [...after, agentsTask(hosts, access, stage.number, what)];
     },

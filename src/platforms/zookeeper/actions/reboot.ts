@@ -4,7 +4,7 @@ import type { RebootAction } from '../../../engine/contract/action.js';
 import type { HostProblem } from '../../../engine/contract/host-problem.js';
 import type { Outcome, PlannedSteps } from '../../../engine/contract/platform.js';
 import { addressesIn } from '../../../model/ensemble.js';
-import { rebootWorkOf } from '../../../planner/work/stage-work.js';
+import { reboots } from '../../../planner/work/stage-work.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { rebootFaults } from '../../../servers/reboot/reboot-faults.js';
 import { type RebootedHost, rebootHost, type RebootReach } from '../../../servers/reboot/reboot-host.js';
@@ -47,7 +47,7 @@ export async function serverRebootFaults(
   { from, gone, observers, stages }: Pick<PlannedSteps, 'from' | 'gone' | 'observers' | 'stages'>,
   observed: readonly ObservedServer[],
 ): Promise<readonly HostProblem[]> {
-  if (stages.every((stage) => rebootWorkOf(stage) === null)) return [];
+  if (!reboots({ stages })) return [];
   const views = addressesIn(from, observers?.from ?? [])
     .filter((address) => !gone.includes(address))
     .flatMap((address) => hostView(hosts.cluster, address) ?? []);

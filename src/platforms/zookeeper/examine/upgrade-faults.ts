@@ -6,7 +6,7 @@ import type { PlannedSteps } from '../../../engine/contract/platform.js';
 import { adminPlaceIn } from '../../../clients/zookeeper/admin-server.js';
 import { formerDefaults } from '../../../model/change/release-notes.js';
 import { crosses, type VersionStep } from '../../../model/change/upgrade.js';
-import { settingsOf, upgradeWorkOf } from '../../../planner/work/stage-work.js';
+import { settingsOf, upgradesIn } from '../../../planner/work/stage-work.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { printed, readServer } from '../../../servers/host/run-script.js';
 import { openPorts } from '../../../servers/host/open-ports.js';
@@ -38,7 +38,7 @@ export async function upgradeFaults(
   { stages }: PlannedSteps,
   servers: readonly ObservedServer[],
 ): Promise<readonly HostProblem[]> {
-  const upgrades = stages.flatMap((stage) => upgradeWorkOf(stage) ?? []);
+  const upgrades = upgradesIn(stages);
   const found = servers.map(async (server) => {
     const host = hostView(hosts.cluster, server.address);
     const [first, ...later] = upgrades.filter((upgrade) => upgrade.servers.includes(server.address));

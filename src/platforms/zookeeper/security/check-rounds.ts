@@ -14,7 +14,7 @@ import {
   type SecurityProtocol,
   securityProtocols,
 } from '../../../model/settings/quorum-security.js';
-import { newSettingsOf, restartWorkOf } from '../../../planner/work/stage-work.js';
+import { newSettingsOf, rollingWorkOf } from '../../../planner/work/stage-work.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { type PlainMember, readMember } from '../examine/read-member.js';
 import { certificateProblems } from './quorum-certificates.js';
@@ -48,7 +48,7 @@ export async function settingProblems(
     const before: readonly PlainMember[] = rounds.at(-1)?.after ?? members;
     const lines = newSettingsOf(stage);
     const after = before.map((member) =>
-      restartWorkOf(stage)?.servers.includes(member.address) === true
+      rollingWorkOf(stage)?.servers.includes(member.address) === true
         ? { ...member, settings: new Map([...member.settings, ...Object.entries(lines)]) }
         : member,
     );
@@ -74,7 +74,7 @@ function refusedLines(
   [member]: readonly PlainMember[],
 ): readonly HostProblem[] {
   const version = member?.service.version ?? null;
-  if (stage === undefined || restartWorkOf(stage)?.kind !== 'restart' || version === null) return [];
+  if (stage === undefined || rollingWorkOf(stage)?.how.kind !== 'restart' || version === null) return [];
   return Object.entries(newSettingsOf(stage))
     .filter(([key, value]) => settingFault(key, value, version) !== null)
     .map(([key, value]) =>

@@ -7,7 +7,7 @@ import type { Address } from '../../../model/ensemble.js';
 import type { Settings } from '../../../model/settings/quorum-security.js';
 import { formatList } from '../../../model/wording.js';
 import type { Stage } from '../../../planner/plan.js';
-import { restartWorkOf } from '../../../planner/work/stage-work.js';
+import { rollingWorkOf } from '../../../planner/work/stage-work.js';
 import type { Transport } from '../../../remote/transport.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
 import { clientReach } from '../observe/host-view.js';
@@ -17,8 +17,8 @@ import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
 /** `idle`: servers that the run does not restart although a stage names them. Read-only. */
 export function settingTasks(cluster: Cluster, transport: Transport, idle: readonly Address[]): RunTasks {
   const tasksAfter = (stage: Stage): readonly Task[] => {
-    const work = restartWorkOf(stage);
-    if (work?.kind !== 'restart' || work.config.kind !== 'set') return [];
+    const work = rollingWorkOf(stage);
+    if (work?.how.kind !== 'restart' || work.config.kind !== 'set') return [];
     const { settings } = work.config;
     const servers = work.servers.filter((address) => !idle.includes(address));
     const check: Task['check'] = async ({ signal }) => {

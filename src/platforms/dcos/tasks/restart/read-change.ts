@@ -7,7 +7,7 @@ import type { NewConfiguration, Plan } from '../../../../planner/plan.js';
 import { runHostScript, type HostReach, textAt } from '../../../../servers/host/run-script.js';
 import { outputLibrary } from '../../../../servers/host/shell-report.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
-import { restartWorkOf, stageOf } from '../../../../planner/work/stage-work.js';
+import { rollingWorkOf, stageOf } from '../../../../planner/work/stage-work.js';
 import { agentReach, deadAmong, readInventory } from '../agents/inventory.js';
 import type { DcosHosts } from '../../cluster-file.js';
 import { sameAddresses } from '../configuration/config-yaml.js';
@@ -42,8 +42,8 @@ interface Faults {
  */
 export async function withNewConfiguration(hosts: Hosts, plan: Plan): Promise<OrFaults<Plan>> {
   const [stage] = plan.stages;
-  const work = stage === undefined ? null : restartWorkOf(stage);
-  if (stage === undefined || work?.kind !== 'restart') return { kind: 'ok', value: plan };
+  const work = stage === undefined ? null : rollingWorkOf(stage);
+  if (stage === undefined || work?.how.kind !== 'restart') return { kind: 'ok', value: plan };
   const read = await readChange(hosts, addressesIn(plan.from));
   if (read.kind === 'faults') return read;
   const { value: configuration } = read;

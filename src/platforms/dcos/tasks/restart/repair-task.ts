@@ -4,7 +4,7 @@ import { type RestartAction, stampOf } from '../../../../engine/contract/action.
 import type { Task, TaskContext } from '../../../../engine/contract/task.js';
 import { type Address, addressesIn } from '../../../../model/ensemble.js';
 import type { Stage } from '../../../../planner/plan.js';
-import { restartWorkOf } from '../../../../planner/work/stage-work.js';
+import { rollingWorkOf } from '../../../../planner/work/stage-work.js';
 import type { DcosHosts } from '../../cluster-file.js';
 import { mapConcurrent } from '../../../../remote/map-concurrent.js';
 import { observeMaster } from '../../observe/observe-master.js';
@@ -23,7 +23,7 @@ import { plainAccess } from '../../../../clients/zookeeper/access.js';
 export function repairTask(hosts: DcosHosts, access: MesosAccess, stage: Stage): Task {
   const { cluster, transport } = hosts;
   const { number, ensemble } = stage;
-  const restarts = restartWorkOf(stage)?.servers ?? [];
+  const restarts = rollingWorkOf(stage)?.servers ?? [];
   const masters = addressesIn(ensemble);
   const works = async (address: Address, signal: AbortSignal): Promise<boolean> => {
     const options = { timeoutMs: 9000, signal, ask: access.clientThrough(masters) };

@@ -4,7 +4,7 @@ import { notReady } from '../../../../engine/contract/host-problem.js';
 import type { Outcome } from '../../../../engine/contract/platform.js';
 import type { Task, TaskReading } from '../../../../engine/contract/task.js';
 import type { NewConfiguration, Stage } from '../../../../planner/plan.js';
-import { newConfigurationOf, restartWorkOf } from '../../../../planner/work/stage-work.js';
+import { newConfigurationOf, rollingWorkOf } from '../../../../planner/work/stage-work.js';
 import { failed } from '../../../../engine/contract/outcome.js';
 import type { DcosHosts } from '../../cluster-file.js';
 import {
@@ -45,7 +45,7 @@ export function tasksBeforeRestarts(
   if (newConfigurationOf(stage) !== null)
     return [task(`generate the changed configuration on ${address}`, checkNew, generateNew)];
   const restore = task(`serve the former configuration on ${address} again`, checkFormer, restoreFormer);
-  return restartWorkOf(stage)?.servers.length === 0 ? [restore] : [restore, repairTask(hosts, access, stage)];
+  return rollingWorkOf(stage)?.servers.length === 0 ? [restore] : [restore, repairTask(hosts, access, stage)];
 }
 
 type Work<T> = (job: ConfigurationJob, change: NewConfiguration) => Promise<T>;

@@ -3,7 +3,7 @@ import type { Transport } from '../../../../remote/transport.js';
 import type { RunTasks, Task } from '../../../../engine/contract/task.js';
 import type { KnownObserver } from '../../../../engine/contract/observer.js';
 import type { Plan, Stage } from '../../../../planner/plan.js';
-import { observerChangeOf, restartWorkOf, upgradeWorkOf } from '../../../../planner/work/stage-work.js';
+import { observerChangeOf, rollingWorkOf, upgradesIn } from '../../../../planner/work/stage-work.js';
 import type { Cluster } from '../../cluster-file/cluster-file.js';
 import { hostView } from '../../observe/host-view.js';
 import { zookeeperPlatform } from '../../platform.js';
@@ -32,7 +32,7 @@ export function observerTasks(
   const changes = plan.stages.filter(
     (stage) => !sameEnsemble(stage.from, stage.ensemble) || restartedIn(stage, observers).length > 0,
   );
-  const upgraded = plan.stages.flatMap((stage) => upgradeWorkOf(stage)?.servers ?? []);
+  const upgraded = upgradesIn(plan.stages).flatMap(({ servers }) => servers);
   const work = { platform, plan, known: observers, limitMs };
   return {
     beforeRun: () =>
@@ -61,7 +61,7 @@ export function observerTasks(
 
 /** The observers that restart in this stage. One that did not serve when the run began stays as it is. */
 function restartedIn(stage: Stage, observers: readonly KnownObserver[]): readonly KnownObserver[] {
-  const restarted = restartWorkOf(stage)?.servers ?? [];
+  const restarted = rollingWorkOf(stage)?.servers ?? [];
   return observers.filter(({ address, served }) => served && restarted.includes(address));
 }
 

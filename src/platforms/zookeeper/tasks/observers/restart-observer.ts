@@ -4,8 +4,8 @@ import type { Platform } from '../../../../engine/contract/platform.js';
 import { stampedRestart, stampOf } from '../../../../engine/contract/action.js';
 import type { Task } from '../../../../engine/contract/task.js';
 import type { Stage } from '../../../../planner/plan.js';
-import { rebootWorkOf, upgradeWorkOf } from '../../../../planner/work/stage-work.js';
 import { failed } from '../../../../engine/contract/outcome.js';
+import { restartFactsOf } from '../../../../planner/work/stage-work.js';
 import { readObserver, waitUntilServes } from './read-observer.js';
 
 /**
@@ -18,9 +18,9 @@ export function restartObserverTask(
   limitMs: number,
 ): Task {
   const { number, ensemble } = stage;
-  const versions = upgradeWorkOf(stage)?.versions;
+  const { versions, verb } = restartFactsOf(stage);
   const wrongVersion = async (signal: AbortSignal): Promise<HostProblem | null> => {
-    if (versions === undefined) return null;
+    if (versions === null) return null;
     const { version } = await platform.observeService(address, signal);
     return version === null || version === versions.to
       ? null
@@ -29,7 +29,7 @@ export function restartObserverTask(
   return {
     id: `${number}.observers.restart.${address}`,
     kind: 'observers',
-    sentence: `${rebootWorkOf(stage) === null ? 'restart' : 'reboot'} the observer ${address}, and wait until it serves`,
+    sentence: `${verb} the observer ${address}, and wait until it serves`,
     check: async ({ run, signal }) => {
       const reading = await readObserver(platform, address, ensemble, signal);
       const isDone = reading.kind === 'observed' && reading.serves && reading.stamp === stampOf(run, number);

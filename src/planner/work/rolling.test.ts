@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { dcosRequest, planFrom, zookeeperRequest } from '../../test/support/run-model/plan-request.js';
-import { checkPlan } from './verify/check-plan.js';
-import { workOf } from './work/stage-work.js';
+import { dcosRequest, planFrom, zookeeperRequest } from '../../../test/support/run-model/plan-request.js';
+import { checkPlan } from '../verify/check-plan.js';
+import { workOf } from './stage-work.js';
 
 const current = [1, 2, 3].map((id) => ({ id, address: `10.0.0.${id}` }));
 const change = { kind: 'reboot', members: [], whileStopped: 'apt-get -y upgrade', limitMs: 60_000 } as const;
@@ -11,7 +11,7 @@ test.each([zookeeperRequest, dcosRequest])(
   (base) => {
     const plan = planFrom({ ...base, current, leader: '10.0.0.1', change });
     expect(plan).toMatchObject({ schema: 'succession.plan/3', proof: { verdict: 'safe' } });
-    expect(plan.stages.map(workOf)).toMatchObject([{ kind: 'reboot', limitMs: 60_000 }]);
+    expect(plan.stages.map(workOf)).toMatchObject([{ how: { kind: 'reboot', limitMs: 60_000 } }]);
     const hosts = plan.stages.flatMap(({ steps }) => steps.map(({ host }) => host));
     expect([hosts.length, hosts.at(-1)]).toEqual([3, '10.0.0.1']);
     expect(plan.findings.map(({ rule }) => rule)).toContain('own-command');

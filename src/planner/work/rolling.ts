@@ -1,0 +1,38 @@
+// The kinds of rolling work. `factsOf` answers all in which they differ, so no other file asks for one kind. A file
+// that has its own answer for each kind, such as a sentence or an action, uses a switch.
+
+import type { VersionStep } from '../../model/change/upgrade.js';
+import type { Plan } from '../plan.js';
+
+export type RollingKind =
+  | { readonly kind: 'restart' }
+  /** The operator's command installs `versions.to`. Both versions are equal in a last round that only changes a setting. */
+  | { readonly kind: 'upgrade'; readonly versions: VersionStep }
+  /** Each host reboots while its server is stopped. The configuration stays. */
+  | { readonly kind: 'reboot'; readonly limitMs: number };
+
+export interface RestartFacts {
+  readonly verb: 'restart' | 'reboot';
+  /** Each server must report `to` after its step. Null: it keeps its version. */
+  readonly versions: VersionStep | null;
+  /** How long a host usually does not answer during its step, and after which time the run stops. Null: it stays up. */
+  readonly hostAway: { readonly usualMs: number; readonly limitMs: number } | null;
+  /** The oldest format in which no earlier release takes the work for a plain restart. */
+  readonly format: Plan['schema'];
+}
+
+/** An allowance: a virtual machine is faster, and a large server slower. */
+const usualRebootMs = 120_000;
+
+export function factsOf(how: RollingKind): RestartFacts {
+  switch (how.kind) {
+    case 'restart':
+      return { verb: 'restart', versions: null, hostAway: null, format: 'succession.plan/1' };
+    case 'upgrade':
+      return { verb: 'restart', versions: how.versions, hostAway: null, format: 'succession.plan/1' };
+    case 'reboot': {
+      const hostAway = { usualMs: usualRebootMs, limitMs: how.limitMs };
+      return { verb: 'reboot', versions: null, hostAway, format: 'succession.plan/3' };
+    }
+  }
+}
