@@ -12,7 +12,7 @@ import { zookeeperLock } from '../servers/nodes/cluster-lock.js';
 import { pause } from '../remote/pause.js';
 import { clearWrites } from '../servers/nodes/probe-nodes.js';
 import { readCluster } from './cluster/cluster-file.js';
-import { deadline, knownAddresses, withTransport } from './cluster/cluster.js';
+import { deadline, knownAddresses } from './cluster/cluster.js';
 import { historyOfCluster, identityOf } from './cluster/cluster-runs.js';
 import { commonFields, lineSchema, operate, type OperationContext } from './operate.js';
 import type { Operator } from './operator.js';
@@ -100,9 +100,7 @@ async function abandonRequested(
       if (end.was === 'over') return { kind: 'already-over' };
       if (cluster !== null) await clearWrites(cluster.reach, addresses, { run }, deadline(30_000));
       if (cluster !== null && state !== null) {
-        const emptied = await withTransport(cluster, (transport) =>
-          discardSeeds(cluster.platformOver(transport, state.observers), state, deadline(60_000)),
-        );
+        const emptied = await discardSeeds(cluster.platformFor(state.observers), state, deadline(60_000));
         if (emptied.length > 0)
           context.say(`The copy of the data on ${formatList(emptied)} is removed. It never had a vote.`);
       }

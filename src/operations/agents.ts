@@ -22,7 +22,7 @@ import { endingLines } from '../platforms/dcos/tasks/agents/ending-tasks.js';
 import type { LiveCluster } from '../platforms/contract/live-cluster.js';
 import { zookeeperLock } from '../servers/nodes/cluster-lock.js';
 import { pause } from '../remote/pause.js';
-import { withTransport, within } from './cluster/cluster.js';
+import { within } from './cluster/cluster.js';
 import { historyOfCluster, identityOf } from './cluster/cluster-runs.js';
 import { clusterFile, readCluster } from './cluster/cluster-file.js';
 import {
@@ -102,8 +102,8 @@ export function workOnAgents(
     async (context, { cluster: named, work, allowTaskLoss }) => {
       const file = clusterFile(context, named);
       const cluster = await readCluster(file, context.signal);
-      const { openAgents } = cluster;
-      if (openAgents === undefined)
+      const { agents: openAgents } = cluster;
+      if (openAgents === null)
         throw badInput(`${file} is not a DC/OS cluster.`, '  Only DC/OS has agents.');
       const runs = await historyOfCluster(context.home, identityOf(cluster, file));
       const place = agentsJournalPlace(context.home, cluster, runs);
@@ -112,8 +112,8 @@ export function workOnAgents(
         const earlier = earlierRuns(runs, rounds);
         if (work.kind !== 'check') await refuseDuringRun(context, cluster, earlier);
         operator.beforeRound();
-        return withTransport(cluster, async (transport) => {
-          const opened = await openAgents(transport, earlier, context.signal);
+        
+          const opened = await openAgents(earlier, context.signal);
           if (opened.kind === 'problem') throw notReadyError(opened.problem);
           const agents = opened.value;
           if (work.kind === 'export') return exportTo(context, work.folder, agents);
@@ -130,7 +130,7 @@ export function workOnAgents(
             { context, operator, file, cluster: cluster.name, agents, journal, allowTaskLoss },
             work.kind,
           );
-        });
+        
       };
       return work.kind === 'update' ? withAgentsJournal(context.home, place, doWork) : doWork(refuseRecord);
     },

@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import type { AddressAudit } from '../platforms/contract/address-audit.js';
-import { within, withTransport } from './cluster/cluster.js';
+import { within } from './cluster/cluster.js';
 import { clusterFile, readCluster } from './cluster/cluster-file.js';
 import { commonFields, lineSchema, operate } from './operate.js';
 import type { Operator } from './operator.js';
@@ -27,13 +27,11 @@ export function auditAddresses(
   return operate(requestSchema, options, operator, async (context, request) => {
     const file = clusterFile(context, request.cluster);
     const cluster = await readCluster(file, context.signal);
-    const { audit: search } = cluster;
-    if (search === null)
+    const { services } = cluster;
+    if (services === null)
       throw badInput(`${file} is not a DC/OS cluster.`, '  audit searches only for DC/OS masters.');
     const masters = addresses(request.masters, 'ipv4', '--for');
-    const audit = await withTransport(cluster, (transport) =>
-      within(limitMs, context.signal, (signal) => search(transport, masters, signal)),
-    );
+    const audit = await within(limitMs, context.signal, (signal) => services.audit(masters, signal));
     return { kind: 'searched', audit } as const;
   });
 }

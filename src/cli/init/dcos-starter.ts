@@ -10,9 +10,9 @@ import {
   runningVersion,
 } from '../../platforms/dcos/discover/genconf-folder.js';
 import type { Starter } from '../../platforms/dcos/discover/starter-file.js';
-import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
+import type { Transport } from '../../remote/transport.js';
 import { transportFor } from '../../servers/connections/transport-for.js';
-import { deadline, withTransport } from '../../operations/cluster/cluster.js';
+import { deadline } from '../../operations/cluster/cluster.js';
 import { type AccessOptions, givenSudo, type SudoAccess } from './access-options.js';
 import { namedHosts } from './named-hosts.js';
 
@@ -40,9 +40,8 @@ export async function dcosStarter(options: DcosOptions): Promise<Starter> {
   const given = givenSudo(options);
   const sudoFor = (user: string | undefined): SudoAccess =>
     given ?? { sudo: user === undefined || user === 'root' ? 'none' : 'passwordless' };
-  const hosts = (user: string | undefined, port?: number): Pick<LiveCluster, 'transport'> => ({
-    transport: () => transportFor({ transport: 'ssh', ssh: { ...sudoFor(user), configFile, user, port } }),
-  });
+  const transportOf = (user: string | undefined, port?: number): Transport =>
+ transportFor({ transport: 'ssh', ssh: { ...sudoFor(user), configFile, user, port } });
   const signal = deadline(limitMs);
   const node = bootstrap === undefined ? undefined : oneAddress(bootstrap, 'ipv4', '--bootstrap');
   const { sshUser } =
@@ -50,16 +49,13 @@ export async function dcosStarter(options: DcosOptions): Promise<Starter> {
   const folder = valueOf(
     genconf !== undefined
       ? await localGenconf(genconf)
-      : await withTransport(hosts(sshUser), (transport) =>
-          remoteGenconf({ transport, signal }, node ?? '', directory ?? ''),
-        ),
+      : await remoteGenconf({ transport: transportOf(sshUser), signal }, node ?? '', directory ?? ''),
   );
   const place = `${node === undefined ? '' : `${node}:`}${folder.directory}/genconf/config.yaml`;
   const found = valueOf(foundCluster(folder.text, place, folder.generators));
   const user = sshUser ?? found.sshUser ?? undefined;
-  const version = await withTransport(hosts(user, found.sshPort ?? undefined), (transport) =>
-    runningVersion({ transport, signal }, found.masters),
-  );
+  const transport = transportOf(user, found.sshPort ?? undefined);
+  const version = await runningVersion({ transport, signal }, found.masters);
   return {
     ...found,
     bootstrap: node ?? found.bootstrap,

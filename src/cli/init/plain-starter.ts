@@ -19,7 +19,7 @@ import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { readServers } from '../../platforms/zookeeper/discover/read-servers.js';
 import { openQuestions, starterText } from '../../platforms/zookeeper/discover/starter-text.js';
 import type { Transport } from '../../remote/transport.js';
-import { deadline, withTransport } from '../../operations/cluster/cluster.js';
+import { deadline } from '../../operations/cluster/cluster.js';
 import { CommandError, exitStatus } from '../exit-status.js';
 import { type AccessOptions, givenSudo, type SudoAccess } from './access-options.js';
 import { namedHosts } from './named-hosts.js';
@@ -134,7 +134,7 @@ function over<Result>(
   { transport = 'ssh', ssh }: Access,
   work: (transport: Transport) => Promise<Result>,
 ): Promise<Result> {
-  return withTransport({ transport: () => transportFor({ transport, ssh }) }, work);
+  return work(transportFor({ transport, ssh }));
 }
 
 /** Service commands need root. Another account gets it by `sudo`, if that works without a password. */

@@ -7,7 +7,7 @@ import type { RunState } from '../../engine/journal/run-state.js';
 import { observeServices } from '../../engine/observe/cluster-snapshot.js';
 import { stageAt } from '../../output/dashboard/ensemble-picture.js';
 import type { MemberReports } from '../../output/dashboard/page-source.js';
-import { deadline, withTransport } from '../../operations/cluster/cluster.js';
+import { deadline } from '../../operations/cluster/cluster.js';
 import { readCluster } from '../../operations/cluster/cluster-file.js';
 import { clusterFileOfRun } from '../../operations/trusted-files.js';
 
@@ -58,8 +58,6 @@ export const observeByClusterFile: ObserveMembers = async (state, folder) => {
   const isKnown = (address: string): boolean =>
     cluster.hosts.others === 'allowed' || cluster.hosts.listed.includes(address);
   const members = addressesIn(stage.from, stage.ensemble).filter(isKnown);
-  const services = await withTransport(cluster, (transport) =>
-    observeServices(cluster.platformOver(transport, []), members, deadline(5000)),
-  );
+  const services = await observeServices(cluster.platformFor([]), members, deadline(5000));
   return serverReports(services);
 };

@@ -1,7 +1,7 @@
 // What the checks of the members find. `status`, `plan` and `apply` use the same checks.
 
 import * as z from 'zod';
-import type { Address, Ensemble } from '../../model/ensemble.js';
+import type { Address } from '../../model/ensemble.js';
 import { clusterOptionFor, type OfferedCommand } from './lost-member.js';
 import { offeredCommandSchema } from './lost-member-schemas.js';
 
@@ -99,26 +99,6 @@ export const memberChecksSchema = z.object({
 
 export type MemberChecks = Readonly<z.infer<typeof memberChecksSchema>>;
 
-/** Which hosts to check, and how thoroughly. */
-export interface CheckRequest {
-  /**
-   * `causes` only explains members that do not serve. `deep` also reads the snapshots and transaction logs of the running
-   * members. `every-disk` reads those of the stopped members too.
-   */
-  readonly depth: 'causes' | 'quick' | 'deep' | 'every-disk';
-  /** The cluster file as the operator has named it, for the commands in the remedies. */
-  readonly clusterFile?: string | undefined;
-  /** Voters and observers. */
-  readonly members: readonly Address[];
-  /** Hosts that will get a server. */
-  readonly added?: readonly Address[];
-  /** Lines of `zoo.cfg` that a plan writes before the next start of each member. */
-  readonly settings?: Readonly<Record<string, string>>;
-  /** Server lists that the file of a running member may have, because a plan writes that file before the next start. */
-  readonly passingLists?: readonly Ensemble[];
-  /** Gets a sentence every few seconds during a check that takes long. */
-  readonly say?: ((text: string) => void) | undefined;
-}
 
 /** An instruction for work by hand, or commands of Succession without their option `--cluster`. */
 export type Remedy =

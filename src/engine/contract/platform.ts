@@ -1,17 +1,14 @@
 // The port between the engine and a kind of cluster: observations of hosts, and actions on them.
 
-import type { Address, Ensemble } from '../../model/ensemble.js';
+import type { Address } from '../../model/ensemble.js';
 import type { RoundTrip, ServiceObservation } from '../../model/server-report.js';
-import type { Plan } from '../../planner/plan.js';
 import type { Action } from './action.js';
 import type { DependentState, StepShortcuts } from './dependent.js';
+import type { Examination, ExamRequest } from './examination.js';
 import type { Condition, Expectation } from './expectation.js';
-import type { HostProblem } from './host-problem.js';
-import type { CheckRequest, MemberChecks } from './member-checks.js';
 import type { HostObservation, HostQuestions, HostUnknown, SeedObservation } from './observation.js';
 import type { TaskOutputs } from './task-data.js';
 import type { TaskKind } from './task-kinds.js';
-import type { NewHostFinding } from './used-host.js';
 
 /**
  * `unknown` is neither success nor failure. After a broken SSH connection, for example, the script can have done nothing, a
@@ -47,10 +44,6 @@ export interface GateMoment {
   readonly services: ReadonlyMap<Address, ServiceObservation>;
 }
 
-export type PlannedSteps = Pick<
-  Plan,
-  'from' | 'down' | 'gone' | 'halfDone' | 'observers' | 'quorumKerberos' | 'stages'
->;
 
 /**
  * A kind of cluster. A platform observes and acts on one host at a time, and leaves the order of steps and all rules of safety
@@ -67,44 +60,36 @@ export interface Platform {
   ): Promise<HostObservation | HostUnknown>;
   perform(action: Action, context: ActionContext): Promise<Outcome>;
   /**
-   * What the steps of `plan` need and the hosts lack, apart from hosts that do not answer: `observeHost` reports those.
-   * Read-only, and takes at most 30 s. A platform without this method runs its checks in a preflight task.
+   * The one examination of hosts: whether the members could start again and survive an election, why one does not serve, and
+   * what the steps of a plan need. It changes no file and no node. Only a deep one takes longer than 30 s.
    */
-  checkHosts?(plan: PlannedSteps, signal: AbortSignal): Promise<readonly HostProblem[]>;
-  /**
-   * Whether the members could start again and survive an election, whether they have the same data, and why one does not
-   * serve. It changes no file and no node. Only a deep check takes longer than 30 s.
-   */
-  checkMembers?(request: CheckRequest, signal: AbortSignal): Promise<MemberChecks>;
-  /**
-   * The hosts among `added` that are not empty or do not answer. `ours`: the members before the plan. Read-only. Without
-   * this method, only what `observeHost` reports shows that a host is used.
-   */
-  findUsedHosts?(
-    added: readonly Address[],
-    ours: Ensemble,
-    signal: AbortSignal,
-  ): Promise<readonly NewHostFinding[]>;
+  examine(request: ExamRequest, signal: AbortSignal): Promise<Examination>;
   /**
    * The platform's own conditions for a gate, such as a recovered Mesos registrar. Changes no file and no server, and takes at
    * most 30 s.
    */
-  furtherConditions?(moment: GateMoment, signal: AbortSignal): Promise<readonly Condition[]>;
-  /** Asks the dependent service on `address`, if need be through one of `members`. Read-only, and takes at most 3 s. */
-  observeDependent?(
-    address: Address,
-    members: readonly Address[],
-    signal: AbortSignal,
-  ): Promise<DependentState>;
-  /** How much the seed on `address` has copied from the member `source`, if that is known. Read-only, at most 10 s. */
-  observeSeed?(address: Address, source: Address, signal: AbortSignal): Promise<SeedObservation | null>;
-  /** Ends the seed beside the member on `address` and deletes its files, if there is one. The member stays as it is. */
-  removeSecondServer?(address: Address, signal: AbortSignal): Promise<void>;
-  /**
-   * Whether all services of every member can run at this point of the stage. On DC/OS some wait until all masters have the
-   * same list, and the run must not take a quiet time in that state. Pure. Without this method the answer is yes.
-   */
-  isComplete?(moment: GateMoment): boolean;
+  furtherConditions(moment: GateMoment, signal: AbortSignal): Promise<readonly Condition[]>;
+  /** Null: a new member can't copy the data before it joins. */
+  readonly seeds: PlatformSeeds | null;
+  /** Null: no service on the members depends on ZooKeeper. */
+  readonly dependent: PlatformDependent | null;
   /** Writes a node through each address, reads it through the next address after a `sync`, and deletes it. */
   roundTrip(addresses: readonly Address[], signal: AbortSignal): Promise<RoundTrip>;
+}
+
+export interface PlatformSeeds {
+  /** How much the seed on `address` has copied from the member `source`, if that is known. Read-only, at most 10 s. */
+  observe(address: Address, source: Address, signal: AbortSignal): Promise<SeedObservation | null>;
+  /** Ends the seed beside the member on `address` and deletes its files, if there is one. The member stays as it is. */
+  removeBeside(address: Address, signal: AbortSignal): Promise<void>;
+}
+
+export interface PlatformDependent {
+  /** Asks the service on `address`, if need be through one of `members`. Read-only, and takes at most 3 s. */
+  readonly observe: (address: Address, members: readonly Address[], signal: AbortSignal) => Promise<DependentState>;
+  /**
+   * Whether it can run on every member at this point of the stage. On DC/OS it waits until all masters have the same list,
+   * and the run must not take a quiet time in that state. Pure.
+   */
+  runsEverywhere(moment: GateMoment): boolean;
 }

@@ -45,7 +45,7 @@ const CONNECT_LIMIT_MS = 30_000;
 
 /** What {@link pollSeeds} needs from the run. */
 interface SeedPorts {
-  readonly platform: Pick<Platform, 'observeSeed'>;
+  readonly platform: Pick<Platform, 'seeds'>;
   readonly elapsedMs: () => number;
 }
 
@@ -71,7 +71,7 @@ export async function pollSeeds(
     // The time of the question counts. The answer can take 10 s, and shows the state before that delay.
     const at = elapsedMs();
     if (known !== undefined && at - known.at < POLL_MS) return [address, known] as const;
-    const observation = await platform.observeSeed?.(address, leader.address, signal);
+    const observation = await platform.seeds?.observe(address, leader.address, signal);
     const isUp = acceptsConnections(conditionByPort(services, address));
     return [address, trackSeed(known, observation ?? null, at, leader.dataBytes, isUp)] as const;
   });

@@ -183,7 +183,7 @@ async function takeSample(
   const atMs = ports.elapsedMs();
   const leader = soleLeader(services);
   const expectation = expectationAt(leader?.address ?? null, services, atMs - state.watch.startedAt);
-  const further = await ports.platform.furtherConditions?.({ expectation, services }, signal);
+  const further = await ports.platform.furtherConditions({ expectation, services }, signal);
   if (signal.aborted) return 'interrupted';
   const copying = serversThatCopy(expectation, services, leader);
   const copies = await pollSeeds(ports, state.copies, { copying, leader, services }, signal);

@@ -52,7 +52,7 @@ async function remove(
 
 /** Removes the seeds beside members. A failure is not reported: such a seed removes itself after an hour. */
 async function removeSecondServers(platform: Platform, state: RunState, signal: AbortSignal): Promise<void> {
-  for (const address of withSecondServer(state)) await platform.removeSecondServer?.(address, signal);
+  for (const address of withSecondServer(state)) await platform.seeds?.removeBeside(address, signal);
 }
 
 /**

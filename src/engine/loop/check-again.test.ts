@@ -1,28 +1,32 @@
-// A defect that appears during a run stops it before the next stage.
+// A defect that appears during a run stops it before the next stage, or before the step that relies on that member.
 
 import { expect, test } from 'vitest';
+import { planFrom, zookeeperRequest } from '../../../test/support/run-model/plan-request.js';
 import { exampleTrial } from '../../../test/support/run-model/model-plans.js';
 import { done, expectEnd, trialsFolder } from '../../../test/support/run-model/model-run.js';
-import { memberFinding } from '../contract/member-checks.js';
+import { nothingFound } from '../contract/examination.js';
+import { type MemberFinding, memberFinding } from '../contract/member-checks.js';
 import type { Platform } from '../contract/platform.js';
 import { startRun } from '../lifecycle/lifecycle.js';
 
 const trials = trialsFolder();
+const finding = (findings: readonly MemberFinding[]) => ({ ...nothingFound, checks: { ...nothingFound.checks, findings } });
 
 test('no step of the next stage is taken, and the run resumes after the repair', async () => {
   const trial = await exampleTrial(trials, 'the worked example', '3.8.0');
   const [first = expect.fail('no stage')] = trial.plan.stages;
   const [added = ''] = first.fresh;
   const depths: string[] = [];
-  const checkMembers: Platform['checkMembers'] = async ({ depth, members }) => {
+  const examine: Platform['examine'] = async ({ depth, members }) => {
+    if (depth === 'hosts') return nothingFound;
     depths.push(depth);
     const findings = members.includes(added)
       ? [memberFinding('disk-full', added, 'no room', 'free space')]
       : [];
-    return { isDeep: depth === 'deep', dataCompared: 'nothing', findings };
+    return finding(findings);
   };
   const [ports, request] = trial.session();
-  const end = await startRun({ ...ports, platform: { ...ports.platform, checkMembers } }, request);
+  const end = await startRun({ ...ports, platform: { ...ports.platform, examine } }, request);
   expect(end).toMatchObject({
     kind: 'stopped',
     failure: { code: 'preflight', next: [`${added}: free space`] },
@@ -31,4 +35,37 @@ test('no step of the next stage is taken, and the run resumes after the repair',
   expect(done(trial)).toHaveLength(first.steps.length);
   expect(await trial.resume()).toEqual({ kind: 'finished' });
   expectEnd(trial);
+});
+
+/** A restart of three members. The last one leads. `defect` appears after the first step. */
+async function restartsWith(defect: (order: readonly string[]) => MemberFinding) {
+  const current = [1, 2, 3].map((id) => ({ id, address: `10.0.0.${id}` }));
+  const change = { kind: 'restart', members: [], work: {} } as const;
+  const trial = await trials.of(planFrom({ ...zookeeperRequest, current, leader: '10.0.0.3', change }));
+  const order = trial.plan.stages.flatMap(({ steps }) => steps.map(({ host }) => host));
+  const defects = [defect(order)];
+  const examine: Platform['examine'] = async ({ members }) =>
+    finding(trial.cluster.actions.length === 0 ? [] : defects.filter(({ host }) => members.includes(host ?? '')));
+  Object.assign(trial.cluster.platform, { examine });
+  return { trial, order, defects, touched: () => trial.cluster.actions.map(({ address }) => address) };
+}
+
+test('a round of restarts does not stop a member that could not start again, also after a resume', async () => {
+  const { trial, order, defects, touched } = await restartsWith(([, second = '']) =>
+    memberFinding('epoch-files', second, 'currentEpoch has no number', { repair: 'rebuild', commands: [] }),
+  );
+  const stopped = { kind: 'stopped', failure: { code: 'preflight', seen: [expect.stringContaining('epoch-files')] } };
+  expect(await trial.start()).toMatchObject(stopped);
+  expect(await trial.resume()).toMatchObject(stopped);
+  expect(touched()).toEqual(order.slice(0, 1));
+  defects.pop();
+  expect(await trial.resume()).toEqual({ kind: 'finished' });
+});
+
+test.each([
+  ['disk-full', 'stopped', 2],
+  ['program-missing', 'finished', 3],
+] as const)('with %s on a member that has restarted, the election of the last step is %s', async (code, kind, steps) => {
+  const { trial, touched } = await restartsWith(([first = '']) => memberFinding(code, first, 'seen', 'repair it'));
+  expect([(await trial.start()).kind, touched().length]).toEqual([kind, steps]);
 });

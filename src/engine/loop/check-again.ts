@@ -1,14 +1,20 @@
-// Checks the members again before each stage, because hours can have passed since the preflight.
+// Examines the members again before each stage, and before each step that stops one, because hours can have passed since the preflight.
 
 import type { Address } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
+import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import { goneIn } from '../../planner/stage-state.js';
-import { rollingWorkOf } from '../../planner/work/stage-work.js';
+import { newSettingsOf, rollingWorkOf, stepVerb } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
-import { notReady, readinessOf } from '../contract/host-problem.js';
-import { hostsOfOpenSteps, isRollback } from '../journal/run-state.js';
-import { checkPlanMembers } from '../observe/member-problems.js';
+import { notReady } from '../contract/host-problem.js';
+import { type MemberFinding, needsRebuild } from '../contract/member-checks.js';
+import { hostsOfOpenSteps, isRollback, type RunState } from '../journal/run-state.js';
+import { servingOf } from '../observe/cluster-snapshot.js';
+import { correctionOf } from '../observe/failure-causes.js';
+import { defectFault, defectsAgainst, examineFor, reliedOnBy } from '../observe/member-problems.js';
 import type { Run } from '../run/run.js';
+import type { ProvedRound } from './observe-and-prove.js';
+import { waysToRebuild } from './ways-on.js';
 
 /** `withOtherData`: members that the stage will wipe, remove or restore, and whose data or answers it can't rely on. */
 export type MembersChecked =
@@ -38,15 +44,45 @@ export async function checkMembersAgain(
   if (hasChangedMember || state.lost.length > 0) return { kind: 'ready', withOtherData: [] };
   const stages = state.plan.stages.filter(({ number }) => number >= stage.number);
   const rest = { ...state.plan, from: stage.from, gone: goneIn(state.plan, stage), stages };
-  const { problems, withOtherData } = await checkPlanMembers(
+  const { readiness, withOtherData } = await examineFor(
     platform,
     rest,
     { depth: 'quick', clusterFile: state.clusterFile },
     signal,
   );
-  const { faults } = readinessOf(problems);
+  const { faults } = readiness;
   if (faults.length === 0 || signal.aborted) return { kind: 'ready', withOtherData };
   return { kind: 'stopped', failure: notReady(faults, `members that are ready for stage ${stage.number}`) };
+}
+
+/**
+ * Why the run must not take this step: the member that it stops could not start again, or a voter would not survive its
+ * election. Null if it can. Nothing keeps a stopped member from its start, a rollback from its steps, or an ensemble
+ * without a leader from the step that brings one back.
+ */
+export async function defectBeforeStep(
+  { log, platform, signal }: Run,
+  stage: Stage,
+  step: PlannedStep,
+  { gate, stageState }: ProvedRound,
+): Promise<Failure | null> {
+  const state = log.state();
+  const relied = reliedOnBy(stage, step, servingOf(gate.services));
+  const members = [...relied.restarts, ...relied.votes];
+  if (members.length === 0 || isRollback(state) || stageState.leader === null) return null;
+  const request = { members, settings: newSettingsOf(stage), passingLists: [stage.from, stage.ensemble] };
+  const { checks } = await platform.examine({ depth: 'hosts', clusterFile: state.clusterFile, ...request }, signal);
+  const defects = defectsAgainst(relied, checks.findings);
+  if (defects.length === 0 || signal.aborted) return null;
+  const expected = `members that are ready for ${stepVerb(step.kind, stage)} ${step.host}`;
+  return { ...notReady(defects.map(defectFault), expected), ...afterDefects(state, defects) };
+}
+
+/** `apply --rebuild` is refused while this run holds the lock. */
+function afterDefects(state: RunState, defects: readonly MemberFinding[]): Pick<Failure, 'next' | 'commands'> {
+  const next = defects.map(correctionOf);
+  const hosts = [...new Set(defects.flatMap((defect) => (needsRebuild(defect) ? (defect.host ?? []) : [])))];
+  return hosts.length === 0 ? { next } : { next, commands: waysToRebuild(state, hosts) };
 }
 
 /**

@@ -8,6 +8,7 @@ import { seedFailure } from '../gate/seed-progress.js';
 import { type Run, interruptionOf, type RunEnd } from '../run/run.js';
 import { awaitStepApproval, type WaitEnd } from '../tasks/wait-for-approval.js';
 import { waitQuietTime } from '../tasks/quiet-time.js';
+import { defectBeforeStep } from './check-again.js';
 import { decide, type Decision } from './decide.js';
 import { observeAndProve, type ProvedRound, type StageLoop } from './observe-and-prove.js';
 import { takeStep } from './take-step.js';
@@ -20,7 +21,8 @@ const goOn: WaitEnd = { kind: 'continue' };
  * 1. Observe all hosts, and wait at a gate until the ensemble is as predicted and stable. Then search an order for the
  *    remaining steps from that state, and prove that it survives the faults that the plan tolerates.
  * 2. Decide what comes next. `decide` is pure: it observes nothing and changes nothing.
- * 3. Act: wait for a person, end, or take the first step of that order if this process still holds the lock.
+ * 3. Act: wait for a person, end, or take the first step of that order if its members have no defect, and this
+ *    process still holds the lock.
  *
  * The next step never comes from the plan's list or from the previous round. So a start, a resume after `kill -9` and a
  * rollback are the same path. After every wait a new round begins, because the cluster can have changed meanwhile.
@@ -73,6 +75,8 @@ async function takeNextStep(
   step: PlannedStep,
   round: ProvedRound,
 ): Promise<WaitEnd> {
+  const defect = await defectBeforeStep(run, stage, step, round);
+  if (defect !== null) return stopped(defect);
   memory.stepBegunMs = run.elapsedMs();
   const result = await takeStep(run, stage, step, round);
   if (result.kind === 'failed') return stopped(result.failure);
@@ -103,7 +107,7 @@ async function withSeedLog(
   { step, failure, leader }: Extract<Decision, { kind: 'refuse-step' }>,
 ): Promise<Failure> {
   if (step.kind !== 'seed' || leader === null) return failure;
-  const seed = await platform.observeSeed?.(step.host, leader, signal);
+  const seed = await platform.seeds?.observe(step.host, leader, signal);
   return seed ? seedFailure(failure, [seed]) : failure;
 }
 

@@ -9,6 +9,7 @@ import {
   trialsFolder,
 } from '../../../test/support/run-model/model-run.js';
 import { edits, planFrom, zookeeperRequest } from '../../../test/support/run-model/plan-request.js';
+import { type ExamRequest, nothingFound } from '../contract/examination.js';
 import type { HostProblem } from '../contract/host-problem.js';
 
 const trials = trialsFolder();
@@ -61,8 +62,8 @@ test('a long copy is not cut off; one that stops ends the run when the limit of 
   const { servers, platform } = trial.cluster;
   servers.server(newMember).isolated = true;
   const [startMs, copyMs] = [servers.now, 3 * trial.settings.gateLimitMs];
-  Object.assign(platform, {
-    observeSeed: async () => {
+  Object.assign(platform.seeds ?? {}, {
+    observe: async () => {
       const share = Math.min(1, (servers.now - startMs) / copyMs);
       return {
         running: true,
@@ -93,8 +94,8 @@ function slowDown({ cluster: { servers, platform } }: Trial, copyMs: number): vo
   });
   Object.assign(servers, { delays: { ...servers.delays, start } });
   let begunMs: number | null = null;
-  Object.assign(platform, {
-    observeSeed: async () => {
+  Object.assign(platform.seeds ?? {}, {
+    observe: async () => {
       begunMs ??= servers.now;
       const receivedBytes = ((servers.now - begunMs) / copyMs) * 1000e6;
       return {
@@ -241,10 +242,14 @@ describe('a new member that is not ready', () => {
   const twoRuns = trialsFolder();
   const stopped = { kind: 'stopped', failure: { code: 'preflight' } };
 
+  const lacking = (problems: readonly unknown[]) => ({
+ examine: async ({ plan }: ExamRequest) => ({ ...nothingFound, problems: plan ? problems : [] }),
+ });
+
   /** The run after its start. The hosts report `faults` until the test changes them. */
   async function stoppedBy(faults: HostProblem[]): Promise<Trial> {
     const trial = await replacement('3.8.0');
-    Object.assign(trial.cluster.platform, { checkHosts: async () => faults });
+    Object.assign(trial.cluster.platform, lacking(faults));
     expect(await trial.start()).toMatchObject(stopped);
     return trial;
   }
@@ -272,7 +277,7 @@ describe('a new member that is not ready', () => {
   test('a later run on the cluster ends the stopped one', async () => {
     const { plan } = await replacement('3.8.0');
     const [earlier, later] = [await twoRuns.of(plan), await twoRuns.of(plan)];
-    Object.assign(earlier.cluster.platform, { checkHosts: async () => [fault] });
+    Object.assign(earlier.cluster.platform, lacking([fault]));
     expect(await earlier.start()).toMatchObject(stopped);
     expect(await later.start()).toEqual({ kind: 'finished' });
     expect(await earlier.resume()).toMatchObject({ kind: 'already-over', state: { status: 'abandoned' } });
@@ -281,7 +286,7 @@ describe('a new member that is not ready', () => {
   test('beside a fault of a current member, the run is refused', async () => {
     const trial = await replacement('3.8.0');
     const faults = [fault, { host: outgoing, seen: 'cron starts it', remedy: 'remove the line' }];
-    Object.assign(trial.cluster.platform, { checkHosts: async () => faults });
+    Object.assign(trial.cluster.platform, lacking(faults));
     expect(await trial.start()).toMatchObject({ kind: 'refused', failure: { code: 'preflight' } });
   });
 });

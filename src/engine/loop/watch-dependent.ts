@@ -3,6 +3,7 @@
 import { type Address, addressesIn, idOf, quorumOf } from '../../model/ensemble.js';
 import { goneIn } from '../../planner/stage-state.js';
 import type { DependentState } from '../contract/dependent.js';
+import type { PlatformDependent } from '../contract/platform.js';
 import type { RunEvent } from '../journal/events.js';
 import { currentStage, type RunState } from '../journal/run-state.js';
 import { type DependentTally, readingOf, timesSince, withAnswers } from '../observe/dependent-tally.js';
@@ -10,14 +11,13 @@ import type { Run, RunEnd } from '../run/run.js';
 
 const askEveryMs = 1000;
 
-type Ask = (address: Address, members: readonly Address[], signal: AbortSignal) => Promise<DependentState>;
 
 /**
  * Does `work` with a run that can tell the leader of the dependent service. Its journal adds the observed times to each
  * record that ends a step, a task or the work of this process.
  */
 export async function watchingDependent(run: Run, work: (run: Run) => Promise<RunEnd>): Promise<RunEnd> {
-  const ask = run.platform.observeDependent?.bind(run.platform);
+  const ask = run.platform.dependent?.observe;
   if (ask === undefined) return work(run);
   const ended = new AbortController();
   const watch = dependentWatch(run, ask, ended.signal);
@@ -66,7 +66,7 @@ interface DependentWatch {
   readonly tally: () => DependentTally | null;
 }
 
-function dependentWatch(run: Run, ask: Ask, ended: AbortSignal): DependentWatch {
+function dependentWatch(run: Run, ask: PlatformDependent['observe'], ended: AbortSignal): DependentWatch {
   const open = new Map<Address, Promise<void>>();
   const states = new Map<Address, DependentState>();
   let tally: DependentTally | null = null;

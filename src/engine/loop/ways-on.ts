@@ -97,7 +97,7 @@ async function needRebuilds(
     [from, ensemble].every((list) => idOf(list, address) !== undefined);
   if (signal.aborted || !lost.every(stays)) return false;
   const members = lost.map(({ address }) => address);
-  const { findings = [] } = (await platform.checkMembers?.({ depth: 'causes', members }, signal)) ?? {};
+  const { findings } = (await platform.examine({ depth: 'causes', members }, signal)).checks;
   return members.every((address) => findings.some((one) => one.host === address && needsRebuild(one)));
 }
 
@@ -193,6 +193,15 @@ function waysAfter(
     purpose: `after the end of this run, rebuild ${formatList(hosts)}`,
   };
   return [...(restartsOnly(state, hosts) ? [abandon] : ways), rebuild];
+}
+
+/** The commands that rebuild members which still serve. */
+export function waysToRebuild(state: RunState, hosts: readonly Address[]): readonly OfferedCommand[] {
+  const names = formatList(hosts);
+  return [
+    { command: `succession rollback ${state.run}`, purpose: `to rebuild ${names}, first end this run` },
+    { command: rebuildCommand(hosts, state.clusterFile), purpose: `after the end of this run, rebuild ${names}` },
+  ];
 }
 
 /** Such a run leaves nothing half done if it ends at once. */

@@ -15,14 +15,13 @@ const withoutCause: readonly FailureCode[] = ['member-down', 'gate-limit', 'seed
  * should serve. Read-only.
  */
 export async function withCauses(
-  platform: Pick<Platform, 'checkMembers'>,
+  platform: Pick<Platform, 'examine'>,
   failure: Failure,
   expected: readonly Address[],
   signal: AbortSignal,
 ): Promise<Failure> {
   if (!withoutCause.includes(failure.code) || signal.aborted) return failure;
-  const checks = await platform.checkMembers?.({ depth: 'causes', members: expected }, signal);
-  const findings = checks?.findings ?? [];
+  const { findings } = (await platform.examine({ depth: 'causes', members: expected }, signal)).checks;
   const causes = findings.filter(
     (finding) => ['not-serving', 'no-answer'].includes(finding.code) || weakensMember(finding),
   );
@@ -42,12 +41,12 @@ export async function withCauses(
         ...log.filter((line) => !isQuoted(line)).map((line) => `${host} logs: ${line}`),
       ]),
     ],
-    next: [...new Set([...causes.map(correction), ...general])],
+    next: [...new Set([...causes.map(correctionOf), ...general])],
   };
 }
 
 /** `apply --rebuild` is refused while this run holds the lock. `withWaysOn` offers the commands in their order. */
-function correction(finding: MemberFinding): string {
+export function correctionOf(finding: MemberFinding): string {
   return needsRebuild(finding)
     ? `${finding.host} can't serve with its present data. It needs a rebuild: a new copy of the data from the other members`
     : `${finding.host}: ${finding.remedy}`;

@@ -7,31 +7,29 @@ import { type Address, addressesIn, idOf, sameEnsemble } from '../../model/ensem
 import { formatList } from '../../model/wording.js';
 import type { Stage, Step } from '../../planner/plan.js';
 import { isByReconfiguration, rollingWorkOf, settingsOf } from '../../planner/work/stage-work.js';
-import { hostFault, hostHint, type HostProblem, ofNewMember } from '../contract/host-problem.js';
-import {
-  type CheckCode,
-  type CheckRequest,
-  isDefect,
-  type MemberFinding,
-} from '../contract/member-checks.js';
-import type { PlannedSteps, Platform } from '../contract/platform.js';
+import type { ExamRequest, PlannedSteps } from '../contract/examination.js';
+import { hostFault, hostHint, type HostProblem, ofNewMember, type Readiness, readinessOf } from '../contract/host-problem.js';
+import { type CheckCode, isDefect, type MemberFinding } from '../contract/member-checks.js';
+import type { Platform } from '../contract/platform.js';
+import type { UsedHost } from '../contract/used-host.js';
 
 /** The stages that are still to run, and the members before the first of them. */
 type RemainingPlan = Pick<PlannedSteps, 'from' | 'gone' | 'halfDone' | 'observers' | 'stages'>;
 
-interface PlanMembers {
-  readonly problems: readonly HostProblem[];
+export interface ExaminedPlan {
+  readonly readiness: Readiness;
+  readonly used: readonly UsedHost[];
   /** The members whose data differ from those of the rest. */
   readonly withOtherData: readonly Address[];
 }
 
-/** Runs the checks of the members for these stages. Read-only. */
-export async function checkPlanMembers(
-  platform: Pick<Platform, 'checkMembers'>,
+/** Examines the hosts for these stages, and judges what it finds. With `request.plan`, also what its steps need. Read-only. */
+export async function examineFor(
+  platform: Pick<Platform, 'examine'>,
   plan: RemainingPlan,
-  request: Pick<CheckRequest, 'depth' | 'say' | 'clusterFile'>,
+  request: Pick<ExamRequest, 'depth' | 'say' | 'clusterFile' | 'plan'>,
   signal: AbortSignal,
-): Promise<PlanMembers> {
+): Promise<ExaminedPlan> {
   const { from, gone, stages } = plan;
   const restarts = stages.flatMap((stage) => rollingWorkOf(stage) ?? []);
   const present = new Set([
@@ -45,13 +43,14 @@ export async function checkPlanMembers(
   const settings = restarts[0] === undefined ? {} : settingsOf(restarts[0].config);
   const passingLists =
     plan.halfDone === undefined ? [] : stages.flatMap((stage) => [stage.from, stage.ensemble]);
-  const checks = await platform.checkMembers?.(
+  const { checks, problems, used } = await platform.examine(
     { ...request, members, added, settings, passingLists },
     signal,
   );
-  const findings = checks?.findings ?? [];
+  const { findings } = checks;
   return {
-    problems: problemsOf(plan, findings, added),
+    readiness: readinessOf([...problemsOf(plan, findings, added), ...problems]),
+    used,
     withOtherData: findings.flatMap(({ effect, host }) => (effect === 'other-data' ? (host ?? []) : [])),
   };
 }
@@ -69,7 +68,7 @@ export function restartedObservers({
   return addressesIn(from).filter((address) => idOf(to, address) !== undefined && !rebuilt.includes(address));
 }
 
-/** The pure part of {@link checkPlanMembers}. `added`: the hosts that are no members yet. */
+/** The pure part of {@link examineFor}. `added`: the hosts that are no members yet. */
 export function problemsOf(
   plan: Pick<RemainingPlan, 'observers' | 'stages'>,
   findings: readonly MemberFinding[],
@@ -79,8 +78,8 @@ export function problemsOf(
   const defects = findings.filter(isDefect);
   const isRepair = defects.some((defect) => repairOf(stages, defect) !== null);
   const problems = defects.flatMap((defect): readonly HostProblem[] => {
-    const { code, host, seen, remedy } = defect;
-    const fault = hostFault(host ?? 'the ensemble', `${seen} (${code})`, remedy);
+    const { code, host, remedy } = defect;
+const fault = defectFault(defect);
     // It can have the only good data, so no plan counts as its repair.
     if (code === 'newer-data') return [fault];
     if (host !== null && added.includes(host)) return [ofNewMember(fault)];
@@ -98,6 +97,36 @@ export function problemsOf(
     ...uncheckedHints(findings),
     ...adviceHints(findings),
   ];
+}
+
+/** The members whose defects matter for this step: its host if that must start again, and the voters of an election. */
+export function reliedOnBy(
+  { from, ensemble, fresh }: Stage,
+  { kind, host, elections, serving }: Pick<Step, 'kind' | 'host' | 'elections' | 'serving'>,
+  servingNow: readonly Address[],
+): { readonly restarts: readonly Address[]; readonly votes: readonly Address[] } {
+  if (!['stop', 'update', 'restart', 'remove'].includes(kind) || !servingNow.includes(host))
+    return { restarts: [], votes: [] };
+  const keepsDisk = [from, ensemble].every((list) => idOf(list, host) !== undefined) && !fresh.includes(host);
+  const voters = elections > 0 ? serving.filter((voter) => voter !== host && servingNow.includes(voter)) : [];
+  return { restarts: keepsDisk ? [host] : [], votes: voters };
+}
+
+/** The findings that forbid a step. A defect of any other member does not: the step does not rely on it. */
+export function defectsAgainst(
+  { restarts, votes }: ReturnType<typeof reliedOnBy>,
+  findings: readonly MemberFinding[],
+): readonly MemberFinding[] {
+  return findings.filter(({ host, effect }) => {
+    if (host === null) return false;
+    if (effect === 'no-election') return restarts.includes(host) || votes.includes(host);
+    return effect === 'no-start' && restarts.includes(host);
+  });
+}
+
+/** A defect as an obstacle of a run. */
+export function defectFault({ code, host, seen, remedy }: MemberFinding): HostProblem {
+  return hostFault(host ?? 'the ensemble', `${seen} (${code})`, remedy);
 }
 
 /** Example: to remove zk4 from four members, the others restart one by one, and each restart needs the vote of zk4. */

@@ -10,6 +10,7 @@ import {
   type Trial,
   trialsFolder,
 } from '../../../test/support/run-model/model-run.js';
+import { type ExamRequest, nothingFound } from '../contract/examination.js';
 import type { FailureCode } from '../contract/failure.js';
 
 const trials = trialsFolder();
@@ -146,8 +147,10 @@ test('the first refusal has what the platform knows about a used host, with its 
   const trial = await exampleTrial(trials, 'one of three replaced', '3.8.0');
   trial.cluster.servers.server(host(25)).hasFiles = true;
   Object.assign(trial.cluster.platform, {
-    findUsedHosts: async (added: readonly string[]) =>
-      added.map((address) => ({ kind: 'removable', address, seen: 'has /a, /b', command: 'rm -rf /a /b' })),
+    examine: async ({ added = [] }: ExamRequest) => ({
+      ...nothingFound,
+      used: added.map((address) => ({ kind: 'removable', address, seen: 'has /a, /b', command: 'rm -rf /a /b' })),
+    }),
   });
   expect(await trial.start()).toMatchObject({
     kind: 'refused',

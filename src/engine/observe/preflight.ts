@@ -17,7 +17,7 @@ import { rulesOf, startedBy } from '../../planner/stage-state.js';
 import { changesRunningList } from '../../planner/verify/check-plan.js';
 import { isByReconfiguration, observerChangeOf, restartFactsOf } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
-import { notReady, readinessOf } from '../contract/host-problem.js';
+import { notReady, type Readiness } from '../contract/host-problem.js';
 import type { HostObservation } from '../contract/observation.js';
 import type { Platform } from '../contract/platform.js';
 import { type UsedHost, usedHostRemedy } from '../contract/used-host.js';
@@ -30,7 +30,7 @@ import {
   takeSnapshot,
 } from './cluster-snapshot.js';
 import { withCauses } from './failure-causes.js';
-import { checkPlanMembers } from './member-problems.js';
+import { examineFor } from './member-problems.js';
 import { readState } from './observe-stage.js';
 import { inOtherEnsemble, remarksOf } from './state-failures.js';
 
@@ -56,19 +56,18 @@ export async function preflight(
   areReady = false,
   say?: (text: string) => void,
 ): Promise<PreflightEnd | null> {
-  const [ofMembers, ofHosts = []] = areReady
-    ? []
-    : await Promise.all([
-        checkPlanMembers(platform, plan, { depth: 'deep', say }, signal),
-        platform.checkHosts?.(plan, signal),
-      ]);
-  const readiness = readinessOf([...(ofMembers?.problems ?? []), ...ofHosts]);
-  if (readiness.kind !== 'ready') {
-    const kind = readiness.kind === 'new-members-not-ready' ? 'stopped' : 'refused';
-    return { kind, failure: notReady(readiness.faults, 'hosts that are ready for every step of the plan') };
+  const examined = areReady ? null : await examineFor(platform, plan, { depth: 'deep', plan, say }, signal);
+  if (examined !== null && examined.readiness.kind !== 'ready') {
+    const kind = examined.readiness.kind === 'new-members-not-ready' ? 'stopped' : 'refused';
+    return { kind, failure: notReadyForPlan(examined.readiness) };
   }
-  const failure = await planMisfit(platform, plan, await snapshotFor(platform, plan, signal), signal);
+  const snapshot = await snapshotFor(platform, plan, signal);
+  const failure = await planMisfit(platform, plan, { snapshot, used: examined?.used ?? [] }, signal);
   return failure && { kind: 'refused', failure };
+}
+
+export function notReadyForPlan({ faults }: Readiness): Failure {
+  return notReady(faults, 'hosts that are ready for every step of the plan');
 }
 
 /** Observes all hosts of the plan, except those that `known` has. */
@@ -98,17 +97,12 @@ export async function snapshotFor(
 export async function planMisfit(
   platform: Platform,
   plan: Plan,
-  snapshot: ClusterSnapshot,
+  { snapshot, used }: { readonly snapshot: ClusterSnapshot; readonly used: readonly UsedHost[] },
   signal: AbortSignal,
 ): Promise<Failure | null> {
   const general = checkSnapshot(plan, snapshot);
   // The platform knows more about a used host than the snapshot shows, and reports all such hosts at once.
-  const findings =
-    general === null || general.code === 'leftover-data'
-      ? await platform.findUsedHosts?.(addedHosts(plan), plan.from, signal)
-      : [];
-  const used = (findings ?? []).filter((finding) => finding.kind !== 'unknown');
-  if (used.length > 0) return notEmpty(used);
+  if (used.length > 0 && (general === null || general.code === 'leftover-data')) return notEmpty(used);
   const members = addressesIn(plan.from).filter((address) => !plan.down.includes(address));
   return general && withCauses(platform, general, members, signal);
 }

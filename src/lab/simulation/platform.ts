@@ -1,5 +1,6 @@
 // Stand-in for a platform: the engine observes and changes simulated servers through it.
 
+import { nothingFound } from '../../engine/contract/examination.js';
 import type { Address, Ensemble, Member } from '../../model/ensemble.js';
 import { familyOf } from '../../model/family.js';
 import type { Action } from '../../engine/contract/action.js';
@@ -27,7 +28,12 @@ export function simulatedPlatform(servers: SimulatedServers): Platform {
       return { ...report, at: servers.now };
     },
     observeHost: async (address, _signal, questions) => hostOf(servers, address, questions),
-    observeSeed: async (address) => {
+    // A simulated server has no files that could have a defect.
+    examine: async () => nothingFound,
+    furtherConditions: async () => [],
+    dependent: null,
+    seeds: { removeBeside: async () => undefined,
+    observe: async (address) => {
       const { second, isolated } = servers.server(address);
       if (second === null) return null;
       const epoch = servers.now >= second.completeAt ? servers.service.epoch : 0;
@@ -39,6 +45,7 @@ export function simulatedPlatform(servers: SimulatedServers): Platform {
         ...unknown,
       };
     },
+},
     perform: async (action: Action) => perform(servers, action),
     roundTrip: async (addresses) => {
       const bad = addresses.find(

@@ -6,25 +6,22 @@ import { addressesIn } from '../../model/ensemble.js';
 import { capital } from '../../model/wording.js';
 import { expectedGapMs, handoverOf, hostAndPort, withHandoverFinding } from '../../planner/client-impact.js';
 import type { Plan } from '../../planner/plan.js';
-import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
-import type { Transport } from '../../remote/transport.js';
-import { within, withTransport } from './cluster.js';
+import type { ClusterClients, LiveCluster } from '../../platforms/contract/live-cluster.js';
+import { within } from './cluster.js';
 
 /** The sessions that can expire, and the clients of outgoing members, which must change their connection strings. */
 export async function clientNotes(
-  cluster: LiveCluster,
+  { clients }: LiveCluster,
   plan: Plan,
   stop: AbortSignal,
 ): Promise<readonly string[]> {
-  if (plan.stages.length === 0) return [];
-  const notes = await withTransport(cluster, (transport) =>
-    within(10_000, stop, (signal) =>
+  if (clients === null || plan.stages.length === 0) return [];
+  const notes = await within(10_000, stop, (signal) =>
       Promise.all([
-        sessionNotes(cluster, transport, plan, signal),
-        outgoingNotes(cluster, transport, plan, signal),
+        sessionNotes(clients, plan, signal),
+        outgoingNotes(clients, plan, signal),
       ]),
-    ),
-  );
+    );
   return notes.flat();
 }
 
@@ -32,15 +29,13 @@ export async function clientNotes(
 const usualShortestTimeoutMs = 4000;
 
 async function sessionNotes(
-  { shortSessionsOf }: LiveCluster,
-  transport: Transport,
+  clients: ClusterClients,
   plan: Plan,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
-  if (shortSessionsOf === undefined) return [];
   const gapMs = expectedGapMs(plan);
   const members = addressesIn(plan.from).filter((address) => !plan.down.includes(address));
-  const short = await shortSessionsOf(transport, members, gapMs, signal);
+  const short = await clients.shortSessions(members, gapMs, signal);
   if (short === null)
     return gapMs <= usualShortestTimeoutMs
       ? []
@@ -52,14 +47,13 @@ async function sessionNotes(
 }
 
 async function outgoingNotes(
-  { clientsOf }: LiveCluster,
-  transport: Transport,
+  clients: ClusterClients,
   plan: Plan,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   const outgoing = outgoingMembers(plan);
-  if (clientsOf === null || outgoing.length === 0) return [];
-  return (await clientsOf(transport, outgoing, signal)).flatMap((reading) => {
+  if (outgoing.length === 0) return [];
+  return (await clients.connected(outgoing, signal)).flatMap((reading) => {
     const isKnown = reading.kind === 'known';
     if (isKnown && reading.connected.clients.length === 0) return [];
     return [`${capital(readingWords(reading))}.${isKnown ? ' Change their connection strings.' : ''}`];

@@ -1,10 +1,9 @@
-// Connections to the hosts of a cluster, their time limits, and their addresses.
+// The addresses of a cluster, and the time limits for questions to its hosts.
 
 import { setMaxListeners } from 'node:events';
 import type { Address } from '../../model/ensemble.js';
 import type { Plan } from '../../planner/plan.js';
 import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
-import type { Transport } from '../../remote/transport.js';
 import { refuseIfAborted } from '../problem.js';
 
 /**
@@ -19,18 +18,6 @@ export function knownAddresses(cluster: LiveCluster, plan: Plan | null): readonl
   return [...new Set([...members, ...cluster.hosts.listed])];
 }
 
-/** Does `work` with connections to the hosts, then closes them. */
-export async function withTransport<T>(
-  cluster: Pick<LiveCluster, 'transport'>,
-  work: (transport: Transport) => Promise<T>,
-): Promise<T> {
-  const transport = cluster.transport();
-  try {
-    return await work(transport);
-  } finally {
-    await transport.close();
-  }
-}
 
 /**
  * A signal that aborts after `ms`, or with `stop`. Any number of connections can listen to it. It does not
@@ -67,7 +54,6 @@ export function withoutBackup(cluster: LiveCluster): LiveCluster {
     withHosts: async (...planned) => withoutBackup(await cluster.withHosts(...planned)),
     runTasks: (...about) => {
       const all = cluster.runTasks(...about);
-      if (all === null) return null;
       return { ...all, beforeRun: () => all.beforeRun().filter(({ kind }) => kind !== 'backup') };
     },
   };

@@ -36,7 +36,7 @@ import type { Shortcut } from '../../planner/plan.js';
 import type { StageFindings } from '../../planner/request.js';
 import { pause } from '../../remote/pause.js';
 import { notAsExpected } from '../problem.js';
-import { deadline, within, withTransport } from './cluster.js';
+import { deadline, within } from './cluster.js';
 import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 
 /** The current ensemble, and what a live cluster reports. A request overrides `leader` and `zookeeper`. */
@@ -81,11 +81,9 @@ export interface PlanningFacts {
 
 /** Observes all hosts of a cluster once. */
 export function observeCluster(cluster: LiveCluster, stop?: AbortSignal): Promise<ClusterSnapshot> {
-  return withTransport(cluster, (transport) =>
-    within(30_000, stop, (signal) =>
-      takeSnapshot(cluster.platformOver(transport, []), cluster.hosts.listed, signal, [], { boot: true }),
-    ),
-  );
+  return within(30_000, stop, (signal) =>
+      takeSnapshot(cluster.platformFor([]), cluster.hosts.listed, signal, [], { boot: true }),
+    );
 }
 
 /**
@@ -157,7 +155,7 @@ export async function withFurtherHosts(
     .slice(0, maxFurtherHosts)
     .map(({ id, address }) => ({ address, replaces: addressOf(cluster.ensemble, id) ?? null }));
   if (hosts.length === 0) return known;
-  const wider = await withTransport(cluster, (transport) => cluster.withHosts(hosts, transport));
+  const wider = await cluster.withHosts(hosts);
   const listed = hosts.map(({ address }) => address);
   return merged(known, await observeCluster({ ...wider, hosts: { ...wider.hosts, listed } }, stop));
 }
@@ -235,7 +233,7 @@ export function planningFacts(
     snapshot,
     platform: cluster.platform,
     cluster: cluster.name,
-    ...cluster.dependent,
+    ...cluster.services?.planning,
     idPolicy: cluster.idPolicy,
     current: cluster.ensemble,
     leader: leaders.length === 1 ? (leaders[0] ?? null) : null,

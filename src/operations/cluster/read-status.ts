@@ -12,7 +12,7 @@ import { skippingCluster } from '../../platforms/contract/skip-unreachable.js';
 import { zookeeperLock } from '../../servers/nodes/cluster-lock.js';
 import { pause } from '../../remote/pause.js';
 import { refuseIfAborted } from '../problem.js';
-import { deadline, deepCheckLimitMs, withTransport } from './cluster.js';
+import { deadline, deepCheckLimitMs } from './cluster.js';
 import { type LocalRuns, noLocalRuns } from './local-runs.js';
 import { conflictRecheckMs, isReachable, observeCluster } from './observe-cluster.js';
 import { type Survey, surveyCluster, type SurveyPorts } from './survey-cluster.js';
@@ -60,7 +60,7 @@ export async function readStatus(filed: LiveCluster, sources: StatusSources = {}
   const areChecked = servers.toSorted().join() === addressesIn(ensemble).toSorted().join();
   const checks = areChecked ? filedChecks : await readChecks(servers);
   refuseIfAborted(stop);
-  if (checks !== undefined) status = withChecks(status, withFittingRemedies(status, checks));
+  status = withChecks(status, withFittingRemedies(status, checks));
   if (services === null) return status;
   const shown = services.members.filter(({ address }) =>
     status.members.some((row) => row.address === address),
@@ -88,8 +88,7 @@ export function isHealthy({ writes, conflicts, checks }: ClusterStatus): boolean
 interface LivePorts extends Omit<SurveyPorts, keyof LocalRuns> {
   /** Null on a platform without other services. */
   readonly readServices: (members: readonly Address[]) => Promise<ServiceStatus | null>;
-  /** Undefined on a platform without checks. */
-  readonly readChecks: (members: readonly Address[]) => Promise<MemberChecks | undefined>;
+  readonly readChecks: (members: readonly Address[]) => Promise<MemberChecks>;
 }
 
 function livePorts(
@@ -107,25 +106,15 @@ function livePorts(
         .filter((member) => isReachable(filed, member))
         .map(({ id, address }) => ({ address, replaces: addressOf(filed.ensemble, id) ?? null }));
       if (hosts.length > 0)
-        cluster = await withTransport(cluster, (transport) => cluster.withHosts(hosts, transport));
+        cluster = await cluster.withHosts(hosts);
       return hosts.map(({ address }) => address);
     },
     observe: (addresses): Promise<ClusterSnapshot> => observeCluster(over(addresses), stop),
     readLock: (members) => zookeeperLock(cluster.reach, members).holder(deadline(3000, stop)),
-    readChecks: (members) => {
-      const part = over(members);
+    readChecks: async (members) => {
       const signal = deadline(depth === 'quick' ? 30_000 : deepCheckLimitMs, stop);
-      return withTransport(part, async (transport) =>
-        part.platformOver(transport, []).checkMembers?.({ depth, members, say, clusterFile }, signal),
-      );
+      return (await over(members).platformFor([]).examine({ depth, members, say, clusterFile }, signal)).checks;
     },
-    readServices: async (members) => {
-      const part = over(members);
-      const { serviceStatus } = part;
-      if (serviceStatus === null) return null;
-      return withTransport(part, (transport) =>
-        serviceStatus(transport, deadline(30_000, stop), undefined, members),
-      );
-    },
+    readServices: async (members) => over(members).services?.status(members, deadline(30_000, stop)) ?? null,
   };
 }

@@ -1,22 +1,22 @@
 // Finds out whether `apply` would start a plan now, with the checks that `apply` itself makes. Read-only.
 
 import type { Failure } from '../../engine/contract/failure.js';
-import { type HostProblem, notReady, readinessOf } from '../../engine/contract/host-problem.js';
+import type { HostProblem } from '../../engine/contract/host-problem.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
 import type { Platform } from '../../engine/contract/platform.js';
 import type { Task, TaskContext } from '../../engine/contract/task.js';
 import { type TaskKind, taskTraits } from '../../engine/contract/task-kinds.js';
 import { hasEnded } from '../../engine/lifecycle/abandon.js';
 import { type ClusterSnapshot, servingOf } from '../../engine/observe/cluster-snapshot.js';
-import { checkPlanMembers } from '../../engine/observe/member-problems.js';
-import { planMisfit, snapshotFor } from '../../engine/observe/preflight.js';
+import { examineFor } from '../../engine/observe/member-problems.js';
+import { notReadyForPlan, planMisfit, snapshotFor } from '../../engine/observe/preflight.js';
 import { idOf } from '../../model/ensemble.js';
 import { instructionsText } from '../../output/status/failure-text.js';
 import type { Plan } from '../../planner/plan.js';
 import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { zookeeperLock } from '../../servers/nodes/cluster-lock.js';
 import { pause } from '../../remote/pause.js';
-import { deepCheckLimitMs, within, withTransport } from '../cluster/cluster.js';
+import { deepCheckLimitMs, within } from '../cluster/cluster.js';
 import type { OperationContext } from '../operate.js';
 
 /** A plan and its cluster, which has all hosts of the plan. */
@@ -45,36 +45,35 @@ interface PlanReadiness {
  *
  * @param purpose with `apply`, the checks that a platform makes in the first task of a run are left to that run.
  */
-export function checkReadiness(
+export async function checkReadiness(
   { signal: stop, say, home }: OperationContext,
   { file, cluster, plan, observers, snapshot: known }: PlannedCluster,
   purpose: 'plan' | 'apply',
 ): Promise<PlanReadiness> {
-  return withTransport(cluster, async (transport) => {
-    const platform = cluster.platformOver(transport, observers);
-    const [ofHosts = [], ofMembers, snapshot] = await Promise.all([
-      within(30_000, stop, async (signal) => platform.checkHosts?.(plan, signal)),
+  
+    const platform = cluster.platformFor(observers);
+    const [{ readiness, used }, snapshot] = await Promise.all([
       within(deepCheckLimitMs, stop, (signal) =>
-        checkPlanMembers(platform, plan, { depth: 'deep', say, clusterFile: file }, signal),
+        examineFor(platform, plan, { depth: 'deep', plan, say, clusterFile: file }, signal),
       ),
       within(30_000, stop, (signal) => snapshotFor(platform, plan, signal, known)),
     ]);
-    const { kind, faults, hints } = readinessOf([...ofMembers.problems, ...ofHosts]);
-    const tasks = purpose === 'plan' ? (cluster.runTasks(transport, plan, observers)?.beforeRun() ?? []) : [];
+    const { kind, faults, hints } = readiness;
+    const tasks = purpose === 'plan' ? cluster.runTasks(plan, observers).beforeRun() : [];
     const failure =
       kind === 'ready'
         ? await within(
             180_000,
             stop,
             async (signal) =>
-              (await startObstacle({ reach: cluster.reach, home }, platform, plan, snapshot, signal)) ??
+              (await startObstacle({ reach: cluster.reach, home }, platform, plan, { snapshot, used }, signal)) ??
               (await taskObstacle(tasks, file, signal)),
           )
         : null;
     return {
       refusal:
-        kind === 'not-ready' ? notReady(faults, 'hosts that are ready for every step of the plan') : null,
-      areHostsReady: kind === 'ready',
+        kind === 'not-ready' ? notReadyForPlan(readiness) : null,
+      areHostsReady: kind === 'ready' && used.length === 0,
       obstacles: failure === null ? faults.map(({ host, seen }) => `${host}: ${seen}`) : [failure.message],
       notes: [
         ...new Set(faults.map(faultNote)),
@@ -82,7 +81,7 @@ export function checkReadiness(
         ...hints.map(({ host, seen, remedy }) => `${host} ${seen}; ${remedy}.`),
       ],
     };
-  });
+  
 }
 
 /** The part of a failure that a plan shows. */
@@ -104,12 +103,12 @@ async function startObstacle(
   { reach, home }: Pick<LiveCluster, 'reach'> & Pick<OperationContext, 'home'>,
   platform: Platform,
   plan: Plan,
-  snapshot: ClusterSnapshot,
+  found: Parameters<typeof planMisfit>[2],
   stop: AbortSignal,
 ): Promise<Obstacle | null> {
-  const misfit = await planMisfit(platform, plan, snapshot, stop);
+  const misfit = await planMisfit(platform, plan, found, stop);
   // A new host that serves belongs to another ensemble.
-  const serving = servingOf(snapshot.services).filter((address) => idOf(plan.from, address) !== undefined);
+  const serving = servingOf(found.snapshot.services).filter((address) => idOf(plan.from, address) !== undefined);
   if (serving.length === 0) return misfit;
   const limitMs = misfit === null ? 30_000 : 3000;
   const lock = await within(limitMs, stop, (signal) => zookeeperLock(reach, serving).holder(signal));

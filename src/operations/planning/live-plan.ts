@@ -19,7 +19,7 @@ import type { PlanRequest } from '../../planner/request.js';
 import { dcosVersion } from '../../platforms/dcos/versions.js';
 import type { LiveCluster, PlannedHost } from '../../platforms/contract/live-cluster.js';
 import { clientNotes, withClientAddresses } from '../cluster/client-notes.js';
-import { within, withTransport } from '../cluster/cluster.js';
+import { within } from '../cluster/cluster.js';
 import { planStart } from '../cluster/half-done.js';
 import { identityOf } from '../cluster/cluster-runs.js';
 import { localRuns } from '../cluster/local-runs.js';
@@ -260,7 +260,7 @@ export function planRequested(
 
 /** The cluster with all hosts of the plan. */
 export function withPlannedHosts(cluster: LiveCluster, plan: Plan): Promise<LiveCluster> {
-  return withTransport(cluster, (transport) => cluster.withHosts(hostsOf(plan), transport));
+  return cluster.withHosts(hostsOf(plan));
 }
 
 /** The members of any stage that the cluster file must list under `hosts`, and does not. */
@@ -313,24 +313,15 @@ function silenceNotes(
 
 /** Throws when the changed configuration of the platform can't be rolled out. */
 async function withNewConfiguration(cluster: LiveCluster, plan: Plan, stop: AbortSignal): Promise<Plan> {
-  const { withNewConfiguration: read } = cluster;
-  if (read === undefined) return plan;
-  const found = await withTransport(cluster, (transport) =>
-    within(180_000, stop, (signal) => read(transport, plan, signal)),
-  );
+  const { services } = cluster;
+  if (services === null) return plan;
+  const found = await within(180_000, stop, (signal) => services.withNewConfiguration(plan, signal));
   if (found.kind === 'ok') return found.value;
   const failure = notReady(found.faults, 'a configuration that restarts can give to all hosts');
   throw new ProblemError({ kind: 'not-ready', failure });
 }
 
-/** The tasks that a run of the plan will do around its stages; undefined: the cluster has none. */
-export function tasksOfRun(
-  cluster: LiveCluster,
-  plan: Plan,
-  observers: readonly KnownObserver[],
-): Promise<PlannedTasks | undefined> {
-  return withTransport(cluster, async (transport) => {
-    const runTasks = cluster.runTasks(transport, plan, observers);
-    return runTasks === null ? undefined : plannedTasksOf(runTasks, plan.stages, plan.soakMs);
-  });
+/** The tasks that a run of the plan will do around its stages. */
+export function tasksOfRun(cluster: LiveCluster, plan: Plan, observers: readonly KnownObserver[]): PlannedTasks {
+  return plannedTasksOf(cluster.runTasks(plan, observers), plan.stages, plan.soakMs);
 }

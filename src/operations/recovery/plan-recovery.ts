@@ -4,9 +4,9 @@ import { plannedTasksOf } from '../../engine/tasks/planned-tasks.js';
 import type { Plan } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { recoveryPlan } from '../../planner/recovery/recovery-plan.js';
-import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
+import type { LiveCluster, SurveyRecovery } from '../../platforms/contract/live-cluster.js';
 import type { LocalHistory, RecoveryRequest } from '../../platforms/contract/recovery-request.js';
-import { within, withTransport } from '../cluster/cluster.js';
+import { within } from '../cluster/cluster.js';
 import type { OperationContext } from '../operate.js';
 import { badInput, notAsExpected, ProblemError } from '../problem.js';
 import { version } from '../version.js';
@@ -22,12 +22,8 @@ export interface PlannedRecovery {
 const surveyLimitMs = 24 * 3_600_000;
 
 /** Throws if the platform has no recovery. */
-export function requireRecoverable({
-  name,
-  platform,
-  surveyRecovery,
-}: LiveCluster): NonNullable<LiveCluster['surveyRecovery']> {
-  if (surveyRecovery !== undefined) return surveyRecovery;
+export function requireRecoverable({ name, platform, recovery }: LiveCluster): SurveyRecovery {
+  if (recovery !== null) return recovery;
   throw notAsExpected(
     `\`succession recover\` is for plain ZooKeeper ensembles, and ${name} is a cluster of ${traitsOf(platform).title}. Nothing was changed.`,
     "  Mesos' replicated log and the databases on the masters have quorums of their own, which need their own recovery.",
@@ -36,16 +32,16 @@ export function requireRecoverable({
 }
 
 /** Throws with the cause and the way on if the recovery can't start. */
-export function planRecovery(
+export async function planRecovery(
   { signal: stop, say }: Pick<OperationContext, 'signal' | 'say'>,
   described: LiveCluster,
   request: RecoveryRequest,
   history: LocalHistory,
 ): Promise<PlannedRecovery> {
   const surveyRecovery = requireRecoverable(described);
-  return withTransport(described, async (transport) => {
+  
     const survey = await within(surveyLimitMs, stop, (signal) =>
-      surveyRecovery(transport, request, history, signal, say),
+      surveyRecovery(request, history, signal, say),
     );
     if (survey.kind === 'bad-input') throw badInput(...survey.lines);
     if (survey.kind === 'refused') throw new ProblemError({ kind: 'not-ready', failure: survey.failure });
@@ -53,11 +49,11 @@ export function planRecovery(
     const { name, platform, idPolicy, zookeeperVersion: zookeeper, ensemble: from } = cluster;
     const about = { createdBy: `succession ${version}`, cluster: name, platform, idPolicy, zookeeper };
     const plan = recoveryPlan({ ...about, from, to, observers, recovery });
-    const tasks = cluster.runTasks(transport, plan, []);
+    const tasks = cluster.runTasks(plan, []);
     return {
       cluster,
       notes,
-      plan: tasks === null ? plan : { ...plan, plannedTasks: plannedTasksOf(tasks, plan.stages) },
+      plan: { ...plan, plannedTasks: plannedTasksOf(tasks, plan.stages) },
     };
-  });
+  
 }

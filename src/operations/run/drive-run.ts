@@ -17,7 +17,7 @@ import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { zookeeperLock } from '../../servers/nodes/cluster-lock.js';
 import { pause } from '../../remote/pause.js';
 import { zookeeperWriteProbe } from '../../servers/nodes/probe-nodes.js';
-import { knownAddresses, withoutBackup, withTransport } from '../cluster/cluster.js';
+import { knownAddresses, withoutBackup } from '../cluster/cluster.js';
 import { identityOf, runsOfCluster } from '../cluster/cluster-runs.js';
 import type { OperationContext } from '../operate.js';
 import type { RunProgress } from '../operator.js';
@@ -133,8 +133,8 @@ function driveLive(
   work: EngineWork,
 ): Promise<LifecycleEnd> {
   const { folder, plan, choices, purpose, clusterFile } = run;
-  return withTransport(cluster, (transport) => {
-    const runTasks = (choices.backup ? cluster : withoutBackup(cluster)).runTasks(transport, plan, observers);
+  
+    const runTasks = (choices.backup ? cluster : withoutBackup(cluster)).runTasks(plan, observers);
     const probeSetup = { run: folder.run, ledgerFile: folder.ledger, ...choices.load };
     const measuring = { writeProbe: zookeeperWriteProbe(cluster.reach, probeSetup), now: () => Date.now() };
     return attached(context, run, measuring, cluster.notify, async (report) => {
@@ -148,9 +148,9 @@ function driveLive(
             }),
             ...measuring,
             ...prover,
-            platform: cluster.platformOver(transport, observers),
+            platform: cluster.platformFor(observers),
             lock: zookeeperLock(cluster.reach, lockAddresses(cluster, plan)),
-            ...(runTasks === null ? {} : { runTasks }),
+            runTasks,
             ...(purpose === 'apply' && {
               runsOfCluster: () => runsOfCluster(context.home, identityOf(cluster, clusterFile)),
             }),
@@ -166,7 +166,7 @@ function driveLive(
         await live.close();
       }
     });
-  });
+  
 }
 
 /** A gone host can return with an ensemble of its own, so a recovery never asks one for the lock. */

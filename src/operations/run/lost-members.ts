@@ -12,7 +12,6 @@ import { countWords, formatList } from '../../model/wording.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { pause } from '../../remote/pause.js';
-import { withTransport } from '../cluster/cluster.js';
 import type { OperationContext } from '../operate.js';
 import { addresses, hostsList } from '../planning/typed-hosts.js';
 import { badInput } from '../problem.js';
@@ -43,16 +42,14 @@ export async function decideOnLosses(
 ): Promise<LossDecision> {
   const members = namedMembers(state, request);
   if (members.length === 0) return { kind: 'agreed', state, givenUp: undefined };
-  const found = await withTransport(cluster, (transport) => {
-    const platform = cluster.platformOver(transport, state.observers);
+  const platform = cluster.platformFor(state.observers);
     const clock = { elapsedMs: () => performance.now(), sleep: pause };
-    return reviewLosses(
+    const found = await reviewLosses(
       { platform, settings: state.settings, signal: context.signal, ...clock },
       state,
       direction,
       members,
     );
-  });
   if (found.kind === 'refused') return found;
   const review = {
     cluster: state.cluster,

@@ -27,7 +27,7 @@ export interface PlannedHost {
   readonly replaces: Address | null;
 }
 
-/** A cluster that can be observed and changed. */
+/** A cluster that can be observed and changed. A part that is null is one that its platform does not have. */
 export interface LiveCluster {
   readonly name: string;
   /** The name of a registered platform. */
@@ -43,18 +43,13 @@ export interface LiveCluster {
   readonly zookeeperVersion: string;
   /** The hosts that the file names; `others`: whether a plan can name more. */
   readonly hosts: { readonly listed: readonly Address[]; readonly others: 'allowed' | 'unknown' };
-  /** What the steps of a plan mean for the dependent service, and the shortcuts that this cluster allows. Null: it has none. */
-  readonly dependent: {
-    readonly stageFindings: StageFindings;
-    readonly shortcuts: readonly Shortcut[];
-  } | null;
-  /** A plan as instructions for a person; null: the platform has none. */
-  readonly checklist: ((plan: Plan) => Checklist) | null;
   /**
    * The same cluster, able to reach these hosts. A plan can name a new member that the cluster file does not
    * list. The platform then reads from that host what differs there, such as the paths of its files.
    */
-  withHosts(hosts: readonly PlannedHost[], transport: Transport): Promise<LiveCluster>;
+  withHosts(hosts: readonly PlannedHost[]): Promise<LiveCluster>;
+  /** The same cluster, whose commands for hosts go through `wrap`. */
+  through(wrap: (transport: Transport) => Transport): LiveCluster;
   /**
    * The text of a complete cluster file. A run keeps it: later, members that tell something now can be down.
    */
@@ -65,73 +60,55 @@ export interface LiveCluster {
   readonly notify: NotifySettings | null;
   /** For the lock and the write probe. */
   readonly reach: ClientReach;
-  /** Close it. */
-  transport(): Transport;
-  platformOver(transport: Transport, observers: readonly KnownObserver[]): Platform;
-  /** The tasks around the stages of a plan; null where there are none. */
-  runTasks(transport: Transport, plan: Plan, observers: readonly KnownObserver[]): RunTasks | null;
-  /**
-   * The state of the services beside ZooKeeper; null: the platform has none. `signalFor` ends the questions
-   * to one member. `members` replaces those of the cluster file, which is outdated during a run.
-   */
-  readonly serviceStatus:
-    | ((
-        transport: Transport,
-        signal: AbortSignal,
-        signalFor?: (member: Address) => AbortSignal,
-        members?: readonly Address[],
-      ) => Promise<ServiceStatus>)
-    | null;
-  /** Searches for hard-coded addresses of these members, or of all when empty; null: the platform can't. */
-  readonly audit:
-    | ((transport: Transport, members: readonly Address[], signal: AbortSignal) => Promise<AddressAudit>)
-    | null;
-  /** The clients that are connected to these members; null: the platform has no such list. */
-  readonly clientsOf:
-    | ((
-        transport: Transport,
-        members: readonly Address[],
-        signal: AbortSignal,
-      ) => Promise<readonly ClientsReading[]>)
-    | null;
-  /**
-   * The sessions on these members whose timeout is shorter than `gapMs`, or null if the members do not tell. Absent:
-   * the platform does not ask.
-   */
-  readonly shortSessionsOf?: (
-    transport: Transport,
+  platformFor(observers: readonly KnownObserver[]): Platform;
+  /** The tasks around the stages of a plan. */
+  runTasks(plan: Plan, observers: readonly KnownObserver[]): RunTasks;
+  settingsFor(plan: Plan): RunSettings;
+  readonly services: ClusterServices | null;
+  readonly clients: ClusterClients | null;
+  /** Reads the agents. Read-only. */
+  readonly agents: ((earlier: EarlierRuns, signal: AbortSignal) => Promise<OrProblem<ClusterAgents>>) | null;
+  readonly recovery: SurveyRecovery | null;
+  /** A plan as instructions for a person. */
+  readonly checklist: ((plan: Plan) => Checklist) | null;
+}
+
+/** The services beside ZooKeeper that depend on it, and their configuration. All functions only read. */
+export interface ClusterServices {
+  /** What the steps of a plan mean for them, and the shortcuts that this cluster allows. */
+  readonly planning: { readonly stageFindings: StageFindings; readonly shortcuts: readonly Shortcut[] };
+  /** `members` can differ from those of the cluster file during a run. `signalFor` ends the questions to one member. */
+  status(
     members: readonly Address[],
-    gapMs: number,
     signal: AbortSignal,
-  ) => Promise<ShortSessions | null>;
-  /**
-   * Adds the changed configuration that the restarts of a plan roll out. Read-only. Absent: the platform has
-   * none.
-   */
-  readonly withNewConfiguration?: (
-    transport: Transport,
+    signalFor?: (member: Address) => AbortSignal,
+  ): Promise<ServiceStatus>;
+  /** Searches for hard-coded addresses of these members, or of all when empty. */
+  audit(members: readonly Address[], signal: AbortSignal): Promise<AddressAudit>;
+  /** Adds the changed configuration that the restarts of a plan roll out. */
+  withNewConfiguration(
     plan: Plan,
     signal: AbortSignal,
-  ) => Promise<
+  ): Promise<
     | { readonly kind: 'ok'; readonly value: Plan }
     | { readonly kind: 'faults'; readonly faults: readonly HostProblem[] }
   >;
-  /** Reads the agents. Read-only. Absent: the platform has none. */
-  readonly openAgents?: (
-    transport: Transport,
-    earlier: EarlierRuns,
-    signal: AbortSignal,
-  ) => Promise<OrProblem<ClusterAgents>>;
-  /** Reads the hosts for `recover`. Read-only. Absent: Succession can't recover a cluster of this platform. */
-  readonly surveyRecovery?: (
-    transport: Transport,
-    request: RecoveryRequest,
-    history: LocalHistory,
-    signal: AbortSignal,
-    say: (progress: string) => void,
-  ) => Promise<RecoverySurvey<LiveCluster>>;
-  settingsFor(plan: Plan): RunSettings;
 }
+
+/** What the members tell about their clients. */
+export interface ClusterClients {
+  connected(members: readonly Address[], signal: AbortSignal): Promise<readonly ClientsReading[]>;
+  /** The sessions whose timeout is shorter than `gapMs`, or null if the members do not tell. */
+  shortSessions(members: readonly Address[], gapMs: number, signal: AbortSignal): Promise<ShortSessions | null>;
+}
+
+/** Reads the hosts for `recover`. Read-only. */
+export type SurveyRecovery = (
+  request: RecoveryRequest,
+  history: LocalHistory,
+  signal: AbortSignal,
+  say: (progress: string) => void,
+) => Promise<RecoverySurvey<LiveCluster>>;
 
 /** A complete cluster file that `init` or a run has kept. */
 export interface EarlierFile {
@@ -153,8 +130,8 @@ export interface ClusterFile {
   hasMembers(ensemble: Ensemble): boolean;
   /** Writes these members into the file at `path`; every other byte stays. */
   updateMembers(path: string, ensemble: Ensemble): Promise<Checked<string>>;
-  /** Writes the version of ZooKeeper in the same way. Absent: the file names none. */
-  updateVersion?(path: string, version: string): Promise<Checked<string>>;
+  /** Writes the version of ZooKeeper in the same way. Null: the file names none. */
+  readonly updateVersion: ((path: string, version: string) => Promise<Checked<string>>) | null;
   /**
    * The cluster. Asks live members for what the file does not say. With `monitor`, it does not wait for
    * unreachable ones. With `earlier`, it uses those files if no member runs.

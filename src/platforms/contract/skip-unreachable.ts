@@ -32,17 +32,20 @@ export function skippingTransport(
 
 /** The cluster for observations that end as soon as the monitor has given up the hosts that are left. */
 export function skippingCluster(cluster: LiveCluster, monitor: ReachabilityMonitor): LiveCluster {
-  const { reach, serviceStatus } = cluster;
+  const { reach } = cluster;
   const ports = new Map(
     cluster.hosts.listed.map((address) => [reach.dial(address), reach.clientPort(address)]),
   );
   const signalFor = (address: string): AbortSignal =>
     monitor.signalFor(reach.dial(address), reach.clientPort(address));
+  const skipping = cluster.through((transport) => skippingTransport(transport, monitor, (host) => ports.get(host)));
+  const { services } = skipping;
   return {
-    ...cluster,
-    transport: () => skippingTransport(cluster.transport(), monitor, (host) => ports.get(host)),
-    platformOver: (...over) => {
-      const platform = cluster.platformOver(...over);
+    ...skipping,
+    hosts: cluster.hosts,
+    reach,
+    platformFor: (observers) => {
+      const platform = skipping.platformFor(observers);
       return {
         ...platform,
         observeService: async (address) => {
@@ -52,8 +55,6 @@ export function skippingCluster(cluster: LiveCluster, monitor: ReachabilityMonit
         },
       };
     },
-    serviceStatus:
-      serviceStatus &&
-      ((transport, signal, _, members) => serviceStatus(transport, signal, signalFor, members)),
+    services: services && { ...services, status: (members, signal) => services.status(members, signal, signalFor) },
   };
 }

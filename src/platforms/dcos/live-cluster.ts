@@ -2,11 +2,11 @@ import { type ClientReach, plainAccess } from '../../clients/zookeeper/access.js
 import { observeService } from '../../clients/zookeeper/observe-service.js';
 import { roundTrip } from '../../clients/write-probe/round-trip.js';
 import type { Platform } from '../../engine/contract/platform.js';
+import { examineMasters } from './examine/examine-masters.js';
 import { readMasterServices } from './observe/services/read-services.js';
 import { judgeMasters, openGates } from './observe/services/conditions.js';
 import { observeMaster } from './observe/observe-master.js';
 import { performOnMaster } from './actions/perform.js';
-import { masterRebootFaults } from './actions/reboot.js';
 import { mesosAccess } from './observe/services/mesos-access.js';
 import { mesosMasters } from './observe/services/mesos-leader.js';
 import { allowedShortcuts } from './actions/shortcuts/allowed.js';
@@ -15,7 +15,7 @@ import { supervisedSettings } from '../../engine/contract/settings.js';
 import { sameEnsemble, sortedEnsemble } from '../../model/ensemble.js';
 import { editDocument } from '../../cluster-file/cluster-document.js';
 import { serverPlace } from '../../cluster-file/cluster-identity.js';
-import type { LiveCluster, ParseFile } from '../contract/live-cluster.js';
+import type { ClusterServices, LiveCluster, ParseFile } from '../contract/live-cluster.js';
 import { transportFor } from '../../servers/connections/transport-for.js';
 import { openAgents } from './tasks/agents/later-round.js';
 import { auditCluster } from './tasks/audit/audit-cluster.js';
@@ -29,9 +29,6 @@ import { serviceStatus } from './observe/services/service-status.js';
 import { clusterVersion } from './versions.js';
 import { connectorOver } from '../../servers/connections/cluster-connector.js';
 import type { Transport } from '../../remote/transport.js';
-import { operatorFileProblems } from './tasks/operator-files/check-files.js';
-import { findUsedHosts } from './examine/used-hosts.js';
-import { checkMasters } from './examine/check-masters.js';
 
 /** `tickTime` in DC/OS (`packages/exhibitor/extra/start_exhibitor.py` in dcos/dcos). */
 const tickMs = 2000;
@@ -42,7 +39,7 @@ const clientPort = 2181;
 export const parseDcosFile: ParseFile = (text, fileName) => {
   const parsed = parseDcosClusterFile(text, fileName);
   if (!parsed.ok) return parsed;
-  const cluster = liveDcos(parsed.value, text);
+  const cluster = liveDcos(parsed.value, text, transportFor({ transport: 'ssh', ssh: parsed.value.ssh }));
   return {
     ok: true,
     value: {
@@ -50,6 +47,7 @@ export const parseDcosFile: ParseFile = (text, fileName) => {
       placeOf: cluster.placeOf,
       hasMembers: (ensemble) => sameEnsemble(cluster.ensemble, ensemble),
       updateMembers: (path, ensemble) => editDocument(path, (old) => withMasters(old, ensemble, path)),
+      updateVersion: null,
       open: async () => ({ ok: true, value: cluster }),
     },
   };
@@ -64,9 +62,8 @@ function reachOver(transport: Transport): ClientReach {
   };
 }
 
-function liveDcos(cluster: DcosCluster, completeFile: string): LiveCluster {
+function liveDcos(cluster: DcosCluster, completeFile: string, transport: Transport): LiveCluster {
   const version = clusterVersion(cluster);
-  const openTransport = (): Transport => transportFor({ transport: 'ssh', ssh: cluster.ssh });
   const live: LiveCluster = {
     name: cluster.name,
     platform: 'dcos',
@@ -76,31 +73,17 @@ function liveDcos(cluster: DcosCluster, completeFile: string): LiveCluster {
     placeOf: (address) => serverPlace({ transport: 'ssh', ssh: cluster.ssh }, address, clientPort),
     zookeeperVersion: version.zookeeper,
     hosts: { listed: cluster.masters, others: 'allowed' },
-    dependent: {
-      stageFindings: (stages, basis) => [
-        ...serviceFindings(stages, basis),
-        ...inferredFacts(
-          cluster,
-          stages.every(({ kind }) => kind === 'restart'),
-        ),
-      ],
-      shortcuts: allowedShortcuts(cluster.dcos),
-    },
     checklist: (plan) => dcosChecklist(cluster, plan),
     membersKey: 'masters',
     notify: cluster.notify ?? null,
-    reach: reachOver(openTransport()),
-    transport: openTransport,
-    platformOver: (transport) => dcosPlatform({ cluster, transport }),
-    runTasks: (transport, plan) => dcosTasks({ cluster, transport }, plan),
-    withNewConfiguration: (transport, plan, signal) =>
-      withNewConfiguration({ cluster, transport, signal }, plan),
-    serviceStatus: (transport, signal, signalFor, masters = cluster.masters) =>
-      serviceStatus({ cluster: { ...cluster, masters }, transport, signal }, signalFor),
-    openAgents: (transport, earlier, signal) => openAgents({ cluster, transport, signal }, earlier),
-    clientsOf: null,
-    audit: (transport, members, signal) =>
-      auditCluster({ cluster, transport, signal }, members.length > 0 ? members : cluster.masters),
+    reach: reachOver(transport),
+    through: (wrap) => liveDcos(cluster, completeFile, wrap(transport)),
+    platformFor: () => dcosPlatform({ cluster, transport }),
+    runTasks: (plan) => dcosTasks({ cluster, transport }, plan),
+    services: dcosServices({ cluster, transport }),
+    agents: (earlier, signal) => openAgents({ cluster, transport, signal }, earlier),
+    clients: null,
+    recovery: null,
     settingsFor: (plan) => ({
       ...supervisedSettings(tickMs, plan.expected.unavailableMs),
       settleMs: cluster.settleMs,
@@ -109,6 +92,23 @@ function liveDcos(cluster: DcosCluster, completeFile: string): LiveCluster {
     completeFile,
   };
   return live;
+}
+
+function dcosServices({ cluster, transport }: DcosHosts): ClusterServices {
+  return {
+    planning: {
+      stageFindings: (stages, basis) => [
+        ...serviceFindings(stages, basis),
+        ...inferredFacts(cluster, stages.every(({ kind }) => kind === 'restart')),
+      ],
+      shortcuts: allowedShortcuts(cluster.dcos),
+    },
+    status: (masters, signal, signalFor) =>
+      serviceStatus({ cluster: { ...cluster, masters }, transport, signal }, signalFor),
+    audit: (members, signal) =>
+      auditCluster({ cluster, transport, signal }, members.length > 0 ? members : cluster.masters),
+    withNewConfiguration: (plan, signal) => withNewConfiguration({ cluster, transport, signal }, plan),
+  };
 }
 
 function dcosPlatform(hosts: DcosHosts): Platform {
@@ -120,26 +120,20 @@ function dcosPlatform(hosts: DcosHosts): Platform {
     observeService(address, reach.clientPort(address), { signal, access: reach.access });
   return {
     observeService: observe,
-    checkMembers: (request, signal) =>
-      checkMasters(
-        { transport, signal, reach, observeService: (address) => observe(address, signal) },
-        request,
-      ),
     observeHost: (address, signal) => observeMaster({ transport, signal }, address),
-    findUsedHosts: (added, ours, signal) => findUsedHosts({ ...hosts, signal }, added, ours),
-    checkHosts: async (plan, signal) => [
-      ...(await operatorFileProblems({ ...hosts, signal, plan })),
-      ...(await masterRebootFaults({ transport, signal }, plan)),
-    ],
+    examine: (request, signal) =>
+      examineMasters({ ...hosts, signal, reach, observeService: (address) => observe(address, signal) }, request),
     perform: (action, context) =>
       withShortcuts({ ...hosts, reach, mesos }, action, context, () =>
         performOnMaster(hosts, action, context),
       ),
-    observeDependent: (address, members, signal) =>
-      mesos.state(address, [...new Set([address, ...members])], signal),
+    seeds: null,
+    dependent: {
+      observe: (address, members, signal) => mesos.state(address, [...new Set([address, ...members])], signal),
+      runsEverywhere: (moment) => openGates(version, moment).length === moment.expectation.running.length,
+    },
     furtherConditions: async (moment, signal) =>
       judgeMasters(version, moment, await readMasterServices({ ...hosts, signal }, mesos, moment)),
-    isComplete: (moment) => openGates(version, moment).length === moment.expectation.running.length,
     roundTrip: (addresses, signal) => roundTrip(addresses, reach, signal),
   };
 }

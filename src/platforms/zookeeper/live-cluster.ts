@@ -54,10 +54,7 @@ export const parseZookeeperFile: ParseFile = (text, fileName) => {
       placeOf: (address) => placeIn(complete?.value ?? given, address),
       hasMembers: (ensemble) => namesMembers(given, ensemble),
       updateMembers: (path, ensemble) => editDocument(path, (old) => withEnsemble(old, ensemble, path)),
-      ...(given.zookeeper.version !== undefined && {
-        updateVersion: (path, version) =>
-          editDocument(path, (old) => withZookeeperVersion(old, version, path)),
-      }),
+      updateVersion: given.zookeeper.version === undefined ? null : (path, version) => editDocument(path, (old) => withZookeeperVersion(old, version, path)),
       open: async (signal, monitor, earlier) => {
         const cluster = complete ?? (await completeCluster(given, fileName, signal, monitor, earlier));
         return cluster.ok ? { ok: true, value: liveZookeeper(cluster.value) } : cluster;
@@ -67,7 +64,7 @@ export const parseZookeeperFile: ParseFile = (text, fileName) => {
 };
 
 /** A plain ensemble. */
-export function liveZookeeper(cluster: Cluster): LiveCluster {
+export function liveZookeeper(cluster: Cluster, transport: Transport = transportFor(cluster)): LiveCluster {
   const fileSyncMs = syncTimeMs((key) => cluster.zookeeper.settings[key]);
   const settingsOf = (plan: Plan): RunSettings =>
     withSyncTime(settingsFor(tickOf(cluster), plan.expected.unavailableMs), fileSyncMs);
@@ -83,21 +80,20 @@ export function liveZookeeper(cluster: Cluster): LiveCluster {
       listed: cluster.hosts.map((host) => host.address),
       others: acceptsHosts(cluster) ? 'allowed' : 'unknown',
     },
-    withHosts: async (hosts, transport) => liveZookeeper(await withFurtherHosts(cluster, hosts, transport)),
-    surveyRecovery: async (transport, request, history, signal, say) => {
+    withHosts: async (hosts) => liveZookeeper(await withFurtherHosts(cluster, hosts, transport), transport),
+through: (wrap) => liveZookeeper(cluster, wrap(transport)),
+    recovery: async (request, history, signal, say) => {
       const addHosts: AddHosts = (known, hosts) => withFurtherHosts(known, hosts, transport);
       const survey = await surveyEnsemble({ cluster, transport, signal, say }, addHosts, request, history);
-      return survey.kind === 'ready' ? { ...survey, cluster: liveZookeeper(survey.cluster) } : survey;
+      return survey.kind === 'ready' ? { ...survey, cluster: liveZookeeper(survey.cluster, transport) } : survey;
     },
     completeFile: renderClusterFile(cluster),
-    dependent: null,
     checklist: null,
     membersKey: 'ensemble',
     notify: cluster.notify ?? null,
     reach: clientReach(cluster),
-    transport: () => transportFor(cluster),
-    platformOver: (transport, observers) => zookeeperPlatform(cluster, transport, observers),
-    runTasks: (transport, plan, observers) => {
+    platformFor: (observers) => zookeeperPlatform(cluster, transport, observers),
+    runTasks: (plan, observers) => {
       const recovery = recoveryOf(plan);
       if (recovery !== null)
         return recoveryTasks(cluster, transport, plan, recovery, settingsOf(plan).gateLimitMs);
@@ -116,12 +112,13 @@ export function liveZookeeper(cluster: Cluster): LiveCluster {
         sessionTasks(cluster, transport, plan),
       ]);
     },
-    clientsOf: (transport, members, signal) =>
-      Promise.all(members.map((member) => readClients({ cluster, transport, signal }, member))),
-    shortSessionsOf: (transport, members, gapMs, signal) =>
-      readShortSessions({ cluster, transport, signal }, members, gapMs),
-    serviceStatus: null,
-    audit: null,
+    clients: {
+      connected: (members, signal) =>
+        Promise.all(members.map((member) => readClients({ cluster, transport, signal }, member))),
+      shortSessions: (members, gapMs, signal) => readShortSessions({ cluster, transport, signal }, members, gapMs),
+    },
+    services: null,
+    agents: null,
     settingsFor: settingsOf,
   };
 }

@@ -6,16 +6,15 @@ import type { Transport } from '../../remote/transport.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
 import type { Platform } from '../../engine/contract/platform.js';
 import type { Cluster } from './cluster-file/cluster-file.js';
+import { examineEnsemble } from './examine/examine-ensemble.js';
 import { clientReach } from './observe/host-view.js';
 import { observeHost } from './observe/observe-host.js';
 import { observeSeed } from './observe/observe-seed.js';
 import { watchStart } from './observe/server-ended.js';
 import { removeSecondServer } from './actions/seed-beside.js';
 import { perform } from './actions/perform.js';
-import { checkPlannedHosts } from './examine/check-hosts.js';
 import { newMembersReached } from './observe/new-members-reached.js';
 import type { Action } from '../../engine/contract/action.js';
-import { checkPlainMembers } from './examine/check-plain-members.js';
 import { namesFor } from './server-list/server-names.js';
 
 /** The engine's port for a plain ensemble. `observers`: the server lists of new members contain them. */
@@ -66,20 +65,19 @@ export function zookeeperPlatform(
     },
     perform: (action: Action, { signal, say }) =>
       perform({ cluster, transport, signal }, action, observers, say),
-    checkHosts: (plan, signal) =>
-      checkPlannedHosts({ cluster, transport, signal }, plan, observers, (address) =>
-        platform.observeService(address, signal),
-      ),
-    checkMembers: (request, signal) =>
-      checkPlainMembers({ cluster, transport, signal }, request, (address) =>
+    examine: (request, signal) =>
+      examineEnsemble({ cluster, transport, signal }, request, observers, (address) =>
         observe(address, signal, () => platform.observeHost(address, signal)),
       ),
     furtherConditions: async (moment, signal) => {
       const hosts = { cluster, transport, signal };
       return [...(await newMembersReached(hosts, moment, reached)), ...(await serverRuns(hosts, moment))];
     },
-    observeSeed: (address, source, signal) => observeSeed({ cluster, transport, signal }, address, source),
-    removeSecondServer: (address, signal) => removeSecondServer({ cluster, transport, signal }, address),
+    seeds: {
+      observe: (address, source, signal) => observeSeed({ cluster, transport, signal }, address, source),
+      removeBeside: (address, signal) => removeSecondServer({ cluster, transport, signal }, address),
+    },
+    dependent: null,
     roundTrip: (addresses, signal) => roundTrip(addresses, reach, signal),
   };
   return platform;

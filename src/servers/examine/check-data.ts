@@ -1,11 +1,7 @@
 // Reads the snapshots and transaction logs of a member, and says whether its next start would load all its data.
 
-import {
-  type CheckRequest,
-  memberFinding,
-  type MemberFinding,
-  unchecked,
-} from '../../engine/contract/member-checks.js';
+import type { ExamRequest } from '../../engine/contract/examination.js';
+import { type MemberFinding, memberFinding, unchecked } from '../../engine/contract/member-checks.js';
 import { compareVersions } from '../../model/change/upgrade.js';
 import type { Damage } from '../../planner/recovery/recovery.js';
 import type { HostReach } from '../host/run-script.js';
@@ -20,7 +16,7 @@ import { type CheckedMember, rebuildRemedy } from './read-server.js';
 export async function dataFindings(
   hosts: HostReach,
   member: CheckedMember,
-  { depth, say }: Pick<CheckRequest, 'depth' | 'say'>,
+  { depth, say }: Pick<ExamRequest, 'depth' | 'say'>,
   version: string | null,
 ): Promise<readonly MemberFinding[]> {
   const { address, host, paths, shell } = member;

@@ -4,40 +4,32 @@ import { type ClientReach, serverReach } from '../../clients/zookeeper/access.js
 import { withConnection } from '../../clients/zookeeper/connection.js';
 import { sendFourLetterWord } from '../../clients/zookeeper/four-letter.js';
 import { parseServerAnswer, type ServerAnswer } from '../../clients/zookeeper/four-letter-answers.js';
-import {
-  checkEffects,
-  type CheckRequest,
-  isDefect,
-  type MemberChecks,
-  memberFinding,
-  type MemberFinding,
-  unchecked,
-  weakensMember,
-  withClusterFile,
-} from '../../engine/contract/member-checks.js';
+import { type ExamRequest, nothingFound } from '../../engine/contract/examination.js';
+import { checkEffects, isDefect, type MemberChecks, type MemberFinding, unchecked, weakensMember, withClusterFile } from '../../engine/contract/member-checks.js';
 import type { HostUnknown } from '../../engine/contract/observation.js';
 import { leadersOf, type Services } from '../../engine/observe/cluster-snapshot.js';
 import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
-import { bytesWords } from '../../model/wording.js';
 import { pause } from '../../remote/pause.js';
 import { withLimit } from '../../time/limit.js';
 import { whyNotServing } from './causes.js';
 import { dataFindings } from './check-data.js';
 import { keyFileFindings } from './check-files.js';
-import { dataFolderFindings, epochFileFindings, logFolderFindings } from './data-folders.js';
-import { type CheckedMember, restartRemedy } from './read-server.js';
+import type { CheckedMember } from './read-server.js';
+import { type EnsembleRule, ruleFindings } from './rules.js';
 import { compareData } from './same-data.js';
 import { newerDataFindings, type NewerDataPorts } from './newer-data.js';
 
 /** What a platform gives to the checks. `Member` has what its own checks need too. */
 export interface MemberSource<Member extends CheckedMember> extends NewerDataPorts {
   readonly reach: ClientReach;
-  /** Reads the host, and its log only if the server does not serve. */
-  readonly readMember: (service: ServiceObservation) => Promise<(Member & { kind: 'known' }) | HostUnknown>;
-  /** The platform's own checks of the members whose server runs. Pure. */
-  readonly ownFindings: (running: readonly Member[]) => readonly MemberFinding[];
+  /** Reads the host, and its log only if the server does not serve. A second look must read everything anew. */
+  readonly readMember: (service: ServiceObservation, look: Look) => Promise<(Member & { kind: 'known' }) | HostUnknown>;
+  /** The platform's own checks. */
+  readonly rules: readonly EnsembleRule<Member>[];
 }
+
+type Look = 'first' | 'second';
 
 /** A running server changes its files, and an election changes its answers. Most of that takes less than this. */
 const confirmAfterMs = 500;
@@ -45,7 +37,7 @@ const confirmAfterMs = 500;
 /** Read-only, except that it opens and closes sessions. A defect counts only if a second look finds it too. */
 export async function checkMembers<Member extends CheckedMember>(
   source: MemberSource<Member>,
-  request: CheckRequest,
+  request: ExamRequest,
 ): Promise<MemberChecks> {
   const checks = await confirmedChecks(source, request);
   const findings = checks.findings.map((finding) => withClusterFile(finding, request.clusterFile ?? ''));
@@ -54,12 +46,12 @@ export async function checkMembers<Member extends CheckedMember>(
 
 async function confirmedChecks<Member extends CheckedMember>(
   source: MemberSource<Member>,
-  request: CheckRequest,
+  request: ExamRequest,
 ): Promise<MemberChecks> {
-  const first = await lookOnce(source, request);
+  const first = await lookOnce(source, request, 'first');
   if (request.depth === 'causes' || !first.findings.some(isDefect)) return first;
   await pause(confirmAfterMs, source.signal);
-  const second = await lookOnce(source, request);
+  const second = await lookOnce(source, request, 'second');
   const isConfirmed = (finding: MemberFinding): boolean =>
     !isDefect(finding) ||
     first.findings.some(({ code, host }) => code === finding.code && host === finding.host);
@@ -68,23 +60,20 @@ async function confirmedChecks<Member extends CheckedMember>(
 
 async function lookOnce<Member extends CheckedMember>(
   source: MemberSource<Member>,
-  request: CheckRequest,
+  request: ExamRequest,
+  look: Look,
 ): Promise<MemberChecks> {
   const { depth } = request;
   const observe = async (addresses: readonly Address[]): Promise<Services> =>
     new Map((await Promise.all(addresses.map(source.observeService))).map((one) => [one.address, one]));
   const services = await observe(request.members);
   const asked = [...services.values()].filter(({ mode }) => depth !== 'causes' || mode === null);
-  const answers = await Promise.all(asked.map(source.readMember));
+  const answers = await Promise.all(asked.map((service) => source.readMember(service, look)));
   const members = answers.flatMap((answer): Member[] => (answer.kind === 'known' ? [answer] : []));
   const running = members.filter(({ host }) => host.account !== undefined);
-  const stopped = members.filter((member) => !running.includes(member));
   const ofHosts = [
-    ...(await newerDataFindings(source, members, leadersOf(services))),
-    ...source.ownFindings(running),
-    ...running.flatMap(dataFolderFindings),
-    ...stopped.flatMap(epochFileFindings),
-    ...stopped.flatMap(logFolderFindings),
+    ...(depth === 'hosts' ? [] : await newerDataFindings(source, members, leadersOf(services))),
+    ...ruleFindings(members, source.rules, request),
   ];
   const causes = members.flatMap((member) => whyNotServing(member) ?? []);
   if (depth === 'causes')
@@ -93,6 +82,8 @@ async function lookOnce<Member extends CheckedMember>(
       dataCompared: 'nothing',
       findings: withoutExplained([...causes, ...ofHosts.filter(weakensMember)]),
     };
+  const ofKeys = Promise.all(running.map((member) => keyFileFindings(source, member)));
+  if (depth === 'hosts') return { ...nothingFound.checks, findings: [...ofHosts, ...(await ofKeys).flat()] };
   const withoutDigests = running.filter(({ settings }) => settings.get('digest.enabled') === 'false');
   const anyVersion = members.find(({ service }) => service.version !== null)?.service.version ?? null;
   const [data, ...ofFiles] = await Promise.all([
@@ -101,7 +92,7 @@ async function lookOnce<Member extends CheckedMember>(
       services,
       withoutDigests.map(({ address }) => address),
     ),
-    ...running.map((member) => keyFileFindings(source, member)),
+    ofKeys.then((found) => found.flat()),
     ...{ quick: [], deep: running, 'every-disk': members }[depth].map((member) =>
       dataFindings(source, member, request, member.service.version ?? anyVersion),
     ),
@@ -111,7 +102,6 @@ async function lookOnce<Member extends CheckedMember>(
     ...ofHosts,
     ...ofFiles.flat(),
     ...causes,
-    ...running.flatMap(heapFindings),
     ...answers.flatMap(failedScript),
   ]);
   return {
@@ -154,24 +144,3 @@ function failedScript(answer: { readonly kind: 'known' } | HostUnknown): readonl
   ];
 }
 
-/** A node takes about this much of the heap besides its path and its data. */
-const bytesPerNode = 400;
-const bytesOfUnit: Readonly<Record<string, number>> = { k: 2 ** 10, m: 2 ** 20, g: 2 ** 30 };
-
-/**
- * A server also keeps its last 500 transactions, and needs room for a snapshot that it receives. With nodes of 1 MB,
- * a server with a heap of 256 MB has failed at 123 MB of data.
- */
-function heapFindings({ address, host, service }: CheckedMember): readonly MemberFinding[] {
-  const [, size, unit = ''] =
-    /^-Xmx(\d+)([kmg]?)$/i.exec(host.options.findLast((option) => option.startsWith('-Xmx')) ?? '') ?? [];
-  const heapBytes = Number(size) * (bytesOfUnit[unit.toLowerCase()] ?? 1);
-  const usedBytes = (service.dataBytes ?? host.snapshotBytes) + (service.nodeCount ?? 0) * bytesPerNode;
-  if (size === undefined || 3 * usedBytes <= heapBytes) return [];
-  const seen = `its data take about ${bytesWords(usedBytes)} of a heap of ${bytesWords(heapBytes)}`;
-  const remedy = restartRemedy(
-    address,
-    `raise its option -Xmx to ${bytesWords(4 * usedBytes)} or more, then restart it`,
-  );
-  return [memberFinding('small-heap', address, seen, remedy)];
-}

@@ -1,20 +1,13 @@
-// Checks the data folders of a running server: rights, space, epoch files and snapshots. Pure.
+// Checks the data folders of a running server: rights, epoch files and snapshots. Pure.
 
 import { memberFinding, type MemberFinding, unchecked } from '../../engine/contract/member-checks.js';
 import { trustsEmptyKey } from '../../model/change/release-notes.js';
 import { compareVersions, needsSnapshotSince } from '../../model/change/upgrade.js';
-import { bytesWords } from '../../model/wording.js';
 import { quote } from '../../remote/quote.js';
 import { type CheckedMember, isSettingOn, rebuildRemedy } from './read-server.js';
 
-/** A running server keeps its files open, so it notices none of these defects before its next election or start. */
-export function dataFolderFindings(member: CheckedMember): readonly MemberFinding[] {
-  return [checkAccess, checkSpace, epochFileFindings, checkOpenLog, checkSnapshot, checkTemporary].flatMap(
-    (check) => check(member),
-  );
-}
 
-function checkAccess({
+export function accessFindings({
   address,
   host: { access, account = '', user },
   paths,
@@ -33,35 +26,6 @@ function checkAccess({
   const folders = [...new Set([paths.data, paths.log])].map((folder) => quote(folder)).join(' ');
   const remedy = `run chown -R ${account} ${folders} && chmod -R u+rwX ${folders}, and check that the disk is not mounted read-only`;
   return [memberFinding('data-unwritable', address, seen, remedy)];
-}
-
-/** ZooKeeper allocates each transaction log in blocks of this size (`preAllocSize`). */
-const logBytes = 64 * 1024 ** 2;
-/** A disk is low below this share of its size, unless it still has room for many snapshots. */
-const low = { share: 0.1, snapshots: 20, leastBytes: 5 * 1024 ** 3 };
-const leastInodes = 10;
-
-/** A server can write a snapshot when it joins, and then begins a new log. */
-function checkSpace({ address, host: { disk, snapshotBytes } }: CheckedMember): MemberFinding[] {
-  const findings = disk.flatMap(({ folder, freeBytes, totalBytes, freeInodes }, index) => {
-    const neededBytes = logBytes + (index === 0 ? snapshotBytes : 0);
-    const remedy = `free space on the disk of ${folder}. Remove old snapshots and logs only with zkCleanup.sh`;
-    const free = `${folder} has ${bytesWords(freeBytes)} free`;
-    if (freeInodes < leastInodes)
-      return [memberFinding('disk-full', address, `${folder} has no free inodes`, remedy)];
-    if (freeBytes < neededBytes) {
-      const seen = `${free}, and the next snapshot and log need ${bytesWords(neededBytes)}`;
-      return [memberFinding('disk-full', address, seen, remedy)];
-    }
-    const enoughBytes = Math.min(
-      totalBytes * low.share,
-      Math.max(low.leastBytes, low.snapshots * snapshotBytes),
-    );
-    return freeBytes >= enoughBytes
-      ? []
-      : [memberFinding('disk-low', address, `${free} of ${bytesWords(totalBytes)}`, remedy)];
-  });
-  return disk[0]?.folder === disk[1]?.folder ? findings.slice(0, 1) : findings;
 }
 
 /**
@@ -99,7 +63,7 @@ export function logFolderFindings({
   return [memberFinding('damaged-data', address, seen, remedy)];
 }
 
-function checkOpenLog({ address, host: { openLog }, paths }: CheckedMember): MemberFinding[] {
+export function openLogFindings({ address, host: { openLog }, paths }: CheckedMember): MemberFinding[] {
   const [lost] = openLog;
   if (lost === undefined || openLog.some(({ kind }) => kind === 'found')) return [];
   if (lost.path.endsWith(' (deleted)')) {
@@ -111,7 +75,7 @@ function checkOpenLog({ address, host: { openLog }, paths }: CheckedMember): Mem
   return [memberFinding('files-differ', address, seen, remedy)];
 }
 
-function checkSnapshot(member: CheckedMember): MemberFinding[] {
+export function snapshotFindings(member: CheckedMember): MemberFinding[] {
   const { address, host, service, paths } = member;
   const needsSnapshot = compareVersions(service.version ?? '3.4', needsSnapshotSince) >= 0;
   if (!needsSnapshot || host.snapshots > 0 || host.logs === 0 || isSettingOn(member, trustsEmptyKey))
@@ -124,7 +88,7 @@ function checkSnapshot(member: CheckedMember): MemberFinding[] {
   return [memberFinding('no-snapshot', address, seen, remedy)];
 }
 
-function checkTemporary({ address, host: { disk } }: CheckedMember): MemberFinding[] {
+export function temporaryFindings({ address, host: { disk } }: CheckedMember): MemberFinding[] {
   const place = disk.find(({ folder, type }) => /^(?:\/var)?\/tmp\//.test(folder) || type === 'tmpfs');
   if (place === undefined) return [];
   const seen = `its data are in ${place.folder}, which a reboot or a cleaning job can empty`;

@@ -7,6 +7,7 @@ import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { shellFile, type ShellPart, shellScript } from '../../remote/shell-file.js';
 import { printed } from '../host/run-script.js';
+import { spaceLibrary, spaceSchema } from './free-space.js';
 
 const asServerFile = shellFile(new URL('./shell/as-server.sh', import.meta.url));
 const tryAccessFile = shellFile(new URL('./shell/try-access.sh', import.meta.url));
@@ -25,17 +26,9 @@ export const troubleScript: ShellPart = readTroubleFile({});
 /** The paths as the server sees them. `files`: those that a start reads, besides the data. */
 export function serverScript(data: string, log: string, files: readonly string[]): ShellPart {
   const inputs = { try_access: shellScript(tryAccessFile({})), server_paths: [data, log, ...files] };
-  return [asServerLibrary, readServerFile(inputs)];
+  return [asServerLibrary, spaceLibrary, readServerFile(inputs)];
 }
 
-const diskSchema = z
-  .string()
-  .regex(/^\d+ \d+ \d+ \S+ \//)
-  .transform((text) => {
-    const [free, total, inodes, type = '', ...path] = text.split(' ');
-    const [freeBytes, totalBytes] = [Number(free) * 1024, Number(total) * 1024];
-    return { folder: path.join(' '), freeBytes, totalBytes, freeInodes: Number(inodes), type };
-  });
 
 /** `KIND PATH` as its two parts. */
 function pathWith<const Kind extends string>(
@@ -52,7 +45,9 @@ export const serverSchema = z.object({
   /** The account that runs our commands. */
   user: printed.text,
   /** The file systems of `version-2` in `dataDir` and in `dataLogDir`. */
-  disk: printed.texts.pipe(z.array(diskSchema)),
+  disk: printed.texts.pipe(z.array(spaceSchema)),
+  /** The folders in which Succession keeps backups. */
+  backups: printed.texts,
   /** The content of these two files. Absent: there is no such file. */
   currentEpoch: printed.text.optional(),
   acceptedEpoch: printed.text.optional(),

@@ -100,7 +100,7 @@ nft add rule inet closed in tcp dport 3888 drop`);
     for (const fault of [
       `can't write to ${dataFolder}`,
       `there is no ${securityFolder}/server.pem`,
-      'MiB free',
+      'free, and the run needs',
       `can't reach port 3888 of ${newMember}`,
       `chown zookeeper ${dataFolder}`,
       'open ports 2888 and 3888',

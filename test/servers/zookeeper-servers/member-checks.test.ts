@@ -6,7 +6,8 @@ import { afterEach, expect, test } from 'vitest';
 import { serverReach } from '../../../src/clients/zookeeper/access.js';
 import { createNode, replaceData } from '../../../src/clients/zookeeper/client.js';
 import { type Connection, withConnection } from '../../../src/clients/zookeeper/connection.js';
-import type { CheckRequest, MemberChecks } from '../../../src/engine/contract/member-checks.js';
+import type { ExamRequest } from '../../../src/engine/contract/examination.js';
+import type { MemberChecks } from '../../../src/engine/contract/member-checks.js';
 import { orderServer, waitServing } from '../../../src/lab/processes/lab.js';
 import { clientReach, type HostView, hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js';
@@ -25,8 +26,8 @@ const platform = () => zookeeperPlatform(place.lab.cluster, localTransport());
 const firstHost = (): HostView => hostView(place.lab.cluster, first) ?? expect.fail('no host');
 const onFirst = (command: string) => localTransport().run('', command, { timeoutMs: 30_000, signal: never });
 
-async function check(depth: CheckRequest['depth'], members = three): Promise<MemberChecks> {
-  return (await platform().checkMembers?.({ depth, members }, never)) ?? expect.fail('no checks');
+async function check(depth: ExamRequest['depth'], members = three): Promise<MemberChecks> {
+  return (await platform().examine({ depth, members }, never)).checks;
 }
 
 /** The lab is in /tmp. */
@@ -103,7 +104,7 @@ test('edits of zoo.cfg, lost snapshots, a stop and a suspension are named for th
   for (const name of readdirSync(files)) if (name.startsWith('snapshot.')) rmSync(join(files, name));
   expect(codesOf(await check('quick'))).toEqual(['no-snapshot']);
   const trusting = { depth: 'quick', members: three, settings: { 'snapshot.trust.empty': 'true' } } as const;
-  expect(codesOf((await platform().checkMembers?.(trusting, never)) ?? expect.fail('no checks'))).toEqual([]);
+  expect(codesOf((await platform().examine(trusting, never)).checks)).toEqual([]);
 
   const causes = async () => (await check('causes')).findings.map(({ code, seen }) => `${code}: ${seen}`);
   await onFirst(firstHost().commands.stop);

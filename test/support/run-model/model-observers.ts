@@ -1,5 +1,6 @@
 // Stand-ins for observers: each has a server list in its file and one in its process.
 
+import { nothingFound } from '../../../src/engine/contract/examination.js';
 import { type Address, type Ensemble, sameEnsemble } from '../../../src/model/ensemble.js';
 import type { KnownObserver } from '../../../src/engine/contract/observer.js';
 import type { Platform } from '../../../src/engine/contract/platform.js';
@@ -59,6 +60,10 @@ export function modelObservers(
     atBreak: () => undefined,
     joins: () => true,
     platform: {
+ examine: async () => nothingFound,
+ furtherConditions: async () => [],
+ seeds: null,
+ dependent: null,
       observeHost: async (address) => {
         const { file, process } = find(address);
         const isStale = process !== null && !sameEnsemble(process, file);

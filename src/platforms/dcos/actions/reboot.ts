@@ -1,8 +1,9 @@
 // The parts of a reboot that belong to DC/OS. src/servers/reboot/ has the rest.
 
 import type { RebootAction } from '../../../engine/contract/action.js';
+import type { PlannedSteps } from '../../../engine/contract/examination.js';
 import type { HostProblem } from '../../../engine/contract/host-problem.js';
-import type { ActionContext, Outcome, PlannedSteps } from '../../../engine/contract/platform.js';
+import type { ActionContext, Outcome } from '../../../engine/contract/platform.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import { quote } from '../../../remote/quote.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';

@@ -1,8 +1,9 @@
 // The parts of a reboot that belong to a plain ensemble. src/servers/reboot/ has the rest.
 
 import type { RebootAction } from '../../../engine/contract/action.js';
+import type { PlannedSteps } from '../../../engine/contract/examination.js';
 import type { HostProblem } from '../../../engine/contract/host-problem.js';
-import type { Outcome, PlannedSteps } from '../../../engine/contract/platform.js';
+import type { Outcome } from '../../../engine/contract/platform.js';
 import { addressesIn } from '../../../model/ensemble.js';
 import { reboots } from '../../../planner/work/stage-work.js';
 import { shellFile } from '../../../remote/shell-file.js';

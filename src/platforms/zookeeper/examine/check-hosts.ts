@@ -1,10 +1,10 @@
 // The checks of a plain ensemble's hosts before a change. A new `Check` goes into the list `checks`.
 
+import type { PlannedSteps } from '../../../engine/contract/examination.js';
 import { type Check, checked, type CheckResult, runChecks } from '../../../engine/contract/host-check.js';
 import { hostFault, hostHint, type HostProblem, ofNewMember } from '../../../engine/contract/host-problem.js';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
 import type { KnownObserver } from '../../../engine/contract/observer.js';
-import type { PlannedSteps } from '../../../engine/contract/platform.js';
 import { otherUse } from '../../../engine/observe/other-ensemble.js';
 import { type Address, idOf } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
@@ -15,7 +15,7 @@ import { serverRebootFaults } from '../actions/reboot.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
 import { credentialsFor } from '../security/credentials.js';
 import { dialAddress, haveSamePlaces, hostView, portsAt } from '../observe/host-view.js';
-import { observeHost, type ObservedServer } from '../observe/observe-host.js';
+import type { ObservedServer } from '../observe/observe-host.js';
 import { settingProblems } from '../security/check-rounds.js';
 import { missingFiles } from '../security/member-files.js';
 import { newMemberFiles } from '../server-list/new-member-files.js';
@@ -85,16 +85,17 @@ export async function checkPlannedHosts(
   hosts: ClusterHosts,
   plan: PlannedSteps,
   observers: readonly KnownObserver[],
+  observe: (address: Address) => Promise<ObservedServer | HostUnknown>,
   observeService: (address: Address) => Promise<ServiceObservation>,
 ): Promise<readonly HostProblem[]> {
-  const subject = await observePlannedHosts(hosts, plan, observers);
+  const subject = await observePlannedHosts(hosts, plan, observers, observe);
   const { planned, observed } = subject;
   const running = observed.filter((host) => host.running).map((host) => host.address);
   const [{ problems }, network, inUse, ofSettings] = await Promise.all([
     runChecks(checks, subject),
     networkFaults(hosts, plan.stages, running),
     inOtherEnsembles(subject, observeService),
-    settingProblems(hosts, plan, planned.observers, observeService),
+    settingProblems(hosts, plan, planned.observers, observed, observeService),
   ]);
   // A member that runs until it is rebuilt is a part of the ensemble.
   const isNew = (host: Address): boolean =>
@@ -113,10 +114,11 @@ async function observePlannedHosts(
   hosts: ClusterHosts,
   plan: PlannedSteps,
   observers: readonly KnownObserver[],
+  observe: (address: Address) => Promise<ObservedServer | HostUnknown>,
 ): Promise<Subject> {
   const planned = hostsOf(hosts.cluster, plan, observers);
   const addresses = [...new Set([...planned.members, ...planned.changed, ...planned.observers])];
-  const answers = await Promise.all(addresses.map((address) => observeHost(hosts, address)));
+  const answers = await Promise.all(addresses.map(observe));
   const observed = answers.filter((answer) => answer.kind === 'observed');
   const unknown = answers.filter((answer) => answer.kind === 'unknown');
   const files = new Map(observed.map((host) => [host.address, host.files]));
@@ -293,7 +295,8 @@ async function newMemberProblems(
   const connector = connectorOver(hosts.transport);
   const usedPorts = await openPorts(connector, dialAddress(cluster, address), ports, hosts.signal);
   const models = modelsOf(cluster, address, members);
-  const faults = newMemberFaults(reading, models, usedPorts);
+  const zooCfg = newSettings(subject, address);
+  const faults = newMemberFaults(reading, models, usedPorts, zooCfg);
   const host = hostView(cluster, address);
   if (host === undefined) return faults;
   const model = {
@@ -303,7 +306,7 @@ async function newMemberProblems(
   return [
     ...faults,
     ...(host.commands.isByHand === true ? rebootHints(reading, members) : []),
-    ...(await missingFiles(hosts, host, newSettings(subject, address), model)),
+    ...(await missingFiles(hosts, host, zooCfg, model)),
   ];
 }
 

@@ -1,8 +1,8 @@
 // Checks the network between new members of a plain ensemble and the running ones, before the run begins.
 
 import { isIP } from 'node:net';
+import type { PlannedSteps } from '../../../engine/contract/examination.js';
 import type { HostProblem } from '../../../engine/contract/host-problem.js';
-import type { PlannedSteps } from '../../../engine/contract/platform.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import { pause } from '../../../remote/pause.js';
 import type { NetworkPath } from '../../../servers/host/blocked-ports.js';

@@ -2,10 +2,10 @@
 
 import { join } from 'node:path';
 import { tlsRemedy } from '../../../clients/zookeeper/observe-service.js';
+import type { PlannedSteps } from '../../../engine/contract/examination.js';
 import { type Address, describeEnsemble, type Ensemble } from '../../../model/ensemble.js';
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { acceptsListedHostsOnly } from '../observe/observe-host.js';
-import type { PlannedSteps } from '../../../engine/contract/platform.js';
 import { isByReconfiguration } from '../../../planner/work/stage-work.js';
 import type { Cluster } from '../cluster-file/cluster-file.js';
 import { type HostView, hostListed, hostView } from '../observe/host-view.js';

@@ -3,8 +3,8 @@
 
 import * as z from 'zod';
 import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
+import type { PlannedSteps } from '../../../engine/contract/examination.js';
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
-import type { PlannedSteps } from '../../../engine/contract/platform.js';
 import { isLoopback } from '../../../model/address.js';
 import { observerChangeOf } from '../../../planner/work/stage-work.js';
 import { shellFile } from '../../../remote/shell-file.js';

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import * as z from 'zod';
-import type { CheckRequest } from '../../../engine/contract/member-checks.js';
+import type { ExamRequest } from '../../../engine/contract/examination.js';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
@@ -17,7 +17,7 @@ import { type KnownHost, printed, readServer } from '../../../servers/host/run-s
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { hostScript, serverLogLibrary } from '../observe/host-script.js';
 import { type HostView, hostView } from '../observe/host-view.js';
-import { observeHost, type ObservedServer } from '../observe/observe-host.js';
+import type { ObservedServer } from '../observe/observe-host.js';
 import { systemdUnit } from '../managers/systemd.js';
 import { listOf } from '../server-list/server-files.js';
 
@@ -74,11 +74,10 @@ const readLog = 'recent_log 10080';
 export async function readMember(
   hosts: ClusterHosts,
   service: ServiceObservation,
-  { settings = {} }: Pick<CheckRequest, 'settings'>,
+  observed: ObservedServer,
+  { settings = {} }: Pick<ExamRequest, 'settings'>,
 ): Promise<KnownHost<PlainMember> | HostUnknown> {
   const { address } = service;
-  const observed = await observeHost(hosts, address);
-  if (observed.kind === 'unknown') return observed;
   const view = hostView(hosts.cluster, address);
   if (view === undefined)
     return { kind: 'unknown', address, obstacle: 'no-answer', reason: 'it is not listed' };

@@ -2,9 +2,10 @@
 
 import * as z from 'zod';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
+import { lackingSpace, lackWords, logBlockBytes, spaceLibrary, spaceRemedy, spaceSchema, type SpaceUse } from '../../../servers/examine/free-space.js';
 import { type HostReach, type KnownHost, printed, readServer } from '../../../servers/host/run-script.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { backupsFolder } from '../tasks/backup/backup-task.js';
+import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
 import { hostScript } from '../observe/host-script.js';
 import type { HostView } from '../observe/host-view.js';
 import { bootLibrary } from '../managers/by-hand.js';
@@ -22,23 +23,26 @@ const readResourcesFile = shellFile(new URL('./shell/read-resources.sh', import.
 
 const names = printed.text.transform((text) => text.split('|').filter((name) => name !== ''));
 
+/** The nearest folder that exists, with its file system. */
 const placeSchema = printed.text
-  .pipe(z.string().regex(/^(?:yes|no) (?:yes|no) (?:yes|no) \S+ \d+ \//))
+  .pipe(z.string().regex(/^(?:(?:yes|no) ){3}\S+ /))
   .transform((text) => {
-    const [exists, isWritable, isOpen, owner = '', free] = text.split(' ');
-    return {
-      /** The nearest folder that exists. */
-      folder: text.slice(text.indexOf('/')),
+    const [exists, isWritable, isOpen, owner = '', ...space] = text.split(' ');
+    return { exists: exists === 'yes', isWritable: isWritable === 'yes', isOpen: isOpen === 'yes', owner, space: space.join(' ') };
+  })
+  .pipe(
+    z.object({
       /** Whether that is the folder itself. Otherwise the run creates the rest. */
-      exists: exists === 'yes',
+      exists: z.boolean(),
       /** By the account that runs our commands. */
-      isWritable: isWritable === 'yes',
+      isWritable: z.boolean(),
       /** By the account of the other members' servers; true when it is not known. */
-      isOpen: isOpen === 'yes',
-      owner,
-      freeBytes: Number(free) * 1024,
-    };
-  });
+      isOpen: z.boolean(),
+      owner: z.string(),
+      space: spaceSchema,
+    }),
+  )
+  .transform(({ space, ...rights }) => ({ ...rights, ...space }));
 
 /** The folder that holds a file or folder, or will hold it. */
 export type Place = Readonly<z.infer<typeof placeSchema>>;
@@ -65,8 +69,8 @@ const answerSchema = z.object({
   boots: names,
   /** The size of the largest snapshot. */
   snapshotBytes: printed.count,
-  /** Whether earlier runs have left backups in the data folder. */
-  hasBackups: printed.flag.optional(),
+  /** The folder in which Succession keeps backups, if there is one. */
+  backups: printed.texts,
 });
 
 /** The answer of a host. */
@@ -94,6 +98,7 @@ function script(host: HostView, account: string): string {
   return hostScript(
     host,
     bootLibrary,
+    spaceLibrary,
     readResourcesFile({
       account,
       programs: foundIn(programOf).join(' '),
@@ -106,13 +111,15 @@ function script(host: HostView, account: string): string {
 }
 
 const MiB = 1024 ** 2;
-/** ZooKeeper allocates each transaction log in blocks of this size (`preAllocSize`, 64 MB). */
-const logBytes = 64 * MiB;
 
 /** The faults of a host that the run changes. `zoo.cfg`, `myid` and their copies need a few KiB. */
 export function hostFaults(reading: HostReading): readonly HostProblem[] {
   const { address: host, user, missing, configuration, data } = reading;
-  const faults = [configuration, data].flatMap((place) => placeFaults(reading, place, MiB));
+  const writable = [configuration, data].filter(({ isWritable }) => isWritable);
+  const faults = [
+    ...[configuration, data].flatMap((place) => rightFaults(reading, place)),
+    ...spaceFaults(reading, writable.map((place) => ({ ...place, bytes: MiB }))),
+  ];
   if (missing.length > 0)
     faults.push(
       hostFault(
@@ -142,18 +149,22 @@ export function rebootHints(
   return [hostHint(host, seen, 'add the same there')];
 }
 
-/** The further faults of a new member. `members`: those that run; `ports`: its own ports that are in use. */
+/** The further faults of a new member. `members`: those that run; `ports`: its own ports that are in use; `zooCfg`: the file that it gets. */
 export function newMemberFaults(
   reading: HostReading,
   members: readonly HostReading[],
   ports: readonly number[],
+  zooCfg: string,
 ): readonly HostProblem[] {
   const { address: host, data, log } = reading;
   const snapshotBytes = Math.max(0, ...members.map((member) => member.snapshotBytes));
   const faults = [
     // The new member receives a snapshot from the leader, and then writes a snapshot of its own.
-    ...spaceFaults(reading, data, 2 * snapshotBytes + logBytes),
-    ...(log.folder === data.folder ? [] : placeFaults(reading, log, logBytes)),
+    ...spaceFaults(reading, [
+      { ...data, bytes: 2 * snapshotBytes },
+      { ...log, bytes: logBlockBytes(settingsIn(zooCfg)) },
+    ]),
+    ...(log.folder === data.folder ? [] : rightFaults(reading, log)),
   ];
   const add = (seen: string, remedy: string): void => void faults.push(hostFault(host, seen, remedy));
   const [lacks, remedy = 'install it'] = reading.unready;
@@ -184,22 +195,15 @@ export function accountOf(members: readonly HostReading[]): string {
   return accounts.size === 1 ? account : '';
 }
 
-function placeFaults(reading: HostReading, place: Place, minBytes: number): HostProblem[] {
-  if (place.isWritable) return spaceFaults(reading, place, minBytes);
+function rightFaults(reading: HostReading, place: Place): HostProblem[] {
+  if (place.isWritable) return [];
   const seen = `${reading.user} can't create files in ${place.folder}, which belongs to ${place.owner}`;
   const remedy = 'let the account of ssh.user write there, or set ssh.sudo in the cluster file';
   return [hostFault(reading.address, seen, remedy)];
 }
 
-function spaceFaults(
-  { address, hasBackups }: HostReading,
-  { folder, freeBytes }: Place,
-  minBytes: number,
-): HostProblem[] {
-  if (freeBytes >= minBytes) return [];
-  const [free, least] = [freeBytes, minBytes].map((size) => Math.floor(size / MiB));
-  const ofBackups =
-    hasBackups === true ? `, for example by deleting the backups of earlier runs in ${backupsFolder}` : '';
-  const seen = `${folder} has ${free} MiB free, and needs ${least} MiB`;
-  return [hostFault(address, seen, `free space in ${folder}${ofBackups}`)];
+function spaceFaults({ address, backups }: HostReading, uses: readonly SpaceUse[]): HostProblem[] {
+  return lackingSpace(uses).map((lack) =>
+    hostFault(address, lackWords(lack, 'the run needs'), spaceRemedy(lack.folder, backups)),
+  );
 }

@@ -1,8 +1,8 @@
 // Finds what would keep a server from starting with a new version, while every member still serves.
 
 import * as z from 'zod';
+import type { PlannedSteps } from '../../../engine/contract/examination.js';
 import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
-import type { PlannedSteps } from '../../../engine/contract/platform.js';
 import { adminPlaceIn } from '../../../clients/zookeeper/admin-server.js';
 import { formerDefaults } from '../../../model/change/release-notes.js';
 import { crosses, type VersionStep } from '../../../model/change/upgrade.js';

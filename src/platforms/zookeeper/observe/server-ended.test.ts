@@ -30,7 +30,7 @@ test.each([
     distrusted: [],
     host: address,
   };
-  const look = () => fake.platform.furtherConditions?.({ expectation, services: new Map() }, signal);
+  const look = () => fake.platform.furtherConditions({ expectation, services: new Map() }, signal);
   await act('start');
   expect(await look()).toEqual([]);
   const alarms: boolean[] = [];

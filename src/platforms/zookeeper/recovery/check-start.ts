@@ -1,8 +1,7 @@
 // Finds what would keep a server down although a recovery gives it good data.
 
 import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
-import type { CheckCode, MemberFinding } from '../../../engine/contract/member-checks.js';
-import { dataFolderFindings } from '../../../servers/examine/data-folders.js';
+import { type CheckCode, isDefect, type MemberFinding } from '../../../engine/contract/member-checks.js';
 import type { DiskContent } from '../../../servers/disk/disk-content.js';
 import { causesBeyondData, largeTransaction } from '../../../servers/examine/known-messages.js';
 import {
@@ -12,10 +11,11 @@ import {
 } from '../../../servers/examine/large-transactions.js';
 import { isSettingOn } from '../../../servers/examine/read-server.js';
 import { keyFileFindings } from '../../../servers/examine/check-files.js';
+import { ruleFindings } from '../../../servers/examine/rules.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
-import { newHostFindings } from '../examine/check-plain-members.js';
+import { newHostFindings, plainRules } from '../examine/examine-ensemble.js';
 import { type PlainMember, readMember, readNewHost } from '../examine/read-member.js';
-import { addressFindings, rightFindings, startFindings } from '../examine/start-checks.js';
+import { addressFindings, rightFindings } from '../examine/start-checks.js';
 import type { AnsweringHost } from './read-hosts.js';
 
 export interface StartingHosts {
@@ -27,14 +27,15 @@ export interface StartingHosts {
   readonly ignoresLogs: boolean;
 }
 
-/** The defects that `apply` refuses, without those that new data and a new server list repair. */
-const lastingDefects: readonly CheckCode[] = [
-  'data-unwritable',
-  'program-missing',
-  'key-store',
-  'own-address',
-  'no-right',
-  'large-transaction',
+/** New data and a new server list repair these defects, or the recovery has a rule of its own. All others block it. */
+const repairedByRecovery: readonly CheckCode[] = [
+  'disk-full',
+  'files-differ',
+  'epoch-files',
+  'damaged-data',
+  'no-snapshot',
+  'no-answer',
+  'unsupported-setting',
 ];
 
 /** Read-only. */
@@ -44,7 +45,7 @@ export async function startProblems(
 ): Promise<readonly HostProblem[]> {
   const { survivors, targets, content } = subject;
   const all = [...new Set([...survivors, ...targets])];
-  const readings = await Promise.all(all.map(({ service }) => readMember(hosts, service, {})));
+  const readings = await Promise.all(all.map(({ service, server }) => readMember(hosts, service, server, {})));
   const members = readings.flatMap((reading): PlainMember[] =>
     reading.kind === 'known' && reading.observed.files !== null ? [reading] : [],
   );
@@ -60,7 +61,7 @@ export async function startProblems(
       const ofSize = isTarget && member ? largeTransactionFindings(member, longestBytes) : [];
       return [
         ...[...findings, ...ofSize]
-          .filter(({ code, effect }) => lastingDefects.includes(code) && effect !== 'unchecked')
+          .filter((finding) => isDefect(finding) && !repairedByRecovery.includes(finding.code))
           .map(({ seen, remedy }) => hostFault(host.address, seen, remedy)),
         ...(isTarget && member ? loggedCauses(member, causes) : []),
       ];
@@ -87,7 +88,7 @@ async function targetFindings(
       ...rightFindings(member),
     ];
   const ofKeys = await keyFileFindings(hosts, member);
-  return [...startFindings(member), ...dataFolderFindings(member), ...ofKeys];
+  return [...ruleFindings([member], plainRules), ...ofKeys];
 }
 
 /** The recovery only stops this server. */

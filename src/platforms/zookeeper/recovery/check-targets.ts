@@ -3,9 +3,9 @@
 import { join } from 'node:path';
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { addressesIn } from '../../../model/ensemble.js';
-import { bytesWords } from '../../../model/wording.js';
 import { type DiskContent, partBytes } from '../../../servers/disk/disk-content.js';
 import { type DiskFile, sizeOf } from '../../../servers/disk/disk-files.js';
+import { lackingSpace, lackWords, logBlockBytes, spaceRemedy } from '../../../servers/examine/free-space.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { networkFaults } from '../examine/check-network.js';
 import {
@@ -67,15 +67,12 @@ function isOn(device: string, { identity }: DiskFile): boolean {
   return identity.startsWith(`${device}:`);
 }
 
-/** ZooKeeper allocates each transaction log in blocks of this size (`preAllocSize`). */
-const logBytes = 64 * 1024 ** 2;
-
 /**
  * The host keeps its former files, gets the new ones, and then writes a snapshot and begins a log. The first two go
  * into `dataDir` and `dataLogDir`. The new files then move to `version-2`, which can be on another file system.
  */
 function checkSpace(
-  { address, place, content: own }: AnsweringHost,
+  { address, place, server, content: own }: AnsweringHost,
   { needed }: DiskContent,
 ): readonly HostProblem[] {
   const placesOf = (kind: DiskFile['kind']) =>
@@ -94,21 +91,12 @@ function checkSpace(
     const movedBytes = files.device === home.device ? 0 : newBytes - freedBytes;
     return [
       { ...home, bytes: (isCopied ? sizeOf(former) : 0) + newBytes },
-      { ...files, bytes: movedBytes + (kind === 'log' ? logBytes : newBytes) },
+      { ...files, bytes: movedBytes + (kind === 'log' ? logBlockBytes(server.settings) : newBytes) },
     ];
   });
-  const needs = uses
-    .filter(({ device }, index) => uses.findIndex((use) => use.device === device) === index)
-    .map((space) => ({ ...space, bytes: sizeOf(uses.filter(({ device }) => device === space.device)) }));
-  return needs
-    .filter(({ freeBytes, bytes }) => freeBytes < bytes)
-    .map(({ folder, freeBytes, bytes }) =>
-      hostFault(
-        address,
-        `${folder} has ${bytesWords(freeBytes)} free, and the recovery needs ${bytesWords(bytes)}`,
-        `free space in ${folder}, for example by deleting old backups in succession-backup. Do not delete files in version-2`,
-      ),
-    );
+  return lackingSpace(uses).map((lack) =>
+    hostFault(address, lackWords(lack, 'the recovery needs'), spaceRemedy(lack.folder, place.backups)),
+  );
 }
 
 /** Programs, accounts, folders and ports, and the zoo.cfg that each server gets. */
@@ -149,7 +137,7 @@ async function checkTarget(
     missingFiles(hosts, view, zooCfg, { members, account }),
   ]);
   if (reading.kind === 'unknown') return [hostFault(address, reading.reason, `check ${address}`)];
-  return [...ofSettings, ...hostFaults(reading), ...newMemberFaults(reading, models, usedPorts), ...ofFiles];
+  return [...ofSettings, ...hostFaults(reading), ...newMemberFaults(reading, models, usedPorts, zooCfg), ...ofFiles];
 }
 
 /** The recovery would read and replace the files in one folder, and the server would start from another. */

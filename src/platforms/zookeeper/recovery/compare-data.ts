@@ -1,5 +1,6 @@
 // The last check of a recovery: every server serves, has the new epoch, and has the data of the source.
 
+import { nothingFound } from '../../../engine/contract/examination.js';
 import type { Failure } from '../../../engine/contract/failure.js';
 import type { Platform } from '../../../engine/contract/platform.js';
 import type { TaskContext, TaskReading } from '../../../engine/contract/task.js';
@@ -48,17 +49,17 @@ export async function compareRecoveredData(
       failure: failure(message, seen, ['compare dataDir in its zoo.cfg with the cluster file']),
     };
   }
-  const [withSource, checks] = await Promise.all([
+  const [withSource, { checks }] = await Promise.all([
     compareWithSource(hosts, choice, services),
-    servers.length === 1 ? undefined : platform.checkMembers?.({ depth: 'quick', members: servers }, signal),
+    servers.length === 1 ? nothingFound : platform.examine({ depth: 'quick', members: servers }, signal),
   ]);
-  const differing = (checks?.findings ?? []).filter(({ effect }) => effect === 'other-data');
+  const differing = checks.findings.filter(({ effect }) => effect === 'other-data');
   if (differing.length > 0) {
     const lines = differing.map(({ host, seen: found }) => `${host}: ${found}`);
     const next = ['compare dataDir and dataLogDir in the zoo.cfg of these servers with the cluster file'];
     return { kind: 'refused', failure: failure('the servers have different data', lines, next) };
   }
-  const dataComparison = { withSource, betweenServers: checks?.dataCompared ?? 'nothing' };
+  const dataComparison = { withSource, betweenServers: checks.dataCompared };
   const evidence = [...comparisonWords(dataComparison), ...seen];
   if (withSource.kind !== 'differs') return { kind: 'done', evidence, outputs: { dataComparison } };
   const next = [

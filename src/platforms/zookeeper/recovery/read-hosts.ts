@@ -10,6 +10,7 @@ import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import type { DiskContent } from '../../../servers/disk/disk-content.js';
+import { spaceLibrary, spaceSchema } from '../../../servers/examine/free-space.js';
 import { type HostReach, type KnownHost, printed, readServer } from '../../../servers/host/run-script.js';
 import type { PlannedHost } from '../../contract/live-cluster.js';
 import type { Cluster } from '../cluster-file/cluster-file.js';
@@ -21,12 +22,6 @@ import { type ReadingHosts, readOnHost } from './read-sources.js';
 
 const readPlaceFile = shellFile(new URL('./shell/read-place.sh', import.meta.url));
 
-/** `DEVICE FREE_KIB FOLDER`. */
-const spaceSchema = printed.text.pipe(z.string().regex(/^\d+ \d+ \//)).transform((text) => {
-  const [device = '', kib, ...path] = text.split(' ');
-  return { device, freeBytes: Number(kib) * 1024, folder: path.join(' ') };
-});
-
 /** The name of a run, or empty. It reaches scripts and printed commands. */
 const runOrNone = printed.text.pipe(z.string().regex(/^[\w.-]{0,100}$/));
 
@@ -35,12 +30,14 @@ const placeSchema = z.object({
   claimedBy: runOrNone,
   replacedBy: runOrNone,
   /** `dataDir` and `dataLogDir`, and the `version-2` in each, which can be a link to another file system. */
-  dataSpace: spaceSchema,
-  logSpace: spaceSchema,
-  dataFilesSpace: spaceSchema,
-  logFilesSpace: spaceSchema,
+  dataSpace: printed.text.pipe(spaceSchema),
+  logSpace: printed.text.pipe(spaceSchema),
+  dataFilesSpace: printed.text.pipe(spaceSchema),
+  logFilesSpace: printed.text.pipe(spaceSchema),
   /** The runs of which the host has a backup. */
   backup: printed.texts,
+  /** The folder of these backups, if there is one. */
+  backups: printed.texts,
 });
 
 /** A host that has answered every question. */
@@ -149,7 +146,7 @@ export function readPlace(
   hosts: HostReach,
   view: HostView,
 ): Promise<KnownHost<AnsweringHost['place']> | HostUnknown> {
-  return readServer(hosts, view, hostScript(view, readPlaceFile({})), placeSchema);
+  return readServer(hosts, view, hostScript(view, spaceLibrary, readPlaceFile({})), placeSchema);
 }
 
 async function readHostState(hosts: ReadingHosts, address: Address): Promise<HostState> {

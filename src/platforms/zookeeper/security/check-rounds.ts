@@ -1,7 +1,7 @@
 // Checks, before the first restart, that the servers will start and talk to each other with the lines of `--set`.
 
+import type { PlannedSteps } from '../../../engine/contract/examination.js';
 import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
-import type { PlannedSteps } from '../../../engine/contract/platform.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { settingFault } from '../../../model/settings/check-setting.js';
@@ -33,12 +33,13 @@ export async function settingProblems(
   hosts: ClusterHosts,
   { from, gone, stages }: PlannedSteps,
   observers: readonly Address[],
+  observed: readonly ObservedServer[],
   observeService: (address: Address) => Promise<ServiceObservation>,
 ): Promise<readonly HostProblem[]> {
   if (stages.every((stage) => Object.keys(newSettingsOf(stage)).length === 0)) return [];
   const addresses = [...addressesIn(from), ...observers].filter((address) => !gone.includes(address));
   const answers = await Promise.all(
-    addresses.map(async (address) => readMember(hosts, await observeService(address), {})),
+    observed.filter(({ address }) => addresses.includes(address)).map(async (host) => readMember(hosts, await observeService(host.address), host, {})),
   );
   const members = answers.flatMap((one) =>
     one.kind === 'known' && one.host.account !== undefined ? [one] : [],

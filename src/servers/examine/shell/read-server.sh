@@ -4,17 +4,13 @@
 # shellcheck disable=SC2154 # The caller sets them.
 
 . ./as-server.sh
+. ./space.sh
 : "${try_access?}"   # The text of try-access.sh.
 : "${server_paths?}" # The arguments of try-access.sh, as the server sees them.
 
-# say_disk FOLDER: prints FREE_KIB TOTAL_KIB FREE_INODES TYPE PATH for the folder, if it exists.
 say_disk() {
-  [ -d "$1" ] || return 0
-  # shellcheck disable=SC2046 # Each field becomes one argument.
-  set -- "$(readlink -f "$1")" $(stat -f -c '%a %b %S %d %c %T' "$1")
-  [ $# -ge 7 ] && [ "$3" != 0 ] || return 0
-  # Some file systems, such as Btrfs, have no fixed number of inodes, and report 0 of 0.
-  say disk "$(($2 * $4 / 1024)) $(($3 * $4 / 1024)) $(($6 == 0 ? 1000000 : $5)) $7 $1"
+  [ ! -d "$1/version-2" ] || say disk "$(space_of "$(readlink -f "$1/version-2")")"
+  say_backups "$1"
 }
 
 say_epoch() {
@@ -45,8 +41,8 @@ say_process() {
   done
 }
 
-say_disk "$data/version-2"
-say_disk "$log/version-2"
+say_disk "$data"
+say_disk "$log"
 # ZooKeeper raises acceptedEpoch before currentEpoch. In this order, an election in between is no contradiction.
 say_epoch currentEpoch
 say_epoch acceptedEpoch

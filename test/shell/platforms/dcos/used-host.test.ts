@@ -5,6 +5,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'n
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import * as z from 'zod';
+import { nothingFound } from '../../../../src/engine/contract/examination.js';
 import type { NewHostFinding } from '../../../../src/engine/contract/used-host.js';
 import { describeEnsemble, sortedEnsemble } from '../../../../src/model/ensemble.js';
 import { commonFields, operate } from '../../../../src/operations/operate.js';
@@ -207,16 +208,18 @@ async function planFor(address: string) {
   const parsed = parseDcosFile(JSON.stringify(testCluster), 'succession.yaml');
   const opened = parsed.ok ? await parsed.value.open(signal) : parsed;
   if (!opened.ok) return expect.fail(JSON.stringify(opened));
+  const real = opened.value.through(() => transport);
   const cluster: LiveCluster = {
-    ...opened.value,
+    ...real,
     // No server listens there, so the lock is unknown.
     reach: { dial: () => '127.0.0.1', clientPort: () => 1 },
-    transport: () => transport,
     withHosts: async () => cluster,
-    platformOver: (...over) => ({
-      ...opened.value.platformOver(...over),
-      checkHosts: async () => [],
-      checkMembers: async () => ({ isDeep: true, dataCompared: 'nothing', findings: [] }),
+    platformFor: () => ({
+      ...real.platformFor([]),
+      examine: async (request, stop) => ({
+        ...nothingFound,
+        used: (await real.platformFor([]).examine({ ...request, members: [] }, stop)).used,
+      }),
       observeService: async (member) => ({
         port: 'open',
         zxid: '0x100000001',

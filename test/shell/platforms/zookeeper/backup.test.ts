@@ -48,7 +48,8 @@ async function backUpBeside(earlier: readonly string[], freeKiB: number, further
   for (const run of earlier)
     put(join(home, 'data/succession-backup', run, 'version-2/log.1'), 'x'.repeat(10_000));
   for (const path of further) put(join(home, 'data/succession-backup', path), '');
-  put(join(home, 'bin/df'), `#!/bin/sh\necho; echo disk 0 0 ${freeKiB}\n`, 0o755);
+  const stat = `[ "$1" != -f ] || exec echo ${freeKiB} 99999 1024 999 999 ext4\nexec /usr/bin/stat "$@"`;
+  put(join(home, 'bin/stat'), `#!/bin/sh\n${stat}\n`, 0o755);
   vi.stubEnv('PATH', `${join(home, 'bin')}:${process.env['PATH']}`);
   onTestFinished(() => void vi.unstubAllEnvs());
   const [task] = backupTasks(fake.cluster, localTransport(), { from: [first], down: [] }).beforeRun();

@@ -53,7 +53,7 @@ function check(cluster: Cluster, transport = localTransport()) {
     leader: '10.0.0.1',
   });
   const platform = zookeeperPlatform(cluster, transport);
-  return platform.checkHosts?.(plan, never) ?? Promise.reject(new Error('no checkHosts'));
+  return platform.examine({ depth: 'hosts', members: [], plan }, never).then(({ problems }) => problems);
 }
 
 test('hosts without a problem have no fault', async () => {
@@ -210,9 +210,9 @@ describe('a fault before the first change', () => {
     onTestFinished(() => void vi.unstubAllEnvs());
     vi.stubEnv('PATH', `${join(home(newMember), 'bin')}:${process.env['PATH'] ?? ''}`);
     const request = { depth: 'quick', members: ['10.0.0.1', '10.0.0.2'], added: [newMember] } as const;
-    const checks = await zookeeperPlatform(cluster, localTransport()).checkMembers?.(request, never);
+    const { checks } = await zookeeperPlatform(cluster, localTransport()).examine(request, never);
     const ofMembers =
-      checks?.findings.filter(({ code }) => code === 'no-right').map(({ seen }) => seen) ?? [];
+      checks.findings.filter(({ code }) => code === 'no-right').map(({ seen }) => seen);
     const faults = [...ofMembers, ...(await faultsOf(cluster))];
     expect(faults).toHaveLength(3);
     for (const fault of faults) expect(fault).toMatch(/'sudo service zookeeper stop' .*password/);

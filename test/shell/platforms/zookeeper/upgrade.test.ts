@@ -70,7 +70,7 @@ async function faultsOf(from: string, lines: string): Promise<readonly string[]>
   put(join(fake.home('10.0.0.2'), 'data/version-2/snapshot.1'), '');
   put(join(fake.home(address), 'conf/zoo.cfg'), `${runningMember(fake, address)}\n${lines}`);
   const plan = planFrom({ ...upgradeRequest(from, '3.9.5'), current: ensemble, leader: address });
-  const faults = (await fake.platform.checkHosts?.(plan, never)) ?? [];
+  const { problems: faults } = await fake.platform.examine({ depth: 'hosts', members: [], plan }, never);
   return readinessOf(faults).faults.map(({ seen }) => seen);
 }
 

@@ -3,6 +3,7 @@
 
 . ../../shell/host.sh
 . ../../managers/shell/find-boot.sh
+. ../../../../servers/examine/shell/space.sh
 : "${account?}"       # The account that runs the other members' servers. Empty if it is not known.
 : "${programs?}"      # The programs of the service commands, as words of a shell.
 : "${units?}"         # A list of the systemd units that the service commands name.
@@ -24,11 +25,11 @@ opens() {
 
 # say_place KEY FOLDER
 # Describes the folder, or the nearest one above it that exists:
-#   EXISTS WRITABLE_FOR_US WRITABLE_FOR_THE_SERVER OWNER FREE_KIB PATH
+#   EXISTS WRITABLE_FOR_US WRITABLE_FOR_THE_SERVER OWNER, and what `space_of` prints
 say_place() {
   folder=$2; exists=yes
   until [ -e "$folder" ]; do folder=$(dirname "$folder"); exists=no; done
-  say "$1" "$exists $(yes_if test -d "$folder" -a -w "$folder") $(yes_if opens "$folder") $(stat -L -c %U "$folder") $(df -Pk "$folder" | awk 'NR == 2 { print $4 }') $folder"
+  say "$1" "$exists $(yes_if test -d "$folder" -a -w "$folder") $(yes_if opens "$folder") $(stat -L -c %U "$folder") $(space_of "$folder")"
 }
 
 say user "$(id -un)"
@@ -78,4 +79,4 @@ if [ "$is_by_hand" = yes ]; then say boots "$({ boot_services "$configuration"; 
 else say boots ''
 fi
 say snapshotBytes "$(find "$data/version-2/" -name 'snapshot.*' -exec stat -c %s {} + 2>/dev/null | sort -n | tail -n 1 | grep . || echo 0)"
-[ ! -d "$data/succession-backup" ] || say hasBackups yes
+say_backups "$data"

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { filesToKeep, lackOfSpace, roomFor } from './backup-files.js';
+import { filesToKeep, lackOfSpace, largerSnapshot, roomFor } from './backup-files.js';
 
 test.each([
   [
@@ -47,8 +47,8 @@ test.each([
     { name: 'log.1', bytes: 30, disk: '2' },
   ];
   const free = [
-    { disk: '1', bytes: data, folder: '/data' },
-    { disk: '2', bytes: log, folder: '/log' },
+    { device: '1', freeBytes: data, totalBytes: 99, folder: '/data' },
+    { device: '2', freeBytes: log, totalBytes: 99, folder: '/log' },
   ];
   expect(lackOfSpace(files, free)?.slice(0, lack?.length) ?? null).toBe(lack);
 });
@@ -66,5 +66,14 @@ test.each([
     { name: 'this-run', bytes: 5, disk: '1' },
   ];
   const files = [{ name: 'snapshot.5', bytes: 20, disk: '1' }];
-  expect(roomFor('this-run', files, [{ disk: '1', bytes, folder: '/data' }], earlier)).toMatchObject(room);
+  expect(roomFor('this-run', files, [{ device: '1', freeBytes: bytes, totalBytes: 99, folder: '/data' }], earlier)).toMatchObject(room);
+});
+
+test('a backup leaves room for the largest snapshot, also if it copies a smaller one', () => {
+  const [large, small] = [50, 10].map((bytes, index) => ({ name: `snapshot.${index + 1}`, bytes, disk: '1' }));
+  const copied = [small ?? expect.fail()];
+  const larger = largerSnapshot([large ?? expect.fail(), ...copied], copied);
+  const lackWith = (freeBytes: number) =>
+    lackOfSpace(copied, [{ device: '1', freeBytes, totalBytes: 99, folder: '/data' }], larger);
+  expect([lackWith(59), lackWith(60)]).toEqual([expect.stringContaining('/data has'), null]);
 });

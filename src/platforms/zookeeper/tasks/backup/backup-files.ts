@@ -1,6 +1,7 @@
 // Which files of `version-2` restore a server.
 
 import { logsAfter, newestFirst, parseFileName } from '../../../../servers/disk/disk-files.js';
+import { lackingSpace, lackWords, type SpaceUse } from '../../../../servers/examine/free-space.js';
 
 /** A snapshot, a transaction log or the folder of a backup, with its size. `disk` identifies its file system. */
 export interface DataFile {
@@ -9,12 +10,7 @@ export interface DataFile {
   readonly disk: string;
 }
 
-/** The free space of the file system that has this folder. */
-export interface FreeSpace {
-  readonly disk: string;
-  readonly bytes: number;
-  readonly folder: string;
-}
+type FreeSpace = Omit<SpaceUse, 'bytes'>;
 
 /** Parses `DISK BYTES NAME`. */
 export function dataFile(line: string): DataFile {
@@ -22,11 +18,6 @@ export function dataFile(line: string): DataFile {
   return { name: name.join(' '), bytes: Number(bytes), disk };
 }
 
-/** Parses `DISK KIB FOLDER`. */
-export function freeSpace(line: string): FreeSpace {
-  const [disk = '', kib, ...folder] = line.split(' ');
-  return { disk, bytes: Number(kib) * 1024, folder: folder.join(' ') };
-}
 
 /** The snapshot that was verified, and the logs that a server reads after it. Without such a snapshot, all files. */
 export function filesToKeep(files: readonly DataFile[], verified: string | null): readonly DataFile[] {
@@ -39,14 +30,29 @@ export function filesToKeep(files: readonly DataFile[], verified: string | null)
   return [...snapshots, ...logsAfter(named, start?.zxid ?? 0n)].map(({ file }) => file);
 }
 
-/** Why there is no space for copies of the files; null: there is. ZooKeeper stops on a full disk, so half of the space stays free. */
-export function lackOfSpace(files: readonly DataFile[], free: readonly FreeSpace[]): string | null {
-  for (const { disk, bytes, folder } of free) {
-    const needed = bytesOn(disk, files);
-    if (needed * 2 > bytes)
-      return `${folder} has ${megabytes(bytes)} free, and needs ${megabytes(needed * 2)}: twice the size of the copies`;
-  }
-  return null;
+/**
+ * Why there is no space for copies of the files; null: there is. ZooKeeper stops on a full disk, so as much stays free as
+ * the copies take. That is the room which the check `disk-full` demands, because a log is at least one block long.
+ * `larger`: a snapshot that is not copied, by the bytes in which it exceeds the copied one.
+ */
+export function lackOfSpace(
+  files: readonly DataFile[],
+  free: readonly FreeSpace[],
+  larger: readonly DataFile[] = [],
+): string | null {
+  const disks = free.filter((space) => free.find(({ device }) => device === space.device) === space);
+  const uses = disks.map((space) => ({ ...space, bytes: bytesOn(space.device, [...files, ...files, ...larger]) }));
+  const [lack] = lackingSpace(uses);
+  return lack === undefined ? null : `${lackWords(lack, 'needs')}: twice the size of the copies`;
+}
+
+/** By how much the largest of the listed snapshots exceeds the copied ones. Empty if it does not. */
+export function largerSnapshot(listed: readonly DataFile[], copied: readonly DataFile[]): readonly DataFile[] {
+  const largestOf = (files: readonly DataFile[]): DataFile | undefined =>
+    files.filter(({ name }) => parseFileName(name)?.kind === 'snapshot').toSorted((a, b) => b.bytes - a.bytes)[0];
+  const largest = largestOf(listed);
+  const bytes = (largest?.bytes ?? 0) - (largestOf(copied)?.bytes ?? 0);
+  return largest === undefined || bytes <= 0 ? [] : [{ ...largest, bytes }];
 }
 
 /** How a backup gets its space. */
@@ -63,13 +69,14 @@ export function roomFor(
   files: readonly DataFile[],
   free: readonly FreeSpace[],
   earlier: readonly DataFile[],
+  larger: readonly DataFile[] = [],
 ): Room {
   const names = [...new Set(earlier.map(({ name }) => name))].filter((name) => name !== run).sort();
   for (let count = 0; ; count += 1) {
     const obsolete = names.slice(0, count);
     const deleted = earlier.filter(({ name }) => name === run || obsolete.includes(name));
-    const freed = free.map((space) => ({ ...space, bytes: space.bytes + bytesOn(space.disk, deleted) }));
-    const reason = lackOfSpace(files, freed);
+    const freed = free.map((space) => ({ ...space, freeBytes: space.freeBytes + bytesOn(space.device, deleted) }));
+    const reason = lackOfSpace(files, freed, larger);
     if (reason === null) return { kind: 'enough', obsolete };
     if (count === names.length)
       return {

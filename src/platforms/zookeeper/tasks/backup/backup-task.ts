@@ -10,11 +10,12 @@ import { shellFile, type ShellPart } from '../../../../remote/shell-file.js';
 import type { Transport } from '../../../../remote/transport.js';
 import { type DiskOwner, hostDisk } from '../../../../servers/disk/host-disk.js';
 import { type DiskReading, readDisk } from '../../../../servers/disk/read-disk.js';
+import { spaceLibrary, spaceSchema } from '../../../../servers/examine/free-space.js';
 import { type HostReach, printed, readHost } from '../../../../servers/host/run-script.js';
 import type { Cluster } from '../../cluster-file/cluster-file.js';
 import { hostScript } from '../../observe/host-script.js';
 import { type HostView, hostView } from '../../observe/host-view.js';
-import { dataFile, filesToKeep, freeSpace, megabytes, roomFor } from './backup-files.js';
+import { dataFile, filesToKeep, largerSnapshot, megabytes, roomFor } from './backup-files.js';
 
 const backupsFile = shellFile(new URL('./shell/backups.sh', import.meta.url), ['backups']);
 const listDataFiles = shellFile(new URL('./shell/list-data-files.sh', import.meta.url));
@@ -101,7 +102,7 @@ export function diskOwnerOf(view: HostView): DiskOwner {
   return { address, dial, paths: { data, log }, script: (...parts) => hostScript(view, 'alive', ...parts) };
 }
 
-const listSchema = z.object({ file: printed.texts, free: printed.texts, earlier: printed.texts });
+const listSchema = z.object({ file: printed.texts, free: printed.texts.pipe(z.array(spaceSchema)), earlier: printed.texts });
 const keptSchema = z.object({ folder: printed.text, logFolder: printed.text });
 
 async function keepFiles(
@@ -121,13 +122,14 @@ async function keepFiles(
   if (disk.kind === 'unusable' && verified === null && reading.files.some(({ kind }) => kind === 'snapshot'))
     return fail(disk.reason);
   // The server has gone on writing, so the files are listed again.
-  const listing = hostScript(host, backupsLibrary, listDataFiles({}));
+  const listing = hostScript(host, backupsLibrary, spaceLibrary, listDataFiles({}));
   const listed = await readHost(hosts, dial, listing, listSchema, { timeoutMs, onlyReads: true });
   if (listed.kind === 'unknown') return fail(listed.reason);
-  const files = filesToKeep(listed.file.map(dataFile), verified);
+  const present = listed.file.map(dataFile);
+const files = filesToKeep(present, verified);
   const bytes = files.reduce((sum, file) => sum + file.bytes, 0);
   if (files.length === 0) return fail(`no data in ${host.dataDirectory}/version-2`);
-  const room = roomFor(run, files, listed.free.map(freeSpace), listed.earlier.map(dataFile));
+  const room = roomFor(run, files, listed.free, listed.earlier.map(dataFile), largerSnapshot(present, files));
   if (room.kind === 'lacking') return fail(room.reason);
   const { obsolete } = room;
   const deleted =

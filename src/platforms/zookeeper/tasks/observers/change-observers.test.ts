@@ -4,6 +4,7 @@ import { ensemble, host } from '../../../../../test/support/run-model/model-plan
 import { Crash } from '../../../../../test/support/run-model/model-platform.js';
 import { type Ending, type Trial, trialsFolder } from '../../../../../test/support/run-model/model-run.js';
 import { edits, planFrom, zookeeperRequest } from '../../../../../test/support/run-model/plan-request.js';
+import { nothingFound } from '../../../../engine/contract/examination.js';
 import type { Edits } from '../../../../model/change/edits.js';
 import { type Address, describeEnsemble, type Member } from '../../../../model/ensemble.js';
 import type { Platform } from '../../../../engine/contract/platform.js';
@@ -27,6 +28,10 @@ function modelHosts(servers: Map<Address, Server>, actions: string[]): Platform 
   const at = (address: Address): Server =>
     servers.get(address) ?? { running: false, enabled: false, id: null, observers: [], stamp: null };
   return {
+    examine: async () => nothingFound,
+    furtherConditions: async () => [],
+    seeds: null,
+    dependent: null,
     observeHost: async (address) => {
       const { running, enabled, id, observers, stamp } = at(address);
       const process = running ? 'b/1/1' : null;

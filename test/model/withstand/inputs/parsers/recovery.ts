@@ -92,7 +92,7 @@ export const recoveryParsers: readonly Parser[] = [
     name: 'the marks, the backups and the free space of a host',
     files: ['platforms/zookeeper/recovery/read-hosts'],
     seeds: [
-      'claimedBy=20261227-102559-769c\nreplacedBy=\ndataSpace=64 9000 /d\nlogSpace=65 9000 /l\ndataFilesSpace=64 9000 /d/version-2\nlogFilesSpace=66 90 /l/version-2\nbackup=r1',
+      'claimedBy=20261227-102559-769c\nreplacedBy=\ndataSpace=64 9000 99999 99 ext4 /d\nlogSpace=65 9000 99999 99 ext4 /l\ndataFilesSpace=64 9000 99999 99 ext4 /d/version-2\nlogFilesSpace=66 90 99999 99 ext4 /l/version-2\nbackup=r1',
     ],
     parse: (text) => readPlace(printing(text), viewOf(cluster, 'a')),
   },

@@ -1,11 +1,9 @@
 // What the scripts on ZooKeeper hosts print, and the files of the servers.
 
-import {
-  dataFile,
-  filesToKeep,
-  freeSpace,
-  lackOfSpace,
-} from '../../../../../src/platforms/zookeeper/tasks/backup/backup-files.js';
+import { examineMasters } from '../../../../../src/platforms/dcos/examine/examine-masters.js';
+import { plainRules } from '../../../../../src/platforms/zookeeper/examine/examine-ensemble.js';
+import { dataFile, filesToKeep, lackOfSpace } from '../../../../../src/platforms/zookeeper/tasks/backup/backup-files.js';
+import { ruleFindings } from '../../../../../src/servers/examine/rules.js';
 import { parseSocketAddress } from '../../../../../src/servers/host/socket-address.js';
 import { parseClusterFile } from '../../../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { withContainerNames } from '../../../../../src/platforms/zookeeper/discover/container-name.js';
@@ -25,15 +23,11 @@ import { judgeGrowth } from '../../../../../src/platforms/zookeeper/examine/grow
 import { javaFaults } from '../../../../../src/platforms/zookeeper/examine/upgrade-faults.js';
 import { quote } from '../../../../../src/remote/quote.js';
 import { linesOf, type Parser, reporting } from '../parser.js';
-import { checkMasters } from '../../../../../src/platforms/dcos/examine/check-masters.js';
 import { whyNotServing } from '../../../../../src/servers/examine/causes.js';
 import { keyFileFindings } from '../../../../../src/servers/examine/check-files.js';
-import { dataFolderFindings } from '../../../../../src/servers/examine/data-folders.js';
 import { withOwnUnits } from '../../../../../src/platforms/zookeeper/discover/own-units.js';
-import { fileMismatches } from '../../../../../src/platforms/zookeeper/examine/file-checks.js';
 import { readMember } from '../../../../../src/platforms/zookeeper/examine/read-member.js';
-import { settingFindings } from '../../../../../src/platforms/zookeeper/examine/setting-checks.js';
-import { startFindings } from '../../../../../src/platforms/zookeeper/examine/start-checks.js';
+import { testCluster } from '../../../../support/dcos/task-context.js';
 
 const file = parseClusterFile(
   JSON.stringify({
@@ -205,7 +199,7 @@ export const zookeeperParsers: readonly Parser[] = [
     seeds: [
       linesOf(
         'user=zk',
-        ...['configuration', 'data', 'log'].map((key) => `${key}=yes yes no zk 9 /d`),
+        ...['configuration', 'data', 'log'].map((key) => `${key}=yes yes no zk 64 9 99 99 ext4 /d`),
         'missing=a|b',
         'unready=',
         'account=zk',
@@ -226,7 +220,7 @@ export const zookeeperParsers: readonly Parser[] = [
     files: [
       ...inZookeeper('examine/read-member', 'discover/own-units'),
       'servers/java/ask-java',
-      'platforms/dcos/examine/check-masters',
+      'platforms/dcos/examine/examine-masters',
     ],
     seeds: [
       linesOf(
@@ -243,7 +237,7 @@ export const zookeeperParsers: readonly Parser[] = [
         'upSeconds=9',
         'listSeconds=9',
         'user=root',
-        'disk=9000000 9999999 99 ext4 /d',
+        'disk=64 9000000 9999999 99 ext4 /d',
         'currentEpoch=1',
         'acceptedEpoch=1',
         'logs=1',
@@ -270,22 +264,21 @@ export const zookeeperParsers: readonly Parser[] = [
       const hosts = hostsWith(text);
       const request = { depth: 'deep', members: ['a'], added: ['c'] } as const;
       const observeService = async (address: string) => notServing(address);
-      await checkMasters(
-        { ...hosts, reach: clientReach(cluster), observeService },
+      await examineMasters(
+        { ...hosts, cluster: testCluster, reach: clientReach(cluster), observeService },
         { ...request, depth: 'causes' },
       );
       await withOwnUnits(
         { ...hosts, cluster: { ...cluster, commands: { ...cluster.commands, isByHand: true } } },
         ['c'],
       );
-      const member = await readMember(hosts, notServing('a'), {});
+      const observed = await observeHost(hosts, 'a');
+if (observed.kind === 'unknown') return false;
+const member = await readMember(hosts, notServing('a'), observed, {});
       if (member.kind === 'unknown') return false;
       return [
         whyNotServing(member),
-        ...dataFolderFindings(member),
-        ...fileMismatches([member]),
-        ...startFindings(member),
-        ...settingFindings([member]),
+        ...ruleFindings([member], plainRules),
         ...(await keyFileFindings(hosts, member)),
       ];
     },
@@ -329,7 +322,7 @@ export const zookeeperParsers: readonly Parser[] = [
     parse: (text) => {
       const lines = text.split('\n');
       const files = filesToKeep(lines.map(dataFile), 'snapshot.1a');
-      return { lack: lackOfSpace(files, lines.slice(0, 2).map(freeSpace)) };
+      return { lack: lackOfSpace(files, [{ device: '9', freeBytes: 9, totalBytes: 99, folder: '/d' }]) };
     },
   },
   {

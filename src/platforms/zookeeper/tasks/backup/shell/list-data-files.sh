@@ -1,16 +1,17 @@
 # Lists the snapshots and transaction logs of a server, and the free space beside them. Changes nothing.
-# Prints `file=DISK BYTES NAME` and `free=DISK KIB FOLDER`. DISK is the number of the file system. For each earlier
+# Prints `file=DISK BYTES NAME` and the free space. DISK is the number of the file system. For each earlier
 # backup that a run may delete, it prints `earlier=DISK BYTES RUN` with the space that its deletion would free.
 
 . ./backups.sh
+. ../../../../../servers/examine/shell/space.sh
 
 # list FOLDER PREFIX
 list() {
   files=$(find -L "$1/version-2/" -maxdepth 1 -type f -name "$2.*" -exec stat -L -c '%s %n' {} + 2>&1) ||
     fail files "$files"
-  disk=$(stat -c %d "$1")
+  disk=$(stat -L -c %d "$1")
   [ -z "$files" ] || printf '%s\n' "$files" | sed "s|^|file=$disk |; s| /.*/| |"
-  say free "$disk $(df -Pk "$1" | awk 'NR == 2 { print $4 }') $1"
+  say free "$(space_of "$1")"
 }
 
 # list_backups FOLDER: a file with a second name frees no space.

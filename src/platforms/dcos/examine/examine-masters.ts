@@ -1,8 +1,9 @@
-// The checks of the members, for the ZooKeeper of DC/OS masters. Exhibitor writes its settings and starts it, so
-// only the checks of its data apply.
+// The examination of DC/OS masters. Exhibitor writes the settings of ZooKeeper and starts it, so only the checks of its
+// data apply. The rest of DC/OS is checked by the first task of a run: see preflight.ts.
 
-import type { CheckRequest, MemberChecks } from '../../../engine/contract/member-checks.js';
+import { type Examination, type ExamRequest, nothingFound } from '../../../engine/contract/examination.js';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
+import { idOf } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { checkMembers, type MemberSource } from '../../../servers/examine/check-members.js';
@@ -14,8 +15,12 @@ import {
   troubleScript,
 } from '../../../servers/examine/read-server.js';
 import { type HostReach, type KnownHost, readServer } from '../../../servers/host/run-script.js';
+import { masterRebootFaults } from '../actions/reboot.js';
+import type { DcosHosts } from '../cluster-file.js';
 import { masterLibrary } from '../shell-libraries.js';
 import { logErrorsLibrary } from '../../../servers/host/shell-report.js';
+import { operatorFileProblems } from '../tasks/operator-files/check-files.js';
+import { findUsedHosts } from './used-hosts.js';
 
 const readLogFile = shellFile(new URL('../shell/master/read-log.sh', import.meta.url));
 
@@ -27,19 +32,24 @@ const paths = {
 };
 const start = [masterLibrary, 'find_zookeeper; pid=$zookeeper_pid'];
 
-export function checkMasters(
-  source: Omit<MemberSource<CheckedMember>, 'readMember' | 'ownFindings' | 'newerDataRemedy'>,
-  request: CheckRequest,
-): Promise<MemberChecks> {
-  return checkMembers(
-    {
-      ...source,
-      readMember: (service) => readMaster(source, service),
-      ownFindings: () => [],
-      newerDataRemedy,
-    },
-    request,
-  );
+/** Read-only. */
+export async function examineMasters(
+  source: DcosHosts & Omit<MemberSource<CheckedMember>, 'readMember' | 'rules' | 'newerDataRemedy'>,
+  request: ExamRequest,
+): Promise<Examination> {
+  const { plan, added = [] } = request;
+  const readMember = (service: ServiceObservation): ReturnType<typeof readMaster> => readMaster(source, service);
+  const checks = checkMembers({ ...source, readMember, rules: [], newerDataRemedy }, request);
+  if (plan === undefined) return { ...nothingFound, checks: await checks };
+  const newHosts = added.filter((address) => idOf(plan.from, address) === undefined);
+  const [ofMembers, ofFiles, ofReboots, ofNewHosts] = await Promise.all([
+    checks,
+    operatorFileProblems({ ...source, plan }),
+    masterRebootFaults(source, plan),
+    findUsedHosts(source, newHosts, plan.from),
+  ]);
+  const used = ofNewHosts.filter((finding) => finding.kind !== 'unknown');
+  return { checks: ofMembers, problems: [...ofFiles, ...ofReboots], used };
 }
 
 function newerDataRemedy(master: string): string {

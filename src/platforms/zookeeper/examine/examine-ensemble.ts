@@ -1,21 +1,55 @@
-// The checks of the members of a plain ensemble, and of the hosts that will get a server.
+// The examination of a plain ensemble: its members, the hosts that will get a server, and what a plan needs.
 
-import type { CheckRequest, MemberChecks, MemberFinding } from '../../../engine/contract/member-checks.js';
+import type { Examination, ExamRequest } from '../../../engine/contract/examination.js';
+import type { MemberChecks, MemberFinding } from '../../../engine/contract/member-checks.js';
+import type { KnownObserver } from '../../../engine/contract/observer.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { checkMembers } from '../../../servers/examine/check-members.js';
 import { isSettingOn } from '../../../servers/examine/read-server.js';
+import type { EnsembleRule } from '../../../servers/examine/rules.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { clientReach, hostView } from '../observe/host-view.js';
 import { isWildcard } from '../../../servers/zoo-cfg/named-list.js';
+import { observeHost } from '../observe/observe-host.js';
+import { checkPlannedHosts } from './check-hosts.js';
 import { fileMismatches } from './file-checks.js';
 import { type PlainMember, readMember, readNewHost, type StartReading } from './read-member.js';
 import { settingFindings } from './setting-checks.js';
 import { addressFindings, rightFindings, startFindings } from './start-checks.js';
 
-export async function checkPlainMembers(
+/** Read-only. */
+export async function examineEnsemble(
   hosts: ClusterHosts,
-  request: CheckRequest,
+  request: ExamRequest,
+  observers: readonly KnownObserver[],
+  observeService: (address: Address) => Promise<ServiceObservation>,
+): Promise<Examination> {
+  const { plan } = request;
+  const readings = new Map<Address, ReturnType<typeof observeHost>>();
+  const observeOnce = (address: Address): ReturnType<typeof observeHost> => {
+    const reading = readings.get(address) ?? observeHost(hosts, address);
+    readings.set(address, reading);
+    return reading;
+  };
+  const [checks, problems] = await Promise.all([
+    checkPlainMembers(hosts, request, observeOnce, observeService),
+    plan === undefined ? [] : checkPlannedHosts(hosts, plan, observers, observeOnce, observeService),
+  ]);
+  return { checks, problems, used: [] };
+}
+
+/** The checks of the members on this platform alone. Each gets all members whose server runs. */
+export const plainRules: readonly EnsembleRule<PlainMember>[] = [
+  (members, { passingLists }) => fileMismatches(members, passingLists),
+  (members) => members.flatMap(startFindings),
+  settingFindings,
+];
+
+async function checkPlainMembers(
+  hosts: ClusterHosts,
+  request: ExamRequest,
+  observeOnce: (address: Address) => ReturnType<typeof observeHost>,
   observeService: (address: Address) => Promise<ServiceObservation>,
 ): Promise<MemberChecks> {
   const added = Promise.all(
@@ -23,7 +57,7 @@ export async function checkPlainMembers(
       .flatMap((address) => hostView(hosts.cluster, address) ?? [])
       .map((view) => readNewHost(hosts, view)),
   );
-  let models: readonly PlainMember[] = [];
+  const models = new Map<Address, PlainMember>();
   const checks = await checkMembers<PlainMember>(
     {
       ...hosts,
@@ -42,19 +76,18 @@ export async function checkPlainMembers(
           },
         ],
       }),
-      readMember: (service) => readMember(hosts, service, request),
-      ownFindings: (running) => {
-        models = running;
-        return [
-          ...fileMismatches(running, request.passingLists),
-          ...running.flatMap(startFindings),
-          ...settingFindings(running),
-        ];
+      readMember: async (service, look) => {
+        const { address } = service;
+        const observed = await (look === 'first' ? observeOnce(address) : observeHost(hosts, address));
+        const member = observed.kind === 'unknown' ? observed : await readMember(hosts, service, observed, request);
+        if (member.kind === 'known' && member.host.account !== undefined) models.set(address, member);
+        return member;
       },
+      rules: plainRules,
     },
     request,
   );
-  const ofAdded = (await added).flatMap((host) => (host === null ? [] : newHostFindings(host, models)));
+  const ofAdded = (await added).flatMap((host) => (host === null ? [] : newHostFindings(host, [...models.values()])));
   return { ...checks, findings: [...checks.findings, ...ofAdded] };
 }
 

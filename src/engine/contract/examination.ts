@@ -1,0 +1,51 @@
+// What a command asks of the hosts, and what their examination finds. `../observe/member-problems.ts` decides what blocks.
+
+import type { Address, Ensemble } from '../../model/ensemble.js';
+import type { Plan } from '../../planner/plan.js';
+import type { HostProblem } from './host-problem.js';
+import type { MemberChecks } from './member-checks.js';
+import type { UsedHost } from './used-host.js';
+
+export type PlannedSteps = Pick<
+  Plan,
+  'from' | 'down' | 'gone' | 'halfDone' | 'observers' | 'quorumKerberos' | 'stages'
+>;
+
+/** Which hosts to check, and how thoroughly. */
+export interface ExamRequest {
+  /**
+   * `causes` only explains members that do not serve. `hosts` reads the files and folders of each member, and `quick` also
+   * compares their data. `deep` also reads the snapshots and transaction logs of the running
+   * members. `every-disk` reads those of the stopped members too.
+   */
+  readonly depth: 'causes' | 'hosts' | 'quick' | 'deep' | 'every-disk';
+  /** The cluster file as the operator has named it, for the commands in the remedies. */
+  readonly clusterFile?: string | undefined;
+  /** Voters and observers. */
+  readonly members: readonly Address[];
+  /** Hosts that will get a server. */
+  readonly added?: readonly Address[];
+  /** Lines of `zoo.cfg` that a plan writes before the next start of each member. */
+  readonly settings?: Readonly<Record<string, string>>;
+  /** Server lists that the file of a running member may have, because a plan writes that file before the next start. */
+  readonly passingLists?: readonly Ensemble[];
+  /** Also find what the hosts lack for these steps. */
+  readonly plan?: PlannedSteps | undefined;
+  /** Gets a sentence every few seconds during a check that takes long. */
+  readonly say?: ((text: string) => void) | undefined;
+}
+
+export interface Examination {
+  readonly checks: MemberChecks;
+  /** What the hosts lack for the plan of the request. Hosts that do not answer are left out: `observeHost` reports them. */
+  readonly problems: readonly HostProblem[];
+  /** New hosts of that plan that are not empty, if the platform knows more about them than `observeHost` shows. */
+  readonly used: readonly UsedHost[];
+}
+
+/** An examination that has found nothing. */
+export const nothingFound: Examination = {
+  checks: { isDeep: false, dataCompared: 'nothing', findings: [] },
+  problems: [],
+  used: [],
+};
