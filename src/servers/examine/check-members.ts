@@ -1,11 +1,20 @@
 // Runs the checks of the members. A platform reads its hosts, and adds the checks that only it can make.
 
 import { type ClientReach, serverReach } from '../../clients/zookeeper/access.js';
+import { statNode } from '../../clients/zookeeper/client.js';
 import { withConnection } from '../../clients/zookeeper/connection.js';
 import { sendFourLetterWord } from '../../clients/zookeeper/four-letter.js';
 import { parseServerAnswer, type ServerAnswer } from '../../clients/zookeeper/four-letter-answers.js';
 import { type ExamRequest, nothingFound } from '../../engine/contract/examination.js';
-import { checkEffects, isDefect, type MemberChecks, type MemberFinding, unchecked, weakensMember, withClusterFile } from '../../engine/contract/member-checks.js';
+import {
+  checkEffects,
+  isDefect,
+  type MemberChecks,
+  type MemberFinding,
+  unchecked,
+  weakensMember,
+  withClusterFile,
+} from '../../engine/contract/member-checks.js';
 import type { HostUnknown } from '../../engine/contract/observation.js';
 import { leadersOf, type Services } from '../../engine/observe/cluster-snapshot.js';
 import type { Address } from '../../model/ensemble.js';
@@ -24,7 +33,10 @@ import { newerDataFindings, type NewerDataPorts } from './newer-data.js';
 export interface MemberSource<Member extends CheckedMember> extends NewerDataPorts {
   readonly reach: ClientReach;
   /** Reads the host, and its log only if the server does not serve. A second look must read everything anew. */
-  readonly readMember: (service: ServiceObservation, look: Look) => Promise<(Member & { kind: 'known' }) | HostUnknown>;
+  readonly readMember: (
+    service: ServiceObservation,
+    look: Look,
+  ) => Promise<(Member & { kind: 'known' }) | HostUnknown>;
   /** The platform's own checks. */
   readonly rules: readonly EnsembleRule<Member>[];
 }
@@ -88,7 +100,12 @@ async function lookOnce<Member extends CheckedMember>(
   const anyVersion = members.find(({ service }) => service.version !== null)?.service.version ?? null;
   const [data, ...ofFiles] = await Promise.all([
     compareData(
-      { observe, touch: (address) => touch(source, address), askSrvr: (address) => askSrvr(source, address) },
+      {
+        observe,
+        touch: (address) => touch(source, address),
+        askSrvr: (address) => askSrvr(source, address),
+        hasConfigNode: (address) => hasConfigNode(source, address),
+      },
       services,
       withoutDigests.map(({ address }) => address),
     ),
@@ -126,6 +143,18 @@ async function touch(
   ).catch(() => undefined);
 }
 
+async function hasConfigNode(
+  { reach, signal: stop }: Pick<MemberSource<CheckedMember>, 'reach' | 'signal'>,
+  address: Address,
+): Promise<boolean> {
+  const stat = await withLimit({ limitMs: 3000, stop }, ({ signal }) =>
+    withConnection({ ...serverReach(reach, address), signal }, (connection) =>
+      statNode(connection, '/zookeeper/config'),
+    ),
+  ).catch(() => null);
+  return stat !== null;
+}
+
 async function askSrvr(
   { reach, signal }: Pick<MemberSource<CheckedMember>, 'reach' | 'signal'>,
   member: Address,
@@ -143,4 +172,3 @@ function failedScript(answer: { readonly kind: 'known' } | HostUnknown): readonl
     unchecked('files-differ', answer.address, answer.reason, 'let the account of ssh.user read its files'),
   ];
 }
-

@@ -25,6 +25,8 @@ export interface DataPorts {
   readonly touch: (address: Address) => Promise<void>;
   /** Unlike `observe`, this never opens a session, which would be a transaction. Null: no usable answer. */
   readonly askSrvr: (address: Address) => Promise<ServerAnswer | null>;
+  /** Whether its tree has /zookeeper/config. False if that is not known. */
+  readonly hasConfigNode: (address: Address) => Promise<boolean>;
 }
 
 type Comparison = Pick<MemberChecks, 'dataCompared' | 'findings'>;
@@ -102,7 +104,7 @@ function digestFindings(
 
 /** `srvr` reads the zxid and the count one after the other. So they count only if two samples are equal. */
 async function compareCounts(
-  { askSrvr }: DataPorts,
+  { askSrvr, hasConfigNode }: DataPorts,
   serving: readonly ServiceObservation[],
 ): Promise<Comparison> {
   const sample = (): Promise<readonly ServiceObservation[]> =>
@@ -119,7 +121,10 @@ async function compareCounts(
       ({ zxid, nodeCount = null }, index) =>
         nodeCount !== null && nodeCount === earlier[index]?.nodeCount && zxid === earlier[0]?.zxid,
     );
-    if (isStill) return { dataCompared: 'node-counts', findings: countFindings(now) };
+    if (isStill) {
+      const counted = countFindings(now).length === 0 ? now : await withoutLeftovers(now, hasConfigNode);
+      return { dataCompared: 'node-counts', findings: countFindings(counted) };
+    }
     before = now;
   }
   const seen =
@@ -131,6 +136,20 @@ async function compareCounts(
 /** From 3.5, each tree also has /zookeeper/config. */
 function lacksConfigNode({ version }: ServiceObservation): boolean {
   return version?.startsWith('3.4.') === true;
+}
+
+/** A server that has gone back from 3.5 to 3.4 can keep /zookeeper/config from its snapshot. That is no node of a client. */
+function withoutLeftovers(
+  servers: readonly ServiceObservation[],
+  hasConfigNode: DataPorts['hasConfigNode'],
+): Promise<readonly ServiceObservation[]> {
+  return Promise.all(
+    servers.map(async (server) =>
+      lacksConfigNode(server) && (await hasConfigNode(server.address))
+        ? { ...server, nodeCount: (server.nodeCount ?? 0) - 1 }
+        : server,
+    ),
+  );
 }
 
 function countFindings(servers: readonly ServiceObservation[]): readonly MemberFinding[] {
