@@ -184,7 +184,9 @@ test(
     const lost = stages[0]?.steps[0]?.host ?? '';
     await shell(`${view(lost).commands.stop}; rm -rf ${view(lost).dataDirectory}/version-2`);
     const stopped = await run(lab.home, 'resume', '-o', 'json');
-    const [way] = reportSchema.parse(JSON.parse(stopped.out)).failure?.commands ?? [];
+    const [back, way] = reportSchema.parse(JSON.parse(stopped.out)).failure?.commands ?? [];
+    // Restarts can wait until the ensemble is whole, so the rollback comes first.
+    expect(back?.command).toMatch(new RegExp(`^succession rollback \\S+ --down ${lost}$`));
     expect(way?.command).toMatch(new RegExp(`^succession resume \\S+ --down ${lost}$`));
     // With three members, each further restart is an outage.
     const unconfirmed = await run(lab.home, 'resume', '--down', lost, '--yes');
