@@ -1,5 +1,6 @@
 // The panel for approvals.
 
+import { spell } from '../../src/engine/contract/next-command.js';
 import { capital } from '../../src/model/wording.js';
 import type { JSX } from 'preact';
 import { Blocks } from '../../src/output/html/blocks.js';
@@ -58,7 +59,7 @@ function Approval({ pending, presence, now }: RunView & { readonly pending: Appr
       {presence.readOnly ? (
         <p>
           This page is read-only. In a terminal:{' '}
-          <CopyCommand text={`succession approve ${presence.run} --yes`} />
+          <CopyCommand text={spell({ kind: 'approve', run: presence.run })} />
         </p>
       ) : (
         <form

@@ -66,7 +66,13 @@ export async function buildProgram(
   argv: readonly string[] | null,
 ): Promise<Command> {
   const forCommands: Program = {
-    context: (command) => commandContext(terminal, command.optsWithGlobals<GlobalOptions>()),
+    context: (command) => {
+      const options = command.optsWithGlobals<GlobalOptions>();
+      // A variable of the environment also holds for the next command.
+      if (options.home && command.getOptionValueSourceWithGlobals('home') === 'cli')
+        terminal.nameHome(options.home);
+      return commandContext(terminal, options);
+    },
     end,
   };
   const program = new EnvironmentCommand('succession')

@@ -1,7 +1,7 @@
 // `abandon`: ends a run that will not continue, and releases its lock on the cluster.
 
 import * as z from 'zod';
-import { clusterOptionFor } from '../engine/contract/lost-member.js';
+import { clusterOptionFor } from '../engine/contract/next-command.js';
 import { readableRun, listRuns, runFolder } from '../engine/journal/run-folder.js';
 import type { RunState } from '../engine/journal/run-state.js';
 import { type AbandonPorts, abandonRun } from '../engine/lifecycle/abandon.js';

@@ -1,10 +1,10 @@
 // `resume` and `rollback`: continue an unfinished run on its cluster, or on the lab of its rehearsal.
 
 import * as z from 'zod';
+import type { RunDirection } from '../engine/contract/next-command.js';
 import { isRollback } from '../engine/journal/run-state.js';
 import { resumeRun, rollbackRun } from '../engine/lifecycle/lifecycle.js';
 import { wayBack } from '../engine/lifecycle/way-back.js';
-import type { RunDirection } from '../engine/loop/ways-on.js';
 import { isWorkedOn } from '../engine/lock/process-lock.js';
 import { ownLab } from '../lab/processes/daemon-client.js';
 import { readCluster } from './cluster/cluster-file.js';

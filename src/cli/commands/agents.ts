@@ -1,11 +1,11 @@
 import { type Command, Option } from 'commander';
+import { spell } from '../../engine/contract/next-command.js';
 import type { TaskAnswer, TaskQuestion } from '../../engine/contract/task-question.js';
 import { capital, countWords } from '../../model/wording.js';
 import { type RoundReview, workOnAgents } from '../../operations/agents.js';
 import { badInput } from '../../operations/problem.js';
 import { taskProgressText } from '../../output/live/task-progress-text.js';
 import { agentsDocument } from '../../output/status/agents.js';
-import { agentsCommandLine } from '../../platforms/dcos/tasks/agents/cluster-agents.js';
 import { exitStatus } from '../exit-status.js';
 import { EnvironmentCommand } from '../options/environment-command.js';
 import { clusterOption } from '../options/file-options.js';
@@ -94,7 +94,7 @@ async function work(context: CommandContext, options: AgentsOptions): ReturnType
         },
         confirmRound: (review) => confirm(context, review, options),
         showReport: (report, file) =>
-          printResult(context, report, viewsOf(agentsDocument(report, agentsCommandLine(file)))),
+          printResult(context, report, viewsOf(agentsDocument(report, spell({ kind: 'agents' }, file)))),
         onEvent: (event): void => {
           if (event.kind !== 'task') return void printEvent(event);
           if (performance.now() - saidAt < heartbeatMs) return;

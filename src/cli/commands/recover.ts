@@ -1,9 +1,9 @@
 import type { Command } from 'commander';
+import type { OfferedCommand } from '../../engine/contract/next-command.js';
 import type { AnnotatedPlan, Confirmation, Review } from '../../operations/operator.js';
 import { recover } from '../../operations/recover.js';
 import type { NotifyOptions } from '../../operations/run/run-choices.js';
 import { invariant } from '../../model/invariant.js';
-import type { NextCommand } from '../../output/plan/summary.js';
 import { recoveryDocument } from '../../output/recovery/recovery-document.js';
 import type { Document } from '../../output/text/document.js';
 import { documentText } from '../../output/text/document-text.js';
@@ -111,7 +111,7 @@ export function recoverCommand(program: Program): Command {
   return withNotifyOptions(command);
 }
 
-function documentOf({ plan, notes }: AnnotatedPlan, next: NextCommand | null): Document {
+function documentOf({ plan, notes }: AnnotatedPlan, next: OfferedCommand | null): Document {
   const recovery = recoveryOf(plan);
   invariant(recovery !== null, '`recover` plans a recovery');
   return recoveryDocument(plan, recovery, { notes, next });

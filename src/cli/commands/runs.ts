@@ -1,10 +1,10 @@
 import type { Command } from 'commander';
 import * as z from 'zod';
+import { spell } from '../../engine/contract/next-command.js';
 import type { RunState } from '../../engine/journal/run-state.js';
 import { countWords } from '../../model/wording.js';
 import { readableRun, listRuns, runFolder } from '../../engine/journal/run-folder.js';
 import { isWorkedOn } from '../../engine/lock/process-lock.js';
-import { clusterOptionFor, statusCommandFor } from '../../engine/contract/lost-member.js';
 import { readOpenRun } from '../../operations/history/read-open-run.js';
 import { commandBlocks, openRunCommands, openRunWords } from '../../output/status/open-run.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
@@ -116,7 +116,7 @@ async function abandonAndTell(
     case 'lock-released':
       return context.say(
         `The lock of the cluster is released. The process of run ${run} stops before its next change.`,
-        `  Then abandon the run: succession runs --abandon ${run}${clusterOptionFor(cluster ?? '')}`,
+        `  Then abandon the run: ${spell({ kind: 'abandon', run }, cluster ?? '')}`,
       );
     case 'already-over':
       return context.say(`Run ${run} had ended already. It holds no lock.`);
@@ -134,7 +134,7 @@ function leftovers(state: RunState | null): readonly string[] {
       !state.stages.some((stage) => stage.number === place.stage && stage.endedAt !== null),
   );
   return [
-    `  Check the cluster: ${statusCommandFor(state.clusterFile)}`,
+    `  Check the cluster: ${spell({ kind: 'status' }, state.clusterFile)}`,
     ...(open === undefined
       ? []
       : [

@@ -9,7 +9,6 @@ import { allOf } from '../../model/fault.js';
 import { formatList } from '../../model/wording.js';
 import { badInput, valueOf } from '../../operations/problem.js';
 
-/** What the words say. */
 export interface NamedHosts {
   /** Each once: a connection string can name several ports of one host. */
   readonly addresses: readonly Address[];

@@ -2,6 +2,7 @@
 
 import { realpathSync } from 'node:fs';
 import { basename, delimiter, join, relative } from 'node:path';
+import { shellWord } from '../../model/shell-word.js';
 
 const name = 'succession';
 
@@ -30,9 +31,12 @@ export function programName(
 const command =
   /(?<![\w/.-])succession (?=(?:apply|approve|agents|audit|completion|explain|init|lab|plan|rehearse|resume|rollback|recover|runs|show|status|verify|watch)\b)/g;
 
-/** The text with commands that work when they are copied into this shell. */
-export function callable(text: string): string {
-  return text.replace(command, () => `${programName()} `);
+/** The text with commands that work when they are copied into this shell. `home`: the value of the option `--home`. */
+export function callable(text: string, home?: string): string {
+  const option = home === undefined ? '' : `--home ${shellWord(home)} `;
+  // The next command after a plan repeats the operator's own options.
+  const hasHome = (at: number): boolean => /^.* --home /.test(text.slice(at));
+  return text.replace(command, (_, at: number) => `${programName()} ${hasHome(at) ? '' : option}`);
 }
 
 function realPath(path: string): string | null {

@@ -1,7 +1,7 @@
 // The next command after a plan, with the options that the operator gave.
 
 import type { Command } from 'commander';
-import type { NextCommand } from '../../output/plan/summary.js';
+import type { OfferedCommand } from '../../engine/contract/next-command.js';
 import { formatList } from '../../model/wording.js';
 import { versionsOf } from '../../output/plan/wording.js';
 import type { Consent, Plan } from '../../planner/plan.js';
@@ -12,7 +12,7 @@ import { programName } from '../options/program-name.js';
 import { quote } from '../../remote/quote.js';
 
 /** What to type after a plan; null when there is nothing to do, or nothing that helps. */
-export function commandAfterPlan(plan: Plan, command: Command, hasCluster: boolean): NextCommand | null {
+export function commandAfterPlan(plan: Plan, command: Command, hasCluster: boolean): OfferedCommand | null {
   if (plan.stages.length > 0)
     return hasCluster
       ? { purpose: runPurpose(plan), command: commandLine('apply', command) }
@@ -46,7 +46,7 @@ const priceOf: Readonly<Record<Consent, string>> = {
 };
 
 /** Without a version, `rehearse` takes the installed ZooKeeper, whose rules can give another order of steps. */
-function rehearsal(plan: Plan, command: Command): NextCommand {
+function rehearsal(plan: Plan, command: Command): OfferedCommand {
   const namesVersion = ['zookeeper', 'dcos'].some((name) => command.getOptionValue(name) !== undefined);
   const { supervised, title } = traitsOf(plan.platform);
   const differences = [

@@ -1,7 +1,7 @@
 // Prints how a run has ended: its report, and the last message with the exit status.
 
 import type { LockHolder } from '../../engine/contract/cluster-lock.js';
-import { clusterOptionFor } from '../../engine/contract/lost-member.js';
+import { offer, spell } from '../../engine/contract/next-command.js';
 import { outputsOf } from '../../engine/contract/task.js';
 import { readableRun, runFolder } from '../../engine/journal/run-folder.js';
 import { isRollback, type RunState } from '../../engine/journal/run-state.js';
@@ -14,7 +14,6 @@ import { serverListLines, serverListValues } from '../../output/report/server-li
 import { continuable, failureLines, nextCommands } from '../../output/status/failure-text.js';
 import { hasRunProcess, openRunCommands, openRunWords } from '../../output/status/open-run.js';
 import { traitsOf } from '../../planner/platform-traits.js';
-import { agentsCommandLine } from '../../platforms/dcos/tasks/agents/cluster-agents.js';
 import { exitStatus, type ExitStatus } from '../exit-status.js';
 import type { CommandContext } from '../terminal/terminal.js';
 import { printReport } from './print-report.js';
@@ -53,7 +52,7 @@ function warnOfAgents({ warn }: CommandContext, state: RunState): void {
   warn(
     `${countWords(agentsLeft.length, 'agent')} not updated or down:`,
     ...agentsLeft.map(({ agent, seen }) => `  ${agent}: ${seen}`),
-    `Finish them later: ${agentsCommandLine(state.clusterFile)}`,
+    `Finish them later: ${spell({ kind: 'agents' }, state.clusterFile)}`,
   );
 }
 
@@ -152,13 +151,13 @@ async function heldLines(
     return [
       headline,
       `  Wait until it ends, or continue it as ${owner}: succession resume ${run}`,
-      `  If it will not continue: succession runs --abandon ${run}${clusterOptionFor(file)}`,
+      `  If it will not continue: ${spell({ kind: 'abandon', run }, file)}`,
     ];
   }
   const offered = openRunCommands(open);
   const last = hasRunProcess(open)
-    ? { command: `succession watch ${run}`, purpose: 'watch it until it ends' }
-    : { command: `succession runs --abandon ${run}`, purpose: 'end it, and leave the members as they are' };
+    ? offer({ kind: 'watch', run }, 'watch it until it ends')
+    : offer({ kind: 'abandon', run }, 'end it, and leave the members as they are');
   const commands = offered.some(({ command }) => command === last.command) ? offered : [...offered, last];
   return [
     headline,

@@ -25,7 +25,7 @@ export function printResult<T extends object>(
   else if (output === 'html' && html !== undefined) terminal.out(html(value));
   else {
     const pieces = text(value, resultPalette, resultColumns);
-    for (const piece of typeof pieces === 'string' ? [pieces] : pieces) terminal.out(piece);
+    for (const piece of typeof pieces === 'string' ? [pieces] : pieces) terminal.out(piece, 'person');
   }
 }
 

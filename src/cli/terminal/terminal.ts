@@ -13,8 +13,10 @@ import { joinLines, oneLine } from '../../model/visible.js';
 
 /** The terminal and the process around it. */
 export interface Terminal {
-  /** Results. */
-  readonly out: (text: string) => void;
+  /** Results. `readBy`: a person copies the commands in such a result, also from a pipe. */
+  readonly out: (text: string, readBy?: 'person') => void;
+  /** From now on, printed commands have this value of `--home`. */
+  readonly nameHome: (home: string) => void;
   /** Everything else. */
   readonly err: (text: string) => void;
   readonly env: Readonly<Record<string, string | undefined>>;
@@ -32,14 +34,12 @@ export interface Terminal {
   readonly onRecord: (record: JournalRecord) => void;
 }
 
-function forPerson(text: string): string {
-  return terminalText(callable(text));
-}
-
 /** The terminal of this process. Control characters in output are escaped. */
 export function processTerminal(): Terminal {
   const { stdin, stdout, stderr, env } = process;
   ignoreClosedStreams(process);
+  let home: string | undefined;
+  const forPerson = (text: string): string => terminalText(callable(text, home));
   const size = (): WindowSize => ({
     // Some terminals, such as those of `docker exec -t`, report 0.
     columns: stderr.columns || 100,
@@ -49,7 +49,9 @@ export function processTerminal(): Terminal {
   // After Ctrl-Z and `fg`, the output of the shell is below the area.
   process.on('SIGCONT', area.restart);
   return {
-    out: (text) => void stdout.write(stdout.isTTY ? forPerson(text) : terminalText(text)),
+    out: (text, readBy) =>
+      void stdout.write(readBy === 'person' || stdout.isTTY ? forPerson(text) : terminalText(text)),
+    nameHome: (named) => void (home = named),
     err: (text) => area.print(forPerson(text)),
     size,
     area: {

@@ -5,7 +5,6 @@ import type { AddressInfo } from 'node:net';
 import { getRequestListener } from '@hono/node-server';
 import type { Hono } from 'hono';
 
-/** A server that listens. */
 export interface ServedPage {
   readonly port: number;
   readonly close: () => Promise<void>;

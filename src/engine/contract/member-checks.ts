@@ -2,8 +2,8 @@
 
 import * as z from 'zod';
 import type { Address } from '../../model/ensemble.js';
-import { clusterOptionFor, type OfferedCommand } from './lost-member.js';
 import { offeredCommandSchema } from './lost-member-schemas.js';
+import { clusterOptionFor, type OfferedCommand } from './next-command.js';
 
 /**
  * What a finding means, the worst first.
@@ -98,7 +98,6 @@ export const memberChecksSchema = z.object({
 });
 
 export type MemberChecks = Readonly<z.infer<typeof memberChecksSchema>>;
-
 
 /** An instruction for work by hand, or commands of Succession without their option `--cluster`. */
 export type Remedy =

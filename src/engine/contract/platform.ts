@@ -8,7 +8,7 @@ import type { Examination, ExamRequest } from './examination.js';
 import type { Condition, Expectation } from './expectation.js';
 import type { HostObservation, HostQuestions, HostUnknown, SeedObservation } from './observation.js';
 import type { TaskOutputs } from './task-data.js';
-import type { TaskKind } from './task-kinds.js';
+import type { IgnoredName } from './task-kinds.js';
 
 /**
  * `unknown` is neither success nor failure. After a broken SSH connection, for example, the script can have done nothing, a
@@ -30,7 +30,7 @@ export interface ActionContext {
   /** Outputs of the run's tasks that are done. */
   readonly outputs: TaskOutputs;
   /** The checks that the operator ignores with `--ignore`. */
-  readonly ignored?: readonly TaskKind[] | undefined;
+  readonly ignored?: readonly IgnoredName[] | undefined;
   /** Absent: the action is no step, or the step has no shortcuts. */
   readonly shortcuts?: StepShortcuts | undefined;
   readonly signal: AbortSignal;
@@ -43,7 +43,6 @@ export interface GateMoment {
   readonly expectation: Expectation;
   readonly services: ReadonlyMap<Address, ServiceObservation>;
 }
-
 
 /**
  * A kind of cluster. A platform observes and acts on one host at a time, and leaves the order of steps and all rules of safety
@@ -86,7 +85,11 @@ export interface PlatformSeeds {
 
 export interface PlatformDependent {
   /** Asks the service on `address`, if need be through one of `members`. Read-only, and takes at most 3 s. */
-  readonly observe: (address: Address, members: readonly Address[], signal: AbortSignal) => Promise<DependentState>;
+  readonly observe: (
+    address: Address,
+    members: readonly Address[],
+    signal: AbortSignal,
+  ) => Promise<DependentState>;
   /**
    * Whether it can run on every member at this point of the stage. On DC/OS it waits until all masters have the same list,
    * and the run must not take a quiet time in that state. Pure.

@@ -30,6 +30,12 @@ export const taskKinds = [
 
 export type TaskKind = (typeof taskKinds)[number];
 
+/** Parts of the kind `checks` that `--ignore` can name alone. */
+export const narrowChecks = ['clients', 'settings'] as const;
+
+/** What `--ignore` names. */
+export type IgnoredName = TaskKind | (typeof narrowChecks)[number];
+
 interface TaskTraits {
   /** The duration that estimates use when no earlier run has measured this kind. */
   readonly estimateMs: number;

@@ -9,7 +9,7 @@ import type { Failure } from './failure.js';
 import type { Outcome } from './platform.js';
 import type { TaskOutputs, TaskPart, TaskProgress } from './task-data.js';
 import type { AgentEvent, AgentRecords } from './task-data-dcos.js';
-import type { TaskKind } from './task-kinds.js';
+import type { IgnoredName, TaskKind } from './task-kinds.js';
 import type { TaskAnswer, TaskQuestion } from './task-question.js';
 
 /** What the check of a task found. */
@@ -90,6 +90,8 @@ export interface Task {
   /** Unique within the run, and the same after a `resume`: `2.configure`. No code parses it. */
   readonly id: string;
   readonly kind: TaskKind;
+  /** With this name, `--ignore` means only this task, and not the others of its kind. */
+  readonly narrowName?: IgnoredName;
   /** What the task does and why, as a sentence without its full stop. All parts have the same sentence. */
   readonly sentence: string;
   /** How long it takes, if that is far from the estimate for its kind. */

@@ -14,7 +14,7 @@ import { approvalRequestSchema, approvalScopes, approvalSources } from '../contr
 import { serverReportSchema } from '../../model/server-report.js';
 import { taskOutputsSchema, taskPartSchema, taskPlaceSchema } from '../contract/task-data.js';
 import { agentEndedSchema, agentsListedSchema, agentsProgressSchema } from '../contract/task-data-dcos.js';
-import { taskKinds } from '../contract/task-kinds.js';
+import { narrowChecks, taskKinds } from '../contract/task-kinds.js';
 import { runSettingsSchema } from '../contract/settings.js';
 import { stepKinds } from '../../model/stage.js';
 import { planSchema, shortcutsSchema, stageSchema } from '../../planner/plan.js';
@@ -54,6 +54,8 @@ const runOptionsSchema = z.object({
   backup: z.boolean(),
   /** `--ignore`: the checks whose failures do not stop this command. */
   ignore: z.array(z.enum(taskKinds)).readonly(),
+  /** The narrower names of `--ignore`. Earlier releases would refuse them in `ignore`. */
+  ignoreNarrow: z.array(z.enum(narrowChecks)).readonly().optional(),
   /** Set after `--allow-task-loss`. */
   allowTaskLoss: z.literal(true).optional(),
   /** Set after `--clients-ready`. */

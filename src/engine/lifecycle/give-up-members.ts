@@ -11,8 +11,10 @@ import type { ConfirmedRisk } from '../../planner/confirmed-risks.js';
 import type { Plan, Stage } from '../../planner/plan.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import { isGone } from '../../proof/zookeeper/topology.js';
+import { waysOut } from '../contract/advise.js';
 import type { Failure } from '../contract/failure.js';
-import { lossOptions, type LostMember } from '../contract/lost-member.js';
+import type { LostMember } from '../contract/lost-member.js';
+import { offer, type RunDirection } from '../contract/next-command.js';
 import type { GivenUp } from '../journal/events.js';
 import { withMembersGivenUp } from '../journal/fold-journal.js';
 import { currentStage, hasChangedCluster, isRollback, type RunState } from '../journal/run-state.js';
@@ -24,7 +26,7 @@ import { hostUnknown } from '../observe/state-failures.js';
 import { proveRest } from '../run/prove-rest.js';
 import { returnObstacle } from './rollback-obstacle.js';
 import { planRollback } from './undo-stage.js';
-import { type RunDirection, lastResorts, wayWithout, withWaysOn } from '../loop/ways-on.js';
+import { lastResorts, withWaysOn } from '../loop/ways-on.js';
 
 type ReviewPorts = Omit<ObservePorts, 'log'>;
 
@@ -124,7 +126,7 @@ async function withOtherWays(
   return {
     ...bare,
     commands: [
-      ...(isRollback(state) ? [] : [wayWithout(state, other, members)]),
+      ...(isRollback(state) ? [] : waysOut({ run: state.run, directions: [other] }, members)),
       ...lastResorts(state, lost),
     ],
   };
@@ -140,12 +142,7 @@ function contradiction(
   const host = hosts.get(address);
   const byPort = conditionByPort(services, address);
   const instead = (other: LostMember['condition'], purpose: string): Pick<Failure, 'commands'> => ({
-    commands: [
-      {
-        command: `succession ${direction} ${state.run}${lossOptions([{ address, condition: other }])}`,
-        purpose,
-      },
-    ],
+    commands: [offer({ kind: direction, run: state.run, lost: [{ address, condition: other }] }, purpose)],
   });
   const mismatch = {
     code: 'not-as-planned',
@@ -160,7 +157,7 @@ function contradiction(
       message: `${address} was named with --${condition}, but it serves`,
       expected: `no service on ${address}`,
       next: ['check the name of the member'],
-      commands: [{ command: `succession ${direction} ${state.run}`, purpose: `go on with ${address}` }],
+      commands: [offer({ kind: direction, run: state.run }, `go on with ${address}`)],
     };
   if (condition === 'down')
     return host?.kind === 'observed' || !isVoter(state.plan, address)

@@ -297,26 +297,35 @@ export async function rollbackRun(ports: RunPorts, folder: RunFolder): Promise<L
  * Takes both locks for an unfinished run, opens its journal, and calls `work`. If the run never had the cluster's lock,
  * `unbegun` is called first, and can end the command.
  */
-async function reopen(
+function reopen(
   ports: RunPorts,
   folder: RunFolder,
   work: (run: Run) => Promise<LifecycleEnd>,
   unbegun: (state: RunState) => Promise<LifecycleEnd | null>,
 ): Promise<LifecycleEnd> {
-  const known = await readJournal(folder.journal);
-  if (known.kind === 'missing') return { kind: 'no-such-run' };
-  return withProcessLock(ports, folder, async () => {
-    const reading = await readJournal(folder.journal);
-    if (reading.kind === 'missing') return { kind: 'no-such-run' };
-    if (reading.kind === 'damaged') return { kind: 'damaged', fault: reading.fault };
-    const before = foldJournal(reading.records);
-    if (before === null) return { kind: 'no-such-run' };
-    if (before.status === 'finished' || before.status === 'abandoned')
-      return { kind: 'already-over', state: before };
+  return withUnfinishedRun(ports, folder, async (before) => {
     const mark = await readMark(folder);
     const isUnbegun = mark === 'none' && !hasChangedCluster(before);
     const early = isUnbegun ? await unbegun(before) : null;
     return early ?? retakeLock(ports, { folder, before, mark }, work);
+  });
+}
+
+/** Calls `work` under the process lock, with the state that the journal has then. Ends early if the run is over. */
+export async function withUnfinishedRun(
+  ports: RunPorts,
+  folder: RunFolder,
+  work: (before: RunState) => Promise<LifecycleEnd>,
+): Promise<LifecycleEnd> {
+  if ((await readJournal(folder.journal)).kind === 'missing') return { kind: 'no-such-run' };
+  return withProcessLock(ports, folder, async () => {
+    const reading = await readJournal(folder.journal);
+    if (reading.kind === 'damaged') return { kind: 'damaged', fault: reading.fault };
+    const before = reading.kind === 'read' ? foldJournal(reading.records) : null;
+    if (before === null) return { kind: 'no-such-run' };
+    if (before.status === 'finished' || before.status === 'abandoned')
+      return { kind: 'already-over', state: before };
+    return work(before);
   });
 }
 

@@ -20,6 +20,7 @@ import {
 } from '../../planner/work/stage-work.js';
 import { stampOf } from '../contract/action.js';
 import type { Failure } from '../contract/failure.js';
+import { offer } from '../contract/next-command.js';
 import { taskTraits } from '../contract/task-kinds.js';
 import {
   hostsOfOpenSteps,
@@ -124,10 +125,10 @@ function onlyForward(state: RunState, missing: readonly Address[], services: Ser
     next: [`read the log of the server on ${names} and correct what it reports`],
     commands: [
       commandToResume(state),
-      {
-        command: `succession runs --abandon ${state.run}`,
-        purpose: `end the run if ${names} can't be repaired; then plan a replacement`,
-      },
+      offer(
+        { kind: 'abandon', run: state.run },
+        `end the run if ${names} can't be repaired; then plan a replacement`,
+      ),
     ],
   };
 }

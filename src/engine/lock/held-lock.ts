@@ -10,7 +10,7 @@ import { withLimit } from '../../time/limit.js';
 import { type PauseWatch, watchForPause } from '../../time/pause-watch.js';
 import type { ClusterLock, LockHolder, Unanswered } from '../contract/cluster-lock.js';
 import type { Failure } from '../contract/failure.js';
-import { statusCommandFor } from '../contract/lost-member.js';
+import { offer } from '../contract/next-command.js';
 import type { FolderMark } from '../journal/run-folder.js';
 import type { RunState } from '../journal/run-state.js';
 import { type LockAccess, takeLock } from './living-holder.js';
@@ -96,7 +96,7 @@ function takenByOther(by: LockHolder): Failure {
     seen: [`/succession/lock: ${describeHolder(by)}`],
     expected,
     next: [],
-    commands: [{ command: `succession watch ${by.run}`, purpose: `follow the run as ${by.owner}` }],
+    commands: [offer({ kind: 'watch', run: by.run }, `follow the run as ${by.owner}`)],
   };
 }
 
@@ -110,9 +110,9 @@ export function released(run: string, clusterFile: string): Failure {
     expected,
     next: [],
     commands: [
-      { command: statusCommandFor(clusterFile), purpose: 'show the present state of the cluster' },
-      { command: `succession runs --abandon ${run}`, purpose: 'end this run for good' },
-      { command: `succession resume ${run} --force`, purpose: 'continue it in spite of that' },
+      offer({ kind: 'status' }, 'show the present state of the cluster', clusterFile),
+      offer({ kind: 'abandon', run }, 'end this run for good'),
+      offer({ kind: 'resume', run, consent: '--force' }, 'continue it in spite of that'),
     ],
   };
 }
@@ -132,7 +132,7 @@ export function unanswered({ reason, isRefused }: Omit<Unanswered, 'kind'>, clus
       responsible: 'operator',
       expected: 'access to /succession/lock',
       next: ['correct the login or the access list that the message names'],
-      commands: [{ command: statusCommandFor(clusterFile), purpose: 'show whether a run can take the lock' }],
+      commands: [offer({ kind: 'status' }, 'show whether a run can take the lock', clusterFile)],
     };
   return {
     ...failure,
@@ -142,7 +142,7 @@ export function unanswered({ reason, isRefused }: Omit<Unanswered, 'kind'>, clus
       'start the members that do not serve, or let this machine reach their client ports',
       startOnlyWithData,
     ],
-    commands: [{ command: statusCommandFor(clusterFile), purpose: 'show which members serve' }],
+    commands: [offer({ kind: 'status' }, 'show which members serve', clusterFile)],
   };
 }
 
@@ -178,10 +178,10 @@ export function resumeWithoutQuorum(
       message: `this state folder is a copy, and without a quorum it is unknown whether another process works on run ${run}`,
       next: ['resume on the machine and in the folder where the last process of the run worked'],
       commands: [
-        {
-          command: `succession resume ${run} --force`,
-          purpose: 'continue here, if you are sure that no other process works on the run',
-        },
+        offer(
+          { kind: 'resume', run, consent: '--force' },
+          'continue here, if you are sure that no other process works on the run',
+        ),
       ],
     },
   };

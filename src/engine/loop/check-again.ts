@@ -5,6 +5,7 @@ import type { Stage } from '../../planner/plan.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import { goneIn } from '../../planner/stage-state.js';
 import { newSettingsOf, rollingWorkOf, stepVerb } from '../../planner/work/stage-work.js';
+import { rebuildAfter } from '../contract/advise.js';
 import type { Failure } from '../contract/failure.js';
 import { notReady } from '../contract/host-problem.js';
 import { type MemberFinding, needsRebuild } from '../contract/member-checks.js';
@@ -14,7 +15,6 @@ import { correctionOf } from '../observe/failure-causes.js';
 import { defectFault, defectsAgainst, examineFor, reliedOnBy } from '../observe/member-problems.js';
 import type { Run } from '../run/run.js';
 import type { ProvedRound } from './observe-and-prove.js';
-import { waysToRebuild } from './ways-on.js';
 
 /** `withOtherData`: members that the stage will wipe, remove or restore, and whose data or answers it can't rely on. */
 export type MembersChecked =
@@ -71,7 +71,10 @@ export async function defectBeforeStep(
   const members = [...relied.restarts, ...relied.votes];
   if (members.length === 0 || isRollback(state) || stageState.leader === null) return null;
   const request = { members, settings: newSettingsOf(stage), passingLists: [stage.from, stage.ensemble] };
-  const { checks } = await platform.examine({ depth: 'hosts', clusterFile: state.clusterFile, ...request }, signal);
+  const { checks } = await platform.examine(
+    { depth: 'hosts', clusterFile: state.clusterFile, ...request },
+    signal,
+  );
   const defects = defectsAgainst(relied, checks.findings);
   if (defects.length === 0 || signal.aborted) return null;
   const expected = `members that are ready for ${stepVerb(step.kind, stage)} ${step.host}`;
@@ -79,10 +82,15 @@ export async function defectBeforeStep(
 }
 
 /** `apply --rebuild` is refused while this run holds the lock. */
-function afterDefects(state: RunState, defects: readonly MemberFinding[]): Pick<Failure, 'next' | 'commands'> {
+function afterDefects(
+  state: RunState,
+  defects: readonly MemberFinding[],
+): Pick<Failure, 'next' | 'commands'> {
   const next = defects.map(correctionOf);
   const hosts = [...new Set(defects.flatMap((defect) => (needsRebuild(defect) ? (defect.host ?? []) : [])))];
-  return hosts.length === 0 ? { next } : { next, commands: waysToRebuild(state, hosts) };
+  return hosts.length === 0
+    ? { next }
+    : { next, commands: rebuildAfter({ kind: 'rollback', run: state.run }, hosts, state.clusterFile) };
 }
 
 /**

@@ -1,22 +1,16 @@
-// The commands that lead on after a run has stopped or was refused, if a member is lost and may never return.
+// Describes a run that has stopped or was refused for `advise`: which members are lost, and how it can end without them.
 
 import { type Address, addressesIn, idOf, noObservers, quorumOf } from '../../model/ensemble.js';
 import { acceptsConnections } from '../../model/member-condition.js';
-import { formatList } from '../../model/wording.js';
 import type { Stage } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { goneIn } from '../../planner/stage-state.js';
 import { restartFactsOf, rollingWorkOf } from '../../planner/work/stage-work.js';
+import { advise, type Trouble, waysOut } from '../contract/advise.js';
 import type { Failure, FailureCode } from '../contract/failure.js';
-import {
-  lossOptions,
-  type LostMember,
-  type OfferedCommand,
-  rebuildCommand,
-  recoverCommandFor,
-  repairCommand,
-} from '../contract/lost-member.js';
-import { needsRebuild } from '../contract/member-checks.js';
+import type { LostMember } from '../contract/lost-member.js';
+import { type MemberFinding, needsRebuild } from '../contract/member-checks.js';
+import { offer, type OfferedCommand, type RunDirection } from '../contract/next-command.js';
 import type { HostObservation } from '../contract/observation.js';
 import {
   currentStage,
@@ -36,9 +30,6 @@ import {
 } from '../observe/cluster-snapshot.js';
 import { runningWithoutService } from '../observe/idle-members.js';
 import type { ObservePorts } from '../observe/observe-stage.js';
-
-/** The command that continues a run. */
-export type RunDirection = 'resume' | 'rollback';
 
 /** After these failures, nobody must change the ensemble before a person has looked at it. */
 const needingPerson: readonly FailureCode[] = [
@@ -76,29 +67,44 @@ export async function withWaysOn(
   const hasPassedGate = failure.code === 'no-schedule' || failure.code === 'refuted';
   const found = stopped.length > 0 || hasPassedGate ? stopped : suspects;
   const lost = [...named, ...found];
-  const hasBadData = found.length > 0 && (await needRebuilds({ platform, signal }, stage, lost));
+  const findings = found.length > 0 ? await causesOf({ platform, signal }, stage, lost) : [];
   if (signal.aborted) return failure;
+  const isUnseen = [...snapshot.hosts.keys()].every((address) => isSilent(snapshot, address));
   const ways =
     found.length === 0
       ? waysWithoutLoss(state, failure, snapshot)
-      : waysAfter(state, stage, lost, hasBadData);
+      : adviseRun(state, {
+          ...troubleIn(state, stage, lost),
+          findings,
+          ...(isUnseen && { quorum: 'unseen' }),
+        });
   return ways.length === 0 ? failure : { ...failure, commands: [...ways, ...(failure.commands ?? [])] };
 }
 
-/** Whether each of these members stays in the ensemble, and can't serve again with the data on its disk. */
-async function needRebuilds(
+/** Why the members do not serve. It matters only if each of them stays in the ensemble, because only then a rebuild helps. */
+async function causesOf(
   { platform, signal }: Pick<ObservePorts, 'platform' | 'signal'>,
   { from, ensemble, fresh }: Stage,
   lost: readonly LostMember[],
-): Promise<boolean> {
+): Promise<readonly MemberFinding[]> {
   const stays = ({ address, condition }: LostMember): boolean =>
     condition === 'down' &&
     !fresh.includes(address) &&
     [from, ensemble].every((list) => idOf(list, address) !== undefined);
-  if (signal.aborted || !lost.every(stays)) return false;
+  if (signal.aborted || !lost.every(stays)) return [];
   const members = lost.map(({ address }) => address);
-  const { findings } = (await platform.examine({ depth: 'causes', members }, signal)).checks;
-  return members.every((address) => findings.some((one) => one.host === address && needsRebuild(one)));
+  // The failure itself names the causes that need work by hand.
+  return (await platform.examine({ depth: 'causes', members }, signal)).checks.findings.filter(needsRebuild);
+}
+
+/** Neither the host nor its server answers. */
+function isSilent({ hosts, services }: ClusterSnapshot, address: Address): boolean {
+  const host = hosts.get(address);
+  return (
+    host?.kind === 'unknown' &&
+    host.obstacle === 'no-answer' &&
+    !acceptsConnections(conditionByPort(services, address))
+  );
 }
 
 function observersOf({ plan, observers }: RunState): readonly Address[] {
@@ -120,8 +126,7 @@ function lossOf(
   const answers = acceptsConnections(conditionByPort(snapshot.services, address));
   // The run has not logged in, because the machine should be gone.
   if (host === undefined) return answers ? [{ address, condition: 'down' }] : [];
-  if (host.kind === 'unknown')
-    return host.obstacle === 'no-answer' && !answers ? [{ address, condition: 'gone' }] : [];
+  if (host.kind === 'unknown') return isSilent(snapshot, address) ? [{ address, condition: 'gone' }] : [];
   const { kind } = conditionIn(snapshot, address);
   if (kind === 'serves') return [];
   // A failed action shows a broken host. So does a new member that has not joined after its start.
@@ -158,50 +163,38 @@ function shouldRun(
   return awaitsStart ? !fresh.includes(address) && !hasData : true;
 }
 
-/** `hasBadData`: only a rebuild repairs the members in `lost`. */
-function waysAfter(
+function troubleIn(
   state: RunState,
   stage: Stage,
   lost: readonly LostMember[],
-  hasBadData: boolean,
-): readonly OfferedCommand[] {
-  const all = [...state.lost.filter((one) => !lost.some(({ address }) => address === one.address)), ...lost];
-  const isLost = (address: Address): boolean => all.some((member) => member.address === address);
+): Pick<Trouble, 'quorum' | 'lost' | 'givenUp' | 'run'> {
+  const givenUp = state.lost.filter((one) => !lost.some(({ address }) => address === one.address));
+  const isLost = (address: Address): boolean => [...givenUp, ...lost].some((one) => one.address === address);
   const hasNoQuorum = [stage.from, stage.ensemble].every(
     (list) => addressesIn(list).filter((address) => !isLost(address)).length < quorumOf(list.length),
   );
-  if (hasNoQuorum) return recovery(state, all);
-  if (!hasChangedCluster(state)) {
-    const members = lost.filter(({ address }) => idOf(stage.from, address) !== undefined);
-    if (members.length === 0) return [];
-    return [
-      {
-        command: repairCommand(members, state.clusterFile),
-        purpose: `${ifLost(members)}, first make the ensemble whole`,
-      },
-    ];
-  }
-  const ways = waysOutOfStage(state, stage, lost);
-  if (!hasBadData || all.length > lost.length) return ways;
-  const hosts = lost.map(({ address }) => address);
-  const abandon = {
-    command: `succession runs --abandon ${state.run}`,
-    purpose: `to rebuild ${formatList(hosts)}, first end this run`,
-  };
-  const rebuild = {
-    command: rebuildCommand(hosts, state.clusterFile),
-    purpose: `after the end of this run, rebuild ${formatList(hosts)}`,
-  };
-  return [...(restartsOnly(state, hosts) ? [abandon] : ways), rebuild];
+  if (hasNoQuorum) return { quorum: 'lost', lost, givenUp, run: null };
+  if (!hasChangedCluster(state))
+    return {
+      quorum: 'possible',
+      lost: lost.filter(({ address }) => idOf(stage.from, address) !== undefined),
+      run: null,
+    };
+  const canEndAtOnce = restartsOnly(
+    state,
+    lost.map(({ address }) => address),
+  );
+  const run = { run: state.run, directions: directionsOutOf(state, stage, lost), canEndAtOnce };
+  return { quorum: 'possible', lost, givenUp, run };
 }
 
-/** The commands that rebuild members which still serve. */
-export function waysToRebuild(state: RunState, hosts: readonly Address[]): readonly OfferedCommand[] {
-  const names = formatList(hosts);
-  return [
-    { command: `succession rollback ${state.run}`, purpose: `to rebuild ${names}, first end this run` },
-    { command: rebuildCommand(hosts, state.clusterFile), purpose: `after the end of this run, rebuild ${names}` },
-  ];
+/** A platform without a recovery has its own page for a lost quorum, which `status` leads to. */
+function adviseRun(
+  { plan, clusterFile }: RunState,
+  trouble: Omit<Trouble, 'canRecover' | 'clusterFile'>,
+): readonly OfferedCommand[] {
+  const canRecover = traitsOf(plan.platform).capabilities.recovery;
+  return trouble.quorum === 'lost' && !canRecover ? [] : advise({ ...trouble, canRecover, clusterFile });
 }
 
 /** Such a run leaves nothing half done if it ends at once. */
@@ -217,24 +210,23 @@ function restartsOnly({ plan }: RunState, hosts: readonly Address[]): boolean {
 }
 
 /** The ways to end the stage without the lost members, the better one first. */
-function waysOutOfStage(
+function directionsOutOf(
   state: RunState,
   stage: Stage,
   lost: readonly LostMember[],
-): readonly OfferedCommand[] {
+): readonly RunDirection[] {
   const isPresent = ({ address }: LostMember): boolean => idOf(stage.from, address) !== undefined;
-  if (isRollback(state)) return [wayWithout(state, 'rollback', lost)];
-  const [forward, back] = [wayWithout(state, 'resume', lost), wayWithout(state, 'rollback', lost)];
+  if (isRollback(state)) return ['rollback'];
   const leaves = (member: LostMember): boolean =>
     isPresent(member) && idOf(stage.ensemble, member.address) === undefined;
   // Between two stages, the run has nothing to undo, and ends with the members that it has reached.
-  if (lost.some(leaves) || currentStage(state) !== stage) return [forward];
+  if (lost.some(leaves) || currentStage(state) !== stage) return ['resume'];
   // A rollback brings a healthy member back in place of a lost new one.
   const isNew = (member: LostMember): boolean =>
     !isPresent(member) && idOf(stage.ensemble, member.address) !== undefined;
   // Restarts can wait until the ensemble is whole. Until then, each one costs a vote that is missing.
   const canWait = rollingWorkOf(stage) !== null && restartFactsOf(stage).versions === null;
-  return lost.some(isNew) || canWait ? [back, forward] : [forward, back];
+  return lost.some(isNew) || canWait ? ['rollback', 'resume'] : ['resume', 'rollback'];
 }
 
 /** All members run and have no leader, or the run has given up members and now needs the consent to an outage. */
@@ -244,50 +236,22 @@ function waysWithoutLoss(
   { services }: ClusterSnapshot,
 ): readonly OfferedCommand[] {
   if (code === 'no-schedule' && state.lost.length > 0 && !isRollback(state))
-    return [wayWithout(state, 'resume', state.lost), wayWithout(state, 'rollback', state.lost)];
+    return waysOut({ run: state.run, directions: ['resume', 'rollback'] }, state.lost);
   // A rollback can bring a stopped member back. If that has failed too, no quorum is left.
   const isLast = (code === 'gate-limit' && isRollback(state)) || code === 'member-down';
   const isLeaderless = leadersOf(services).length === 0 && isLast;
   return isLeaderless ? recovery(state, state.lost) : [];
 }
 
-/** `succession resume RUN --gone zk4`. */
-export function wayWithout(
-  { run }: RunState,
-  direction: RunDirection,
-  lost: readonly LostMember[],
-): OfferedCommand {
-  const what = direction === 'resume' ? 'finish the stage' : 'roll back';
-  return {
-    command: `succession ${direction} ${run}${lossOptions(lost)}`,
-    purpose: `${ifLost(lost)}, ${what} without ${lost.length === 1 ? 'it' : 'them'}`,
-  };
-}
-
 /** What is left if the run can go on in neither direction. */
 export function lastResorts(state: RunState, lost: readonly LostMember[]): readonly OfferedCommand[] {
-  const abandon = {
-    command: `succession runs --abandon ${state.run}`,
-    purpose:
-      'if the run can’t go on while a quorum serves, end it; `succession status` then names the next command',
-  };
+  const abandon = offer(
+    { kind: 'abandon', run: state.run },
+    'if the run can’t go on while a quorum serves, end it; `succession status` then names the next command',
+  );
   return [abandon, ...recovery(state, lost)];
 }
 
-function recovery({ plan, clusterFile }: RunState, lost: readonly LostMember[]): readonly OfferedCommand[] {
-  if (!traitsOf(plan.platform).capabilities.recovery) return [];
-  return [
-    {
-      command: recoverCommandFor(lost, clusterFile),
-      purpose: 'if no quorum can serve again, start anew from the best disk',
-    },
-  ];
-}
-
-function ifLost(lost: readonly LostMember[]): string {
-  const names = formatList(lost.map(({ address }) => address));
-  const areGone = lost.every(({ condition }) => condition === 'gone');
-  return areGone
-    ? `if ${names} ${lost.length === 1 ? 'is' : 'are'} gone for good`
-    : `if ${names} can’t be repaired now`;
+function recovery(state: RunState, lost: readonly LostMember[]): readonly OfferedCommand[] {
+  return adviseRun(state, { quorum: 'lost', lost, findings: [], run: null });
 }

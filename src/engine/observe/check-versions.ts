@@ -10,6 +10,7 @@ import type { StageState } from '../../planner/stage-state.js';
 import { restartFactsOf, rollingWorkOf, upgradesIn } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
 import { otherVersionFault } from '../contract/host-problem.js';
+import { offer } from '../contract/next-command.js';
 import { leadersOf, type Services, servingOf } from './cluster-snapshot.js';
 import { isRollback, type RunState } from '../journal/run-state.js';
 
@@ -136,11 +137,12 @@ export function downgradeStepObstacle(
   const failure = servingOf(services).includes(host) ? downgradeObstacle(state, stage, services) : null;
   if (failure === null) return null;
   const commands = [
-    { command: `succession runs --abandon ${state.run}`, purpose: 'end the rollback' },
-    {
-      command: `succession apply --upgrade-to ${restartFactsOf(stage).versions?.from} --while-stopped COMMAND`,
-      purpose: 'then upgrade the other members again',
-    },
+    offer({ kind: 'abandon', run: state.run }, 'end the rollback'),
+    offer(
+      { kind: 'upgrade', version: restartFactsOf(stage).versions?.from ?? 'VERSION' },
+      'then upgrade the other members again',
+      state.clusterFile,
+    ),
   ];
   return { ...failure, commands };
 }

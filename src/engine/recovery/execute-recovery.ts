@@ -1,6 +1,5 @@
 // Executes a recovery from its first stop on: the platform's tasks, a gate, the cluster's lock, and the last checks.
 
-import { clusterOptionFor } from '../contract/lost-member.js';
 import { addressesIn } from '../../model/ensemble.js';
 import { invariant } from '../../model/invariant.js';
 import type { Stage } from '../../planner/plan.js';
@@ -8,6 +7,7 @@ import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import type { ClusterLock, LockHolder } from '../contract/cluster-lock.js';
 import type { Expectation } from '../contract/expectation.js';
 import type { Failure } from '../contract/failure.js';
+import { offer, spell } from '../contract/next-command.js';
 import type { Task } from '../contract/task.js';
 import { type GateResult, waitForGate } from '../gate/wait-for-gate.js';
 import { writing } from '../journal/journal.js';
@@ -51,10 +51,10 @@ export async function executeRecovery(run: RecoveryRun): Promise<RunEnd> {
 async function withRollback(run: Run, failure: Failure): Promise<Failure> {
   const state = run.log.state();
   if (!hasBegunToStop(state) || (await hasStoppedServer(run))) return failure;
-  const rollback = {
-    command: `succession rollback ${state.run}`,
-    purpose: 'end this recovery, which has stopped no server',
-  };
+  const rollback = offer(
+    { kind: 'rollback', run: state.run },
+    'end this recovery, which has stopped no server',
+  );
   return { ...failure, commands: [...(failure.commands ?? []), rollback] };
 }
 
@@ -200,7 +200,7 @@ async function takeClusterLock(run: RecoveryRun): Promise<RunEnd> {
     next: ['let that run finish, then resume the recovery'],
     commands: [
       {
-        command: `succession runs --abandon ${by.run}${clusterOptionFor(run.log.state().clusterFile)}`,
+        command: spell({ kind: 'abandon', run: by.run }, run.log.state().clusterFile),
         purpose: 'or end that run first',
       },
     ],

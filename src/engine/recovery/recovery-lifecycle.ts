@@ -3,9 +3,8 @@
 import { mkdir } from 'node:fs/promises';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import type { Failure } from '../contract/failure.js';
+import { offer } from '../contract/next-command.js';
 import { contextOf, doTasks } from '../tasks/run-tasks.js';
-import { foldJournal } from '../journal/fold-journal.js';
-import { readJournal } from '../journal/read-journal.js';
 import { markOriginal, readMark, type RunFolder } from '../journal/run-folder.js';
 import { hasBegunToStop, type RunState } from '../journal/run-state.js';
 import { recordAbandoned } from '../lifecycle/abandon.js';
@@ -20,6 +19,7 @@ import {
   runStartedEvent,
   withJournalClosed,
   withProcessLock,
+  withUnfinishedRun,
 } from '../lifecycle/lifecycle.js';
 import { unanswered } from '../lock/held-lock.js';
 import { lockFolder } from '../lock/process-lock.js';
@@ -149,23 +149,17 @@ async function noRollback(run: RecoveryRun, state: RunState): Promise<Failure> {
     expected: 'a recovery that has not stopped a server yet',
     next: [],
   });
-  const resume = { command: `succession resume ${state.run}`, purpose: 'finish this recovery' };
+  const resume = offer({ kind: 'resume', run: state.run }, 'finish this recovery');
   return { ...failure, commands: [resume, ...(failure.commands ?? [])] };
 }
 
 /** Takes the process lock of an unfinished recovery, opens its journal, and calls `work`. */
-async function reopenRecovery(
+function reopenRecovery(
   ports: RunPorts,
   folder: RunFolder,
   work: (run: RecoveryRun) => Promise<LifecycleEnd>,
 ): Promise<LifecycleEnd> {
-  return withProcessLock(ports, folder, async () => {
-    const reading = await readJournal(folder.journal);
-    if (reading.kind === 'damaged') return { kind: 'damaged', fault: reading.fault };
-    const before = reading.kind === 'read' ? foldJournal(reading.records) : null;
-    if (before === null) return { kind: 'no-such-run' };
-    if (before.status === 'finished' || before.status === 'abandoned')
-      return { kind: 'already-over', state: before };
+  return withUnfinishedRun(ports, folder, async (before) => {
     const isCopy = (await readMark(folder)) !== 'own';
     if (isCopy && ports.force !== true) return { kind: 'refused', failure: copiedFolder(before.run) };
     if (isCopy && before.verifiedWrites === null) await ports.writeProbe.forgetEarlier();
@@ -185,10 +179,10 @@ function copiedFolder(run: string): Failure {
     expected: 'one process for a recovery',
     next: ['resume on the machine and in the folder where the last process of the recovery worked'],
     commands: [
-      {
-        command: `succession resume ${run} --force`,
-        purpose: 'continue here, if you are sure that no other process works on it',
-      },
+      offer(
+        { kind: 'resume', run, consent: '--force' },
+        'continue here, if you are sure that no other process works on it',
+      ),
     ],
   };
 }

@@ -5,9 +5,9 @@ import { type ServerReport, serverReports } from '../../model/server-report.js';
 import type { ApprovalChannel } from '../contract/approvals.js';
 import type { DependentReading } from '../contract/dependent.js';
 import type { Failure } from '../contract/failure.js';
+import type { IgnoredName } from '../contract/task-kinds.js';
 import type { RunTasks } from '../contract/task.js';
 import type { TaskProgress } from '../contract/task-data.js';
-import type { TaskKind } from '../contract/task-kinds.js';
 import type { GatePorts } from '../gate/wait-for-gate.js';
 import type { RunEvent } from '../journal/events.js';
 import { JournalUnwritableError } from '../journal/journal.js';
@@ -36,7 +36,7 @@ export interface Run extends GatePorts {
   /** The platform's tasks around the stages, if it has any. */
   readonly runTasks?: RunTasks;
   /** The kinds of tasks whose failures the operator ignores with `--ignore`. */
-  readonly ignored?: readonly TaskKind[];
+  readonly ignored?: readonly IgnoredName[];
   /** The operator, as `user@host`. */
   readonly by: string;
   /** Where a person approves steps. Without it, a run that needs an approval pauses. */

@@ -121,8 +121,8 @@ async function doTask(run: RunOfTasks, place: TaskPlace, task: Task): Promise<Ta
   }
 }
 
-function isIgnored({ ignored = [] }: RunOfTasks, { kind }: Task): boolean {
-  return taskTraits[kind].ignorable === true && ignored.includes(kind);
+function isIgnored({ ignored = [] }: RunOfTasks, { kind, narrowName }: Task): boolean {
+  return taskTraits[kind].ignorable === true && ignored.some((name) => name === kind || name === narrowName);
 }
 
 /** A long task ends early with an unknown outcome when the operator requests a pause. */

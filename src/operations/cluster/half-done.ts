@@ -1,6 +1,5 @@
 // Finds out before planning whether the members still have the server list of the cluster file, and what follows if not.
 
-import { clusterOptionFor } from '../../engine/contract/lost-member.js';
 import {
   type ClusterSnapshot,
   leadersOf,
@@ -104,7 +103,7 @@ function otherListsLines(
   const silent = addressesIn(...held.map(({ list }) => list)).filter(
     (address: Address) => hosts.get(address)?.kind !== 'observed',
   );
-  const commands = targetCommands(held, silent, clusterOptionFor(file));
+  const commands = targetCommands(held, silent, file);
   return [
     ...listLines(held),
     ...commands.map(({ command, purpose }) => `${purpose}: ${command}`),

@@ -3,10 +3,10 @@
 import type * as z from 'zod';
 import type { Failure } from '../../engine/contract/failure.js';
 import type { LostMember } from '../../engine/contract/lost-member.js';
+import type { RunDirection } from '../../engine/contract/next-command.js';
 import type { GivenUp } from '../../engine/journal/events.js';
 import type { RunState } from '../../engine/journal/run-state.js';
 import { type LossReview, reviewLosses } from '../../engine/lifecycle/give-up-members.js';
-import type { RunDirection } from '../../engine/loop/ways-on.js';
 import { addressesIn } from '../../model/ensemble.js';
 import { countWords, formatList } from '../../model/wording.js';
 import { traitsOf } from '../../planner/platform-traits.js';
@@ -43,13 +43,13 @@ export async function decideOnLosses(
   const members = namedMembers(state, request);
   if (members.length === 0) return { kind: 'agreed', state, givenUp: undefined };
   const platform = cluster.platformFor(state.observers);
-    const clock = { elapsedMs: () => performance.now(), sleep: pause };
-    const found = await reviewLosses(
-      { platform, settings: state.settings, signal: context.signal, ...clock },
-      state,
-      direction,
-      members,
-    );
+  const clock = { elapsedMs: () => performance.now(), sleep: pause };
+  const found = await reviewLosses(
+    { platform, settings: state.settings, signal: context.signal, ...clock },
+    state,
+    direction,
+    members,
+  );
   if (found.kind === 'refused') return found;
   const review = {
     cluster: state.cluster,

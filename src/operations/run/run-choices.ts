@@ -2,7 +2,7 @@
 
 import { open, readFile, rename } from 'node:fs/promises';
 import * as z from 'zod';
-import { type TaskKind, taskKinds, taskTraits } from '../../engine/contract/task-kinds.js';
+import { type IgnoredName, narrowChecks, taskKinds, taskTraits } from '../../engine/contract/task-kinds.js';
 import type { RunOptions } from '../../engine/journal/events.js';
 import { writing } from '../../engine/journal/journal.js';
 import type { RunFolder } from '../../engine/journal/run-folder.js';
@@ -59,10 +59,13 @@ export const clientsReadyField = {
 };
 
 /** The checks that an operator can ignore. */
-export const ignorableKinds: readonly TaskKind[] = taskKinds.filter((kind) => taskTraits[kind].ignorable);
+export const ignorableKinds: readonly IgnoredName[] = [
+  ...taskKinds.filter((kind) => taskTraits[kind].ignorable),
+  ...narrowChecks,
+];
 
 /** Throws bad input for a check that can't be ignored. */
-export function ignoredKinds(names: readonly string[]): readonly TaskKind[] {
+export function ignoredKinds(names: readonly string[]): readonly IgnoredName[] {
   return names.map((name) => {
     const kind = ignorableKinds.find((known) => known === name);
     if (kind === undefined)
@@ -72,7 +75,8 @@ export function ignoredKinds(names: readonly string[]): readonly TaskKind[] {
 }
 
 /** The options of the journal, with the values of `--notify-command` and `--notify-url`. */
-export interface RunChoices extends Omit<RunOptions, 'notify'> {
+export interface RunChoices extends Omit<RunOptions, 'notify' | 'ignore' | 'ignoreNarrow'> {
+  readonly ignore: readonly IgnoredName[];
   readonly notify: NotifyOptions;
 }
 
@@ -92,8 +96,11 @@ export const productionLoad: RunOptions['load'] = { clients: 1, pauseMs: 100 };
  * kind.
  */
 export function journalOptions({ notify, ...options }: RunChoices): RunOptions {
+  const ignoreNarrow = narrowChecks.filter((name) => options.ignore.includes(name));
   return {
     ...options,
+    ignore: options.ignore.flatMap((name) => taskKinds.filter((kind) => kind === name)),
+    ...(ignoreNarrow.length > 0 && { ignoreNarrow }),
     notify: [
       ...(notify.notifyCommand === undefined ? [] : (['command'] as const)),
       ...(notify.notifyUrl === undefined ? [] : (['url'] as const)),
@@ -158,9 +165,11 @@ export async function continuedChoices(
   state: Pick<RunState, 'options' | 'purpose'>,
   given: FurtherChoices,
 ): Promise<RunChoices> {
-  const before = state.options ?? defaultOptions(state);
+  const { ignoreNarrow = [], ...before } = state.options ?? defaultOptions(state);
   const ignore = ignoredKinds(given.ignore);
-  const ended = before.ignore.filter((kind) => !ignore.includes(kind)).map((kind) => `--ignore ${kind}`);
+  const ended = [...before.ignore, ...ignoreNarrow]
+    .filter((kind) => !ignore.includes(kind))
+    .map((kind) => `--ignore ${kind}`);
   const saved = await savedRecipients(folder);
   const soakMs = chosenSoakMs(given.soak);
   const kept = [

@@ -1,5 +1,6 @@
 // The servers of a stage with their roles and server lists: as observed, or as a plan predicts them.
 
+import { spell } from '../../engine/contract/next-command.js';
 import { type Address, addressesIn, idOf, sameEnsemble } from '../../model/ensemble.js';
 import { familyOf } from '../../model/family.js';
 import type { Plan, Stage, Step } from '../../planner/plan.js';
@@ -249,5 +250,5 @@ function pictureOf(
 export function statusCommandLine({ purpose, status, clusterFile }: RunState): string | null {
   const isOver = status === 'finished' || status === 'abandoned';
   if (clusterFile === '' || purpose === 'simulation' || (purpose === 'rehearsal' && isOver)) return null;
-  return `succession status --cluster ${clusterFile}`;
+  return spell({ kind: 'status' }, clusterFile);
 }

@@ -1,8 +1,8 @@
 // Commands with their purpose: for reports and for the dashboard.
 
+import type { OfferedCommand } from '../../engine/contract/next-command.js';
 import { capital } from '../../model/wording.js';
 import type { FunctionComponent, JSX } from 'preact';
-import type { HelpfulCommand } from '../status/failure-text.js';
 
 /** Shows a command. The one of the dashboard has a button that copies it. */
 export type CommandElement = FunctionComponent<{ readonly text: string }>;
@@ -16,7 +16,7 @@ export function Commands({
   commands,
   Command = PlainCommand,
 }: {
-  readonly commands: readonly HelpfulCommand[];
+  readonly commands: readonly OfferedCommand[];
   readonly Command?: CommandElement | undefined;
 }): JSX.Element {
   return (

@@ -1,5 +1,6 @@
 // What to do after a run stopped, with the evidence: for reports and for the dashboard.
 
+import { offer } from '../../engine/contract/next-command.js';
 import { capital } from '../../model/wording.js';
 import type { JSX } from 'preact';
 import type { Failure } from '../../engine/contract/failure.js';
@@ -29,7 +30,7 @@ export function FailureBox({
       <Commands
         commands={[
           ...nextCommands(failure, run),
-          { command: `succession explain ${failure.code}`, purpose: 'explain the failure' },
+          offer({ kind: 'explain', code: failure.code }, 'explain the failure'),
         ]}
         Command={Command}
       />

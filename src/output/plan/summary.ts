@@ -1,5 +1,6 @@
 // A plan on one screen: verdict, change, cost, warnings and the next command.
 
+import type { OfferedCommand } from '../../engine/contract/next-command.js';
 import { countWords, formatList, secondsWords } from '../../model/wording.js';
 import { confirmedRisks } from '../../planner/confirmed-risks.js';
 import type { Plan, Step } from '../../planner/plan.js';
@@ -20,12 +21,6 @@ import { newConfigurationOf } from '../../planner/work/stage-work.js';
 import { shortcutSentences } from './shortcut-wording.js';
 import { sizeNote } from './size-wording.js';
 
-/** A command that continues, and what it does. */
-export interface NextCommand {
-  readonly purpose: string;
-  readonly command: string;
-}
-
 /** What a summary needs besides the plan. */
 export interface SummaryContext {
   readonly measured?: MeasuredTimes | null;
@@ -35,7 +30,7 @@ export interface SummaryContext {
   readonly assumesHealth?: boolean;
   /** Why `apply` would not start now. */
   readonly notReady?: readonly string[];
-  readonly next?: NextCommand | null;
+  readonly next?: OfferedCommand | null;
   /** Width of the window. */
   readonly columns?: number;
 }

@@ -1,5 +1,6 @@
 // What `succession recover` shows before it asks: the disks, what is kept and what is lost, and the new servers.
 
+import type { OfferedCommand } from '../../engine/contract/next-command.js';
 import { idOf, quorumOf } from '../../model/ensemble.js';
 import { countWords, formatList } from '../../model/wording.js';
 import type { Plan } from '../../planner/plan.js';
@@ -10,7 +11,6 @@ import {
   recoverySourceWords,
   transactionWords,
 } from '../../planner/recovery/recovery-wording.js';
-import type { NextCommand } from '../plan/summary.js';
 import { serverRows } from '../plan/wording.js';
 import {
   type Block,
@@ -29,7 +29,7 @@ import { clientSentences, damageSentences, neverStartSentences } from './recover
 export function recoveryDocument(
   plan: Plan,
   recovery: Recovery,
-  { notes, next }: { readonly notes: readonly string[]; readonly next: NextCommand | null },
+  { notes, next }: { readonly notes: readonly string[]; readonly next: OfferedCommand | null },
 ): Document {
   const { source, takesOver } = recovery;
   const replaced =

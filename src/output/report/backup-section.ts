@@ -1,5 +1,6 @@
 // Where the data from before a run are, and the command that restores them.
 
+import { spell } from '../../engine/contract/next-command.js';
 import type { Backup } from '../../engine/contract/task-data.js';
 import { shellWord } from '../../model/shell-word.js';
 import { formatList } from '../../model/wording.js';
@@ -26,7 +27,7 @@ export function backupSection({ run, tasks, purpose, lost, recovery }: RunReport
     paragraph(
       'Restore it only if the data are damaged: all servers stop, and all later writes are lost. The command asks first.',
     ),
-    verbatim([`succession recover --from-backup ${run}`]),
+    verbatim([spell({ kind: 'restore-backup', run })]),
   );
 }
 

@@ -1,6 +1,6 @@
 // What is left to do after a run that has gone on without a member.
 
-import { clusterOptionFor, type OfferedCommand, repairCommand } from '../../engine/contract/lost-member.js';
+import { offer, type OfferedCommand } from '../../engine/contract/next-command.js';
 import { isRollback, type RunState } from '../../engine/journal/run-state.js';
 import { addressesIn, idOf } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
@@ -18,10 +18,13 @@ export function repairsAfter(state: RunState): readonly OfferedCommand[] {
     const verbs = [
       ...new Set(missing.map(({ condition }) => (condition === 'gone' ? 'replace' : 'rebuild'))),
     ];
-    commands.push({
-      command: repairCommand(missing, clusterFile),
-      purpose: `${verbs.join(' and ')} ${formatList(missing.map(({ address }) => address))}`,
-    });
+    commands.push(
+      offer(
+        { kind: 'repair', lost: missing },
+        `${verbs.join(' and ')} ${formatList(missing.map(({ address }) => address))}`,
+        clusterFile,
+      ),
+    );
   }
   if (missedTarget === null || isRollback(state)) return commands;
   const isRestart = plan.stages.every(({ kind }) => kind === 'restart' || kind === 'rebuild');
@@ -30,13 +33,14 @@ export function repairsAfter(state: RunState): readonly OfferedCommand[] {
     ({ address, condition }) => condition === 'gone' && idOf(missedTarget, address) !== undefined,
   );
   const rest = isRestart
-    ? {
-        command: `succession show ${state.run}`,
-        purpose: 'then repeat the change for the stages that the run has left out',
-      }
-    : {
-        command: `succession apply --target ${target}${clusterOptionFor(clusterFile)}`,
-        purpose: `then make the rest of the change${hasGone ? ', with the new host in place of the lost one' : ''}`,
-      };
+    ? offer(
+        { kind: 'show', run: state.run },
+        'then repeat the change for the stages that the run has left out',
+      )
+    : offer(
+        { kind: 'target', members: target },
+        `then make the rest of the change${hasGone ? ', with the new host in place of the lost one' : ''}`,
+        clusterFile,
+      );
   return [...commands, rest];
 }

@@ -1,5 +1,6 @@
 // The report of a run as a document. Text, Markdown and HTML are views of it.
 
+import { offer } from '../../engine/contract/next-command.js';
 import { capital, moment } from '../../model/wording.js';
 import { planFingerprint } from '../plan/fingerprint.js';
 import { programWords, seenLines } from '../../engine/journal/event-wording.js';
@@ -134,7 +135,7 @@ function failureSection(report: RunReport): readonly Section[] {
   if (failure === null) return [];
   const commands = [
     ...nextCommands(failure, openRun(report)),
-    { command: `succession explain ${failure.code}`, purpose: 'explain the failure' },
+    offer({ kind: 'explain', code: failure.code }, 'explain the failure'),
   ];
   const [failed] = section(
     span('bad', 'What to do now'),

@@ -1,8 +1,8 @@
 // What `status` says and offers in broken states. zookeeper-runs/advice.test.ts has such states on real servers.
 
 import { expect, test } from 'vitest';
-import { rebuildCommand } from '../../engine/contract/lost-member.js';
 import { type MemberChecks, memberFinding, type MemberFinding } from '../../engine/contract/member-checks.js';
+import { rebuildOf, spell } from '../../engine/contract/next-command.js';
 import { documentText } from '../text/document-text.js';
 import { plainPalette } from '../text/palette.js';
 import { instructionsText } from './failure-text.js';
@@ -131,7 +131,7 @@ test('a remedy says when its command is not refused', () => {
   const checks = checksOf(
     memberFinding('epoch-files', 'zk1', 'bad', {
       repair: 'rebuild',
-      commands: [{ purpose: 'copy', command: rebuildCommand(['zk1']) }],
+      commands: [{ purpose: 'copy', command: spell(rebuildOf(['zk1'])) }],
     }),
   );
   const remedyIn = (more: Partial<ClusterStatus>) =>

@@ -1,5 +1,6 @@
 // Failures and findings as lines for a terminal. The lines are not wrapped: people copy commands from them.
 
+import { offer, type OfferedCommand } from '../../engine/contract/next-command.js';
 import type { Finding } from '../../planner/plan.js';
 import type { Failure, FailureSummary } from '../../engine/contract/failure.js';
 import { taskKinds, taskTraits } from '../../engine/contract/task-kinds.js';
@@ -49,23 +50,17 @@ export function failureLines(failure: Failure, palette: Palette, run?: Continuab
   ];
 }
 
-/** A command that helps, with what it does. */
-export interface HelpfulCommand {
-  readonly command: string;
-  readonly purpose: string;
-}
-
 /** The commands that help after a stop or a pause. `run`: the run, when it can be continued. */
 export function nextCommands(
   { commands = [] }: Pick<FailureSummary, 'commands'>,
   open?: ContinuableRun,
-): readonly HelpfulCommand[] {
+): readonly OfferedCommand[] {
   if (open === undefined) return commands;
   const { run, canRollBack } = open;
   const condition = commands.length === 0 ? '' : 'if you have corrected the cause instead, ';
   const plain = [
-    { command: `succession resume ${run}`, purpose: `${condition}continue` },
-    ...(canRollBack ? [{ command: `succession rollback ${run}`, purpose: `${condition}roll back` }] : []),
+    offer({ kind: 'resume', run }, `${condition}continue`),
+    ...(canRollBack ? [offer({ kind: 'rollback', run }, `${condition}roll back`)] : []),
   ];
   return [
     ...commands,

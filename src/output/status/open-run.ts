@@ -1,8 +1,8 @@
 // What an unfinished run does, and the commands that lead on. `status`, `runs` and a refused `apply` all use this.
 
 import * as z from 'zod';
-import type { OfferedCommand } from '../../engine/contract/lost-member.js';
 import { offeredCommandSchema } from '../../engine/contract/lost-member-schemas.js';
+import { type OfferedCommand, spell } from '../../engine/contract/next-command.js';
 import type { RunState } from '../../engine/journal/run-state.js';
 import { isSoakRequest } from '../../engine/journal/soak-state.js';
 import { capital, moment } from '../../model/wording.js';
@@ -92,7 +92,7 @@ export function openRunWords(open: OpenRun): string {
 
 /** The commands that lead on. A stopped run has the same ones that it has printed at its stop. */
 export function openRunCommands(open: OpenRun): readonly OfferedCommand[] {
-  const approve = `succession approve ${open.run} --yes`;
+  const approve = spell({ kind: 'approve', run: open.run });
   switch (open.state) {
     case 'running':
       return [];

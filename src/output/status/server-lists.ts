@@ -1,6 +1,6 @@
 // Who has which server list, and the commands that give all members the same one.
 
-import type { OfferedCommand } from '../../engine/contract/lost-member.js';
+import { offer, type OfferedCommand } from '../../engine/contract/next-command.js';
 import type { HeldList } from '../../engine/observe/server-lists.js';
 import {
   type Address,
@@ -36,10 +36,9 @@ export function markFiled(lists: readonly HeldList[], filed: Ensemble): readonly
 export function targetCommands(
   lists: readonly MarkedList[],
   silent: readonly Address[],
-  clusterOption: string,
+  clusterFile: string,
 ): readonly OfferedCommand[] {
   if (lists.length > 2) return [];
-  const gone = silent.map((address) => ` --gone ${address}`).join('');
   const condition =
     silent.length === 0
       ? ''
@@ -50,10 +49,11 @@ export function targetCommands(
     .toSorted((a, b) => missing(a) - missing(b))
     .map((target, index) => {
       const other = lists.find((one) => one !== target);
-      return {
-        command: `succession apply --target ${describeEnsemble(target.list)}${gone}${clusterOption}`,
-        purpose: `${index === 0 ? condition : 'or '}${targetWords(target, other)}`,
-      };
+      return offer(
+        { kind: 'target', members: describeEnsemble(target.list), gone: silent },
+        `${index === 0 ? condition : 'or '}${targetWords(target, other)}`,
+        clusterFile,
+      );
     });
 }
 

@@ -11,6 +11,7 @@
 // After the last stage, the hook and the names get the final members, if any address has changed.
 
 import type { Failure } from '../../engine/contract/failure.js';
+import { offer } from '../../engine/contract/next-command.js';
 import type { RunTasks, Task, TaskContext } from '../../engine/contract/task.js';
 import { type Address, addressesIn, type Ensemble, idOf } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
@@ -106,7 +107,7 @@ function askingTask(plan: AddressChange, { stage, step }: Handover, clients: Cli
     expected: `clients that know more than ${formatList(addressesIn(plan.from))}`,
     next: [`give the clients, or their DNS names and load balancers, these addresses: ${lasting}`],
     commands: [
-      { command: `succession resume ${run} --clients-ready`, purpose: 'continue when the clients are ready' },
+      offer({ kind: 'resume', run, consent: '--clients-ready' }, 'continue when the clients are ready'),
     ],
   });
   return {

@@ -1,8 +1,8 @@
 // Reads what the checks need to know about one server, on any platform.
 
 import * as z from 'zod';
-import { rebuildCommand } from '../../engine/contract/lost-member.js';
 import type { Remedy } from '../../engine/contract/member-checks.js';
+import { offer, rebuildOf } from '../../engine/contract/next-command.js';
 import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { shellFile, type ShellPart, shellScript } from '../../remote/shell-file.js';
@@ -28,7 +28,6 @@ export function serverScript(data: string, log: string, files: readonly string[]
   const inputs = { try_access: shellScript(tryAccessFile({})), server_paths: [data, log, ...files] };
   return [asServerLibrary, spaceLibrary, readServerFile(inputs)];
 }
-
 
 /** `KIND PATH` as its two parts. */
 function pathWith<const Kind extends string>(
@@ -112,10 +111,10 @@ export function rebuildRemedy(
   address: Address,
   purpose = 'copy the data from the other members again',
 ): Remedy {
-  return { repair: 'rebuild', commands: [{ purpose, command: rebuildCommand([address]) }] };
+  return { repair: 'rebuild', commands: [offer(rebuildOf([address]), purpose)] };
 }
 
 /** The remedy that restarts one member, or starts it if it is stopped. */
 export function restartRemedy(address: Address, purpose: string): Remedy {
-  return { repair: 'other', commands: [{ purpose, command: `succession apply --restart ${address}` }] };
+  return { repair: 'other', commands: [offer({ kind: 'restart', host: address }, purpose)] };
 }

@@ -48,7 +48,9 @@ test('with --ignore checks, a run goes on without its only client, and names tha
   const apply = await lab.plan(...replaceOne, '--replace', `${former[1]}=${fresh[1]}`);
   // A client of this process, which does not connect again.
   const member = serverReach(clientReach(lab.lab.cluster), former[1]);
-  const end = await withConnection(member, () => run(lab.home, ...apply, '--ignore', 'checks', '-o', 'json'));
+  const end = await withConnection(member, () =>
+    run(lab.home, ...apply, '--ignore', 'clients', '-o', 'json'),
+  );
   expect(end.status, end.err).toBe(0);
   expect(end.err).toMatch(/connected to 10\.0\.0\.2: 127\.0\.0\.1\. Change\s+their connection strings/);
   const { tasks } = reportSchema.parse(JSON.parse(end.out));

@@ -1,5 +1,6 @@
 import type { CheckResult } from '../../../engine/contract/host-check.js';
 import type { HostProblem } from '../../../engine/contract/host-problem.js';
+import { spell } from '../../../engine/contract/next-command.js';
 import { type Address, addressesIn, describeEnsemble } from '../../../model/ensemble.js';
 import { countWords } from '../../../model/wording.js';
 import { type ListedPlan, livesUntilRound } from '../tasks/agents/agent-rounds.js';
@@ -19,7 +20,6 @@ import {
 } from './judge-hosts.js';
 import { readBootstrap, readClock, readClusterNode, readNewMaster } from './read-hosts.js';
 import { compact } from '../../../model/compact.js';
-import { agentsCommandLine } from '../tasks/agents/cluster-agents.js';
 
 /** Checks the host of every master, agent and new master, and the bootstrap node. */
 export async function checkHosts(preflight: Preflight): Promise<CheckResult> {
@@ -81,7 +81,7 @@ export async function checkHosts(preflight: Preflight): Promise<CheckResult> {
   const notes = compact([
     ...lineAbout(
       [...down.keys()],
-      `agents that are down or unreachable; finish them later: ${agentsCommandLine(preflight.context.clusterFile)}`,
+      `agents that are down or unreachable; finish them later: ${spell({ kind: 'agents' }, preflight.context.clusterFile)}`,
     ),
     inventory.trouble !== null &&
       `only agents of the cluster file and of dcos-history were checked: ${inventory.trouble}`,

@@ -2,6 +2,7 @@
 
 import type { Examination, ExamRequest } from '../../../engine/contract/examination.js';
 import type { MemberChecks, MemberFinding } from '../../../engine/contract/member-checks.js';
+import { spell } from '../../../engine/contract/next-command.js';
 import type { KnownObserver } from '../../../engine/contract/observer.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
@@ -68,18 +69,19 @@ async function checkPlainMembers(
         commands: [
           {
             purpose: `do not restart or wipe ${member}, and decide which data are right. To keep those of ${member}`,
-            command: `succession recover --from-disk ${member}`,
+            command: spell({ kind: 'recover-from-disk', host: member }),
           },
           {
             purpose: 'to keep those that are served now',
-            command: `succession recover --from-disk ${leader}`,
+            command: spell({ kind: 'recover-from-disk', host: leader }),
           },
         ],
       }),
       readMember: async (service, look) => {
         const { address } = service;
         const observed = await (look === 'first' ? observeOnce(address) : observeHost(hosts, address));
-        const member = observed.kind === 'unknown' ? observed : await readMember(hosts, service, observed, request);
+        const member =
+          observed.kind === 'unknown' ? observed : await readMember(hosts, service, observed, request);
         if (member.kind === 'known' && member.host.account !== undefined) models.set(address, member);
         return member;
       },
@@ -87,7 +89,9 @@ async function checkPlainMembers(
     },
     request,
   );
-  const ofAdded = (await added).flatMap((host) => (host === null ? [] : newHostFindings(host, [...models.values()])));
+  const ofAdded = (await added).flatMap((host) =>
+    host === null ? [] : newHostFindings(host, [...models.values()]),
+  );
   return { ...checks, findings: [...checks.findings, ...ofAdded] };
 }
 

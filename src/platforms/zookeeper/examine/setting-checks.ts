@@ -1,6 +1,7 @@
 // Checks the settings and releases of the members of a plain ensemble, and compares the members. Pure.
 
 import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
+import { spell } from '../../../engine/contract/next-command.js';
 import { badRelease } from '../../../model/change/bad-releases.js';
 import { knownSettings } from '../../../model/settings/known-settings.js';
 import { bytesWords, formatList } from '../../../model/wording.js';
@@ -71,7 +72,7 @@ function purging({ address, settings, host }: PlainMember): readonly MemberFindi
   const commands = [
     {
       purpose: 'let ZooKeeper delete old files every hour',
-      command: 'succession apply --restart --set autopurge.purgeInterval=1',
+      command: spell({ kind: 'restart', settings: ['autopurge.purgeInterval=1'] }),
     },
   ];
   return [memberFinding('no-autopurge', address, seen, { repair: 'other', commands })];

@@ -17,6 +17,7 @@ import {
 import { newSettingsOf, rollingWorkOf } from '../../../planner/work/stage-work.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { type PlainMember, readMember } from '../examine/read-member.js';
+import type { ObservedServer } from '../observe/observe-host.js';
 import { certificateProblems } from './quorum-certificates.js';
 import { loginProblems } from './quorum-logins.js';
 
@@ -39,7 +40,9 @@ export async function settingProblems(
   if (stages.every((stage) => Object.keys(newSettingsOf(stage)).length === 0)) return [];
   const addresses = [...addressesIn(from), ...observers].filter((address) => !gone.includes(address));
   const answers = await Promise.all(
-    observed.filter(({ address }) => addresses.includes(address)).map(async (host) => readMember(hosts, await observeService(host.address), host, {})),
+    observed
+      .filter(({ address }) => addresses.includes(address))
+      .map(async (host) => readMember(hosts, await observeService(host.address), host, {})),
   );
   const members = answers.flatMap((one) =>
     one.kind === 'known' && one.host.account !== undefined ? [one] : [],

@@ -21,7 +21,7 @@ export function withSettings(text: string, settings: Readonly<Record<string, str
   );
 }
 
-/** A first `=` or `:` would belong to the separator if that is a blank. */
+/** Java reads `key =x` as the value `x`. So a value that begins with `=` or `:` needs a backslash. */
 function escaped(value: string): string {
   return latin1(value.replaceAll('\\', '\\\\').replace(/^[=:]/, '\\$&'));
 }

@@ -35,7 +35,7 @@ export function settingTasks(cluster: Cluster, transport: Transport, idle: reado
         expected: formatList(Object.entries(settings).map(([key, value]) => `${key}=${value}`)),
         next: [
           'find what writes zoo.cfg, such as a configuration management or a start script, and make the change there too',
-          'then roll back and apply again, or go on with --ignore checks',
+          'then roll back and apply again, or go on with --ignore settings',
         ],
       } as const;
       return { kind: 'refused', failure };
@@ -44,6 +44,7 @@ export function settingTasks(cluster: Cluster, transport: Transport, idle: reado
       {
         id: `${stage.number}.settings`,
         kind: 'checks',
+        narrowName: 'settings',
         sentence: 'check that the servers have the new settings',
         estimateMs: 500,
         check,

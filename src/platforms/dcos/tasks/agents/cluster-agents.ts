@@ -5,7 +5,6 @@ import type { Outcome } from '../../../../engine/contract/platform.js';
 import type { TaskContext } from '../../../../engine/contract/task.js';
 import type { AgentResult, AgentsLeft } from '../../../../engine/contract/task-data-dcos.js';
 import type { Address } from '../../../../model/ensemble.js';
-import { quote } from '../../../../remote/quote.js';
 import type { AgentLog, UnfinishedAgents } from './agent-log.js';
 import type { EndingTask } from '../../../../clients/mesos-agent.js';
 
@@ -32,11 +31,6 @@ export type SkippedAgent = { readonly result: 'skipped'; readonly agent: Address
 
 /** How the update or the inspection of one agent ended. */
 export type AgentEnd = AgentResult | SkippedAgent;
-
-/** The command that finishes the agents that a run has left out. */
-export function agentsCommandLine(clusterFile: string): string {
-  return `succession agents --cluster ${quote(clusterFile)}`;
-}
 
 /** What the journals of earlier runs know, and the cluster and its file do not. */
 export interface EarlierRuns extends UnfinishedAgents {

@@ -1,12 +1,13 @@
 // A round over the agents: list them, ask before tasks are ended, update the agents that are left, list them
 // again, and judge the results.
 
+import { spell } from '../../../../engine/contract/next-command.js';
 import type { Outcome } from '../../../../engine/contract/platform.js';
 import type { AgentResult } from '../../../../engine/contract/task-data-dcos.js';
 import type { Address } from '../../../../model/ensemble.js';
 import { countWords, firstOf } from '../../../../model/wording.js';
 import { compact } from '../../../../model/compact.js';
-import { type AgentEnd, agentsCommandLine, type RoundEnd } from './cluster-agents.js';
+import type { AgentEnd, RoundEnd } from './cluster-agents.js';
 import { mapConcurrent } from '../../../../remote/map-concurrent.js';
 import { agentScript } from './agent-script.js';
 import { endingNote, findEndingTasks } from './ending-tasks.js';
@@ -283,7 +284,7 @@ async function judge(
     ...waiting.map(({ address }) => ({ agent: address, seen: 'not updated yet' })),
     ...inventory.untouched,
   ];
-  const later = agentsCommandLine(round.context.clusterFile);
+  const later = spell({ kind: 'agents' }, round.context.clusterFile);
   const evidence = compact([
     `${tally.done.size} of ${total} agents done`,
     left.length > 0 && `${left.length} not done; finish them later: ${later}`,
@@ -304,7 +305,7 @@ async function judge(
   if (isStopping(round)) return end({ kind: 'unknown', reason: 'the round was stopped', evidence, remedy });
   if (halt === null && waiting.length === 0 && counted.length <= tally.budget) {
     if (round.place.kind === 'last' || held.length === 0) return end({ kind: 'done', evidence });
-    const resume = `succession resume ${round.place.run}`;
+    const resume = spell({ kind: 'resume', run: round.place.run });
     return end({
       kind: 'failed',
       reason: `${countWords(held.length, 'agent')} kept the old list of masters, and the next stages take these masters away`,

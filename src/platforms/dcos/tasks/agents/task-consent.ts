@@ -1,9 +1,10 @@
 // Which tasks a round can end. An approval covers the tasks of its question, and no task that begins later.
 
 import type { EndingTask } from '../../../../clients/mesos-agent.js';
+import { spell } from '../../../../engine/contract/next-command.js';
 import type { Address } from '../../../../model/ensemble.js';
 import { countWords } from '../../../../model/wording.js';
-import { type AgentsContext, agentsCommandLine } from './cluster-agents.js';
+import type { AgentsContext } from './cluster-agents.js';
 import { endingCountWords, endingLines, endingNote } from './ending-tasks.js';
 import type { EndingOnAgent } from './cluster-agents.js';
 
@@ -45,7 +46,7 @@ export class TaskConsent {
     }
     this.#isRefused = true;
     const who = answer.kind === 'declined' ? `${answer.by} declined` : 'nobody approved';
-    const command = `${agentsCommandLine(context.clusterFile)} --yes --allow-task-loss`;
+    const command = `${spell({ kind: 'agents' }, context.clusterFile)} --yes --allow-task-loss`;
     this.#show(`${endingNote(found)}; ${who} this; to end them later: ${command}`);
   }
 

@@ -4,6 +4,7 @@
 // has ended by itself looks like one that is cut off. Therefore only the loss of a majority stops the run.
 
 import type { ClientSessions } from '../../../../engine/contract/client-sessions.js';
+import { offer } from '../../../../engine/contract/next-command.js';
 import type { RunTasks, Task, TaskContext, TaskReading } from '../../../../engine/contract/task.js';
 import { type Address, addressesIn } from '../../../../model/ensemble.js';
 import { countWords } from '../../../../model/wording.js';
@@ -134,10 +135,10 @@ function judge(
       expected: 'most clients connect again',
       next: [`check that the connection strings of the clients name a present member: ${members}`],
       commands: [
-        {
-          command: `succession resume ${run} --ignore checks`,
-          purpose: 'continue if these clients have ended on purpose',
-        },
+        offer(
+          { kind: 'resume', run, consent: '--ignore clients' },
+          'continue if these clients have ended on purpose',
+        ),
       ],
     },
   };
@@ -155,6 +156,7 @@ function readingTask(id: string, sentence: string, check: Task['check']): Task {
   return {
     id,
     kind: 'checks',
+    narrowName: 'clients',
     isAboutClients: true,
     sentence,
     estimateMs: 500,

@@ -1,0 +1,180 @@
+// Which commands lead from missing members back to a whole ensemble. Pure. `status`, a stopped run and a report describe
+// what they have found, and all get their advice here. The least destructive command comes first.
+
+import { compact } from '../../model/compact.js';
+import type { Address } from '../../model/ensemble.js';
+import { formatList } from '../../model/wording.js';
+import type { LostMember } from './lost-member.js';
+import { type MemberFinding, needsRebuild, weakensMember } from './member-checks.js';
+import {
+  type NextCommand,
+  offer,
+  type OfferedCommand,
+  rebuildOf,
+  type RunDirection,
+} from './next-command.js';
+
+export interface Trouble {
+  /**
+   * - `possible`: the members that are not lost serve, or can.
+   * - `lost`: too few of them can serve.
+   * - `without-data`: too few of them still have data.
+   * - `unseen`: no host answers, so the fault can be on this side.
+   */
+  readonly quorum: 'possible' | 'lost' | 'without-data' | 'unseen';
+  /** The members that the operator would have to give up. */
+  readonly lost: readonly LostMember[];
+  /** Those that a run has given up already. */
+  readonly givenUp?: readonly LostMember[];
+  /** Why members do not serve, as far as that is known. */
+  readonly findings: readonly MemberFinding[];
+  /** The unfinished run that has changed the cluster. Null: there is none, so a new plan can begin. */
+  readonly run: TroubledRun | null;
+  /** Commands that give up nothing, such as a plain `resume`. They come before a recovery. */
+  readonly plain?: readonly OfferedCommand[];
+  readonly canRecover: boolean;
+  readonly clusterFile: string;
+}
+
+export interface TroubledRun {
+  readonly run: string;
+  /** The directions in which it can end its stage without the lost members, the better one first. */
+  readonly directions: readonly RunDirection[];
+  /** Whether it leaves nothing half done if it ends at once. */
+  readonly canEndAtOnce?: boolean;
+}
+
+export function advise(trouble: Trouble): readonly OfferedCommand[] {
+  const { quorum, run, plain = [], clusterFile } = trouble;
+  switch (quorum) {
+    case 'unseen':
+      return [
+        offer(
+          { kind: 'status' },
+          'no host answers. Check the connection from this machine, then',
+          clusterFile,
+        ),
+      ];
+    case 'without-data':
+      return [...plain, ...recoveries(trouble)];
+    case 'lost':
+      return [
+        ...correctionsFirst(trouble),
+        ...(run === null ? [] : waysOut(run, trouble.lost)),
+        ...plain,
+        ...recoveries(trouble),
+      ];
+    case 'possible':
+      return run === null ? repairs(trouble) : waysInRun(run, trouble);
+  }
+}
+
+/** A cause that new data would not remove, such as a full disk. Members with the same remedy share a line. */
+function correctionsFirst({ findings, clusterFile }: Trouble): readonly OfferedCommand[] {
+  const causes = findings.filter(
+    (finding) => finding.commands === undefined && (finding.code === 'not-serving' || weakensMember(finding)),
+  );
+  const lines = [...new Set(causes.map(({ remedy }) => remedy))].map((remedy) => {
+    const hosts = causes.flatMap((cause) => (cause.remedy === remedy ? (cause.host ?? []) : []));
+    return `on ${formatList([...new Set(hosts)])}, ${remedy}`;
+  });
+  const purpose = `first correct the cause, which keeps all data: ${lines.join('; ')}. Then start the servers, and check`;
+  return lines.length === 0 ? [] : [offer({ kind: 'status' }, purpose, clusterFile)];
+}
+
+function recoveries({
+  quorum,
+  lost,
+  givenUp = [],
+  canRecover,
+  clusterFile,
+}: Trouble): readonly OfferedCommand[] {
+  const reason =
+    quorum === 'without-data'
+      ? 'too few members have data for a quorum. Unless their disks come back'
+      : 'if too few members can start with their own data';
+  if (!canRecover)
+    return [offer({ kind: 'recover', lost: [] }, `${reason}, learn what a recovery needs`, clusterFile)];
+  const gone = [...givenUp, ...lost].filter(({ condition }) => condition === 'gone');
+  const newHosts =
+    gone.length === 0
+      ? ''
+      : `. Name a new host for ${namesOf(gone)} only if ${gone.length === 1 ? 'it is' : 'they are'} gone for good`;
+  return [
+    offer(
+      { kind: 'recover', lost: gone },
+      `${reason}, start anew from the disk with the newest data. The command shows its plan and asks first${newHosts}`,
+      clusterFile,
+    ),
+    offer({ kind: 'try-recovery', lost: gone }, 'to see only what that recovery would keep', clusterFile),
+  ];
+}
+
+function repairs({ lost, findings, clusterFile }: Trouble): readonly OfferedCommand[] {
+  const gone = lost.filter(({ condition }) => condition === 'gone');
+  const down = lost.filter(({ condition }) => condition === 'down');
+  const rebuild = haveBadData(down, findings)
+    ? `rebuild ${namesOf(down)}`
+    : `only if ${namesOf(down)} can't serve again with the present data, rebuild ${itOrThem(down)}`;
+  const purposes = compact([
+    gone.length > 0 && `${ifLost(gone)}, replace ${itOrThem(gone)}`,
+    down.length > 0 && `${rebuild}. A rebuild erases the data folder, and copies the leader's data`,
+  ]);
+  return lost.length === 0 ? [] : [offer({ kind: 'repair', lost }, purposes.join('; and '), clusterFile)];
+}
+
+/** `apply` is refused while the run holds the lock, so a rebuild comes after the end of the run. */
+function waysInRun(
+  run: TroubledRun,
+  { lost, givenUp = [], findings, clusterFile }: Trouble,
+): readonly OfferedCommand[] {
+  const ways = waysOut(run, lost);
+  if (givenUp.length > 0 || !haveBadData(lost, findings)) return ways;
+  const hosts = lost.map(({ address }) => address);
+  const [abandon, rebuild] = rebuildAfter({ kind: 'abandon', run: run.run }, hosts, clusterFile);
+  return [...(run.canEndAtOnce === true ? [abandon] : ways), rebuild];
+}
+
+/** `end` ends the run that holds the lock. */
+export function rebuildAfter(
+  end: NextCommand,
+  hosts: readonly Address[],
+  clusterFile: string,
+): readonly [OfferedCommand, OfferedCommand] {
+  return [
+    offer(end, `to rebuild ${formatList(hosts)}, first end this run`),
+    offer(rebuildOf(hosts), `after the end of this run, rebuild ${formatList(hosts)}`, clusterFile),
+  ];
+}
+
+/** `succession resume RUN --gone zk4`. */
+export function waysOut(
+  { run, directions }: TroubledRun,
+  lost: readonly LostMember[],
+): readonly OfferedCommand[] {
+  return directions.map((kind) =>
+    offer(
+      { kind, run, lost },
+      `${ifLost(lost)}, ${kind === 'resume' ? 'finish the stage' : 'roll back'} without ${itOrThem(lost)}`,
+    ),
+  );
+}
+
+/** Whether the checks have found that none of them can serve with the data on its disk. */
+function haveBadData(lost: readonly LostMember[], findings: readonly MemberFinding[]): boolean {
+  return lost.every(({ address }) => findings.some((one) => one.host === address && needsRebuild(one)));
+}
+
+function ifLost(lost: readonly LostMember[]): string {
+  return lost.every(({ condition }) => condition === 'gone')
+    ? `if ${namesOf(lost)} ${lost.length === 1 ? 'is' : 'are'} gone for good`
+    : `if ${namesOf(lost)} can’t be repaired now`;
+}
+
+function namesOf(lost: readonly LostMember[]): string {
+  return formatList(lost.map(({ address }) => address));
+}
+
+function itOrThem(lost: readonly LostMember[]): string {
+  return lost.length === 1 ? 'it' : 'them';
+}
