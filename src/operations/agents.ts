@@ -103,8 +103,7 @@ export function workOnAgents(
       const file = clusterFile(context, named);
       const cluster = await readCluster(file, context.signal);
       const { agents: openAgents } = cluster;
-      if (openAgents === null)
-        throw badInput(`${file} is not a DC/OS cluster.`, '  Only DC/OS has agents.');
+      if (openAgents === null) throw badInput(`${file} is not a DC/OS cluster.`, '  Only DC/OS has agents.');
       const runs = await historyOfCluster(context.home, identityOf(cluster, file));
       const place = agentsJournalPlace(context.home, cluster, runs);
       const doWork = async (append: AppendRecord): Promise<AgentsOutcome> => {
@@ -112,25 +111,24 @@ export function workOnAgents(
         const earlier = earlierRuns(runs, rounds);
         if (work.kind !== 'check') await refuseDuringRun(context, cluster, earlier);
         operator.beforeRound();
-        
-          const opened = await openAgents(earlier, context.signal);
-          if (opened.kind === 'problem') throw notReadyError(opened.problem);
-          const agents = opened.value;
-          if (work.kind === 'export') return exportTo(context, work.folder, agents);
-          const remembered = [...earlier.known, ...earlier.left];
-          const start = {
-            package: agents.package,
-            version,
-            now: Date.now(),
-            remembered,
-            untouched: agents.untouched,
-          };
-          const journal = journalledRound(rounds, start, append);
-          return doRound(
-            { context, operator, file, cluster: cluster.name, agents, journal, allowTaskLoss },
-            work.kind,
-          );
-        
+
+        const opened = await openAgents(earlier, context.signal);
+        if (opened.kind === 'problem') throw notReadyError(opened.problem);
+        const agents = opened.value;
+        if (work.kind === 'export') return exportTo(context, work.folder, agents);
+        const remembered = [...earlier.known, ...earlier.left];
+        const start = {
+          package: agents.package,
+          version,
+          now: Date.now(),
+          remembered,
+          untouched: agents.untouched,
+        };
+        const journal = journalledRound(rounds, start, append);
+        return doRound(
+          { context, operator, file, cluster: cluster.name, agents, journal, allowTaskLoss },
+          work.kind,
+        );
       };
       return work.kind === 'update' ? withAgentsJournal(context.home, place, doWork) : doWork(refuseRecord);
     },

@@ -41,7 +41,7 @@ export async function dcosStarter(options: DcosOptions): Promise<Starter> {
   const sudoFor = (user: string | undefined): SudoAccess =>
     given ?? { sudo: user === undefined || user === 'root' ? 'none' : 'passwordless' };
   const transportOf = (user: string | undefined, port?: number): Transport =>
- transportFor({ transport: 'ssh', ssh: { ...sudoFor(user), configFile, user, port } });
+    transportFor({ transport: 'ssh', ssh: { ...sudoFor(user), configFile, user, port } });
   const signal = deadline(limitMs);
   const node = bootstrap === undefined ? undefined : oneAddress(bootstrap, 'ipv4', '--bootstrap');
   const { sshUser } =

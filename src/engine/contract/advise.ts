@@ -65,7 +65,7 @@ export function advise(trouble: Trouble): readonly OfferedCommand[] {
         ...recoveries(trouble),
       ];
     case 'possible':
-      return run === null ? repairs(trouble) : waysInRun(run, trouble);
+      return run === null ? [...repairsOfGivenUp(trouble), ...repairs(trouble)] : waysInRun(run, trouble);
   }
 }
 
@@ -108,6 +108,14 @@ function recoveries({
     ),
     offer({ kind: 'try-recovery', lost: gone }, 'to see only what that recovery would keep', clusterFile),
   ];
+}
+
+/** The operator has decided about these members already. */
+function repairsOfGivenUp({ givenUp: lost = [], clusterFile }: Trouble): readonly OfferedCommand[] {
+  const verbs = [...new Set(lost.map(({ condition }) => (condition === 'gone' ? 'replace' : 'rebuild')))];
+  return lost.length === 0
+    ? []
+    : [offer({ kind: 'repair', lost }, `${verbs.join(' and ')} ${namesOf(lost)}`, clusterFile)];
 }
 
 function repairs({ lost, findings, clusterFile }: Trouble): readonly OfferedCommand[] {

@@ -39,7 +39,8 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
   'disk-full': {
     meaning: 'The disk has no room for the next snapshot and log, or no inodes.',
     cause: 'Old snapshots and logs that nothing deletes, backups in `succession-backup`, or another program.',
-    evidence: 'The free space beside the largest snapshot and one block of a log: `preAllocSize`, by default 64 MB.',
+    evidence:
+      'The free space beside the largest snapshot and one block of a log: `preAllocSize`, by default 64 MB.',
     remedy: [
       'Free space. Remove old snapshots and logs only with `zkCleanup.sh`, which keeps what a start needs.',
     ],

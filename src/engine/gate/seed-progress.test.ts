@@ -158,7 +158,10 @@ test('a slow answer of a host is judged by the time at which it was asked', asyn
       refusal: null,
     };
   };
-  const ports = { platform: { seeds: { observe: observeSeed, removeBeside: async () => undefined } }, elapsedMs: () => now };
+  const ports = {
+    platform: { seeds: { observe: observeSeed, removeBeside: async () => undefined } },
+    elapsedMs: () => now,
+  };
   const services = new Map([['b', { ...answer, address: 'b', mode: null }]]);
   const sample = { copying: ['b'], leader: answer, services };
   const stop = new AbortController().signal;

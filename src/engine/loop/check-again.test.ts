@@ -10,7 +10,10 @@ import type { Platform } from '../contract/platform.js';
 import { startRun } from '../lifecycle/lifecycle.js';
 
 const trials = trialsFolder();
-const finding = (findings: readonly MemberFinding[]) => ({ ...nothingFound, checks: { ...nothingFound.checks, findings } });
+const finding = (findings: readonly MemberFinding[]) => ({
+  ...nothingFound,
+  checks: { ...nothingFound.checks, findings },
+});
 
 test('no step of the next stage is taken, and the run resumes after the repair', async () => {
   const trial = await exampleTrial(trials, 'the worked example', '3.8.0');
@@ -45,7 +48,9 @@ async function restartsWith(defect: (order: readonly string[]) => MemberFinding)
   const order = trial.plan.stages.flatMap(({ steps }) => steps.map(({ host }) => host));
   const defects = [defect(order)];
   const examine: Platform['examine'] = async ({ members }) =>
-    finding(trial.cluster.actions.length === 0 ? [] : defects.filter(({ host }) => members.includes(host ?? '')));
+    finding(
+      trial.cluster.actions.length === 0 ? [] : defects.filter(({ host }) => members.includes(host ?? '')),
+    );
   Object.assign(trial.cluster.platform, { examine });
   return { trial, order, defects, touched: () => trial.cluster.actions.map(({ address }) => address) };
 }
@@ -54,7 +59,10 @@ test('a round of restarts does not stop a member that could not start again, als
   const { trial, order, defects, touched } = await restartsWith(([, second = '']) =>
     memberFinding('epoch-files', second, 'currentEpoch has no number', { repair: 'rebuild', commands: [] }),
   );
-  const stopped = { kind: 'stopped', failure: { code: 'preflight', seen: [expect.stringContaining('epoch-files')] } };
+  const stopped = {
+    kind: 'stopped',
+    failure: { code: 'preflight', seen: [expect.stringContaining('epoch-files')] },
+  };
   expect(await trial.start()).toMatchObject(stopped);
   expect(await trial.resume()).toMatchObject(stopped);
   expect(touched()).toEqual(order.slice(0, 1));
@@ -65,7 +73,12 @@ test('a round of restarts does not stop a member that could not start again, als
 test.each([
   ['disk-full', 'stopped', 2],
   ['program-missing', 'finished', 3],
-] as const)('with %s on a member that has restarted, the election of the last step is %s', async (code, kind, steps) => {
-  const { trial, touched } = await restartsWith(([first = '']) => memberFinding(code, first, 'seen', 'repair it'));
-  expect([(await trial.start()).kind, touched().length]).toEqual([kind, steps]);
-});
+] as const)(
+  'with %s on a member that has restarted, the election of the last step is %s',
+  async (code, kind, steps) => {
+    const { trial, touched } = await restartsWith(([first = '']) =>
+      memberFinding(code, first, 'seen', 'repair it'),
+    );
+    expect([(await trial.start()).kind, touched().length]).toEqual([kind, steps]);
+  },
+);

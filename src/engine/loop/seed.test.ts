@@ -242,10 +242,6 @@ describe('a new member that is not ready', () => {
   const twoRuns = trialsFolder();
   const stopped = { kind: 'stopped', failure: { code: 'preflight' } };
 
-  const lacking = (problems: readonly unknown[]) => ({
- examine: async ({ plan }: ExamRequest) => ({ ...nothingFound, problems: plan ? problems : [] }),
- });
-
   /** The run after its start. The hosts report `faults` until the test changes them. */
   async function stoppedBy(faults: HostProblem[]): Promise<Trial> {
     const trial = await replacement('3.8.0');
@@ -290,3 +286,8 @@ describe('a new member that is not ready', () => {
     expect(await trial.start()).toMatchObject({ kind: 'refused', failure: { code: 'preflight' } });
   });
 });
+
+/** A platform whose hosts lack this for a plan. */
+function lacking(problems: readonly unknown[]) {
+  return { examine: async ({ plan }: ExamRequest) => ({ ...nothingFound, problems: plan ? problems : [] }) };
+}

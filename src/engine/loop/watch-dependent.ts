@@ -11,7 +11,6 @@ import type { Run, RunEnd } from '../run/run.js';
 
 const askEveryMs = 1000;
 
-
 /**
  * Does `work` with a run that can tell the leader of the dependent service. Its journal adds the observed times to each
  * record that ends a step, a task or the work of this process.

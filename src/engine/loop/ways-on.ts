@@ -69,15 +69,10 @@ export async function withWaysOn(
   const lost = [...named, ...found];
   const findings = found.length > 0 ? await causesOf({ platform, signal }, stage, lost) : [];
   if (signal.aborted) return failure;
-  const isUnseen = [...snapshot.hosts.keys()].every((address) => isSilent(snapshot, address));
   const ways =
     found.length === 0
       ? waysWithoutLoss(state, failure, snapshot)
-      : adviseRun(state, {
-          ...troubleIn(state, stage, lost),
-          findings,
-          ...(isUnseen && { quorum: 'unseen' }),
-        });
+      : adviseRun(state, { ...troubleIn(state, stage, snapshot, lost), findings });
   return ways.length === 0 ? failure : { ...failure, commands: [...ways, ...(failure.commands ?? [])] };
 }
 
@@ -166,8 +161,11 @@ function shouldRun(
 function troubleIn(
   state: RunState,
   stage: Stage,
+  snapshot: ClusterSnapshot,
   lost: readonly LostMember[],
 ): Pick<Trouble, 'quorum' | 'lost' | 'givenUp' | 'run'> {
+  if ([...snapshot.hosts.keys()].every((address) => isSilent(snapshot, address)))
+    return { quorum: 'unseen', lost, run: null };
   const givenUp = state.lost.filter((one) => !lost.some(({ address }) => address === one.address));
   const isLost = (address: Address): boolean => [...givenUp, ...lost].some((one) => one.address === address);
   const hasNoQuorum = [stage.from, stage.ensemble].every(

@@ -8,7 +8,14 @@ import { formatList } from '../../model/wording.js';
 import type { Stage, Step } from '../../planner/plan.js';
 import { isByReconfiguration, rollingWorkOf, settingsOf } from '../../planner/work/stage-work.js';
 import type { ExamRequest, PlannedSteps } from '../contract/examination.js';
-import { hostFault, hostHint, type HostProblem, ofNewMember, type Readiness, readinessOf } from '../contract/host-problem.js';
+import {
+  hostFault,
+  hostHint,
+  type HostProblem,
+  ofNewMember,
+  type Readiness,
+  readinessOf,
+} from '../contract/host-problem.js';
 import { type CheckCode, isDefect, type MemberFinding } from '../contract/member-checks.js';
 import type { Platform } from '../contract/platform.js';
 import type { UsedHost } from '../contract/used-host.js';
@@ -79,7 +86,7 @@ export function problemsOf(
   const isRepair = defects.some((defect) => repairOf(stages, defect) !== null);
   const problems = defects.flatMap((defect): readonly HostProblem[] => {
     const { code, host, remedy } = defect;
-const fault = defectFault(defect);
+    const fault = defectFault(defect);
     // It can have the only good data, so no plan counts as its repair.
     if (code === 'newer-data') return [fault];
     if (host !== null && added.includes(host)) return [ofNewMember(fault)];

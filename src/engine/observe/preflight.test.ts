@@ -149,7 +149,12 @@ test('the first refusal has what the platform knows about a used host, with its 
   Object.assign(trial.cluster.platform, {
     examine: async ({ added = [] }: ExamRequest) => ({
       ...nothingFound,
-      used: added.map((address) => ({ kind: 'removable', address, seen: 'has /a, /b', command: 'rm -rf /a /b' })),
+      used: added.map((address) => ({
+        kind: 'removable',
+        address,
+        seen: 'has /a, /b',
+        command: 'rm -rf /a /b',
+      })),
     }),
   });
   expect(await trial.start()).toMatchObject({

@@ -25,11 +25,13 @@ async function quietTrial(look: (id: string, looks: number) => ApprovalDecision 
 
 function completeOnceNobodyIsMissing({ cluster }: Trial): void {
   Object.assign(cluster.platform, {
-    dependent: { runsEverywhere: ({
-      expectation,
-    }: {
-      readonly expectation: { readonly serving: unknown[]; readonly running: unknown[] };
-    }) => expectation.serving.length === 3 && expectation.running.length === 3 },
+    dependent: {
+      runsEverywhere: ({
+        expectation,
+      }: {
+        readonly expectation: { readonly serving: unknown[]; readonly running: unknown[] };
+      }) => expectation.serving.length === 3 && expectation.running.length === 3,
+    },
   });
 }
 

@@ -24,7 +24,9 @@ export function isQuietTimeDue(run: Run, stage: Stage, moment: GateMoment): bool
   const step = lastStepOf(state, stage);
   if ((run.settings.settleMs ?? 0) === 0 || step === undefined || isRollback(state)) return false;
   const begun = quietTimeAfter(state, step);
-  return begun === undefined ? run.platform.dependent?.runsEverywhere(moment) !== false : begun.given === null;
+  return begun === undefined
+    ? run.platform.dependent?.runsEverywhere(moment) !== false
+    : begun.given === null;
 }
 
 /** Waits for the end of the quiet time. Call it only if {@link isQuietTimeDue}. */

@@ -32,20 +32,21 @@ export function simulatedPlatform(servers: SimulatedServers): Platform {
     examine: async () => nothingFound,
     furtherConditions: async () => [],
     dependent: null,
-    seeds: { removeBeside: async () => undefined,
-    observe: async (address) => {
-      const { second, isolated } = servers.server(address);
-      if (second === null) return null;
-      const epoch = servers.now >= second.completeAt ? servers.service.epoch : 0;
-      const unknown = { receivedBytes: null, totalBytes: null, logs: [], refusal: null };
-      return {
-        running: true,
-        connection: isolated ? { kind: 'searching' } : { kind: 'connected', id: 'second' },
-        epoch,
-        ...unknown,
-      };
+    seeds: {
+      removeBeside: async () => undefined,
+      observe: async (address) => {
+        const { second, isolated } = servers.server(address);
+        if (second === null) return null;
+        const epoch = servers.now >= second.completeAt ? servers.service.epoch : 0;
+        const unknown = { receivedBytes: null, totalBytes: null, logs: [], refusal: null };
+        return {
+          running: true,
+          connection: isolated ? { kind: 'searching' } : { kind: 'connected', id: 'second' },
+          epoch,
+          ...unknown,
+        };
+      },
     },
-},
     perform: async (action: Action) => perform(servers, action),
     roundTrip: async (addresses) => {
       const bad = addresses.find(

@@ -17,11 +17,8 @@ export async function clientNotes(
 ): Promise<readonly string[]> {
   if (clients === null || plan.stages.length === 0) return [];
   const notes = await within(10_000, stop, (signal) =>
-      Promise.all([
-        sessionNotes(clients, plan, signal),
-        outgoingNotes(clients, plan, signal),
-      ]),
-    );
+    Promise.all([sessionNotes(clients, plan, signal), outgoingNotes(clients, plan, signal)]),
+  );
   return notes.flat();
 }
 

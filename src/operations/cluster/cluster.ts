@@ -18,7 +18,6 @@ export function knownAddresses(cluster: LiveCluster, plan: Plan | null): readonl
   return [...new Set([...members, ...cluster.hosts.listed])];
 }
 
-
 /**
  * A signal that aborts after `ms`, or with `stop`. Any number of connections can listen to it. It does not
  * keep the process alive.

@@ -105,15 +105,15 @@ function livePorts(
       const hosts = members
         .filter((member) => isReachable(filed, member))
         .map(({ id, address }) => ({ address, replaces: addressOf(filed.ensemble, id) ?? null }));
-      if (hosts.length > 0)
-        cluster = await cluster.withHosts(hosts);
+      if (hosts.length > 0) cluster = await cluster.withHosts(hosts);
       return hosts.map(({ address }) => address);
     },
     observe: (addresses): Promise<ClusterSnapshot> => observeCluster(over(addresses), stop),
     readLock: (members) => zookeeperLock(cluster.reach, members).holder(deadline(3000, stop)),
     readChecks: async (members) => {
       const signal = deadline(depth === 'quick' ? 30_000 : deepCheckLimitMs, stop);
-      return (await over(members).platformFor([]).examine({ depth, members, say, clusterFile }, signal)).checks;
+      return (await over(members).platformFor([]).examine({ depth, members, say, clusterFile }, signal))
+        .checks;
     },
     readServices: async (members) => over(members).services?.status(members, deadline(30_000, stop)) ?? null,
   };

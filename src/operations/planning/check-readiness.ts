@@ -50,38 +50,40 @@ export async function checkReadiness(
   { file, cluster, plan, observers, snapshot: known }: PlannedCluster,
   purpose: 'plan' | 'apply',
 ): Promise<PlanReadiness> {
-  
-    const platform = cluster.platformFor(observers);
-    const [{ readiness, used }, snapshot] = await Promise.all([
-      within(deepCheckLimitMs, stop, (signal) =>
-        examineFor(platform, plan, { depth: 'deep', plan, say, clusterFile: file }, signal),
-      ),
-      within(30_000, stop, (signal) => snapshotFor(platform, plan, signal, known)),
-    ]);
-    const { kind, faults, hints } = readiness;
-    const tasks = purpose === 'plan' ? cluster.runTasks(plan, observers).beforeRun() : [];
-    const failure =
-      kind === 'ready'
-        ? await within(
-            180_000,
-            stop,
-            async (signal) =>
-              (await startObstacle({ reach: cluster.reach, home }, platform, plan, { snapshot, used }, signal)) ??
-              (await taskObstacle(tasks, file, signal)),
-          )
-        : null;
-    return {
-      refusal:
-        kind === 'not-ready' ? notReadyForPlan(readiness) : null,
-      areHostsReady: kind === 'ready' && used.length === 0,
-      obstacles: failure === null ? faults.map(({ host, seen }) => `${host}: ${seen}`) : [failure.message],
-      notes: [
-        ...new Set(faults.map(faultNote)),
-        ...(failure === null ? [] : [failureNote(failure)]),
-        ...hints.map(({ host, seen, remedy }) => `${host} ${seen}; ${remedy}.`),
-      ],
-    };
-  
+  const platform = cluster.platformFor(observers);
+  const [{ readiness, used }, snapshot] = await Promise.all([
+    within(deepCheckLimitMs, stop, (signal) =>
+      examineFor(platform, plan, { depth: 'deep', plan, say, clusterFile: file }, signal),
+    ),
+    within(30_000, stop, (signal) => snapshotFor(platform, plan, signal, known)),
+  ]);
+  const { kind, faults, hints } = readiness;
+  const tasks = purpose === 'plan' ? cluster.runTasks(plan, observers).beforeRun() : [];
+  const failure =
+    kind === 'ready'
+      ? await within(
+          180_000,
+          stop,
+          async (signal) =>
+            (await startObstacle(
+              { reach: cluster.reach, home },
+              platform,
+              plan,
+              { snapshot, used },
+              signal,
+            )) ?? (await taskObstacle(tasks, file, signal)),
+        )
+      : null;
+  return {
+    refusal: kind === 'not-ready' ? notReadyForPlan(readiness) : null,
+    areHostsReady: kind === 'ready' && used.length === 0,
+    obstacles: failure === null ? faults.map(({ host, seen }) => `${host}: ${seen}`) : [failure.message],
+    notes: [
+      ...new Set(faults.map(faultNote)),
+      ...(failure === null ? [] : [failureNote(failure)]),
+      ...hints.map(({ host, seen, remedy }) => `${host} ${seen}; ${remedy}.`),
+    ],
+  };
 }
 
 /** The part of a failure that a plan shows. */
@@ -108,7 +110,9 @@ async function startObstacle(
 ): Promise<Obstacle | null> {
   const misfit = await planMisfit(platform, plan, found, stop);
   // A new host that serves belongs to another ensemble.
-  const serving = servingOf(found.snapshot.services).filter((address) => idOf(plan.from, address) !== undefined);
+  const serving = servingOf(found.snapshot.services).filter(
+    (address) => idOf(plan.from, address) !== undefined,
+  );
   if (serving.length === 0) return misfit;
   const limitMs = misfit === null ? 30_000 : 3000;
   const lock = await within(limitMs, stop, (signal) => zookeeperLock(reach, serving).holder(signal));

@@ -123,10 +123,10 @@ export async function planLive(
   const subject = { file: named.file, cluster, plan: configured, observers, snapshot };
   const readiness = await checkReadiness(context, subject, purpose);
   if (readiness.refusal !== null) throw new ProblemError({ kind: 'not-ready', failure: readiness.refusal });
-  const plannedTasks = await tasksOfRun(cluster, configured, observers);
+  const plannedTasks = tasksOfRun(cluster, configured, observers);
   const planned = {
     kind,
-    plan: withDuration(plannedTasks === undefined ? configured : { ...configured, plannedTasks }),
+    plan: withDuration({ ...configured, plannedTasks }),
     notes: [
       ...notes,
       ...unusedPartNotes(request, cluster, named.file),
@@ -322,6 +322,10 @@ async function withNewConfiguration(cluster: LiveCluster, plan: Plan, stop: Abor
 }
 
 /** The tasks that a run of the plan will do around its stages. */
-export function tasksOfRun(cluster: LiveCluster, plan: Plan, observers: readonly KnownObserver[]): PlannedTasks {
+export function tasksOfRun(
+  cluster: LiveCluster,
+  plan: Plan,
+  observers: readonly KnownObserver[],
+): PlannedTasks {
   return plannedTasksOf(cluster.runTasks(plan, observers), plan.stages, plan.soakMs);
 }

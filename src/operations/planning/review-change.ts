@@ -89,7 +89,7 @@ export async function reviewChange(
     : null;
   const observers = snapshot === null ? [] : observersIn(snapshot, cluster.ensemble);
   refuseConflicts(planned.plan, observers);
-  const plan = given === null ? planned.plan : await withTrueTasks(context, cluster, planned.plan, observers);
+  const plan = given === null ? planned.plan : withTrueTasks(context, cluster, planned.plan, observers);
   const notes = new Set([
     ...planned.notes,
     ...observerNotes(observers, cluster.hosts.listed),
@@ -173,16 +173,16 @@ function* misfits(plan: Plan, cluster: LiveCluster, file: string): Iterable<stri
  * Only kinds and places are compared, so that a plan keeps its fingerprint when a later release words a task
  * differently.
  */
-async function withTrueTasks(
+function withTrueTasks(
   context: Pick<OperationContext, 'warn'>,
   cluster: LiveCluster,
   plan: Plan,
   observers: readonly KnownObserver[],
-): Promise<Plan> {
+): Plan {
   if (plan.plannedTasks === undefined) return plan;
-  const plannedTasks = await tasksOfRun(cluster, plan, observers);
+  const plannedTasks = tasksOfRun(cluster, plan, observers);
   const listed = placedKinds(plan.plannedTasks);
-  const real = plannedTasks === undefined ? [] : placedKinds(plannedTasks);
+  const real = placedKinds(plannedTasks);
   if (isDeepStrictEqual(listed, real)) return plan;
   context.warn(
     'The plan file lists other tasks than this run has. The cluster, its file and the options decide which tasks run.',

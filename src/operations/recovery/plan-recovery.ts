@@ -39,21 +39,18 @@ export async function planRecovery(
   history: LocalHistory,
 ): Promise<PlannedRecovery> {
   const surveyRecovery = requireRecoverable(described);
-  
-    const survey = await within(surveyLimitMs, stop, (signal) =>
-      surveyRecovery(request, history, signal, say),
-    );
-    if (survey.kind === 'bad-input') throw badInput(...survey.lines);
-    if (survey.kind === 'refused') throw new ProblemError({ kind: 'not-ready', failure: survey.failure });
-    const { cluster, to, observers, recovery, notes } = survey;
-    const { name, platform, idPolicy, zookeeperVersion: zookeeper, ensemble: from } = cluster;
-    const about = { createdBy: `succession ${version}`, cluster: name, platform, idPolicy, zookeeper };
-    const plan = recoveryPlan({ ...about, from, to, observers, recovery });
-    const tasks = cluster.runTasks(plan, []);
-    return {
-      cluster,
-      notes,
-      plan: { ...plan, plannedTasks: plannedTasksOf(tasks, plan.stages) },
-    };
-  
+
+  const survey = await within(surveyLimitMs, stop, (signal) => surveyRecovery(request, history, signal, say));
+  if (survey.kind === 'bad-input') throw badInput(...survey.lines);
+  if (survey.kind === 'refused') throw new ProblemError({ kind: 'not-ready', failure: survey.failure });
+  const { cluster, to, observers, recovery, notes } = survey;
+  const { name, platform, idPolicy, zookeeperVersion: zookeeper, ensemble: from } = cluster;
+  const about = { createdBy: `succession ${version}`, cluster: name, platform, idPolicy, zookeeper };
+  const plan = recoveryPlan({ ...about, from, to, observers, recovery });
+  const tasks = cluster.runTasks(plan, []);
+  return {
+    cluster,
+    notes,
+    plan: { ...plan, plannedTasks: plannedTasksOf(tasks, plan.stages) },
+  };
 }

@@ -133,40 +133,39 @@ function driveLive(
   work: EngineWork,
 ): Promise<LifecycleEnd> {
   const { folder, plan, choices, purpose, clusterFile } = run;
-  
-    const runTasks = (choices.backup ? cluster : withoutBackup(cluster)).runTasks(plan, observers);
-    const probeSetup = { run: folder.run, ledgerFile: folder.ledger, ...choices.load };
-    const measuring = { writeProbe: zookeeperWriteProbe(cluster.reach, probeSetup), now: () => Date.now() };
-    return attached(context, run, measuring, cluster.notify, async (report) => {
-      const live = liveFile(folder.live, measuring, () => isPauseRequested(context));
-      try {
-        return await withProver((prover) =>
-          work({
-            ...operatorPorts(context, run, (progress) => {
-              live.update(progress);
-              report(progress);
-            }),
-            ...measuring,
-            ...prover,
-            platform: cluster.platformFor(observers),
-            lock: zookeeperLock(cluster.reach, lockAddresses(cluster, plan)),
-            runTasks,
-            ...(purpose === 'apply' && {
-              runsOfCluster: () => runsOfCluster(context.home, identityOf(cluster, clusterFile)),
-            }),
-            ignored: choices.ignore,
-            options: journalOptions(choices),
-            elapsedMs: () => performance.now(),
-            sleep: pause,
-            approvalChannel: approvalChannel(context, folder),
-            by: context.by,
+
+  const runTasks = (choices.backup ? cluster : withoutBackup(cluster)).runTasks(plan, observers);
+  const probeSetup = { run: folder.run, ledgerFile: folder.ledger, ...choices.load };
+  const measuring = { writeProbe: zookeeperWriteProbe(cluster.reach, probeSetup), now: () => Date.now() };
+  return attached(context, run, measuring, cluster.notify, async (report) => {
+    const live = liveFile(folder.live, measuring, () => isPauseRequested(context));
+    try {
+      return await withProver((prover) =>
+        work({
+          ...operatorPorts(context, run, (progress) => {
+            live.update(progress);
+            report(progress);
           }),
-        );
-      } finally {
-        await live.close();
-      }
-    });
-  
+          ...measuring,
+          ...prover,
+          platform: cluster.platformFor(observers),
+          lock: zookeeperLock(cluster.reach, lockAddresses(cluster, plan)),
+          runTasks,
+          ...(purpose === 'apply' && {
+            runsOfCluster: () => runsOfCluster(context.home, identityOf(cluster, clusterFile)),
+          }),
+          ignored: choices.ignore,
+          options: journalOptions(choices),
+          elapsedMs: () => performance.now(),
+          sleep: pause,
+          approvalChannel: approvalChannel(context, folder),
+          by: context.by,
+        }),
+      );
+    } finally {
+      await live.close();
+    }
+  });
 }
 
 /** A gone host can return with an ensemble of its own, so a recovery never asks one for the lock. */

@@ -47,15 +47,15 @@ export function checklistDocument(plan: Plan, { assumptions, items }: Checklist)
 
 /** A refused plan whose ways out have the times that their checklists would name. */
 export function withTimesByHand(plan: Plan): Plan {
-  const byHand = <Way extends Pick<Plan, 'expected'>>(way: Way): Way => ({
-    ...way,
-    expected: { ...way.expected, ...way.expected.ifStartRefused },
-  });
   return {
     ...plan,
     alternatives: plan.alternatives.map(byHand),
     otherAddresses: plan.otherAddresses?.map(byHand),
   };
+}
+
+function byHand<Way extends Pick<Plan, 'expected'>>(way: Way): Way {
+  return { ...way, expected: { ...way.expected, ...way.expected.ifStartRefused } };
 }
 
 /** By hand, nobody asks Exhibitor to start ZooKeeper at once, and nobody spares the leader of Mesos. */

@@ -1,9 +1,9 @@
 // What is left to do after a run that has gone on without a member.
 
+import { advise } from '../../engine/contract/advise.js';
 import { offer, type OfferedCommand } from '../../engine/contract/next-command.js';
 import { isRollback, type RunState } from '../../engine/journal/run-state.js';
 import { addressesIn, idOf } from '../../model/ensemble.js';
-import { formatList } from '../../model/wording.js';
 
 /** The commands that make the ensemble whole, and then reach the target of the plan. Empty if nothing is missing. */
 export function repairsAfter(state: RunState): readonly OfferedCommand[] {
@@ -12,20 +12,16 @@ export function repairsAfter(state: RunState): readonly OfferedCommand[] {
   const lostObservers = lost.filter(
     ({ address }) => idOf(plan.observers?.to ?? observers, address) !== undefined,
   );
-  const missing = [...members, ...lostObservers];
-  const commands: OfferedCommand[] = [];
-  if (missing.length > 0) {
-    const verbs = [
-      ...new Set(missing.map(({ condition }) => (condition === 'gone' ? 'replace' : 'rebuild'))),
-    ];
-    commands.push(
-      offer(
-        { kind: 'repair', lost: missing },
-        `${verbs.join(' and ')} ${formatList(missing.map(({ address }) => address))}`,
-        clusterFile,
-      ),
-    );
-  }
+  const givenUp = [...members, ...lostObservers];
+  const commands = advise({
+    quorum: 'possible',
+    lost: [],
+    givenUp,
+    findings: [],
+    run: null,
+    canRecover: false,
+    clusterFile,
+  });
   if (missedTarget === null || isRollback(state)) return commands;
   const isRestart = plan.stages.every(({ kind }) => kind === 'restart' || kind === 'rebuild');
   const target = addressesIn(missedTarget).join(',');

@@ -99,7 +99,11 @@ export interface ClusterServices {
 export interface ClusterClients {
   connected(members: readonly Address[], signal: AbortSignal): Promise<readonly ClientsReading[]>;
   /** The sessions whose timeout is shorter than `gapMs`, or null if the members do not tell. */
-  shortSessions(members: readonly Address[], gapMs: number, signal: AbortSignal): Promise<ShortSessions | null>;
+  shortSessions(
+    members: readonly Address[],
+    gapMs: number,
+    signal: AbortSignal,
+  ): Promise<ShortSessions | null>;
 }
 
 /** Reads the hosts for `recover`. Read-only. */

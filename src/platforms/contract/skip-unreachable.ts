@@ -38,7 +38,9 @@ export function skippingCluster(cluster: LiveCluster, monitor: ReachabilityMonit
   );
   const signalFor = (address: string): AbortSignal =>
     monitor.signalFor(reach.dial(address), reach.clientPort(address));
-  const skipping = cluster.through((transport) => skippingTransport(transport, monitor, (host) => ports.get(host)));
+  const skipping = cluster.through((transport) =>
+    skippingTransport(transport, monitor, (host) => ports.get(host)),
+  );
   const { services } = skipping;
   return {
     ...skipping,
@@ -55,6 +57,9 @@ export function skippingCluster(cluster: LiveCluster, monitor: ReachabilityMonit
         },
       };
     },
-    services: services && { ...services, status: (members, signal) => services.status(members, signal, signalFor) },
+    services: services && {
+      ...services,
+      status: (members, signal) => services.status(members, signal, signalFor),
+    },
   };
 }

@@ -99,7 +99,10 @@ function dcosServices({ cluster, transport }: DcosHosts): ClusterServices {
     planning: {
       stageFindings: (stages, basis) => [
         ...serviceFindings(stages, basis),
-        ...inferredFacts(cluster, stages.every(({ kind }) => kind === 'restart')),
+        ...inferredFacts(
+          cluster,
+          stages.every(({ kind }) => kind === 'restart'),
+        ),
       ],
       shortcuts: allowedShortcuts(cluster.dcos),
     },
@@ -122,14 +125,18 @@ function dcosPlatform(hosts: DcosHosts): Platform {
     observeService: observe,
     observeHost: (address, signal) => observeMaster({ transport, signal }, address),
     examine: (request, signal) =>
-      examineMasters({ ...hosts, signal, reach, observeService: (address) => observe(address, signal) }, request),
+      examineMasters(
+        { ...hosts, signal, reach, observeService: (address) => observe(address, signal) },
+        request,
+      ),
     perform: (action, context) =>
       withShortcuts({ ...hosts, reach, mesos }, action, context, () =>
         performOnMaster(hosts, action, context),
       ),
     seeds: null,
     dependent: {
-      observe: (address, members, signal) => mesos.state(address, [...new Set([address, ...members])], signal),
+      observe: (address, members, signal) =>
+        mesos.state(address, [...new Set([address, ...members])], signal),
       runsEverywhere: (moment) => openGates(version, moment).length === moment.expectation.running.length,
     },
     furtherConditions: async (moment, signal) =>

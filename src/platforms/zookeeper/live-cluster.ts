@@ -54,7 +54,10 @@ export const parseZookeeperFile: ParseFile = (text, fileName) => {
       placeOf: (address) => placeIn(complete?.value ?? given, address),
       hasMembers: (ensemble) => namesMembers(given, ensemble),
       updateMembers: (path, ensemble) => editDocument(path, (old) => withEnsemble(old, ensemble, path)),
-      updateVersion: given.zookeeper.version === undefined ? null : (path, version) => editDocument(path, (old) => withZookeeperVersion(old, version, path)),
+      updateVersion:
+        given.zookeeper.version === undefined
+          ? null
+          : (path, version) => editDocument(path, (old) => withZookeeperVersion(old, version, path)),
       open: async (signal, monitor, earlier) => {
         const cluster = complete ?? (await completeCluster(given, fileName, signal, monitor, earlier));
         return cluster.ok ? { ok: true, value: liveZookeeper(cluster.value) } : cluster;
@@ -81,11 +84,13 @@ export function liveZookeeper(cluster: Cluster, transport: Transport = transport
       others: acceptsHosts(cluster) ? 'allowed' : 'unknown',
     },
     withHosts: async (hosts) => liveZookeeper(await withFurtherHosts(cluster, hosts, transport), transport),
-through: (wrap) => liveZookeeper(cluster, wrap(transport)),
+    through: (wrap) => liveZookeeper(cluster, wrap(transport)),
     recovery: async (request, history, signal, say) => {
       const addHosts: AddHosts = (known, hosts) => withFurtherHosts(known, hosts, transport);
       const survey = await surveyEnsemble({ cluster, transport, signal, say }, addHosts, request, history);
-      return survey.kind === 'ready' ? { ...survey, cluster: liveZookeeper(survey.cluster, transport) } : survey;
+      return survey.kind === 'ready'
+        ? { ...survey, cluster: liveZookeeper(survey.cluster, transport) }
+        : survey;
     },
     completeFile: renderClusterFile(cluster),
     checklist: null,
@@ -115,7 +120,8 @@ through: (wrap) => liveZookeeper(cluster, wrap(transport)),
     clients: {
       connected: (members, signal) =>
         Promise.all(members.map((member) => readClients({ cluster, transport, signal }, member))),
-      shortSessions: (members, gapMs, signal) => readShortSessions({ cluster, transport, signal }, members, gapMs),
+      shortSessions: (members, gapMs, signal) =>
+        readShortSessions({ cluster, transport, signal }, members, gapMs),
     },
     services: null,
     agents: null,

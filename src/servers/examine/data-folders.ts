@@ -6,7 +6,6 @@ import { compareVersions, needsSnapshotSince } from '../../model/change/upgrade.
 import { quote } from '../../remote/quote.js';
 import { type CheckedMember, isSettingOn, rebuildRemedy } from './read-server.js';
 
-
 export function accessFindings({
   address,
   host: { access, account = '', user },

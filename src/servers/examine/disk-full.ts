@@ -25,7 +25,10 @@ export function spaceFindings({ address, host, settings }: CheckedMember): reado
     if (freeInodes < leastInodes) return found('disk-full', `${folder} has no free inodes`);
     const lack = lacking.find(({ device }) => device === space.device);
     if (lack !== undefined) return found('disk-full', lackWords(lack, 'the next snapshot and log need'));
-    const enoughBytes = Math.min(totalBytes * low.share, Math.max(low.leastBytes, low.snapshots * snapshotBytes));
+    const enoughBytes = Math.min(
+      totalBytes * low.share,
+      Math.max(low.leastBytes, low.snapshots * snapshotBytes),
+    );
     return freeBytes >= enoughBytes
       ? []
       : found('disk-low', `${folder} has ${bytesWords(freeBytes)} free of ${bytesWords(totalBytes)}`);

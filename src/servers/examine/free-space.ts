@@ -47,6 +47,9 @@ export function lackWords({ folder, freeBytes, bytes }: SpaceUse, needs: string)
 
 /** `backups`: the folders in which Succession keeps backups on that host. */
 export function spaceRemedy(folder: string, backups: readonly string[]): string {
-  const ours = backups.length === 0 ? '' : `, for example by deleting backups of earlier runs in ${formatList([...new Set(backups)])}`;
+  const ours =
+    backups.length === 0
+      ? ''
+      : `, for example by deleting backups of earlier runs in ${formatList([...new Set(backups)])}`;
   return `free space on the disk of ${folder}${ours}. Remove old snapshots and logs only with zkCleanup.sh`;
 }

@@ -3,7 +3,14 @@
 
 import type { ExamRequest } from '../../engine/contract/examination.js';
 import type { MemberFinding } from '../../engine/contract/member-checks.js';
-import { accessFindings, epochFileFindings, logFolderFindings, openLogFindings, snapshotFindings, temporaryFindings } from './data-folders.js';
+import {
+  accessFindings,
+  epochFileFindings,
+  logFolderFindings,
+  openLogFindings,
+  snapshotFindings,
+  temporaryFindings,
+} from './data-folders.js';
 import { spaceFindings } from './disk-full.js';
 import type { CheckedMember } from './read-server.js';
 import { heapFindings } from './small-heap.js';

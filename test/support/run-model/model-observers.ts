@@ -60,10 +60,10 @@ export function modelObservers(
     atBreak: () => undefined,
     joins: () => true,
     platform: {
- examine: async () => nothingFound,
- furtherConditions: async () => [],
- seeds: null,
- dependent: null,
+      examine: async () => nothingFound,
+      furtherConditions: async () => [],
+      seeds: null,
+      dependent: null,
       observeHost: async (address) => {
         const { file, process } = find(address);
         const isStale = process !== null && !sameEnsemble(process, file);

@@ -38,7 +38,8 @@ export async function examineMasters(
   request: ExamRequest,
 ): Promise<Examination> {
   const { plan, added = [] } = request;
-  const readMember = (service: ServiceObservation): ReturnType<typeof readMaster> => readMaster(source, service);
+  const readMember = (service: ServiceObservation): ReturnType<typeof readMaster> =>
+    readMaster(source, service);
   const checks = checkMembers({ ...source, readMember, rules: [], newerDataRemedy }, request);
   if (plan === undefined) return { ...nothingFound, checks: await checks };
   const newHosts = added.filter((address) => idOf(plan.from, address) === undefined);

@@ -2,7 +2,15 @@
 
 import * as z from 'zod';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
-import { lackingSpace, lackWords, logBlockBytes, spaceLibrary, spaceRemedy, spaceSchema, type SpaceUse } from '../../../servers/examine/free-space.js';
+import {
+  lackingSpace,
+  lackWords,
+  logBlockBytes,
+  spaceLibrary,
+  spaceRemedy,
+  spaceSchema,
+  type SpaceUse,
+} from '../../../servers/examine/free-space.js';
 import { type HostReach, type KnownHost, printed, readServer } from '../../../servers/host/run-script.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
@@ -28,7 +36,13 @@ const placeSchema = printed.text
   .pipe(z.string().regex(/^(?:(?:yes|no) ){3}\S+ /))
   .transform((text) => {
     const [exists, isWritable, isOpen, owner = '', ...space] = text.split(' ');
-    return { exists: exists === 'yes', isWritable: isWritable === 'yes', isOpen: isOpen === 'yes', owner, space: space.join(' ') };
+    return {
+      exists: exists === 'yes',
+      isWritable: isWritable === 'yes',
+      isOpen: isOpen === 'yes',
+      owner,
+      space: space.join(' '),
+    };
   })
   .pipe(
     z.object({
@@ -118,7 +132,10 @@ export function hostFaults(reading: HostReading): readonly HostProblem[] {
   const writable = [configuration, data].filter(({ isWritable }) => isWritable);
   const faults = [
     ...[configuration, data].flatMap((place) => rightFaults(reading, place)),
-    ...spaceFaults(reading, writable.map((place) => ({ ...place, bytes: MiB }))),
+    ...spaceFaults(
+      reading,
+      writable.map((place) => ({ ...place, bytes: MiB })),
+    ),
   ];
   if (missing.length > 0)
     faults.push(

@@ -37,7 +37,7 @@ test.each([
   for (const kinds of events) {
     for (const kind of kinds) await act(kind);
     vi.advanceTimersByTime(2000);
-    alarms.push((await look())?.some(({ failureCode }) => failureCode === 'member-down') === true);
+    alarms.push((await look()).some(({ failureCode }) => failureCode === 'member-down'));
   }
   expect(alarms).toEqual(expected);
 });

@@ -45,7 +45,9 @@ export async function startProblems(
 ): Promise<readonly HostProblem[]> {
   const { survivors, targets, content } = subject;
   const all = [...new Set([...survivors, ...targets])];
-  const readings = await Promise.all(all.map(({ service, server }) => readMember(hosts, service, server, {})));
+  const readings = await Promise.all(
+    all.map(({ service, server }) => readMember(hosts, service, server, {})),
+  );
   const members = readings.flatMap((reading): PlainMember[] =>
     reading.kind === 'known' && reading.observed.files !== null ? [reading] : [],
   );

@@ -137,7 +137,12 @@ async function checkTarget(
     missingFiles(hosts, view, zooCfg, { members, account }),
   ]);
   if (reading.kind === 'unknown') return [hostFault(address, reading.reason, `check ${address}`)];
-  return [...ofSettings, ...hostFaults(reading), ...newMemberFaults(reading, models, usedPorts, zooCfg), ...ofFiles];
+  return [
+    ...ofSettings,
+    ...hostFaults(reading),
+    ...newMemberFaults(reading, models, usedPorts, zooCfg),
+    ...ofFiles,
+  ];
 }
 
 /** The recovery would read and replace the files in one folder, and the server would start from another. */

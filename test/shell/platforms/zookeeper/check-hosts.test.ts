@@ -211,8 +211,7 @@ describe('a fault before the first change', () => {
     vi.stubEnv('PATH', `${join(home(newMember), 'bin')}:${process.env['PATH'] ?? ''}`);
     const request = { depth: 'quick', members: ['10.0.0.1', '10.0.0.2'], added: [newMember] } as const;
     const { checks } = await zookeeperPlatform(cluster, localTransport()).examine(request, never);
-    const ofMembers =
-      checks.findings.filter(({ code }) => code === 'no-right').map(({ seen }) => seen);
+    const ofMembers = checks.findings.filter(({ code }) => code === 'no-right').map(({ seen }) => seen);
     const faults = [...ofMembers, ...(await faultsOf(cluster))];
     expect(faults).toHaveLength(3);
     for (const fault of faults) expect(fault).toMatch(/'sudo service zookeeper stop' .*password/);

@@ -161,7 +161,9 @@ test('a zoo.cfg of an observer that can’t be rewritten is found before the fir
   const plan = { from, down: [], gone: [], stages: [stage] };
   const faults = async (known: KnownObserver): Promise<readonly string[] | undefined> => {
     const platform = zookeeperPlatform(fake.cluster, localTransport(), [known]);
-    return (await platform.examine({ depth: 'hosts', members: [], plan }, never)).problems.map(({ host }) => host);
+    return (await platform.examine({ depth: 'hosts', members: [], plan }, never)).problems.map(
+      ({ host }) => host,
+    );
   };
   expect(await faults(observer)).toEqual([observer.address]);
   expect(await faults({ ...observer, served: false })).toEqual([]);

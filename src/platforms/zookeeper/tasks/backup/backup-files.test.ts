@@ -66,11 +66,17 @@ test.each([
     { name: 'this-run', bytes: 5, disk: '1' },
   ];
   const files = [{ name: 'snapshot.5', bytes: 20, disk: '1' }];
-  expect(roomFor('this-run', files, [{ device: '1', freeBytes: bytes, totalBytes: 99, folder: '/data' }], earlier)).toMatchObject(room);
+  expect(
+    roomFor('this-run', files, [{ device: '1', freeBytes: bytes, totalBytes: 99, folder: '/data' }], earlier),
+  ).toMatchObject(room);
 });
 
 test('a backup leaves room for the largest snapshot, also if it copies a smaller one', () => {
-  const [large, small] = [50, 10].map((bytes, index) => ({ name: `snapshot.${index + 1}`, bytes, disk: '1' }));
+  const [large, small] = [50, 10].map((bytes, index) => ({
+    name: `snapshot.${index + 1}`,
+    bytes,
+    disk: '1',
+  }));
   const copied = [small ?? expect.fail()];
   const larger = largerSnapshot([large ?? expect.fail(), ...copied], copied);
   const lackWith = (freeBytes: number) =>

@@ -18,7 +18,6 @@ export function dataFile(line: string): DataFile {
   return { name: name.join(' '), bytes: Number(bytes), disk };
 }
 
-
 /** The snapshot that was verified, and the logs that a server reads after it. Without such a snapshot, all files. */
 export function filesToKeep(files: readonly DataFile[], verified: string | null): readonly DataFile[] {
   const named = files.flatMap((file) => {
@@ -41,15 +40,23 @@ export function lackOfSpace(
   larger: readonly DataFile[] = [],
 ): string | null {
   const disks = free.filter((space) => free.find(({ device }) => device === space.device) === space);
-  const uses = disks.map((space) => ({ ...space, bytes: bytesOn(space.device, [...files, ...files, ...larger]) }));
+  const uses = disks.map((space) => ({
+    ...space,
+    bytes: bytesOn(space.device, [...files, ...files, ...larger]),
+  }));
   const [lack] = lackingSpace(uses);
   return lack === undefined ? null : `${lackWords(lack, 'needs')}: twice the size of the copies`;
 }
 
 /** By how much the largest of the listed snapshots exceeds the copied ones. Empty if it does not. */
-export function largerSnapshot(listed: readonly DataFile[], copied: readonly DataFile[]): readonly DataFile[] {
+export function largerSnapshot(
+  listed: readonly DataFile[],
+  copied: readonly DataFile[],
+): readonly DataFile[] {
   const largestOf = (files: readonly DataFile[]): DataFile | undefined =>
-    files.filter(({ name }) => parseFileName(name)?.kind === 'snapshot').toSorted((a, b) => b.bytes - a.bytes)[0];
+    files
+      .filter(({ name }) => parseFileName(name)?.kind === 'snapshot')
+      .toSorted((a, b) => b.bytes - a.bytes)[0];
   const largest = largestOf(listed);
   const bytes = (largest?.bytes ?? 0) - (largestOf(copied)?.bytes ?? 0);
   return largest === undefined || bytes <= 0 ? [] : [{ ...largest, bytes }];
@@ -75,7 +82,10 @@ export function roomFor(
   for (let count = 0; ; count += 1) {
     const obsolete = names.slice(0, count);
     const deleted = earlier.filter(({ name }) => name === run || obsolete.includes(name));
-    const freed = free.map((space) => ({ ...space, freeBytes: space.freeBytes + bytesOn(space.device, deleted) }));
+    const freed = free.map((space) => ({
+      ...space,
+      freeBytes: space.freeBytes + bytesOn(space.device, deleted),
+    }));
     const reason = lackOfSpace(files, freed, larger);
     if (reason === null) return { kind: 'enough', obsolete };
     if (count === names.length)

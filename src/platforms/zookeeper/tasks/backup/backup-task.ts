@@ -102,7 +102,11 @@ export function diskOwnerOf(view: HostView): DiskOwner {
   return { address, dial, paths: { data, log }, script: (...parts) => hostScript(view, 'alive', ...parts) };
 }
 
-const listSchema = z.object({ file: printed.texts, free: printed.texts.pipe(z.array(spaceSchema)), earlier: printed.texts });
+const listSchema = z.object({
+  file: printed.texts,
+  free: printed.texts.pipe(z.array(spaceSchema)),
+  earlier: printed.texts,
+});
 const keptSchema = z.object({ folder: printed.text, logFolder: printed.text });
 
 async function keepFiles(
@@ -126,7 +130,7 @@ async function keepFiles(
   const listed = await readHost(hosts, dial, listing, listSchema, { timeoutMs, onlyReads: true });
   if (listed.kind === 'unknown') return fail(listed.reason);
   const present = listed.file.map(dataFile);
-const files = filesToKeep(present, verified);
+  const files = filesToKeep(present, verified);
   const bytes = files.reduce((sum, file) => sum + file.bytes, 0);
   if (files.length === 0) return fail(`no data in ${host.dataDirectory}/version-2`);
   const room = roomFor(run, files, listed.free, listed.earlier.map(dataFile), largerSnapshot(present, files));

@@ -2,7 +2,11 @@
 
 import { examineMasters } from '../../../../../src/platforms/dcos/examine/examine-masters.js';
 import { plainRules } from '../../../../../src/platforms/zookeeper/examine/examine-ensemble.js';
-import { dataFile, filesToKeep, lackOfSpace } from '../../../../../src/platforms/zookeeper/tasks/backup/backup-files.js';
+import {
+  dataFile,
+  filesToKeep,
+  lackOfSpace,
+} from '../../../../../src/platforms/zookeeper/tasks/backup/backup-files.js';
 import { ruleFindings } from '../../../../../src/servers/examine/rules.js';
 import { parseSocketAddress } from '../../../../../src/servers/host/socket-address.js';
 import { parseClusterFile } from '../../../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
@@ -273,8 +277,8 @@ export const zookeeperParsers: readonly Parser[] = [
         ['c'],
       );
       const observed = await observeHost(hosts, 'a');
-if (observed.kind === 'unknown') return false;
-const member = await readMember(hosts, notServing('a'), observed, {});
+      if (observed.kind === 'unknown') return false;
+      const member = await readMember(hosts, notServing('a'), observed, {});
       if (member.kind === 'unknown') return false;
       return [
         whyNotServing(member),
