@@ -1,101 +1,12 @@
 // What the checks of the members find. `status`, `plan` and `apply` use the same checks.
 
-import * as z from 'zod';
+import type * as z from 'zod';
 import type { Address } from '../../model/ensemble.js';
-import { offeredCommandSchema } from './lost-member-schemas.js';
+import { type CheckCode, effectOfCode } from './check-codes.js';
+import type { memberChecksSchema, memberFindingSchema } from './member-check-schemas.js';
 import { clusterOptionFor, type OfferedCommand } from './next-command.js';
 
-/**
- * What a finding means, the worst first.
- *
- * - `other-data`: the member has other data than the rest.
- * - `no-election`: the member would not survive the next election, and would not start again.
- * - `no-start`: the member would not start again, or would start without a part of its data.
- * - `no-run`: the member is healthy, but Succession can't change or observe it.
- * - `cause`: why a member does not serve.
- * - `advice`: it works today, and can cause trouble later.
- * - `unchecked`: the check could not be made, so its result is unknown.
- */
-export const checkEffects = [
-  'other-data',
-  'no-election',
-  'no-start',
-  'no-run',
-  'cause',
-  'advice',
-  'unchecked',
-] as const;
-
-export type CheckEffect = (typeof checkEffects)[number];
-
-/** The code of each check is stable. `../failures/check-pages.ts` explains them. */
-const effectOfCode = {
-  'newer-data': 'other-data',
-  'data-differ': 'other-data',
-  'data-unwritable': 'no-election',
-  'disk-full': 'no-election',
-  'program-missing': 'no-start',
-  'files-differ': 'no-start',
-  'key-store': 'no-start',
-  'epoch-files': 'no-start',
-  'damaged-data': 'no-start',
-  'large-transaction': 'no-start',
-  'no-snapshot': 'no-start',
-  'own-address': 'no-start',
-  'no-right': 'no-run',
-  'no-answer': 'no-run',
-  'unsupported-setting': 'no-run',
-  'not-serving': 'cause',
-  'no-data': 'cause',
-  'waits-for-others': 'cause',
-  'cause-unknown': 'cause',
-  'bad-release': 'advice',
-  'certificate-ends': 'advice',
-  'disk-low': 'advice',
-  'no-autopurge': 'advice',
-  'data-in-tmp': 'advice',
-  'small-heap': 'advice',
-  'program-changed': 'advice',
-  'members-differ': 'advice',
-  'even-voters': 'advice',
-} as const satisfies Readonly<Record<string, CheckEffect>>;
-
-export type CheckCode = keyof typeof effectOfCode;
-
-export function isCheckCode(code: string): code is CheckCode {
-  return Object.hasOwn(effectOfCode, code);
-}
-
-export const checkCodes: readonly CheckCode[] = Object.keys(effectOfCode).filter(isCheckCode);
-
-const memberFindingSchema = z.object({
-  code: z.enum(checkCodes),
-  effect: z.enum(checkEffects),
-  /** Null: the finding is about the whole ensemble. */
-  host: z.string().nullable(),
-  /** The evidence. */
-  seen: z.string(),
-  /** What to do, as an instruction. */
-  remedy: z.string(),
-  /** The commands of Succession that `remedy` consists of. Absent: the remedy is work by hand. */
-  commands: z.array(offeredCommandSchema).readonly().optional(),
-  /** What `commands` do: `rebuild` erases the disk of `host`, and copies the data of the others. */
-  repair: z.enum(['rebuild', 'other']).optional(),
-  /** Lines of the server's log that show it. */
-  log: z.array(z.string()).readonly(),
-});
-
 export type MemberFinding = Readonly<z.infer<typeof memberFindingSchema>>;
-
-/** The result of all checks. */
-export const memberChecksSchema = z.object({
-  /** Whether the checks have also read the newest snapshot and the transaction logs of each member. */
-  isDeep: z.boolean(),
-  /** What was compared between the members. Equal counts of nodes do not prove equal data. */
-  dataCompared: z.enum(['digests', 'node-counts', 'nothing']),
-  /** The worst first. */
-  findings: z.array(memberFindingSchema).readonly(),
-});
 
 export type MemberChecks = Readonly<z.infer<typeof memberChecksSchema>>;
 

@@ -1,8 +1,8 @@
 // What each check of the members looks at, and what to do. Text in simple Markdown.
 
 import { emptyQuorumWarning } from '../../model/empty-servers.js';
+import type { CheckCode } from '../contract/check-codes.js';
 import type { FailureEntry } from '../contract/failure.js';
-import type { CheckCode } from '../contract/member-checks.js';
 
 const rebuild = 'Run `succession apply --rebuild HOST`. The member gets the data of the others.';
 

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { dcosRequest, planFrom } from '../../../test/support/run-model/plan-request.js';
 import type { Change } from '../../model/change.js';
-import { type CheckCode, memberFinding } from '../contract/member-checks.js';
+import type { CheckCode } from '../contract/check-codes.js';
+import { memberFinding } from '../contract/member-checks.js';
 import { problemsOf } from './member-problems.js';
 
 const [zk1, zk2, zk3, zk4] = ['10.0.0.1', '10.0.0.2', '10.0.0.3', '10.0.0.4'] as const;

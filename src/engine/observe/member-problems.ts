@@ -7,6 +7,7 @@ import { type Address, addressesIn, idOf, sameEnsemble } from '../../model/ensem
 import { formatList } from '../../model/wording.js';
 import type { Stage, Step } from '../../planner/plan.js';
 import { isByReconfiguration, rollingWorkOf, settingsOf } from '../../planner/work/stage-work.js';
+import type { CheckCode } from '../contract/check-codes.js';
 import type { ExamRequest, PlannedSteps } from '../contract/examination.js';
 import {
   hostFault,
@@ -16,7 +17,7 @@ import {
   type Readiness,
   readinessOf,
 } from '../contract/host-problem.js';
-import { type CheckCode, isDefect, type MemberFinding } from '../contract/member-checks.js';
+import { isDefect, type MemberFinding } from '../contract/member-checks.js';
 import type { Platform } from '../contract/platform.js';
 import type { UsedHost } from '../contract/used-host.js';
 

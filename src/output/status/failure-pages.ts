@@ -1,6 +1,7 @@
 // The catalogue of failures: one entry for `succession explain`, and all of them as docs/reference/failures.md.
 
 import * as z from 'zod';
+import { type CheckCode, checkCodes, isCheckCode } from '../../engine/contract/check-codes.js';
 import {
   type FailureCode,
   failureCodes,
@@ -11,7 +12,6 @@ import { documentMarkdown } from '../text/document-markdown.js';
 import { type Section, list, numbered, paragraph, span } from '../text/document.js';
 import { responsibleWords } from './failure-text.js';
 import { failureCatalogue } from '../../engine/failures/catalogue.js';
-import { type CheckCode, checkCodes, isCheckCode } from '../../engine/contract/member-checks.js';
 import { checkPage } from '../../engine/failures/check-pages.js';
 
 /** The codes of failures and of checks. */

@@ -1,7 +1,7 @@
 // Each check sees only one member. This corrects its remedy where the state of the whole ensemble contradicts it.
 
+import type { CheckCode } from '../../engine/contract/check-codes.js';
 import {
-  type CheckCode,
   type MemberChecks,
   type MemberFinding,
   withEditedCommands,

@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import { offeredCommandSchema } from '../../engine/contract/lost-member-schemas.js';
-import { memberChecksSchema } from '../../engine/contract/member-checks.js';
+import { memberChecksSchema } from '../../engine/contract/member-check-schemas.js';
 import { serviceStatusSchema } from '../../engine/contract/service-status.js';
 import { conflictKinds } from '../../engine/observe/ensemble-conflicts.js';
 import { openRunSchema } from './open-run.js';

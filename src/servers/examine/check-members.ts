@@ -5,9 +5,9 @@ import { statNode } from '../../clients/zookeeper/client.js';
 import { withConnection } from '../../clients/zookeeper/connection.js';
 import { sendFourLetterWord } from '../../clients/zookeeper/four-letter.js';
 import { parseServerAnswer, type ServerAnswer } from '../../clients/zookeeper/four-letter-answers.js';
+import { checkEffects } from '../../engine/contract/check-codes.js';
 import { type ExamRequest, nothingFound } from '../../engine/contract/examination.js';
 import {
-  checkEffects,
   isDefect,
   type MemberChecks,
   type MemberFinding,

@@ -1,6 +1,7 @@
 // Whether a running server has room for its next snapshot and log. Pure.
 
-import { type CheckCode, type MemberFinding, memberFinding } from '../../engine/contract/member-checks.js';
+import type { CheckCode } from '../../engine/contract/check-codes.js';
+import { type MemberFinding, memberFinding } from '../../engine/contract/member-checks.js';
 import { bytesWords } from '../../model/wording.js';
 import { lackingSpace, lackWords, logBlockBytes, spaceRemedy } from './free-space.js';
 import type { CheckedMember } from './read-server.js';

@@ -1,6 +1,6 @@
 // Defects that a running server does not notice. All commands run as root on a member that systemd has started.
 
-import type { CheckCode } from '../../../src/engine/contract/member-checks.js';
+import type { CheckCode } from '../../../src/engine/contract/check-codes.js';
 import { configurationPath, dataFolder, java } from './service.js';
 
 export interface HiddenDefect {

@@ -1,7 +1,8 @@
 // Finds what would keep a server down although a recovery gives it good data.
 
+import type { CheckCode } from '../../../engine/contract/check-codes.js';
 import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
-import { type CheckCode, isDefect, type MemberFinding } from '../../../engine/contract/member-checks.js';
+import { isDefect, type MemberFinding } from '../../../engine/contract/member-checks.js';
 import type { DiskContent } from '../../../servers/disk/disk-content.js';
 import { causesBeyondData, largeTransaction } from '../../../servers/examine/known-messages.js';
 import {

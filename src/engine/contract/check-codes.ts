@@ -1,0 +1,64 @@
+// The code of each check of the members, and what its finding means.
+
+/**
+ * What a finding means, the worst first.
+ *
+ * - `other-data`: the member has other data than the rest.
+ * - `no-election`: the member would not survive the next election, and would not start again.
+ * - `no-start`: the member would not start again, or would start without a part of its data.
+ * - `no-run`: the member is healthy, but Succession can't change or observe it.
+ * - `cause`: why a member does not serve.
+ * - `advice`: it works today, and can cause trouble later.
+ * - `unchecked`: the check could not be made, so its result is unknown.
+ */
+export const checkEffects = [
+  'other-data',
+  'no-election',
+  'no-start',
+  'no-run',
+  'cause',
+  'advice',
+  'unchecked',
+] as const;
+
+export type CheckEffect = (typeof checkEffects)[number];
+
+/** The code of each check is stable. `../failures/check-pages.ts` explains them. */
+export const effectOfCode = {
+  'newer-data': 'other-data',
+  'data-differ': 'other-data',
+  'data-unwritable': 'no-election',
+  'disk-full': 'no-election',
+  'program-missing': 'no-start',
+  'files-differ': 'no-start',
+  'key-store': 'no-start',
+  'epoch-files': 'no-start',
+  'damaged-data': 'no-start',
+  'large-transaction': 'no-start',
+  'no-snapshot': 'no-start',
+  'own-address': 'no-start',
+  'no-right': 'no-run',
+  'no-answer': 'no-run',
+  'unsupported-setting': 'no-run',
+  'not-serving': 'cause',
+  'no-data': 'cause',
+  'waits-for-others': 'cause',
+  'cause-unknown': 'cause',
+  'bad-release': 'advice',
+  'certificate-ends': 'advice',
+  'disk-low': 'advice',
+  'no-autopurge': 'advice',
+  'data-in-tmp': 'advice',
+  'small-heap': 'advice',
+  'program-changed': 'advice',
+  'members-differ': 'advice',
+  'even-voters': 'advice',
+} as const satisfies Readonly<Record<string, CheckEffect>>;
+
+export type CheckCode = keyof typeof effectOfCode;
+
+export function isCheckCode(code: string): code is CheckCode {
+  return Object.hasOwn(effectOfCode, code);
+}
+
+export const checkCodes: readonly CheckCode[] = Object.keys(effectOfCode).filter(isCheckCode);

@@ -1,0 +1,32 @@
+// The stored forms of what the checks find. The dashboard uses member-checks.ts, and must not load zod.
+
+import * as z from 'zod';
+import { checkCodes, checkEffects } from './check-codes.js';
+import { offeredCommandSchema } from './lost-member-schemas.js';
+
+export const memberFindingSchema = z.object({
+  code: z.enum(checkCodes),
+  effect: z.enum(checkEffects),
+  /** Null: the finding is about the whole ensemble. */
+  host: z.string().nullable(),
+  /** The evidence. */
+  seen: z.string(),
+  /** What to do, as an instruction. */
+  remedy: z.string(),
+  /** The commands of Succession that `remedy` consists of. Absent: the remedy is work by hand. */
+  commands: z.array(offeredCommandSchema).readonly().optional(),
+  /** What `commands` do: `rebuild` erases the disk of `host`, and copies the data of the others. */
+  repair: z.enum(['rebuild', 'other']).optional(),
+  /** Lines of the server's log that show it. */
+  log: z.array(z.string()).readonly(),
+});
+
+/** The result of all checks. */
+export const memberChecksSchema = z.object({
+  /** Whether the checks have also read the newest snapshot and the transaction logs of each member. */
+  isDeep: z.boolean(),
+  /** What was compared between the members. Equal counts of nodes do not prove equal data. */
+  dataCompared: z.enum(['digests', 'node-counts', 'nothing']),
+  /** The worst first. */
+  findings: z.array(memberFindingSchema).readonly(),
+});
