@@ -1,5 +1,7 @@
 // Reads the value of a `server.ID` line as ZooKeeper does: `HOST:PORT:PORT`, a role, and from 3.5 on `;` and a client address.
 
+import { withoutNul } from '../../model/visible.js';
+
 /** The versions that read server lines in the same way. `3.6`: 3.6 and later. */
 export type ServerSyntax = '3.4' | '3.5' | '3.6';
 
@@ -65,7 +67,7 @@ function serverOf(
     // 3.4 ignores further parts, and one port for both.
     if (syntax !== '3.4' && (rest.length > 0 || quorumPort === electionPort)) return null;
     if (role !== undefined) roles.add((syntax === '3.6' ? role.trim() : role).toLowerCase());
-    addresses.push({ host, quorumPort, electionPort });
+    addresses.push({ host: withoutNul(host), quorumPort, electionPort });
   }
   const [first, ...others] = addresses;
   const [role = 'participant', ...conflicting] = roles;

@@ -21,6 +21,12 @@ export const foundInputs: readonly Found[] = [
   changed('owners of files', 'NUL in a name', 'a:b', '\0:b'),
   changed(processes, 'an escaped NUL in dataDir', 'dataDir=/d', 'dataDir=/\\u0000d'),
   changed(processes, 'an escaped NUL in a host name', '=b:1:2', '=b\\u0000b:1:2'),
+  changed(
+    'what the next start of a member depends on',
+    'an escaped NUL in its own name',
+    'server.1=a',
+    'server.1=\\u0000a',
+  ),
   changed(processes, 'NUL in a path', 'configuration=/z', 'configuration=/\0'),
   changed(processes, 'NUL in the file of a unit', '/lib/zk.service', '/lib/zk.s\0ervice'),
   changed(processes, 'a long control group', 'system.slice', `${'e'.repeat(300_000)}\r`),
