@@ -23,7 +23,7 @@ export function approveCommand(program: Program): Command {
     .description(
       'Approve or reject the stage or step that a run waits for. Approval also ends a quiet time or the soak.',
     )
-    .argument('[run]', 'name of the run; default: the newest unfinished run')
+    .argument('[run]', 'name of a run; default: the newest unfinished one')
     .option('-y, --yes', 'approve without a question')
     .option('-n, --no', 'reject; the run pauses, unless the request says otherwise')
     .example('Show the request and answer it', 'succession approve')

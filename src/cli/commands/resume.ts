@@ -46,7 +46,7 @@ export function rollbackCommand(program: Program): Command {
 
 function continuing(program: Program, name: string, operation: typeof resume): EnvironmentCommand {
   return withNotifyOptions(new EnvironmentCommand(name))
-    .argument('[run]', 'name of the run; default: the newest unfinished run')
+    .argument('[run]', 'name of a run; default: the newest unfinished one')
     .addOption(repeatable('--down <A>', 'stop and give up this broken member'))
     .addOption(repeatable('--gone <A>', 'give up a member that is off for good'))
     .option('-y, --yes', 'accept --down without a question')
