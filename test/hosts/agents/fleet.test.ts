@@ -104,7 +104,8 @@ describe.skipIf(process.getuid?.() !== 0)('a fleet of agents', { timeout: 300_00
     expect(first, first.output).toMatchObject({ status: 4, left: [batch, stopped] });
     expect(first.output).toContain(`${batch}: job.1 of batch`);
     expect(fleet.agents.map(fleet.upgrades)).toEqual([0, 0, 1]);
-    const printed = /to end them later: \S+ agents (.*)/.exec(first.output)?.[1]?.split(' ') ?? [];
+    const printed =
+      /to end them later: \S+ --home home agents (.*)/.exec(first.output)?.[1]?.split(' ') ?? [];
     const second = await agents(...printed);
     expect(second, second.output).toMatchObject({ status: 4, left: [stopped] });
     expect(second.output).toContain('1 task ended, as allowed: job.1 of batch');
