@@ -49,7 +49,9 @@ export function sessionTasks(cluster: Cluster, transport: Transport, plan: Plan)
       `${stage.number}.sessions`,
       'check that the sessions of the clients are back',
       async (context) => {
-        const before = context.outputs.clientSessions?.connections;
+        const before = lastingCount(
+          context.journal.tasks().flatMap(({ done }) => done?.outputs.clientSessions?.connections ?? []),
+        );
         if (before === undefined) return notCounted('they were not counted before the stage');
         if (before === 0) return { kind: 'done', evidence: ['no client was connected before the stage'] };
         const done = stages.filter(({ number }) => number <= stage.number);
@@ -68,6 +70,14 @@ export function sessionTasks(cluster: Cluster, transport: Transport, plan: Plan)
     afterStage: (stage) => [after(stage)],
     afterRun: () => [],
   };
+}
+
+/**
+ * How many connections must return, from the earlier counts of the run. One count can include connections that last only
+ * a moment, such as those of a monitor. So the lower one of the last two is taken.
+ */
+export function lastingCount(counts: readonly number[]): number | undefined {
+  return counts.length === 0 ? undefined : Math.min(...counts.slice(-2));
 }
 
 async function countConnections(hosts: ClusterHosts, servers: readonly Address[]): Promise<Count> {
