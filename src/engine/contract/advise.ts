@@ -78,7 +78,7 @@ function correctionsFirst({ findings, clusterFile }: Trouble): readonly OfferedC
     const hosts = causes.flatMap((cause) => (cause.remedy === remedy ? (cause.host ?? []) : []));
     return `on ${formatList([...new Set(hosts)])}, ${remedy}`;
   });
-  const purpose = `first correct the cause, which keeps all data: ${lines.join('; ')}. Then start the servers, and check`;
+  const purpose = `first correct the cause: ${lines.join('; ')}. Then start only the servers that still have their data, and check`;
   return lines.length === 0 ? [] : [offer({ kind: 'status' }, purpose, clusterFile)];
 }
 

@@ -1,5 +1,5 @@
-// The kinds of rolling work. `factsOf` answers all in which they differ, so no other file asks for one kind. A file
-// that has its own answer for each kind, such as a sentence or an action, uses a switch.
+// The kinds of rolling work. `factsOf` says how they differ for the planner and the engine: a reboot, for example, takes
+// its host away. A file that has its own answer for each kind, such as a sentence or an action, uses a switch.
 
 import type { VersionStep } from '../../model/change/upgrade.js';
 import type { Plan } from '../plan.js';

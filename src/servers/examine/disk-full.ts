@@ -22,7 +22,12 @@ export function spaceFindings({ address, host, settings }: CheckedMember): reado
   return (data.device === log.device ? [data] : [data, log]).flatMap((space) => {
     const { folder, freeBytes, totalBytes, freeInodes } = space;
     const found = (code: CheckCode, seen: string): MemberFinding =>
-      memberFinding(code, address, seen, spaceRemedy(folder, backups));
+      memberFinding(
+        code,
+        address,
+        seen,
+        `${spaceRemedy(folder, backups)}. Remove old snapshots and logs only with zkCleanup.sh`,
+      );
     if (freeInodes < leastInodes) return found('disk-full', `${folder} has no free inodes`);
     const lack = lacking.find(({ device }) => device === space.device);
     if (lack !== undefined) return found('disk-full', lackWords(lack, 'the next snapshot and log need'));

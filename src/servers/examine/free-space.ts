@@ -45,11 +45,11 @@ export function lackWords({ folder, freeBytes, bytes }: SpaceUse, needs: string)
   return `${folder} has ${bytesWords(freeBytes)} free, and ${needs} ${bytesWords(bytes)}`;
 }
 
-/** `backups`: the folders in which Succession keeps backups on that host. */
+/** `backups`: the folders in which Succession keeps backups on that host. The caller adds what can go from `version-2`. */
 export function spaceRemedy(folder: string, backups: readonly string[]): string {
   const ours =
     backups.length === 0
       ? ''
-      : `, for example by deleting backups of earlier runs in ${formatList([...new Set(backups)])}`;
-  return `free space on the disk of ${folder}${ours}. Remove old snapshots and logs only with zkCleanup.sh`;
+      : `, for example by deleting backups of earlier runs in ${formatList([...new Set(backups)])}. A disk that a recovery has kept there can have writes that no server has`;
+  return `free space on the disk of ${folder}${ours}`;
 }

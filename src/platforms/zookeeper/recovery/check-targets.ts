@@ -95,7 +95,11 @@ function checkSpace(
     ];
   });
   return lackingSpace(uses).map((lack) =>
-    hostFault(address, lackWords(lack, 'the recovery needs'), spaceRemedy(lack.folder, place.backups)),
+    hostFault(
+      address,
+      lackWords(lack, 'the recovery needs'),
+      `${spaceRemedy(lack.folder, place.backups)}. Do not delete files in version-2`,
+    ),
   );
 }
 
