@@ -10,6 +10,7 @@ import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
 import { parseDcosClusterFile } from '../../../src/platforms/dcos/cluster-file.js';
 import { allCases, long } from '../../support/all-cases.js';
 import type { CommandEnd } from '../../support/commands/command.js';
+import { offeredIn } from '../../support/commands/offered.js';
 import { bootstrap, type DcosLab, dcosLab } from '../../support/dcos-lab/dcos-lab.js';
 import { dropConnections } from '../../support/dcos-lab/dcos-trouble.js';
 
@@ -178,15 +179,14 @@ describe.skipIf(lacking !== null)(
           status: 5,
           out: expect.stringContaining(agent) as string,
         });
-        expect(await run('--yes')).toMatchObject({
-          status: 5,
-          out: expect.stringContaining('is stopped') as string,
-        });
+        const left = await run('--yes');
+        expect(left).toMatchObject({ status: 5, out: expect.stringContaining('is stopped') as string });
         expect(await lab.on(agent, 'systemctl show -p ActiveState dcos-mesos-slave')).toMatch(
           /=(inactive|failed)/,
         );
         await lab.on(agent, 'systemctl start dcos-mesos-slave');
         await expect.poll(async () => (await run('--check')).status, { timeout: 120_000 }).toBe(0);
+        expect(await lab.cli(...offeredIn(left.out, 'agents'), '--yes')).toMatchObject({ status: 0 });
         expect(await lab.on(agent, agentFiles)).toBe(agentBefore);
       });
 

@@ -123,6 +123,19 @@ printf '%s\\n' log4j.rootLogger=INFO,out log4j.appender.out=org.apache.log4j.Con
       },
     );
 
+    test('the space for the next log follows preAllocSize, and a lack of it names our backups', async () => {
+      const restart = `systemctl restart zookeeper; ${serves}`;
+      await damage('zk1', `echo preAllocSize=256 >>${configurationPath}; ${restart}`, () =>
+        hosts.on('zk1', `rm -f /var/lib/filler; sed -i /^preAllocSize/d ${configurationPath}; ${restart}`),
+      );
+      expect(await cli('apply', '--restart', 'zk1', '--yes')).toMatchObject({ status: 0 });
+      await hosts.on('zk1', leaveFree('30000000'));
+      await passes('--restart', 'zk1');
+      await hosts.on('zk1', `rm /var/lib/filler; ${leaveFree('100000')}`);
+      const full = (await findings()).find(({ code }) => code === 'disk-full');
+      expect(full?.remedy).toContain(`${dataFolder}/succession-backup`);
+    });
+
     test('`recover` refuses a member whose name is 127.0.1.1, and shows the disks', async () => {
       await damage('zk1', ownAddress.cause, () => hosts.on('zk1', ownAddress.repair));
       const { status: exit, err } = await cli('recover', '--from-disk', 'zk2', '--dry-run');

@@ -3,7 +3,8 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { kazoo, startSessions } from '../../../tools/clients/sessions.js';
-import { begin, run } from '../../support/commands/command.js';
+import { run } from '../../support/commands/command.js';
+import { typeOffered } from '../../support/commands/offered.js';
 import { connectionStringOf } from '../../support/zookeeper/connection-string.js';
 import { testLab } from '../../support/zookeeper/lab.js';
 
@@ -33,8 +34,7 @@ test('the run waits, the connection string changes, and no session expires', asy
 
   await sessions.untilWriting();
   await sessions.setHosts(printed);
-  const finished = await begin(home, ['resume', '--clients-ready', '-o', 'json']).end;
-  expect(finished.status, finished.err).toBe(0);
+  const finished = await typeOffered(home, failure?.commands?.[0]?.command ?? '', 'resume', '-o', 'json');
   const report = reportSchema.parse(JSON.parse(finished.out));
   expect(report.verifiedWrites?.lost).toBe(0);
   expect(report.tasks.flatMap(({ outputs }) => outputs.clientSessions ?? [])).toMatchObject(

@@ -6,6 +6,7 @@ import { reportSchema, type RunReport } from '../../../src/output/report/report.
 import { type HostView, hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { localTransport } from '../../../src/remote/local.js';
 import { beginKilled, run } from '../../support/commands/command.js';
+import { typeOffered } from '../../support/commands/offered.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { addObserver, rolesIn, statusIn } from '../../support/zookeeper/observer.js';
 import { never } from '../../support/zookeeper/temporary-lab.js';
@@ -93,6 +94,17 @@ describe('lost disks', () => {
     const report = await finishes(`succession resume --down ${lost.join(' --down ')}`);
     await finishes(report.lost?.commands[0]?.command);
     expect(await statusIn(lab)).toMatchObject({ failureTolerance: 2 });
+  });
+
+  test('a run that leaves a stage out after a loss offers the repair, and its own report', async () => {
+    const followers = (await statusIn(lab)).members.filter(({ mode }) => mode === 'follower');
+    const [one, two, lost = ''] = followers.map(({ address }) => address);
+    const change = ['apply', '--cluster', lab.lab.clusterFile, '--rebuild', `${one},${two}`, '--no-backup'];
+    await beginKilled(lab.home, { begins: 'step-done install' }, [...change, '--yes']).end;
+    await on(lost, ({ commands }) => commands.stop);
+    const [repair, rest] = (await finishes(`succession resume --down ${lost}`)).lost?.commands ?? [];
+    await finishes(repair?.command);
+    await typeOffered(lab.home, rest?.command ?? '', 'show');
   });
 
   test('a member that runs but never joins is restarted, replaced and removed without a wait', async () => {

@@ -10,6 +10,7 @@ import { clientReach } from '../../../src/platforms/zookeeper/observe/host-view.
 import { reportSchema } from '../../../src/output/report/report.js';
 import { kazoo, startSessions } from '../../../tools/clients/sessions.js';
 import { begin, run } from '../../support/commands/command.js';
+import { typeOffered } from '../../support/commands/offered.js';
 import { connectionStringOf } from '../../support/zookeeper/connection-string.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 
@@ -44,7 +45,16 @@ test('a majority of sessions that stays away stops the run, and a rollback bring
   await stranded.untilWriting();
 });
 
-test('with --ignore checks, a run goes on without its only client, and names that client', async () => {
+test('a run that has stopped for such sessions explains its failure, and goes on as it offers', async () => {
+  await connect([former[2]], 10_000);
+  const stopped = await run(lab.home, ...(await lab.plan(...replaceOne)));
+  expect(stopped.status, stopped.err).toBe(4);
+  await typeOffered(lab.home, (await run(lab.home, 'show', '-o', 'markdown')).out, 'explain');
+  expect(stopped.err).toMatch(/succession resume \S+ --ignore clients$/m);
+  await typeOffered(lab.home, stopped.err, 'resume');
+});
+
+test('with --ignore clients, a run goes on without its only client, and names that client', async () => {
   const apply = await lab.plan(...replaceOne, '--replace', `${former[1]}=${fresh[1]}`);
   // A client of this process, which does not connect again.
   const member = serverReach(clientReach(lab.lab.cluster), former[1]);

@@ -18,6 +18,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import * as z from 'zod';
 import { createNode, statNode } from '../../../src/clients/zookeeper/client.js';
+import { statusSchema } from '../../../src/output/status/status-schema.js';
 import { recoverySchema } from '../../../src/planner/recovery/recovery.js';
 import { adler32 } from '../../../src/servers/disk/formats/adler32.js';
 import { viewOf } from '../../../src/platforms/zookeeper/tasks/backup/backup-task.js';
@@ -309,5 +310,8 @@ test(
     const refusal = async (): Promise<string> => oneLine((await lab.command('recover', '--dry-run')).err);
     await expect.poll(refusal, { timeout: 60_000 }).toMatch(/-Djute\.maxbuffer=25\d{5}/);
     expect(await lab.deepStatus()).not.toContain('damaged-data');
+    const [first] = statusSchema.parse(JSON.parse((await lab.command('status', '-o', 'json')).out)).next ?? [];
+    expect(first?.purpose).toMatch(/^first correct the cause: .*-Djute\.maxbuffer/);
+    expect(first?.command).toBe(`succession status --cluster ${lab.lab.clusterFile}`);
   },
 );

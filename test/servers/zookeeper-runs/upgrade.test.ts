@@ -7,6 +7,7 @@ import { RunningWriteProbe } from '../../../src/clients/write-probe/write-probe.
 import { distributionFor } from '../../../src/operations/rehearsal/rehearsal-lab.js';
 import { listRuns } from '../../../src/engine/journal/run-folder.js';
 import { hostDirectory } from '../../../src/lab/processes/lab-files.js';
+import { orderServer, waitServing } from '../../../src/lab/processes/lab.js';
 import { labInstallCommand, offerVersions } from '../../../src/lab/processes/lab-versions.js';
 import { reportSchema, type RunReport } from '../../../src/output/report/report.js';
 import { clientReach } from '../../../src/platforms/zookeeper/observe/host-view.js';
@@ -14,6 +15,7 @@ import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js'
 import { localTransport } from '../../../src/remote/local.js';
 import { long } from '../../support/all-cases.js';
 import { beginKilled, type CommandEnd, run } from '../../support/commands/command.js';
+import { offeredIn, typeOffered } from '../../support/commands/offered.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { addObserver, zooCfgOf } from '../../support/zookeeper/observer.js';
 import { never } from '../../support/zookeeper/temporary-lab.js';
@@ -127,6 +129,31 @@ describe('from 3.4', long, () => {
     expect(apply.status, apply.err).toBe(4);
     expect(apply.err).toMatch(/wrong-version.*3\.4\.14 after its restart, not 3\.5\.10/);
     expect(finished(await run(lab.home, 'rollback', '-o', 'json')).stages[0]?.steps).toHaveLength(1);
+  });
+
+  test('a rollback that meets a leader with 3.5 stops, and the offered commands finish the upgrade', async () => {
+    const apply = await upgrade('3.5.10');
+    const first = (await beginKilled(lab.home, { begins: 'step-done' }, apply).end).out.split('\n').at(-1);
+    const survived = [first ?? ''];
+    await beginKilled(lab.home, { begins: 'step-done', survived }, ['resume']).end;
+    await expect.poll(versions, { timeout: 60_000 }).toSatisfy((now: string[]) => now.filter((one) => one === '3.5.10').length === 2);
+    await beginKilled(lab.home, { begins: 'stage-started' }, ['rollback']).end;
+    // Only the leader still has 3.4.
+    const leader = all[(await versions()).indexOf('3.4.14')] ?? '';
+    await orderServer(lab.lab.directory, 'kill', leader);
+    const others = members.filter((member) => member !== leader);
+    expect(await waitServing(lab.lab.cluster, others)).toEqual([]);
+    await orderServer(lab.lab.directory, 'start', leader);
+    expect(await waitServing(lab.lab.cluster, all)).toEqual([]);
+
+    const stopped = await run(lab.home, 'resume');
+    expect([stopped.status, stopped.err]).toEqual([4, expect.stringContaining('no-way-back')]);
+    await typeOffered(lab.home, stopped.err, 'runs --abandon');
+    const words = offeredIn(stopped.err, 'apply --upgrade-to').map((word) =>
+      word === 'COMMAND' ? labInstallCommand : word,
+    );
+    finished(await run(lab.home, ...words, '--yes', '-o', 'json'));
+    await expectAllOn('3.5.10');
   });
 
   test('no write of the further clients is lost', expectNoLostWrite);

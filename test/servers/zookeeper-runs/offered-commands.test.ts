@@ -1,0 +1,69 @@
+// Commands that Succession offers are typed as printed, in the state in which it offers them. Other files have the
+// commands after a loss: advice, broken-members, lost-disks and recover-losing-states.
+// @module-tag long
+
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { statusSchema } from '../../../src/output/status/status-schema.js';
+import { begin, beginKilled, run } from '../../support/commands/command.js';
+import { offeredIn, typeOffered } from '../../support/commands/offered.js';
+import { finishedReport, losingLab } from '../../support/zookeeper/lost-quorum.js';
+
+const members = ['zk1', 'zk2', 'zk3'];
+
+test('a finished run offers the opposite change, the former settings, and its backup', async () => {
+  const lab = await losingLab(members, ['zk4']);
+  await lab.write('zk1', '/before', 10);
+  const change = finishedReport(await lab.command('apply', '--replace', 'zk1=zk4', '--yes', '-o', 'json'));
+  const afterChange = (await run(lab.home, 'rollback', change.run)).err;
+  expect(afterChange).toContain('before a former member returns');
+  await lab.order('wipe', 'zk1');
+  await typeOffered(lab.home, afterChange, 'apply --replace zk4=zk1', '--yes', '--no-backup');
+  await lab.expectNodes(members, '/before', 10);
+
+  const setting = ['--restart', '--set', 'maxClientCnxns=70', '--yes', '-o', 'json'];
+  const restart = finishedReport(await lab.command('apply', ...setting));
+  const afterRestart = (await run(lab.home, 'rollback', restart.run)).err.replace('FORMER_VALUE', '60');
+  await typeOffered(lab.home, afterRestart, 'apply --restart --set maxClientCnxns=60', '--yes', '--no-backup');
+
+  await lab.write('zk1', '/later', 1);
+  await typeOffered(lab.home, afterRestart, 'recover --from-backup', '--confirm', 'test');
+  await lab.expectNodes(members, '/before', 10);
+  expect(await lab.namesOn('zk1', '/')).not.toContain('later');
+});
+
+test('a stopped member is started, and the run is watched and approved', async () => {
+  const lab = await losingLab(members);
+  await lab.order('kill', 'zk1');
+  await lab.serving('zk2', 'zk3');
+  const start = offeredIn((await lab.command('status')).out, 'apply --restart zk1');
+  const apply = begin(lab.home, [...start, '--yes', '--no-backup', '--soak', '10m']);
+  onTestFinished(() => void apply.child.kill('SIGKILL'));
+  const state = async () =>
+    statusSchema.parse(JSON.parse((await lab.command('status', '-o', 'json')).out)).openRun?.state;
+  await expect.poll(state, { timeout: 120_000, interval: 1000 }).toBe('soak');
+
+  const locked = await lab.command('apply', '--restart', 'zk2', '--yes');
+  expect(locked.status, locked.err).toBe(6);
+  const watch = begin(lab.home, offeredIn(locked.err, 'watch'));
+  onTestFinished(() => void watch.child.kill());
+  const address = await new Promise<Buffer>((resolve) => watch.child.stdout?.once('data', resolve));
+  expect(String(address)).toMatch(/^http:\/\/127\.0\.0\.1:/);
+
+  await typeOffered(lab.home, locked.err, 'approve');
+  expect(await apply.end).toMatchObject({ status: 0 });
+  await lab.serving(...members);
+});
+
+test('a run whose lock was released elsewhere offers status, and goes on by force', async () => {
+  const lab = await losingLab(members);
+  const change = ['apply', '--cluster', lab.lab.clusterFile, '--restart', '--yes', '--no-backup'];
+  await beginKilled(lab.home, { begins: 'step-done restart' }, change).end;
+  const elsewhere = join(lab.home, 'other');
+  await typeOffered(elsewhere, (await run(elsewhere, ...change)).err, 'runs --abandon', '--force');
+
+  const refused = await run(lab.home, 'resume');
+  expect(refused.err).toContain("no longer has the cluster's lock");
+  await typeOffered(lab.home, refused.err, 'status');
+  finishedReport(await typeOffered(lab.home, refused.err, 'resume', '-o', 'json'));
+});
