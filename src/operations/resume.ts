@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import type { RunDirection } from '../engine/contract/next-command.js';
-import { isRollback } from '../engine/journal/run-state.js';
+import { isOver, isRollback } from '../engine/journal/run-state.js';
 import { resumeRun, rollbackRun } from '../engine/lifecycle/lifecycle.js';
 import { wayBack } from '../engine/lifecycle/way-back.js';
 import { isWorkedOn } from '../engine/lock/process-lock.js';
@@ -79,7 +79,7 @@ async function continueRun(
   const isRecovery = recoveryOf(state.plan) !== null;
   const isRehearsal = state.purpose === 'rehearsal';
   const lab = labOfRun(context.home, folder.run);
-  if (state.status === 'finished' || state.status === 'abandoned') {
+  if (isOver(state)) {
     // The process of a rehearsal can have died before it could end the lab.
     if (isRehearsal) await removeLab(context, lab);
     const over = await concludeRun(context, folder, { kind: 'already-over', state });

@@ -162,7 +162,7 @@ export function stepTookMs({ startedAt, interruptedAt, done }: StepState): numbe
 /** The ensemble of the last complete stage that was not undone, or else the one at the start of the run. */
 export function lastSafeEnsemble(state: RunState): Ensemble {
   const done = state.stages.findLast((stage) => stage.endedAt !== null && stage.number !== state.undoes);
-  return state.plan.stages.find((stage) => stage.number === done?.number)?.ensemble ?? state.plan.from;
+  return plannedStage(state, done?.number)?.ensemble ?? state.plan.from;
 }
 
 /** The ZooKeeper observers at the start of a stage. */
@@ -225,17 +225,41 @@ export function hasBegunToStop({ tasks }: { readonly tasks: readonly Pick<TaskSt
   return tasks.some(({ kind }) => kind === 'stop-all');
 }
 
+/** Whether the run has ended for good. A run that is paused or stopped can still be continued. */
+export function isOver({ status }: Pick<RunState, 'status'>): boolean {
+  return status === 'finished' || status === 'abandoned';
+}
+
+/** The stage of the plan with this number. */
+export function plannedStage({ plan }: RunState, number: number | undefined): Stage | undefined {
+  return plan.stages.find((stage) => stage.number === number);
+}
+
+/** What the journal says about `stage`. Undefined if it has not begun. */
+export function begunStage({ stages }: RunState, stage: Stage): StageProgress | undefined {
+  return stages.find(({ number }) => number === stage.number);
+}
+
+/** The steps that the run has begun in `stage`, in their order. */
+export function stepsTakenIn(state: RunState, stage: Stage): readonly StepState[] {
+  return begunStage(state, stage)?.steps ?? [];
+}
+
 /** Whether the gate before the first step of `stage` has passed. */
 export function hasBegun(state: RunState, stage: Stage): boolean {
-  return state.stages.some((begun) => begun.number === stage.number);
+  return begunStage(state, stage) !== undefined;
+}
+
+/** Whether `stage` has ended, or a rollback has given it up. Tasks after it can still be open. */
+export function hasStageEnded({ stages }: RunState, stage: Stage): boolean {
+  return stages.some(({ number, endedAt }) => number === stage.number && endedAt !== null);
 }
 
 /**
  * The id of the next step of `stage`. Steps are numbered as they are taken: `2.3` is the third of stage 2.
  */
 export function nextStepId(state: RunState, stage: Stage): string {
-  const taken = state.stages.find((begun) => begun.number === stage.number)?.steps.length ?? 0;
-  return `${stage.number}.${taken + 1}`;
+  return `${stage.number}.${stepsTakenIn(state, stage).length + 1}`;
 }
 
 /** The hosts that start again from an empty disk in `stage`, because their data differed. */

@@ -11,7 +11,7 @@ import {
   runFolder,
   type RunWithState,
 } from '../journal/run-folder.js';
-import type { RunState } from '../journal/run-state.js';
+import { isOver } from '../journal/run-state.js';
 
 export interface AbandonPorts extends Omit<LockAccess, 'lock'> {
   readonly lock: Pick<ClusterLock, 'holder' | 'release'>;
@@ -111,10 +111,6 @@ export async function abandonUnbegun(
     if (state.status === 'stopped')
       await abandonRun({ ...ports, force: false }, folder, folder.run, `run ${begun} has begun instead`);
   }
-}
-
-function isOver({ status }: RunState): boolean {
-  return status === 'finished' || status === 'abandoned';
 }
 
 function unknown(reason: string): AbandonEnd {

@@ -42,7 +42,7 @@ import {
 } from '../journal/run-folder.js';
 import { lockFolder } from '../lock/process-lock.js';
 import { applyRecord, foldJournal } from '../journal/fold-journal.js';
-import { hasChangedCluster, isRollback, type RunState } from '../journal/run-state.js';
+import { hasChangedCluster, isOver, isRollback, type RunState } from '../journal/run-state.js';
 import type { RunSettings } from '../contract/settings.js';
 import { abandonUnbegun, releaseEnded } from './abandon.js';
 import { removeSeeds } from './remove-seeds.js';
@@ -323,8 +323,7 @@ export async function withUnfinishedRun(
     if (reading.kind === 'damaged') return { kind: 'damaged', fault: reading.fault };
     const before = reading.kind === 'read' ? foldJournal(reading.records) : null;
     if (before === null) return { kind: 'no-such-run' };
-    if (before.status === 'finished' || before.status === 'abandoned')
-      return { kind: 'already-over', state: before };
+    if (isOver(before)) return { kind: 'already-over', state: before };
     return work(before);
   });
 }

@@ -7,7 +7,7 @@ import type { PauseWatch } from '../../time/pause-watch.js';
 import type { Failure } from '../contract/failure.js';
 import { type Run, recordEnd, type RunEnd } from '../run/run.js';
 import type { Platform } from '../contract/platform.js';
-import type { RunState } from '../journal/run-state.js';
+import { plannedStage, type RunState } from '../journal/run-state.js';
 
 /**
  * Removes the seeds on the hosts `copies` and the seeds beside members, before a rollback. Returns the end of the run if that
@@ -65,9 +65,7 @@ export async function discardSeeds(
   signal: AbortSignal,
 ): Promise<readonly Address[]> {
   await removeSecondServers(platform, state, signal);
-  const stage = state.plan.stages.find(
-    ({ number }) => number === (state.undoes ?? state.stages.at(-1)?.number),
-  );
+  const stage = plannedStage(state, state.undoes ?? state.stages.at(-1)?.number);
   if (stage === undefined) return [];
   const context = { stage, seeds: seedContext(state, stage) };
   const discarded: Address[] = [];

@@ -23,9 +23,11 @@ import type { Failure } from '../contract/failure.js';
 import { offer } from '../contract/next-command.js';
 import { taskTraits } from '../contract/task-kinds.js';
 import {
+  begunStage,
   hostsOfOpenSteps,
   lastSafeEnsemble,
   observersBefore,
+  plannedStage,
   type RunState,
   type StepState,
   type TaskState,
@@ -195,7 +197,7 @@ function oppositeWork(state: RunState, stage: Stage): StageWork | null {
  * served since the operator's command: it gets its former `zoo.cfg` back.
  */
 function oppositeRestarts(state: RunState, stage: Stage, work: RollingWork): StageWork {
-  const { endedAt = null, steps = [] } = state.stages.find(({ number }) => number === stage.number) ?? {};
+  const { endedAt = null, steps = [] } = begunStage(state, stage) ?? {};
   const begun = endedAt === null ? steps.map(({ step }) => step.host) : work.servers;
   const config = { kind: 'restore', savedBy: stampOf(state.run, stage.number) } as const;
   const servers = [...new Set(begun)];
@@ -250,10 +252,6 @@ function stageToUndo(state: RunState, scope: Scope): Stage | undefined {
   // A restart removes no member, so none of its tasks is final.
   const isFinal = rollingWorkOf(stage) === null && tasksAfter.some(({ kind }) => taskTraits[kind].final);
   return isInScope && !isFinal ? stage : undefined;
-}
-
-function plannedStage({ plan }: RunState, number: number | undefined): Stage | undefined {
-  return plan.stages.find((stage) => stage.number === number);
 }
 
 function tasksOf({ tasks }: RunState, stage: number): readonly TaskState[] {

@@ -9,7 +9,7 @@ import { rebuildAfter } from '../contract/advise.js';
 import type { Failure } from '../contract/failure.js';
 import { notReady } from '../contract/host-problem.js';
 import { type MemberFinding, needsRebuild } from '../contract/member-checks.js';
-import { hostsOfOpenSteps, isRollback, type RunState } from '../journal/run-state.js';
+import { hostsOfOpenSteps, isRollback, type RunState, stepsTakenIn } from '../journal/run-state.js';
 import { servingOf } from '../observe/cluster-snapshot.js';
 import { correctionOf } from '../observe/failure-causes.js';
 import { defectFault, defectsAgainst, examineFor, reliedOnBy } from '../observe/member-problems.js';
@@ -30,7 +30,7 @@ export async function checkMembersAgain(
   stage: Stage,
 ): Promise<MembersChecked> {
   const state = log.state();
-  const steps = state.stages.find(({ number }) => number === stage.number)?.steps ?? [];
+  const steps = stepsTakenIn(state, stage);
   const hasChangedMember = steps.some(({ step }) => step.kind !== 'seed');
   // The member of the last step can be the reason of a rollback: it serves, for example, but refuses all clients.
   if (isRollback(state)) {

@@ -7,7 +7,7 @@ import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import type { StageState } from '../../planner/stage-state.js';
 import { rollingWorkOf } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
-import { acceptsOutage, type RunState, type StepState } from '../journal/run-state.js';
+import { acceptsOutage, type RunState, stepsTakenIn, type StepState } from '../journal/run-state.js';
 import { downgradeStepObstacle } from '../observe/check-versions.js';
 import { type Interruption, pausedBy, type RunEnd } from '../run/run.js';
 import { needsStepApproval } from '../tasks/wait-for-approval.js';
@@ -114,7 +114,7 @@ const maxLeaderMoves = 5;
  * `resume` count: the operator can have corrected the cause before it.
  */
 function endlessRepetition(state: RunState, stage: Stage, step: PlannedStep): Failure | null {
-  const steps = state.stages.find(({ number }) => number === stage.number)?.steps ?? [];
+  const steps = stepsTakenIn(state, stage);
   const sameKind = steps.filter((taken) => taken.session === state.resumes && taken.step.kind === step.kind);
   const movesLeader = step.kind === 'restart' && rollingWorkOf(stage) === null && step.elections > 0;
   if (movesLeader) return sameKind.length >= maxLeaderMoves ? leaderNotMoving(step) : null;

@@ -6,7 +6,7 @@ import type { Stage } from '../../planner/plan.js';
 import type { StageState } from '../../planner/stage-state.js';
 import type { GateResult } from '../gate/wait-for-gate.js';
 import type { StepAction } from '../journal/events.js';
-import { hasBegun, type RunState, stepInFlight } from '../journal/run-state.js';
+import { begunStage, hasBegun, type RunState, stepInFlight } from '../journal/run-state.js';
 import { isSameStep } from '../journal/unneeded-steps.js';
 import type { StateReading } from '../observe/stage-reading.js';
 import type { Run } from '../run/run.js';
@@ -117,7 +117,7 @@ export async function recordDeviations(
 
 /** The steps of the plan that the journal does not show as done. */
 function stepsLeft(state: RunState, stage: Stage): readonly StepAction[] {
-  const { steps = [], unneeded = [] } = state.stages.find(({ number }) => number === stage.number) ?? {};
+  const { steps = [], unneeded = [] } = begunStage(state, stage) ?? {};
   const completed = [...steps.flatMap(({ step, done }) => (done === null ? [] : [step])), ...unneeded];
   return stage.steps.filter((planned) => !completed.some((step) => isSameStep(step, planned)));
 }

@@ -7,7 +7,7 @@ import type { Address } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
 import type { StageState } from '../../planner/stage-state.js';
 import type { Failure } from '../contract/failure.js';
-import { reseedsOf, type RunState } from '../journal/run-state.js';
+import { reseedsOf, type RunState, stepsTakenIn } from '../journal/run-state.js';
 import type { ProvedRest } from '../run/prove-rest.js';
 
 /**
@@ -28,7 +28,7 @@ export function reseedable(
   const isAnotherOpen = stageState.servers.some(
     ({ address, installed }) => reseeds.includes(address) && !installed,
   );
-  const steps = state.stages.find(({ number }) => number === stage.number)?.steps ?? [];
+  const steps = stepsTakenIn(state, stage);
   const wasStarted = steps.some(
     ({ step }) => step.host === host && step.kind !== 'stop' && step.kind !== 'fence',
   );

@@ -8,7 +8,14 @@ import { rollingWorkOf } from '../../planner/work/stage-work.js';
 import type { Task } from '../contract/task.js';
 import type { TaskPlace } from '../contract/task-data.js';
 import { writing } from '../journal/journal.js';
-import { currentStage, type RunState, stepInFlight, stoppedHosts } from '../journal/run-state.js';
+import {
+  currentStage,
+  hasStageEnded,
+  type RunState,
+  stepInFlight,
+  stepsTakenIn,
+  stoppedHosts,
+} from '../journal/run-state.js';
 import { withCauses } from '../observe/failure-causes.js';
 import { type Run, endOfTakeover, pausedBy, recordEnd, type RunEnd } from '../run/run.js';
 import { awaitStageApproval, needsStageApproval, showServicesDuring } from '../tasks/wait-for-approval.js';
@@ -103,7 +110,7 @@ async function runWithTasks(
   next: Stage | undefined,
   memory: Memory,
 ): Promise<RunEnd> {
-  const isOpen = !isDone(given.log.state(), stage);
+  const isOpen = !hasStageEnded(given.log.state(), stage);
   const prepared: Prepared = isOpen
     ? await prepareStage(given, stage, memory)
     : { kind: 'ready', run: given };
@@ -142,7 +149,7 @@ async function prepareStage(run: Run, stage: Stage, memory: Memory): Promise<Pre
 async function explained({ log, platform, signal }: Run, stage: Stage, end: RunEnd): Promise<RunEnd> {
   if (end.kind !== 'stopped') return end;
   const state = log.state();
-  const steps = state.stages.find(({ number }) => number === stage.number)?.steps ?? [];
+  const steps = stepsTakenIn(state, stage);
   const hasStarted = (address: Address): boolean =>
     idOf(stage.from, address) !== undefined || steps.some(({ step }) => step.host === address);
   const absent = [
@@ -169,10 +176,6 @@ export async function runTasks(
     case 'interrupted':
       return pausedBy(!run.signal.aborted && run.pauseRequested() ? 'pause' : 'abort');
   }
-}
-
-function isDone(state: RunState, stage: Stage): boolean {
-  return state.stages.some(({ number, endedAt }) => number === stage.number && endedAt !== null);
 }
 
 /**

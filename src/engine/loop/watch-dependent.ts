@@ -5,7 +5,7 @@ import { goneIn } from '../../planner/stage-state.js';
 import type { DependentState } from '../contract/dependent.js';
 import type { PlatformDependent } from '../contract/platform.js';
 import type { RunEvent } from '../journal/events.js';
-import { currentStage, type RunState } from '../journal/run-state.js';
+import { currentStage, type RunState, stepsTakenIn } from '../journal/run-state.js';
 import { type DependentTally, readingOf, timesSince, withAnswers } from '../observe/dependent-tally.js';
 import type { Run, RunEnd } from '../run/run.js';
 
@@ -99,8 +99,7 @@ function quorumsIn(state: RunState): ReadonlyMap<Address, number> {
   const stage = currentStage(state) ?? state.plan.stages.at(-1);
   if (stage === undefined) return new Map();
   const { from, ensemble, fresh } = stage;
-  const progress = state.stages.find(({ number }) => number === stage.number);
-  const steps = (progress?.steps ?? []).map(({ step }) => step);
+  const steps = stepsTakenIn(state, stage).map(({ step }) => step);
   const hasHad = (host: Address, kind: 'update' | 'fence'): boolean =>
     steps.some((step) => step.host === host && step.kind === kind);
   const gone = goneIn(state.plan, stage).filter((address) => !fresh.includes(address));

@@ -15,10 +15,12 @@ import type { HostObservation } from '../contract/observation.js';
 import {
   currentStage,
   hasChangedCluster,
+  hasStageEnded,
   hostsOfOpenSteps,
   isRollback,
   type RunState,
   stepInFlight,
+  stepsTakenIn,
   stoppedHosts,
 } from '../journal/run-state.js';
 import {
@@ -49,9 +51,7 @@ export async function withWaysOn(
   failure: Failure,
   named: readonly LostMember[] = [],
 ): Promise<Failure> {
-  const isOpen = ({ number }: Stage): boolean =>
-    !state.stages.some((begun) => begun.number === number && begun.endedAt !== null);
-  const stage = state.plan.stages.find(isOpen) ?? state.plan.stages.at(-1);
+  const stage = state.plan.stages.find((one) => !hasStageEnded(state, one)) ?? state.plan.stages.at(-1);
   if (stage === undefined || needingPerson.includes(failure.code) || signal.aborted) return failure;
   const observers = failure.code === 'observers' ? observersOf(state) : [];
   const addresses = [...new Set([...addressesIn(stage.from, stage.ensemble), ...observers])];
@@ -142,15 +142,12 @@ function failsToFollow(snapshot: ClusterSnapshot, { address, ensemble }: HostObs
 }
 
 /** False for a member that has left, and for one that a later step starts. */
-function shouldRun(
-  state: RunState,
-  { from, ensemble, fresh, number }: Stage,
-  { address, hasData, running }: HostObservation,
-): boolean {
+function shouldRun(state: RunState, stage: Stage, { address, hasData, running }: HostObservation): boolean {
+  const { from, ensemble, fresh } = stage;
   const isMember = idOf(ensemble, address) !== undefined;
   // An outgoing member can stop at any time. But while it runs, the gates wait for it.
   if (!isMember) return idOf(from, address) === undefined || running;
-  const steps = state.stages.find((stage) => stage.number === number)?.steps ?? [];
+  const steps = stepsTakenIn(state, stage);
   const isTouched =
     steps.some(({ step }) => step.host === address) || hostsOfOpenSteps(state).includes(address);
   const awaitsStart =

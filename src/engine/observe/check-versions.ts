@@ -12,7 +12,7 @@ import type { Failure } from '../contract/failure.js';
 import { otherVersionFault } from '../contract/host-problem.js';
 import { offer } from '../contract/next-command.js';
 import { leadersOf, type Services, servingOf } from './cluster-snapshot.js';
-import { isRollback, type RunState } from '../journal/run-state.js';
+import { isRollback, type RunState, stepsTakenIn } from '../journal/run-state.js';
 
 /**
  * The failure for the first server with a version that the stage does not expect, or null. A server that the
@@ -58,7 +58,7 @@ export function wrongVersion(
   const [work] = upgradesIn([stage]);
   if (work === undefined) return null;
   const { to } = work.versions;
-  const steps = state.stages.find(({ number }) => number === stage.number)?.steps ?? [];
+  const steps = stepsTakenIn(state, stage);
   const acted = steps.filter(({ session, result }) => session === state.resumes && result === 'done');
   for (const { address, holds } of servers) {
     const version = services.get(address)?.version ?? to;

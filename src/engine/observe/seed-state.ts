@@ -11,7 +11,7 @@ import type { Stage } from '../../planner/plan.js';
 import type { StageState } from '../../planner/stage-state.js';
 import type { HostObservation } from '../contract/observation.js';
 import { firstSeedId, stampOf } from '../contract/action.js';
-import type { RunState } from '../journal/run-state.js';
+import { type RunState, stepsTakenIn } from '../journal/run-state.js';
 import type { ClusterSnapshot } from './cluster-snapshot.js';
 
 /** What the journal says about the seeds of a stage. */
@@ -30,11 +30,10 @@ export interface SeedContext {
 /** The seeds of a stage, or of the stage that a rollback undoes. */
 export function seedContext(state: RunState, stage: Stage): SeedContext {
   const { run, undoes, resumes } = state;
-  const number = undoes === null ? stage.number : undoes;
-  const steps = state.stages.find((begun) => begun.number === stage.number)?.steps ?? [];
+  const steps = stepsTakenIn(state, stage);
   return {
     planned: stage.steps.filter(({ kind }) => kind === 'seed').map(({ host }) => host),
-    stamp: stampOf(run, number),
+    stamp: stampOf(run, undoes ?? stage.number),
     started: steps
       .filter(({ step, session }) => step.kind === 'seed' && session === resumes)
       .map(({ step }) => step.host),

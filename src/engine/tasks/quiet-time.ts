@@ -10,7 +10,7 @@ import type { GateMoment } from '../contract/platform.js';
 import type { WatchEnd } from '../contract/task.js';
 import { decisionPlaceWords } from '../journal/event-wording.js';
 import type { TakenStep } from '../journal/events.js';
-import { type ApprovalState, isRollback, type RunState } from '../journal/run-state.js';
+import { type ApprovalState, isRollback, type RunState, stepsTakenIn } from '../journal/run-state.js';
 import { type Run, pausedBy } from '../run/run.js';
 import { paused, type WaitEnd } from './wait-for-approval.js';
 import { watchUntilDecision } from './watch-until-decision.js';
@@ -58,7 +58,7 @@ export async function waitQuietTime(run: Run, stage: Stage): Promise<WaitEnd> {
 }
 
 function lastStepOf(state: RunState, stage: Stage): TakenStep | undefined {
-  return state.stages.find((begun) => begun.number === stage.number)?.steps.at(-1)?.step;
+  return stepsTakenIn(state, stage).at(-1)?.step;
 }
 
 function quietTimeId(step: TakenStep): string {

@@ -2,7 +2,7 @@
 // before it updates the file, and it never updates the copies on other machines.
 
 import type { LockView } from '../../engine/contract/cluster-lock.js';
-import type { RunState } from '../../engine/journal/run-state.js';
+import { isOver, type RunState } from '../../engine/journal/run-state.js';
 import type { ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
 import { mayBeHalfDone } from '../../engine/observe/server-lists.js';
 import { type Address, addressesIn, type Ensemble, type Member, sameEnsemble } from '../../model/ensemble.js';
@@ -91,10 +91,9 @@ async function runUnderWay(
     case 'unknown': {
       // The lock can't be read during an election.
       const state = await ports.newestRun();
-      const isOver = state?.status === 'finished' || state?.status === 'abandoned';
       // A recovery stops the servers before its stage begins.
       const hasBegun = state !== null && (state.stages.length > 0 || recoveryOf(state.plan) !== null);
-      return hasBegun && !isOver ? state : null;
+      return hasBegun && !isOver(state) ? state : null;
     }
     case 'free': {
       const leaders = [...snapshot.services.values()].filter(

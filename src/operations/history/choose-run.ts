@@ -7,6 +7,7 @@ import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import type { OperationContext } from '../operate.js';
 import { badInput } from '../problem.js';
 import { didYouMean } from '../suggestions.js';
+import { isOver } from '../../engine/journal/run-state.js';
 
 /** The named run, or the newest. Throws bad input when there is none. */
 export async function chooseRun(
@@ -49,8 +50,7 @@ export async function chooseOpenRun(
       return folder;
     }
     const state = reading.kind === 'read' ? foldJournal(reading.records) : null;
-    if (state === null || state.purpose === 'simulation') continue;
-    if (state.status === 'finished' || state.status === 'abandoned') continue;
+    if (state === null || state.purpose === 'simulation' || isOver(state)) continue;
     const purpose = state.purpose === 'apply' && recoveryOf(state.plan) !== null ? 'recovery' : state.purpose;
     context.say(`Run ${run}, the newest unfinished run: ${purpose} on ${state.cluster}.`);
     return folder;
