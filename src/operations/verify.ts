@@ -30,8 +30,6 @@ export function verify(options: VerifyOptions, operator: Operator = {}): Promise
     const { faults = plan.proof.faults } = request;
     const name = inputName(request.plan);
     const verification = calculating(context, (onStage) => verifyPlan(plan, { name, faults, onStage }));
-    const { verdict, findings } = verification;
-    const hasErrors = findings.some(({ severity }) => severity === 'error');
-    return { kind: verdict === 'safe' && hasErrors ? 'unproved' : verdict, verification };
+    return { kind: verification.verdict, verification };
   });
 }

@@ -4,7 +4,6 @@
 // `members-given-up`. From then on the plan has these members as gone, and each step is proved without them.
 
 import { type Address, idOf, quorumOf } from '../../model/ensemble.js';
-import { acceptsConnections } from '../../model/member-condition.js';
 import { serverReports } from '../../model/server-report.js';
 import { formatList } from '../../model/wording.js';
 import type { ConfirmedRisk } from '../../planner/confirmed-risks.js';
@@ -20,7 +19,12 @@ import { withMembersGivenUp } from '../journal/fold-journal.js';
 import { currentStage, hasChangedCluster, isRollback, type RunState } from '../journal/run-state.js';
 import { noSchedule } from '../loop/decide.js';
 import { idleSteps, proofRules } from '../loop/observe-and-prove.js';
-import { type ClusterSnapshot, conditionByPort, takeSnapshot } from '../observe/cluster-snapshot.js';
+import {
+  type ClusterSnapshot,
+  conditionByPort,
+  isSilent,
+  takeSnapshot,
+} from '../observe/cluster-snapshot.js';
 import { type ObservePorts, observeStage } from '../observe/observe-stage.js';
 import { hostUnknown } from '../observe/state-failures.js';
 import { proveRest } from '../run/prove-rest.js';
@@ -137,17 +141,17 @@ function contradiction(
   state: RunState,
   direction: RunDirection,
   { address, condition }: LostMember,
-  { hosts, services }: ClusterSnapshot,
+  snapshot: ClusterSnapshot,
 ): Failure | null {
-  const host = hosts.get(address);
-  const byPort = conditionByPort(services, address);
+  const host = snapshot.hosts.get(address);
+  const byPort = conditionByPort(snapshot.services, address);
   const instead = (other: LostMember['condition'], purpose: string): Pick<Failure, 'commands'> => ({
     commands: [offer({ kind: direction, run: state.run, lost: [{ address, condition: other }] }, purpose)],
   });
   const mismatch = {
     code: 'not-as-planned',
     responsible: 'operator',
-    servers: serverReports(services),
+    servers: serverReports(snapshot.services),
     seen: [],
   } as const;
   // A machine that has returned after `--gone` must be stopped, even if it serves.
@@ -167,7 +171,7 @@ function contradiction(
           expected: `the run can stop and fence the server on ${address}`,
           ...instead('gone', `if the machine of ${address} is switched off for good`),
         };
-  if (host?.kind === 'unknown' && host.obstacle === 'no-answer' && !acceptsConnections(byPort)) return null;
+  if (isSilent(snapshot, address)) return null;
   return {
     ...mismatch,
     message: `${address} was named with --gone, but it answers`,

@@ -5,7 +5,7 @@ import type { Stage } from '../../planner/plan.js';
 import { schedule } from '../../planner/schedule/schedule.js';
 import { goneIn } from '../../planner/stage-state.js';
 import type { Failure } from '../contract/failure.js';
-import { offer } from '../contract/next-command.js';
+import { offer, type OfferedCommand } from '../contract/next-command.js';
 import type { RunState } from '../journal/run-state.js';
 import { noSchedule } from '../loop/decide.js';
 import { downgradeObstacle } from '../observe/check-versions.js';
@@ -49,6 +49,6 @@ export function returnObstacle(state: RunState, stage: Stage): Failure | null {
 }
 
 /** The command that leads on from a run that can't be rolled back. */
-export function commandToResume({ run }: RunState): NonNullable<Failure['commands']>[number] {
+export function commandToResume({ run }: RunState): OfferedCommand {
   return offer({ kind: 'resume', run }, 'continue towards the target');
 }

@@ -6,7 +6,7 @@ import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import type { Failure } from '../contract/failure.js';
 import { seedFailure } from '../gate/seed-progress.js';
 import { type Run, interruptionOf, type RunEnd } from '../run/run.js';
-import { awaitStepApproval, type WaitEnd } from '../tasks/wait-for-approval.js';
+import { awaitStepApproval, stopped, type WaitEnd } from '../tasks/wait-for-approval.js';
 import { waitQuietTime } from '../tasks/quiet-time.js';
 import { defectBeforeStep } from './check-again.js';
 import { decide, type Decision } from './decide.js';
@@ -109,8 +109,4 @@ async function withSeedLog(
   if (step.kind !== 'seed' || leader === null) return failure;
   const seed = await platform.seeds?.observe(step.host, leader, signal);
   return seed ? seedFailure(failure, [seed]) : failure;
-}
-
-function stopped(failure: Failure): WaitEnd {
-  return { kind: 'ended', end: { kind: 'stopped', failure } };
 }

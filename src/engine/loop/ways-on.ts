@@ -27,6 +27,7 @@ import {
   type ClusterSnapshot,
   conditionByPort,
   conditionIn,
+  isSilent,
   leadersOf,
   takeSnapshot,
 } from '../observe/cluster-snapshot.js';
@@ -90,16 +91,6 @@ async function causesOf(
   const members = lost.map(({ address }) => address);
   // The failure itself names the causes that need work by hand.
   return (await platform.examine({ depth: 'causes', members }, signal)).checks.findings.filter(needsRebuild);
-}
-
-/** Neither the host nor its server answers. */
-function isSilent({ hosts, services }: ClusterSnapshot, address: Address): boolean {
-  const host = hosts.get(address);
-  return (
-    host?.kind === 'unknown' &&
-    host.obstacle === 'no-answer' &&
-    !acceptsConnections(conditionByPort(services, address))
-  );
 }
 
 function observersOf({ plan, observers }: RunState): readonly Address[] {

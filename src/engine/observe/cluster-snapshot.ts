@@ -1,7 +1,7 @@
 // What all servers and their hosts report at one moment.
 
 import type { Address } from '../../model/ensemble.js';
-import { conditionOf, type MemberCondition } from '../../model/member-condition.js';
+import { acceptsConnections, conditionOf, type MemberCondition } from '../../model/member-condition.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import type { HostObservation, HostQuestions, HostUnknown } from '../contract/observation.js';
 import type { Platform } from '../contract/platform.js';
@@ -66,6 +66,16 @@ export function conditionIn(
 /** The condition of a member as far as its client port shows it. A gate knows no more than this. */
 export function conditionByPort(services: Services, address: Address): MemberCondition {
   return conditionOf({ report: services.get(address) });
+}
+
+/** Neither the host nor its server answers. */
+export function isSilent({ hosts, services }: ClusterSnapshot, address: Address): boolean {
+  const host = hosts.get(address);
+  return (
+    host?.kind === 'unknown' &&
+    host.obstacle === 'no-answer' &&
+    !acceptsConnections(conditionByPort(services, address))
+  );
 }
 
 /** The servers that report that they lead. A standalone server leads itself. */

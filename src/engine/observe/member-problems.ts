@@ -63,15 +63,17 @@ export async function examineFor(
   };
 }
 
+/** Whether the voters change, and each server learns that by a restart. */
+export function changesListByRestarts(stage: Stage): boolean {
+  return !isByReconfiguration(stage) && !sameEnsemble(stage.from, stage.ensemble);
+}
+
 /** The observers that stay with their data, and restart because the voters change. */
 export function restartedObservers({
   observers,
   stages,
 }: Pick<RemainingPlan, 'observers' | 'stages'>): readonly Address[] {
-  const changesList = stages.some(
-    (stage) => !isByReconfiguration(stage) && !sameEnsemble(stage.from, stage.ensemble),
-  );
-  if (observers === undefined || !changesList) return [];
+  if (observers === undefined || !stages.some(changesListByRestarts)) return [];
   const { from, to, rebuilt = [] } = observers;
   return addressesIn(from).filter((address) => idOf(to, address) !== undefined && !rebuilt.includes(address));
 }

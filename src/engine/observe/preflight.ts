@@ -15,7 +15,7 @@ import { formatList } from '../../model/wording.js';
 import type { Plan, Stage } from '../../planner/plan.js';
 import { rulesOf, startedBy } from '../../planner/stage-state.js';
 import { changesRunningList } from '../../planner/verify/check-plan.js';
-import { isByReconfiguration, observerChangeOf, restartFactsOf } from '../../planner/work/stage-work.js';
+import { observerChangeOf, restartFactsOf } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
 import { notReady, type Readiness } from '../contract/host-problem.js';
 import type { HostObservation } from '../contract/observation.js';
@@ -30,7 +30,7 @@ import {
   takeSnapshot,
 } from './cluster-snapshot.js';
 import { withCauses } from './failure-causes.js';
-import { examineFor } from './member-problems.js';
+import { changesListByRestarts, examineFor } from './member-problems.js';
 import { readState } from './observe-stage.js';
 import { inOtherEnsemble, remarksOf } from './state-failures.js';
 
@@ -205,10 +205,7 @@ function goneButAnswering({ gone }: Plan, snapshot: ClusterSnapshot): Failure | 
 /** Refuses a plan that changes the server list by restarts, if the servers exchange that list themselves. */
 function unfitMethod({ stages }: Plan, snapshot: ClusterSnapshot): Failure | null {
   const dynamic = reconfigurableHost(snapshot);
-  const isRolling = stages.some(
-    (stage) => !isByReconfiguration(stage) && !sameEnsemble(stage.from, stage.ensemble),
-  );
-  if (!isRolling || dynamic === null) return null;
+  if (!stages.some(changesListByRestarts) || dynamic === null) return null;
   return notAsPlanned(
     `the servers run with reconfigEnabled=true (seen on ${dynamic}). They exchange their server list, so restarts can't change it one by one`,
     snapshot,
@@ -239,7 +236,7 @@ function notAtStart({ plan, stage, family }: PlanStart, snapshot: ClusterSnapsho
   );
   if (reading.kind === 'refused') return reading.failure;
   if (begun) return null;
-  const changes = describeEnsemble(stage.from) !== describeEnsemble(stage.ensemble);
+  const changes = !sameEnsemble(stage.from, stage.ensemble);
   const moved = reading.stageState.servers.find(
     (server) => changes && server.holds === 'to' && idOf(plan.from, server.address) !== undefined,
   );

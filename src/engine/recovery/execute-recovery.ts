@@ -7,7 +7,7 @@ import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import type { ClusterLock, LockHolder } from '../contract/cluster-lock.js';
 import type { Expectation } from '../contract/expectation.js';
 import type { Failure } from '../contract/failure.js';
-import { offer, spell } from '../contract/next-command.js';
+import { offer } from '../contract/next-command.js';
 import type { Task } from '../contract/task.js';
 import { type GateResult, waitForGate } from '../gate/wait-for-gate.js';
 import { writing } from '../journal/journal.js';
@@ -198,12 +198,7 @@ async function takeClusterLock(run: RecoveryRun): Promise<RunEnd> {
     seen: [`/succession/lock: ${describeHolder(by)}`],
     expected: 'no other run until the recovery has ended',
     next: ['let that run finish, then resume the recovery'],
-    commands: [
-      {
-        command: spell({ kind: 'abandon', run: by.run }, run.log.state().clusterFile),
-        purpose: 'or end that run first',
-      },
-    ],
+    commands: [offer({ kind: 'abandon', run: by.run }, 'or end that run first', run.log.state().clusterFile)],
   };
   return { kind: 'stopped', failure };
 }

@@ -12,7 +12,7 @@ import { decisionPlaceWords } from '../journal/event-wording.js';
 import type { TakenStep } from '../journal/events.js';
 import { type ApprovalState, isRollback, type RunState, stepsTakenIn } from '../journal/run-state.js';
 import { type Run, pausedBy } from '../run/run.js';
-import { paused, type WaitEnd } from './wait-for-approval.js';
+import { paused, stopped, type WaitEnd } from './wait-for-approval.js';
 import { watchUntilDecision } from './watch-until-decision.js';
 
 /**
@@ -95,7 +95,7 @@ async function endAfterWatch(run: Run, id: string, watch: QuietWatchEnd): Promis
     // A server whose data differ need not stop the run. The next gate finds it again, and the loop then
     // decides whether that server can start again from an empty disk.
     if (failure.code === 'diverged') return { kind: 'continue' };
-    return { kind: 'ended', end: { kind: 'stopped', failure } };
+    return stopped(failure);
   }
   await run.log.append({ kind: 'approval-given', id, by: 'the timer', via: 'timer', from: '' });
   return { kind: 'continue' };

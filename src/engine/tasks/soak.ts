@@ -8,7 +8,6 @@ import { duration } from '../../model/duration.js';
 import { typedDuration } from '../../model/typed-duration.js';
 import type { Stage } from '../../planner/plan.js';
 import type { ApprovalRequest } from '../contract/approvals.js';
-import type { Failure } from '../contract/failure.js';
 import type { WatchEnd } from '../contract/task.js';
 import { decisionPlaceWords, givenWords, seenLines } from '../journal/event-wording.js';
 import type { RunState } from '../journal/run-state.js';
@@ -21,7 +20,7 @@ import {
   soakSentence,
 } from '../journal/soak-state.js';
 import { pausedBy, type Run } from '../run/run.js';
-import { paused, type WaitEnd } from './wait-for-approval.js';
+import { paused, stopped, type WaitEnd } from './wait-for-approval.js';
 import { watchUntilDecision } from './watch-until-decision.js';
 
 /** After the death of its process, a run repeats at most this much of the soak. */
@@ -178,8 +177,4 @@ async function closeSoak(run: Run, lengthMs: number): Promise<WaitEnd> {
 
 function recordPiece(run: Run, piece: string, tookMs: number, evidence: readonly string[]): Promise<void> {
   return run.log.append({ kind: 'task-done', id: piece, tookMs, evidence, outputs: {}, ignoredBy: null });
-}
-
-function stopped(failure: Failure): WaitEnd {
-  return { kind: 'ended', end: { kind: 'stopped', failure } };
 }

@@ -9,6 +9,7 @@ import { decisionPlaceWords } from '../journal/event-wording.js';
 import { isRollback, nextStepId, type RunState } from '../journal/run-state.js';
 import { observeServices } from '../observe/cluster-snapshot.js';
 import { type Run, pausedBy, type RunEnd } from '../run/run.js';
+import type { Failure } from '../contract/failure.js';
 import { missingWritesFailure } from './verify-writes.js';
 
 /**
@@ -20,6 +21,11 @@ export type WaitEnd = { readonly kind: 'continue' } | { readonly kind: 'ended'; 
 /** Ends a wait by pausing the run. */
 export function paused(reason: string): WaitEnd {
   return { kind: 'ended', end: { kind: 'paused', reason } };
+}
+
+/** Ends a wait by stopping the run. */
+export function stopped(failure: Failure): WaitEnd {
+  return { kind: 'ended', end: { kind: 'stopped', failure } };
 }
 
 /** Whether a person must still approve the start of `stage`. */
@@ -102,8 +108,7 @@ async function awaitDecision(run: Run, stage: Stage, request: ApprovalRequest): 
       if (decision !== null) return await followDecision(run, request, decision);
       // No gate runs during this wait, so only this check notices that a member has lost a write.
       const { readsMissing } = run.writeProbe.read();
-      if (readsMissing > 0)
-        return { kind: 'ended', end: { kind: 'stopped', failure: missingWritesFailure(readsMissing) } };
+      if (readsMissing > 0) return stopped(missingWritesFailure(readsMissing));
       if (run.signal.aborted) return { kind: 'ended', end: pausedBy('abort') };
       if (run.pauseRequested()) return paused('paused by the operator before an approval');
       await run.sleep(pollMs, run.signal);

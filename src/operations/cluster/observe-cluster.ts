@@ -18,10 +18,11 @@ import { isFenced } from '../../engine/observe/stage-reading.js';
 import { maxFurtherHosts, merged } from './survey-cluster.js';
 import { observersIn } from '../../engine/observe/observers.js';
 import {
+  type ClusterSnapshot,
+  conditionByPort,
   leadersOf,
   reconfigurableHost,
   takeSnapshot,
-  type ClusterSnapshot,
 } from '../../engine/observe/cluster-snapshot.js';
 import { serverLines } from '../../engine/journal/event-wording.js';
 import { runningWithoutService } from '../../engine/observe/idle-members.js';
@@ -217,7 +218,7 @@ export function planningFacts(
     const host = snapshot.hosts.get(address);
     if (host?.kind !== 'unknown') return [];
     const answers =
-      host.obstacle === 'script-failed' || (snapshot.services.get(address)?.mode ?? null) !== null;
+      host.obstacle === 'script-failed' || conditionByPort(snapshot.services, address).kind === 'serves';
     return [{ address, reason: host.reason, cause: host.cause, answers }];
   });
   const observers = observersIn(snapshot, cluster.ensemble);

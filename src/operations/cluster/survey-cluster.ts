@@ -3,7 +3,7 @@
 
 import type { LockView } from '../../engine/contract/cluster-lock.js';
 import { isOver, type RunState } from '../../engine/journal/run-state.js';
-import type { ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
+import { type ClusterSnapshot, conditionByPort, leadersOf } from '../../engine/observe/cluster-snapshot.js';
 import { mayBeHalfDone } from '../../engine/observe/server-lists.js';
 import { type Address, addressesIn, type Ensemble, type Member, sameEnsemble } from '../../model/ensemble.js';
 import { conditionOf } from '../../model/member-condition.js';
@@ -24,7 +24,7 @@ export interface SurveyPorts {
   readonly readLock: (members: readonly Address[]) => Promise<LockView>;
   /** The run with this name, if this machine has its journal. */
   readonly namedRun: (name: string) => Promise<RunState | null>;
-  /** The newest run that this machine has applied with this cluster file. */
+  /** The newest run that this machine has applied to this cluster. */
   readonly newestRun: () => Promise<RunState | null>;
 }
 
@@ -96,11 +96,9 @@ async function runUnderWay(
       return hasBegun && !isOver(state) ? state : null;
     }
     case 'free': {
-      const leaders = [...snapshot.services.values()].filter(
-        ({ mode }) => mode === 'leader' || mode === 'standalone',
-      );
-      const lists = leaders.map(({ address, ensemble }) => {
+      const lists = leadersOf(snapshot.services).map((address) => {
         const host = snapshot.hosts.get(address);
+        const ensemble = snapshot.services.get(address)?.ensemble;
         return (host?.kind === 'observed' ? host.ensemble : null) ?? ensemble ?? filed;
       });
       if (lists.every((list) => sameEnsemble(list, filed))) return null;
@@ -133,10 +131,10 @@ function listedOnHosts({ hosts }: ClusterSnapshot, filed: Ensemble): readonly Me
 
 /** The voters that serving servers report, and the observers in their files. */
 function listedByServers({ services, hosts }: ClusterSnapshot): readonly Member[] {
-  return [...services.values()].flatMap(({ address, mode, ensemble }) => {
+  return [...services.values()].flatMap(({ address, ensemble }) => {
     const host = hosts.get(address);
     const observers = host?.kind === 'observed' ? (host.observers ?? []) : [];
-    return mode === null ? [] : [...(ensemble ?? []), ...observers];
+    return conditionByPort(services, address).kind === 'serves' ? [...(ensemble ?? []), ...observers] : [];
   });
 }
 

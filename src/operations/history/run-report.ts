@@ -10,7 +10,7 @@ import {
   windowSamples,
 } from '../../clients/write-probe/ledger-figures.js';
 import type { JournalRecord } from '../../engine/journal/events.js';
-import { readJournal } from '../../engine/journal/read-journal.js';
+import { type JournalFault, readJournal } from '../../engine/journal/read-journal.js';
 import { isWorkedOn } from '../../engine/lock/process-lock.js';
 import type { RunFolder } from '../../engine/journal/run-folder.js';
 import { foldJournal } from '../../engine/journal/fold-journal.js';
@@ -19,12 +19,12 @@ import { buildReport } from '../../output/report/report-document.js';
 import type { Measured } from '../../output/report/report-body.js';
 import type { RunReport, WriteFigures } from '../../output/report/report.js';
 import { noticeableGapMs } from '../../clients/write-probe/gaps.js';
-import { badInput } from '../problem.js';
+import { badInput, type ProblemError } from '../problem.js';
 
 /** The state of a run. Throws bad input when its journal is missing or damaged. */
 export async function readRun(folder: RunFolder): Promise<RunState> {
   const state = foldJournal(await readRecords(folder.journal));
-  if (state === null) throw badInput(`There is no run ${folder.run}.`, '  `succession runs` lists them.');
+  if (state === null) throw noSuchRunError(folder.run);
   return state;
 }
 
@@ -34,14 +34,20 @@ export async function readRecords(
   ...more: readonly string[]
 ): Promise<readonly JournalRecord[]> {
   const reading = await readJournal(journal);
-  if (reading.kind === 'damaged') {
-    throw badInput(
-      `${journal}, line ${reading.fault.line}: ${reading.fault.message}`,
-      `  ${reading.fault.remedy}`,
-      ...more,
-    );
-  }
+  if (reading.kind === 'damaged') throw damagedJournalError(journal, reading.fault, more);
   return reading.kind === 'read' ? reading.records : [];
+}
+
+export function noSuchRunError(run: string): ProblemError {
+  return badInput(`There is no run ${run}.`, '  `succession runs` lists them.');
+}
+
+export function damagedJournalError(
+  journal: string,
+  { line, message, remedy }: JournalFault,
+  more: readonly string[] = [],
+): ProblemError {
+  return badInput(`${journal}, line ${line}: ${message}`, `  ${remedy}`, ...more);
 }
 
 /** The report at this moment. */

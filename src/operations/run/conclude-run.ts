@@ -9,9 +9,14 @@ import { type Ensemble, sameEnsemble } from '../../model/ensemble.js';
 import type { RunReport } from '../../output/report/report.js';
 import { restartFactsOf } from '../../planner/work/stage-work.js';
 import { loadClusterFile } from '../../platforms/read-cluster.js';
-import { keepReport, readRun, reportOfRun } from '../history/run-report.js';
+import {
+  damagedJournalError,
+  keepReport,
+  noSuchRunError,
+  readRun,
+  reportOfRun,
+} from '../history/run-report.js';
 import type { OperationContext } from '../operate.js';
-import { badInput } from '../problem.js';
 
 /** How an operation has left a run. `run` is the name for `resume` and `rollback`. */
 export type RunOutcome = { readonly run: string } & (
@@ -71,12 +76,9 @@ export async function concludeRun(
     case 'recovery-given-up':
       return { ...end, run };
     case 'no-such-run':
-      throw badInput(`There is no run ${run}.`, '  `succession runs` lists them.');
+      throw noSuchRunError(run);
     case 'damaged':
-      throw badInput(
-        `${folder.journal}, line ${end.fault.line}: ${end.fault.message}`,
-        `  ${end.fault.remedy}`,
-      );
+      throw damagedJournalError(folder.journal, end.fault);
   }
 }
 
