@@ -43,7 +43,6 @@ export interface Examination {
   readonly used: readonly UsedHost[];
 }
 
-/** An examination that has found nothing. */
 export const nothingFound: Examination = {
   checks: { isDeep: false, dataCompared: 'nothing', findings: [] },
   problems: [],

@@ -48,7 +48,6 @@ export type OrProblem<Value> =
   | { readonly kind: 'ok'; readonly value: Value }
   | { readonly kind: 'problem'; readonly problem: HostProblem };
 
-/** The successful {@link OrProblem}. */
 export function ok<Value>(value: Value): OrProblem<Value> {
   return { kind: 'ok', value };
 }

@@ -228,7 +228,6 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
   },
 };
 
-/** The page of a check. */
 export function checkPage(code: CheckCode): FailureEntry {
   return { ...pages[code], responsible: 'cluster' };
 }

@@ -183,21 +183,12 @@ async function takeSample(
   const atMs = ports.elapsedMs();
   const leader = soleLeader(services);
   const expectation = expectationAt(leader?.address ?? null, services, atMs - state.watch.startedAt);
-  const further = await ports.platform.furtherConditions({ expectation, services }, signal);
+  const platformConditions = await ports.platform.furtherConditions({ expectation, services }, signal);
   if (signal.aborted) return 'interrupted';
   const copying = serversThatCopy(expectation, services, leader);
   const copies = await pollSeeds(ports, state.copies, { copying, leader, services }, signal);
   const writes = ports.writeProbe.read();
-  return {
-    askedAtMs,
-    atMs,
-    services,
-    leader,
-    expectation,
-    platformConditions: further ?? [],
-    copies,
-    writes,
-  };
+  return { askedAtMs, atMs, services, leader, expectation, platformConditions, copies, writes };
 }
 
 /** The seeds that lack data. If there are none: the members that started empty, and do not serve yet. */

@@ -40,7 +40,6 @@ export function runFolder(home: string, run: string) {
   };
 }
 
-/** The files of one run. */
 export type RunFolder = Readonly<ReturnType<typeof runFolder>>;
 
 /** A run whose journal can be read. */

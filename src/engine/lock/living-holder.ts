@@ -96,12 +96,9 @@ export function pidSpace(): string | null {
  * Whether a process still runs. That is `unknown` if it belongs to another {@link pidSpace}, such as another
  * machine. If another program has got its process id since, the answer is `runs`, which is the safe error.
  */
-export function processState(process_: {
-  readonly pid: number;
-  readonly pidSpace: string | null;
-}): 'runs' | 'ended' | 'unknown' {
-  if (process_.pidSpace === null || process_.pidSpace !== pidSpace()) return 'unknown';
-  return processExists(process_.pid) ? 'runs' : 'ended';
+function processState(holder: LockHolder): 'runs' | 'ended' | 'unknown' {
+  if (holder.pidSpace === null || holder.pidSpace !== pidSpace()) return 'unknown';
+  return processExists(holder.pid) ? 'runs' : 'ended';
 }
 
 /** Whether a process of this machine has this id, which must be above 0. */

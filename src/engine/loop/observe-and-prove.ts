@@ -82,7 +82,7 @@ export interface ProvedRound {
 
 export type PassedGate = Extract<GateResult, { readonly kind: 'passed' }>;
 type FailedGate = Extract<GateResult, { readonly kind: 'failed' }>;
-export type KnownState = Extract<StateReading, { readonly kind: 'state' }>;
+type KnownState = Extract<StateReading, { readonly kind: 'state' }>;
 
 export async function observeAndProve(run: Run, loop: StageLoop): Promise<Round> {
   const { stage, memory } = loop;
@@ -171,7 +171,7 @@ async function proveAfterGate(
     kind: 'proved',
     stageState,
     gate,
-    loaded: reading.loaded ?? [],
+    loaded: reading.loaded,
     remaining,
     step: remaining[0] ?? rewriteStep(stageState, reading.unwritten),
     proof: { faults: rest.faults, states: rest.states },

@@ -127,5 +127,5 @@ export function checkDuringLastGate<T>(
 
 /** An error gives no reading. The task checks again at its usual time, and reports the error then. */
 function checkSilently(run: Run, task: Task): Promise<TaskReading | null> {
-  return task.check({ ...contextOf(run, task), progress: () => undefined }).catch(() => null);
+  return task.check(contextOf(run, task)).catch(() => null);
 }

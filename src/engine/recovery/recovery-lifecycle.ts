@@ -128,7 +128,7 @@ function servedAtStart({ plan }: RunState): boolean {
 async function leaveHosts(run: RecoveryRun): Promise<void> {
   const state = run.log.state();
   const release = run.runTasks?.afterRun(state.plan.stages).find(({ kind }) => kind === 'release-hosts');
-  await release?.perform({ ...contextOf(run, release), progress: () => undefined });
+  await release?.perform(contextOf(run, release));
   if (!servedAtStart(state)) return;
   const view = await run.clusterLock.holder(run.signal);
   if (view.kind === 'held' && view.by.run === state.run)

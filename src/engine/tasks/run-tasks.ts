@@ -56,8 +56,8 @@ export function evidenceOf(outcome: Outcome): readonly string[] {
   return outcome.kind === 'unknown' ? [outcome.reason, ...outcome.evidence] : outcome.evidence;
 }
 
-/** The part of a task's context that does not depend on when and how the engine calls the task. */
-export function contextOf(run: RunOfTasks, { id }: Task): Omit<TaskContext, 'progress'> {
+/** The context of a task in this run. It shows no progress. */
+export function contextOf(run: RunOfTasks, { id }: Task): TaskContext {
   const { signal, now, elapsedMs, sleep, pauseRequested } = run;
   const state = run.log.state();
   return {
@@ -73,6 +73,7 @@ export function contextOf(run: RunOfTasks, { id }: Task): Omit<TaskContext, 'pro
     allowsTaskLoss: state.options?.allowTaskLoss === true,
     areClientsReady: state.options?.clientsReady === true,
     ask: (question) => askOperator(run, id, question),
+    progress: () => undefined,
     journal: { tasks: () => run.log.state().tasks, append: (event) => run.log.append(event) },
   };
 }

@@ -187,7 +187,6 @@ export function noChangeError(
   );
 }
 
-/** The requested change. */
 export function requestedChange(request: ChangeRequest): Change {
   if (namesReboot(request)) return requestedReboot(request);
   if (request.rebootLimit !== undefined)

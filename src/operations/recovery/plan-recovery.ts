@@ -22,7 +22,7 @@ export interface PlannedRecovery {
 const surveyLimitMs = 24 * 3_600_000;
 
 /** Throws if the platform has no recovery. */
-export function requireRecoverable({ name, platform, recovery }: LiveCluster): SurveyRecovery {
+function requireRecoverable({ name, platform, recovery }: LiveCluster): SurveyRecovery {
   if (recovery !== null) return recovery;
   throw notAsExpected(
     `\`succession recover\` is for plain ZooKeeper ensembles, and ${name} is a cluster of ${traitsOf(platform).title}. Nothing was changed.`,

@@ -12,7 +12,6 @@ import { badInput, notAsExpected, refuseIfAborted } from '../problem.js';
 /** In ms: how long the lab of an interrupted rehearsal waits for `resume`. */
 export const LINGER_MS: number = 15 * 60_000;
 
-/** The folder of a rehearsal's lab. */
 export function labOfRun(home: string, run: string): string {
   return join(home, 'labs', run);
 }

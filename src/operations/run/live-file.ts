@@ -11,7 +11,6 @@ import type { RunProgress } from '../operator.js';
 
 const WRITE_MS = 500;
 
-/** The writer of the file. */
 export interface LiveFile {
   readonly update: (event: RunProgress) => void;
   /** Stops writing, and deletes the file. */
