@@ -185,14 +185,12 @@ function adviseRun(
 
 /** Such a run leaves nothing half done if it ends at once. */
 function restartsOnly({ plan }: RunState, hosts: readonly Address[]): boolean {
-  return plan.stages
-    .map(rollingWorkOf)
-    .every(
-      (work) =>
-        work?.how.kind === 'restart' &&
-        work.config.kind === 'none' &&
-        work.servers.every((address) => hosts.includes(address)),
-    );
+  return plan.stages.every((stage) => {
+    const work = rollingWorkOf(stage);
+    const { versions, hostAway } = restartFactsOf(stage);
+    if (work === null || work.config.kind !== 'none' || versions !== null || hostAway !== null) return false;
+    return work.servers.every((address) => hosts.includes(address));
+  });
 }
 
 /** The ways to end the stage without the lost members, the better one first. */
