@@ -85,6 +85,12 @@ export interface TaskContext {
   readonly progress: (progress: TaskProgress) => void;
 }
 
+/** The part of the context that exists without a run. */
+export type CheckContext = Pick<
+  TaskContext,
+  'clusterFile' | 'signal' | 'elapsedMs' | 'sleep' | 'allowsTaskLoss' | 'progress'
+>;
+
 /** One piece of work around the stages. */
 export interface Task {
   /** Unique within the run, and the same after a `resume`: `2.configure`. No code parses it. */
@@ -102,6 +108,8 @@ export interface Task {
   readonly isAboutClients?: true;
   /** Finds out whether the task is done. Changes nothing. */
   check(context: TaskContext): Promise<TaskReading>;
+  /** Tells `plan` whether this task of `beforeRun` would refuse the run. See {@link alsoWithoutRun}. */
+  readonly checkWithoutRun?: (context: CheckContext) => Promise<TaskReading>;
   /** Does the work that is left, and reports progress during long waits. */
   perform(context: TaskContext): Promise<Outcome>;
   /**
@@ -110,6 +118,13 @@ export interface Task {
    * way that the operator can ignore. Changes nothing.
    */
   checkAfterFailure?(context: TaskContext, reason: string): Promise<TaskReading>;
+}
+
+/** One check for the run and for `plan`, so that both refuse the same clusters. */
+export function alsoWithoutRun(
+  check: (context: CheckContext) => Promise<TaskReading>,
+): Pick<Task, 'check' | 'checkWithoutRun'> {
+  return { check, checkWithoutRun: check };
 }
 
 /** The tasks of a run, and when they come. The functions must give the same tasks after a `resume`. */

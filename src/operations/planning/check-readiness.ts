@@ -4,8 +4,8 @@ import type { Failure } from '../../engine/contract/failure.js';
 import type { HostProblem } from '../../engine/contract/host-problem.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
 import type { Platform } from '../../engine/contract/platform.js';
-import type { Task, TaskContext } from '../../engine/contract/task.js';
-import { type TaskKind, taskTraits } from '../../engine/contract/task-kinds.js';
+import type { CheckContext, Task } from '../../engine/contract/task.js';
+import { taskTraits } from '../../engine/contract/task-kinds.js';
 import { hasEnded } from '../../engine/lifecycle/abandon.js';
 import { type ClusterSnapshot, servingOf } from '../../engine/observe/cluster-snapshot.js';
 import { examineFor } from '../../engine/observe/member-problems.js';
@@ -131,35 +131,24 @@ async function startObstacle(
   }
 }
 
-/** With these tasks, a run on DC/OS checks the cluster before its first change. */
-const checkingKinds: readonly TaskKind[] = ['preflight', 'checks', 'audit'];
-
-/** The first of these tasks that would stop the run. */
+/** The first of these tasks that would stop the run, as far as that shows without a run. */
 async function taskObstacle(
   tasks: readonly Task[],
-  file: string,
+  clusterFile: string,
   signal: AbortSignal,
 ): Promise<Obstacle | null> {
-  const context: TaskContext = {
-    run: 'plan',
-    clusterFile: file,
-    id: 'plan-preflight',
-    outputs: {},
-    journal: { tasks: () => [], append: () => Promise.resolve() },
-    pauseRequested: () => false,
+  const context: CheckContext = {
+    clusterFile,
     signal,
-    now: Date.now,
     elapsedMs: () => performance.now(),
     sleep: pause,
     // The run asks about tasks that would end. They do not keep it from starting.
     allowsTaskLoss: true,
-    areClientsReady: false,
-    ask: () => Promise.resolve({ kind: 'unanswered' }),
     progress: () => undefined,
   };
-  for (const task of tasks.filter(({ kind }) => checkingKinds.includes(kind))) {
-    const reading = await task.check(context);
-    if (reading.kind !== 'refused') continue;
+  for (const task of tasks) {
+    const reading = await task.checkWithoutRun?.(context);
+    if (reading?.kind !== 'refused') continue;
     const { message, seen, next } = reading.failure;
     const ignore = taskTraits[task.kind].ignorable === true ? [`or add --ignore ${task.kind}`] : [];
     return { message: [message, ...seen.slice(0, 1)].join(': '), next: [...next, ...ignore] };
