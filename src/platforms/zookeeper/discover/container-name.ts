@@ -5,6 +5,7 @@ import type { Address } from '../../../model/ensemble.js';
 import { printed, readHost } from '../../../servers/host/run-script.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
 import type { ContainerName } from '../cluster-file/host-keys.js';
+import { mapCommands } from '../managers/service-manager.js';
 
 /** `NAME IMAGE` of each container, also of those that never ran. */
 const schema = z.object({ container: printed.texts });
@@ -24,20 +25,10 @@ export async function withContainerNames(hosts: ClusterHosts, added: readonly Ad
       return host;
     const name = await nameOn(hosts, host.address, container);
     if (name === container.name) return host;
-    const rename = (command: string): string => renamed(command, container.name, name);
     return {
       ...host,
       paths: { ...paths, container: { ...container, name } },
-      commands: {
-        ...commands,
-        start: rename(commands.start),
-        stop: rename(commands.stop),
-        running: rename(commands.running),
-        enable: rename(commands.enable),
-        disable: rename(commands.disable),
-        enabled: rename(commands.enabled),
-        ready: commands.ready === undefined ? undefined : rename(commands.ready),
-      },
+      commands: mapCommands(commands, (command) => renamed(command, container.name, name)),
     };
   });
   return { ...cluster, hosts: await Promise.all(named) };

@@ -18,7 +18,7 @@ import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { hostScript, serverLogLibrary } from '../observe/host-script.js';
 import { type HostView, hostView } from '../observe/host-view.js';
 import type { ObservedServer } from '../observe/observe-host.js';
-import { systemdUnit } from '../managers/systemd.js';
+import { requiredCommands } from '../managers/service-manager.js';
 import { listOf } from '../server-list/server-files.js';
 
 const readStartFile = shellFile(new URL('./shell/read-start.sh', import.meta.url), [
@@ -144,14 +144,13 @@ export async function readNewHost(hosts: ClusterHosts, view: HostView): Promise<
   return start.kind === 'unknown' ? null : { view, start, ownName: view.dial };
 }
 
-function startScript({ commands }: HostView, ownName: string): ShellPart {
-  const { start, stop, running, enable, disable, enabled, isByHand } = commands;
-  const unit = systemdUnit(start) ?? '';
-  const withoutSudo = unit === '' ? (isByHand === true ? 'signal' : 'nothing') : 'systemctl';
+function startScript({ commands, unit }: HostView, ownName: string): ShellPart {
+  const { stop, isByHand } = commands;
+  const withoutSudo = unit === null ? (isByHand === true ? 'signal' : 'nothing') : 'systemctl';
   return readStartFile({
-    unit,
+    unit: unit ?? '',
     own_name: ownName,
-    sudo_commands: [...new Set([start, stop, running, enable, disable, enabled].flatMap(afterSudo))],
+    sudo_commands: [...new Set(requiredCommands(commands).flatMap(afterSudo))],
     stops_by: /\bsudo\b|--user\b/.test(stop) ? 'nothing' : withoutSudo,
   });
 }

@@ -17,7 +17,7 @@ import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
 import { hostScript } from '../observe/host-script.js';
 import type { HostView } from '../observe/host-view.js';
 import { bootLibrary } from '../managers/by-hand.js';
-import { systemdUnit } from '../managers/systemd.js';
+import { requiredCommands } from '../managers/service-manager.js';
 import { formatList } from '../../../model/wording.js';
 import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
 
@@ -105,19 +105,17 @@ function programOf(command: string): string | undefined {
 }
 
 function script(host: HostView, account: string): string {
-  const { start, stop, running, enable, disable, enabled, ready, isByHand } = host.commands;
-  const foundIn = (find: (command: string) => string | undefined): readonly string[] => [
-    ...new Set([start, stop, running, enable, disable, enabled].flatMap((command) => find(command) ?? [])),
-  ];
+  const { ready, isByHand } = host.commands;
+  const programs = new Set(requiredCommands(host.commands).flatMap((command) => programOf(command) ?? []));
   return hostScript(
     host,
     bootLibrary,
     spaceLibrary,
     readResourcesFile({
       account,
-      programs: foundIn(programOf).join(' '),
+      programs: [...programs].join(' '),
       // `ready` looks for the unit itself, and knows a better remedy.
-      units: ready === undefined ? foundIn(systemdUnit) : [],
+      units: ready === undefined ? host.namedUnits : [],
       ready_command: ready ?? ':',
       is_by_hand: isByHand === true,
     }),

@@ -6,7 +6,6 @@ import { badRelease } from '../../../model/change/bad-releases.js';
 import { knownSettings } from '../../../model/settings/known-settings.js';
 import { bytesWords, formatList } from '../../../model/wording.js';
 import { isSettingOn } from '../../../servers/examine/read-server.js';
-import { systemdUnit } from '../managers/systemd.js';
 import type { PlainMember } from './read-member.js';
 
 export function settingFindings(members: readonly PlainMember[]): readonly MemberFinding[] {
@@ -84,12 +83,10 @@ const sharedKeys = knownSettings.filter(({ mixing }) => mixing !== 'free').map((
 /** Each gives a phrase that follows the address. Null: it can't be compared for this member. */
 const aspects: readonly ((member: PlainMember) => string | null)[] = [
   ({ host, view }) => (view.container === null ? `runs as ${host.account}` : null),
-  ({ view: { container, commands } }) => {
+  ({ view: { container, commands, unit } }) => {
     if (commands.isByHand === true) return 'was started by hand';
     if (container !== null) return 'runs in a container';
-    return systemdUnit(commands.start) === undefined
-      ? 'has a service manager other than systemd'
-      : 'is started by systemd';
+    return unit === null ? 'has a service manager other than systemd' : 'is started by systemd';
   },
   ({ service: { version } }) => version && `runs ZooKeeper ${version}`,
   ...sharedKeys.map(

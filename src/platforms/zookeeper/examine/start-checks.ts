@@ -3,7 +3,6 @@
 import { memberFinding, type MemberFinding, unchecked } from '../../../engine/contract/member-checks.js';
 import { isLoopback } from '../../../model/address.js';
 import { isSettingOn, restartRemedy } from '../../../servers/examine/read-server.js';
-import { systemdUnit } from '../managers/systemd.js';
 import { isWildcard } from '../../../servers/zoo-cfg/named-list.js';
 import type { PlainMember, StartReading } from './read-member.js';
 
@@ -20,8 +19,8 @@ export function startFindings(member: PlainMember): readonly MemberFinding[] {
  * one, and a restart is how it takes effect.
  */
 function programFindings({ address, view, start }: PlainMember): readonly MemberFinding[] {
-  const unit = systemdUnit(view.commands.start);
-  if (unit !== undefined && !['', 'loaded'].includes(start.unitState)) {
+  const { unit } = view;
+  if (unit !== null && !['', 'loaded'].includes(start.unitState)) {
     const seen = `systemd can't start ${unit}: its state is ${start.unitState}`;
     return [
       memberFinding(
@@ -73,10 +72,8 @@ export function addressFindings(
 }
 
 /** Whether our account may stop and start the server. */
-export function rightFindings({
-  view: { address, commands },
-  start,
-}: StartReading): readonly MemberFinding[] {
+export function rightFindings({ view, start }: StartReading): readonly MemberFinding[] {
+  const { address } = view;
   const { user, denied, right } = start;
   if (denied.length > 0) {
     const seen = `${user} can't run '${denied.join("', '")}' without a password`;
@@ -89,7 +86,7 @@ export function rightFindings({
       ),
     ];
   }
-  const unit = systemdUnit(commands.start) ?? '';
+  const unit = view.unit ?? '';
   const withSudo = `set ssh.sudo in the cluster file. If ${user} may run only systemctl with sudo, add this to the cluster file instead: ${sudoCommands(unit)}`;
   switch (right) {
     case undefined:

@@ -8,6 +8,26 @@ import type { ServerProcess } from './server-process.js';
 /** The key `commands` of the cluster file. */
 export type ServiceCommands = z.infer<typeof commandsSchema>;
 
+/** The six commands that every service has. */
+export function requiredCommands(commands: ServiceCommands): readonly string[] {
+  const { start, stop, running, enable, disable, enabled } = commands;
+  return [start, stop, running, enable, disable, enabled];
+}
+
+/** Applies `change` to the text of each command. */
+export function mapCommands(commands: ServiceCommands, change: (command: string) => string): ServiceCommands {
+  return {
+    ...commands,
+    start: change(commands.start),
+    stop: change(commands.stop),
+    running: change(commands.running),
+    enable: change(commands.enable),
+    disable: change(commands.disable),
+    enabled: change(commands.enabled),
+    ready: commands.ready === undefined ? undefined : change(commands.ready),
+  };
+}
+
 /** A program that starts and stops ZooKeeper servers, such as systemd. */
 export interface ServiceManager {
   /** One word. It marks the output of `probe`. */

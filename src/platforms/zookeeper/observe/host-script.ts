@@ -2,7 +2,6 @@
 
 import { shellFile, type ShellPart, shellScript } from '../../../remote/shell-file.js';
 import { logErrorsLibrary, serverLibrary } from '../../../servers/host/shell-report.js';
-import { systemdUnit } from '../managers/systemd.js';
 import type { HostView } from './host-view.js';
 
 const hostFile = shellFile(new URL('../shell/host.sh', import.meta.url), [
@@ -45,8 +44,8 @@ export function hostScript(host: HostView, ...parts: readonly ShellPart[]): stri
 }
 
 /** server-log.sh: reads the log of the server. */
-export function serverLogLibrary({ commands }: HostView): ShellPart {
-  return [logErrorsLibrary, serverLogFile({ journal_unit: systemdUnit(commands.start) ?? '' })];
+export function serverLogLibrary({ unit }: HostView): ShellPart {
+  return [logErrorsLibrary, serverLogFile({ journal_unit: unit ?? '' })];
 }
 
 /** connections.sh: reads and closes the connections of the server. */

@@ -10,6 +10,8 @@ import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
 import type { ServerAddress } from '../../../clients/zookeeper/server-value.js';
 import type { Cluster, SettingValue } from '../cluster-file/cluster-file.js';
 import type { ClusterHost, ContainerName, Ports } from '../cluster-file/host-keys.js';
+import { mapCommands, requiredCommands } from '../managers/service-manager.js';
+import { systemdUnit } from '../managers/systemd.js';
 import { clientAccess } from '../security/client-access.js';
 
 /**
@@ -31,6 +33,10 @@ export interface HostView {
   readonly workingDirectory: string | null;
   readonly container: ContainerName | null;
   readonly commands: Cluster['commands'];
+  /** The systemd unit that `commands.start` names. Null: systemd does not start the server. */
+  readonly unit: string | null;
+  /** The units that any of the commands name, each once. Commands of an operator can name several. */
+  readonly namedUnits: readonly string[];
   readonly ports: Ports;
   /** Its further addresses on a server line. */
   readonly otherAddresses: readonly Address[];
@@ -43,10 +49,10 @@ export function hostView(cluster: Cluster, address: Address): HostView | undefin
   const host = cluster.hosts.find((candidate) => candidate.address === address);
   if (host === undefined) return undefined;
   const { zookeeper } = cluster;
-  const { paths = cluster.paths, commands = cluster.commands } = host;
+  const { paths = cluster.paths, commands: templates = cluster.commands } = host;
   const place = { directory: host.directory, dial: dialOf(host) };
   const fill = (template: string): string => fillTemplate(place, template, String);
-  const command = (template: string): string => fillTemplate(place, template);
+  const commands = mapCommands(templates, (template) => fillTemplate(place, template));
   const settings = Object.entries(zookeeper.settings).map(
     ([key, value]) => [key, typeof value === 'string' ? fill(value) : value] as const,
   );
@@ -59,17 +65,9 @@ export function hostView(cluster: Cluster, address: Address): HostView | undefin
     dataLogDirectory: fill(paths.dataLogDirectory ?? paths.dataDirectory),
     workingDirectory: paths.workingDirectory === undefined ? null : fill(paths.workingDirectory),
     container: paths.container ?? null,
-    commands: {
-      start: command(commands.start),
-      stop: command(commands.stop),
-      running: command(commands.running),
-      enable: command(commands.enable),
-      disable: command(commands.disable),
-      enabled: command(commands.enabled),
-      ready: commands.ready === undefined ? undefined : command(commands.ready),
-      isByHand: commands.isByHand,
-      unknown: commands.unknown,
-    },
+    commands,
+    unit: systemdUnit(commands.start) ?? null,
+    namedUnits: [...new Set(requiredCommands(commands).flatMap((command) => systemdUnit(command) ?? []))],
     ports: portsOf(cluster, host),
     otherAddresses: host.otherAddresses ?? [],
     settings: Object.fromEntries(settings),
