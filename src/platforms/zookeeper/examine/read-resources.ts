@@ -11,6 +11,7 @@ import {
   spaceSchema,
   type SpaceUse,
 } from '../../../servers/examine/free-space.js';
+import { asServerLibrary } from '../../../servers/examine/read-server.js';
 import { type HostReach, type KnownHost, printed, readServer } from '../../../servers/host/run-script.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
@@ -110,6 +111,7 @@ function script(host: HostView, account: string): string {
   return hostScript(
     host,
     bootLibrary,
+    asServerLibrary,
     spaceLibrary,
     readResourcesFile({
       account,

@@ -13,8 +13,20 @@ find_account() {
   uid=$1 gid=$2
   shift
   groups=$(printf '%s,' "$@")
+  can_act || [ -n "${container_name-}" ]
+}
+
+# find_named_account NAME: like `find_account`, for a server that does not run yet.
+find_named_account() {
+  uid=$(id -u "$1" 2>/dev/null) && gid=$(id -g "$1") || return 1
+  groups=$(id -G "$1" | tr ' ' ,)
+  can_act
+}
+
+# Whether `as_account` works for the account `uid`.
+can_act() {
   own_uid=$(id -u)
-  [ -n "${container_name-}" ] || [ "$own_uid" = "$uid" ] || { [ "$own_uid" = 0 ] && command -v chroot >/dev/null; }
+  [ "$own_uid" = "$uid" ] || { [ "$own_uid" = 0 ] && command -v chroot >/dev/null; }
 }
 
 # id_in_container ID uid_map|gid_map: prints the number that the server's container has for an id of the host.
@@ -23,14 +35,23 @@ id_in_container() {
 }
 
 # as_server SCRIPT ARGUMENT...: call `find_account` first.
-# `chroot /` only changes the account. Unlike runuser it takes the groups of the process, and logs no login.
 as_server() {
   server_script=$1
   shift
   if [ -n "${container_name-}" ]; then
     "$container_program" exec -i -u "$(id_in_container "$uid" uid_map):$(id_in_container "$gid" gid_map)" \
       "$container_name" sh -c "$server_script" sh "$@"
-  elif [ "$own_uid" = "$uid" ]; then
+  else
+    as_account "$server_script" "$@"
+  fi
+}
+
+# as_account SCRIPT ARGUMENT...: like `as_server`, but always on the host.
+# `chroot /` only changes the account. Unlike runuser it takes the groups of the process, and logs no login.
+as_account() {
+  server_script=$1
+  shift
+  if [ "$own_uid" = "$uid" ]; then
     sh -c "$server_script" sh "$@"
   else
     chroot --userspec="+$uid:+$gid" --groups="${groups%,}" / /bin/sh -c "$server_script" sh "$@"

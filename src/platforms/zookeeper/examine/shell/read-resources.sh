@@ -3,6 +3,7 @@
 
 . ../../shell/host.sh
 . ../../managers/shell/find-boot.sh
+. ../../../../servers/examine/shell/as-server.sh
 . ../../../../servers/examine/shell/space.sh
 : "${account?}"       # The account that runs the other members' servers. Empty if it is not known.
 : "${programs?}"      # The programs of the service commands, as words of a shell.
@@ -13,9 +14,23 @@
 yes_if() { if "$@" >/dev/null 2>&1; then echo yes; else echo no; fi; }
 
 # opens FOLDER
-# Succeeds if the server's account could write into the folder, as its owner, by its group, or like everybody.
+# Fails if the server's account can't write into the folder. Tries it as that account, if this script can act as it.
 opens() {
   [ -n "$account" ] && [ "$account" != root ] || return 0
+  tried=
+  if [ -d "$1" ] && find_named_account "$account"; then
+    # This link leads to the folder without those above it, which only root can enter for the volume of a container.
+    # shellcheck disable=SC2016 # The shell of that account expands it.
+    tried=$(as_account '[ -e "$1" ] || exit; [ -w "$1" ] && [ -x "$1" ] && echo yes || echo no' /proc/self/fd/0 <"$1")
+  fi
+  if [ -n "$tried" ]; then [ "$tried" = yes ]; else mode_opens "$1"; fi
+}
+
+# mode_opens FOLDER
+# Succeeds if the mode lets the server's account write: as the owner, by its group, or like everybody. Also succeeds
+# for a folder with an access list, which ls marks with a plus: there the mode proves nothing.
+mode_opens() {
+  case $(ls -ldL "$1") in ??????????+*) return 0 ;; esac
   mode=$(stat -L -c %a "$1")
   case $mode in *[2367]) return 0 ;; esac
   [ "$(stat -L -c %U "$1")" != "$account" ] || return 0
