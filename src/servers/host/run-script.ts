@@ -65,6 +65,8 @@ export const printed = {
     .default([]),
   /** The words of a text in which NUL separates them, as in `/proc/PID/cmdline`. */
   words: raw.transform((texts) => (texts.at(-1) ?? '').split('\0').filter((word) => word !== '')),
+  /** A file in base64. It becomes Latin-1, as Java reads it, so that it keeps its bytes when it is written again. */
+  latin1: lastText.transform((text) => Buffer.from(text, 'base64').toString('latin1')),
   count: lastText.pipe(z.string().regex(/^\d+$/)).transform(Number),
   flag: lastText.pipe(z.enum(['yes', 'no'])).transform((text) => text === 'yes'),
 };

@@ -10,22 +10,15 @@ import { checkFilesClass } from './check-files-class.js';
 const runJavaFile = shellFile(new URL('../examine/shell/run-java.sh', import.meta.url));
 const checkFilesFile = shellFile(new URL('../examine/shell/check-files.sh', import.meta.url), ['run_java']);
 
-/** An answer of the program. */
-export interface FileResult {
-  readonly kind: 'good' | 'bad' | 'unknown';
-  readonly text: string;
-}
+const resultSchema = z
+  .string()
+  .transform((line) => ({ kind: line.split(' ')[0], text: line.replace(/^\w+ ?/, '') }))
+  .pipe(z.object({ kind: z.enum(['good', 'bad', 'unknown']), text: z.string() }));
 
-const resultsSchema = z.object({
-  result: printed.texts.pipe(
-    z.array(
-      z
-        .string()
-        .transform((line) => ({ kind: line.split(' ')[0], text: line.replace(/^\w+ ?/, '') }))
-        .pipe(z.object({ kind: z.enum(['good', 'bad', 'unknown']), text: z.string() })),
-    ),
-  ),
-});
+/** The program's answer to one request. */
+export type FileResult = Readonly<z.infer<typeof resultSchema>>;
+
+const resultsSchema = z.object({ result: printed.texts.pipe(z.array(resultSchema)) });
 
 type JavaAnswer =
   | { readonly kind: 'known'; readonly results: readonly FileResult[] }

@@ -57,6 +57,16 @@ export function settingsIn(text: string): ReadonlyMap<string, string> {
   );
 }
 
+/** The key as ZooKeeper uses it. Empty for a line without a property. */
+export function keyOf({ property }: PropertyLine): string {
+  return javaTrim(property?.key ?? '');
+}
+
+/** The line end that new lines of this file get: that of its first line. */
+export function lineEndOf(text: string): string {
+  return /\r\n|\r|\n/.exec(text)?.[0] ?? '\n';
+}
+
 /** `String.trim`: removes characters up to the blank. */
 export function javaTrim(text: string): string {
   let [start, end] = [0, text.length];

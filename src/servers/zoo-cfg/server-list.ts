@@ -57,7 +57,7 @@ export interface ListFormat {
 
 /** Whether a line belongs to the server list: `server.ID`, `group.ID` or `weight.ID`. */
 export function isListLine({ property }: PropertyLine): boolean {
-  return /^(?:server\.|group|weight)/.test(property?.key ?? '');
+  return listKey(property?.key ?? '') !== undefined;
 }
 
 function listKey(key: string): string | undefined {

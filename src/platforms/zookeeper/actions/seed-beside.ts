@@ -1,14 +1,15 @@
 // The seed of a member that keeps running until it is rebuilt: a second server on the member's host.
 
-import { bracketed, syntaxOf } from '../../../clients/zookeeper/server-value.js';
+import { syntaxOf } from '../../../clients/zookeeper/server-value.js';
 import type { SeedBesideAction } from '../../../engine/contract/action.js';
 import type { Outcome } from '../../../engine/contract/platform.js';
 import type { Address, Ensemble } from '../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { type Cluster, type ClusterHosts, syncTimeMs } from '../cluster-file/cluster-file.js';
-import { dialAddress, type HostView, hostView, portsAt } from '../observe/host-view.js';
+import { type HostView, hostView } from '../observe/host-view.js';
 import { withFurther } from '../server-list/edit-settings.js';
-import { javaTrim, propertyLines, settingsIn } from '../../../servers/zoo-cfg/properties.js';
+import { listSettings } from '../server-list/new-member-files.js';
+import { keyOf, propertyLines, settingsIn } from '../../../servers/zoo-cfg/properties.js';
 import { isListLine } from '../../../servers/zoo-cfg/server-list.js';
 import { readMemberFiles } from './prepare-files.js';
 import { type ActionTarget, runScript, unknownOn } from './run-script.js';
@@ -77,21 +78,14 @@ function foldersOn(host: HostView): { readonly home: string; readonly logs: stri
  */
 function secondZooCfg(cluster: Cluster, host: HostView, memberText: string, ensemble: Ensemble): string {
   const kept = propertyLines(memberText)
-    .filter((line) => !isListLine(line) && !memberKeys.test(javaTrim(line.property?.key ?? '')))
+    .filter((line) => !isListLine(line) && !memberKeys.test(keyOf(line)))
     .map(({ text }) => text);
-  const servers = ensemble.map(({ id, address }) => {
-    const { quorumPort, electionPort } = portsAt(cluster, address);
-    return [
-      `server.${id}`,
-      `${bracketed(dialAddress(cluster, address))}:${quorumPort}:${electionPort}`,
-    ] as const;
-  });
   const { home, logs } = foldersOn(host);
   return withFurther(memberText, kept, [
     ['dataDir', home],
     ['dataLogDir', logs],
     ['peerType', 'observer'],
     ['admin.enableServer', 'false'],
-    ...servers,
+    ...listSettings(cluster, ensemble),
   ]);
 }

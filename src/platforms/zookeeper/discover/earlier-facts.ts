@@ -16,7 +16,7 @@ import {
   renderClusterFile,
 } from '../cluster-file/cluster-file.js';
 import { withHosts } from '../cluster-file/contradictions.js';
-import { hostView } from '../observe/host-view.js';
+import { hostView, portsAt } from '../observe/host-view.js';
 import { type ObservedServer, observeHost } from '../observe/observe-host.js';
 import type { ClusterHost } from '../cluster-file/host-keys.js';
 import { detectService } from '../managers/registry.js';
@@ -138,17 +138,14 @@ async function confirm(
 
 /** Null if the cluster accepts no further hosts. */
 function fullHost(cluster: Cluster, address: Address): FullHost | null {
-  const { hosts } = withHosts(cluster, [{ address, replaces: null }]);
-  const host = hosts.find((candidate) => candidate.address === address);
+  const extended = withHosts(cluster, [{ address, replaces: null }]);
+  const host = extended.hosts.find((candidate) => candidate.address === address);
   if (host === undefined) return null;
-  const { zookeeper } = cluster;
   return {
     ...host,
     paths: host.paths ?? cluster.paths,
     commands: host.commands ?? cluster.commands,
-    clientPort: host.clientPort ?? zookeeper.clientPort,
-    quorumPort: host.quorumPort ?? zookeeper.quorumPort,
-    electionPort: host.electionPort ?? zookeeper.electionPort,
+    ...portsAt(extended, address),
   };
 }
 

@@ -4,6 +4,7 @@
 import { hasSecret } from '../../../model/secrets.js';
 import { emptyQuorumWarning, emptyServersGuide } from '../../../model/empty-servers.js';
 import { capital, formatList } from '../../../model/wording.js';
+import { isSettingOn } from '../../../servers/examine/read-server.js';
 import type { GivenCluster } from '../cluster-file/cluster-file.js';
 import { detectService } from '../managers/registry.js';
 import type { DetectedService } from '../managers/service-manager.js';
@@ -113,10 +114,9 @@ function portWords(member: FoundMember): string {
 }
 
 function securityWords(member: FoundMember): readonly string[] {
-  const isOn = (key: string): boolean => member.settings.get(key)?.toLowerCase() === 'true';
   return [
-    ...(isOn('sslQuorum') ? ['TLS between servers'] : []),
-    ...(isOn('quorum.auth.enableSasl') ? ['SASL between servers'] : []),
+    ...(isSettingOn(member, 'sslQuorum') ? ['TLS between servers'] : []),
+    ...(isSettingOn(member, 'quorum.auth.enableSasl') ? ['SASL between servers'] : []),
     ...(takesSasl(member) ? ['SASL for clients'] : []),
   ];
 }

@@ -6,7 +6,8 @@ import { hostFault, hostHint, type HostProblem, ofNewMember } from '../../../eng
 import type { HostUnknown } from '../../../engine/contract/observation.js';
 import type { KnownObserver } from '../../../engine/contract/observer.js';
 import { otherUse } from '../../../engine/observe/other-ensemble.js';
-import { type Address, idOf } from '../../../model/ensemble.js';
+import { missingFrom } from '../../../model/change.js';
+import { type Address, addressesIn, idOf } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { isByReconfiguration } from '../../../planner/work/stage-work.js';
 import { openPorts } from '../../../servers/host/open-ports.js';
@@ -135,12 +136,10 @@ function hostsOf(
     ? []
     : observers.filter(({ address, served }) => served && hostView(cluster, address) !== undefined);
   return {
-    members: from.map((member) => member.address).filter((address) => !gone.includes(address)),
+    members: addressesIn(from).filter((address) => !gone.includes(address)),
     fresh: stages.flatMap((stage) => stage.fresh),
     changed: stages.flatMap((stage) => stage.steps.map((step) => step.host)),
-    outgoing: stages.flatMap(({ from: before, ensemble }) =>
-      before.map(({ address }) => address).filter((address) => idOf(ensemble, address) === undefined),
-    ),
+    outgoing: stages.flatMap((stage) => missingFrom(stage.ensemble, stage.from)),
     observers: updated.map((observer) => observer.address),
   };
 }
@@ -314,7 +313,7 @@ async function newMemberProblems(
 function newSettings({ hosts: { cluster }, plan, files }: Subject, address: Address): string {
   const ensemble = plan.stages.find((stage) => stage.fresh.includes(address))?.ensemble ?? [];
   const host = hostView(cluster, address);
-  const members = membersWith(cluster, files, [address, ...plan.from.map((member) => member.address)]);
+  const members = membersWith(cluster, files, [address, ...addressesIn(plan.from)]);
   const made = host && newMemberFiles(cluster, host, ensemble, members);
   return made?.kind === 'files' ? made.files.zooCfg.text : '';
 }

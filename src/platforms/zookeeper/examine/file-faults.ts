@@ -11,6 +11,7 @@ import type { Cluster } from '../cluster-file/cluster-file.js';
 import { type HostView, hostListed, hostView } from '../observe/host-view.js';
 import { plainPort } from '../discover/found-member.js';
 import { newMemberFiles } from '../server-list/new-member-files.js';
+import { isSettingOn } from '../../../servers/examine/read-server.js';
 import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
 import type { ListedServer } from '../../../servers/zoo-cfg/server-list.js';
 import {
@@ -141,7 +142,7 @@ export function contradictions(
       `set paths.dataLogDirectory: ${log} in the cluster file`,
     );
   const largest = stages.flatMap((stage) => stage.ensemble).find((member) => member.id > 254);
-  if (largest !== undefined && settings.get('extendedTypesEnabled')?.toLowerCase() === 'true')
+  if (largest !== undefined && isSettingOn({ settings }, 'extendedTypesEnabled'))
     report(
       `extendedTypesEnabled allows no server id above 254, and the plan has ${describeEnsemble([largest])}`,
       'plan with a smaller id, as in --target 1:A,2:B,3:C',

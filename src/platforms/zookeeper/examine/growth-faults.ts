@@ -8,6 +8,7 @@ import { hostFault, type HostProblem } from '../../../engine/contract/host-probl
 import { isLoopback } from '../../../model/address.js';
 import { observerChangeOf } from '../../../planner/work/stage-work.js';
 import { shellFile } from '../../../remote/shell-file.js';
+import { isSettingOn } from '../../../servers/examine/read-server.js';
 import { printed, readServer } from '../../../servers/host/run-script.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
 import { hostScript } from '../observe/host-script.js';
@@ -93,7 +94,7 @@ function listenAddress(cluster: Cluster, { address, dial }: HostView, files: Ser
   const list = listOf(cluster, address, files);
   const own = list.kind === 'list' ? list.servers.find((server) => server.address === address) : undefined;
   const name = own?.addresses[0].host ?? dial;
-  const isEverywhere = settingsIn(files.zooCfg.text).get('quorumListenOnAllIPs')?.toLowerCase() === 'true';
+  const isEverywhere = isSettingOn({ settings: settingsIn(files.zooCfg.text) }, 'quorumListenOnAllIPs');
   return isEverywhere || isWildcard(name) ? null : canonicalHost(name);
 }
 

@@ -8,6 +8,7 @@ import { formerDefaults } from '../../../model/change/release-notes.js';
 import { crosses, type VersionStep } from '../../../model/change/upgrade.js';
 import { settingsOf, upgradesIn } from '../../../planner/work/stage-work.js';
 import { shellFile } from '../../../remote/shell-file.js';
+import { isSettingOn } from '../../../servers/examine/read-server.js';
 import { printed, readServer } from '../../../servers/host/run-script.js';
 import { openPorts } from '../../../servers/host/open-ports.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
@@ -101,9 +102,8 @@ function startProblems({ host, step, reading, settings }: ServerUpgrade): readon
   const problems: HostProblem[] = [];
   const add = (found: string, remedy: string): void =>
     void problems.push(hostFault(host.address, found, remedy));
-  const isOn = (key: string): boolean => settings.get(key)?.toLowerCase() === 'true';
   // zookeeperAdmin.md: this setting changes the protocol of elections, and older servers refuse the new one.
-  if (crosses(step, '3.6.0') && isOn('multiAddress.enabled'))
+  if (crosses(step, '3.6.0') && isSettingOn({ settings }, 'multiAddress.enabled'))
     add(
       'multiAddress.enabled is on, but servers before 3.6 can’t elect with it',
       'set it only after the upgrade',

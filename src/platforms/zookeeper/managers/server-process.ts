@@ -4,8 +4,6 @@
 import * as z from 'zod';
 import { printed } from '../../../servers/host/run-script.js';
 
-/** ZooKeeper reads its settings as Latin-1. */
-const latin1 = printed.text.transform((text) => Buffer.from(text, 'base64').toString('latin1'));
 /** Seconds since 1970; 0 if the host does not tell them. */
 const time = printed.text.transform(Number);
 
@@ -36,7 +34,7 @@ export const processSchema = z.object({
   /** The path of `zoo.cfg`, or the port of a server that was started with the arguments `PORT DATADIR`. */
   configuration: printed.text,
   /** The text of `zoo.cfg`; empty: it can't be read. */
-  text: latin1,
+  text: printed.latin1,
   /** From the name of the open jar, such as `3.8.0`; empty: unknown. */
   version: printed.text,
   /** The lines of `/proc/PID/cgroup`. */
@@ -68,7 +66,7 @@ export const processSchema = z.object({
 /** The files that `zoo.cfg` names. */
 export const filesSchema = z.object({
   /** The text of the file `dynamicName`. */
-  dynamic: latin1,
+  dynamic: printed.latin1,
   myid: printed.text,
   /** The owner of the data. */
   owner: printed.text,

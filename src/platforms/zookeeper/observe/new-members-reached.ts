@@ -76,7 +76,7 @@ async function checkPorts(
     checked.set(address, '');
     return [];
   }
-  const { quorumPort, electionPort } = portsAt(cluster, address);
+  const { quorumPort, electionPort } = host.ports;
   const ports = [quorumPort, electionPort];
   const functions = quorumPortFile({
     quorum_port: quorumPort,

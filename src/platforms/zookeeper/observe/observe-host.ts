@@ -4,6 +4,7 @@ import type { Address, Member } from '../../../model/ensemble.js';
 import { securityKeysOn } from '../../../model/settings/quorum-security.js';
 import type { HostObservation, HostQuestions, HostUnknown } from '../../../engine/contract/observation.js';
 import { shellFile } from '../../../remote/shell-file.js';
+import { isSettingOn } from '../../../servers/examine/read-server.js';
 import { printed, readServer } from '../../../servers/host/run-script.js';
 import { type Cluster, type ClusterHosts, syncTimeMs } from '../cluster-file/cluster-file.js';
 import { observersOf } from '../../../servers/zoo-cfg/named-list.js';
@@ -21,12 +22,6 @@ const readHostFile = shellFile(new URL('../shell/read-host.sh', import.meta.url)
   'dynamic_name',
 ]);
 
-/**
- * A file in base64. It becomes Latin-1, as Java reads it, so that it keeps its bytes when it is written
- * again.
- */
-const bytes = printed.text.transform((text) => Buffer.from(text, 'base64').toString('latin1'));
-
 /** The values that the script prints. An empty one means that there is no such file or process. */
 const answerSchema = z.object({
   /** `HostObservation.process`. */
@@ -37,11 +32,11 @@ const answerSchema = z.object({
   enabled: printed.text.pipe(z.enum(['yes', 'no', ''])),
   myid: printed.text,
   /** The text of `zoo.cfg`. */
-  configuration: bytes,
+  configuration: printed.latin1,
   /** `dynamicConfigFile` as `zoo.cfg` names it, its path, and its text. */
   dynamicName: printed.text,
   dynamicPath: printed.text,
-  dynamic: bytes,
+  dynamic: printed.latin1,
   /** The process that was running when our last script changed `zoo.cfg` or `myid`. */
   outdated: printed.text,
   stamp: printed.text,
@@ -101,7 +96,7 @@ function observationOf(cluster: Cluster, host: HostView, answer: Answer): Observ
     kind: 'observed',
     address,
     ...processIn(answer),
-    ...(settings.get('reconfigEnabled')?.toLowerCase() === 'true' ? {} : agesIn(answer)),
+    ...(isSettingOn({ settings }, 'reconfigEnabled') ? {} : agesIn(answer)),
     enabled: answer.enabled === '' ? null : answer.enabled === 'yes',
     start: startIn(answer),
     serverId: standalone?.id ?? idIn(answer),
@@ -174,7 +169,7 @@ function agesIn({ process, upSeconds, listSeconds }: Answer): Pick<HostObservati
  * not required, the server keeps the connection of such a host (`SaslQuorumAuthServer`).
  */
 export function acceptsListedHostsOnly(settings: ReadonlyMap<string, string>): boolean {
-  const isOn = (key: string): boolean => settings.get(`quorum.auth.${key}`)?.toLowerCase() === 'true';
+  const isOn = (key: string): boolean => isSettingOn({ settings }, `quorum.auth.${key}`);
   return (
     isOn('enableSasl') && isOn('serverRequireSasl') && settings.has('quorum.auth.kerberos.servicePrincipal')
   );

@@ -1,5 +1,6 @@
 // Compares the disks of the stopped survivors, and decides which data all servers get.
 
+import type { OfferedCommand } from '../../../engine/contract/next-command.js';
 import type { TaskReading } from '../../../engine/contract/task.js';
 import type { Backup } from '../../../engine/contract/task-data.js';
 import {
@@ -118,7 +119,7 @@ function refused(
   message: string,
   seen: readonly string[],
   next: readonly string[],
-  commands: readonly { readonly command: string; readonly purpose: string }[],
+  commands: readonly OfferedCommand[],
 ): TaskReading {
   const expected = 'the data that the operator has confirmed';
   return {

@@ -1,6 +1,12 @@
 // Changes lines of a `zoo.cfg`. Texts are Latin-1, as Java reads them.
 
-import { javaTrim, type PropertyLine, propertyLines } from '../../../servers/zoo-cfg/properties.js';
+import {
+  javaTrim,
+  keyOf,
+  lineEndOf,
+  type PropertyLine,
+  propertyLines,
+} from '../../../servers/zoo-cfg/properties.js';
 
 /** The text with these values. All other lines stay byte for byte. A new key gets a line at the end. */
 export function withSettings(text: string, settings: Readonly<Record<string, string>>): string {
@@ -26,17 +32,13 @@ function escaped(value: string): string {
   return latin1(value.replaceAll('\\', '\\\\').replace(/^[=:]/, '\\$&'));
 }
 
-function keyOf({ property }: PropertyLine): string {
-  return javaTrim(property?.key ?? '');
-}
-
 /** The lines, and new ones at the end. `text`: the file whose line ends they get. */
 export function withFurther(
   text: string,
   lines: readonly string[],
   further: readonly (readonly [key: string, value: string])[],
 ): string {
-  const lineEnd = /\r\n|\r|\n/.exec(text)?.[0] ?? '\n';
+  const lineEnd = lineEndOf(text);
   if (further.length === 0) return lines.join('');
   const last = lines.at(-1) ?? '';
   const isOpen = last !== '' && !/[\r\n]$/.test(last);

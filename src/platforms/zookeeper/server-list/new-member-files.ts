@@ -17,6 +17,7 @@ import { isWildcard, type NamedServer } from '../../../servers/zoo-cfg/named-lis
 import { ownValue } from './own-value.js';
 import {
   javaTrim,
+  keyOf,
   type PropertyLine,
   propertyLines,
   settingsIn,
@@ -137,7 +138,8 @@ function textOf(settings: readonly Setting[]): string {
   return settings.map(([key, value]) => `${key}=${value}\n`).join('');
 }
 
-function listSettings(cluster: Cluster, ensemble: Ensemble): readonly Setting[] {
+/** The server lines in their plainest form, which every version reads. */
+export function listSettings(cluster: Cluster, ensemble: Ensemble): readonly Setting[] {
   return ensemble.map(({ id, address }) => {
     const { quorumPort, electionPort } = portsAt(cluster, address);
     const dial = bracketed(dialAddress(cluster, address));
@@ -221,7 +223,7 @@ function withOwnValues(
     .filter((member) => member.host.address !== source.host.address && member.host.address !== host.address)
     .map((member) => ({ host: member.host, settings: settingsIn(member.files.zooCfg.text) }));
   const lines = propertyLines(zooCfg.text).map((line) => {
-    const key = javaTrim(line.property?.key ?? '');
+    const key = keyOf(line);
     const value = javaTrim(line.property?.value ?? '');
     if (line.property === undefined || isListLine(line)) return line.text;
     const given = own.get(key);

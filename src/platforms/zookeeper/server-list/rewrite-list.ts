@@ -13,7 +13,7 @@ import type { Cluster } from '../cluster-file/cluster-file.js';
 import type { Ports } from '../cluster-file/host-keys.js';
 import { dialAddress, hostListed, hostView, hostWith, portsAt } from '../observe/host-view.js';
 import { isWildcard, namedList, type NamedServer, observersOf } from '../../../servers/zoo-cfg/named-list.js';
-import { type PropertyLine, propertyLines } from '../../../servers/zoo-cfg/properties.js';
+import { lineEndOf, type PropertyLine, propertyLines } from '../../../servers/zoo-cfg/properties.js';
 import {
   idIn,
   type ListedGroups,
@@ -69,7 +69,7 @@ export function rewriteList(file: ListFile, list: NewList): RewrittenFile {
   ];
   const valueOf = valuesFor(before.servers, file, list);
   const lines = propertyLines(text);
-  const lineEnd = /\r\n|\r|\n/.exec(text)?.[0] ?? '\n';
+  const lineEnd = lineEndOf(text);
   const serverAt = ({ property }: PropertyLine): NamedServer | undefined => {
     const id = property?.key.startsWith('server.') === true ? idIn(property.key) : null;
     return before.servers.find((server) => server.id === id);

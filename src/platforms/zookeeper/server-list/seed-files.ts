@@ -2,7 +2,7 @@
 
 import { type Address, ensembleOf, type Ensemble } from '../../../model/ensemble.js';
 import type { Cluster } from '../cluster-file/cluster-file.js';
-import { javaTrim, propertyLines, settingsIn } from '../../../servers/zoo-cfg/properties.js';
+import { keyOf, lineEndOf, propertyLines, settingsIn } from '../../../servers/zoo-cfg/properties.js';
 import { valueWithRole } from './rewrite-list.js';
 import { listOf, type NewMemberFiles, type ServerFiles, withList } from './server-files.js';
 
@@ -53,9 +53,9 @@ export function asVoter(cluster: Cluster, address: Address, files: ServerFiles):
 /** Changes the server's own line, if there is one, and `peerType`. */
 export function withRole(files: ServerFiles, role: 'observer' | 'participant'): ServerFiles {
   const { zooCfg, dynamic, serverId } = files;
-  const lineEnd = /\r\n|\r|\n/.exec(zooCfg.text)?.[0] ?? '\n';
+  const lineEnd = lineEndOf(zooCfg.text);
   const settings = propertyLines(zooCfg.text)
-    .filter(({ property }) => javaTrim(property?.key ?? '') !== 'peerType')
+    .filter((line) => keyOf(line) !== 'peerType')
     .map((line) => line.text)
     .join('');
   const ended = settings === '' || /[\r\n]$/.test(settings) ? settings : settings + lineEnd;

@@ -6,6 +6,7 @@ import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
 import { syntaxOf } from '../../../clients/zookeeper/server-value.js';
 import type { Cluster } from '../cluster-file/cluster-file.js';
 import type { HostView } from '../observe/host-view.js';
+import { isSettingOn } from '../../../servers/examine/read-server.js';
 import { type NamedList, namedList } from '../../../servers/zoo-cfg/named-list.js';
 import { propertyLines, settingsIn } from '../../../servers/zoo-cfg/properties.js';
 import { type ListFile, type NewList, rewriteList } from './rewrite-list.js';
@@ -130,7 +131,7 @@ export function withList(owner: Address, files: ServerFiles, list: NewList): New
  * They move the list from `zoo.cfg` to a dynamic file.
  */
 export function writesItsList(cluster: VersionOf, { zooCfg }: Pick<ServerFiles, 'zooCfg'>): boolean {
-  const enabled = settingsIn(zooCfg.text).get('reconfigEnabled')?.toLowerCase() === 'true';
+  const enabled = isSettingOn({ settings: settingsIn(zooCfg.text) }, 'reconfigEnabled');
   return enabled || /^3\.5\.[0-2]\b/.test(cluster.zookeeper.version);
 }
 

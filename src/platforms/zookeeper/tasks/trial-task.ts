@@ -8,9 +8,8 @@
 
 import { hostUnknown } from '../../../engine/observe/state-failures.js';
 import type { Outcome, Platform } from '../../../engine/contract/platform.js';
-import { stampOf } from '../../../engine/contract/action.js';
+import { seedIdOf, stampOf } from '../../../engine/contract/action.js';
 import type { RunTasks, Task, TaskContext, TaskReading } from '../../../engine/contract/task.js';
-import { seedIdOf } from '../../../engine/contract/action.js';
 import { type Address, addressesIn, idOf, noObservers, sameEnsemble } from '../../../model/ensemble.js';
 import { conditionOf } from '../../../model/member-condition.js';
 import { formatList } from '../../../model/wording.js';

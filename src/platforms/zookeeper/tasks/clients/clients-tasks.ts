@@ -5,11 +5,11 @@ import {
   readingWords,
 } from '../../../../engine/contract/connected-clients.js';
 import type { RunTasks, Task } from '../../../../engine/contract/task.js';
-import { type Ensemble, idOf } from '../../../../model/ensemble.js';
+import { type Ensemble, idOf, noObservers } from '../../../../model/ensemble.js';
 import { formatList } from '../../../../model/wording.js';
+import { observersAtEnd } from '../../../../planner/observer-changes.js';
 import type { Plan, Stage } from '../../../../planner/plan.js';
 import { notRebuiltYet } from '../../../../planner/stage-state.js';
-import { observerChangeOf } from '../../../../planner/work/stage-work.js';
 import type { Transport } from '../../../../remote/transport.js';
 import type { Cluster, ClusterHosts } from '../../cluster-file/cluster-file.js';
 import { readClients, readConnections } from './read-clients.js';
@@ -82,8 +82,7 @@ export function clientsTasks(
 /** The voters and the observers after these stages. */
 function serversAfter(plan: Pick<Plan, 'from' | 'observers'>, stages: readonly Stage[]): Ensemble {
   const voters = stages.at(-1)?.ensemble ?? plan.from;
-  const lastChange = stages.flatMap((stage) => observerChangeOf(stage) ?? []).at(-1);
-  return [...voters, ...(lastChange?.to ?? plan.observers?.from ?? [])];
+  return [...voters, ...observersAtEnd(plan.observers ?? noObservers, stages)];
 }
 
 const nothing: Task['perform'] = () => Promise.resolve({ kind: 'done', evidence: [] });

@@ -6,7 +6,7 @@
 import type { ClientSessions } from '../../../../engine/contract/client-sessions.js';
 import { offer } from '../../../../engine/contract/next-command.js';
 import type { RunTasks, Task, TaskContext, TaskReading } from '../../../../engine/contract/task.js';
-import { type Address, addressesIn } from '../../../../model/ensemble.js';
+import { type Address, addressesIn, noObservers } from '../../../../model/ensemble.js';
 import { countWords } from '../../../../model/wording.js';
 import { connectionString, expectedGapMs } from '../../../../planner/client-impact.js';
 import { observersAtEnd } from '../../../../planner/observer-changes.js';
@@ -28,7 +28,7 @@ type Count =
 
 /** The count before the run, and the comparison after each stage. Read-only. */
 export function sessionTasks(cluster: Cluster, transport: Transport, plan: Plan): RunTasks {
-  const { from, down, gone, stages, observers = { from: [], to: [] } } = plan;
+  const { from, down, gone, stages, observers = noObservers } = plan;
   const countOn = (servers: readonly Address[], signal: AbortSignal): Promise<Count> =>
     countConnections({ cluster, transport, signal }, servers);
   const first = readingTask('sessions', 'count the sessions of the clients', async ({ signal, sleep }) => {

@@ -131,7 +131,7 @@ function stopTask(work: ObserverWork, { number }: ObserverStage, address: Addres
     id: `${number}.observers.stop.${address}`,
     kind: 'observers',
     sentence: `stop the observer ${address}, and keep it from starting after a reboot`,
-    check: check,
+    check,
     perform: async ({ id, outputs, signal }): Promise<Outcome> => {
       const context = { id, outputs, signal };
       const stopped = await platform.perform({ kind: 'retire', address, isInUse: false }, context);

@@ -1,7 +1,7 @@
 // Tasks that change the observers in the server lists.
 
 import { missingFrom } from '../../../../model/change.js';
-import { type Address, idOf, sameEnsemble } from '../../../../model/ensemble.js';
+import { type Address, addressesIn, idOf, sameEnsemble } from '../../../../model/ensemble.js';
 import type { KnownObserver, ListedObserver } from '../../../../engine/contract/observer.js';
 import type { Platform } from '../../../../engine/contract/platform.js';
 import type { Task, TaskContext, TaskReading } from '../../../../engine/contract/task.js';
@@ -34,9 +34,7 @@ export function listTask(work: ObserverWork, stage: ObserverStage): Task {
   const { platform } = work;
   const { number, ensemble } = stage;
   const { to } = stage.change;
-  const servers = [...ensemble, ...to]
-    .map((server) => server.address)
-    .filter((address) => !isGivenUp(work, address));
+  const servers = addressesIn(ensemble, to).filter((address) => !isGivenUp(work, address));
   return {
     id: `${number}.observers.list`,
     kind: 'observers',
@@ -87,7 +85,7 @@ export function reconfigureTask(work: ObserverWork, stage: ObserverStage): Task 
     id: `${number}.observers.reconfigure`,
     kind: 'observers',
     sentence: `let the ensemble change its list: ${observerWords(stage.change).join(' and ')}`,
-    check: check,
+    check,
     perform: async (context) => {
       const { id, outputs, signal, elapsedMs, sleep } = context;
       const evidence: string[] = [];

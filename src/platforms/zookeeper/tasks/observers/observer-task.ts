@@ -77,7 +77,7 @@ function staysObserver(stage: Stage, { address }: KnownObserver): boolean {
  * Checks that the run can reach each observer. One that does not serve stops the run only if it is among the
  * `upgraded`. `checkPlannedHosts` checks the files of the observers. Read-only.
  */
-export function checkObserversTask(
+function checkObserversTask(
   cluster: Cluster,
   platform: Platform,
   observers: readonly KnownObserver[],
