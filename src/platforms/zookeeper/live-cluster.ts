@@ -40,7 +40,6 @@ import type { AddHosts } from './recovery/read-hosts.js';
 import { recoveryTasks } from './recovery/recovery-tasks.js';
 import { surveyEnsemble } from './recovery/survey.js';
 
-/** Parses the file of a plain ensemble. */
 export const parseZookeeperFile: ParseFile = (text, fileName) => {
   const parsed = parseGivenFile(text, fileName);
   if (!parsed.ok) return parsed;
@@ -66,7 +65,6 @@ export const parseZookeeperFile: ParseFile = (text, fileName) => {
   };
 };
 
-/** A plain ensemble. */
 export function liveZookeeper(cluster: Cluster, transport: Transport = transportFor(cluster)): LiveCluster {
   const fileSyncMs = syncTimeMs((key) => cluster.zookeeper.settings[key]);
   const settingsOf = (plan: Plan): RunSettings =>

@@ -1,6 +1,5 @@
 import type { PlatformTraits } from '../../planner/platform-traits.js';
 
-/** Plain ZooKeeper ensembles. */
 export const zookeeperTraits: PlatformTraits = {
   name: 'zookeeper',
   title: 'ZooKeeper ensemble',

@@ -147,7 +147,6 @@ export class TunnelAttempts {
   }
 }
 
-/** The key of a port in a map. */
 export function portKey({ host, port }: Destination): string {
   return `${host} ${port}`;
 }

@@ -106,7 +106,6 @@ export function diskContent(
   };
 }
 
-/** The sum of their sizes. */
 export function partBytes(parts: readonly FilePart[]): number {
   return sizeOf(parts.map(({ from, to }) => ({ bytes: to - from })));
 }

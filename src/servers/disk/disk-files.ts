@@ -57,7 +57,6 @@ export function logsAfter<File extends NamedFile>(
   return logs.slice(Math.max(first, 0));
 }
 
-/** The sum of the sizes. */
 export function sizeOf(files: readonly Pick<DiskFile, 'bytes'>[]): number {
   return files.reduce((sum, { bytes }) => sum + bytes, 0);
 }

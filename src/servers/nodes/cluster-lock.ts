@@ -170,7 +170,6 @@ function tryAll<T>(
 
 /** A node that exists while this process runs. */
 interface LiveNode {
-  /** Whether the node was created. */
   readonly isCreated: () => boolean;
   /** Ends the session, and the node with it. Never rejects. */
   readonly end: () => Promise<void>;

@@ -14,7 +14,6 @@ export const rebootLibrary: ShellPart = bootFile({});
 /** disk-marks.sh: notices a disk that the boot has not mounted. It needs output.sh before it. */
 export const diskMarksLibrary: ShellPart = diskMarksFile({});
 
-/** A boot id that a script has printed. */
 export const printedBootId = printed.text.pipe(z.string().regex(/^[0-9a-f-]{32,36}$/));
 
 /** The boot id of the machine that runs Succession. Null on macOS, which has none and is never a member. */

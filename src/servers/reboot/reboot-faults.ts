@@ -27,7 +27,6 @@ const readinessSchema = z.object({
 
 type Reading = KnownHost<z.infer<typeof readinessSchema>>;
 
-/** A server whose host is checked. */
 export interface CheckedServer extends Pick<RebootedHost, 'dial' | 'script'> {
   /** Calls `say_erased` of find-erased.sh for each path that the server needs besides the data of ZooKeeper. */
   readonly furtherFiles: ShellPart;

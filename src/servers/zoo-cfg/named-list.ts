@@ -4,7 +4,6 @@ import { canonicalHost, type NameServer } from '../../clients/zookeeper/server-l
 import { type Address, type Ensemble, ensembleOf, type Member } from '../../model/ensemble.js';
 import type { ListedGroups, ListedServer, ServerList, UnsupportedList } from './server-list.js';
 
-/** A server of a list. */
 export interface NamedServer extends ListedServer {
   readonly address: Address;
 }

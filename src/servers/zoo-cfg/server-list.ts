@@ -71,7 +71,6 @@ export function idIn(key: string): number | null {
   return Number.isSafeInteger(id) && id >= 0 ? id : null;
 }
 
-/** Reads the server list of a file. */
 export function readServerList(
   text: string,
   { syntax, file, isNeverStandalone = false, electsOverUdp = false }: ListFormat,

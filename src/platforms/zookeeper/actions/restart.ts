@@ -48,7 +48,6 @@ interface RestartDetails {
   readonly rebootRecord?: string;
 }
 
-/** Runs restart.sh. */
 export async function runRestart(
   target: ActionTarget,
   { address, ensemble, stamp, change, isInUse, successors }: RestartAction | UpgradeAction | RebootAction,

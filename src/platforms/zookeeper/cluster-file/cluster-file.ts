@@ -131,7 +131,6 @@ const clusterSchema = clusterKeys
   }))
   .readonly();
 
-/** The parsed file. */
 export type Cluster = z.infer<typeof clusterSchema>;
 
 /** A cluster with hosts that scripts can reach. */

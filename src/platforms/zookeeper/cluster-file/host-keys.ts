@@ -21,7 +21,6 @@ export function isLine(text: string): boolean {
 
 const port = z.number().int().min(1).max(65_535);
 
-/** The ports of a server. */
 export const portKeys = { clientPort: port, quorumPort: port, electionPort: port };
 
 /** The ports of a server: for clients, for followers, and for elections. */
@@ -78,7 +77,6 @@ const containerSchema = z
 /** A container, and the program that manages it. */
 export type ContainerName = z.infer<typeof containerSchema>;
 
-/** The key `paths`. */
 export const pathsKeys = z.strictObject({
   /** The file `zoo.cfg`. */
   configuration: absolute,

@@ -137,7 +137,6 @@ export function aloneOrNone(reading: MemberReading, members: readonly Address[])
   );
 }
 
-/** The members among these readings. */
 export function membersIn(readings: readonly MemberReading[]): readonly FoundMember[] {
   return readings.flatMap((reading) => (reading.kind === 'member' ? [reading.member] : []));
 }

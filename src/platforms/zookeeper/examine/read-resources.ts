@@ -88,7 +88,6 @@ const answerSchema = z.object({
   backups: printed.texts,
 });
 
-/** The answer of a host. */
 export type HostReading = KnownHost<Readonly<z.infer<typeof answerSchema>>>;
 
 /** Reads the host. `account`: the account of the other members' servers; empty when it is not known. */

@@ -23,7 +23,6 @@ const autostartFile = shellFile(new URL('./shell/supervisord.sh', import.meta.ur
 /** Where supervisord looks for its settings if its command line names no file. */
 const usualFiles = ['/etc/supervisord.conf', '/etc/supervisor/supervisord.conf'];
 
-/** A process of supervisord. */
 interface Supervised {
   readonly group: string;
   readonly program: string;

@@ -14,7 +14,6 @@ import { isInFipsMode } from './quorum-logins.js';
 const [keyStore, trustStore] = ['ssl.quorum.keyStore', 'ssl.quorum.trustStore'];
 const limitMs = 12_000;
 
-/** A server and its certificates. */
 interface Identity {
   readonly member: PlainMember;
   /** In base64, with commas between them. */

@@ -35,7 +35,6 @@ export interface ListFile {
   readonly ownerId: number | null;
 }
 
-/** The list to write. */
 export interface NewList {
   readonly cluster: Cluster;
   readonly ensemble: Ensemble;

@@ -142,7 +142,6 @@ function unsupportedAt({ path }: { readonly path: string }, line: number, reason
 /** The files of a new member, or why there are none. */
 export type NewMemberFiles = { readonly kind: 'files'; readonly files: ServerFiles } | UnsupportedFile;
 
-/** A member with its files. */
 export interface MemberFiles {
   readonly host: HostView;
   readonly files: ServerFiles;

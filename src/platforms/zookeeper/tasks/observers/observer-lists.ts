@@ -16,7 +16,6 @@ export interface ObserverStage extends Pick<Stage, 'number' | 'from' | 'ensemble
   readonly isReconfigured: boolean;
 }
 
-/** What the tasks that change observers need. */
 export interface ObserverWork {
   readonly platform: Platform;
   readonly plan: Pick<Plan, 'from' | 'gone' | 'observers' | 'stages'>;
