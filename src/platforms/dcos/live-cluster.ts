@@ -29,11 +29,10 @@ import { serviceStatus } from './observe/services/service-status.js';
 import { clusterVersion } from './versions.js';
 import { connectorOver } from '../../servers/connections/cluster-connector.js';
 import type { Transport } from '../../remote/transport.js';
+import { clientPort } from './master-ports.js';
 
 /** `tickTime` in DC/OS (`packages/exhibitor/extra/start_exhibitor.py` in dcos/dcos). */
 const tickMs = 2000;
-
-const clientPort = 2181;
 
 /** Parses the file of a DC/OS cluster. */
 export const parseDcosFile: ParseFile = (text, fileName) => {

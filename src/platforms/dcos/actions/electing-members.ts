@@ -5,6 +5,7 @@ import { runHostScript, type HostReach } from '../../../servers/host/run-script.
 import { portLibrary } from '../../../servers/host/blocked-ports.js';
 import { masterLibrary } from '../shell-libraries.js';
 import { openMasterPorts } from './explain-failure.js';
+import { peerPorts } from '../master-ports.js';
 
 const readElection = shellFile(new URL('../shell/master/read-election.sh', import.meta.url), [
   'own_address',
@@ -20,8 +21,6 @@ const pollMs = 1000;
 const timeoutMs = 40_000;
 /** The engine saw each host answer just before: one failure can be a short fault of the network. */
 const tries = 2;
-/** ZooKeeper: followers, elections. */
-const peerPorts: readonly number[] = [2888, 3888];
 
 /**
  * `failed`: too few members take part, so the new member would wait for a quorum, or one does not reach it.

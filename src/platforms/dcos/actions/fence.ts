@@ -14,6 +14,7 @@ import type { DcosHosts } from '../cluster-file.js';
 import { masterLibrary, stopLibrary } from '../shell-libraries.js';
 import { runHostAction } from './run-action.js';
 import { stopMs } from './stop.js';
+import { clientPort, masterPorts } from '../master-ports.js';
 
 const fence = shellFile(new URL('../shell/actions/fence.sh', import.meta.url));
 const witnessFence = shellFile(new URL('../shell/master/witness-fence.sh', import.meta.url), [
@@ -24,8 +25,6 @@ const witnessFence = shellFile(new URL('../shell/master/witness-fence.sh', impor
 /** Disables DC/OS on a stopped master. */
 export const fenceScript: string = shellScript(masterLibrary, stopLibrary, fence({}));
 
-/** ZooKeeper: clients, followers, elections. Mesos. */
-const masterPorts: readonly number[] = [2181, 2888, 3888, 5050];
 /**
  * ZooKeeper deletes the znode of a stopped Mesos replica when its session expires, after at most 40 s. An
  * election in between starts that time again.
@@ -160,7 +159,7 @@ async function awaitForgotten({
 }: FenceProof): Promise<{ readonly isGone: boolean; readonly evidence: string }> {
   const until = performance.now() + forgottenMs;
   for (;;) {
-    const replicas = await mesosReplicas(others, 2181, {
+    const replicas = await mesosReplicas(others, clientPort, {
       timeoutMs: 10_000,
       signal,
       connector: connectorOver(transport),

@@ -13,8 +13,8 @@ import { judgeMesos } from './judge-mesos.js';
 import { connectorOver } from '../../../servers/connections/cluster-connector.js';
 import { plainAccess } from '../../../clients/zookeeper/access.js';
 import type { Connector } from '../../../clients/connector.js';
+import { clientPort } from '../master-ports.js';
 
-const clientPort = 2181;
 /** Exhibitor asks its peers one after the other, and waits 13 s for a silent one. */
 const exhibitorMs = 20_000;
 const timeoutMs = 10_000;

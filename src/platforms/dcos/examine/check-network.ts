@@ -4,9 +4,8 @@ import { addressesIn } from '../../../model/ensemble.js';
 import { checkConnections } from '../../../servers/host/check-connections.js';
 import { openMasterPorts } from '../actions/explain-failure.js';
 import { type Preflight } from './check-subject.js';
+import { masterPorts } from '../master-ports.js';
 
-/** Ports between masters. */
-const ports: readonly number[] = [2181, 2888, 3888, 5050];
 /** ZooKeeper of every running master listens on these. Only a leader has port 2888. */
 const alwaysOpen: readonly number[] = [2181, 3888];
 const concurrentAttempts = 32;
@@ -27,7 +26,7 @@ export async function checkNetwork(preflight: Preflight): Promise<CheckResult> {
     newMembers,
     (direction, isToNewMember) => ({
       path: { ...direction, listening: isToNewMember ? [] : alwaysOpen },
-      ports,
+      ports: masterPorts,
       firewallRemedy: openMasterPorts,
     }),
     context.sleep,
@@ -39,7 +38,7 @@ export async function checkNetwork(preflight: Preflight): Promise<CheckResult> {
       newMembers.map(({ added, peers }) =>
         peers.length === 0
           ? `${added}: its connections were not checked, because no running master stays beside it`
-          : `${added}: no firewall was found between it and ${peers.join(', ')} at the ports ${ports.join(', ')}`,
+          : `${added}: no firewall was found between it and ${peers.join(', ')} at the ports ${masterPorts.join(', ')}`,
       ),
     );
   const { faults, hints } = readinessOf(problems);

@@ -21,6 +21,7 @@ import { masterLibrary } from '../shell-libraries.js';
 import { logErrorsLibrary } from '../../../servers/host/shell-report.js';
 import { operatorFileProblems } from '../tasks/operator-files/check-files.js';
 import { findUsedHosts } from './used-hosts.js';
+import { clientPort } from '../master-ports.js';
 
 const readLogFile = shellFile(new URL('../shell/master/read-log.sh', import.meta.url));
 
@@ -73,7 +74,7 @@ async function readMaster(
     host,
     settings: effectiveSettings(host.options, []),
     paths,
-    ports: { clientPort: 2181, electionPort: 3888 },
+    ports: { clientPort, electionPort: 3888 },
     shell: { script: (...parts) => shellScript(start, ...parts), dial: address },
   };
 }

@@ -6,6 +6,7 @@ import { detectedLater } from '../shell-libraries.js';
 import { faultsOn } from './check-subject.js';
 import type { BootstrapReading, ClockReading, NewMasterReading, NodeReading } from './read-hosts.js';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
+import { peerPorts } from '../master-ports.js';
 
 /** Larger differences break certificates and Exhibitor's own check (DC/OS 1.12 and later). */
 const clockLimitMs = 1_000;
@@ -166,9 +167,6 @@ const curlFailures: Readonly<Record<number, string>> = {
   28: 'timeout',
 };
 
-/** Ports of ZooKeeper that `dcos_install.sh` does not check. */
-const peerPorts = [2888, 3888];
-
 /**
  * Remedies for the checks of `dcos_install.sh` (`gen/build_deploy/bash.py` in dcos/dcos, 1.9.10 to 2.1.2).
  */
@@ -240,7 +238,7 @@ const portCheck = /^Checking if port (\d+) /;
 /**
  * The script names the ports of its version, but its own check is no use here. It misses most ports: it
  * searches `/proc/net/tcp` for hexadecimal numbers in lower case, and Linux writes upper case. It also finds
- * closed connections in TIME_WAIT; the install waits for their end.
+ * closed connections in TIME_WAIT; the install waits for their end. It does not name `peerPorts`.
  */
 function usedPorts({ preflight, ports }: NewMasterReading): readonly number[] {
   const named = preflight.split('\n').flatMap((line) => portCheck.exec(line)?.[1] ?? []);

@@ -14,6 +14,7 @@ import type { MasterReadings } from './conditions.js';
 import { exhibitorClient, exhibitorLogin } from './exhibitor-access.js';
 import type { MesosMasters } from './mesos-leader.js';
 import { connectorOver } from '../../../../servers/connections/cluster-connector.js';
+import { clientPort } from '../../master-ports.js';
 
 /** Exhibitor's status is slow: it asks its peers one after the other. */
 const timeoutMs = 9000;
@@ -39,7 +40,7 @@ export async function readMasterServices(
     byAddress(running, (address) => mesos.read(address, through, timeoutMs, signal)),
     version.ensembleSize
       ? null
-      : mesosReplicas(serving, 2181, { ...options, connector: connectorOver(hosts.transport) }),
+      : mesosReplicas(serving, clientPort, { ...options, connector: connectorOver(hosts.transport) }),
   ]);
   return { exhibitors, masters, replicas };
 }

@@ -13,6 +13,7 @@ import { clusterVersion } from '../../versions.js';
 import { restartMaster } from '../../actions/restart.js';
 import { connectorOver } from '../../../../servers/connections/cluster-connector.js';
 import { plainAccess } from '../../../../clients/zookeeper/access.js';
+import { clientPort } from '../../master-ports.js';
 
 /**
  * The first task of a rollback: gives the former configuration back to the one master on which ZooKeeper or
@@ -28,7 +29,7 @@ export function repairTask(hosts: DcosHosts, access: MesosAccess, stage: Stage):
   const works = async (address: Address, signal: AbortSignal): Promise<boolean> => {
     const options = { timeoutMs: 9000, signal, ask: access.clientThrough(masters) };
     const [{ mode }, mesos] = await Promise.all([
-      observeService(address, 2181, { signal, access: plainAccess(connectorOver(transport)) }),
+      observeService(address, clientPort, { signal, access: plainAccess(connectorOver(transport)) }),
       queryMesosMaster(address, clusterVersion(cluster), options),
     ]);
     if (mode === null || mesos.kind !== 'answered') return false;
