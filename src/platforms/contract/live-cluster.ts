@@ -86,14 +86,13 @@ export interface ClusterServices {
   /** Searches for hard-coded addresses of these members, or of all when empty. */
   audit(members: readonly Address[], signal: AbortSignal): Promise<AddressAudit>;
   /** Adds the changed configuration that the restarts of a plan roll out. */
-  withNewConfiguration(
-    plan: Plan,
-    signal: AbortSignal,
-  ): Promise<
-    | { readonly kind: 'ok'; readonly value: Plan }
-    | { readonly kind: 'faults'; readonly faults: readonly HostProblem[] }
-  >;
+  withNewConfiguration(plan: Plan, signal: AbortSignal): Promise<OrFaults<Plan>>;
 }
+
+/** A value that was read from the hosts, or all faults that prevented it. */
+export type OrFaults<Value> =
+  | { readonly kind: 'ok'; readonly value: Value }
+  | { readonly kind: 'faults'; readonly faults: readonly HostProblem[] };
 
 /** What the members tell about their clients. */
 export interface ClusterClients {

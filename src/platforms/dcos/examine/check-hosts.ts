@@ -3,7 +3,12 @@ import type { HostProblem } from '../../../engine/contract/host-problem.js';
 import { spell } from '../../../engine/contract/next-command.js';
 import { type Address, addressesIn, describeEnsemble } from '../../../model/ensemble.js';
 import { countWords } from '../../../model/wording.js';
-import { type ListedPlan, livesUntilRound } from '../tasks/agents/agent-rounds.js';
+import {
+  installedHosts,
+  type ListedPlan,
+  livesUntilRound,
+  runningMasters,
+} from '../tasks/agents/agent-rounds.js';
 import { type Agent, agentReach, deadAmong, downIn, readInventory } from '../tasks/agents/inventory.js';
 import { countOf, rolloutOf } from '../tasks/agents/roll-out.js';
 import type { DcosCluster } from '../cluster-file.js';
@@ -130,9 +135,9 @@ function ignoredFaults(
 }
 
 /** Hosts that start with an empty disk: new members, and dead members that are rebuilt at their address. */
-export function newMembersOf({ from, down, stages }: ListedPlan): readonly Address[] {
-  const living = addressesIn(from).filter((address) => !down.includes(address));
-  return [...new Set(stages.flatMap((stage) => stage.fresh))].filter((address) => !living.includes(address));
+export function newMembersOf(plan: ListedPlan): readonly Address[] {
+  const living = runningMasters(plan);
+  return installedHosts(plan).filter((address) => !living.includes(address));
 }
 
 function expectedNodes(

@@ -2,11 +2,11 @@
 
 import { checked, type CheckResult } from '../../../engine/contract/host-check.js';
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
-import { type Address, addressesIn } from '../../../model/ensemble.js';
+import type { Address } from '../../../model/ensemble.js';
 import type { TaskContext } from '../../../engine/contract/task.js';
 import type { NewConfiguration } from '../../../planner/plan.js';
 import type { HostReach } from '../../../servers/host/run-script.js';
-import { blockedBy, type ListedPlan } from '../tasks/agents/agent-rounds.js';
+import { blockedBy, installedHosts, type ListedPlan, runningMasters } from '../tasks/agents/agent-rounds.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { type MesosAccess, mesosAccess } from '../observe/services/mesos-access.js';
 
@@ -32,17 +32,14 @@ export function preflightOf(
   access: MesosAccess = mesosAccess(hosts),
   newConfiguration: NewConfiguration | null = null,
 ): Preflight {
-  const masters = addressesIn(plan.from).filter((address) => !plan.down.includes(address));
-  const fresh = [...new Set(plan.stages.flatMap((stage) => stage.fresh))];
-  const blockers = blockedBy(hosts.cluster, plan.down);
   return {
     ...hosts,
     signal: context.signal,
     access,
     plan,
-    masters,
-    fresh,
-    blockers,
+    masters: runningMasters(plan),
+    fresh: installedHosts(plan),
+    blockers: blockedBy(hosts.cluster, plan.down),
     newConfiguration,
     context,
   };

@@ -1,4 +1,4 @@
-import type { HostProblem } from '../../../engine/contract/host-problem.js';
+import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import {
   type Address,
   addressesIn,
@@ -77,17 +77,17 @@ function statusFaults(
   leader: Address | null,
 ): readonly HostProblem[] {
   if (status.kind !== 'answered')
-    return faultsOn(address, [[true, `Exhibitor does not report the ensemble: ${status.reason}`, remedy]]);
+    return [hostFault(address, `Exhibitor does not report the ensemble: ${status.reason}`, remedy)];
   const listed = status.value.map((server) => server.hostname).join(', ');
   const expected = addressesIn(ensemble).join(', ');
   if (listed !== expected)
-    return faultsOn(address, [
-      [
-        true,
+    return [
+      hostFault(
+        address,
         `Exhibitor lists ${listed}, expected ${expected}`,
         'run the newest dcos_node_upgrade.sh on the host: all masters need the same list',
-      ],
-    ]);
+      ),
+    ];
   const leaders = status.value.filter((server) => server.isLeader).map((server) => server.hostname);
   return faultsOn(address, [
     ...status.value
@@ -141,9 +141,7 @@ function configurationFaults(
 ): readonly HostProblem[] {
   if (configuration.kind === 'forbidden') return [];
   if (configuration.kind !== 'answered')
-    return faultsOn(address, [
-      [true, `Exhibitor does not report its server list: ${configuration.reason}`, remedy],
-    ]);
+    return [hostFault(address, `Exhibitor does not report its server list: ${configuration.reason}`, remedy)];
   const { ensemble: loaded, serverId } = configuration.value;
   const id = idOf(ensemble, address) ?? null;
   return faultsOn(address, [

@@ -1,6 +1,6 @@
 // Judges what read-hosts.ts has read. Pure.
 
-import type { HostProblem } from '../../../engine/contract/host-problem.js';
+import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import type { Address } from '../../../model/ensemble.js';
 import { detectedLater } from '../shell-libraries.js';
 import { faultsOn } from './check-subject.js';
@@ -100,7 +100,7 @@ export function silentFault({
   address,
   reason,
 }: Pick<HostUnknown, 'address' | 'reason'>): readonly HostProblem[] {
-  return faultsOn(address, [[true, `does not answer: ${reason}`, 'check that the host answers over SSH']]);
+  return [hostFault(address, `does not answer: ${reason}`, 'check that the host answers over SSH')];
 }
 
 /** Clocks that differ from the median by more than the limit and the error of the measurement. */
@@ -252,12 +252,12 @@ function installerFaults(reading: NewMasterReading): readonly HostProblem[] {
   if (preflightStatus !== 0 && failed.length === 0) {
     const last = preflight.trim().split('\n').at(-1) ?? '';
     const seen = `dcos_install.sh --preflight-only ends with status ${preflightStatus}: ${last}`;
-    return faultsOn(address, [[true, seen, 'run it on the host, and correct what it reports']]);
+    return [hostFault(address, seen, 'run it on the host, and correct what it reports')];
   }
   return failed
     .filter((line) => !portCheck.test(line) && !(dockerFault !== '' && /docker/i.test(line)))
-    .flatMap((line) => {
+    .map((line) => {
       const remedy = remedies.find(([check]) => check.test(line))?.[1] ?? 'correct what this check names';
-      return faultsOn(address, [[true, `the preflight of dcos_install.sh fails: ${line}`, remedy]]);
+      return hostFault(address, `the preflight of dcos_install.sh fails: ${line}`, remedy);
     });
 }

@@ -10,7 +10,6 @@ import { quote } from '../../../remote/quote.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { compact } from '../../../model/compact.js';
 import { type HostReach, type KnownHost, printed, readHost } from '../../../servers/host/run-script.js';
-import { jsonIn } from '../../../model/json-text.js';
 import { mapConcurrent } from '../../../remote/map-concurrent.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { readBootstrapConfig } from '../tasks/configuration/genconf-files.js';
@@ -19,6 +18,7 @@ import { observeMaster } from '../observe/observe-master.js';
 import { masterLibrary, resolversLibrary } from '../shell-libraries.js';
 import type { Preflight } from './check-subject.js';
 import { silentFault } from './judge-hosts.js';
+import { textListIn } from '../tasks/configuration/master-list.js';
 
 const readUsedHost = shellFile(new URL('../shell/preflight/read-used-host.sh', import.meta.url), [
   'work_dir',
@@ -76,7 +76,7 @@ export async function findUsedHosts(
     if (host.kind === 'unknown') return [{ kind: 'unknown', address, reason: host.reason }];
     if (host.paths.length + host.units.length === 0) return [];
     const use = useInCluster(host, ours) ?? (await useAsOurMaster(hosts, host, ours));
-    return [use ?? removable(host, resolversIn(content))];
+    return [use ?? removable(host, textListIn(content['resolvers']) ?? [])];
   });
   return findings.flat();
 }
@@ -146,13 +146,6 @@ async function useAsOurMaster(hosts: HostReach, host: HostFiles, ours: Ensemble)
   const seen =
     'is a running master of DC/OS, and no master of this cluster reports whether it lists the host';
   return { kind: 'in-use', address, seen, remedy: checkAddress };
-}
-
-/** `resolvers` of config.yaml. The generator also accepts a text with the list as JSON. */
-function resolversIn({ resolvers }: Readonly<Record<string, unknown>>): readonly string[] {
-  return (
-    z.array(z.string()).safeParse(typeof resolvers === 'string' ? jsonIn(resolvers) : resolvers).data ?? []
-  );
 }
 
 function removable(host: HostFiles, configured: readonly string[]): UsedHost {

@@ -10,6 +10,7 @@ import {
   needsAgentRound,
   postponedTo,
   renewedBy,
+  runningMasters,
 } from './agents/agent-rounds.js';
 import { agentsTask, interimAgentsTask } from './agents/agents.js';
 import { hasAgents } from './agents/inventory.js';
@@ -45,7 +46,7 @@ export function dcosTasks(
   const access = mesosAccess(hosts);
   const last = plan.stages.at(-1)?.ensemble ?? plan.from;
   const blockers = blockedBy(cluster, plan.down);
-  const running = addressesIn(plan.from).filter((address) => !plan.down.includes(address));
+  const running = runningMasters(plan);
   const isRestart = plan.stages.some((stage) => rollingWorkOf(stage) !== null);
   const isWhole = plan.halfDone === undefined;
   const [first] = plan.stages;

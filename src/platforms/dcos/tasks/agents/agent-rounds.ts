@@ -13,6 +13,16 @@ export type ListedPlan = Pick<Plan, 'from' | 'down' | 'halfDone'> & {
   readonly stages: readonly ListedStage[];
 };
 
+/** The masters at the start of the plan that are not down. */
+export function runningMasters({ from, down }: Pick<ListedPlan, 'from' | 'down'>): readonly Address[] {
+  return addressesIn(from).filter((address) => !down.includes(address));
+}
+
+/** The hosts that any stage installs. */
+export function installedHosts({ stages }: ListedPlan): readonly Address[] {
+  return [...new Set(stages.flatMap((stage) => stage.fresh))];
+}
+
 /**
  * Masters of an agent's list that should live throughout a stage. While one of them restarts, the agent uses
  * another (`packages/bootstrap` in dcos/dcos picks a master of the list, and repeats that on failure).

@@ -7,7 +7,7 @@ import type { Address } from '../../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import { singleConnections } from '../../../../remote/transport.js';
 import { compact } from '../../../../model/compact.js';
-import { runHostScript, type HostReach } from '../../../../servers/host/run-script.js';
+import { runHostScript, type HostAnswer, type HostReach } from '../../../../servers/host/run-script.js';
 import type { DcosCluster, DcosHosts } from '../../cluster-file.js';
 import type { MesosAccess } from '../../observe/services/mesos-access.js';
 
@@ -158,7 +158,7 @@ function hasAttribute(names: readonly string[] = []): boolean {
   return names.some((name) => !isIPv4(name));
 }
 
-function valuesIn(answer: Awaited<ReturnType<typeof runHostScript>>, name: string): readonly string[] {
+function valuesIn(answer: HostAnswer, name: string): readonly string[] {
   if (answer.kind === 'unknown') return [];
   return answer.lines.flatMap(([key, value]) => (key === name ? [value] : []));
 }
@@ -228,8 +228,7 @@ export async function deadAmong(
   const options = { stdin: silent.join('\n'), timeoutMs: 30_000 + silent.length * 200 };
   for (const master of silent.length === 0 ? [] : sources.masters) {
     const answer = await runHostScript(sources, master, deadAgentsScript, options);
-    if (answer.kind === 'answered')
-      return new Set(answer.lines.flatMap(([key, address]) => (key === 'dead' ? [address] : [])));
+    if (answer.kind === 'answered') return new Set(valuesIn(answer, 'dead'));
   }
   return new Set();
 }

@@ -38,7 +38,7 @@ export function listedMasters(
   const pair = masterPair(config);
   if (pair === undefined) return refuse(missingList(config));
   const key = keyOf(pair);
-  const addresses = textsIn(config.content[key]);
+  const addresses = textListIn(config.content[key]);
   return addresses === null ? refuse(noList(config, pair)) : { ok: true, value: { key, addresses } };
 }
 
@@ -147,7 +147,7 @@ function entriesOf(config: ConfigDocument, pair: Pair): Checked<readonly Entry[]
   if (isShared(config, value)) return refuse(sharedList(config, pair));
   if (isScalar(value)) {
     const place = lineOf(config, pair);
-    const texts = typeof value.value === 'string' ? textsIn(value.value) : null;
+    const texts = typeof value.value === 'string' ? textListIn(value.value) : null;
     return texts === null
       ? refuse(noList(config, pair))
       : { ok: true, value: texts.map((text) => ({ text, place })) };
@@ -172,7 +172,7 @@ function entriesOf(config: ConfigDocument, pair: Pair): Checked<readonly Entry[]
 const textsSchema = z.array(z.string());
 
 /** The items of a list, or of a text with a JSON list; null: it is neither, or an item is not a text. */
-function textsIn(value: unknown): readonly string[] | null {
+export function textListIn(value: unknown): readonly string[] | null {
   return textsSchema.safeParse(typeof value === 'string' ? jsonIn(value) : value).data ?? null;
 }
 

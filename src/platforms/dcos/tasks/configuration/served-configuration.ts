@@ -1,4 +1,3 @@
-import * as z from 'zod';
 import type { TaskReading } from '../../../../engine/contract/task.js';
 import { type Address, addressesIn, describeEnsemble, type Ensemble } from '../../../../model/ensemble.js';
 import { masterListIn } from '../agents/agent-host.js';
@@ -14,6 +13,8 @@ import {
 } from './master-configuration.js';
 import { compact } from '../../../../model/compact.js';
 import type { HostUnknown } from '../../../../engine/contract/observation.js';
+import { valueAt } from '../../../../cluster-file/plain-hosts.js';
+import { masterListKey, textListIn } from './master-list.js';
 
 /**
  * Whether the bootstrap node serves the configuration of the stage, and every master can download it. The
@@ -79,7 +80,7 @@ function judgeContent(
   served: ReadonlyMap<string, string>,
 ): TaskReading | null {
   const addresses = addressesIn(target);
-  const serversSpec = target.map(({ id, address }) => `${id}:${address}`).join(',');
+  const serversSpec = describeEnsemble(target);
   const found = {
     'etc/master_list': masterListIn(served.get('master_list') ?? ''),
     'etc/user.config.yaml': masterListInUserConfig(served.get('user.config.yaml') ?? ''),
@@ -96,7 +97,7 @@ function judgeContent(
   if (seen.length === 0) return null;
   return refused(`the generated ${configurationPackage} does not have the masters of this stage`, {
     seen,
-    expected: `the masters ${listInWords(addresses)} with the server ids ${describeEnsemble(target)}`,
+    expected: `the masters ${listInWords(addresses)} with the server ids ${serversSpec}`,
     remedy:
       'check that bootstrap.directory and bootstrap.generator in the cluster file belong to this cluster',
   });
@@ -143,10 +144,7 @@ function statusText(status: string): string {
   return ['', '000'].includes(status) ? 'no answer' : `HTTP status ${status}`;
 }
 
-const userConfigSchema = z.object({ master_list: z.union([z.array(z.string()), z.string()]) });
-
 /** The generator writes every value as text, so the list is YAML or JSON in a string. */
 function masterListInUserConfig(text: string): readonly string[] {
-  const list = userConfigSchema.safeParse(yamlIn(text, '1.1')).data?.master_list ?? [];
-  return typeof list === 'string' ? masterListIn(list) : list;
+  return textListIn(valueAt(yamlIn(text, '1.1'), [masterListKey])) ?? [];
 }

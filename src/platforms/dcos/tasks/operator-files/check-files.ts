@@ -1,12 +1,17 @@
 // Says before a run what will become of the files that the operator has added to the masters.
 
 import { checked, type CheckResult } from '../../../../engine/contract/host-check.js';
-import { hostFault, hostHint, type HostProblem } from '../../../../engine/contract/host-problem.js';
+import {
+  hostFault,
+  hostHint,
+  type HostProblem,
+  readinessOf,
+} from '../../../../engine/contract/host-problem.js';
 import type { HostUnknown } from '../../../../engine/contract/observation.js';
 import { type Address, addressesIn } from '../../../../model/ensemble.js';
 import type { HostReach } from '../../../../servers/host/run-script.js';
 import { mapConcurrent } from '../../../../remote/map-concurrent.js';
-import type { ListedPlan } from '../agents/agent-rounds.js';
+import { installedHosts, type ListedPlan, runningMasters } from '../agents/agent-rounds.js';
 import type { DcosHosts } from '../../cluster-file.js';
 import { workDirProblems } from '../../examine/mesos-work-dir.js';
 import { chooseFiles, fileAt, obstacleWords, pathsInWords } from './choose-files.js';
@@ -18,11 +23,8 @@ type Subject = DcosHosts & HostReach & { readonly plan: ListedPlan };
 /** For the preflight, whose journal has notes instead of hints. Read-only; never throws. */
 export async function checkOperatorFiles(subject: Subject): Promise<CheckResult> {
   const { problems, notes } = await examine(subject);
-  const hints = problems.filter(({ kind }) => kind === 'hint');
-  return checked(
-    problems.filter((problem) => !hints.includes(problem)),
-    [...hints.map(({ host, seen, remedy }) => `${host} ${seen}; ${remedy}`), ...notes],
-  );
+  const { faults, hints } = readinessOf(problems);
+  return checked(faults, [...hints.map(({ host, seen, remedy }) => `${host} ${seen}; ${remedy}`), ...notes]);
 }
 
 /** For the plan: each file that a new or rebuilt master will lack. Read-only; never throws. */
@@ -31,9 +33,8 @@ export async function operatorFileProblems(subject: Subject): Promise<readonly H
 }
 
 async function examine(subject: Subject): Promise<CheckResult> {
-  const { from, down, stages } = subject.plan;
-  const living = addressesIn(from).filter((address) => !down.includes(address));
-  const fresh = [...new Set(stages.flatMap((stage) => stage.fresh))];
+  const living = runningMasters(subject.plan);
+  const fresh = installedHosts(subject.plan);
   const [readings, disks] = await Promise.all([
     mapConcurrent([...new Set([...living, ...fresh])], (address) => readHostFiles(subject, address)),
     workDirProblems(subject, living, fresh),

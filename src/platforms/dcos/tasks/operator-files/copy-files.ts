@@ -5,6 +5,7 @@
 
 import * as z from 'zod';
 import type { HostUnknown } from '../../../../engine/contract/observation.js';
+import { failed } from '../../../../engine/contract/outcome.js';
 import type { Outcome } from '../../../../engine/contract/platform.js';
 import type { Address } from '../../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
@@ -85,11 +86,6 @@ async function copyFile(
 function notCopied({ address, obstacle, reason: cause }: HostUnknown): Outcome {
   const reason = `can't give the new master the files that you added to the masters: ${address}: ${cause}; nothing was installed`;
   return obstacle === 'script-failed'
-    ? {
-        kind: 'failed',
-        reason,
-        evidence: [],
-        remedy: `check this path and the free disk space on ${address}`,
-      }
+    ? failed(reason, `check this path and the free disk space on ${address}`)
     : { kind: 'unknown', reason, evidence: [], remedy: `check that commands reach ${address}` };
 }

@@ -9,6 +9,7 @@ import { outputLibrary } from '../../../../servers/host/shell-report.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import { rollingWorkOf, stageOf } from '../../../../planner/work/stage-work.js';
 import { agentReach, deadAmong, readInventory } from '../agents/inventory.js';
+import type { OrFaults } from '../../../contract/live-cluster.js';
 import type { DcosHosts } from '../../cluster-file.js';
 import { sameAddresses } from '../configuration/config-yaml.js';
 import { sha256 } from '../configuration/configuration-job.js';
@@ -28,14 +29,6 @@ import { changedSettings, changeFindings, obstacles, type GenconfSettings } from
 const tryIpDetect = shellFile(new URL('../../shell/preflight/try-ip-detect.sh', import.meta.url));
 
 type Hosts = DcosHosts & HostReach;
-
-/** A value that was read from the hosts, or all faults that prevented it. */
-type OrFaults<Value> = { readonly kind: 'ok'; readonly value: Value } | Faults;
-
-interface Faults {
-  readonly kind: 'faults';
-  readonly faults: readonly HostProblem[];
-}
 
 /**
  * The plan with the change that its restarts roll out. Other plans stay as they are. Read-only; never throws.
@@ -188,6 +181,6 @@ async function otherAddresses(
   return faults.flat().filter(({ host }) => !dead.has(host));
 }
 
-function fault(host: string, seen: string, remedy: string): Faults {
+function fault(host: string, seen: string, remedy: string): OrFaults<never> {
   return { kind: 'faults', faults: [hostFault(host, seen, remedy)] };
 }
