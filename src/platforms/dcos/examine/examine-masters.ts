@@ -22,6 +22,7 @@ import { logErrorsLibrary } from '../../../servers/host/shell-report.js';
 import { operatorFileProblems } from '../tasks/operator-files/check-files.js';
 import { findUsedHosts } from './used-hosts.js';
 import { clientPort } from '../master-ports.js';
+import { conditionOf } from '../../../model/member-condition.js';
 
 const readLogFile = shellFile(new URL('../shell/master/read-log.sh', import.meta.url));
 
@@ -63,7 +64,8 @@ async function readMaster(
   service: ServiceObservation,
 ): Promise<KnownHost<CheckedMember> | HostUnknown> {
   const { address } = service;
-  const trouble = service.mode === null ? [logErrorsLibrary, readLogFile({}), troubleScript] : [];
+  const serves = conditionOf({ report: service }).kind === 'serves';
+  const trouble = serves ? [] : [logErrorsLibrary, readLogFile({}), troubleScript];
   const script = shellScript(start, serverScript(paths.data, paths.log, []), trouble);
   const host = await readServer(hosts, { address, dial: address }, script, serverSchema);
   if (host.kind === 'unknown') return host;

@@ -12,6 +12,7 @@ import type { HttpAnswer } from '../../../clients/http.js';
 import type { MesosMasterReading } from '../../../clients/mesos.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { faultsOn } from './check-subject.js';
+import { conditionOf } from '../../../model/member-condition.js';
 
 /** Answers of one master. */
 export interface MasterAnswers {
@@ -34,10 +35,8 @@ export function disagrees(answers: readonly MasterAnswers[]): boolean {
       answers.some(({ address, service }) => {
         const reported = status.value.find((server) => server.hostname === address);
         if (reported === undefined) return false;
-        return (
-          (reported.code === serving) !== (service.mode !== null) ||
-          reported.isLeader !== (address === leader)
-        );
+        const serves = conditionOf({ report: service }).kind === 'serves';
+        return (reported.code === serving) !== serves || reported.isLeader !== (address === leader);
       }),
   );
 }
@@ -115,7 +114,7 @@ function serviceFaults(
   const synced = isLeader ? service.syncedFollowers : null;
   const attached = isLeader ? (service.followers ?? null) : null;
   return faultsOn(address, [
-    [mode === null, `ZooKeeper does not serve: ${evidence}`, remedy],
+    [conditionOf({ report: service }).kind !== 'serves', `ZooKeeper does not serve: ${evidence}`, remedy],
     [
       serverId !== null && serverId !== id,
       `ZooKeeper has the id ${serverId}, expected ${id ?? 'none'}`,

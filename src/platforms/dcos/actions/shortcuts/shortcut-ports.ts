@@ -6,6 +6,7 @@ import type { Address } from '../../../../model/ensemble.js';
 import { pause } from '../../../../remote/pause.js';
 import type { HostReach } from '../../../../servers/host/run-script.js';
 import type { MesosMasters } from '../../observe/services/mesos-leader.js';
+import { conditionOf } from '../../../../model/member-condition.js';
 
 export interface ShortcutPorts extends HostReach {
   readonly reach: ClientReach;
@@ -35,8 +36,9 @@ export const electionLimitMs = 30_000;
 
 /** Whether the ZooKeeper of this master serves, at the latest after an election. */
 export function servesSoon({ reach, signal }: ShortcutPorts, address: Address): Promise<boolean> {
-  const serves = async (): Promise<boolean> =>
-    (await observeService(address, reach.clientPort(address), { signal, access: reach.access })).mode !==
-    null;
+  const serves = async (): Promise<boolean> => {
+    const report = await observeService(address, reach.clientPort(address), { signal, access: reach.access });
+    return conditionOf({ report }).kind === 'serves';
+  };
   return becomesTrue(serves, electionLimitMs, signal);
 }

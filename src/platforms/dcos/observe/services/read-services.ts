@@ -15,6 +15,7 @@ import { exhibitorClient, exhibitorLogin } from './exhibitor-access.js';
 import type { MesosMasters } from './mesos-leader.js';
 import { connectorOver } from '../../../../servers/connections/cluster-connector.js';
 import { clientPort } from '../../master-ports.js';
+import { conditionOf } from '../../../../model/member-condition.js';
 
 /** Exhibitor's status is slow: it asks its peers one after the other. */
 const timeoutMs = 9000;
@@ -29,7 +30,9 @@ export async function readMasterServices(
   const version = clusterVersion(cluster);
   const options = { timeoutMs, signal };
   const login = await exhibitorLogin(cluster);
-  const serving = running.filter((address) => (services.get(address)?.mode ?? null) !== null);
+  const serving = running.filter(
+    (address) => conditionOf({ report: services.get(address) }).kind === 'serves',
+  );
   const through = [...new Set([...serving, ...running])];
   const [exhibitors, masters, replicas] = await Promise.all([
     byAddress(running, async (address) =>

@@ -14,6 +14,7 @@ import { restartMaster } from '../../actions/restart.js';
 import { connectorOver } from '../../../../servers/connections/cluster-connector.js';
 import { plainAccess } from '../../../../clients/zookeeper/access.js';
 import { clientPort } from '../../master-ports.js';
+import { conditionOf } from '../../../../model/member-condition.js';
 
 /**
  * The first task of a rollback: gives the former configuration back to the one master on which ZooKeeper or
@@ -28,11 +29,11 @@ export function repairTask(hosts: DcosHosts, access: MesosAccess, stage: Stage):
   const masters = addressesIn(ensemble);
   const works = async (address: Address, signal: AbortSignal): Promise<boolean> => {
     const options = { timeoutMs: 9000, signal, ask: access.clientThrough(masters) };
-    const [{ mode }, mesos] = await Promise.all([
+    const [report, mesos] = await Promise.all([
       observeService(address, clientPort, { signal, access: plainAccess(connectorOver(transport)) }),
       queryMesosMaster(address, clusterVersion(cluster), options),
     ]);
-    if (mode === null || mesos.kind !== 'answered') return false;
+    if (conditionOf({ report }).kind !== 'serves' || mesos.kind !== 'answered') return false;
     return mesos.value.registrar.recovered && mesos.value.overlay?.recovered !== false;
   };
   const brokenMaster = async (context: TaskContext): Promise<Address | null> => {
