@@ -108,11 +108,11 @@ function firstAlias(document: Document, lines: LineCounter): number {
   return (places.find((place) => !place.resolved) ?? places[0])?.line ?? 1;
 }
 
-/** The value of the text; undefined when it is not YAML or exceeds a limit. Never throws. */
-export function yamlIn(text: string, version: '1.1' | '1.2' = '1.2'): unknown {
+/** The value as PyYAML reads it; undefined when the text is not YAML or exceeds a limit. Never throws. */
+export function yamlIn(text: string): unknown {
   if (excessIn(text) !== null) return undefined;
   try {
-    return parse(version === '1.1' ? asPythonReads(text) : text, options[version]);
+    return parse(asPythonReads(text), options['1.1']);
   } catch {
     return undefined;
   }

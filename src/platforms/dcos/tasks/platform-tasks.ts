@@ -12,7 +12,7 @@ import {
   renewedBy,
   runningMasters,
 } from './agents/agent-rounds.js';
-import { agentsTask, interimAgentsTask } from './agents/agents.js';
+import { agentsTask } from './agents/agents.js';
 import { hasAgents } from './agents/inventory.js';
 import { auditTask } from './audit/audit-cluster.js';
 import { authorityTask, removeAuthorityTask } from './certificates/authority-task.js';
@@ -87,7 +87,7 @@ export function dcosTasks(
       // If a rollback has no master to restore, no agent was changed either.
       if (change === null || rollingWorkOf(stage)?.servers.length === 0 || !hasAgents(cluster)) return after;
       const what = `the ${newConfigurationOf(stage) === null ? 'former' : 'new'} configuration`;
-      return [...after, agentsTask(hosts, access, stage.number, what)];
+      return [...after, agentsTask(hosts, access, stage.number, 'last', what)];
     },
     afterRun: (finished) => (isRestart ? [] : finalAddressTasks(addresses, finished, addressing)),
     afterSoak: (finished) => {
@@ -202,6 +202,6 @@ function tasksAfter(
     temporary.length > 0 && mayHaveAuthority(cluster) && removeAuthorityTask(hosts, number, temporary),
     hasAgents(cluster) &&
       needsAgentRound(plan, stage, next) &&
-      (next === null ? agentsTask : interimAgentsTask)(hosts, access, number),
+      agentsTask(hosts, access, number, next === null ? 'last' : 'interim'),
   ]);
 }

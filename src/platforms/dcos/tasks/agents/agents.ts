@@ -8,8 +8,6 @@ import type { MesosAccess } from '../../observe/services/mesos-access.js';
 import { agentLogOfTask } from './agent-log.js';
 import { type RoundPlace, runRound } from './round.js';
 
-const newList = 'the new list of masters';
-
 /**
  * Gives every agent the newest configuration. `stage`: number of the stage before. `what`: names the change
  * for people.
@@ -18,22 +16,8 @@ export function agentsTask(
   hosts: DcosHosts,
   access: MesosAccess,
   stage: number,
-  what: string = newList,
-): Task {
-  return roundTask(hosts, access, stage, what, 'last');
-}
-
-/** The round between two stages, without which the next stages would take the agents' masters away. */
-export function interimAgentsTask(hosts: DcosHosts, access: MesosAccess, stage: number): Task {
-  return roundTask(hosts, access, stage, newList, 'interim');
-}
-
-function roundTask(
-  hosts: DcosHosts,
-  access: MesosAccess,
-  stage: number,
-  what: string,
-  kind: RoundPlace['kind'],
+  kind: RoundPlace['kind'] = 'last',
+  what = 'the new list of masters',
 ): Task {
   let last: RoundEnd | null = null;
   const id = `${stage}.agents`;

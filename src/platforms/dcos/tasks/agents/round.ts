@@ -7,7 +7,7 @@ import type { AgentResult } from '../../../../engine/contract/task-data-dcos.js'
 import type { Address } from '../../../../model/ensemble.js';
 import { countWords, firstOf } from '../../../../model/wording.js';
 import { compact } from '../../../../model/compact.js';
-import type { AgentEnd, RoundEnd } from './cluster-agents.js';
+import type { AgentEnd, EndingOnAgent, RoundEnd } from './cluster-agents.js';
 import { mapConcurrent } from '../../../../remote/map-concurrent.js';
 import { agentScript } from './agent-script.js';
 import { endingNote, findEndingTasks } from './ending-tasks.js';
@@ -25,7 +25,6 @@ import { rollOut, rolloutOf } from './roll-out.js';
 import { isHarmed, Tally } from './tally.js';
 import { TaskConsent } from './task-consent.js';
 import { inspectAgent, type AgentRound, updateAgent } from './update-agent.js';
-import type { EndingOnAgent } from './cluster-agents.js';
 
 /** After a pause of this length the round stops. */
 const maxPauseMs = 1_800_000;

@@ -4,9 +4,8 @@ import type { EndingTask } from '../../../../clients/mesos-agent.js';
 import { spell } from '../../../../engine/contract/next-command.js';
 import type { Address } from '../../../../model/ensemble.js';
 import { countWords } from '../../../../model/wording.js';
-import type { AgentsContext } from './cluster-agents.js';
+import type { AgentsContext, EndingOnAgent } from './cluster-agents.js';
 import { endingCountWords, endingLines, endingNote } from './ending-tasks.js';
-import type { EndingOnAgent } from './cluster-agents.js';
 
 /** The answers that this process has got. After a crash the round asks again, about the tasks that run then. */
 export class TaskConsent {

@@ -4,9 +4,9 @@ import { earlierConfigCopyName } from '../../../../migrations/bootstrap-node.js'
 import { shellFile, type ShellPart, shellScript } from '../../../../remote/shell-file.js';
 import { attributesLibrary, outputLibrary } from '../../../../servers/host/shell-report.js';
 import type { DcosCluster } from '../../cluster-file.js';
-import { generatorLibrary } from './generator-library.js';
 
 const bootstrap = shellFile(new URL('../../shell/lib/bootstrap.sh', import.meta.url));
+const generatorCall = shellFile(new URL('../../shell/bootstrap/generator-call.sh', import.meta.url));
 const readGenerator = shellFile(new URL('../../shell/bootstrap/read-generator.sh', import.meta.url), [
   'directory',
   'generator',
@@ -58,6 +58,9 @@ export const stateFolder = '/var/lib/succession';
 
 /** The start of a script for the bootstrap node. */
 export const bootstrapLibrary: ShellPart = [outputLibrary, attributesLibrary, bootstrap({})];
+
+/** `call_generator`, which every script uses that runs the generator. */
+const generatorLibrary = generatorCall({});
 
 /** The name of a task's copy of config.yaml, beside the file. */
 export function backupName(taskId: string): string {

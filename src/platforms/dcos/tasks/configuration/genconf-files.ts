@@ -89,7 +89,7 @@ export async function readDetectScripts(
     detectScripts.map(({ name, key }) => {
       // The template of the package takes this value as YAML.
       const contents = content[`${key}_contents`];
-      const written = typeof contents === 'string' ? yamlIn(contents, '1.1') : undefined;
+      const written = typeof contents === 'string' ? yamlIn(contents) : undefined;
       // Python reads every line break as \n.
       const read = (answer.values.get(name) ?? '').replaceAll(/\r\n?/g, '\n');
       return [name, typeof written === 'string' ? written : read];

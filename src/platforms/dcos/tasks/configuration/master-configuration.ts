@@ -81,7 +81,7 @@ export function comparedIn(values: ReadonlyMap<string, string>): ComparedConfigu
 
 /** Parses `etc/user.config.yaml`. */
 export function userConfigIn(text: string): UserConfig | null {
-  return userConfigSchema.safeParse(yamlIn(text, '1.1')).data ?? null;
+  return userConfigSchema.safeParse(yamlIn(text)).data ?? null;
 }
 
 /** The same for `genconf/config.yaml`. The generator writes lists as JSON (`stringify_configuration`). */

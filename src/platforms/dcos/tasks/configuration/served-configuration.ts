@@ -146,5 +146,5 @@ function statusText(status: string): string {
 
 /** The generator writes every value as text, so the list is YAML or JSON in a string. */
 function masterListInUserConfig(text: string): readonly string[] {
-  return textListIn(valueAt(yamlIn(text, '1.1'), [masterListKey])) ?? [];
+  return textListIn(valueAt(yamlIn(text), [masterListKey])) ?? [];
 }
