@@ -4,7 +4,6 @@ import * as z from 'zod';
 import { type AddressKind, parseAddress } from '../model/address.js';
 import { hostFaultWords } from './plain-hosts.js';
 
-/** The name of a cluster. */
 export const clusterName = z
   .string()
   .regex(/^[A-Za-z0-9][A-Za-z0-9._-]*$/, 'can hold letters, digits, dots, dashes and underscores');
@@ -19,7 +18,6 @@ export function addressSchema(kind: AddressKind) {
   });
 }
 
-/** A file or folder. */
 export const absolutePath = z.string().regex(/^\//, 'must be an absolute path');
 
 /** The key `ssh`. The operator's `ssh_config` decides what is absent here. */

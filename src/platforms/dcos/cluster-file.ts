@@ -122,7 +122,6 @@ const clusterSchema = z
       if (value !== undefined) context.addIssue({ code: 'custom', path: [key], message });
   });
 
-/** A parsed cluster file. */
 export type DcosCluster = z.infer<typeof clusterSchema>;
 
 /** A cluster, and the transport to its hosts. */

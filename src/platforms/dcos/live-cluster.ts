@@ -34,7 +34,6 @@ import { clientPort } from './master-ports.js';
 /** `tickTime` in DC/OS (`packages/exhibitor/extra/start_exhibitor.py` in dcos/dcos). */
 const tickMs = 2000;
 
-/** Parses the file of a DC/OS cluster. */
 export const parseDcosFile: ParseFile = (text, fileName) => {
   const parsed = parseDcosClusterFile(text, fileName);
   if (!parsed.ok) return parsed;

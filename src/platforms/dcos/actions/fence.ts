@@ -50,7 +50,6 @@ export async function fenceMaster(
   return proveFence({ transport, address, others, signal: context.signal }, outcome.evidence);
 }
 
-/** A fence to confirm. */
 export interface FenceProof extends HostReach {
   /** The fenced master. */
   readonly address: Address;

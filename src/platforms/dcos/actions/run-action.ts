@@ -9,7 +9,6 @@ import type { HostReach } from '../../../servers/host/run-script.js';
 import { actionReport } from '../../../servers/host/shell-report.js';
 import { explainFailure } from './explain-failure.js';
 
-/** A script and its host. */
 export interface HostAction {
   readonly address: Address;
   /**

@@ -14,7 +14,6 @@ import type { ServiceObservation } from '../../../model/server-report.js';
 import { faultsOn } from './check-subject.js';
 import { conditionOf } from '../../../model/member-condition.js';
 
-/** Answers of one master. */
 export interface MasterAnswers {
   readonly address: Address;
   readonly status: HttpAnswer<readonly ExhibitorServer[]>;

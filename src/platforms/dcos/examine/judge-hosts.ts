@@ -137,7 +137,6 @@ export function synchronisationFaults(
   );
 }
 
-/** Faults of the bootstrap node. */
 export function bootstrapFaults(reading: BootstrapReading | HostUnknown): readonly HostProblem[] {
   if (reading.kind === 'unknown') return silentFault(reading);
   const { address, url, ipDetect, hasGenerator, docker, freeKib } = reading;

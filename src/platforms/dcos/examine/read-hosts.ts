@@ -85,7 +85,6 @@ const bootstrapSchema = z.object({
   oldUpgrades: printed.count,
 });
 
-/** The bootstrap node. */
 export interface BootstrapReading extends KnownHost<z.infer<typeof bootstrapSchema>> {
   /** `bootstrap_url` of config.yaml; empty: none. */
   readonly url: string;

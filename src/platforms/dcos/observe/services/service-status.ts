@@ -103,7 +103,6 @@ function mesosState({ elected, registrar, overlay }: MesosMasterReading): string
 /**
  * The state of a server as Exhibitor names it, at most 30 s old: `latent`, `down`, `not serving`, `serving`.
  */
-
 async function serverState(address: Address, options: ServiceOptions): Promise<string | null> {
   const own = await queryOwnState(address, options);
   if (own.kind === 'answered') return own.value.description;

@@ -5,7 +5,6 @@ import { type Address, addressesIn, type Ensemble, idOf, sameEnsemble } from '..
 import type { Plan, Stage } from '../../../../planner/plan.js';
 import { clusterVersion } from '../../versions.js';
 
-/** The part of a stage that matters here. */
 export type ListedStage = Pick<Stage, 'number' | 'from' | 'ensemble' | 'fresh'>;
 
 /** The part of a plan that matters here. The agents start with the list `from`. */

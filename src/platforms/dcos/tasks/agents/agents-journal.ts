@@ -40,7 +40,6 @@ interface OpenRound {
   readonly startedAt: number;
 }
 
-/** Computes what the records of the journal say. */
 export function foldAgentsJournal(records: readonly JournalRecord[]): EarlierRounds {
   const agents = new Map<Address, { readonly isDone: boolean; readonly at: number }>();
   let open: OpenRound | undefined;

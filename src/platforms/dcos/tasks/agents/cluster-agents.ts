@@ -59,7 +59,6 @@ export interface ClusterAgents {
   update(context: AgentsContext): Promise<RoundEnd>;
 }
 
-/** The end of a round over the agents. */
 export interface RoundEnd {
   readonly outcome: Outcome;
   readonly total: number;

@@ -22,7 +22,6 @@ export interface AgentSources extends DcosHosts, HostReach {
   readonly left?: readonly Address[];
 }
 
-/** An agent of the inventory. */
 export interface Agent {
   readonly address: Address;
   /** Null: not known. */

@@ -33,7 +33,6 @@ const identitySchema = z.object({
   authority: printed.text,
 });
 
-/** The identity of a master. */
 export type Identity = KnownHost<z.infer<typeof identitySchema>>;
 
 const script = shellScript(

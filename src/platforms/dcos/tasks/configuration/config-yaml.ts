@@ -18,7 +18,6 @@ import { type Checked, type Fault, refuse } from '../../../../model/fault.js';
 import { lineWithTab, readYaml } from '../../../../cluster-file/yaml-text.js';
 import { compact } from '../../../../model/compact.js';
 
-/** A parsed file. */
 export interface ConfigDocument {
   readonly text: string;
   readonly fileName: string;
@@ -192,7 +191,6 @@ export function pairsOf({ document }: ConfigDocument): readonly Pair[] {
   return isMap(document.contents) ? document.contents.items : [];
 }
 
-/** The name of a key. */
 export function keyOf({ key }: Pair): string {
   return isScalar(key) ? String(key.value) : '';
 }

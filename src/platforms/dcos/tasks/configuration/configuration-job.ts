@@ -26,7 +26,6 @@ export interface ConfigurationJob extends DcosHosts, HostReach {
   readonly stage: number;
 }
 
-/** The part of a stage that matters here. */
 export type ConfiguredStage = Pick<Stage, 'number' | 'from' | 'ensemble'>;
 
 /** The job of the task before a stage. */
@@ -130,7 +129,6 @@ export async function readMasters(
   return Promise.all(masters.map((address) => readMasterConfiguration(job, address, upgradeUrl)));
 }
 
-/** The id of the task `configure` of a stage. */
 export function configureId(stage: number): string {
   return `${stage}.configure`;
 }

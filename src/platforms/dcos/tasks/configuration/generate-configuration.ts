@@ -59,7 +59,6 @@ export async function checkBuild(
     : failed(other, useSameGenerator);
 }
 
-/** The input of {@link generate}. */
 export interface GenerateOptions {
   /** sha256 of config.yaml. */
   readonly sha: string;

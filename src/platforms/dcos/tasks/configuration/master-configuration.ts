@@ -29,7 +29,6 @@ export interface ComparedConfiguration {
   readonly scripts: DetectScripts;
 }
 
-/** The configuration of a master. */
 export interface MasterConfiguration extends ComparedConfiguration {
   readonly kind: 'known';
   readonly address: Address;

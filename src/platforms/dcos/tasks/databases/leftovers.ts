@@ -37,7 +37,6 @@ const nodeSchema = z
     live: row.is_live ?? null,
   }));
 
-/** One node of CockroachDB. */
 export type CockroachNode = Readonly<z.infer<typeof nodeSchema>>;
 
 /** The answers of the masters; null: the DC/OS version does not have the database. */

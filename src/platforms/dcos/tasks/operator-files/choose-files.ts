@@ -57,7 +57,6 @@ export function chooseFiles(
   return withoutUnmetNeeds({ copied, withheld }, missing);
 }
 
-/** The file of that name on a host. */
 export function fileAt({ files }: HostFiles, path: string): OperatorFile | undefined {
   return files.find((file) => file.path === path);
 }
