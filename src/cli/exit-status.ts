@@ -13,7 +13,6 @@ export const exitStatus = {
   locked: 6,
 } as const;
 
-/** One of the statuses. */
 export type ExitStatus = (typeof exitStatus)[keyof typeof exitStatus];
 
 /** Ends the command with a status. The lines say why, and what to do. */
@@ -42,7 +41,6 @@ const statusByProblem: Readonly<Record<Problem['kind'], ExitStatus>> = {
   'in-use': exitStatus.locked,
 };
 
-/** The exit status of a command that the problem has ended. */
 export function exitStatusOf({ kind }: Problem): ExitStatus {
   return statusByProblem[kind];
 }

@@ -27,7 +27,6 @@ interface AgentsOptions {
 /** In ms, between two lines of progress. */
 const heartbeatMs = 5_000;
 
-/** `succession agents`: gives DC/OS agents the configuration of their masters. */
 export function agentsCommand(program: Program): Command {
   return new EnvironmentCommand('agents')
     .description('Give the configuration of the DC/OS masters to each agent that does not have it.')

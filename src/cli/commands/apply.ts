@@ -40,7 +40,6 @@ interface ApplyCommandOptions extends Omit<ChangeOptions, 'platform'>, NotifyOpt
   readonly clientsReady?: true;
 }
 
-/** `succession apply`: runs a change on a cluster, from a plan file or from options. */
 export function applyCommand(program: Program): Command {
   const command = withEditOptions(new EnvironmentCommand('apply'))
     .description(

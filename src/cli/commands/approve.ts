@@ -17,7 +17,6 @@ interface ApproveOptions {
   readonly no?: true;
 }
 
-/** `succession approve`: answers what a run waits for, from another terminal. */
 export function approveCommand(program: Program): Command {
   return new EnvironmentCommand('approve')
     .description(

@@ -9,7 +9,6 @@ import { printResult, viewsOf } from '../terminal/print-result.js';
 import { terminalOperator, unlessFailed } from '../terminal/terminal-operator.js';
 import type { Program } from '../terminal/terminal.js';
 
-/** `succession audit`: hard-coded addresses of DC/OS masters. */
 export function auditCommand(program: Program): Command {
   return new EnvironmentCommand('audit')
     .description('Find hard-coded addresses of DC/OS masters in host files, Marathon, DNS and genconf.')

@@ -5,7 +5,6 @@ import { shells } from '../completion/shells.js';
 import { EnvironmentCommand } from '../options/environment-command.js';
 import type { Program } from '../terminal/terminal.js';
 
-/** `succession completion`: lets a shell complete commands, options, runs and files. */
 export function completionCommand(program: Program): Command {
   return new EnvironmentCommand('completion')
     .description('Print a completion script for your shell. It completes commands, options, runs and files.')

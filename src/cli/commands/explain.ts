@@ -7,7 +7,6 @@ import { didYouMean } from '../../operations/suggestions.js';
 import { printResult, viewsOf } from '../terminal/print-result.js';
 import type { Program } from '../terminal/terminal.js';
 
-/** `succession explain`: the meaning of a failure code. */
 export function explainCommand(program: Program): Command {
   const argument = new Argument('<code>', 'code of a failure or of a check');
   // For help and completion. `choices()` would print a worse message.

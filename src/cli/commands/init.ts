@@ -22,7 +22,6 @@ interface InitOptions extends DcosOptions, PlainOptions {
   readonly outputFile: string;
 }
 
-/** `succession init`: a first cluster file, from a running ensemble or from a genconf folder. */
 export function initCommand(program: Program): Command {
   return new EnvironmentCommand('init')
     .description(

@@ -37,7 +37,6 @@ type UpOptions = LabOption &
     readonly tick: number;
   };
 
-/** The command and its parts. */
 export function labCommand(program: Program): Command {
   const lab = new EnvironmentCommand('lab')
     .description('Run real ZooKeeper servers on this machine. Each has its own loopback address.')
@@ -161,7 +160,6 @@ function down(program: Program): Command {
     });
 }
 
-/** Commands for one server. */
 const orderHelp: Readonly<Record<ServerOrder, string>> = {
   kill: 'Kill a server, like a crash.',
   start: 'Start a server that was killed.',

@@ -25,7 +25,6 @@ interface PlanCommandOptions extends ChangeOptions {
   readonly byHand?: 'open' | 'enterprise';
 }
 
-/** `succession plan`: the steps of a change. */
 export function planCommand(program: Program): Command {
   return withChangeOptions(new EnvironmentCommand('plan'))
     .description('Plan a change: the steps, their reasons and their risks. Planning changes nothing.')

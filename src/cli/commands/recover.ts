@@ -35,7 +35,6 @@ interface RecoverCommandOptions extends NotifyOptions {
   readonly confirm?: string;
 }
 
-/** `succession recover`: brings back an ensemble that has lost its quorum, or restores a backup. */
 export function recoverCommand(program: Program): Command {
   const command = new EnvironmentCommand('recover')
     .description(

@@ -42,7 +42,6 @@ interface RehearseCommandOptions extends ChangeOptions, NotifyOptions {
   readonly watch?: true;
 }
 
-/** `succession rehearse`: runs a plan on real or simulated ZooKeeper servers on this machine. */
 export function rehearseCommand(program: Program): Command {
   const command = withChangeOptions(new EnvironmentCommand('rehearse'))
     .description(
@@ -154,7 +153,6 @@ async function printRehearsal(context: CommandContext, outcome: Rehearsed): Prom
   return status;
 }
 
-/** `--counterexample`. */
 async function replay(
   context: CommandContext,
   file: string | undefined,

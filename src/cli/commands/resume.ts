@@ -25,7 +25,6 @@ interface ContinueOptions extends FurtherChoices, ConsentOptions {
   readonly force?: true;
 }
 
-/** `succession resume`. */
 export function resumeCommand(program: Program): Command {
   return continuing(program, 'resume', resume)
     .description('Continue a run that was paused, stopped or killed. The run checks the cluster first.')
@@ -37,7 +36,6 @@ export function resumeCommand(program: Program): Command {
     );
 }
 
-/** `succession rollback`. */
 export function rollbackCommand(program: Program): Command {
   return continuing(program, 'rollback', rollback)
     .description('Undo the current stage of a run: outgoing members return, new members leave.')

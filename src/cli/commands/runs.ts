@@ -34,7 +34,6 @@ interface RunsOptions {
   readonly force?: true;
 }
 
-/** `succession runs`: the list of runs, and the end of a run that will not continue. */
 export function runsCommand(program: Program): Command {
   return new EnvironmentCommand('runs')
     .description('List the runs, or abandon one and release its lock on the cluster.')

@@ -5,7 +5,6 @@ import { detailsOption, EnvironmentCommand } from '../options/environment-comman
 import { printReport } from '../run/print-report.js';
 import type { Program } from '../terminal/terminal.js';
 
-/** `succession show`: the report of a run. */
 export function showCommand(program: Program): Command {
   return new EnvironmentCommand('show')
     .description('Show the report of a run: result, hosts, and what to do.')

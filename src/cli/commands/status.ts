@@ -8,7 +8,6 @@ import { printResult, viewsOf } from '../terminal/print-result.js';
 import { terminalOperator, unlessFailed } from '../terminal/terminal-operator.js';
 import type { Program } from '../terminal/terminal.js';
 
-/** `succession status`: the state of a cluster. */
 export function statusCommand(program: Program): Command {
   return new EnvironmentCommand('status')
     .description(

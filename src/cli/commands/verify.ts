@@ -8,7 +8,6 @@ import { printResult, viewsOf } from '../terminal/print-result.js';
 import { terminalOperator, unlessFailed } from '../terminal/terminal-operator.js';
 import type { Program } from '../terminal/terminal.js';
 
-/** `succession verify`: proves a plan file. */
 export function verifyCommand(program: Program): Command {
   return new EnvironmentCommand('verify')
     .description('Prove that the steps of a plan file are safe, including an edited one.')

@@ -10,7 +10,6 @@ import { namesPlan, readPlanSource } from '../watch/plan-source.js';
 import { markingWatched, watchRun } from '../watch/run-source.js';
 import { type DashboardSetup, type Listen, serveDashboard } from '../watch/serve-dashboard.js';
 
-/** `succession watch`: the dashboard of a run or a plan. */
 export function watchCommand(program: Program): Command {
   return new EnvironmentCommand('watch')
     .description('Serve a dashboard of a run, or of a plan before its run, until Ctrl-C.')

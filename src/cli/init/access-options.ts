@@ -5,7 +5,6 @@ import type { HostAccess } from '../../cluster-file/cluster-keys.js';
 /** The keys of `ssh` in the cluster file that are about `sudo`. */
 export type SudoAccess = Pick<NonNullable<HostAccess['ssh']>, 'sudo' | 'sudoPasswordFile'>;
 
-/** The options of `init` that say how to reach hosts. */
 export interface AccessOptions {
   readonly sshConfig?: string;
   readonly sshUser?: string | undefined;

@@ -16,7 +16,6 @@ import { deadline } from '../../operations/cluster/cluster.js';
 import { type AccessOptions, givenSudo, type SudoAccess } from './access-options.js';
 import { namedHosts } from './named-hosts.js';
 
-/** The options of `init` for DC/OS. */
 export interface DcosOptions extends AccessOptions {
   readonly genconf?: string;
   readonly bootstrap?: string;

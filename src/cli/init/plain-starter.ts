@@ -25,7 +25,6 @@ import { type AccessOptions, givenSudo, type SudoAccess } from './access-options
 import { namedHosts } from './named-hosts.js';
 import { requirettyWords } from '../../remote/ssh-outcome.js';
 
-/** The options of `init` for a plain ensemble. */
 export interface PlainOptions extends AccessOptions {
   readonly name?: string;
   readonly zooCfg?: string;
@@ -37,7 +36,6 @@ const usualName = 'zookeeper';
 
 type Access = Pick<GivenCluster, 'transport' | 'ssh'>;
 
-/** A new cluster file. */
 interface Starter {
   readonly text: string;
   /** Whether a server runs. Otherwise only files were read. */

@@ -6,7 +6,6 @@ import { type ChangeFields, editFields } from '../../operations/planning/change-
 import { registeredPlatforms } from '../../planner/platform-traits.js';
 import { integer } from './environment-command.js';
 
-/** The values of these options. */
 export interface ChangeOptions {
   readonly platform?: string | undefined;
   readonly current?: string | undefined;
@@ -64,7 +63,6 @@ export function hostsValue(value: string): string {
   return listItems(value).join();
 }
 
-/** `--platform`. */
 export function platformOption(): Option {
   return new Option(
     '--platform <name>',

@@ -107,7 +107,6 @@ export class EnvironmentCommand extends Command {
   }
 }
 
-/** `--details`. */
 export function detailsOption(): Option {
   return new Option('--details', 'print everything; the default fits a screen');
 }

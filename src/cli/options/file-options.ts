@@ -7,7 +7,6 @@ import type { Input } from '../../operations/planning/plan-file.js';
 import { badInput } from '../../operations/problem.js';
 import { decodedText } from '../../cluster-file/decoded-text.js';
 
-/** `--cluster`. */
 export function clusterOption(): Option {
   return new Option('--cluster <file>', `cluster file (default ${usualClusterFile} in the current folder)`);
 }

@@ -5,7 +5,6 @@ import { badInput } from '../../operations/problem.js';
 import { ignorableKinds, isWebAddress } from '../../operations/run/run-choices.js';
 import { repeatable } from './change-options.js';
 
-/** Adds `--notify-command` and `--notify-url`. */
 export function withNotifyOptions<C extends Command>(command: C): C {
   return command
     .option('--notify-command <command>', 'shell command that gets notifications as JSON on standard input')
@@ -22,7 +21,6 @@ function webAddress(text: string): string {
   throw badInput('--notify-url takes a URL that begins with http:// or https://.');
 }
 
-/** `--ignore CHECK`. */
 export function ignoreOption(): Option {
   const option = repeatable('--ignore <check>', 'check to ignore');
   // For help and completion. `choices()` would replace the parser.
@@ -30,7 +28,6 @@ export function ignoreOption(): Option {
   return option;
 }
 
-/** `--soak DURATION`. */
 export function soakOption(): Option {
   return new Option(
     '--soak <duration>',
@@ -38,7 +35,6 @@ export function soakOption(): Option {
   );
 }
 
-/** `--allow-task-loss`. */
 export function taskLossOption(): Option {
   return new Option(
     '--allow-task-loss',
@@ -46,7 +42,6 @@ export function taskLossOption(): Option {
   );
 }
 
-/** `--clients-ready`. */
 export function clientsReadyOption(): Option {
   return new Option('--clients-ready', 'do not wait until clients know the new members; not part of --yes');
 }

@@ -6,7 +6,6 @@ import { confirmedRiskText } from '../../output/plan/confirmed-risk-text.js';
 import { CommandError, exitStatus } from '../exit-status.js';
 import type { Terminal } from '../terminal/terminal.js';
 
-/** What the operator gave as options. */
 export interface ConsentOptions {
   readonly yes?: true;
   /** The name of the cluster. */

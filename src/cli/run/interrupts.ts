@@ -10,7 +10,6 @@ export interface Interrupts {
   readonly signal: AbortSignal;
   /** Starts to listen to SIGINT, SIGTERM and SIGHUP. `note` prints what happens. */
   readonly listen: (note: (text: string) => void) => void;
-  /** Stops listening. */
   readonly release: () => void;
 }
 

@@ -54,7 +54,6 @@ const silent = {
   end: nothing,
 };
 
-/** The display for this terminal and these options. */
 export function runDisplay(
   context: CommandContext,
   writeProbe: Pick<WriteProbe, 'read'>,

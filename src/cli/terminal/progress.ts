@@ -9,7 +9,6 @@ import type { CommandContext } from './terminal.js';
  */
 const silentMs = 400;
 
-/** The line that shows a calculation. */
 export interface CalculationProgress {
   readonly begin: () => void;
   readonly onStage: OnStage;

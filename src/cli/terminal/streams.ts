@@ -7,7 +7,6 @@ import { CommandError, exitStatus } from '../exit-status.js';
 /** The reader of a pipe ended, or the terminal was closed. */
 const goneCodes: readonly unknown[] = ['EPIPE', 'EIO', 'ECONNRESET'];
 
-/** The streams of this process. */
 export interface Streams {
   readonly stdin: NodeJS.ReadableStream;
   readonly stdout: NodeJS.WritableStream;

@@ -68,7 +68,6 @@ export function processTerminal(): Terminal {
   };
 }
 
-/** How results are printed. */
 export type OutputFormat = 'text' | 'json' | 'markdown' | 'html';
 
 /** The options that every command has. */

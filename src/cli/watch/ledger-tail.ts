@@ -6,7 +6,6 @@ import { type CountedEntry, decodeEntry } from '../../clients/write-probe/ledger
 import { advance, countedWithin, type LedgerReader } from '../../clients/write-probe/ledger-figures.js';
 import type { PageAvailability } from '../../output/dashboard/page-source.js';
 
-/** Follows one ledger. */
 export interface LedgerTail {
   /** Reads new entries; true when there are any. Read errors are ignored. */
   readonly follow: () => Promise<boolean>;

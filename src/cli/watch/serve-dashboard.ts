@@ -28,7 +28,6 @@ export interface Listen {
   readonly port?: number;
 }
 
-/** A served dashboard. */
 export interface OpenDashboard {
   /** With the token. */
   readonly url: string;

@@ -13,7 +13,6 @@ export interface ServedPage {
 /** Client addresses of requests, for the journal. */
 const addresses = new WeakMap<Request, string>();
 
-/** The client address of a request. */
 export function cameFrom(request: Request): string {
   return addresses.get(request) ?? 'unknown';
 }

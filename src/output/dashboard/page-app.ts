@@ -12,7 +12,6 @@ import type { PageMoment, PageSource } from './page-source.js';
 /** The files of the page by name. */
 export type PageFiles = ReadonlyMap<string, { readonly type: string; readonly body: string }>;
 
-/** What the server needs. */
 export interface PageOptions {
   readonly source: PageSource;
   readonly guard: PageGuard;

@@ -3,7 +3,6 @@
 import { createHash, timingSafeEqual } from 'node:crypto';
 import type { MiddlewareHandler } from 'hono';
 
-/** What each request must have. */
 export interface PageGuard {
   readonly token: string;
   /** Values of the Host header under which the page is served, with port. */

@@ -15,7 +15,6 @@ export interface PathStep {
   readonly position: number | null;
 }
 
-/** A stage with its progress. */
 export interface PathStage {
   readonly stage: Stage;
   readonly progress: 'done' | 'running' | 'interrupted' | 'planned' | 'rolled back';

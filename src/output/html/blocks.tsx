@@ -14,7 +14,6 @@ import {
 } from '../text/document.js';
 import { withCodeSpans } from '../text/exact-text.js';
 
-/** All blocks, one after the other. */
 export function Blocks({ blocks }: { readonly blocks: readonly Block[] }): JSX.Element {
   return (
     <>
@@ -25,7 +24,6 @@ export function Blocks({ blocks }: { readonly blocks: readonly Block[] }): JSX.E
   );
 }
 
-/** Sections of a panel. */
 export function Sections({ sections }: { readonly sections: readonly Section[] }): JSX.Element {
   return (
     <>

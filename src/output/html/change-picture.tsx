@@ -5,7 +5,6 @@ import { type Address, type Ensemble, idOf } from '../../model/ensemble.js';
 import type { EnsemblePicture, PictureRole } from '../dashboard/ensemble-picture.js';
 import { Quorum, Ring } from './ensemble-ring.js';
 
-/** A member after the change. */
 interface ChangedMember {
   readonly address: Address;
   readonly id: number;

@@ -11,7 +11,6 @@ function PlainCommand({ text }: { readonly text: string }): JSX.Element {
   return <code>{text}</code>;
 }
 
-/** A row for each command. */
 export function Commands({
   commands,
   Command = PlainCommand,

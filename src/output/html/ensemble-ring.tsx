@@ -53,7 +53,6 @@ export function Quorum({
 
 const CENTRE = { x: 200, y: 124 };
 
-/** What a ring shows of a server. */
 export interface RingServer extends Pick<
   PictureServer,
   'address' | 'id' | 'role' | 'change' | 'busy' | 'missing'

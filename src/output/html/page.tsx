@@ -8,7 +8,6 @@ import { Blocks } from './blocks.js';
 import { Badge, type BadgeProps } from './parts.js';
 import { renderHtml } from './render.js';
 
-/** The parts of a file. */
 interface FileParts {
   readonly document: Document;
   /** The title on the page, below the badge. */

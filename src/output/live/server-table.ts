@@ -3,7 +3,6 @@
 import type { EnsemblePicture, PictureServer } from '../dashboard/ensemble-picture.js';
 import { type Block, type Inline, span, table } from '../text/document.js';
 
-/** A row for each server. */
 export function serverTable({ servers }: EnsemblePicture): Block {
   return table(
     ['id', 'address', 'role', 'epoch', 'server list', 'in this stage'],

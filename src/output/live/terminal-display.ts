@@ -228,7 +228,6 @@ export interface WeighedLine {
   readonly weight: number;
 }
 
-/** Lines of equal importance. */
 export function weighed(weight: number, lines: readonly string[]): readonly WeighedLine[] {
   return lines.map((text) => ({ text, weight: text === '' ? 0 : weight }));
 }

@@ -54,7 +54,6 @@ import { waysSection } from './refusal.js';
 import { shortcutsSection } from './shortcut-wording.js';
 import { sizeSentence } from './size-wording.js';
 
-/** The whole change request. */
 export function changeRequest(plan: Plan, measured: MeasuredTimes | null): Document {
   const { stages } = plan;
   const facts = planFacts(plan, measured);

@@ -23,7 +23,7 @@ import {
 } from '../text/document.js';
 import { aboutTime } from './timetable.js';
 
-/** `once`, `1 to 3 times`, `up to 2 times`. */
+/** `once`, `1 to 3 times`, `at most 2 times`. */
 export function timesWords({ least, most }: Disconnections): string {
   const times = most === 1 ? 'once' : `${most} times`;
   if (least === most) return times;

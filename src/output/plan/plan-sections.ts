@@ -63,7 +63,6 @@ export function orderSection({ idPolicy, zookeeper, stages }: Plan): readonly Se
   );
 }
 
-/** What people must do or decide. */
 export function needsSection(plan: Plan): readonly Section[] {
   return section(
     'What people must do, and when',
@@ -74,7 +73,6 @@ export function needsSection(plan: Plan): readonly Section[] {
   );
 }
 
-/** The time in all, and of each part. */
 export function timesSection(plan: Plan, measured: MeasuredTimes | null): readonly Section[] {
   if (plan.stages.length === 0) return [];
   const times = timetable(plan, measured);
@@ -90,7 +88,6 @@ export function timesSection(plan: Plan, measured: MeasuredTimes | null): readon
   );
 }
 
-/** One stage with its steps. */
 export function stageSection(
   plan: Plan,
   stage: Stage,
@@ -151,7 +148,6 @@ export function stepKindsSection({ stages }: Plan): readonly Section[] {
   );
 }
 
-/** The work around the stages. */
 export function plannedTasksSection({ plannedTasks }: Plan): readonly Section[] {
   return section(
     'Tasks around the stages',

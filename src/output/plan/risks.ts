@@ -6,7 +6,6 @@ import { traitsOf } from '../../planner/platform-traits.js';
 import type { FailureCode } from '../../engine/contract/failure.js';
 import { settingsFor, supervisedSettings } from '../../engine/contract/settings.js';
 
-/** Something that can go wrong. */
 export interface Risk {
   readonly what: string;
   readonly tool: string;

@@ -3,7 +3,6 @@
 import type { TaskPlace } from '../../engine/contract/task-data.js';
 import type { PlannedTasks, PlannedTask } from '../../planner/planned-tasks.js';
 
-/** One planned task and when it runs. */
 export interface PlannedTaskRow extends PlannedTask {
   readonly place: TaskPlace;
 }

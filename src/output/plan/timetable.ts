@@ -79,7 +79,6 @@ function isTaskKind(kind: string): kind is TaskKind {
   return Object.hasOwn(taskTraits, kind);
 }
 
-/** The duration of a task around the stages. */
 export function taskTime(
   { kind, sentence, ms }: PlannedTask,
   measured: Pick<MeasuredTimes, 'tasks'> | null,
@@ -137,7 +136,6 @@ function stageRows(plan: Plan, measured: MeasuredTimes | null): Timetable['rows'
   });
 }
 
-/** The source of the times in a sentence. */
 export function sourceWords({ source }: Timetable): string {
   switch (source) {
     case 'applied':

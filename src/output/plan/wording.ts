@@ -154,7 +154,6 @@ export function isExplored({ proof, stages }: Plan): boolean {
   return stages.length > 0 || proof.states > 0;
 }
 
-/** The result of the proof. */
 export function proofWords({ proof }: Plan): string {
   const { verdict, states } = proof;
   const faults = faultWords(proof.faults);

@@ -48,7 +48,6 @@ export interface Measured {
   readonly samples?: WriteSamples | undefined;
 }
 
-/** The data of a report. */
 export interface ReportSources {
   readonly state: RunState;
   /** The records from which `state` was computed. */

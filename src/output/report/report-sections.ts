@@ -67,7 +67,6 @@ export function gapBlocks(report: ReportBody): readonly Block[] {
   ];
 }
 
-/** The writes over time. */
 export function availabilitySection(report: RunReport): readonly Section[] {
   if (report.availability === null) return [];
   return [{ title: 'Writes', blocks: gapBlocks(report), picture: 'writes' }];
@@ -124,7 +123,6 @@ export function eventsSection({ history, approvals }: RunReport): readonly Secti
   ];
 }
 
-/** The tasks around the stages. */
 export function tasksSection({ tasks }: RunReport): readonly Section[] {
   return section(
     'Tasks around the stages',

@@ -10,7 +10,6 @@ export function isClean({ findings }: AddressAudit): boolean {
   return findings.every((finding) => finding.severity === 'info');
 }
 
-/** What `audit` found. */
 export function auditDocument(audit: AddressAudit): Document {
   return {
     title: `Hard-coded addresses in ${audit.cluster}`,

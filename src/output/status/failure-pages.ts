@@ -14,7 +14,6 @@ import { responsibleWords } from './failure-text.js';
 import { failureCatalogue } from '../../engine/failures/catalogue.js';
 import { checkPage } from '../../engine/failures/check-pages.js';
 
-/** The codes of failures and of checks. */
 export const explainedCodes: readonly ExplainedCode[] = [...failureCodes, ...checkCodes];
 
 type ExplainedCode = FailureCode | CheckCode;
@@ -29,7 +28,6 @@ export const explanationSchema = failureEntrySchema.extend({
   code: z.enum(explainedCodes),
 });
 
-/** One entry as data. */
 export function explanationOf(code: ExplainedCode): z.infer<typeof explanationSchema> {
   return { schema: 'succession.explanation/1', code, ...entryOf(code) };
 }
@@ -52,7 +50,6 @@ export function explanationDocument(code: ExplainedCode): Section {
   };
 }
 
-/** The whole page. */
 export function failuresPage(): string {
   return [
     '<!-- `npm run docs` writes this page from src/engine/failures: change it there. -->',
@@ -63,7 +60,6 @@ export function failuresPage(): string {
   ].join('\n\n');
 }
 
-/** The page of the checks. */
 export function checksPage(): string {
   return [
     '<!-- `npm run docs` writes this page from src/engine/failures/check-pages.ts: change it there. -->',

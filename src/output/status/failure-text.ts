@@ -79,7 +79,6 @@ export function instructionsText(next: readonly string[]): string {
   return next.map((text, index) => withoutFullStop(index === 0 ? text : capital(text))).join('. ');
 }
 
-/** The lines of a finding, remedy included. */
 export function findingLines(finding: Finding, palette: Palette): readonly string[] {
   const paint =
     finding.severity === 'error' ? palette.bad : finding.severity === 'warning' ? palette.warn : palette.dim;

@@ -8,7 +8,6 @@ import type { EnsembleConflict } from '../../engine/observe/ensemble-conflicts.j
 import type { EnsembleHealth, Writes } from '../../engine/observe/ensemble-health.js';
 import type { WriteProbeReading } from '../../model/write-probe.js';
 
-/** A sentence with how good or bad it is. */
 export interface HealthWords {
   readonly tone: 'good' | 'warn' | 'bad';
   readonly text: string;

@@ -218,7 +218,6 @@ function roleWithoutMode(member: MemberStatus, { lists = [], change }: ClusterSt
   return observer === true ? `observer, ${state}` : state;
 }
 
-/** What `status` prints. */
 export function statusDocument(status: ClusterStatus, details = false): Document {
   return {
     title: statusTitle(status),
