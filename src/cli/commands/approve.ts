@@ -1,6 +1,7 @@
 import { hostname } from 'node:os';
 import type { Command } from 'commander';
 import type { ApprovalRequest } from '../../engine/contract/approvals.js';
+import { spell } from '../../engine/contract/next-command.js';
 import { isSoakRequest } from '../../engine/journal/soak-state.js';
 import { isWorkedOn } from '../../engine/lock/process-lock.js';
 import { badInput } from '../../operations/problem.js';
@@ -52,18 +53,14 @@ function resultWords(request: ApprovalRequest, approved: boolean): string {
     : 'Rejected. The run continues without this.';
 }
 
-async function decision(
-  { canPrompt: asks, prompt: ask }: Terminal,
-  run: string,
-  options: ApproveOptions,
-): Promise<boolean> {
+async function decision(terminal: Terminal, run: string, options: ApproveOptions): Promise<boolean> {
   if (options.yes) return true;
   if (options.no) return false;
-  if (!asks)
+  if (!terminal.canPrompt)
     throw badInput(
       'There is no terminal for a question.',
-      `  Approve: succession approve ${run} --yes`,
+      `  Approve: ${spell({ kind: 'approve', run })}`,
       `  Reject: succession approve ${run} --no`,
     );
-  return answersYes({ prompt: ask }, 'Approve');
+  return answersYes(terminal, 'Approve');
 }

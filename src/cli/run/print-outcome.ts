@@ -117,7 +117,7 @@ async function explainEnd(
     case 'busy':
       say(
         `${palette.bad('Locked')}: another process works on run ${run}. Nothing was changed.`,
-        `  Watch it: succession watch ${run}`,
+        `  Watch it: ${spell({ kind: 'watch', run })}`,
         '  Or stop it: Ctrl-C in its terminal',
       );
       return exitStatus.locked;
@@ -130,7 +130,7 @@ async function explainEnd(
     case 'nothing-to-undo':
       say(
         `Run ${run} has no incomplete change. There is nothing to undo.`,
-        `  To end the run: succession runs --abandon ${run}`,
+        `  To end the run: ${spell({ kind: 'abandon', run })}`,
         '  Then you can make a new plan.',
       );
       return exitStatus.done;
@@ -150,7 +150,7 @@ async function heldLines(
     const file = (await readableRun(runFolder(home, refused)))?.clusterFile ?? clusterFile;
     return [
       headline,
-      `  Wait until it ends, or continue it as ${owner}: succession resume ${run}`,
+      `  Wait until it ends, or continue it as ${owner}: ${spell({ kind: 'resume', run })}`,
       `  If it will not continue: ${spell({ kind: 'abandon', run }, file)}`,
     ];
   }

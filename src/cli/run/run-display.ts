@@ -1,6 +1,7 @@
 // The progress of a run: a repainted frame on a terminal, otherwise lines.
 
 import type { DependentReading } from '../../engine/contract/dependent.js';
+import { spell } from '../../engine/contract/next-command.js';
 import type { TaskProgress } from '../../engine/contract/task-data.js';
 import { taskProgressText } from '../../output/live/task-progress-text.js';
 import type { WriteProbe } from '../../engine/contract/write-probe.js';
@@ -173,7 +174,7 @@ function lines(context: CommandContext, writeProbe: Pick<WriteProbe, 'read'>): R
       if (soaking === null) return beat((now) => taskProgressText(progress, now));
       // The soak reports its progress only every few minutes.
       const now = context.terminal.now();
-      const text = `${taskProgressText(progress, now)}; to end the soak now: succession approve ${soaking} --yes`;
+      const text = `${taskProgressText(progress, now)}; to end the soak now: ${spell({ kind: 'approve', run: soaking })}`;
       context.say(`${clockTime(now)}     ${text}`);
     },
     note: context.say,

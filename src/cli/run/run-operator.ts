@@ -2,6 +2,7 @@
 
 import { hostname } from 'node:os';
 import { createInterface } from 'node:readline';
+import { spell } from '../../engine/contract/next-command.js';
 import type { Operator, RunAttached } from '../../operations/operator.js';
 import { isCutInFrame } from '../../output/live/terminal-display.js';
 import type { CommandContext } from '../terminal/terminal.js';
@@ -76,7 +77,7 @@ function typedApproval({
         warn(
           question,
           ...about.map((line) => `  ${line}`),
-          `${here} from another terminal: succession approve ${run} --yes`,
+          `${here} from another terminal: ${spell({ kind: 'approve', run })}`,
         );
       // The frame cuts off a word that is wider than the window, such as a connection string.
       else for (const line of about) if (isCutInFrame(line, terminal.size().columns)) warn(line);

@@ -1,11 +1,15 @@
 // What to do after a run stopped, with the evidence: for reports and for the dashboard.
 
-import { offer } from '../../engine/contract/next-command.js';
 import { capital } from '../../model/wording.js';
 import type { JSX } from 'preact';
 import type { Failure } from '../../engine/contract/failure.js';
 import { seenLines } from '../../engine/journal/event-wording.js';
-import { type ContinuableRun, corrections, nextCommands, responsibleWords } from '../status/failure-text.js';
+import {
+  commandsAfterFailure,
+  type ContinuableRun,
+  corrections,
+  responsibleWords,
+} from '../status/failure-text.js';
 import { list, paragraph, span } from '../text/document.js';
 import { Blocks } from './blocks.js';
 import { Commands, type CommandElement } from './commands.js';
@@ -27,13 +31,7 @@ export function FailureBox({
         What to do now <small>for {responsibleWords[failure.responsible]}</small>
       </h2>
       <Blocks blocks={[list(corrections(failure).map(capital))]} />
-      <Commands
-        commands={[
-          ...nextCommands(failure, run),
-          offer({ kind: 'explain', code: failure.code }, 'explain the failure'),
-        ]}
-        Command={Command}
-      />
+      <Commands commands={commandsAfterFailure(failure, run)} Command={Command} />
       <Blocks
         blocks={[
           paragraph([span('strong', 'Expected'), `: ${failure.expected}`]),

@@ -1,5 +1,6 @@
 // What a terminal shows during a run: steps, gate, servers and writes.
 
+import { spell } from '../../engine/contract/next-command.js';
 import type { Stage } from '../../planner/plan.js';
 import type { WriteProbeReading } from '../../model/write-probe.js';
 import { stageTitle } from '../../engine/journal/event-registry.js';
@@ -150,7 +151,7 @@ function approvalLines({ state, now }: LiveView, width: number, palette: Palette
     ),
     ...weighed(9, [
       'Type y or n and Enter, or in another terminal:',
-      `  succession approve ${state.run} --yes`,
+      `  ${spell({ kind: 'approve', run: state.run })}`,
       '',
     ]),
   ];

@@ -1,6 +1,7 @@
 // The parts of a report that differ for a recovery. It must not claim what the report of a change can: that no
 // write is lost, or for how long clients could not write.
 
+import { spell } from '../../engine/contract/next-command.js';
 import { duration } from '../../model/duration.js';
 import { countWords, moment } from '../../model/wording.js';
 import type { Recovery, RecoveryChoice } from '../../planner/recovery/recovery.js';
@@ -141,7 +142,7 @@ function toDoAnswer(
   if (status === 'abandoned')
     return { text: 'Check the members', more: 'The recovery was given up or replaced.', tone: 'warn' };
   if (status !== 'finished')
-    return { text: 'Continue the run', more: `succession resume ${run}.`, tone: 'warn' };
+    return { text: 'Continue the run', more: `${spell({ kind: 'resume', run })}.`, tone: 'warn' };
   return {
     text: gone.length === 0 ? 'Check the clients' : 'Keep the lost hosts off, and check the clients',
     more: `The sections below say why.${bootWords(tasks)}`,

@@ -1,10 +1,9 @@
 // The report of a run as a document. Text, Markdown and HTML are views of it.
 
-import { offer } from '../../engine/contract/next-command.js';
 import { capital, moment } from '../../model/wording.js';
 import { planFingerprint } from '../plan/fingerprint.js';
 import { programWords, seenLines } from '../../engine/journal/event-wording.js';
-import { corrections, nextCommands, openRun } from '../status/failure-text.js';
+import { commandsAfterFailure, corrections, openRun } from '../status/failure-text.js';
 import { documentMarkdown } from '../text/document-markdown.js';
 import { documentPieces } from '../text/document-text.js';
 import {
@@ -133,10 +132,7 @@ function repairSection({ status, lost }: RunReport): readonly Section[] {
 function failureSection(report: RunReport): readonly Section[] {
   const { failure } = report;
   if (failure === null) return [];
-  const commands = [
-    ...nextCommands(failure, openRun(report)),
-    offer({ kind: 'explain', code: failure.code }, 'explain the failure'),
-  ];
+  const commands = commandsAfterFailure(failure, openRun(report));
   const [failed] = section(
     span('bad', 'What to do now'),
     list([

@@ -1,5 +1,6 @@
 // The answers that every reader of a report needs first: what was changed, could clients write, were writes lost, who must act.
 
+import { spell } from '../../engine/contract/next-command.js';
 import { capital, countWords, formatList } from '../../model/wording.js';
 import { duration } from '../../model/duration.js';
 import { clientWords } from '../plan/wording.js';
@@ -85,7 +86,7 @@ function toDoAnswer(report: RunReport): Answer {
     };
   switch (status) {
     case 'running':
-      return { text: 'Nothing', more: `The run continues. Watch it with succession watch ${run}.` };
+      return { text: 'Nothing', more: `The run continues. Watch it with ${spell({ kind: 'watch', run })}.` };
     // A terminal prints the failure itself, below the report.
     case 'stopped':
       return {
@@ -97,7 +98,7 @@ function toDoAnswer(report: RunReport): Answer {
     case 'interrupted':
       return {
         text: 'Continue the run',
-        more: `succession resume ${run}, or succession rollback ${run}.`,
+        more: `${spell({ kind: 'resume', run })}, or ${spell({ kind: 'rollback', run })}.`,
         tone: 'warn',
       };
     case 'abandoned':

@@ -1,6 +1,6 @@
 // Failures and findings as lines for a terminal. The lines are not wrapped: people copy commands from them.
 
-import { offer, type OfferedCommand } from '../../engine/contract/next-command.js';
+import { offer, type OfferedCommand, spell } from '../../engine/contract/next-command.js';
 import type { Finding } from '../../planner/plan.js';
 import type { Failure, FailureSummary } from '../../engine/contract/failure.js';
 import { taskKinds, taskTraits } from '../../engine/contract/task-kinds.js';
@@ -46,7 +46,7 @@ export function failureLines(failure: Failure, palette: Palette, run?: Continuab
     ...seenLines(failure).map((line) => `    ${line}`),
     `  expected: ${failure.expected}`,
     ...(next.length === 0 ? [] : ['  next:', ...next.map((line) => `    ${line}`)]),
-    `  more: succession explain ${failure.code}`,
+    `  more: ${spell({ kind: 'explain', code: failure.code })}`,
   ];
 }
 
@@ -66,6 +66,12 @@ export function nextCommands(
     ...commands,
     ...plain.filter(({ command }) => commands.every((other) => other.command !== command)),
   ];
+}
+
+/** The commands of a report or of the dashboard, the last of which explains the failure. */
+export function commandsAfterFailure(failure: Failure, open?: ContinuableRun): readonly OfferedCommand[] {
+  const explain = offer({ kind: 'explain', code: failure.code }, 'explain the failure');
+  return [...nextCommands(failure, open), explain];
 }
 
 /** What to correct after a failure, an instruction each. */
