@@ -8,6 +8,7 @@ import { type EnsembleHealth, ensembleHealth } from '../../engine/observe/ensemb
 import { conditionOf, hasNoPath } from '../../model/member-condition.js';
 import type { ServerReport } from '../../model/server-report.js';
 import type { RunState, StageProgress } from '../../engine/journal/run-state.js';
+import { isSameStep } from '../../engine/journal/unneeded-steps.js';
 import { isByReconfiguration } from '../../planner/work/stage-work.js';
 
 /** `silent`: it does not serve. `unknown`: not observed yet. */
@@ -67,9 +68,7 @@ export function pictureNow(
   const underWay = open.filter((step) => last.get(step.host) === step);
   const lists = listsAfter(stage, done);
   // A step that has not ended could have changed the list already.
-  const isRepeated = ({ kind, host }: Pick<Step, 'kind' | 'host'>): boolean =>
-    done.some((step) => step.kind === kind && step.host === host);
-  for (const step of open) if (!isRepeated(step)) lists.delete(step.host);
+  for (const step of open) if (!done.some((other) => isSameStep(step, other))) lists.delete(step.host);
   const present = live !== null && live.services.length > 0 ? live.services : null;
   const past = present === null ? lastObservation(state, stage, begun) : null;
   const services = new Map((present ?? past?.services ?? []).map((service) => [service.address, service]));
@@ -170,16 +169,14 @@ function serversOf(
     ? []
     : stage.from
         .filter(({ address }) => idOf(stage.ensemble, address) === undefined)
-        .map(({ id, address }): PictureServer => {
-          return {
-            address,
-            id,
-            idBefore: null,
-            missing: false,
-            change: 'outgoing',
-            ...appearanceOf(address),
-          };
-        });
+        .map(({ id, address }): PictureServer => ({
+          address,
+          id,
+          idBefore: null,
+          missing: false,
+          change: 'outgoing',
+          ...appearanceOf(address),
+        }));
   return [...gone, ...after].sort((a, b) => a.id - b.id);
 }
 

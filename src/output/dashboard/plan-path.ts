@@ -60,7 +60,7 @@ export function stepsOf(stage: Stage, begun: StageProgress | undefined): readonl
   }));
   const begunSteps = (begun?.steps ?? []).map((taken): PathStep => {
     const { step, interruptedAt } = taken;
-    const at = left.findIndex((next) => next.step.kind === step.kind && next.step.host === step.host);
+    const at = left.findIndex((next) => isSameStep(step, next.step));
     // An interrupted step is repeated.
     const [match] = at === -1 || interruptedAt !== null ? [] : left.splice(at, 1);
     return { step, progress: progressOf(taken), taken, position: match?.position ?? null };

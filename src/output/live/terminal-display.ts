@@ -25,7 +25,7 @@ import {
   writeSilenceMs,
 } from '../status/health-wording.js';
 import type { Palette } from '../text/palette.js';
-import { type EnsemblePicture, pictureNow } from '../dashboard/ensemble-picture.js';
+import { type EnsemblePicture, pictureNow, stageAt } from '../dashboard/ensemble-picture.js';
 import { stepsOf } from '../dashboard/plan-path.js';
 import { serverTable } from './server-table.js';
 import { isOverdue, remainingMs } from './time-left.js';
@@ -64,7 +64,7 @@ export function liveFrame(
 ): readonly string[] {
   const { state } = view;
   const begun = state.stages.at(-1);
-  const stage = state.plan.stages.find((planned) => planned.number === begun?.number) ?? state.plan.stages[0];
+  const stage = stageAt(state);
   const width = Math.min(columns, maxColumns);
   const lines = [
     ...weighed(8, [palette.strong(runHeadline(view)), '']),

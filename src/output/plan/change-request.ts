@@ -5,9 +5,11 @@ import { upgradeWayBack } from '../../planner/findings/upgrade-findings.js';
 import type { Plan } from '../../planner/plan.js';
 import { documentMarkdown } from '../text/document-markdown.js';
 import {
+  type Answer,
   type Document,
   type Fact,
   paragraph,
+  pictured,
   reference,
   type Section,
   section,
@@ -32,6 +34,7 @@ import {
 } from './plan-sections.js';
 import { clientsSection, handoverBlocks } from './client-wording.js';
 import { refusedNote } from '../../planner/wording.js';
+import { stepsByTolerance } from './step-tolerance.js';
 import { gapTime, longestWriteGapNote, mesosSentences, soakSentences } from './time-wording.js';
 import { namedSteps, risksOf } from './risks.js';
 import { aboutTime, type MeasuredTimes, sourceWords, timetable } from './timetable.js';
@@ -182,13 +185,6 @@ function restartWayBack(config: ConfigChange): string {
   }
 }
 
-function pictured(
-  picture: NonNullable<Section['picture']>,
-  sections: readonly Section[],
-): readonly Section[] {
-  return sections.map((part) => ({ ...part, picture }));
-}
-
 /** The whole change request as Markdown, ending in a line break. */
 export function planMarkdown(plan: Plan, measured: MeasuredTimes | null = null): string {
   return documentMarkdown(changeRequest(plan, measured));
@@ -215,12 +211,9 @@ function planFacts(plan: Plan, measured: MeasuredTimes | null): readonly Fact[] 
   ];
 }
 
-type Answer = Omit<Fact, 'label'>;
-
 function serviceAnswer(plan: Plan): Answer {
   const { elections, unavailableMs, withoutMesosLeaderMs = 0 } = plan.expected;
-  const steps = plan.stages.flatMap((stage) => stage.steps);
-  const stopped = steps.filter((step) => step.failureTolerance < 0);
+  const { steps, stopped } = stepsByTolerance(plan);
   const writes = [
     `Expect about ${secondsWords(unavailableMs)} without writes in ${countWords(elections, 'election')}${refusedNote(plan.expected)}, ${unavailableBasis(plan)}${longestWriteGapNote(plan)}.`,
     ...mesosSentences(plan, 'full'),
@@ -240,10 +233,8 @@ function serviceAnswer(plan: Plan): Answer {
   return { text: elections === 0 ? 'No election expected' : 'Writes pause only for elections', more: writes };
 }
 
-function riskAnswer({ stages }: Plan): Answer {
-  const steps = stages.flatMap((stage) => stage.steps);
-  const fragile = steps.filter((step) => step.failureTolerance === 0);
-  const least = Math.min(...steps.map((step) => step.failureTolerance));
+function riskAnswer(plan: Plan): Answer {
+  const { steps, fragile, least } = stepsByTolerance(plan);
   if (fragile.length === 0)
     return least < 0
       ? { text: 'No server can fail while the service stops', more: '', tone: 'warn' }

@@ -5,6 +5,7 @@ import type { Plan, Step } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import type { FailureCode } from '../../engine/contract/failure.js';
 import { settingsFor, supervisedSettings } from '../../engine/contract/settings.js';
+import { stepsByTolerance } from './step-tolerance.js';
 
 export interface Risk {
   readonly what: string;
@@ -100,10 +101,8 @@ const tasksRisk: Risk = {
 };
 
 /** Whether the ensemble still serves after one more failure, for all steps. */
-function toleranceSentences({ stages }: Plan): string {
-  const steps = stages.flatMap((stage) => stage.steps);
-  const stopped = steps.filter((step) => step.failureTolerance < 0);
-  const fragile = steps.filter((step) => step.failureTolerance === 0);
+function toleranceSentences(plan: Plan): string {
+  const { steps, stopped, fragile } = stepsByTolerance(plan);
   const isTolerant = stopped.length + fragile.length < steps.length;
   const sentences = [
     ...(isTolerant

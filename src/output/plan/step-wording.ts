@@ -3,7 +3,7 @@
 import type { StepKind } from '../../model/stage.js';
 import { countWords } from '../../model/wording.js';
 import type { Step } from '../../planner/plan.js';
-import { failureWords } from '../status/health-wording.js';
+import { tolerates } from '../status/health-wording.js';
 import { type Span, span } from '../text/document.js';
 
 /** What each kind of step does, for a reader who meets the word for the first time. */
@@ -26,7 +26,7 @@ export const rebootMeaning = 'stop the server, reboot its host, and start the se
 /** The service during the step: `tolerates 1 failure`, `no writes`. */
 export function duringStep({ failureTolerance }: Step): string | Span {
   if (failureTolerance < 0) return span('bad', 'no writes');
-  const words = `tolerates ${failureWords(failureTolerance)}`;
+  const words = tolerates(failureTolerance);
   return failureTolerance === 0 ? span('warn', words) : words;
 }
 

@@ -1,7 +1,7 @@
 // A plan on one screen: verdict, change, cost, warnings and the next command.
 
 import type { OfferedCommand } from '../../engine/contract/next-command.js';
-import { countWords, formatList, secondsWords } from '../../model/wording.js';
+import { countWords, secondsWords } from '../../model/wording.js';
 import { confirmedRisks } from '../../planner/confirmed-risks.js';
 import type { Plan, Step } from '../../planner/plan.js';
 import { blocksText } from '../text/document-text.js';
@@ -11,8 +11,10 @@ import { textColumns } from '../text/wrapped.js';
 import { disconnectionSentences, handoverBlocks } from './client-wording.js';
 import { confirmedRiskText } from './confirmed-risk-text.js';
 import { refusedNote } from '../../planner/wording.js';
+import { stepsByTolerance } from './step-tolerance.js';
 import { longestWriteGapNote, mesosSentences, soakNote } from './time-wording.js';
 import { refusalBlocks, remediesOf } from './refusal.js';
+import { namedSteps } from './risks.js';
 import { aboutTime, type MeasuredTimes, timetable } from './timetable.js';
 import { assumedLeaderOf, assumedLeaderSentences } from './assumed-leader.js';
 import { stageTable } from './stage-table.js';
@@ -109,7 +111,7 @@ export function plannedBlocks(
           paragraph(`When that is corrected, the plan is: ${change}. ${proofSentence(plan)}`),
         ]),
     ...(hasMesos ? [] : handoverBlocks(plan)),
-    list(serviceSentences(steps)),
+    list(serviceSentences(plan)),
     settingsTable(plan, rows) ?? stageTable(plan, isSummary ? summaryHeading(plan) : 'change', rows),
     list([
       `Cost: ${countWords(elections, 'election')}, about ${secondsWords(unavailableMs)} without writes in all${isSummary ? '' : refusedNote(plan.expected)}${longestWriteGapNote(plan)}`,
@@ -143,11 +145,9 @@ function proofSentence({ proof }: Plan): string {
 }
 
 /** What the steps do to the service, the worst first. */
-function serviceSentences(steps: readonly Step[]): readonly Inline[] {
+function serviceSentences(plan: Plan): readonly Inline[] {
+  const { steps, stopped, fragile, least } = stepsByTolerance(plan);
   if (steps.length === 0) return ['No voting member restarts.'];
-  const stopped = steps.filter((step) => step.failureTolerance < 0);
-  const fragile = steps.filter((step) => step.failureTolerance === 0);
-  const least = Math.min(...steps.map((step) => step.failureTolerance));
   return [
     ...(stopped.length > 0
       ? [[span('bad', 'Outage'), `: clients can’t write during ${partOf(stopped, steps)}.`]]
@@ -167,8 +167,7 @@ function serviceSentences(steps: readonly Step[]): readonly Inline[] {
 /** `steps 2.2 and 2.3`, `7 of 11 steps`, `every step`. */
 function partOf(some: readonly Step[], all: readonly Step[]): string {
   if (some.length === all.length) return 'every step';
-  if (some.length > 3) return `${some.length} of ${all.length} steps`;
-  return `${some.length === 1 ? 'step' : 'steps'} ${formatList(some.map((step) => step.id))}`;
+  return some.length > 3 ? `${some.length} of ${all.length} steps` : namedSteps(some);
 }
 
 /** The settings of a new configuration. All members restart then, so the table of stages would say nothing. */

@@ -1,6 +1,7 @@
 // Expected durations of a plan: from earlier runs, or estimated.
 
 import { sameEnsemble } from '../../model/ensemble.js';
+import { countWords } from '../../model/wording.js';
 import type { Plan, Stage } from '../../planner/plan.js';
 import { type Interval, planTimeline } from '../../planner/timeline/timeline.js';
 import { traitsOf } from '../../planner/platform-traits.js';
@@ -163,5 +164,5 @@ export function roundTime(ms: number): string {
 
 /** `estimated`, `measured, 12 times`. */
 export function basisWords({ measured }: Pick<TimedPart, 'measured'>): string {
-  return measured === 0 ? 'estimated' : `measured, ${measured} ${measured === 1 ? 'time' : 'times'}`;
+  return measured === 0 ? 'estimated' : `measured, ${countWords(measured, 'time')}`;
 }

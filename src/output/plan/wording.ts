@@ -16,6 +16,7 @@ import {
   upgradesIn,
 } from '../../planner/work/stage-work.js';
 import { securityChangeWords } from '../../planner/route/setting-rounds.js';
+import { stepsByTolerance } from './step-tolerance.js';
 import { gapTime } from './time-wording.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import { recoverySourceWords } from '../../planner/recovery/recovery-wording.js';
@@ -234,16 +235,14 @@ export function unavailableBasis({ expected: { measuredStages } }: Plan): string
 
 /** What the plan does to the service. The plan must have stages. */
 export function serviceWords({ stages, expected }: Plan): string {
-  const steps = stages.flatMap((stage) => stage.steps);
+  const { steps, fragile, least } = stepsByTolerance({ stages });
   if (recoveryOf({ stages }) !== null) return 'All servers stop, and writes can be lost.';
   if (steps.length === 0) return 'No voting member restarts, and no election is expected.';
-  const least = Math.min(...steps.map((step) => step.failureTolerance));
-  const fragile = steps.filter((step) => step.failureTolerance === 0).length;
   const service =
     least < 0
       ? 'Outage: clients can’t write during some steps.'
       : least === 0
-        ? `The ensemble keeps its quorum, but tolerates no failure during ${fragile === steps.length ? 'any step' : `${fragile} of the steps`}.`
+        ? `The ensemble keeps its quorum, but tolerates no failure during ${fragile.length === steps.length ? 'any step' : `${fragile.length} of the steps`}.`
         : `The ensemble keeps its quorum, and always tolerates ${countWords(least, 'failure')}.`;
   return `${service} Expect ${countWords(expected.elections, 'election')} and about ${secondsWords(expected.unavailableMs)} without writes in all${refusedNote(expected)}.`;
 }

@@ -23,7 +23,7 @@ import {
   table,
   verbatim,
 } from '../text/document.js';
-import { clientSentences, damageSentences, neverStartSentences } from './recovery-warnings.js';
+import { clientSentences, damageSentences, isSourceDisk, neverStartSentences } from './recovery-warnings.js';
 
 /** `notes`: facts about the hosts. `next`: the command that starts the recovery. */
 export function recoveryDocument(
@@ -72,11 +72,10 @@ export function recoveryDocument(
 
 /** The disks, with a mark on the one that is the source. */
 export function diskTable(disks: readonly Disk[], source: Recovery['source']): Block {
-  const chosen = source.kind === 'disk' || source.kind === 'best-disk' ? source.host : null;
   return table(
     ['host', 'epoch', 'size', 'usable up to'],
     disks.map((disk) => [
-      disk.host === chosen ? span('strong', `${disk.host} (source)`) : disk.host,
+      isSourceDisk(source, disk.host) ? span('strong', `${disk.host} (source)`) : disk.host,
       ...cellsOf(disk),
     ]),
   );
@@ -95,8 +94,9 @@ function cellsOf(disk: Disk): readonly Inline[] {
 /** Which writes are lost, as far as the hosts show it. */
 function lossSentences({ from }: Plan, { source, disks, leaders, gone }: Recovery): readonly string[] {
   const withData = rankedDisks(disks);
-  const sourceHost = source.kind === 'disk' || source.kind === 'best-disk' ? source.host : null;
-  const others = withData.filter(({ host, last }) => host !== sourceHost && last.zxid !== source.last.zxid);
+  const others = withData.filter(
+    ({ host, last }) => !isSourceDisk(source, host) && last.zxid !== source.last.zxid,
+  );
   const ofLeaders = leaders.map(({ host, zxid, nodeCount }) => {
     const present = [
       ...(zxid === null ? [] : [`zxid ${zxid}`]),

@@ -12,11 +12,9 @@ import {
 } from '../../planner/recovery/recovery-wording.js';
 import type { ReportBody, RunReport } from '../report/report.js';
 import { bootWords } from '../report/boot-words.js';
-import { type Fact, list, type Section, section } from '../text/document.js';
+import { type Answer, type Fact, list, type Section, section } from '../text/document.js';
 import { diskTable } from './recovery-document.js';
 import { clientSentences, damageSentences, neverStartSentences } from './recovery-warnings.js';
-
-type Answer = Omit<Fact, 'label'>;
 
 /** The four answers of a report. `usualToDo`: the last answer as any other run would give it. */
 export function recoveryFacts(report: RunReport, recovery: Recovery, usualToDo: Answer): readonly Fact[] {

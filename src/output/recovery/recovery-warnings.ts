@@ -14,10 +14,14 @@ interface Members {
   readonly to: Ensemble;
 }
 
+/** Whether the recovery takes the data from the present disk of this host, and not from a backup or a folder. */
+export function isSourceDisk(source: Recovery['source'], host: string): boolean {
+  return (source.kind === 'disk' || source.kind === 'best-disk') && source.host === host;
+}
+
 /** What is wrong with the source and with the other disks, and which transactions are given up. */
 export function damageSentences({ source, disks }: Pick<Recovery, 'source' | 'disks'>): readonly string[] {
   const { integrity, last } = source;
-  const own = source.kind === 'disk' || source.kind === 'best-disk' ? source.host : null;
   const ofSource =
     integrity?.kind === 'damaged'
       ? [
@@ -31,7 +35,7 @@ export function damageSentences({ source, disks }: Pick<Recovery, 'source' | 'di
         ]
       : [];
   const ofOthers = disks
-    .filter(({ host }) => host !== own)
+    .filter(({ host }) => !isSourceDisk(source, host))
     .flatMap((disk) => otherDiskWords(disk, last.zxid));
   return [...ofSource, ...alone, ...ofOthers];
 }

@@ -10,6 +10,7 @@ import {
   type Document,
   list,
   paragraph,
+  pictured,
   reference,
   type Section,
   section,
@@ -133,7 +134,7 @@ function failureSection(report: RunReport): readonly Section[] {
   const { failure } = report;
   if (failure === null) return [];
   const commands = commandsAfterFailure(failure, openRun(report));
-  const [failed] = section(
+  const failed = section(
     span('bad', 'What to do now'),
     list([
       ...corrections(failure).map(capital),
@@ -142,5 +143,5 @@ function failureSection(report: RunReport): readonly Section[] {
     paragraph([span('strong', 'Expected'), `: ${failure.expected}`]),
     { kind: 'details', title: 'Seen', blocks: [list(seenLines(failure).map(hostText))] },
   );
-  return failed === undefined ? [] : [{ ...failed, picture: 'failure' }];
+  return pictured('failure', failed);
 }

@@ -7,7 +7,7 @@ import { clientWords } from '../plan/wording.js';
 import { formerWords } from '../../engine/contract/connected-clients.js';
 import { isSoakRequest } from '../../engine/journal/soak-state.js';
 import { responsibleWords } from '../status/failure-text.js';
-import type { Fact } from '../text/document.js';
+import type { Answer, Fact } from '../text/document.js';
 import type { RunReport } from './report.js';
 import { isCutShort, serviceAnswer } from './service-answer.js';
 import { bootWords } from './boot-words.js';
@@ -25,8 +25,6 @@ export function reportFacts(report: RunReport): readonly Fact[] {
     { label: 'To do', ...toDoAnswer(report) },
   ];
 }
-
-type Answer = Omit<Fact, 'label'>;
 
 function changeAnswer(report: RunReport): Answer {
   const { status, stages, stagesPlanned, tookMs, resumes, deviations, unneededSteps = [] } = report;

@@ -2,7 +2,7 @@
 
 import { clock, countWords } from '../../model/wording.js';
 import { duration } from '../../model/duration.js';
-import { type Inline, type Section, section, span, table } from '../text/document.js';
+import { type Inline, pictured, type Section, section, span, table } from '../text/document.js';
 import { reportedVerb } from './timed-work.js';
 import type { HostReport, RunReport, StepReport } from './report.js';
 
@@ -12,7 +12,7 @@ export function hostsSection({ hosts, stages, recovery, healthSeenAt }: RunRepor
   const rows = hosts.toSorted(
     (a, b) => a.id - b.id || Number(a.idBefore === null) - Number(b.idBefore === null),
   );
-  const [recap] = section(
+  const recap = section(
     'Hosts',
     table(
       [
@@ -36,7 +36,7 @@ export function hostsSection({ hosts, stages, recovery, healthSeenAt }: RunRepor
       ]),
     ),
   );
-  return recap === undefined ? [] : [{ ...recap, picture: 'ensemble' }];
+  return pictured('ensemble', recap);
 }
 
 /** `4 updates, stop, fence`. */

@@ -3,12 +3,10 @@
 import { duration } from '../../model/duration.js';
 import { capital, clock, countWords, formatList, secondsWords } from '../../model/wording.js';
 import { failureWords, unmeasuredWords } from '../status/health-wording.js';
-import type { Fact } from '../text/document.js';
+import type { Answer } from '../text/document.js';
 import { observedClientSentences, missingSessions } from './client-facts.js';
 import { mesosWords } from './observed-mesos.js';
 import type { RunReport } from './report.js';
-
-type Answer = Omit<Fact, 'label'>;
 
 /** Whether the run has ended, or waits for a person, before its last stage was complete. */
 export function isCutShort({ status }: RunReport): boolean {

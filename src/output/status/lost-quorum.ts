@@ -12,7 +12,7 @@ type Members = { readonly members: readonly MemberStatus[] };
  */
 export function seesNoQuorum({ members, writes }: Pick<ClusterStatus, 'members' | 'writes'>): boolean {
   return (
-    (writes === 'no' || votersOf({ members }).some(({ running }) => running !== null)) &&
+    (writes === 'no' || votingMembersOf({ members }).some(({ running }) => running !== null)) &&
     members.every(({ mode }) => mode === null) &&
     members.every(({ running, noAnswer }) => running !== true || noAnswer === null)
   );
@@ -20,7 +20,7 @@ export function seesNoQuorum({ members, writes }: Pick<ClusterStatus, 'members' 
 
 /** The members that do not answer are enough for a quorum. So it is not proved that there is none. */
 export function unseenQuorumWords(status: Members): string {
-  const silent = votersOf(status).flatMap(({ address, running }) => (running === null ? [address] : []));
+  const silent = votingMembersOf(status).flatMap(({ address, running }) => (running === null ? address : []));
   const subject = `${formatList(silent)} ${silent.length === 1 ? 'does' : 'do'}`;
   return `No quorum can be seen: no member that answers has a leader, and ${subject} not answer. Clients cannot write, unless a network fault only hides a quorum from this machine.`;
 }
@@ -28,10 +28,11 @@ export function unseenQuorumWords(status: Members): string {
 /** Whether so many members have lost their data that the others are no quorum. */
 export function lacksDataForQuorum(status: Pick<ClusterStatus, 'members' | 'change'>): boolean {
   // A host that a run still adds has lost nothing.
-  const voters = votersOf(status).filter(({ address }) => status.change?.joining.includes(address) !== true);
+  const joining = status.change?.joining ?? [];
+  const voters = votingMembersOf(status).filter(({ address }) => !joining.includes(address));
   return voters.filter(({ empty }) => empty !== true).length < quorumOf(voters.length);
 }
 
-function votersOf({ members }: Members): readonly MemberStatus[] {
+export function votingMembersOf({ members }: Members): readonly MemberStatus[] {
   return members.filter(({ id, observer }) => id !== null && observer !== true);
 }

@@ -20,7 +20,7 @@ import { listLines, markFiled } from './server-lists.js';
 import { closedPort, silenceWords, unmonitoredWords } from './silence.js';
 import { halfGrownLines } from './standalone-wording.js';
 import { commandBlocks, openRunWords } from './open-run.js';
-import { seesNoQuorum, unseenQuorumWords } from './lost-quorum.js';
+import { seesNoQuorum, unseenQuorumWords, votingMembersOf } from './lost-quorum.js';
 import type { MemberChecks } from '../../engine/contract/member-checks.js';
 import { findingBlocks, weakMembers, weaknessNotes } from './check-findings.js';
 import type { ClusterStatus, MemberStatus } from './status-schema.js';
@@ -261,10 +261,9 @@ function statusRows(status: ClusterStatus): readonly (readonly (string | number)
 
 /** What every reader needs first. */
 function healthNotes(status: ClusterStatus): readonly Span[] {
-  const { writes, failureTolerance, conflicts, members, run, openRun, lockRefusal, checks } = status;
-  const unreachable = members.filter(
-    ({ id, observer, running, mode, noAnswer }) =>
-      id !== null && observer !== true && running === true && mode === null && noAnswer !== null,
+  const { writes, failureTolerance, conflicts, run, openRun, lockRefusal, checks } = status;
+  const unreachable = votingMembersOf(status).filter(
+    ({ running, mode, noAnswer }) => running === true && mode === null && noAnswer !== null,
   );
   const { tone, text } = failureToleranceWords(
     writes,
@@ -303,8 +302,7 @@ function changeNotes({ run, change }: ClusterStatus): readonly string[] {
 /** A run passes through this state. On DC/OS, Exhibitor writes the server list. */
 function halfGrownNotes({ members, run, change, services }: ClusterStatus): readonly Span[] {
   if (run !== null || change !== undefined || services !== undefined) return [];
-  const voters = members.filter(({ id, observer }) => id !== null && observer !== true);
-  return halfGrownLines(voters).map((line) => span('warn', line));
+  return halfGrownLines(votingMembersOf({ members })).map((line) => span('warn', line));
 }
 
 function serviceNotes(status: ClusterStatus): readonly Span[] {

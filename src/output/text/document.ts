@@ -35,6 +35,8 @@ export interface Fact {
   readonly tone?: 'warn' | 'bad';
 }
 
+export type Answer = Omit<Fact, 'label'>;
+
 /** A part of a section. `details` are closed in HTML until the reader opens them. */
 export type Block =
   | { readonly kind: 'facts'; readonly facts: readonly Fact[] }
@@ -104,6 +106,14 @@ export function section(title: Inline, ...blocks: readonly Block[]): readonly Se
 /** The sections as reference, which few readers need. */
 export function reference(...sections: readonly Section[]): readonly Section[] {
   return sections.map((part) => ({ ...part, isReference: true }));
+}
+
+/** The sections with what HTML draws for them. */
+export function pictured(
+  picture: NonNullable<Section['picture']>,
+  sections: readonly Section[],
+): readonly Section[] {
+  return sections.map((part) => ({ ...part, picture }));
 }
 
 function isFilled(block: Block): boolean {
