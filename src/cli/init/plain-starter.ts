@@ -109,7 +109,7 @@ async function find(
     zookeeper: { settings: {} },
     ...access,
   };
-  const found = await over(access, (transport) => findEnsemble({ transport, signal }, given));
+  const found = await findEnsemble({ transport: transportOf(access), signal }, given);
   return { given, found };
 }
 
@@ -128,11 +128,8 @@ function checkFound(found: FoundEnsemble, notes: readonly string[]): void {
     ]);
 }
 
-function over<Result>(
-  { transport = 'ssh', ssh }: Access,
-  work: (transport: Transport) => Promise<Result>,
-): Promise<Result> {
-  return work(transportFor({ transport, ssh }));
+function transportOf({ transport = 'ssh', ssh }: Access): Transport {
+  return transportFor({ transport, ssh });
 }
 
 /** Service commands need root. Another account gets it by `sudo`, if that works without a password. */
@@ -146,9 +143,7 @@ async function sshAccess(
   const accessWith = (sudo: SudoAccess): Access => ({ transport: 'ssh', ssh: { configFile, user, ...sudo } });
   const given = givenSudo(options);
   if (given !== null) return { access: accessWith(given), notes: [] };
-  const answer = await over(accessWith({ sudo: 'none' }), (transport) =>
-    readServers({ transport, signal }, first),
-  );
+  const answer = await readServers({ transport: transportOf(accessWith({ sudo: 'none' })), signal }, first);
   const sudo = answer.kind === 'read' ? answer.sudo : 'no';
   return {
     access: accessWith({ sudo: sudo === 'yes' ? 'passwordless' : 'none' }),

@@ -17,7 +17,7 @@ import type { CommandContext } from '../terminal/terminal.js';
 export async function printPlan(
   context: CommandContext,
   plan: Plan,
-  about: Pick<SummaryContext, 'notes' | 'next' | 'assumesHealth' | 'notReady'> = {},
+  about: Pick<SummaryContext, 'notes' | 'next' | 'assumesHealth' | 'notReady'>,
 ): Promise<void> {
   const measured = context.output === 'json' ? null : await measuredTimes(context.home, plan);
   const obstacles = (about.notReady ?? []).map((obstacle) => `Not ready: ${obstacle}`);

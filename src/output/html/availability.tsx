@@ -1,9 +1,8 @@
 // Acknowledged writes over time with the gaps and their causes, for reports and for the dashboard.
 
 import type { JSX } from 'preact';
-import type { AvailabilityReport } from '../report/report.js';
+import type { AvailabilityReport, ReportBody } from '../report/report.js';
 import { gapBlocks } from '../report/report-sections.js';
-import type { ReportBody } from '../report/report.js';
 import { type TimedWork, timedWork, type TimeSpan } from '../report/timed-work.js';
 import { Blocks } from './blocks.js';
 import { Figure } from './parts.js';

@@ -2,15 +2,10 @@
 
 import type { JSX } from 'preact';
 import { type Address, type Ensemble, idOf } from '../../model/ensemble.js';
-import type { EnsemblePicture, PictureRole } from '../dashboard/ensemble-picture.js';
+import type { EnsemblePicture, PictureServer } from '../dashboard/ensemble-picture.js';
 import { Quorum, Ring } from './ensemble-ring.js';
 
-interface ChangedMember {
-  readonly address: Address;
-  readonly id: number;
-  readonly role: PictureRole;
-  readonly missing: boolean;
-}
+type ChangedMember = Pick<PictureServer, 'address' | 'id' | 'role' | 'missing'>;
 
 /** `from`: the ensemble before the change. */
 export function ChangePicture({

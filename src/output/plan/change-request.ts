@@ -118,15 +118,11 @@ function risksSection(plan: Plan): readonly Section[] {
     codes.length === 0 ? '-' : codes.flatMap((code, index) => [index === 0 ? '' : ', ', span('code', code)]),
   ]);
   const head = ['what can go wrong', 'what the run does', 'what you do', 'failure codes'];
-  return section(
-    'Risks and warnings',
-    findingList(plan.findings, ({ rule }) => span('code', rule)),
-    {
-      kind: 'details',
-      title: 'What can go wrong, and what the run does then',
-      blocks: [table(head, rows, 0)],
-    },
-  );
+  return section('Risks and warnings', findingList(plan.findings), {
+    kind: 'details',
+    title: 'What can go wrong, and what the run does then',
+    blocks: [table(head, rows, 0)],
+  });
 }
 
 /** Facts: docs/how-to/resume-and-rollback.md. */

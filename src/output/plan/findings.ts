@@ -4,16 +4,13 @@ import type { Finding } from '../../planner/plan.js';
 import { type Block, type Section, section, type Span, span } from '../text/document.js';
 
 export function findingsSection({ findings }: { readonly findings: readonly Finding[] }): readonly Section[] {
-  return section(
-    'Findings',
-    findingList(findings, ({ rule }) => span('code', rule)),
-  );
+  return section('Findings', findingList(findings));
 }
 
 /** Findings with the name that `nameOf` gives them. A remedy follows the last finding that it is for. */
 export function findingList(
   findings: readonly Finding[],
-  nameOf: (finding: Finding) => string | Span,
+  nameOf: (finding: Finding) => string | Span = ({ rule }) => span('code', rule),
 ): Block {
   const items = byRemedy(findings).flatMap((group) =>
     group.map((finding, index) => ({

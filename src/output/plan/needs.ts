@@ -90,12 +90,11 @@ function confirmation(plan: Plan): string {
 /** The run wipes members that it rebuilds, but refuses a new member with data. */
 function hostNeeds({ stages, from }: Plan): readonly Need[] {
   const fresh = [...new Set(stages.flatMap((stage) => stage.fresh))];
-  const [added, rebuilt] = [false, true].map((isMember) =>
-    fresh.filter((address) => (idOf(from, address) !== undefined) === isMember),
-  );
+  const added = fresh.filter((address) => idOf(from, address) === undefined);
+  const rebuilt = fresh.filter((address) => idOf(from, address) !== undefined);
   const when = 'before the run';
   return [
-    ...(added === undefined || added.length === 0
+    ...(added.length === 0
       ? []
       : [
           {
@@ -103,7 +102,7 @@ function hostNeeds({ stages, from }: Plan): readonly Need[] {
             what: `Prepare ${formatList(added)}: reachable, with an empty data directory, and without a running service of the cluster.`,
           },
         ]),
-    ...(rebuilt === undefined || rebuilt.length === 0
+    ...(rebuilt.length === 0
       ? []
       : [
           {

@@ -15,9 +15,8 @@ import {
 } from '../text/document.js';
 import { hostText } from '../text/exact-text.js';
 import { duration } from '../../model/duration.js';
-import type { ReportBody } from './report.js';
 import { reportedVerb, timedWork } from './timed-work.js';
-import type { RunReport, StepReport, TaskReport, WriteFigures } from './report.js';
+import type { ReportBody, RunReport, StepReport, TaskReport, WriteFigures } from './report.js';
 
 /** A row for each stage, and one for the whole run. */
 export function stagesSection({ stages, total, tookMs }: RunReport): readonly Section[] {

@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import { dependentTimesSchema } from '../../engine/contract/dependent.js';
 import { failureSchema } from '../../engine/contract/failure.js';
-import { lostMemberSchema } from '../../engine/contract/lost-member-schemas.js';
+import { lostMemberSchema, offeredCommandSchema } from '../../engine/contract/lost-member-schemas.js';
 import { gateEvidenceSchema, stepProofSchema, takenStepSchema } from '../../engine/journal/events.js';
 import { stageKindSchema, versionStepSchema } from '../../planner/plan.js';
 import { taskOutputsSchema } from '../../engine/contract/task-data.js';
@@ -200,7 +200,7 @@ export const reportSchema = z.object({
   lost: z
     .object({
       members: z.array(lostMemberSchema).readonly(),
-      commands: z.array(z.object({ command: z.string(), purpose: z.string() }).readonly()).readonly(),
+      commands: z.array(offeredCommandSchema.readonly()).readonly(),
     })
     .optional(),
   failure: failureSchema.nullable(),

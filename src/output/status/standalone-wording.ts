@@ -1,14 +1,10 @@
 // The way on for a standalone server that someone has begun to turn into an ensemble by hand.
 
-import type { Address } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
+import type { MemberStatus } from './status-schema.js';
 
 /** A voting member by the cluster file. */
-export interface ListedMember {
-  readonly address: Address;
-  readonly mode: string | null;
-  readonly running: boolean | null;
-}
+type ListedMember = Pick<MemberStatus, 'address' | 'mode' | 'running'>;
 
 /** What to do if one of several members runs standalone, one sentence or step for each line. Empty: that is not the case. */
 export function halfGrownLines(members: readonly ListedMember[]): readonly string[] {

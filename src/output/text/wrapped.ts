@@ -28,12 +28,7 @@ const breakable = /\s(?<=\S\s)(?!(?<=\d\s)(?:ms|s|min|h)\b)(?!(?<=\d (?:min|h)\s
  * Breaks a line at its spaces, but not inside a duration. `first` starts the first line, `rest` the others. White space
  * inside a line is kept.
  */
-export function wrapped(
-  text: string,
-  rest: string,
-  first: string = rest,
-  columns: number = textColumns,
-): readonly string[] {
+export function wrapped(text: string, rest: string, first: string, columns: number): readonly string[] {
   let width = textWidth(first);
   if (width + textWidth(text) <= columns) return [(first + text).trimEnd()];
   const lines: string[] = [];
