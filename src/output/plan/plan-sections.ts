@@ -3,7 +3,7 @@
 import { capital } from '../../model/wording.js';
 import { stepKinds } from '../../model/stage.js';
 import type { Plan, Stage } from '../../planner/plan.js';
-import { stepVerb } from '../../planner/work/stage-work.js';
+import { restartFactsOf, stepVerb } from '../../planner/work/stage-work.js';
 import {
   type Block,
   list,
@@ -15,7 +15,7 @@ import {
   table,
 } from '../text/document.js';
 import { needsOf } from './needs.js';
-import { afterStep, duringStep, rebootMeaning, stepMeanings } from './step-wording.js';
+import { afterStep, duringStep, stepMeanings } from './step-wording.js';
 import { placeText, plannedTaskRows } from './task-wording.js';
 import {
   aboutTime,
@@ -141,8 +141,8 @@ export function stepKindsSection({ stages }: Plan): readonly Section[] {
     'What the steps do',
     list(
       used.map((kind) => {
-        const verb = stepVerb(kind, stages[0]);
-        return [span('code', verb), `: ${verb === 'reboot' ? rebootMeaning : stepMeanings[kind]}`];
+        const verb = kind === 'restart' ? restartFactsOf(stages[0]).verb : kind;
+        return [span('code', verb), `: ${stepMeanings[verb]}`];
       }),
     ),
   );

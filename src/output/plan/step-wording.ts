@@ -3,11 +3,12 @@
 import type { StepKind } from '../../model/stage.js';
 import { countWords } from '../../model/wording.js';
 import type { Step } from '../../planner/plan.js';
+import type { RestartFacts } from '../../planner/work/rolling.js';
 import { tolerates } from '../status/health-wording.js';
 import { type Span, span } from '../text/document.js';
 
 /** What each kind of step does, for a reader who meets the word for the first time. */
-export const stepMeanings: Readonly<Record<StepKind, string>> = {
+export const stepMeanings: Readonly<Record<StepKind | RestartFacts['verb'], string>> = {
   seed: 'start a server that copies all data, but does not vote',
   stop: 'stop the server',
   fence: 'disable the stopped server, so that not even a reboot starts it',
@@ -15,13 +16,11 @@ export const stepMeanings: Readonly<Record<StepKind, string>> = {
   update: 'write the new server list, and restart the server',
   start: 'start the server with the server list that it has',
   restart: 'restart the server without a new server list',
+  reboot: 'stop the server, reboot its host, and start the server again',
   join: 'start the server; it copies all data, but does not vote yet',
   add: 'the running ensemble adds the server to its server list',
   remove: 'the running ensemble removes the server from its server list',
 };
-
-/** What the step `restart` does in a plan with reboots. */
-export const rebootMeaning = 'stop the server, reboot its host, and start the server again';
 
 /** The service during the step: `tolerates 1 failure`, `no writes`. */
 export function duringStep({ failureTolerance }: Step): string | Span {
