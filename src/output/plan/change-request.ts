@@ -35,8 +35,9 @@ import {
 import { clientsSection, handoverBlocks } from './client-wording.js';
 import { refusedNote } from '../../planner/wording.js';
 import { stepsByTolerance } from './step-tolerance.js';
+import { namedSteps } from './step-wording.js';
 import { gapTime, longestWriteGapNote, mesosSentences, soakSentences } from './time-wording.js';
-import { namedSteps, risksOf } from './risks.js';
+import { risksOf } from './risks.js';
 import { aboutTime, type MeasuredTimes, sourceWords, timetable } from './timetable.js';
 import {
   faultWords,

@@ -1,11 +1,12 @@
 // What can go wrong during a run, what the run does then, and what is left to people.
 
-import { formatList, secondsWords } from '../../model/wording.js';
-import type { Plan, Step } from '../../planner/plan.js';
+import { secondsWords } from '../../model/wording.js';
+import type { Plan } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import type { FailureCode } from '../../engine/contract/failure.js';
 import { settingsFor, supervisedSettings } from '../../engine/contract/settings.js';
 import { stepsByTolerance } from './step-tolerance.js';
+import { namedSteps } from './step-wording.js';
 
 export interface Risk {
   readonly what: string;
@@ -112,10 +113,4 @@ function toleranceSentences(plan: Plan): string {
     ...(stopped.length > 0 ? [`In ${namedSteps(stopped)} the ensemble does not serve at all.`] : []),
   ];
   return sentences.join(' ');
-}
-
-/** `steps 3.3 and 4.4`. */
-export function namedSteps(steps: readonly Pick<Step, 'id'>[]): string {
-  if (steps.length > 8) return `${steps.length} steps`;
-  return `${steps.length === 1 ? 'step' : 'steps'} ${formatList(steps.map((step) => step.id))}`;
 }

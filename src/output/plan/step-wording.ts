@@ -1,7 +1,7 @@
 // What a step does, and what the plan expects of the ensemble then.
 
 import type { StepKind } from '../../model/stage.js';
-import { countWords } from '../../model/wording.js';
+import { countWords, formatList } from '../../model/wording.js';
 import type { Step } from '../../planner/plan.js';
 import type { RestartFacts } from '../../planner/work/rolling.js';
 import { tolerates } from '../status/health-wording.js';
@@ -34,4 +34,10 @@ export function afterStep({ kind, host, leader, serving }: Step): string {
   if (leader === null) return 'no server serves';
   const waits = (kind === 'update' || kind === 'install') && !serving.includes(host);
   return `${countWords(serving.length, 'server')} ${serving.length === 1 ? 'serves' : 'serve'}, ${leader} leads${waits ? `, ${host} can’t join yet` : ''}`;
+}
+
+/** `steps 3.3 and 4.4`. */
+export function namedSteps(steps: readonly Pick<Step, 'id'>[]): string {
+  if (steps.length > 8) return `${steps.length} steps`;
+  return `${steps.length === 1 ? 'step' : 'steps'} ${formatList(steps.map((step) => step.id))}`;
 }

@@ -14,7 +14,7 @@ interface Members {
   readonly to: Ensemble;
 }
 
-/** Whether the recovery takes the data from the present disk of this host, and not from a backup or a folder. */
+/** Whether the data come from the present disk of this host, and not from a backup or a folder. */
 export function isSourceDisk(source: Recovery['source'], host: string): boolean {
   return (source.kind === 'disk' || source.kind === 'best-disk') && source.host === host;
 }
