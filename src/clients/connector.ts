@@ -19,7 +19,6 @@ export type NoLink =
   | { readonly kind: 'unconfirmed-refusal'; readonly reason: string; readonly whyUnconfirmed: string }
   | { readonly kind: 'refused'; readonly reason: string };
 
-/** A connection. */
 export interface Link {
   readonly kind: 'open';
   readonly stream: Duplex;

@@ -92,7 +92,6 @@ export function statusFault(status: number): HttpAnswer<never> | null {
   return status === 200 ? null : { kind, reason: `status ${status}`, status };
 }
 
-/** Parses the body of a response. */
 export function parseBody<T>(text: string, schema: z.ZodType<T>): HttpAnswer<T> {
   try {
     const body: unknown = JSON.parse(text);

@@ -17,7 +17,6 @@ interface MesosLog {
   readonly ensembleSize: number | null;
 }
 
-/** The state of a Mesos master. */
 export interface MesosMasterReading {
   readonly elected: boolean;
   /** Whether it has read the registry from a quorum of replicas. An elected master can't work before that. */

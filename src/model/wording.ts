@@ -12,7 +12,6 @@ export function firstOf(names: readonly string[], most: number = 10): string {
   return names.length > most ? `${named} and ${names.length - most} more` : named;
 }
 
-/** The text with a capital first letter. */
 export function capital(text: string): string {
   return text.slice(0, 1).toUpperCase() + text.slice(1);
 }

@@ -203,7 +203,6 @@ const dataSizeSchema = z.object({
   /** The connections of clients to all members. */
   sessions: z.int().min(0),
 });
-/** The size of an ensemble's data. */
 export type DataSize = Readonly<z.infer<typeof dataSizeSchema>>;
 
 const expectedSchema = z.object({

@@ -139,12 +139,10 @@ export function registerPlatforms(platforms: readonly PlatformTraits[]): void {
   for (const traits of platforms) known.set(traits.name, traits);
 }
 
-/** All registered platforms. */
 export function registeredPlatforms(): readonly PlatformTraits[] {
   return [...known.values()];
 }
 
-/** Whether a platform of this name is registered. */
 export function isPlatform(name: string): boolean {
   return known.has(name);
 }

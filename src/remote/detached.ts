@@ -5,7 +5,6 @@ import type { CommandResult, Transport } from './transport.js';
 import { pause } from './pause.js';
 import { base64 } from './quote.js';
 
-/** What to run on a host. */
 export interface DetachedAction {
   /** See {@link detachedUnit}. If an action of this name has run, its result is returned, and nothing runs. */
   readonly unit: string;

@@ -5,7 +5,6 @@ import type { CommandOptions, CommandResult, UnknownCause } from './transport.js
 /** A program that prints more is killed, unless its caller has set `maxBytes`. */
 export const usualMaxBytes: number = 16 * 1024 * 1024;
 
-/** A program with its input. */
 export interface ProgramRun extends CommandOptions {
   readonly program: string;
   readonly args: readonly string[];

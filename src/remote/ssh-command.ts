@@ -71,7 +71,6 @@ export type WrappedEnd =
   | { readonly kind: 'broken' }
   | { readonly kind: 'exited'; readonly status: number; readonly stdout: string; readonly stderr: string };
 
-/** Reads the outputs of a wrapped command. */
 export function unwrapOutputs(mark: string, stdout: string, stderr: string): WrappedEnd {
   const begun = stdout.indexOf(`${mark}\n`);
   if (begun === -1) return { kind: 'waiting' };

@@ -15,7 +15,6 @@ export type CommandResult =
   | { readonly kind: 'exited'; readonly status: number; readonly stdout: string; readonly stderr: string }
   | { readonly kind: 'unknown'; readonly reason: string; readonly cause?: UnknownCause };
 
-/** The input and the limits of a command. */
 export interface CommandOptions {
   /** The command's standard input. Put secrets and file contents here, never into `command`. */
   readonly stdin?: string;

@@ -21,7 +21,6 @@ export interface TunnelFailure {
   readonly reason: string;
 }
 
-/** A connection through a tunnel. */
 export interface TunnelStream {
   readonly kind: 'open';
   readonly stream: Duplex;

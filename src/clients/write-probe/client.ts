@@ -7,7 +7,6 @@ import { type Connection, newSession, openConnection } from '../zookeeper/connec
 import { hasCode, ZooKeeperError } from '../zookeeper/error.js';
 import { directConnector, type Connector } from '../connector.js';
 
-/** The settings of one client. */
 export interface WriteProbeClientOptions extends ClientReach {
   readonly root: string;
   readonly incarnation: string;

@@ -51,7 +51,6 @@ export function countedWithin(entry: CountedEntry, { fromMs, toMs }: TimeWindow)
   return countedBefore(entry, toMs) - countedBefore(entry, fromMs);
 }
 
-/** Adds one entry to the measurement. */
 export function advance(meter: GapMeter, entry: LedgerEntry): void {
   switch (entry.kind) {
     case 'start':

@@ -65,7 +65,6 @@ export type WriteEntry = Readonly<z.infer<typeof writeSchema>>;
 export type CountedEntry = Readonly<z.infer<typeof countedSchema>>;
 export type LedgerEntry = Readonly<z.infer<typeof entrySchema>>;
 
-/** Whether this is the entry of a write. */
 export function isWrite(entry: LedgerEntry): entry is WriteEntry {
   return 'czxid' in entry;
 }

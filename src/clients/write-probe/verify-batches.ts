@@ -19,7 +19,6 @@ export interface VerifyingMember {
   readonly end: () => Promise<void>;
 }
 
-/** What one round of verification needs. */
 export interface VerifyHost {
   readonly pending: PendingWrites;
   /** Writes an entry to the ledger, and adds it to `pending`. */

@@ -15,7 +15,6 @@ export interface LedgerVerification {
   readonly members: readonly LostWrites[];
 }
 
-/** How to reach the members. */
 export interface VerifyWritesOptions extends ClientReach {
   readonly signal?: AbortSignal;
 }

@@ -10,7 +10,6 @@ import { advance } from './ledger-figures.js';
 import { PendingWrites, readPendingWrites } from './pending-writes.js';
 import { verifyBatches, type VerifyHost } from './verify-batches.js';
 
-/** The settings of a write probe. */
 export interface WriteProbeOptions extends ClientReach {
   /** The parent of all its nodes, such as `/succession/writes/<run>`. Missing ancestors are created. */
   readonly root: string;

@@ -53,7 +53,6 @@ export async function loadAccess(access: LoadAccess | undefined): Promise<Client
   }
 }
 
-/** A server to connect to. */
 export interface ServerReach {
   /** The address to connect to. */
   readonly address: string;

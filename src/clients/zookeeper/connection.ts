@@ -25,7 +25,6 @@ export interface Session {
   lastZxidSeen: bigint;
 }
 
-/** The server, the session and the limits of a connection. */
 export interface ConnectionOptions {
   readonly address: string;
   readonly port: number;

@@ -15,7 +15,6 @@ const service = 'zookeeper/zk-sasl-md5';
 /** RFC 2831, section 2.1.1. The search for directives takes quadratic time. */
 const longestChallenge = 2048;
 
-/** Logs in as this user. */
 export function digestLogin(user: SaslUser): StartLogin {
   return () => {
     let answer: DigestAnswer | null = null;

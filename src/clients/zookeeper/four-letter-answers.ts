@@ -52,7 +52,6 @@ export interface ConfigurationAnswer {
   readonly listVersion: string | null;
 }
 
-/** Parses the answer to `srvr`. */
 export function parseServerAnswer(text: string): Parsed<ServerAnswer> {
   return parseUnlessRefused(text, () => {
     const version = serverVersionIn(text);

@@ -18,7 +18,6 @@ const longestAnswer = 1024 * 1024;
 /** Of everything that a server sends, in bytes. `mntr` has a line for each top-level node. */
 const maxBytes = 8 * longestAnswer;
 
-/** The limit for the answer, and the lines that the caller needs. */
 export interface FourLetterOptions {
   readonly timeoutMs: number;
   readonly signal?: AbortSignal;

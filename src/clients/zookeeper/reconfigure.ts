@@ -15,7 +15,6 @@ const configurationNode = '/zookeeper/config';
 /** Java's null text. */
 const noText = encodeInt(-1);
 
-/** A committed server list. */
 export interface CommittedConfiguration {
   /** The zxid of the change; 0 if reconfiguration was never enabled. */
   readonly version: bigint;

@@ -13,7 +13,6 @@ export interface ServerAddress {
   readonly electionPort: number;
 }
 
-/** The value of a server line. */
 export interface ServerValue {
   /** At least one. From 3.6 on, a server can have several. */
   readonly addresses: readonly [ServerAddress, ...ServerAddress[]];

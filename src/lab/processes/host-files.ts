@@ -13,7 +13,6 @@ const ctl = shellFile(new URL('./shell/ctl.sh', import.meta.url), [
   'token',
 ]);
 
-/** Creates the host's folders and files. */
 export async function writeHostFiles(
   directory: string,
   address: string,

@@ -5,7 +5,6 @@ import type { Address, Ensemble, IdPolicy } from '../../model/ensemble.js';
 import type { Cluster, SettingValue } from '../../platforms/zookeeper/cluster-file/cluster-file.js';
 import { hostDirectory, labPaths, standInOf } from './lab-files.js';
 
-/** What the cluster file of a lab depends on. */
 export interface LabClusterOptions {
   /** Absolute path. */
   readonly directory: string;

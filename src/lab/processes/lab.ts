@@ -78,7 +78,6 @@ export type LabStart =
   | { readonly kind: 'up'; readonly lab: Lab; readonly ownership: LabOwnership | null }
   | { readonly kind: 'refused'; readonly reason: string; readonly remedy: string };
 
-/** State of one lab host. */
 export interface LabHostStatus extends LabHost {
   readonly running: boolean;
   /** The content of `myid`. */

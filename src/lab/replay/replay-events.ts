@@ -11,7 +11,6 @@ import { addressesOfSet } from '../../proof/zookeeper/topology.js';
 import type { Script } from '../../proof/zookeeper/script.js';
 import { describeTraceStep, lostWriteOf } from '../../proof/zookeeper/counterexample.js';
 
-/** An action on the servers of a replay. */
 export type ServerAction =
   /** Make this member the leader before the first step. */
   | { readonly kind: 'lead'; readonly host: Address }

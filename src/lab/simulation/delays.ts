@@ -31,7 +31,6 @@ interface Quantiles {
   readonly ms: readonly number[];
 }
 
-/** Measured durations of one version family. */
 export interface FamilyTimes {
   /**
    * From a member's restart to `Mode: follower`, including the start of Java. The median and the 90th percentile were

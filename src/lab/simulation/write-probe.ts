@@ -17,7 +17,6 @@ const RETRY_MS = 100;
 /** Pause between two writes of a client while the write probe rests, in ms. */
 const REST_MS = 2000;
 
-/** A client's connection, and the number of its next write. */
 interface Client {
   readonly index: number;
   via: Address | null;

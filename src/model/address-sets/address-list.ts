@@ -6,7 +6,6 @@ import { allOf, refuse, type Checked, type Fault } from '../fault.js';
 import { listItems } from './list-items.js';
 import { hostParts, type Ids, parseHost, type TypedHost } from './typed-host.js';
 
-/** A replacement of one member by another. */
 export interface Replacement {
   readonly old: Address;
   readonly new: Address;

@@ -44,7 +44,6 @@ const changedDefaults: readonly ChangedDefault[] = [
   },
 ];
 
-/** The defaults that change in this step. */
 export function defaultsChangedBy(step: VersionStep): readonly ChangedDefault[] {
   return changedDefaults.filter(({ since }) => crosses(step, since));
 }

@@ -82,7 +82,6 @@ const rows = `
 3.9.3 bool: IPAuthenticationProvider.usexforwardedfor
 3.9.4 bool: ssl~clientHostnameVerification`;
 
-/** The values that a setting takes. */
 export type ValueType =
   | { readonly kind: 'integer'; readonly least: number; readonly most: number }
   | { readonly kind: 'word'; readonly words: readonly string[]; readonly ignoresCase: boolean }

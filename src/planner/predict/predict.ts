@@ -48,7 +48,6 @@ export interface ServerStep {
   readonly server: number;
 }
 
-/** Effect of one step. */
 export interface Effect {
   readonly after: Moment;
   /** The lowest failure tolerance during the step and right after it. -1: no service for some time. */
@@ -71,7 +70,6 @@ export function predict(stageState: StageState): Prediction {
   };
 }
 
-/** The result of a step. */
 export function predictStep(
   stageState: StageState,
   kind: StepKind,
@@ -198,7 +196,6 @@ function bareMoment(topology: Topology, { running, from, to, fenced, installed }
   };
 }
 
-/** The effect of one step. */
 export function stepEffect(
   topology: Topology,
   moment: Moment,

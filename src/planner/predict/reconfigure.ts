@@ -12,7 +12,6 @@ import { invariant } from '../../model/invariant.js';
 import type { StageState } from '../stage-state.js';
 import { type StepKind, type ServerState, withSeed } from '../../model/stage.js';
 
-/** Serving members, leader and failure tolerance. */
 export interface Prediction {
   /** Number of servers that can fail, in any combination, before the service ends. -1 without service. */
   readonly failureTolerance: number;
@@ -27,7 +26,6 @@ export interface StepPrediction extends Prediction {
   readonly elections: number;
 }
 
-/** The state of a stage by reconfiguration. */
 export type ReconfigureState = StageState & { readonly configuration: Ensemble };
 
 /**

@@ -33,7 +33,6 @@ export function replacementsIn({ from, to, observers }: Plan): readonly LostAndN
   });
 }
 
-/** What a recovery plan consists of. */
 export interface RecoveryParts extends Pick<
   Plan,
   'createdBy' | 'cluster' | 'platform' | 'idPolicy' | 'zookeeper' | 'from' | 'to'

@@ -17,7 +17,6 @@ import { plainRestarts, type RollingWork } from '../work/stage-work.js';
 import { buildStages, type BuiltStages, type StageOptions } from './build-stages.js';
 import { settingRounds } from './setting-rounds.js';
 
-/** The stages in which these servers restart. */
 export function restartStages(
   request: PlanRequest,
   servers: readonly Address[],

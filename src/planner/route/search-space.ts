@@ -130,7 +130,6 @@ export function ensembleAt({ ids, addresses }: SearchSpace, slots: Slots): Ensem
   });
 }
 
-/** The addresses of a set of hosts. */
 export function hostNames({ addresses }: SearchSpace, hosts: ServerSet): readonly Address[] {
   return addresses.filter((_, host) => has(hosts, host));
 }

@@ -5,7 +5,6 @@ import type { Moment, ServerStep } from '../predict/predict.js';
 import { allowedDetour, type AllowedStep } from './rules.js';
 import { cheapestSteps, stepKey, type StepSearch } from './search.js';
 
-/** The search of one stage. */
 export interface DetourSearch extends StepSearch {
   /** Whether a member with the new list can get the old one back. */
   readonly canGetOldList: boolean;

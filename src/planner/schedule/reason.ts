@@ -6,7 +6,6 @@ import type { Moment } from '../predict/predict.js';
 import { addressesOfSet, noId, type Topology } from '../../proof/zookeeper/topology.js';
 import type { AllowedStep } from './rules.js';
 
-/** A step, and the situation before it. */
 interface StepContext {
   readonly topology: Topology;
   readonly before: Moment;

@@ -12,7 +12,6 @@ import { isGone, isRefused } from '../../proof/zookeeper/topology.js';
 import type { KeyedSchedule, PlannedStep } from './planned-step.js';
 import type { StepKind, ServerState } from '../../model/stage.js';
 
-/** A possible next step, and its reason. */
 interface Choice {
   readonly kind: StepKind;
   readonly host: Address;

@@ -6,7 +6,6 @@ import type { RestartStepKind } from '../../model/stage.js';
 import { type Topology } from '../../proof/zookeeper/topology.js';
 import { stepEffect, type Effect, type Moment, type ServerStep } from '../predict/predict.js';
 
-/** An allowed step and its effect. */
 export interface AllowedStep extends ServerStep {
   readonly effect: Effect;
 }

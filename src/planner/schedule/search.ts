@@ -19,7 +19,6 @@ export interface StepSearch {
   readonly dependent: Dependent;
 }
 
-/** The key of a step in a given situation. */
 export function stepKey(moment: Moment, { kind, server }: ServerStep): string {
   return `${momentKey(moment)} ${kind} ${server}`;
 }

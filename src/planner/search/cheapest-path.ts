@@ -16,7 +16,6 @@ interface GraphEdge<State, Step> {
   readonly exact?: () => Pick<GraphEdge<State, Step>, 'to' | 'cost'>;
 }
 
-/** The graph to search. */
 export interface Graph<State, Step> {
   readonly start: State;
   /** The same string for equal states only. */
