@@ -4,6 +4,7 @@ import type { RebootRequest } from '../../model/change.js';
 import type { Address, Ensemble } from '../../model/ensemble.js';
 import { plainRestarts, type RollingWork } from '../work/stage-work.js';
 import { buildStages, type BuiltStages, type StageOptions } from './build-stages.js';
+import { rollingTransition } from './transition.js';
 
 /** One stage in which the hosts of these servers reboot. */
 export function rebootStages(
@@ -13,5 +14,5 @@ export function rebootStages(
   setting: StageOptions,
 ): BuiltStages {
   const work: RollingWork = { ...plainRestarts(servers), whileStopped, how: { kind: 'reboot', limitMs } };
-  return buildStages([{ kind: 'restart', from: current, to: current, fresh: [], work }], setting);
+  return buildStages([rollingTransition(current, work)], setting);
 }

@@ -16,6 +16,7 @@ import type { PlanRequest } from '../request.js';
 import { plainRestarts, type RollingWork } from '../work/stage-work.js';
 import { buildStages, type BuiltStages, type StageOptions } from './build-stages.js';
 import { settingRounds } from './setting-rounds.js';
+import { rollingTransition } from './transition.js';
 
 export function restartStages(
   request: PlanRequest,
@@ -27,7 +28,7 @@ export function restartStages(
   const { settings, whileStopped = null } = change.work;
   const build = (works: readonly RollingWork[]): BuiltStages =>
     buildStages(
-      works.map((work) => ({ kind: 'restart', from: current, to: current, fresh: [], work })),
+      works.map((work) => rollingTransition(current, work)),
       setting,
     );
   const upgrade = upgradeRounds(request);

@@ -11,7 +11,7 @@ import {
 import { formatList } from '../../model/wording.js';
 import type { Stage } from '../plan.js';
 import type { PlanRequest } from '../request.js';
-import { newSettingsOf, rollingWorkOf } from '../work/stage-work.js';
+import { newSettingsOf, restartFactsOf } from '../work/stage-work.js';
 
 /** The route for each protocol that `settings` name. A single server has nobody to talk to, and needs none. */
 export function securityRoutes(
@@ -56,11 +56,11 @@ export function settingRounds(request: PlanRequest, settings: Settings): readonl
 export function areSecurityRounds(stages: readonly Stage[]): boolean {
   return (
     stages.length > 1 &&
-    stages.map(rollingWorkOf).every((work) => {
-      if (work?.how.kind !== 'restart' || work.config.kind !== 'set') return false;
-      const { settings } = work.config;
-      return securityProtocols.some((protocol) => namesProtocol(settings, protocol));
-    })
+    stages.every(
+      (stage) =>
+        restartFactsOf(stage).isPlain &&
+        securityProtocols.some((protocol) => namesProtocol(newSettingsOf(stage), protocol)),
+    )
   );
 }
 

@@ -7,7 +7,7 @@ import { formatList } from '../../model/wording.js';
 import type { Finding, Stage } from '../plan.js';
 import type { PlanRequest } from '../request.js';
 import { plainRestarts } from '../work/stage-work.js';
-import type { Transition } from './transition.js';
+import { rollingTransition, type Transition } from './transition.js';
 
 /** Those of `members` that get a new server under their name, which the others would look for at its old address. */
 function renewedNames(
@@ -26,8 +26,7 @@ export function withNewAddresses(request: PlanRequest, route: readonly Transitio
   const { current, gone = [] } = request;
   if (renewedNames(request, gone, route).length === 0) return route;
   const servers = addressesIn(current).filter((address) => !gone.includes(address));
-  const work = plainRestarts(servers);
-  return [{ kind: 'restart', from: current, to: current, fresh: [], work }, ...route];
+  return [rollingTransition(current, plainRestarts(servers)), ...route];
 }
 
 /** Why the members restart, or that they would have to. */

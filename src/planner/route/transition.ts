@@ -1,6 +1,7 @@
 // A stage before it has steps.
 
-import type { ListMethod, StageWork } from '../work/stage-work.js';
+import type { Ensemble } from '../../model/ensemble.js';
+import type { ListMethod, RollingWork, StageWork } from '../work/stage-work.js';
 import type { RouteStage } from './search.js';
 
 /** The ensembles and the work of a stage. `buildStages` adds the steps. */
@@ -11,6 +12,11 @@ export interface Transition extends RouteStage {
 /** The stage of a route as a change of the voting members. */
 export function membershipChange(stage: RouteStage, method: ListMethod): Transition {
   return { ...stage, work: { kind: 'membership', method, observers: null } };
+}
+
+/** The stage in which servers of this ensemble stop and start in turn. */
+export function rollingTransition(ensemble: Ensemble, work: RollingWork): Transition {
+  return { kind: 'restart', from: ensemble, to: ensemble, fresh: [], work };
 }
 
 /** Whether the servers get another server list. A rebuilt member keeps its address and its id. */

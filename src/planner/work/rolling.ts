@@ -13,6 +13,8 @@ export type RollingKind =
 
 export interface RestartFacts {
   readonly verb: 'restart' | 'reboot';
+  /** Whether a restart is all that happens to a server, apart from its configuration and the operator's command. */
+  readonly isPlain: boolean;
   /** Each server must report `to` after its step. Null: it keeps its version. */
   readonly versions: VersionStep | null;
   /** How long a host usually does not answer during its step, and after which time the run stops. Null: it stays up. */
@@ -27,12 +29,14 @@ const usualRebootMs = 120_000;
 export function factsOf(how: RollingKind): RestartFacts {
   switch (how.kind) {
     case 'restart':
-      return { verb: 'restart', versions: null, hostAway: null, format: 'succession.plan/1' };
-    case 'upgrade':
-      return { verb: 'restart', versions: how.versions, hostAway: null, format: 'succession.plan/1' };
+      return { verb: 'restart', isPlain: true, versions: null, hostAway: null, format: 'succession.plan/1' };
+    case 'upgrade': {
+      const { versions } = how;
+      return { verb: 'restart', isPlain: false, versions, hostAway: null, format: 'succession.plan/1' };
+    }
     case 'reboot': {
       const hostAway = { usualMs: usualRebootMs, limitMs: how.limitMs };
-      return { verb: 'reboot', versions: null, hostAway, format: 'succession.plan/3' };
+      return { verb: 'reboot', isPlain: false, versions: null, hostAway, format: 'succession.plan/3' };
     }
   }
 }
