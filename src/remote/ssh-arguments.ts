@@ -12,17 +12,13 @@ export interface SshSettings {
   readonly sudo: 'none' | 'passwordless' | 'password';
   /** Reads the password for `sudo: 'password'`, right before a command needs it. A rejection becomes the reported reason. */
   readonly sudoPassword?: (() => Promise<string>) | undefined;
-  /** Limit for the SSH banner of the host; default 8000. */
-  readonly connectTimeoutMs?: number | undefined;
 }
 
-/** See `SshSettings.connectTimeoutMs`. */
-const defaultConnectTimeoutMs = 8_000;
+/** Limit for the SSH banner of the host. */
+const connectTimeoutSeconds = 8;
 
 /** Limit for connection and authentication together. */
-export function loginLimitMs({ connectTimeoutMs = defaultConnectTimeoutMs }: SshSettings): number {
-  return connectTimeoutMs + 15_000;
-}
+export const loginLimitMs: number = connectTimeoutSeconds * 1000 + 15_000;
 
 /** An idle connection closes itself after this time, also when this process was killed. */
 const persistSeconds = 60;
@@ -111,7 +107,7 @@ function destinationText({ host, port }: Destination): string {
   return `${host.includes(':') ? `[${host}]` : host}:${port}`;
 }
 
-function settingsArguments({ configFile, user, port, connectTimeoutMs }: SshSettings): readonly string[] {
+function settingsArguments({ configFile, user, port }: SshSettings): readonly string[] {
   return [
     ...(configFile === undefined ? [] : ['-F', configFile]),
     ...(user === undefined ? [] : ['-l', user]),
@@ -126,7 +122,7 @@ function settingsArguments({ configFile, user, port, connectTimeoutMs }: SshSett
       BatchMode: 'yes',
       StrictHostKeyChecking: 'yes',
       UpdateHostKeys: 'no',
-      ConnectTimeout: Math.ceil((connectTimeoutMs ?? defaultConnectTimeoutMs) / 1000),
+      ConnectTimeout: connectTimeoutSeconds,
       ConnectionAttempts: 1,
       // Detects a dead connection within 20 s.
       ServerAliveInterval: 5,

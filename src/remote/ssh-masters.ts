@@ -115,7 +115,7 @@ async function connect(
     program: '/bin/sh',
     args: ['-c', command],
     environment: sshEnvironment(),
-    timeoutMs: loginLimitMs(settings),
+    timeoutMs: loginLimitMs,
     signal,
   });
   if (end.kind === 'exited' && end.status === 0) return { kind: 'open', socket };
@@ -138,7 +138,7 @@ async function proxyMessages(
     program: 'ssh',
     args: commandArguments(settings, host, null, 'true'),
     environment: sshEnvironment(),
-    timeoutMs: loginLimitMs(settings),
+    timeoutMs: loginLimitMs,
     signal,
   });
   return end.kind === 'exited' && end.status === 255 ? end.stderr : null;

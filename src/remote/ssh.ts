@@ -163,7 +163,7 @@ async function send(
       first: sudoLine,
       // Everything after this line goes to `options.output`.
       until: options.output === undefined ? mark : `${mark}\n`,
-      ...(socket === null ? { limitMs: loginLimitMs(settings) } : {}),
+      ...(socket === null ? { limitMs: loginLimitMs } : {}),
     },
     stdin: wrapped.payload,
   });

@@ -12,7 +12,7 @@ import type { Plan } from '../../src/planner/plan.js';
 import { clientReach } from '../../src/platforms/zookeeper/observe/host-view.js';
 import { zookeeperPlatform } from '../../src/platforms/zookeeper/platform.js';
 import type { Gap } from '../../src/clients/write-probe/gaps.js';
-import { measureLedger } from '../../src/clients/write-probe/ledger-figures.js';
+import { measureLedger } from '../../test/support/measure-ledger.js';
 import { readLedger } from '../../src/clients/write-probe/ledger.js';
 import { localTransport } from '../../src/remote/local.js';
 import type { WriteProbe } from '../../src/engine/contract/write-probe.js';

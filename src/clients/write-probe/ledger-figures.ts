@@ -1,5 +1,5 @@
 import { type Gap, type GapFigures, GapMeter } from './gaps.js';
-import { type CountedEntry, countedBefore, isWrite, type LedgerEntry, readLedger } from './ledger.js';
+import { type CountedEntry, countedBefore, isWrite, type LedgerEntry } from './ledger.js';
 
 /** The figures of all write probes of a ledger within a window of time. */
 export interface LedgerFigures extends GapFigures {
@@ -20,13 +20,6 @@ interface TimeWindow {
 export interface LedgerReader<Result> {
   readonly add: (entry: LedgerEntry) => void;
   readonly read: () => Result;
-}
-
-/** Measures one window of a ledger. Throws when the file can't be read. */
-export async function measureLedger(file: string, window: TimeWindow): Promise<LedgerFigures> {
-  const figures = windowFigures(window);
-  for await (const entry of readLedger(file)) figures.add(entry);
-  return figures.read();
 }
 
 /** Measures a window. Periods without a write probe are no gaps. */

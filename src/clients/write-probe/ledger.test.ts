@@ -5,7 +5,8 @@ import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { readPendingWrites } from './pending-writes.js';
 import { type LedgerEntry, openLedger, readLedger } from './ledger.js';
-import { measureLedger, windowSamples } from './ledger-figures.js';
+import { windowSamples } from './ledger-figures.js';
+import { measureLedger } from '../../../test/support/measure-ledger.js';
 
 let folder: string;
 let file: string;

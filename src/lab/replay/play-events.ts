@@ -55,7 +55,7 @@ async function playAction(
       return `${(await leadFirst(lab, serverAction.host)) ? '' : `${serverAction.host} does not lead: `}${await roles(lab)}`;
     case 'down':
       note(script, state, serverAction.step, serverAction.host, serverAction.step === 'stop');
-      await lab.stop(serverAction.host);
+      await lab.take('stop', serverAction.host);
       return `${serverAction.host} stopped`;
     case 'up':
     case 'fence':

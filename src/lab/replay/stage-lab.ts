@@ -97,10 +97,6 @@ export class StageLab {
     return this.#order('start', host);
   }
 
-  stop(host: Address): Promise<void> {
-    return this.#perform({ kind: 'stop', address: host, isInUse: false });
-  }
-
   /** Takes a whole step. `start` keeps the server list, and `restart` writes the old one. */
   take(kind: StepKind, host: Address): Promise<void> {
     return this.#perform(actionOf(kind, host, this.stage));

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { verifyLedger } from '../../../src/clients/write-probe/verify-writes.js';
 import { type WriteProbeOptions, RunningWriteProbe } from '../../../src/clients/write-probe/write-probe.js';
-import { measureLedger } from '../../../src/clients/write-probe/ledger-figures.js';
+import { measureLedger } from '../../support/measure-ledger.js';
 import { serverReach } from '../../../src/clients/zookeeper/access.js';
 import { removeTree } from '../../../src/clients/zookeeper/node-tree.js';
 import { allCases } from '../../support/all-cases.js';

@@ -10,11 +10,11 @@ import {
   WriteCounter,
 } from '../../../../src/clients/write-probe/count-writes.js';
 import {
-  measureLedger,
   type LedgerReader,
   windowFigures,
   windowSamples,
 } from '../../../../src/clients/write-probe/ledger-figures.js';
+import { measureLedger } from '../../../support/measure-ledger.js';
 import {
   type LedgerEntry,
   type LedgerWriter,
