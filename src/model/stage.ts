@@ -44,6 +44,10 @@ export function isByRestart(kind: StepKind): kind is RestartStepKind {
   return kind !== 'seed' && kind !== 'join' && kind !== 'add' && kind !== 'remove';
 }
 
+export function leavesServerDown(kind: StepKind): boolean {
+  return kind === 'stop' || kind === 'fence';
+}
+
 /**
  * Whether a server is before (`from`) or after (`to`) the change that the stage makes on it. For a server
  * that is down, its next process counts. The work of the stage decides what `to` means:

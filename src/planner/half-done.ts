@@ -27,6 +27,7 @@ export function halfDoneStages(
     .filter(({ address, installed }) => !installed && !gone.includes(address))
     .map(({ address }) => address);
   const kind = kindOf(from, to);
+  const transition = membershipChange({ kind, from, to, fresh }, 'restart');
   const seeds = setting.acceptsSeeds && !setting.quorumKerberos ? fresh : [];
   const attempt = (fullStop: boolean, faults: number): BuiltStages => {
     const start = withServers(
@@ -46,15 +47,11 @@ export function halfDoneStages(
     );
     const replicated = storesOfHalfDone(setting.replicated, from, servers);
     const reason = 'members have two server lists: this stage gives all of them the same one';
-    return buildStages(
-      [membershipChange({ kind, from, to, fresh }, 'restart')],
-      { ...setting, faults },
-      () => ({
-        fullStop,
-        reason,
-        found: provedSchedule(start, faults, replicated),
-      }),
-    );
+    return buildStages([transition], { ...setting, faults }, () => ({
+      fullStop,
+      reason,
+      found: provedSchedule(start, faults, replicated),
+    }));
   };
   const mayRoll = changesOneByOne && (kind !== 'renumber' || consents.allowRenumber);
   const rolling = mayRoll ? attempt(false, setting.faults) : null;
@@ -65,14 +62,7 @@ export function halfDoneStages(
     const stopped = attempt(true, setting.faults);
     return stopped.kind === 'built' ? stopped : attempt(true, 0);
   }
-  return (
-    rolling ?? {
-      kind: 'unscheduled',
-      transition: membershipChange({ kind, from, to, fresh }, 'restart'),
-      number: 1,
-      refuted: null,
-    }
-  );
+  return rolling ?? { kind: 'unscheduled', transition, number: 1, refuted: null };
 }
 
 function kindOf(

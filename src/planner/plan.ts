@@ -9,8 +9,9 @@ import { recoverySchema } from './recovery/recovery.js';
 const address = z.string().min(1);
 const addresses = z.array(address).readonly();
 const count = z.int().min(0);
+const memberSchema = z.object({ id: z.int().min(0), address });
 const ensemble = z
-  .array(z.object({ id: z.int().min(0), address }))
+  .array(memberSchema)
   .min(1)
   .refine(
     (members) => new Set(members.map((member) => member.id)).size === members.length,
@@ -28,8 +29,8 @@ const ensemble = z
 
 /** Observers in the order of their ids, before and after a change. */
 const observersSchema = z.object({
-  from: z.array(z.object({ id: z.int().min(0), address })).readonly(),
-  to: z.array(z.object({ id: z.int().min(0), address })).readonly(),
+  from: z.array(memberSchema).readonly(),
+  to: z.array(memberSchema).readonly(),
   /** Observers that stay, and start again from an empty disk. Absent: none. */
   rebuilt: addresses.optional(),
 });
@@ -113,10 +114,7 @@ export const stageSchema = z.object({
   steps: z.array(stepSchema).readonly(),
   // The fields below store the work of the stage. Read them with `workOf`, and write them with `stageOf`.
   /** The new hosts of an `admit` stage. Every server list gets them as observers. */
-  admits: z
-    .array(z.object({ id: z.int().min(0), address }))
-    .readonly()
-    .optional(),
+  admits: z.array(memberSchema).readonly().optional(),
   /** The members of a `restart` stage, and the observers that restart after them. */
   restarts: addresses.optional(),
   /** A shell command that runs on each host of `restarts` while its server is stopped. */

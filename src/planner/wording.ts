@@ -34,17 +34,21 @@ function membershipWords({ kind, from, ensemble, fresh, fullStop, steps }: Stage
   const joining = missingFrom(from, ensemble);
   const added = fresh.length === joining.length ? fresh : joining;
   const rebuilt = steps.flatMap((step) => (step.kind === 'install' ? [step.host] : []));
-  const ids = (hosts: readonly string[], where: typeof from): string =>
-    `${hosts.length === 1 ? 'id' : 'ids'} ${formatList(hosts.map((host) => String(idOf(where, host))))}`;
   if (kind === 'replace')
-    return `replace ${formatList(gone)} by ${formatList(added)}, ${ids(added, ensemble)}`;
+    return `replace ${formatList(gone)} by ${formatList(added)}, ${serverIdWords(ensemble, added)}`;
   if (kind === 'rebuild') {
     const hosts = fresh.length > 0 ? fresh : rebuilt;
-    return `rebuild ${formatList(hosts)}, ${ids(hosts, ensemble)}`;
+    return `rebuild ${formatList(hosts)}, ${serverIdWords(ensemble, hosts)}`;
   }
-  if (kind === 'grow') return `add ${formatList(added)}, ${ids(added, ensemble)}`;
-  if (kind === 'shrink') return `remove ${formatList(gone)}, ${ids(gone, from)}`;
+  if (kind === 'grow') return `add ${formatList(added)}, ${serverIdWords(ensemble, added)}`;
+  if (kind === 'shrink') return `remove ${formatList(gone)}, ${serverIdWords(from, gone)}`;
   return `renumber${fullStop ? ' with a full stop' : ''}`;
+}
+
+/** `id 2`, `ids 4 and 5`. */
+export function serverIdWords(ensemble: Ensemble, addresses: readonly Address[]): string {
+  const ids = addresses.map((address) => String(idOf(ensemble, address)));
+  return `${ids.length === 1 ? 'id' : 'ids'} ${formatList(ids)}`;
 }
 
 function rollingWords({ servers, config, how }: RollingWork): string {

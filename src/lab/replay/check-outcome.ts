@@ -1,5 +1,6 @@
 // The end of a replay: what happened to the acknowledged writes, and whether the proof predicted it.
 
+import { leavesServerDown } from '../../model/stage.js';
 import { formatList } from '../../model/wording.js';
 import type { Address } from '../../model/ensemble.js';
 import type { Script } from '../../proof/zookeeper/script.js';
@@ -60,8 +61,7 @@ export async function finish(lab: StageLab, script: Script, state: ReplayState):
   }
   for (const { kind, host } of rest) {
     await lab.take(kind, host);
-    if (kind !== 'stop' && kind !== 'fence')
-      await lab.until((services) => areServing(services, [host]), 15_000);
+    if (!leavesServerDown(kind)) await lab.until((services) => areServing(services, [host]), 15_000);
   }
   const members = lab.stage.ensemble.map((member) => member.address);
   await lab.until((services) => areServing(services, members), 60_000);

@@ -1,7 +1,7 @@
 // Stand-in for a working quorum: leader, followers, and acknowledged writes.
 
 import { at } from '../../model/invariant.js';
-import { membersOf, type ServerSet } from '../../model/bit-set.js';
+import { filterSet, membersOf, type ServerSet } from '../../model/bit-set.js';
 import {
   type Address,
   describeEnsemble,
@@ -108,10 +108,7 @@ export class SimulatedService {
     if (committed !== null) return votersAmong(committed, answering).length >= quorumOf(committed.length);
     const topology = this.#topology();
     const moment = this.#moment(topology);
-    const serving = topology.addresses.reduce(
-      (set, address, index) => (answering.includes(address) ? set | (1 << index) : set),
-      0,
-    );
+    const serving = filterSet(topology.all, (index) => answering.includes(at(topology.addresses, index)));
     return hasQuorum(topology, moment, { leader: moment.leader, serving });
   }
 

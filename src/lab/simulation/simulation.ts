@@ -2,6 +2,7 @@
 
 import { familyOf } from '../../model/family.js';
 import { invariant } from '../../model/invariant.js';
+import { leavesServerDown } from '../../model/stage.js';
 import type { Plan } from '../../planner/plan.js';
 import { isByReconfiguration } from '../../planner/work/stage-work.js';
 import type { LedgerEntry } from '../../clients/write-probe/ledger.js';
@@ -56,9 +57,7 @@ export function simulate(request: SimulationRequest): Simulation {
     contest: randomFrom(seed, 'elections'),
     onEvent,
   });
-  const starts = plan.stages
-    .flatMap((stage) => stage.steps)
-    .filter(({ kind }) => kind !== 'stop' && kind !== 'fence');
+  const starts = plan.stages.flatMap((stage) => stage.steps).filter(({ kind }) => !leavesServerDown(kind));
   const spanMs = plan.expected.elections * settings.holdMs + starts.length * START_MS;
   inject(servers, planFaults(request.faults, spanMs, randomFrom(seed, 'faults')), settings.tickMs);
   return {

@@ -1,7 +1,8 @@
 // Converts simulated servers into the state of the proof's model of elections and joins.
 
-import { membersOf, type ServerSet } from '../../model/bit-set.js';
+import { filterSet, membersOf, type ServerSet } from '../../model/bit-set.js';
 import type { Address, Ensemble } from '../../model/ensemble.js';
+import { at } from '../../model/invariant.js';
 import { type Moment, votersOf } from '../../planner/predict/predict.js';
 import {
   findsLeader,
@@ -28,10 +29,7 @@ export function momentOfServers(
   service: { readonly leader: Address | null; readonly serving: readonly Address[] },
 ): Moment {
   const having = (has: (server: SimulatedServer) => boolean): ServerSet =>
-    topology.addresses.reduce(
-      (set, address, at) => (has(serverAt(servers, address)) ? set | (1 << at) : set),
-      0,
-    );
+    filterSet(topology.all, (index) => has(serverAt(servers, at(topology.addresses, index))));
   const to = having((server) => listInUse(server) === describeList(lists.to));
   const leader = service.leader === null ? -1 : topology.addresses.indexOf(service.leader);
   const serving = having((server) => service.serving.includes(server.address));

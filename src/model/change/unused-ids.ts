@@ -1,7 +1,7 @@
 import type { Member } from '../ensemble.js';
 
 /** The largest id that works with every setting: `extendedTypesEnabled` excludes 255. */
-const largestId = 254;
+export const largestId = 254;
 
 /**
  * Unused ids for new members: the next ones above all members, from `least` on. After 254 come the free ids

@@ -39,7 +39,7 @@ export function crosses({ from, to }: VersionStep, version: string): boolean {
 }
 
 /** `3.9` for `3.9.5`. */
-function seriesName(version: string): string {
+export function seriesName(version: string): string {
   return version.split('.', 2).join('.');
 }
 

@@ -3,7 +3,7 @@
 // `QuorumPeerConfig.parseProperties` reads some keys of `zoo.cfg` itself, and turns each other key `X` into the
 // system property `zookeeper.X`. So a property without this prefix works only as a Java option.
 
-import { compareVersions } from '../change/upgrade.js';
+import { compareVersions, seriesName } from '../change/upgrade.js';
 import { invariant } from '../invariant.js';
 
 /**
@@ -139,7 +139,7 @@ export function knownSetting(name: string): KnownSetting | undefined {
 
 /** Whether this version reads the setting. A series, such as `3.8`, stands for its newest release. */
 export function isReadBy({ since, removedIn }: KnownSetting, version: string): boolean {
-  const series = version.split('.', 2).join('.');
+  const series = seriesName(version);
   const newest = `${series}.999`;
   const release = version === series ? newest : version;
   const first = since.findLast((one) => compareVersions(one, newest) <= 0);

@@ -12,6 +12,7 @@ import {
   type IdPolicy,
 } from '../../model/ensemble.js';
 import type { Transition } from '../route/transition.js';
+import { serverIdWords } from '../wording.js';
 import type { RollingKind } from '../work/rolling.js';
 
 interface ExplainedStage {
@@ -81,13 +82,13 @@ function whyMembersChange(
   const leaving = missingFrom(to, from);
   if (kind === 'renumber') return whyRenumber(from, to, fullStop);
   if (kind === 'rebuild') {
-    return `${joining} keeps its address and ${idsOf(to, fresh)}: the list does not change, and only its data are replaced.`;
+    return `${joining} keeps its address and ${serverIdWords(to, fresh)}: the list does not change, and only its data are replaced.`;
   }
   if (kind === 'shrink') {
     const last = sorted ? `, the highest` : '';
-    return `${formatList(leaving)} ${leaving.length === 1 ? 'gives' : 'give'} up ${idsOf(from, leaving)}${last}; every other id stays.`;
+    return `${formatList(leaving)} ${leaving.length === 1 ? 'gives' : 'give'} up ${serverIdWords(from, leaving)}${last}; every other id stays.`;
   }
-  const takes = `${fresh.length === 1 ? 'takes' : 'take'} ${idsOf(to, fresh)}`;
+  const takes = `${fresh.length === 1 ? 'takes' : 'take'} ${serverIdWords(to, fresh)}`;
   if (kind === 'grow') {
     const place = `${fresh.length === 1 ? 'sorts' : 'sort'} after every member that stays, so ${fresh.length === 1 ? 'it' : 'they'} `;
     return `${joining} ${sorted ? place : ''}${takes}; every other id stays.`;
@@ -112,11 +113,6 @@ function whereSorted(ensemble: Ensemble, address: Address): string {
   if (before !== undefined && after !== undefined) return `between ${before} and ${after}`;
   if (before !== undefined) return `after ${before}`;
   return after === undefined ? 'alone' : `before ${after}`;
-}
-
-function idsOf(ensemble: Ensemble, addresses: readonly Address[]): string {
-  const ids = addresses.map((address) => String(idOf(ensemble, address)));
-  return `${ids.length === 1 ? 'id' : 'ids'} ${formatList(ids)}`;
 }
 
 /** Later stages that cannot come first, because they would change the id of a member. */

@@ -1,5 +1,6 @@
 // Which new members start without a copy of the data, and why.
 
+import { largestId } from '../../model/change/unused-ids.js';
 import { type Address, idOf } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
 import type { Finding, Stage } from '../plan.js';
@@ -7,18 +8,14 @@ import { traitsOf } from '../platform-traits.js';
 import type { PlanRequest } from '../request.js';
 import { isByReconfiguration } from '../work/stage-work.js';
 
-/**
- * With `extendedTypesEnabled`, ZooKeeper accepts no higher id (`EphemeralType`). Ensembles that have one run
- * without it.
- */
-const highestId = 254;
 /** A stage adds one or two members, and an ensemble has at most 9. */
 const reservedIds = 9;
 
 /** Why this ensemble accepts no unlisted observers; null: it does. */
 export function seedObstacle({ current, observers = [] }: PlanRequest): string | null {
   const highest = Math.max(...[...current, ...observers].map((server) => server.id));
-  return highest <= highestId && highest + reservedIds > highestId
+  // An ensemble with a larger id runs without `extendedTypesEnabled` (`EphemeralType`), so it has no limit.
+  return highest <= largestId && highest + reservedIds > largestId
     ? 'no id above those of all members is free for an observer'
     : null;
 }

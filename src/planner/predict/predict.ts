@@ -1,6 +1,6 @@
 // Predicts serving members and leader, now and after a step, without faults.
 
-import { membersOf, type ServerSet } from '../../model/bit-set.js';
+import { filterSet, has, membersOf, type ServerSet } from '../../model/bit-set.js';
 import type { Address } from '../../model/ensemble.js';
 import { invariant, at } from '../../model/invariant.js';
 import {
@@ -123,11 +123,8 @@ export function playSteps<Played extends { readonly kind: StepKind; readonly hos
 /** Converts an observed state. The serving members are inferred, because the state names only the leader. */
 export function momentOf(topology: Topology, stageState: StageState): Moment {
   const states = new Map(stageState.servers.map((state) => [state.address, state]));
-  const having = (has: (state: ServerState | undefined) => boolean): ServerSet =>
-    membersOf(topology.all).reduce(
-      (set, server) => (has(states.get(at(topology.addresses, server))) ? set | (1 << server) : set),
-      0,
-    );
+  const having = (test: (state: ServerState | undefined) => boolean): ServerSet =>
+    filterSet(topology.all, (server) => test(states.get(at(topology.addresses, server))));
   const to = having((state) => state?.holds === 'to' || (topology.unchanged && state?.holds === 'from'));
   const visible = {
     running: having((state) => state?.running === true),
@@ -288,16 +285,13 @@ function leaderOf({ leader }: Service): ServerSet {
 
 /** The observable part of a moment. */
 export function stageStateOf(topology: Topology, moment: Moment): Pick<StageState, 'servers' | 'leader'> {
-  const servers = topology.addresses.map((address, server): ServerState => {
-    const has = (set: ServerSet): boolean => (set & (1 << server)) !== 0;
-    return {
-      address,
-      holds: has(moment.to) ? 'to' : has(moment.from) ? 'from' : 'nothing',
-      running: has(moment.running),
-      fenced: has(moment.fenced),
-      installed: has(moment.installed),
-    };
-  });
+  const servers = topology.addresses.map((address, server): ServerState => ({
+    address,
+    holds: has(moment.to, server) ? 'to' : has(moment.from, server) ? 'from' : 'nothing',
+    running: has(moment.running, server),
+    fenced: has(moment.fenced, server),
+    installed: has(moment.installed, server),
+  }));
   return { servers, leader: describe(topology, moment).leader };
 }
 

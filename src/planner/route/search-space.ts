@@ -17,7 +17,7 @@ import { traitsOf } from '../platform-traits.js';
 import type { PlanRequest } from '../request.js';
 
 /** DC/OS allows at most nine masters. */
-const largestEnsemble = 9;
+export const largestEnsemble = 9;
 
 /** With both ensembles, this many spare hosts fit in a `ServerSet`. No change needs more. */
 export const maxSpares = 12;

@@ -3,7 +3,7 @@
 import { count } from '../../model/bit-set.js';
 import { quorumOf } from '../../model/ensemble.js';
 import { everMembers, type Edge, type Position } from './edges.js';
-import { vacant, type SearchSpace } from './search-space.js';
+import { largestEnsemble, vacant, type SearchSpace } from './search-space.js';
 
 /**
  * Costs in the order of their importance. A smaller earlier one always wins:
@@ -113,6 +113,6 @@ function minMissing({ fullSize, wanted }: SearchSpace, { size }: Position, round
 function roundsWithRenumbering({ wanted }: SearchSpace, { members, size }: Position): number {
   const lacking = quorumOf(count(wanted)) - count(wanted & members);
   if (lacking <= 0) return 1;
-  const room = Math.floor((9 - size) / 2);
+  const room = Math.floor((largestEnsemble - size) / 2);
   return 1 + Math.max(Math.ceil(lacking / 2), lacking - room);
 }

@@ -5,7 +5,7 @@ import { filterSet, lowest, membersOf, type ServerSet } from '../../model/bit-se
 import { stepEffect, type Moment, type ServerStep } from '../predict/predict.js';
 import { type Topology } from '../../proof/zookeeper/topology.js';
 import { isComplete, type AllowedStep } from './rules.js';
-import type { RestartStepKind } from '../../model/stage.js';
+import { leavesServerDown, type RestartStepKind } from '../../model/stage.js';
 
 /**
  * Stops all servers, the leader last. Fences the outgoing members. Starts the remaining ones with the new
@@ -20,7 +20,7 @@ export function fullStopSteps(topology: Topology, start: Moment): readonly Allow
     if (next === null) return null;
     const effect = stepEffect(topology, moment, next, 'exact');
     const isNew = ((topology.newMembers | topology.fresh) & (1 << next.server)) !== 0;
-    const starts = next.kind !== 'stop' && next.kind !== 'fence';
+    const starts = !leavesServerDown(next.kind);
     if (isNew && starts && !joins(effect.after, next.server)) return null;
     steps.push({ ...next, effect });
     moment = effect.after;

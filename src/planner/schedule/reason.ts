@@ -1,7 +1,7 @@
 // Explains in one sentence why a step comes now.
 
 import { at } from '../../model/invariant.js';
-import { count, lowest, membersOf, type ServerSet } from '../../model/bit-set.js';
+import { count, filterSet, lowest, type ServerSet } from '../../model/bit-set.js';
 import type { Moment } from '../predict/predict.js';
 import { addressesOfSet, noId, type Topology } from '../../proof/zookeeper/topology.js';
 import type { AllowedStep } from './rules.js';
@@ -153,11 +153,8 @@ function withOutage({ topology, before, step, fullStop }: StepContext, why: stri
     : `${why}; no service ${when}: the others cannot elect a leader`;
 }
 
-function successorOf(topology: Topology, outgoingMember: ServerSet): ServerSet {
-  return membersOf(topology.newMembers).reduce(
-    (set, server) => ((at(topology.predecessors, server) & outgoingMember) === 0 ? set : set | (1 << server)),
-    0,
-  );
+function successorOf({ newMembers, predecessors }: Topology, outgoingMember: ServerSet): ServerSet {
+  return filterSet(newMembers, (server) => (at(predecessors, server) & outgoingMember) !== 0);
 }
 
 function idOf(topology: Topology, server: number): number {

@@ -1,6 +1,7 @@
 // The gaps of each step, where the run starts ZooKeeper itself.
 
 import { familyOf } from '../../model/family.js';
+import { leavesServerDown } from '../../model/stage.js';
 import { addedMs } from '../data-size.js';
 import {
   addedStepMs,
@@ -35,7 +36,7 @@ function writeGapMs(stage: Stage, step: Step, previous: Step | undefined, basis:
   // Without a leader the gap lasts until a later step completes a quorum, not only until a server is back.
   if (step.leader === null || previous?.leader === null) {
     // A gate holds where a server has started and no leader is expected.
-    const gateMs = step.kind === 'stop' || step.kind === 'fence' ? 0 : holdMs;
+    const gateMs = leavesServerDown(step.kind) ? 0 : holdMs;
     return awayMs + stepMs[step.kind] + gateMs + addedStepMs(step, size);
   }
   const oneMs = oneElectionMs(basis, familyOf(restartFactsOf(stage).versions?.from ?? ''));

@@ -1,5 +1,6 @@
 // The gaps of each step, where a supervisor starts ZooKeeper and a dependent service waits for both.
 
+import { leavesServerDown } from '../../model/stage.js';
 import type { Stage, Step } from '../plan.js';
 import type { StartTimes, SupervisedTiming } from '../platform-traits.js';
 import { type GateBasis, usualGate } from '../shortcuts.js';
@@ -76,17 +77,13 @@ function startAfterZooKeeperMs(starts: DependentStep['starts'], basis: Supervise
 
 /** From the start of a step until its server has stopped, or runs again. */
 function actionMs(step: Step, { timing, start }: SupervisedBasis): number {
-  if (!startsServer(step)) return timing.stopMs;
+  if (leavesServerDown(step.kind)) return timing.stopMs;
   return start.zookeeperMs + (step.kind === 'install' ? timing.installMs : 0);
 }
 
 /** If servers run and none of them may lead, a gate watches that none does. A full stop needs no such watch. */
 function leaderlessHoldMs({ fullStop }: Stage, step: Step, { timing }: SupervisedBasis): number {
-  return !fullStop && startsServer(step) ? timing.leaderlessHoldMs : 0;
-}
-
-function startsServer({ kind }: Step): boolean {
-  return kind !== 'stop' && kind !== 'fence';
+  return fullStop || leavesServerDown(step.kind) ? 0 : timing.leaderlessHoldMs;
 }
 
 function takesServerDown({ kind }: Step): boolean {

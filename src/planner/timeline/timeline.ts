@@ -2,6 +2,7 @@
 // for its steps is a sum or a maximum of these intervals.
 
 import { familyOf } from '../../model/family.js';
+import { leavesServerDown } from '../../model/stage.js';
 import { addedMs } from '../data-size.js';
 import { addedStepMs, bootMs, oneElectionMs, type TimeBasis } from '../durations.js';
 import type { Expected, Plan, Stage, Step } from '../plan.js';
@@ -70,7 +71,7 @@ export function usualStepMs(
   const { kind, host, elections = 0, leader } = step;
   const { stepMs, holdMs = 0, supervised } = traitsOf(basis.platform);
   // A gate also waits where a server has started and no leader is expected.
-  const isHeld = elections > 0 || (leader === null && kind !== 'stop' && kind !== 'fence');
+  const isHeld = elections > 0 || (leader === null && !leavesServerDown(kind));
   const isEarly = supervised !== null && kind === 'update' && startsEarly(basis, stage, host);
   const savedMs = isEarly ? savedByEarlyStartMs(supervised) : 0;
   return stepMs[kind] + addedStepMs(step, basis.size) + bootMs(stage, step) + (isHeld ? holdMs : 0) - savedMs;
