@@ -33,6 +33,10 @@ export function adminPlaceIn(settings: ReadonlyMap<string, string>): AdminPlace 
       };
 }
 
+export function adminUrl(address: string, { port, isSecure }: AdminPlace, command: string): string {
+  return `${isSecure ? 'https' : 'http'}://${bracketed(address)}:${port}/commands/${command}`;
+}
+
 /** Null: no answer, or an unreadable one. */
 interface AdminAnswers {
   readonly monitor: Parsed<MonitorAnswer> | null;
@@ -102,7 +106,7 @@ const listSchema = z
 /** Sends the commands at the same time, over HTTPS after the first one. Never rejects. */
 export async function queryAdminServer(
   address: string,
-  { port, isSecure, clientPort }: AdminPlace,
+  place: AdminPlace,
   options: {
     readonly timeoutMs: number;
     readonly signal: AbortSignal;
@@ -115,9 +119,10 @@ export async function queryAdminServer(
     readonly ask?: RequestJson;
   },
 ): Promise<AdminAnswers> {
+  const { isSecure, clientPort } = place;
   const runCommand = async <T>(command: string, schema: z.ZodType<T>): Promise<Parsed<T> | null> => {
     const parsed = schema.transform((value) => ({ kind: 'parsed', value }) as const);
-    const url = `${isSecure ? 'https' : 'http'}://${bracketed(address)}:${port}/commands/${command}`;
+    const url = adminUrl(address, place, command);
     const limits = { ...options, authority: options.tls, maxBytes: 4 * 1024 * 1024 };
     const answer = await (options.ask ?? requestJson)(url, z.union([notServing, parsed]), limits);
     return answer.kind === 'answered' ? answer.value : null;

@@ -2,7 +2,7 @@
 
 import type { Duplex } from 'node:stream';
 import { explainTls, type SecureClient, withTls } from '../socket.js';
-import { loadAccess, type LoadAccess } from './access.js';
+import { loadAccess, type ServerReach } from './access.js';
 import {
   encodeBytes,
   encodeFrame,
@@ -25,10 +25,7 @@ export interface Session {
   lastZxidSeen: bigint;
 }
 
-export interface ConnectionOptions {
-  readonly address: string;
-  readonly port: number;
-  readonly access?: LoadAccess | undefined;
+export interface ConnectionOptions extends ServerReach {
   readonly session: Session;
   /** The server adjusts it to 2 to 20 of its ticks. */
   readonly sessionTimeoutMs: number;

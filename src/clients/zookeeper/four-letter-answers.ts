@@ -1,8 +1,9 @@
 import type { Ensemble } from '../../model/ensemble.js';
+import type { ServerReport } from '../../model/server-report.js';
 import { type NameServer, votersIn } from './server-lines.js';
 
 /** The role of a server that serves. */
-type Mode = 'leader' | 'follower' | 'observer' | 'standalone';
+type Mode = NonNullable<ServerReport['mode']>;
 
 /** A parsed answer, or why there is none. */
 export type Parsed<T> =

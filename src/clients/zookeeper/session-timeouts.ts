@@ -3,9 +3,8 @@
 import * as z from 'zod';
 import { requestJson } from '../http.js';
 import { loadAccess, type ServerReach } from './access.js';
-import type { AdminPlace } from './admin-server.js';
+import { type AdminPlace, adminUrl } from './admin-server.js';
 import { sendFourLetterWord } from './four-letter.js';
-import { bracketed } from './server-value.js';
 
 /** A session, with the address and the port of its client, and the timeout that the server has granted. */
 export interface ConnectedSession {
@@ -59,8 +58,7 @@ export async function readSessions(
   const admin = await findAdmin();
   const loaded = await loadAccess(access).catch(() => null);
   if (admin === null || loaded === null) return null;
-  const url = `${admin.isSecure ? 'https' : 'http'}://${bracketed(address)}:${admin.port}/commands/connections`;
   const limits = { timeoutMs, signal, connector: loaded.connector, authority: loaded.tls };
-  const listed = await requestJson(url, adminSchema, limits);
+  const listed = await requestJson(adminUrl(address, admin, 'connections'), adminSchema, limits);
   return listed.kind === 'answered' ? listed.value : null;
 }

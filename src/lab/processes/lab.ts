@@ -10,6 +10,8 @@ import { fileURLToPath } from 'node:url';
 import { parseAddress } from '../../model/address.js';
 import { type Address, idOf, type Member } from '../../model/ensemble.js';
 import { invariant } from '../../model/invariant.js';
+import { conditionOf } from '../../model/member-condition.js';
+import type { ServerReport } from '../../model/server-report.js';
 import {
   type Cluster,
   readClusterFile,
@@ -82,7 +84,7 @@ export interface LabHostStatus extends LabHost {
   readonly running: boolean;
   /** The content of `myid`. */
   readonly serverId: number | null;
-  readonly mode: 'leader' | 'follower' | 'observer' | 'standalone' | null;
+  readonly mode: ServerReport['mode'];
   readonly evidence: string;
 }
 
@@ -245,7 +247,9 @@ export async function waitServing(
   setMaxListeners(0, signal);
   for (;;) {
     const services = await Promise.all(addresses.map((address) => platform.observeService(address, signal)));
-    const missing = services.filter((service) => service.mode === null).map((service) => service.address);
+    const missing = services
+      .filter((report) => conditionOf({ report }).kind !== 'serves')
+      .map(({ address }) => address);
     if (missing.length === 0 || Date.now() > until) return missing;
     await new Promise((wake) => setTimeout(wake, 100));
   }

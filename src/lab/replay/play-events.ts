@@ -1,5 +1,6 @@
 // Replays the events of a counterexample on real servers and compares the result.
 
+import { conditionOf } from '../../model/member-condition.js';
 import { formatList } from '../../model/wording.js';
 import { type Address, quorumOf } from '../../model/ensemble.js';
 import type { Script } from '../../proof/zookeeper/script.js';
@@ -124,7 +125,7 @@ function leaderCountsOnTheRest(services: Services): boolean {
 async function stall(lab: StageLab, host: Address): Promise<string> {
   await lab.halt([host]);
   const alone = await lab.until(
-    (services) => [...services.values()].every((server) => server.mode === null),
+    (services) => [...services.values()].every((report) => conditionOf({ report }).kind !== 'serves'),
     (syncLimit + 6) * lab.tickMs + 3000,
   );
   return `${host} halted${alone ? ' until the other servers dropped it' : `: ${await roles(lab)}`}`;
