@@ -2,7 +2,7 @@ import { appendFile, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { measureLedger } from '../../clients/write-probe/ledger-figures.js';
+import { measureLedger } from '../../../test/support/measure-ledger.js';
 import { countVerifiedWrites } from '../../clients/write-probe/count-writes.js';
 import { openLedger } from '../../clients/write-probe/ledger.js';
 import { steadyWrites } from '../../../test/support/run-model/long-run.js';

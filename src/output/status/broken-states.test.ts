@@ -2,10 +2,10 @@
 
 import { expect, test } from 'vitest';
 import { type MemberChecks, memberFinding, type MemberFinding } from '../../engine/contract/member-checks.js';
-import { rebuildOf, spell } from '../../engine/contract/next-command.js';
+import { offer, rebuildOf, spell } from '../../engine/contract/next-command.js';
 import { documentText } from '../text/document-text.js';
 import { plainPalette } from '../text/palette.js';
-import { instructionsText } from './failure-text.js';
+import { corrections, instructionsText } from './failure-text.js';
 import { withFittingRemedies } from './fit-remedies.js';
 import { commandsAfterStatus } from './next-commands.js';
 import type { OpenRun } from './open-run.js';
@@ -125,6 +125,13 @@ test('sentences and clauses are joined with one full stop', () => {
   expect(instructionsText(['Deploy it before that master leaves.', 'or add --ignore audit'])).toBe(
     'Deploy it before that master leaves. Or add --ignore audit',
   );
+});
+
+test('a failure that offers --ignore clients does not name --ignore checks', () => {
+  const failure = { code: 'checks', responsible: 'operator', message: '', expected: '', next: [] } as const;
+  const commands = [offer({ kind: 'resume', run: 'r1', consent: '--ignore clients' }, 'continue')];
+  expect(corrections({ ...failure, commands })).toEqual([]);
+  expect(corrections(failure)).toEqual([expect.stringContaining('--ignore checks')]);
 });
 
 test('a remedy says when its command is not refused', () => {

@@ -75,7 +75,9 @@ export function commandsAfterFailure(failure: Failure, open?: ContinuableRun): r
 }
 
 /** What to correct after a failure, an instruction each. */
-export function corrections({ code, next }: FailureSummary): readonly string[] {
+export function corrections({ code, next, commands }: FailureSummary): readonly string[] {
+  // `--ignore checks` would also ignore the check of `--set`.
+  if (offersToIgnoreClients(commands)) return next;
   const isIgnorable = taskKinds.some((kind) => kind === code && taskTraits[kind].ignorable === true);
   return isIgnorable ? [...next, `or continue in spite of this failure: add --ignore ${code}`] : next;
 }

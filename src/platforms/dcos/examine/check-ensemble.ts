@@ -3,7 +3,7 @@ import { type Address, describeEnsemble } from '../../../model/ensemble.js';
 import { queryClusterStatus, queryConfiguration } from '../../../clients/exhibitor.js';
 import { queryMesosMaster, mesosReplicas, type MesosReplicas } from '../../../clients/mesos.js';
 import { observeService } from '../../../clients/zookeeper/observe-service.js';
-import type { TaskContext } from '../../../engine/contract/task.js';
+import type { CheckContext } from '../../../engine/contract/task.js';
 import { mapConcurrent } from '../../../remote/map-concurrent.js';
 import { exhibitorClient, exhibitorLogin } from '../observe/services/exhibitor-access.js';
 import { clusterVersion } from '../versions.js';
@@ -93,7 +93,7 @@ export async function checkEnsemble(preflight: Preflight): Promise<CheckResult> 
 async function livingReplicas(
   connector: Connector,
   masters: readonly Address[],
-  { signal, elapsedMs, sleep, progress }: TaskContext,
+  { signal, elapsedMs, sleep, progress }: CheckContext,
 ): Promise<MesosReplicas> {
   const until = elapsedMs() + sessionMs + countMs;
   for (;;) {

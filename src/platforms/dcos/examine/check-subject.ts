@@ -3,7 +3,7 @@
 import { checked, type CheckResult } from '../../../engine/contract/host-check.js';
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import type { Address } from '../../../model/ensemble.js';
-import type { TaskContext } from '../../../engine/contract/task.js';
+import type { CheckContext } from '../../../engine/contract/task.js';
 import type { NewConfiguration } from '../../../planner/plan.js';
 import type { HostReach } from '../../../servers/host/run-script.js';
 import { blockedBy, installedHosts, type ListedPlan, runningMasters } from '../tasks/agents/agent-rounds.js';
@@ -22,13 +22,13 @@ export interface Preflight extends DcosHosts, HostReach {
   readonly blockers: readonly Address[];
   /** What the plan rolls out, if it is a restart with changes in `genconf/`. */
   readonly newConfiguration: NewConfiguration | null;
-  readonly context: TaskContext;
+  readonly context: CheckContext;
 }
 
 export function preflightOf(
   hosts: DcosHosts,
   plan: ListedPlan,
-  context: TaskContext,
+  context: CheckContext,
   access: MesosAccess = mesosAccess(hosts),
   newConfiguration: NewConfiguration | null = null,
 ): Preflight {

@@ -1,4 +1,4 @@
-import type { Task } from '../../../engine/contract/task.js';
+import { alsoWithoutRun, type Task } from '../../../engine/contract/task.js';
 import { type Check, runChecks } from '../../../engine/contract/host-check.js';
 import { notReady, readinessOf } from '../../../engine/contract/host-problem.js';
 import type { NewConfiguration } from '../../../planner/plan.js';
@@ -47,7 +47,7 @@ export function preflightTask(
     id: 'preflight',
     kind: 'preflight',
     sentence: 'check every master, agent and new member',
-    check: async (context) => {
+    ...alsoWithoutRun(async (context) => {
       const preflight = preflightOf(hosts, plan, context, access, newConfiguration);
       const chosen = checks.filter((check) => plan.halfDone === undefined || !needingOneList.includes(check));
       const { problems, notes, outputs } = await runChecks(chosen, preflight);
@@ -55,7 +55,7 @@ export function preflightTask(
       if (kind === 'ready') return { kind: 'done', evidence: notes, outputs };
       const expected = 'every master, agent and new member is as the plan assumes';
       return { kind: 'refused', failure: notReady(faults, expected) };
-    },
+    }),
     perform: () => Promise.resolve({ kind: 'done', evidence: [] }),
   };
 }

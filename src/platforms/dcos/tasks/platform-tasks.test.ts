@@ -79,6 +79,11 @@ describe('the tasks around restarts', () => {
 
 describe('the tasks around the stages', () => {
   const plannedTasks = dcosTasks({ cluster, transport: nowhere }, plan);
+  test('include three that a plan can check without a run', () => {
+    const checking = plannedTasks.beforeRun().filter((task) => task.checkWithoutRun !== undefined);
+    expect(ids(checking)).toEqual(['preflight', 'checks', 'audit']);
+  });
+
   test('are in order', () => {
     expect(ids(plannedTasks.beforeRun())).toEqual(['preflight', 'checks', 'audit', 'backup']);
     expect(ids(plannedTasks.beforeStage(stages[0]))).toEqual(['1.configure']);

@@ -1,5 +1,5 @@
 import type { Address } from '../../../../model/ensemble.js';
-import type { Task } from '../../../../engine/contract/task.js';
+import { alsoWithoutRun, type Task } from '../../../../engine/contract/task.js';
 import type { DcosHosts } from '../../cluster-file.js';
 import { mapConcurrent } from '../../../../remote/map-concurrent.js';
 import { clusterVersion } from '../../versions.js';
@@ -42,7 +42,7 @@ export function checksTask(
     id,
     kind: 'checks',
     sentence: 'run the health checks of DC/OS on the masters',
-    check: async ({ signal }) => {
+    ...alsoWithoutRun(async ({ signal }) => {
       const { faults, warnings } = await check(signal);
       if (faults.length === 0) {
         const result = warnings.length === 0 ? 'passes' : 'reports nothing that stops the run';
@@ -66,7 +66,7 @@ export function checksTask(
         next: ['correct what the checks name'],
       } as const;
       return { kind: 'refused', failure };
-    },
+    }),
     perform: async (context) => {
       const { evidence } = await waitUntilReady(context, checksLimitMs, async () => ({
         kind: 'checked',

@@ -2,7 +2,7 @@
 
 import { resolveName } from '../../../../clients/dns.js';
 import type { AddressAudit, AuditFinding } from '../../../contract/address-audit.js';
-import type { Task, TaskContext } from '../../../../engine/contract/task.js';
+import { alsoWithoutRun, type Task, type TaskContext } from '../../../../engine/contract/task.js';
 import type { Address } from '../../../../model/ensemble.js';
 import { runHostScript, type HostReach } from '../../../../servers/host/run-script.js';
 import { agentReach, deadAmong, readInventory } from '../agents/inventory.js';
@@ -179,7 +179,7 @@ export function auditTask(
     id: 'audit',
     kind: 'audit',
     sentence: `search for hard-coded addresses${leaving.length === 0 ? '' : `: ${listInWords(leaving)}`}`,
-    check: async ({ signal, progress }) => {
+    ...alsoWithoutRun(async ({ signal, progress }) => {
       if (leaving.length === 0) return { kind: 'done', evidence: ['no master leaves'] };
       const audit = await auditCluster({ ...hosts, signal }, leaving, { ...dead, access, progress });
       // The task `dns` waits for the change of the names.
@@ -199,7 +199,7 @@ export function auditTask(
           next: [...new Set(open.map(({ remedy }) => remedy))],
         },
       };
-    },
+    }),
     perform: () => Promise.resolve({ kind: 'done', evidence: [] }),
   };
 }
