@@ -80,3 +80,14 @@ describe('local transport', () => {
     expect(result).toMatchObject({ kind: 'unknown', reason: expect.stringContaining('SIGKILL') as string });
   });
 });
+
+test('nothing has run before onStart, however long that takes', async () => {
+  const file = join(folder, 'ran');
+  const hasRun: boolean[] = [];
+  const onStart = (): void => {
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200);
+    hasRun.push(existsSync(file));
+  };
+  await transport.run('', `: >${quote(file)}`, { ...patient(), onStart });
+  expect([...hasRun, existsSync(file)]).toEqual([false, true]);
+});

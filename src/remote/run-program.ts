@@ -24,6 +24,8 @@ export function runProgram(run: ProgramRun): Promise<ProgramEnd> {
   const { program, signal, timeoutMs, heldBack, silenceMs, onLine, maxBytes = usualMaxBytes } = run;
   if (signal.aborted) return Promise.resolve(unknown('stopped before it was run', 'stopped'));
   return new Promise((resolve) => {
+    // A command that waits for no input can have run before `spawn` returns.
+    if (heldBack === undefined) run.onStart?.();
     const child = spawn(program, run.args, {
       detached: true,
       stdio: ['pipe', 'pipe', 'pipe'],
@@ -72,7 +74,7 @@ export function runProgram(run: ProgramRun): Promise<ProgramEnd> {
       isInputHeldBack = false;
       clearTimeout(silence);
       silence = allowSilence(silenceMs);
-      run.onStart?.();
+      if (heldBack !== undefined) run.onStart?.();
       if (run.output !== undefined) child.stdout.off('data', collectOutput).pipe(run.output, { end: false });
       if (run.input === undefined) child.stdin.end(run.stdin ?? '');
       else {
