@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { planFor } from '../../../test/support/run-model/model-plans.js';
+import { edits, planFrom, zookeeperRequest } from '../../../test/support/run-model/plan-request.js';
 import { randomPlan } from '../../../test/support/run-model/random-plans.js';
 import { checkPlan } from './check-plan.js';
 
@@ -18,4 +19,18 @@ test('a plan that reinstalls a member needs the consent for it', () => {
   const edited = { ...plan, consents: { ...plan.consents, allowRebuild: false } };
   expect(checkPlan(plan)).toEqual([]);
   expect(checkPlan(edited)).toEqual([expect.stringContaining('--allow-rebuild')]);
+});
+
+test('only servers that never resolve a name again restart before the rebuild of a lost machine', () => {
+  const plan = planFrom({
+    ...zookeeperRequest,
+    zookeeper: '3.4.6',
+    current: [1, 2, 3, 4, 5].map((id) => ({ id, address: `zk${id}` })),
+    down: ['zk2'],
+    gone: ['zk2'],
+    change: edits({ rebuild: ['zk2'] }),
+  });
+  expect(plan.stages.map(({ kind }) => kind)).toEqual(['restart', 'rebuild']);
+  expect(checkPlan(plan)).toEqual([]);
+  expect(checkPlan({ ...plan, zookeeper: '3.4.8' })).toEqual([expect.stringContaining('no other stage')]);
 });

@@ -16,7 +16,7 @@ import {
 import { parseAddress } from '../../model/address.js';
 import { parseSetting } from '../../model/change/setting.js';
 import { upgradeSteps } from '../../model/change/upgrade.js';
-import { familyOf, hasRollingChangeBug } from '../../model/family.js';
+import { familyOf, hasRollingChangeBug, resolvesNamesAgain } from '../../model/family.js';
 import { missingFrom } from '../../model/change.js';
 import type { StepKind } from '../../model/stage.js';
 import { formatList } from '../../model/wording.js';
@@ -373,9 +373,17 @@ function listWords(observers: Stage['from']): string {
   return observers.length === 0 ? '(none)' : describeEnsemble(observers);
 }
 
-function* wholePlanFaults({ schema, stages, plannedTasks }: Plan): Iterable<string> {
+/** Whether the members only restart to learn the address of a machine that has the name of a lost one. */
+function renewsAddresses({ zookeeper, gone }: Plan, stage: Stage): boolean {
+  const fields = ['settings', 'whileStopped', 'upgrade', 'reboot', 'newConfiguration', 'restores'] as const;
+  const isPlain = fields.every((field) => stage[field] === undefined);
+  return stage.number === 1 && isPlain && gone.length > 0 && !resolvesNamesAgain(zookeeper);
+}
+
+function* wholePlanFaults(plan: Plan): Iterable<string> {
+  const { schema, stages, plannedTasks } = plan;
   // The title of a plan names one restart, or one upgrade, and DC/OS chooses its tasks for the whole plan.
-  const restart = stages.find(({ kind }) => kind === 'restart');
+  const restart = stages.find((stage) => stage.kind === 'restart' && !renewsAddresses(plan, stage));
   if (areSecurityRounds(stages)) {
     if (schema !== 'succession.plan/3')
       yield 'Several stages that change TLS or SASL between the servers need the schema succession.plan/3.';
