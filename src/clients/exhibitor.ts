@@ -51,7 +51,6 @@ export function queryClusterStatus(
   return requestService(address, exhibitorPort, `${api}/cluster/status`, z.array(serverSchema), options);
 }
 
-/** Reads the state of the Exhibitor's own server. */
 export function queryOwnState(
   address: string,
   options: ServiceOptions,

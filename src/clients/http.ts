@@ -45,7 +45,6 @@ export interface HttpOptions {
   readonly authority?: string | SecureClient | null | undefined;
 }
 
-/** A request to a service of DC/OS. */
 export interface ServiceOptions extends HttpOptions {
   /** Instead of the usual one. */
   readonly port?: number;

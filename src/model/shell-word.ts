@@ -8,3 +8,8 @@ export function shellWord(argument: string): string {
   if (/^[A-Za-z0-9_./:@%+-]+$/.test(argument)) return argument;
   return `'${argument.replaceAll("'", `'\\''`)}'`;
 }
+
+/** A command that a person reads and copies. After its first word, `=` and `,` need no quotes. */
+export function typedCommand(words: readonly string[]): string {
+  return words.map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : shellWord(word))).join(' ');
+}

@@ -1,7 +1,7 @@
 // `abandon`: ends a run that will not continue, and releases its lock on the cluster.
 
 import * as z from 'zod';
-import { clusterOptionFor } from '../engine/contract/next-command.js';
+import { clusterOptionFor, spell } from '../engine/contract/next-command.js';
 import { readableRun, listRuns, runFolder } from '../engine/journal/run-folder.js';
 import type { RunState } from '../engine/journal/run-state.js';
 import { type AbandonPorts, abandonRun } from '../engine/lifecycle/abandon.js';
@@ -133,6 +133,6 @@ async function requireLock(
   if (lock.kind === 'held' && lock.by.run === run) return;
   throw badInput(
     `Run ${run} has worked on other servers than those of ${file}. Its cluster file was ${clusterFile}. Nothing was changed.`,
-    `  To abandon it on its own cluster, leave out --cluster: succession runs --abandon ${run}`,
+    `  To abandon it on its own cluster, leave out --cluster: ${spell({ kind: 'abandon', run })}`,
   );
 }

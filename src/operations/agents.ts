@@ -17,7 +17,7 @@ import type {
   ClusterAgents,
   EarlierRuns,
   RoundEnd,
-} from '../platforms/dcos/tasks/agents/cluster-agents.js';
+} from '../platforms/contract/cluster-agents.js';
 import { endingLines } from '../platforms/dcos/tasks/agents/ending-tasks.js';
 import type { LiveCluster } from '../platforms/contract/live-cluster.js';
 import { zookeeperLock } from '../servers/nodes/cluster-lock.js';

@@ -15,7 +15,6 @@ import { defaultHome, defaultOperatorName } from './state-folder.js';
 /** Text of a request. It reaches journals and scripts that are read line by line. */
 export const lineSchema = z.string().regex(/^\P{Cc}*$/u, 'contains a control character');
 
-/** The fields of every request. */
 export const commonFields = {
   /** The folder of runs and labs. Default: `$XDG_STATE_HOME/succession`, as for the command line. */
   home: lineSchema.optional(),
@@ -23,7 +22,6 @@ export const commonFields = {
   signal: z.instanceof(AbortSignal).optional(),
 };
 
-/** What the parts of an operation work with. */
 export interface OperationContext {
   /** The folder of runs and labs. */
   readonly home: string;

@@ -1,6 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { type Command, Option } from 'commander';
+import { spell } from '../../engine/contract/next-command.js';
 import { shellWord } from '../../model/shell-word.js';
 import { keepCompleteFile } from '../../operations/cluster/earlier-files.js';
 import { isHealthy, readStatus } from '../../operations/cluster/read-status.js';
@@ -13,7 +14,6 @@ import { exitStatus, type ExitStatus } from '../exit-status.js';
 import { type DcosOptions, dcosStarter } from '../init/dcos-starter.js';
 import { plainStarter, type PlainOptions } from '../init/plain-starter.js';
 import { EnvironmentCommand } from '../options/environment-command.js';
-import { programName } from '../options/program-name.js';
 import { printResult, viewsOf } from '../terminal/print-result.js';
 import { withCommandConnections } from '../terminal/terminal-operator.js';
 import type { CommandContext, Program } from '../terminal/terminal.js';
@@ -83,12 +83,11 @@ async function describeEnsemble(
   if (isRunning) await keepForOutage(context, cluster);
   const status = await readStatus(cluster);
   printResult(context, status, viewsOf(statusDocument(status)));
-  const file = options.outputFile === usualClusterFile ? '' : ` --cluster ${options.outputFile}`;
-  const apply = `${programName()} apply${file}`;
+  const file = options.outputFile === usualClusterFile ? '' : options.outputFile;
   context.say(
     cluster.ensemble.length === 1
-      ? `Grow it to an ensemble of three: ${apply} --add HOST --add HOST`
-      : `Replace a member: ${apply} --replace OLD=NEW`,
+      ? `Grow it to an ensemble of three: ${spell({ kind: 'exchange', leaving: [], joining: ['HOST', 'HOST'] }, file)}`
+      : `Replace a member: ${spell({ kind: 'exchange', leaving: ['OLD'], joining: ['NEW'] }, file)}`,
   );
   return isHealthy(status) ? exitStatus.done : exitStatus.notAsExpected;
 }
@@ -113,7 +112,7 @@ async function describeDcos(context: CommandContext, options: InitOptions): Prom
   context.say(
     `${options.outputFile}: ${starter.masters.length} masters of ${starter.name ?? 'a cluster without a name'}.`,
     ...(open.length === 0 ? [] : ['Complete these settings:', ...open.map((line) => `  ${line}`)]),
-    `Check the file, then run: succession status --cluster ${options.outputFile}`,
+    `Check the file, then run: ${spell({ kind: 'status' }, options.outputFile)}`,
   );
 }
 

@@ -1,6 +1,8 @@
 import type { Command } from 'commander';
+import { spell } from '../../engine/contract/next-command.js';
 import { runFolder } from '../../engine/journal/run-folder.js';
 import { legendLines } from '../../lab/simulation/events.js';
+import { shellWord } from '../../model/shell-word.js';
 import { platformFor } from '../../operations/planning/change-request.js';
 import { namedDcos } from '../../operations/planning/dcos-version.js';
 import { badInput } from '../../operations/problem.js';
@@ -145,9 +147,9 @@ async function printRehearsal(context: CommandContext, outcome: Rehearsed): Prom
     context.say(`Run ${run}. Events: ${servers.eventsFile}`);
   if (servers.kind === 'kept') {
     if (kind === 'refused')
-      context.say(`Check the members: succession status --cluster ${servers.clusterFile}`);
+      context.say(`Check the members: ${spell({ kind: 'status' }, servers.clusterFile)}`);
     context.say(
-      `The lab stops after ${servers.lingerMs / 60_000} minutes. Stop it now: succession lab down --lab ${servers.directory}`,
+      `The lab stops after ${servers.lingerMs / 60_000} minutes. Stop it now: succession lab down --lab ${shellWord(servers.directory)}`,
     );
   }
   return status;

@@ -2,6 +2,7 @@
 
 import type { Command } from 'commander';
 import type { OfferedCommand } from '../../engine/contract/next-command.js';
+import { typedCommand } from '../../model/shell-word.js';
 import { formatList } from '../../model/wording.js';
 import { versionsOf } from '../../output/plan/wording.js';
 import type { Consent, Plan } from '../../planner/plan.js';
@@ -9,7 +10,6 @@ import { traitsOf } from '../../planner/platform-traits.js';
 import { reboots, rollingWorkOf } from '../../planner/work/stage-work.js';
 import { assumedPlatformLines } from '../options/assumed-platform.js';
 import { programName } from '../options/program-name.js';
-import { quote } from '../../remote/quote.js';
 
 /** What to type after a plan; null when there is nothing to do, or nothing that helps. */
 export function commandAfterPlan(plan: Plan, command: Command, hasCluster: boolean): OfferedCommand | null {
@@ -95,7 +95,7 @@ function commandLine(name: string, command: Command, more: readonly string[] = [
       .flatMap((option) => wordsOf(option.long ?? '', level.getOptionValue(option.attributeName()))),
   );
   const files = name === command.name() ? command.args : [];
-  return [programName(), name, ...files, ...given, ...more].map(quoted).join(' ');
+  return typedCommand([programName(), name, ...files, ...given, ...more]);
 }
 
 function wordsOf(flag: string, value: unknown): readonly string[] {
@@ -108,9 +108,4 @@ function wordsOf(flag: string, value: unknown): readonly string[] {
       ? value
       : [value.join()];
   return values.flatMap((item) => (item === '' ? [flag] : [flag, String(item)]));
-}
-
-/** A word for a shell. */
-function quoted(word: string): string {
-  return /^[\w@%+=:,./-]+$/.test(word) ? word : quote(word);
 }

@@ -14,7 +14,6 @@ export interface Views<T> {
   readonly html?: (value: T) => string;
 }
 
-/** Prints a value on standard output. */
 export function printResult<T extends object>(
   { terminal, output, resultPalette, resultColumns }: CommandContext,
   value: T,

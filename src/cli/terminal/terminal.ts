@@ -11,7 +11,6 @@ import { colourPalette, type Palette, plainPalette, terminalText } from '../../o
 import { textColumns } from '../../output/text/wrapped.js';
 import { joinLines, oneLine } from '../../model/visible.js';
 
-/** The terminal and the process around it. */
 export interface Terminal {
   /** Results. `readBy`: a person copies the commands in such a result, also from a pipe. */
   readonly out: (text: string, readBy?: 'person') => void;
@@ -70,7 +69,6 @@ export function processTerminal(): Terminal {
 
 export type OutputFormat = 'text' | 'json' | 'markdown' | 'html';
 
-/** The options that every command has. */
 export interface GlobalOptions {
   readonly output: OutputFormat;
   /** False with `--no-color`. */
@@ -84,7 +82,6 @@ export interface GlobalOptions {
   readonly cluster?: string | undefined;
 }
 
-/** A terminal with the global options applied. */
 export interface CommandContext {
   readonly terminal: Terminal;
   readonly output: OutputFormat;

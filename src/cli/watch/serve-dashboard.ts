@@ -13,7 +13,6 @@ import { type Access, type DashboardAddress, hostHeaders, inUrl } from './dashbo
 import type { WatchedRun } from './run-source.js';
 import { cameFrom, isPortTaken, servePage, type ServedPage } from './serve-page.js';
 
-/** What a dashboard shows, and its address. */
 export interface DashboardSetup {
   readonly source: WatchedRun;
   readonly address: DashboardAddress;

@@ -32,7 +32,6 @@ export interface NodeStat {
   readonly czxid: bigint;
 }
 
-/** Creates a node, and returns its path. */
 export function createNode(
   connection: Connection,
   path: string,
@@ -58,7 +57,6 @@ export async function statNode(connection: Connection, path: string): Promise<No
   }
 }
 
-/** Reads the node's data from this server. */
 export function readNode(connection: Connection, path: string): Promise<Reply<Buffer>> {
   const body = [encodeText(path), noWatch];
   return connection.request(operations.getData, body, `get ${path}`, (answer) => answer.readBytes());

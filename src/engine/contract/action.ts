@@ -10,7 +10,6 @@ import type { Plan, Stage } from '../../planner/plan.js';
 import { type ConfigChange, rollingWorkOf } from '../../planner/work/stage-work.js';
 import type { ListedObserver } from './observer.js';
 
-/** One change of one host. */
 export type Action =
   | StopAction
   | RetireAction

@@ -13,7 +13,6 @@ const decisionPlaces = ['terminal', 'dashboard', 'command'] as const;
 /** How an approval can be given. A quiet time also ends by its timer. */
 export const approvalSources = [...decisionPlaces, 'timer'] as const;
 
-/** The decision of a person. */
 export const decisionSchema = z.object({
   approved: z.boolean(),
   by: z.string().min(1),

@@ -11,7 +11,6 @@ export type PlannedSteps = Pick<
   'from' | 'down' | 'gone' | 'halfDone' | 'observers' | 'quorumKerberos' | 'stages'
 >;
 
-/** Which hosts to check, and how thoroughly. */
 export interface ExamRequest {
   /**
    * `causes` only explains members that do not serve. `hosts` reads the files and folders of each member, and `quick` also

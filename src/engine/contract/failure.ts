@@ -1,7 +1,7 @@
 // Why a run stops: one record that the terminal, the journal and the report all show.
 
 import * as z from 'zod';
-import { taskKinds } from './task-kinds.js';
+import { narrowChecks, taskKinds } from './task-kinds.js';
 import { serverReportSchema } from '../../model/server-report.js';
 
 const runFailureCodes = [
@@ -28,7 +28,6 @@ const runFailureCodes = [
   'lost-writes',
 ] as const;
 
-/** Codes of the engine itself. */
 export type RunFailureCode = (typeof runFailureCodes)[number];
 
 /** Stable codes. The files in `../failures/` explain them. A task fails with its kind as the code. */
@@ -41,7 +40,6 @@ const responsibleParties = ['operator', 'cluster', 'tool'] as const;
 
 const strings = z.array(z.string()).readonly();
 
-/** Why a run stops, or does not begin. */
 export const failureSchema = z.object({
   code: z.enum(failureCodes),
   responsible: z.enum(responsibleParties),
@@ -58,6 +56,8 @@ export const failureSchema = z.object({
     .array(z.object({ command: z.string(), purpose: z.string() }).readonly())
     .readonly()
     .optional(),
+  /** The value of `--ignore` that passes only this check. Absent: the code, if `--ignore` accepts it. */
+  ignoredAs: z.enum(narrowChecks).optional(),
 });
 
 export type Failure = Readonly<z.infer<typeof failureSchema>>;

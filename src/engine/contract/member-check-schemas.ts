@@ -21,7 +21,6 @@ export const memberFindingSchema = z.object({
   log: z.array(z.string()).readonly(),
 });
 
-/** The result of all checks. */
 export const memberChecksSchema = z.object({
   /** Whether the checks have also read the newest snapshot and the transaction logs of each member. */
   isDeep: z.boolean(),

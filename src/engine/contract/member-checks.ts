@@ -25,7 +25,6 @@ export function memberFinding(
   return withRemedy({ code, effect: effectOfCode[code], host, seen, log }, remedy);
 }
 
-/** The same finding with another remedy. */
 export function withRemedy(
   { code, effect, host, seen, log }: Omit<MemberFinding, 'remedy'>,
   remedy: Remedy,

@@ -40,11 +40,6 @@ export function offer(next: NextCommand, purpose: string, clusterFile = ''): Off
   return { command: spell(next, clusterFile), purpose };
 }
 
-/** Whether one of these commands ignores only the missing clients. Journals store only their spelling. */
-export function offersToIgnoreClients(commands: readonly OfferedCommand[] = []): boolean {
-  return commands.some(({ command }) => command.includes(' --ignore clients'));
-}
-
 /** A run knows its cluster, and an explanation needs none. */
 const withoutCluster: readonly NextCommand['kind'][] = [
   'resume',

@@ -26,7 +26,6 @@ export const agentsProgressSchema = z.object({
 
 export type AgentsProgress = z.infer<typeof agentsProgressSchema>;
 
-/** How the update of one agent ended. */
 export const agentResultSchema = z.object({
   agent: address,
   result: z.enum(['done', 'failed', 'unknown']),
@@ -62,7 +61,6 @@ export const agentsListedSchema = z.object({
 /** The event `agent-ended`: the task `id` has ended the update of one agent. */
 export const agentEndedSchema = z.object({ id: z.string(), ...agentResultSchema.shape });
 
-/** An event of a round over the agents. */
 export type AgentEvent =
   | ({ readonly kind: 'agents-listed' } & z.infer<typeof agentsListedSchema>)
   | ({ readonly kind: 'agent-ended' } & z.infer<typeof agentEndedSchema>);

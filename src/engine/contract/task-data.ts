@@ -23,7 +23,6 @@ export const taskPartSchema = z.object({ number: z.int().min(1), count: z.int().
 
 export type TaskPart = z.infer<typeof taskPartSchema>;
 
-/** How far a task is. */
 export const taskProgressSchema = z.discriminatedUnion('kind', [
   agentsProgressSchema,
   /** The task watches the ensemble and changes nothing until `until`, in ms since 1970. */

@@ -12,14 +12,12 @@ import type { AgentEvent, AgentRecords } from './task-data-dcos.js';
 import type { IgnoredName, TaskKind } from './task-kinds.js';
 import type { TaskAnswer, TaskQuestion } from './task-question.js';
 
-/** What the check of a task found. */
 export type TaskReading =
   | { readonly kind: 'done'; readonly evidence: readonly string[]; readonly outputs?: TaskOutputs }
   | { readonly kind: 'to-do'; readonly evidence: readonly string[] }
   /** The run must stop, unless the kind of the task is `ignorable` and the operator gave `--ignore KIND`. */
   | { readonly kind: 'refused'; readonly failure: Failure };
 
-/** How a watch of the ensemble ended. */
 export type WatchEnd =
   | {
       readonly kind: 'held';
@@ -52,7 +50,6 @@ export function outputsOf({ tasks }: { readonly tasks: readonly RecordedTask[] }
   return tasks.reduce<TaskOutputs>((outputs, task) => ({ ...outputs, ...task.done?.outputs }), {});
 }
 
-/** What the engine gives to a task. */
 export interface TaskContext {
   /** The name of the run. */
   readonly run: string;

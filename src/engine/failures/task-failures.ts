@@ -30,7 +30,7 @@ export const taskFailures: Readonly<Record<TaskKind, FailureEntry>> = {
       'On DC/OS, read `systemctl status UNIT` and `journalctl -u UNIT` on that master. Correct the cause, and resume.',
       'On a plain ensemble, give the clients the new members, and resume. Or undo the stage with `succession rollback`.',
       'If a value is lost, change it where `zoo.cfg` comes from. Then roll back, and apply again.',
-      'If the fault is harmless, such as a service that needs the internet, type `succession resume --ignore checks`.',
+      'If the fault is harmless, such as a service that needs the internet, type `succession resume --ignore checks`. `--ignore clients` passes only missing clients, and `--ignore settings` only the check of `--set`.',
     ],
   },
   audit: {

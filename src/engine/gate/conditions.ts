@@ -39,7 +39,6 @@ export function judge(
   ];
 }
 
-/** What {@link judge} compares. */
 interface Observed {
   readonly expectation: Expectation;
   readonly services: Services;

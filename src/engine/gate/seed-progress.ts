@@ -43,7 +43,6 @@ const POLL_MS = 2000;
  */
 const CONNECT_LIMIT_MS = 30_000;
 
-/** What {@link pollSeeds} needs from the run. */
 interface SeedPorts {
   readonly platform: Pick<Platform, 'seeds'>;
   readonly elapsedMs: () => number;

@@ -26,7 +26,6 @@ import {
   withLogs,
 } from './seed-progress.js';
 
-/** What a gate needs from the run. */
 export interface GatePorts {
   readonly platform: Platform;
   readonly writeProbe: WriteProbe;
@@ -45,7 +44,6 @@ export interface GateProgress extends Omit<LiveGate, 'conditions'> {
   readonly services: Services;
 }
 
-/** How a gate ended. */
 export type GateResult =
   | {
       readonly kind: 'passed';
@@ -74,7 +72,6 @@ export type GateResult =
  */
 export type ExpectationAt = (leader: Address | null, services: Services, waitedMs: number) => Expectation;
 
-/** How long a gate waits. */
 export interface GateWait {
   /** The hold: how long all conditions must pass without a break, and under one leader. */
   readonly holdMs: number;

@@ -7,6 +7,7 @@ import type { Plan, Stage } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { stageChange } from '../../planner/wording.js';
 import { stepVerb } from '../../planner/work/stage-work.js';
+import { spell } from '../contract/next-command.js';
 import { givenWords, programWords, stepWords } from './event-wording.js';
 import type { RunEvent, StepAction } from './events.js';
 import { isSoakRequest } from './soak-state.js';
@@ -16,7 +17,6 @@ import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 /** `detail` is for events within a stage that go as planned. */
 export type EventLevel = 'detail' | 'info' | 'warning' | 'error';
 
-/** What a message needs besides the event. */
 export interface EventContext {
   readonly run: string;
   readonly plan: Plan;
@@ -76,7 +76,7 @@ export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
     message: (request, { run }) =>
       request.until === undefined
         ? `waits for approval: ${request.question}`
-        : `${isSoakRequest(request) ? 'soak' : 'quiet'} until ${clockTime(request.until)}, all conditions are watched (succession approve ${run} --yes ends it now)`,
+        : `${isSoakRequest(request) ? 'soak' : 'quiet'} until ${clockTime(request.until)}, all conditions are watched (${spell({ kind: 'approve', run })} ends it now)`,
   },
   'approval-given': {
     level: 'detail',

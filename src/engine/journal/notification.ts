@@ -5,6 +5,7 @@ import { conditionOf } from '../../model/member-condition.js';
 import { formatList } from '../../model/wording.js';
 import { stepVerb } from '../../planner/work/stage-work.js';
 import { type Failure, type FailureSummary, failureSummarySchema } from '../contract/failure.js';
+import { spell } from '../contract/next-command.js';
 import { failureCatalogue } from '../failures/catalogue.js';
 import { eventMessage } from './event-registry.js';
 import { type JournalRecord, purposeSchema } from './events.js';
@@ -103,6 +104,6 @@ function factsOfStop(state: RunState): readonly string[] {
   return [
     ...(step && stage ? [`Unfinished step: ${step.id} ${stepVerb(step.kind, stage)} ${step.host}`] : []),
     ...(silent.length === 0 ? [] : [`Not serving: ${formatList(silent.map(({ address }) => address))}`]),
-    `Details: \`succession show ${state.run}\``,
+    `Details: \`${spell({ kind: 'show', run: state.run })}\``,
   ];
 }

@@ -230,7 +230,6 @@ export function isOver({ status }: Pick<RunState, 'status'>): boolean {
   return status === 'finished' || status === 'abandoned';
 }
 
-/** The stage of the plan with this number. */
 export function plannedStage({ plan }: RunState, number: number | undefined): Stage | undefined {
   return plan.stages.find((stage) => stage.number === number);
 }

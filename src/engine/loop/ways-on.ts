@@ -187,8 +187,7 @@ function adviseRun(
 function restartsOnly({ plan }: RunState, hosts: readonly Address[]): boolean {
   return plan.stages.every((stage) => {
     const work = rollingWorkOf(stage);
-    const { versions, hostAway } = restartFactsOf(stage);
-    if (work === null || work.config.kind !== 'none' || versions !== null || hostAway !== null) return false;
+    if (work?.config.kind !== 'none' || !restartFactsOf(stage).isPlain) return false;
     return work.servers.every((address) => hosts.includes(address));
   });
 }

@@ -33,7 +33,6 @@ export interface EnsembleRules {
 /** Whether clients can write. `unknown`: too few servers answered, or several lead. */
 export type Writes = 'yes' | 'no' | 'unknown';
 
-/** The state of an ensemble at one moment. */
 export interface EnsembleHealth {
   /** All servers that report that they lead. More than one is a fault. A standalone server leads itself. */
   readonly leaders: readonly Address[];

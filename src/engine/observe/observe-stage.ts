@@ -31,7 +31,6 @@ import { seedContext } from './seed-state.js';
 import { refusedState, type StageContext, type StateReading } from './stage-reading.js';
 import { hostUnknown } from './state-failures.js';
 
-/** What {@link observeStage} needs from the run. */
 export interface ObservePorts {
   readonly platform: Platform;
   readonly settings: RunSettings;

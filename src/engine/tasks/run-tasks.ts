@@ -22,7 +22,6 @@ export type TasksEnd =
   | { readonly kind: 'failed'; readonly failure: Failure }
   | { readonly kind: 'interrupted' };
 
-/** The part of a run that tasks need. */
 type RunOfTasks = Pick<
   Run,
   | 'log'

@@ -18,12 +18,10 @@ import { missingWritesFailure } from './verify-writes.js';
  */
 export type WaitEnd = { readonly kind: 'continue' } | { readonly kind: 'ended'; readonly end: RunEnd };
 
-/** Ends a wait by pausing the run. */
 export function paused(reason: string): WaitEnd {
   return { kind: 'ended', end: { kind: 'paused', reason } };
 }
 
-/** Ends a wait by stopping the run. */
 export function stopped(failure: Failure): WaitEnd {
   return { kind: 'ended', end: { kind: 'stopped', failure } };
 }

@@ -64,7 +64,6 @@ export interface LabHost {
   readonly id: number | null;
 }
 
-/** A running lab. */
 export interface Lab {
   readonly directory: string;
   readonly clusterFile: string;

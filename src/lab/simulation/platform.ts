@@ -95,7 +95,6 @@ function perform(servers: SimulatedServers, action: Action): Outcome {
   return { kind: 'done', evidence: [`did ${kind} ${address}`] };
 }
 
-/** What a server reports about itself. */
 export function simulatedService(servers: SimulatedServers, address: Address): ServiceObservation {
   const { process, listVersion, diverged } = servers.server(address);
   const { epoch, electedAt } = servers.service;

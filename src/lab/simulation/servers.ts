@@ -22,7 +22,6 @@ import {
 } from './server.js';
 import { type SimulatedServiceOptions, SimulatedService } from './service.js';
 
-/** Initial state of a simulated cluster. */
 export interface SimulatedServersOptions extends Pick<
   SimulatedServiceOptions,
   'keepsList' | 'quorumKerberos' | 'delays' | 'contest'

@@ -80,7 +80,6 @@ export interface PlanningFacts {
   readonly quorumKerberos?: boolean;
 }
 
-/** Observes all hosts of a cluster once. */
 export function observeCluster(cluster: LiveCluster, stop?: AbortSignal): Promise<ClusterSnapshot> {
   return within(30_000, stop, (signal) =>
     takeSnapshot(cluster.platformFor([]), cluster.hosts.listed, signal, [], { boot: true }),

@@ -10,7 +10,6 @@ import { conditionOf } from '../../model/member-condition.js';
 import { changeByJournal, changeByLists, type ChangeUnderWay } from '../../output/status/change-under-way.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 
-/** What the cluster file says. */
 export interface FiledCluster {
   readonly ensemble: Ensemble;
   readonly hosts: readonly Address[];

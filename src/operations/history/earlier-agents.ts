@@ -14,9 +14,9 @@ import { Journal, JournalUnwritableError } from '../../engine/journal/journal.js
 import type { RunWithState } from '../../engine/journal/run-folder.js';
 import { lockFolder } from '../../engine/lock/process-lock.js';
 import { lastSafeEnsemble } from '../../engine/journal/run-state.js';
-import { unfinishedAfter, type UnfinishedAgents } from '../../platforms/dcos/tasks/agents/agent-log.js';
+import { unfinishedAfter } from '../../platforms/dcos/tasks/agents/agent-log.js';
 import { type Address, addressesIn } from '../../model/ensemble.js';
-import type { EarlierRuns } from '../../platforms/dcos/tasks/agents/cluster-agents.js';
+import type { EarlierRuns, UnfinishedAgents } from '../../platforms/contract/cluster-agents.js';
 import { isOneEnsemble, type ServerPlace, serverPlaceSchema } from '../../cluster-file/cluster-identity.js';
 import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { ProblemError } from '../problem.js';

@@ -53,7 +53,6 @@ export interface NamedCluster {
   readonly cluster: LiveCluster;
 }
 
-/** A plan, and what was observed for it. */
 export interface LivePlan {
   readonly planned: Planned;
   /** Of the cluster, right before the plan was made; null: none. */
@@ -258,7 +257,6 @@ export function planRequested(
   throw new ProblemError({ kind: 'invalid-change', findings: result.findings });
 }
 
-/** The cluster with all hosts of the plan. */
 export function withPlannedHosts(cluster: LiveCluster, plan: Plan): Promise<LiveCluster> {
   return cluster.withHosts(hostsOf(plan));
 }

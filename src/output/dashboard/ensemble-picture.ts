@@ -32,7 +32,6 @@ export interface PictureServer {
   readonly missing: boolean;
 }
 
-/** The ensemble at one moment. */
 export interface EnsemblePicture {
   readonly servers: readonly PictureServer[];
   /** Null: no leader, or several. */

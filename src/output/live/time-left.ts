@@ -1,7 +1,7 @@
 // The time that a run still needs: the rest of the timetable, with durations from the run itself where there are any.
 
 import type { Stage } from '../../planner/plan.js';
-import { isRollback, type RunState, type TaskState } from '../../engine/journal/run-state.js';
+import { isOver, isRollback, type RunState, type TaskState } from '../../engine/journal/run-state.js';
 import { isSoakRequest, soakLeftMs, withSoakTask } from '../../engine/journal/soak-state.js';
 import type { TaskPlace } from '../../engine/contract/task-data.js';
 import { stepsOf } from '../dashboard/plan-path.js';
@@ -20,7 +20,7 @@ interface PlanPart {
 
 /** The time left in ms, without the time that people need. `now` in ms since the epoch. */
 export function remainingMs(state: RunState, now: number): number {
-  if (state.status === 'finished' || state.status === 'abandoned') return 0;
+  if (isOver(state)) return 0;
   const parts = partsOf(state, now);
   const at = parts.findLastIndex((part) => part.begun);
   return parts.reduce((sum, part, index) => sum + (index >= at || part.open ? part.leftMs : 0), 0);
@@ -124,8 +124,8 @@ function taskPart(state: RunState, task: PlannedTask, pieces: readonly TaskState
   const own = timesOf([state]);
   const spentMs = pieces.reduce((sum, { done, startedAt }) => sum + (done?.tookMs ?? now - startedAt), 0);
   const fullMs = taskTime(task, isOpen ? null : own).ms;
-  const isOver = pieces.length > 0 && !isOpen;
-  return { begun: pieces.length > 0, open: isOpen, leftMs: isOver ? 0 : Math.max(0, fullMs - spentMs) };
+  const hasEnded = pieces.length > 0 && !isOpen;
+  return { begun: pieces.length > 0, open: isOpen, leftMs: hasEnded ? 0 : Math.max(0, fullMs - spentMs) };
 }
 
 /** The plan counts one quiet time for each stage; a run can add more. */

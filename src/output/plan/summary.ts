@@ -23,7 +23,6 @@ import { newConfigurationOf } from '../../planner/work/stage-work.js';
 import { shortcutSentences } from './shortcut-wording.js';
 import { sizeNote } from './size-wording.js';
 
-/** What a summary needs besides the plan. */
 export interface SummaryContext {
   readonly measured?: MeasuredTimes | null;
   /** Facts about the hosts that the operator must know. */

@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import { agentsLeftSchema } from '../../engine/contract/task-data-dcos.js';
 import { countWords } from '../../model/wording.js';
-import { type Document, list, paragraph, section } from '../text/document.js';
+import { type Document, list, paragraph, section, verbatim } from '../text/document.js';
 import { hostText } from '../text/exact-text.js';
 
 export const agentsReportSchema = z.object({
@@ -36,7 +36,7 @@ export function agentsDocument(report: AgentsReport, command: string): Document 
         : section(
             'Not done',
             list(left.map(({ agent, seen }) => hostText(`${agent}: ${seen}`))),
-            paragraph(`Finish them: ${command}`),
+            verbatim([`Finish them: ${command}`]),
           ),
   };
 }

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { type MemberChecks, memberFinding, type MemberFinding } from '../../engine/contract/member-checks.js';
-import { offer, rebuildOf, spell } from '../../engine/contract/next-command.js';
+import { rebuildOf, spell } from '../../engine/contract/next-command.js';
 import { documentText } from '../text/document-text.js';
 import { plainPalette } from '../text/palette.js';
 import { corrections, instructionsText } from './failure-text.js';
@@ -127,10 +127,11 @@ test('sentences and clauses are joined with one full stop', () => {
   );
 });
 
-test('a failure that offers --ignore clients does not name --ignore checks', () => {
+test('a failure names the narrowest value of --ignore', () => {
   const failure = { code: 'checks', responsible: 'operator', message: '', expected: '', next: [] } as const;
-  const commands = [offer({ kind: 'resume', run: 'r1', consent: '--ignore clients' }, 'continue')];
-  expect(corrections({ ...failure, commands })).toEqual([]);
+  expect(corrections({ ...failure, ignoredAs: 'clients' })).toEqual([
+    expect.stringMatching(/--ignore clients$/),
+  ]);
   expect(corrections(failure)).toEqual([expect.stringContaining('--ignore checks')]);
 });
 

@@ -75,11 +75,11 @@ export function commandsAfterFailure(failure: Failure, open?: ContinuableRun): r
 }
 
 /** What to correct after a failure, an instruction each. */
-export function corrections({ code, next, commands }: FailureSummary): readonly string[] {
-  // `--ignore checks` would also ignore the check of `--set`.
-  if (offersToIgnoreClients(commands)) return next;
+export function corrections({ code, next, ignoredAs }: FailureSummary): readonly string[] {
   const isIgnorable = taskKinds.some((kind) => kind === code && taskTraits[kind].ignorable === true);
-  return isIgnorable ? [...next, `or continue in spite of this failure: add --ignore ${code}`] : next;
+  return isIgnorable
+    ? [...next, `or continue in spite of this failure: add --ignore ${ignoredAs ?? code}`]
+    : next;
 }
 
 /** Instructions as running text, without the last full stop. Some are whole sentences, and others are clauses. */

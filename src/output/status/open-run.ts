@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import { offeredCommandSchema } from '../../engine/contract/lost-member-schemas.js';
 import { type OfferedCommand, spell } from '../../engine/contract/next-command.js';
-import type { RunState } from '../../engine/journal/run-state.js';
+import { isOver, type RunState } from '../../engine/journal/run-state.js';
 import { isSoakRequest } from '../../engine/journal/soak-state.js';
 import { capital, moment } from '../../model/wording.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
@@ -46,7 +46,7 @@ export function openRunOf(journal: RunState, hasProcess: boolean): OpenRun | nul
   const { run, status, failure, approvals, plan } = journal;
   const about =
     recoveryOf(plan) === null ? { run, isRecovery: false } : { ...continuable(journal), isRecovery: true };
-  if (status === 'finished' || status === 'abandoned') return null;
+  if (isOver(journal)) return null;
   if (status === 'stopped' && failure !== null)
     return { ...about, state: status, reason: failure.message, commands: failure.commands ?? [] };
   if (status !== 'running') return { ...about, state: 'paused' };

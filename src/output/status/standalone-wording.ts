@@ -1,5 +1,6 @@
 // The way on for a standalone server that someone has begun to turn into an ensemble by hand.
 
+import { rebuildOf, spell } from '../../engine/contract/next-command.js';
 import { formatList } from '../../model/wording.js';
 import type { MemberStatus } from './status-schema.js';
 
@@ -18,12 +19,12 @@ export function halfGrownLines(members: readonly ListedMember[]): readonly strin
     ...(running.length === 0 ? [] : [`Stop ZooKeeper on ${formatList(running)}.`]),
     `Remove all server.N lines from the configuration file of ${address}. The server needs no restart for that.`,
     `Leave only ${address} under \`ensemble\` in the cluster file.`,
-    `Run: succession apply ${others.map((other) => `--add ${other.address}`).join(' ')}`,
+    `Run: ${spell({ kind: 'exchange', leaving: [], joining: others.map((other) => other.address) })}`,
   ];
   return [
     `${address} runs standalone, not in an ensemble with ${names}. Do not restart ${address}, and do not start another server: ${address} can lose all its data when it joins them.`,
     `If ${address} has the data that you need:`,
     ...steps.map((step, index) => `${index + 1}. ${step}`),
-    `If the ensemble of ${names} has these data instead, stop ${address}, and run: succession apply --rebuild ${address}`,
+    `If the ensemble of ${names} has these data instead, stop ${address}, and run: ${spell(rebuildOf([address]))}`,
   ];
 }

@@ -129,7 +129,6 @@ export function spansOf(text: Inline): readonly (string | Span)[] {
   return typeof text === 'string' || 'style' in text ? [text] : text;
 }
 
-/** The line without its styles. */
 export function plainText(text: Inline): string {
   if (typeof text === 'string') return text;
   return spansOf(text)

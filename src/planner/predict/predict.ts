@@ -42,7 +42,6 @@ export interface Moment extends Service {
   readonly filled: ServerSet;
 }
 
-/** A step on the server with this index. */
 export interface ServerStep {
   readonly kind: RestartStepKind;
   readonly server: number;

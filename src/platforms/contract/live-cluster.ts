@@ -16,7 +16,7 @@ import type { Checklist } from './checklist.js';
 import type { Transport } from '../../remote/transport.js';
 import type { ServerPlace } from '../../cluster-file/cluster-identity.js';
 import type { NotifySettings } from '../../cluster-file/cluster-keys.js';
-import type { ClusterAgents, EarlierRuns } from '../dcos/tasks/agents/cluster-agents.js';
+import type { ClusterAgents, EarlierRuns } from './cluster-agents.js';
 import type { AddressAudit } from './address-audit.js';
 import type { LocalHistory, RecoveryRequest, RecoverySurvey } from './recovery-request.js';
 
@@ -94,7 +94,6 @@ export type OrFaults<Value> =
   | { readonly kind: 'ok'; readonly value: Value }
   | { readonly kind: 'faults'; readonly faults: readonly HostProblem[] };
 
-/** What the members tell about their clients. */
 export interface ClusterClients {
   connected(members: readonly Address[], signal: AbortSignal): Promise<readonly ClientsReading[]>;
   /** The sessions whose timeout is shorter than `gapMs`, or null if the members do not tell. */

@@ -2,9 +2,9 @@
 
 import type { Failure } from '../../engine/contract/failure.js';
 import type { Address } from '../../model/ensemble.js';
+import { typedCommand } from '../../model/shell-word.js';
 import type { Recovery, RecoverySource } from '../../planner/recovery/recovery.js';
 import type { LostAndNew, RecoveryParts } from '../../planner/recovery/recovery-plan.js';
-import { quote } from '../../remote/quote.js';
 
 /** The data that the operator asks for. A backup without a `host` is the best one that any host has. */
 export type WantedSource =
@@ -25,7 +25,6 @@ export interface RecoveryRequest {
   readonly overrides: readonly ('--allow-damaged-source' | '--ignore-logs')[];
 }
 
-/** What the state folder knows about the cluster. */
 export interface LocalHistory {
   /** The hosts that unfinished runs have changed. The cluster file does not name their new members yet. */
   readonly changedHosts: readonly Address[];
@@ -102,10 +101,7 @@ export function recoverCommandLine({
     ...takesOver.map((run) => ['--take-over', run]),
     overrides,
   ];
-  return words
-    .flat()
-    .map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : quote(word)))
-    .join(' ');
+  return typedCommand(words.flat());
 }
 
 function sourceOptions(source: WantedSource): readonly string[] {

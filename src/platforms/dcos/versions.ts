@@ -1,6 +1,5 @@
 // Differences between the versions of DC/OS. The lab's hosts load this file too, so it imports no package.
 
-/** What differs between versions. */
 interface VersionFacts {
   /** Version of ZooKeeper (`packages/exhibitor/buildinfo.json`). */
   readonly zookeeper: string;

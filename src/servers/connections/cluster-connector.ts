@@ -18,7 +18,6 @@ import { inTime, withLimit } from '../../time/limit.js';
 import { announceTunnel } from './connections.js';
 import { portKey, ownPortMs, type OwnTunnel, type SearchFailure, TunnelAttempts } from './tunnel-attempts.js';
 
-/** A connector to the hosts of a cluster. */
 export interface ClusterConnector extends Connector {
   /** A connector that logs in only to `gateways`, and reaches other hosts from there. For hosts of which there can be thousands. */
   through(gateways: readonly string[]): Connector;

@@ -18,7 +18,6 @@ import { newestTransaction } from '../disk/log-ends.js';
 import { type DiskUnknown, unknownBecause } from '../disk/read-disk.js';
 import type { CheckedMember } from './read-server.js';
 
-/** What the check needs from a platform. */
 export interface NewerDataPorts extends HostReach {
   readonly observeService: (address: Address) => Promise<ServiceObservation>;
   /** What the operator can do if the disk of `member` is ahead of `leader`. */

@@ -18,7 +18,6 @@ import type { ServiceObservation } from '../../model/server-report.js';
 import { formatList } from '../../model/wording.js';
 import { rebuildRemedy } from './read-server.js';
 
-/** How the comparison reaches the servers. */
 export interface DataPorts {
   readonly observe: (addresses: readonly Address[]) => Promise<Services>;
   /** Opens and closes a session through this server. Never rejects. */

@@ -15,7 +15,6 @@ const resultSchema = z
   .transform((line) => ({ kind: line.split(' ')[0], text: line.replace(/^\w+ ?/, '') }))
   .pipe(z.object({ kind: z.enum(['good', 'bad', 'unknown']), text: z.string() }));
 
-/** The program's answer to one request. */
 export type FileResult = Readonly<z.infer<typeof resultSchema>>;
 
 const resultsSchema = z.object({ result: printed.texts.pipe(z.array(resultSchema)) });

@@ -27,7 +27,6 @@ export async function scanWithJava(
 const long = String.raw`-?\d{1,19}`;
 const runPattern = new RegExp(`^(?:${long},){4}(?:\\d{1,15},){2}(?:(?:${long})?,){2}\\d{1,10}$`);
 
-/** Parses an answer of the program. */
 export function scanIn({ kind, text }: FileResult): FileScan {
   if (kind === 'bad' && (text === 'incomplete' || text === 'corrupt')) return { kind: text };
   if (kind !== 'good') return { kind: 'unreadable', reason: text };

@@ -24,7 +24,13 @@ test('a finished run offers the opposite change, the former settings, and its ba
   const setting = ['--restart', '--set', 'maxClientCnxns=70', '--yes', '-o', 'json'];
   const restart = finishedReport(await lab.command('apply', ...setting));
   const afterRestart = (await run(lab.home, 'rollback', restart.run)).err.replace('FORMER_VALUE', '60');
-  await typeOffered(lab.home, afterRestart, 'apply --restart --set maxClientCnxns=60', '--yes', '--no-backup');
+  await typeOffered(
+    lab.home,
+    afterRestart,
+    'apply --restart --set maxClientCnxns=60',
+    '--yes',
+    '--no-backup',
+  );
 
   await lab.write('zk1', '/later', 1);
   await typeOffered(lab.home, afterRestart, 'recover --from-backup', '--confirm', 'test');

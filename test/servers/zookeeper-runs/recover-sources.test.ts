@@ -310,7 +310,8 @@ test(
     const refusal = async (): Promise<string> => oneLine((await lab.command('recover', '--dry-run')).err);
     await expect.poll(refusal, { timeout: 60_000 }).toMatch(/-Djute\.maxbuffer=25\d{5}/);
     expect(await lab.deepStatus()).not.toContain('damaged-data');
-    const [first] = statusSchema.parse(JSON.parse((await lab.command('status', '-o', 'json')).out)).next ?? [];
+    const [first] =
+      statusSchema.parse(JSON.parse((await lab.command('status', '-o', 'json')).out)).next ?? [];
     expect(first?.purpose).toMatch(/^first correct the cause: .*-Djute\.maxbuffer/);
     expect(first?.command).toBe(`succession status --cluster ${lab.lab.clusterFile}`);
   },

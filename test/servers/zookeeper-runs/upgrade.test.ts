@@ -136,7 +136,9 @@ describe('from 3.4', long, () => {
     const first = (await beginKilled(lab.home, { begins: 'step-done' }, apply).end).out.split('\n').at(-1);
     const survived = [first ?? ''];
     await beginKilled(lab.home, { begins: 'step-done', survived }, ['resume']).end;
-    await expect.poll(versions, { timeout: 60_000 }).toSatisfy((now: string[]) => now.filter((one) => one === '3.5.10').length === 2);
+    await expect
+      .poll(versions, { timeout: 60_000 })
+      .toSatisfy((now: string[]) => now.filter((one) => one === '3.5.10').length === 2);
     await beginKilled(lab.home, { begins: 'stage-started' }, ['rollback']).end;
     // Only the leader still has 3.4.
     const leader = all[(await versions()).indexOf('3.4.14')] ?? '';

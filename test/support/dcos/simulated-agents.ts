@@ -10,7 +10,7 @@ import type { AgentEvent, AgentResult, AgentsLeft } from '../../../src/engine/co
 import type { TaskContext } from '../../../src/engine/contract/task.js';
 import type { TaskAnswer, TaskQuestion } from '../../../src/engine/contract/task-question.js';
 import { priorityQueue } from '../../../src/planner/search/priority-queue.js';
-import { agentsTask, interimAgentsTask } from '../../../src/platforms/dcos/tasks/agents/agents.js';
+import { agentsTask } from '../../../src/platforms/dcos/tasks/agents/agents.js';
 import { type DcosCluster, rolloutSchema } from '../../../src/platforms/dcos/cluster-file.js';
 import type { CommandOptions, CommandResult } from '../../../src/remote/transport.js';
 import { testCluster, testTask } from './task-context.js';
@@ -114,10 +114,11 @@ export class SimulatedAgents {
     const agentsRollout = rolloutSchema.parse(rollout);
     const cluster = { ...testCluster, agents: { private: [], public: [], ...agents }, agentsRollout };
     const transport = { run: this.#run, close: () => Promise.resolve() };
-    const task = (this.isInterim ? interimAgentsTask : agentsTask)(
+    const task = agentsTask(
       { cluster, transport },
       { clientThrough: () => this.#ask, loginFailure: async () => null },
       1,
+      this.isInterim ? 'interim' : 'last',
     );
     const context: TaskContext = {
       ...testTask({ ...outputs, agentsLeft: this.left }).context,

@@ -7,7 +7,6 @@ import { runHostAction } from './run-action.js';
 
 const stop = shellFile(new URL('../shell/actions/stop.sh', import.meta.url));
 
-/** Stops all units of DC/OS. */
 export const stopScript: string = shellScript(masterLibrary, stopLibrary, stop({}));
 
 /** Two rounds of `systemctl stop`, and the checks after them. */

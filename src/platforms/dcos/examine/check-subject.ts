@@ -10,7 +10,6 @@ import { blockedBy, installedHosts, type ListedPlan, runningMasters } from '../t
 import type { DcosHosts } from '../cluster-file.js';
 import { type MesosAccess, mesosAccess } from '../observe/services/mesos-access.js';
 
-/** What the checks before a run can use. */
 export interface Preflight extends DcosHosts, HostReach {
   readonly access: MesosAccess;
   readonly plan: ListedPlan;

@@ -33,7 +33,6 @@ export interface ExpectedNode {
   readonly isUpdated: boolean;
 }
 
-/** Faults of a master or an agent. */
 export function nodeFaults(
   expected: ExpectedNode,
   reading: NodeReading | HostUnknown,
@@ -73,7 +72,6 @@ export function nodeFaults(
   ];
 }
 
-/** Faults that any host can have. */
 function commonFaults(
   { address, root, space }: NodeReading | NewMasterReading,
   minBytes: number,

@@ -68,7 +68,6 @@ const nodeSchema = z.object({
 });
 const nodeScript = shellScript(hostFactsLibrary, readNode({}));
 
-/** A master or an agent. */
 export type NodeReading = KnownHost<z.infer<typeof nodeSchema>>;
 
 /** Asks a master or an agent. Read-only; never throws. */

@@ -46,7 +46,6 @@ const dataFile = shellFile(new URL('../shell/data.sh', import.meta.url));
 /** The slowest action is the stop of a server that hangs: systemd waits 90 s before it kills the process. */
 const usualLimitMs = 150_000;
 
-/** The host that an action changes. */
 export interface ActionTarget {
   readonly hosts: ClusterHosts;
   readonly host: HostView;

@@ -5,7 +5,6 @@ import { type ActionTarget, runScript } from './run-script.js';
 
 const stopFile = shellFile(new URL('../shell/stop.sh', import.meta.url));
 
-/** Stops a server that will start again later. */
 export function stopServer(target: ActionTarget, { isInUse }: StopAction): Promise<Outcome> {
   return runScript(target, stopFile({}), { isInUse });
 }

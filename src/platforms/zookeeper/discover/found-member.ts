@@ -1,6 +1,7 @@
 // What a running server tells about itself and the others. Pure.
 
 import { canonicalHost, serverIdIn } from '../../../clients/zookeeper/server-lines.js';
+import { rebuildOf, spell } from '../../../engine/contract/next-command.js';
 import { isLoopback } from '../../../model/address.js';
 import type { Address } from '../../../model/ensemble.js';
 import { emptyQuorumDanger } from '../../../model/empty-servers.js';
@@ -121,7 +122,7 @@ function stopped(member: FoundMember): MemberReading {
     : none(
         asked,
         'its ZooKeeper server is stopped, and no data were found',
-        `do not start it by hand: ${emptyQuorumDanger}. While a quorum serves, \`succession apply --rebuild ${asked}\` starts it safely`,
+        `do not start it by hand: ${emptyQuorumDanger}. While a quorum serves, \`${spell(rebuildOf([asked]))}\` starts it safely`,
       );
 }
 

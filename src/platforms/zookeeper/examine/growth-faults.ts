@@ -10,6 +10,7 @@ import { observerChangeOf } from '../../../planner/work/stage-work.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { isSettingOn } from '../../../servers/examine/read-server.js';
 import { printed, readServer } from '../../../servers/host/run-script.js';
+import { parseSocketAddress } from '../../../servers/host/socket-address.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
 import { hostScript } from '../observe/host-script.js';
 import { type HostView, hostView } from '../observe/host-view.js';
@@ -137,9 +138,6 @@ export function judgeGrowth(
 
 /** Whether a listening socket keeps a server from this port. `bound`: its IPv4 address; null: any. */
 function conflicts(socket: string, bound: string | null, port: number): boolean {
-  const [address = '', number = ''] = socket.split(':');
-  if (Number.parseInt(number, 16) !== port) return false;
-  // The last four bytes, which Linux prints in reverse order.
-  const ipv4 = Buffer.from(address.slice(-8), 'hex').toReversed().join('.');
-  return bound === null || /^0+$/.test(address) || ipv4 === bound;
+  const listening = parseSocketAddress(socket);
+  return listening.port === port && (bound === null || [bound, '0.0.0.0', '::'].includes(listening.address));
 }

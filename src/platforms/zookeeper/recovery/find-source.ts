@@ -1,7 +1,7 @@
 // Finds the data that the operator has asked for, or says which choice the operator must make.
 
 import type { Failure } from '../../../engine/contract/failure.js';
-import type { OfferedCommand } from '../../../engine/contract/next-command.js';
+import { type OfferedCommand, spell } from '../../../engine/contract/next-command.js';
 import { type Ensemble, idOf, quorumOf } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import { chooseDisk, type DiskChoice, rankedDisks } from '../../../planner/recovery/choose-disk.js';
@@ -108,7 +108,7 @@ function bestDisk(search: SourceSearch): FoundSource {
     return refusal(
       search,
       message,
-      [`if you can, continue that recovery: succession resume ${run}`],
+      [`if you can, continue that recovery: ${spell({ kind: 'resume', run })}`],
       [kept, ...sourceOptions(search)],
     );
   }

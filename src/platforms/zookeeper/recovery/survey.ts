@@ -3,6 +3,7 @@
 
 import type { Failure } from '../../../engine/contract/failure.js';
 import { hostFault, type HostProblem, notReady, readinessOf } from '../../../engine/contract/host-problem.js';
+import { spell } from '../../../engine/contract/next-command.js';
 import { otherUse } from '../../../engine/observe/other-ensemble.js';
 import { type Address, addressesIn, type Ensemble, idOf } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
@@ -301,7 +302,7 @@ function foreignRecovery(request: RecoveryRequest, runs: readonly string[]): Rec
     seen: runs.map((name) => `the file succession.recovery in dataDir names ${name}`),
     expected: 'one recovery at a time',
     next: [
-      `find out who runs it. If its process has ended, continue it on that machine: succession resume ${run}`,
+      `find out who runs it. If its process has ended, continue it on that machine: ${spell({ kind: 'resume', run })}`,
     ],
     commands: [{ command, purpose: 'or replace it, if it will not continue' }],
   };

@@ -14,7 +14,7 @@ import {
   type SecurityProtocol,
   securityProtocols,
 } from '../../../model/settings/quorum-security.js';
-import { newSettingsOf, rollingWorkOf } from '../../../planner/work/stage-work.js';
+import { newSettingsOf, restartFactsOf, rollingWorkOf } from '../../../planner/work/stage-work.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { type PlainMember, readMember } from '../examine/read-member.js';
 import type { ObservedServer } from '../observe/observe-host.js';
@@ -78,7 +78,7 @@ function refusedLines(
   [member]: readonly PlainMember[],
 ): readonly HostProblem[] {
   const version = member?.service.version ?? null;
-  if (stage === undefined || rollingWorkOf(stage)?.how.kind !== 'restart' || version === null) return [];
+  if (stage === undefined || !restartFactsOf(stage).isPlain || version === null) return [];
   return Object.entries(newSettingsOf(stage))
     .filter(([key, value]) => settingFault(key, value, version) !== null)
     .map(([key, value]) =>

@@ -7,7 +7,7 @@ import type { Address } from '../../../model/ensemble.js';
 import type { Settings } from '../../../model/settings/quorum-security.js';
 import { formatList } from '../../../model/wording.js';
 import type { Stage } from '../../../planner/plan.js';
-import { rollingWorkOf } from '../../../planner/work/stage-work.js';
+import { restartFactsOf, rollingWorkOf } from '../../../planner/work/stage-work.js';
 import type { Transport } from '../../../remote/transport.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
 import { clientReach } from '../observe/host-view.js';
@@ -18,7 +18,7 @@ import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
 export function settingTasks(cluster: Cluster, transport: Transport, idle: readonly Address[]): RunTasks {
   const tasksAfter = (stage: Stage): readonly Task[] => {
     const work = rollingWorkOf(stage);
-    if (work?.how.kind !== 'restart' || work.config.kind !== 'set') return [];
+    if (work?.config.kind !== 'set' || !restartFactsOf(stage).isPlain) return [];
     const { settings } = work.config;
     const servers = work.servers.filter((address) => !idle.includes(address));
     const check: Task['check'] = async ({ signal }) => {
@@ -29,13 +29,14 @@ export function settingTasks(cluster: Cluster, transport: Transport, idle: reado
       if (seen.length === 0) return { kind: 'done', evidence: found.map(({ evidence }) => evidence) };
       const failure = {
         code: 'checks',
+        ignoredAs: 'settings',
         responsible: 'operator',
         message: `a new setting is not in effect: ${seen[0]}`,
         seen,
         expected: formatList(Object.entries(settings).map(([key, value]) => `${key}=${value}`)),
         next: [
           'find what writes zoo.cfg, such as a configuration management or a start script, and make the change there too',
-          'then roll back and apply again, or go on with --ignore settings',
+          'then roll back and apply again',
         ],
       } as const;
       return { kind: 'refused', failure };

@@ -1,25 +1,8 @@
 // What the journal of a run knows about agents. Mesos forgets an agent that is down; the journal does not.
 
 import { outputsOf, type RecordedTask, type TaskJournal } from '../../../../engine/contract/task.js';
-import type { AgentResult, AgentsLeft } from '../../../../engine/contract/task-data-dcos.js';
 import type { Address } from '../../../../model/ensemble.js';
-
-/** The records of one round over the agents. Each record is on disk when its promise resolves. */
-export interface AgentLog {
-  /** The results of this round in their order, also from earlier processes. An agent's last one counts. */
-  results(): readonly AgentResult[];
-  /** The agents that the preflight or any round of this run has selected. */
-  known(): readonly Address[];
-  /** Records the inventory. Call it before the first of these agents is changed. They are then `known`. */
-  listed(agents: readonly Address[], down: AgentsLeft): Promise<void>;
-  ended(result: AgentResult): Promise<void>;
-  /**
-   * Whether the round has failed since its last result. Only then has the operator seen the failed agents.
-   */
-  hasStopped(): boolean;
-  /** Whether the operator has requested a pause. The round then begins no further agent. */
-  isPausing(): boolean;
-}
+import type { AgentLog, UnfinishedAgents } from '../../../contract/cluster-agents.js';
 
 /** The log of the round that is the task `id` of a run. */
 export function agentLogOfTask(id: string, journal: TaskJournal, isPausing: () => boolean): AgentLog {
@@ -45,14 +28,6 @@ export function knownAgents(run: { readonly tasks: readonly RecordedTask[] }): r
     addedAgents.concat(agentResults.map(({ agent }) => agent)),
   );
   return [...new Set([...(outputsOf(run).knownAgents ?? []), ...ofRounds])];
-}
-
-/** Agents that earlier runs have not finished. */
-export interface UnfinishedAgents {
-  /** A run has selected them for an update. */
-  readonly known: readonly Address[];
-  /** A run has reported them as unfinished. This includes agents that no round updates. */
-  readonly left: readonly Address[];
 }
 
 /**

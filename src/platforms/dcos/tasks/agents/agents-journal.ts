@@ -7,8 +7,7 @@ import type { Address } from '../../../../model/ensemble.js';
 import type { Outcome } from '../../../../engine/contract/platform.js';
 import type { AgentResult, AgentsLeft } from '../../../../engine/contract/task-data-dcos.js';
 import type { JournalRecord, RunEvent } from '../../../../engine/journal/events.js';
-import type { AgentLog } from './agent-log.js';
-import type { AgentEnd } from './cluster-agents.js';
+import type { AgentEnd, AgentLog } from '../../../contract/cluster-agents.js';
 
 /**
  * An older round is not continued: too many Mesos tasks have ended by themselves since, and would count as
@@ -89,7 +88,6 @@ export interface JournalledRound {
   reported(result: Outcome['kind']): Promise<void>;
 }
 
-/** What a call knows before its round. */
 export interface RoundStart {
   readonly package: string;
   /** The version of Succession. */

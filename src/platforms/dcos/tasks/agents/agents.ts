@@ -2,7 +2,7 @@
 
 import type { Task } from '../../../../engine/contract/task.js';
 import { invariant } from '../../../../model/invariant.js';
-import type { RoundEnd } from './cluster-agents.js';
+import type { RoundEnd } from '../../../contract/cluster-agents.js';
 import type { DcosHosts } from '../../cluster-file.js';
 import type { MesosAccess } from '../../observe/services/mesos-access.js';
 import { agentLogOfTask } from './agent-log.js';

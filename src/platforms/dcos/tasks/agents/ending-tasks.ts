@@ -7,7 +7,7 @@ import { type EndingTask, observeAgent } from '../../../../clients/mesos-agent.j
 import type { Address } from '../../../../model/ensemble.js';
 import { countWords, firstOf } from '../../../../model/wording.js';
 import { mapConcurrent } from '../../../../remote/map-concurrent.js';
-import type { EndingOnAgent } from './cluster-agents.js';
+import type { EndingOnAgent } from '../../../contract/cluster-agents.js';
 import type { AgentSources } from './inventory.js';
 
 /** Texts name at most this many agents, frameworks, or tasks of one agent. They count the others. */

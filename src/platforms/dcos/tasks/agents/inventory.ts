@@ -194,7 +194,6 @@ export function select<Selectable extends Pick<Agent, 'address' | 'attributes'>>
   });
 }
 
-/** The addresses of all agents, in their order. */
 export function addressesOf({ agents }: Inventory): readonly Address[] {
   return agents.map(({ address }) => address);
 }

@@ -6,7 +6,7 @@ import { findMesosLeader } from '../../../../clients/mesos-inventory.js';
 import { notOk, ok, type OrProblem } from '../../../../engine/contract/host-problem.js';
 import type { Address } from '../../../../model/ensemble.js';
 import type { HostReach } from '../../../../servers/host/run-script.js';
-import type { ClusterAgents, EarlierRuns } from './cluster-agents.js';
+import type { ClusterAgents, EarlierRuns } from '../../../contract/cluster-agents.js';
 import type { DcosHosts } from '../../cluster-file.js';
 import { runOnBootstrap } from '../configuration/configuration-job.js';
 import { readBootstrapConfig } from '../configuration/genconf-files.js';

@@ -7,7 +7,7 @@ import type { AgentResult } from '../../../../engine/contract/task-data-dcos.js'
 import type { Address } from '../../../../model/ensemble.js';
 import { countWords, firstOf } from '../../../../model/wording.js';
 import { compact } from '../../../../model/compact.js';
-import type { AgentEnd, EndingOnAgent, RoundEnd } from './cluster-agents.js';
+import type { AgentEnd, EndingOnAgent, RoundEnd } from '../../../contract/cluster-agents.js';
 import { mapConcurrent } from '../../../../remote/map-concurrent.js';
 import { agentScript } from './agent-script.js';
 import { endingNote, findEndingTasks } from './ending-tasks.js';

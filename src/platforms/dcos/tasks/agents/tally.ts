@@ -3,7 +3,7 @@
 import type { AgentResult, AgentsProgress } from '../../../../engine/contract/task-data-dcos.js';
 import type { Address } from '../../../../model/ensemble.js';
 import type { Losses } from './agent-tasks.js';
-import type { AgentEnd, SkippedAgent } from './cluster-agents.js';
+import type { AgentEnd, SkippedAgent } from '../../../contract/cluster-agents.js';
 import type { Agent } from './inventory.js';
 import { countOf, type Rollout } from './roll-out.js';
 

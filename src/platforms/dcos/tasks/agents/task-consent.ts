@@ -4,7 +4,7 @@ import type { EndingTask } from '../../../../clients/mesos-agent.js';
 import { spell } from '../../../../engine/contract/next-command.js';
 import type { Address } from '../../../../model/ensemble.js';
 import { countWords } from '../../../../model/wording.js';
-import type { AgentsContext, EndingOnAgent } from './cluster-agents.js';
+import type { AgentsContext, EndingOnAgent } from '../../../contract/cluster-agents.js';
 import { endingCountWords, endingLines, endingNote } from './ending-tasks.js';
 
 /** The answers that this process has got. After a crash the round asks again, about the tasks that run then. */

@@ -8,7 +8,7 @@ import { quote } from '../../../../remote/quote.js';
 import type { CommandResult } from '../../../../remote/transport.js';
 import { hostLines } from '../../../../servers/host/shell-report.js';
 import { jsonIn } from '../../../../model/json-text.js';
-import type { AgentEnd, AgentsContext, SkippedAgent } from './cluster-agents.js';
+import type { AgentEnd, AgentsContext, SkippedAgent } from '../../../contract/cluster-agents.js';
 import { clusterVersion } from '../../versions.js';
 import { agentFaults, type AgentHost, agentHostIn, type AgentTarget } from './agent-host.js';
 import { agentInspectionScript, agentScriptMs, agentSilenceMs, settleMs } from './agent-script.js';
@@ -17,7 +17,6 @@ import { endingTaskWords } from './ending-tasks.js';
 import { agentReach, type AgentSources } from './inventory.js';
 import type { TaskConsent } from './task-consent.js';
 
-/** What a round over the agents needs. */
 export interface AgentRound extends AgentSources {
   readonly target: AgentTarget;
   readonly context: AgentsContext;

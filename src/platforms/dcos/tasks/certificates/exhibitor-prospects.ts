@@ -283,7 +283,6 @@ async function withoutTls(
   );
 }
 
-/** The addresses of these hosts, for a message. */
 export function addressList(hosts: readonly ExhibitorTls[]): string {
   return hosts.map(({ address }) => address).join(', ');
 }

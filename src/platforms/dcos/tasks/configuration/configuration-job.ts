@@ -15,7 +15,6 @@ import { readConfigScript, writeStateScript } from './bootstrap-scripts.js';
 import { type MasterConfiguration, readMasterConfiguration } from './master-configuration.js';
 import type { HostUnknown } from '../../../../engine/contract/observation.js';
 
-/** One change of the configuration. */
 export interface ConfigurationJob extends DcosHosts, HostReach {
   readonly context: TaskContext;
   /** The masters before the stage. */
@@ -28,7 +27,6 @@ export interface ConfigurationJob extends DcosHosts, HostReach {
 
 export type ConfiguredStage = Pick<Stage, 'number' | 'from' | 'ensemble'>;
 
-/** The job of the task before a stage. */
 export function configurationJob(
   hosts: DcosHosts,
   stage: ConfiguredStage,

@@ -8,10 +8,8 @@ type Edition = Pick<DcosCluster, 'dcos'>;
 /** The programs of DC/OS are not on the PATH, and need the environment that `dcos-shell` gives them. */
 const asRootInDcos = 'sudo /opt/mesosphere/bin/dcos-shell';
 
-/** Prints the members and the health of etcd. */
 export const etcdStatusCommand: string = `${asRootInDcos} dcos-etcdctl diagnostic`;
 
-/** Prints the nodes of CockroachDB. */
 export function cockroachStatusCommand(cluster: Edition): string {
   return cockroachCommand(cluster, 'status', '--all');
 }

@@ -15,7 +15,6 @@ const etcdScript = shellScript(outputLibrary, readEtcdFile({}));
 
 const timeoutMs = 60_000;
 
-/** The databases of the DC/OS version and variant. */
 export function storesOf(cluster: Pick<DcosCluster, 'dcos'>) {
   const { cockroach, etcd } = clusterVersion(cluster);
   return { cockroach: cockroach === 'both' || cockroach === cluster.dcos.variant, etcd };

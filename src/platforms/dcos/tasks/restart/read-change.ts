@@ -7,7 +7,7 @@ import type { NewConfiguration, Plan } from '../../../../planner/plan.js';
 import { runHostScript, type HostReach, textAt } from '../../../../servers/host/run-script.js';
 import { outputLibrary } from '../../../../servers/host/shell-report.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
-import { rollingWorkOf, stageOf } from '../../../../planner/work/stage-work.js';
+import { restartFactsOf, rollingWorkOf, stageOf } from '../../../../planner/work/stage-work.js';
 import { agentReach, deadAmong, readInventory } from '../agents/inventory.js';
 import type { OrFaults } from '../../../contract/live-cluster.js';
 import type { DcosHosts } from '../../cluster-file.js';
@@ -36,7 +36,8 @@ type Hosts = DcosHosts & HostReach;
 export async function withNewConfiguration(hosts: Hosts, plan: Plan): Promise<OrFaults<Plan>> {
   const [stage] = plan.stages;
   const work = stage === undefined ? null : rollingWorkOf(stage);
-  if (stage === undefined || work?.how.kind !== 'restart') return { kind: 'ok', value: plan };
+  if (stage === undefined || work === null || !restartFactsOf(stage).isPlain)
+    return { kind: 'ok', value: plan };
   const read = await readChange(hosts, addressesIn(plan.from));
   if (read.kind === 'faults') return read;
   const { value: configuration } = read;

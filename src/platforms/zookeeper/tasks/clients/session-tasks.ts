@@ -137,6 +137,7 @@ function judge(
     kind: 'refused',
     failure: {
       code: 'checks',
+      ignoredAs: 'clients',
       responsible: 'operator',
       message,
       seen: [

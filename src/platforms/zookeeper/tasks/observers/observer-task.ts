@@ -1,3 +1,4 @@
+import { spell } from '../../../../engine/contract/next-command.js';
 import { type Address, idOf, sameEnsemble } from '../../../../model/ensemble.js';
 import type { Transport } from '../../../../remote/transport.js';
 import type { RunTasks, Task } from '../../../../engine/contract/task.js';
@@ -135,7 +136,7 @@ async function checkObserver(
     return notOk(
       host,
       `the observer ${host} does not serve, so it would keep its version of ZooKeeper`,
-      `start the service on ${host}, or remove the observer: succession apply --remove ${host}`,
+      `start the service on ${host}, or remove the observer: ${spell({ kind: 'exchange', leaving: [host], joining: [] })}`,
     );
   const observation = await platform.observeHost(host, signal);
   const reason = observation.kind === 'unknown' ? observation.reason : null;

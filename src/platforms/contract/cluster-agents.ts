@@ -1,17 +1,33 @@
 // What the command `succession agents` and the task of a run need to know about a round over the agents.
 
-import type { OrProblem } from '../../../../engine/contract/host-problem.js';
-import type { Outcome } from '../../../../engine/contract/platform.js';
-import type { TaskContext } from '../../../../engine/contract/task.js';
-import type { AgentResult, AgentsLeft } from '../../../../engine/contract/task-data-dcos.js';
-import type { Address } from '../../../../model/ensemble.js';
-import type { AgentLog, UnfinishedAgents } from './agent-log.js';
-import type { EndingTask } from '../../../../clients/mesos-agent.js';
+import type { OrProblem } from '../../engine/contract/host-problem.js';
+import type { Outcome } from '../../engine/contract/platform.js';
+import type { TaskContext } from '../../engine/contract/task.js';
+import type { AgentResult, AgentsLeft } from '../../engine/contract/task-data-dcos.js';
+import type { Address } from '../../model/ensemble.js';
+import type { EndingTask } from '../../clients/mesos-agent.js';
 
 /** An agent with at least one task that its restart ends. */
 export interface EndingOnAgent {
   readonly agent: Address;
   readonly tasks: readonly EndingTask[];
+}
+
+/** The records of one round over the agents. Each record is on disk when its promise resolves. */
+export interface AgentLog {
+  /** The results of this round in their order, also from earlier processes. An agent's last one counts. */
+  results(): readonly AgentResult[];
+  /** The agents that the preflight or any round of this run has selected. */
+  known(): readonly Address[];
+  /** Records the inventory. Call it before the first of these agents is changed. They are then `known`. */
+  listed(agents: readonly Address[], down: AgentsLeft): Promise<void>;
+  ended(result: AgentResult): Promise<void>;
+  /**
+   * Whether the round has failed since its last result. Only then has the operator seen the failed agents.
+   */
+  hasStopped(): boolean;
+  /** Whether the operator has requested a pause. The round then begins no further agent. */
+  isPausing(): boolean;
 }
 
 /** What a round over the agents needs, inside or outside of a run. */
@@ -31,6 +47,14 @@ export type SkippedAgent = { readonly result: 'skipped'; readonly agent: Address
 
 /** How the update or the inspection of one agent ended. */
 export type AgentEnd = AgentResult | SkippedAgent;
+
+/** Agents that earlier runs have not finished. */
+export interface UnfinishedAgents {
+  /** A run has selected them for an update. */
+  readonly known: readonly Address[];
+  /** A run has reported them as unfinished. This includes agents that no round updates. */
+  readonly left: readonly Address[];
+}
 
 /** What the journals of earlier runs know, and the cluster and its file do not. */
 export interface EarlierRuns extends UnfinishedAgents {
