@@ -28,6 +28,8 @@ export interface Trouble {
   readonly givenUp?: readonly LostMember[];
   /** Why members do not serve, as far as that is known. */
   readonly findings: readonly MemberFinding[];
+  /** Stopped members that have data, and in which no check has found a fault. */
+  readonly startable?: readonly Address[];
   /** The unfinished run that has changed the cluster. Null: there is none, so a new plan can begin. */
   readonly run: TroubledRun | null;
   /** Commands that give up nothing, such as a plain `resume`. They come before a recovery. */
@@ -70,7 +72,7 @@ export function advise(trouble: Trouble): readonly OfferedCommand[] {
 }
 
 /** A cause that new data would not remove, such as a full disk. Members with the same remedy share a line. */
-function correctionsFirst({ findings, clusterFile }: Trouble): readonly OfferedCommand[] {
+function correctionsFirst({ findings, startable = [], clusterFile }: Trouble): readonly OfferedCommand[] {
   const causes = findings.filter(
     (finding) => finding.commands === undefined && (finding.code === 'not-serving' || weakensMember(finding)),
   );
@@ -78,8 +80,12 @@ function correctionsFirst({ findings, clusterFile }: Trouble): readonly OfferedC
     const hosts = causes.flatMap((cause) => (cause.remedy === remedy ? (cause.host ?? []) : []));
     return `on ${formatList([...new Set(hosts)])}, ${remedy}`;
   });
-  const purpose = `first correct the cause: ${lines.join('; ')}. Then start only the servers that still have their data, and check`;
-  return lines.length === 0 ? [] : [offer({ kind: 'status' }, purpose, clusterFile)];
+  if (lines.length + startable.length === 0) return [];
+  const purpose =
+    lines.length === 0
+      ? `first start the service on ${formatList(startable)} by hand. That erases nothing. Then check`
+      : `first correct the cause: ${lines.join('; ')}. Then start only the servers that still have their data, and check`;
+  return [offer({ kind: 'status' }, purpose, clusterFile)];
 }
 
 function recoveries({

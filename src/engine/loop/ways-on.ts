@@ -204,6 +204,8 @@ function directionsOutOf(
     isPresent(member) && idOf(stage.ensemble, member.address) === undefined;
   // Between two stages, the run has nothing to undo, and ends with the members that it has reached.
   if (lost.some(leaves) || currentStage(state) !== stage) return ['resume'];
+  // No rollback brings an erased disk back.
+  if (state.plan.stages.every(({ kind }) => kind === 'rebuild')) return ['resume'];
   // A rollback brings a healthy member back in place of a lost new one.
   const isNew = (member: LostMember): boolean =>
     !isPresent(member) && idOf(stage.ensemble, member.address) !== undefined;

@@ -48,6 +48,6 @@ export async function withCauses(
 /** `apply --rebuild` is refused while this run holds the lock. `withWaysOn` offers the commands in their order. */
 export function correctionOf(finding: MemberFinding): string {
   return needsRebuild(finding)
-    ? `${finding.host} can't serve with its present data. It needs a rebuild: a new copy of the data from the other members`
+    ? `the server on ${finding.host} can't serve with its present data. It needs a rebuild: a new copy of the data from the other members`
     : `${finding.host}: ${finding.remedy}`;
 }

@@ -7,6 +7,7 @@ import { observerChangeOf } from '../../planner/work/stage-work.js';
 import type { KnownObserver } from '../contract/observer.js';
 import type { HostObservation } from '../contract/observation.js';
 import type { ClusterSnapshot } from './cluster-snapshot.js';
+import { isSeedOfAnyRun } from './seed-state.js';
 
 /**
  * The observers, sorted by id: those on the server list of any member, and those that serve although only
@@ -18,11 +19,13 @@ export function observersIn(
 ): readonly KnownObserver[] {
   const serves = (address: Address): boolean => services.get(address)?.mode === 'observer';
   const lists = [...hosts.values()].filter((host): host is HostObservation => host.kind === 'observed');
-  const listed = lists.flatMap(({ address, observers = [] }) =>
-    idOf(members, address) === undefined
-      ? observers.filter((observer) => observer.address === address && serves(address))
-      : observers,
-  );
+  const listed = lists.flatMap((host) => {
+    const { address, observers = [] } = host;
+    if (idOf(members, address) === undefined)
+      return observers.filter((observer) => observer.address === address && serves(address));
+    // An interrupted rebuild leaves a member with the files of a seed, which list that member as an observer.
+    return isSeedOfAnyRun(host) ? observers.filter((observer) => observer.address !== address) : observers;
+  });
   const known = new Map(listed.map((observer) => [observer.address, observer]));
   return [...known.values()]
     .map((observer) => ({ ...observer, served: serves(observer.address) }))

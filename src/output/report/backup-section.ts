@@ -8,7 +8,9 @@ import { paragraph, type Section, section, verbatim } from '../text/document.js'
 import type { RunReport } from './report.js';
 
 /** One backup restores every member: see docs/how-to/recover-a-lost-quorum.md. */
-export function backupSection({ run, tasks, purpose, lost, recovery }: RunReport): readonly Section[] {
+export function backupSection(report: RunReport): readonly Section[] {
+  const { run, clusterFile, tasks, purpose, lost, recovery } = report;
+  const restore = spell({ kind: 'restore-backup', run }, clusterFile);
   const made = tasks.findLast(({ outputs }) => outputs.backups !== undefined)?.outputs.backups ?? [];
   const gone = (lost?.members ?? []).filter(({ condition }) => condition === 'gone');
   const backups = made.filter(({ host }) => gone.every(({ address }) => address !== host));
@@ -18,7 +20,7 @@ export function backupSection({ run, tasks, purpose, lost, recovery }: RunReport
     const hosts = backups.filter(({ folder }) => folder === path).map(({ host }) => host);
     return `${path} on ${formatList(hosts)}`;
   });
-  if (recovery !== undefined) return keptDisksSection(run, backups, places);
+  if (recovery !== undefined) return keptDisksSection(restore, backups, places);
   return section(
     'Backup',
     paragraph(
@@ -27,12 +29,12 @@ export function backupSection({ run, tasks, purpose, lost, recovery }: RunReport
     paragraph(
       'Restore it only if the data are damaged: all servers stop, and all later writes are lost. The command asks first.',
     ),
-    verbatim([spell({ kind: 'restore-backup', run })]),
+    verbatim([restore]),
   );
 }
 
 function keptDisksSection(
-  run: string,
+  restore: string,
   backups: readonly Backup[],
   places: readonly string[],
 ): readonly Section[] {
@@ -45,7 +47,7 @@ function keptDisksSection(
     paragraph(
       `The disks from before the recovery are in ${formatList(places)}. They can have writes that no server has now, so no later run deletes them. To go back to one of them:`,
     ),
-    verbatim([`succession recover --from-backup ${run} --from-disk HOST`]),
+    verbatim([`${restore} --from-disk HOST`]),
     paragraph('When you no longer need them, free their space:'),
     verbatim(removals),
   );

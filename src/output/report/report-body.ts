@@ -79,6 +79,7 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
     run: state.run,
     purpose: state.purpose,
     cluster: state.cluster,
+    clusterFile: state.clusterFile,
     platform: state.plan.platform,
     change: `${isRollback(state) ? `roll back stage ${state.undoes} of the plan to ` : ''}${changeWords(planned)}`,
     ...(settings.length === 0 ? {} : { settings }),

@@ -3,7 +3,7 @@
 import { capital, moment } from '../../model/wording.js';
 import { planFingerprint } from '../plan/fingerprint.js';
 import { programWords, seenLines } from '../../engine/journal/event-wording.js';
-import { commandsAfterFailure, corrections, openRun } from '../status/failure-text.js';
+import { commandBlocks, commandsAfterFailure, corrections, openRun } from '../status/failure-text.js';
 import { documentMarkdown } from '../text/document-markdown.js';
 import { documentPieces } from '../text/document-text.js';
 import {
@@ -15,7 +15,6 @@ import {
   type Section,
   section,
   span,
-  verbatim,
 } from '../text/document.js';
 import { hostText, withValuesAsCode } from '../text/exact-text.js';
 import type { Palette } from '../text/palette.js';
@@ -123,10 +122,7 @@ function aboutRun({ run, by, startedAt, zookeeper, program, commit }: RunReport)
 /** It comes last, where a terminal shows it when the run ends. */
 function repairSection({ status, lost }: RunReport): readonly Section[] {
   const commands = status === 'finished' ? (lost?.commands ?? []) : [];
-  return section(
-    span('warn', 'Make the ensemble whole'),
-    ...commands.flatMap(({ command, purpose }) => [paragraph(`${capital(purpose)}:`), verbatim([command])]),
-  );
+  return section(span('warn', 'Make the ensemble whole'), ...commandBlocks(commands));
 }
 
 /** What to correct, and the commands that help. HTML has buttons and colours for it. */
@@ -136,10 +132,8 @@ function failureSection(report: RunReport): readonly Section[] {
   const commands = commandsAfterFailure(failure, openRun(report));
   const failed = section(
     span('bad', 'What to do now'),
-    list([
-      ...corrections(failure).map(capital),
-      ...commands.map(({ command, purpose }) => [`${capital(purpose)}: `, span('code', command)]),
-    ]),
+    list(corrections(failure).map(capital)),
+    ...commandBlocks(commands),
     paragraph([span('strong', 'Expected'), `: ${failure.expected}`]),
     { kind: 'details', title: 'Seen', blocks: [list(seenLines(failure).map(hostText))] },
   );

@@ -129,6 +129,8 @@ export const reportSchema = z.object({
   run: z.string(),
   purpose: z.string(),
   cluster: z.string(),
+  /** As the operator has named it. Absent or empty: it is not known. */
+  clusterFile: z.string().optional(),
   platform: z.string(),
   /** `replace 5 of 5 masters`. */
   change: z.string(),

@@ -121,6 +121,22 @@ test('the commands of a stopped run are offered only while a member is broken', 
   expect(commandsOf(during(stopped, [member(1, { mode: 'follower' }), follower, leader]))).toEqual(plain);
 });
 
+test('a member with a defect counts as broken, although it serves', () => {
+  const commands = [{ command: 'succession rollback r1', purpose: 'first end this run' }];
+  const stopped = { ...run, state: 'stopped', reason: 'zk1 has a defect', commands } as const;
+  const checks = checksOf(memberFinding('epoch-files', 'zk1', 'currentEpoch has no number', 'rebuild it'));
+  const members = [member(1, { mode: 'follower' }), follower, leader];
+  expect(commandsOf(during(stopped, members, { checks }))[0]).toBe('succession rollback r1');
+});
+
+test('without a quorum, the start of a stopped member with data comes before a recovery', () => {
+  const members = [member(1, { running: false, empty: true }), member(2, { running: false }), member(3, {})];
+  const checks = checksOf(memberFinding('cause-unknown', 'zk2', 'it is stopped', 'start it'));
+  const [first, second] = offered(statusOf(members, { ...leaderless, writes: 'no', checks }));
+  expect(first?.purpose).toMatch(/^first start the service on zk2 by hand/);
+  expect(second?.command).toBe('succession recover --cluster west.yaml');
+});
+
 test('sentences and clauses are joined with one full stop', () => {
   expect(instructionsText(['Deploy it before that master leaves.', 'or add --ignore audit'])).toBe(
     'Deploy it before that master leaves. Or add --ignore audit',

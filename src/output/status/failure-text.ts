@@ -7,6 +7,7 @@ import { taskKinds, taskTraits } from '../../engine/contract/task-kinds.js';
 import { seenLines } from '../../engine/journal/event-wording.js';
 import { hasBegunToStop } from '../../engine/journal/run-state.js';
 import { capital, withoutFullStop } from '../../model/wording.js';
+import { type Block, paragraph, verbatim } from '../text/document.js';
 import type { Palette } from '../text/palette.js';
 
 /** Who must act on a failure. */
@@ -94,4 +95,12 @@ export function findingLines(finding: Finding, palette: Palette): readonly strin
     `${paint(finding.severity)} ${finding.rule} (${finding.subject}): ${finding.message}`,
     ...(finding.remedy === '' ? [] : [`  ${finding.remedy}`]),
   ];
+}
+
+/** Each command on a line of its own, below its purpose. */
+export function commandBlocks(commands: readonly OfferedCommand[]): readonly Block[] {
+  return commands.flatMap(({ command, purpose }) => [
+    paragraph(`${capital(purpose)}:`),
+    verbatim([`  ${command}`]),
+  ]);
 }

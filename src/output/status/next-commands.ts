@@ -2,8 +2,9 @@
 
 import { advise, type TroubledRun } from '../../engine/contract/advise.js';
 import type { LostMember } from '../../engine/contract/lost-member.js';
+import { type MemberFinding, weakensMember } from '../../engine/contract/member-checks.js';
 import { offer, type OfferedCommand, spell } from '../../engine/contract/next-command.js';
-import { addressesIn } from '../../model/ensemble.js';
+import { type Address, addressesIn } from '../../model/ensemble.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { lacksDataForQuorum, seesNoQuorum } from './lost-quorum.js';
 import { hasRunProcess, type OpenRun, openRunCommands } from './open-run.js';
@@ -26,10 +27,11 @@ export function commandsAfterStatus(
   const silent = missing.filter(isSilent).map(({ address }) => address);
   const gone = silent.map((address): LostMember => ({ address, condition: 'gone' }));
   const run = status.run ?? status.change?.run ?? null;
-  const ofRun = runCommands(status, missing.length + lists.length > 0, clusterFile);
+  const findings = checks?.findings ?? [];
+  const isBroken = missing.length + lists.length > 0 || findings.some(weakensMember);
+  const ofRun = runCommands(status, isBroken, clusterFile);
   // A run can stop members on purpose, and nothing else must change them meanwhile.
   if (openRun !== undefined && hasRunProcess(openRun)) return ofRun;
-  const findings = checks?.findings ?? [];
   const about = { findings, canRecover: traitsOf(platform).capabilities.recovery, clusterFile };
   if (seesNoQuorum(status)) {
     const isDataLost = lacksDataForQuorum(status);
@@ -39,7 +41,12 @@ export function commandsAfterStatus(
       isDataLost && openRun?.isRecovery !== true
         ? []
         : runCommands(status, openRun === undefined, clusterFile);
-    return advise({ ...about, quorum, lost: gone, run: stillOffered(openRun, gone), plain });
+    // A run, or a change that is half done, can have stopped a member on purpose.
+    const mayStart = !isDataLost && run === null && openRun === undefined && lists.length === 0;
+    const startable = missing
+      .filter(({ address, running }) => mayStart && running === false && hasNoKnownCause(findings, address))
+      .map(({ address }) => address);
+    return advise({ ...about, quorum, lost: gone, run: stillOffered(openRun, gone), plain, startable });
   }
   // The data of one member are newer than the leader's. Its finding names the only safe commands.
   const hasNewerData = checks?.findings.some(
@@ -62,11 +69,15 @@ export function commandsAfterStatus(
   return [...starts, ...advise({ ...about, quorum: 'possible', lost: [...gone, ...down], run: null })];
 }
 
+function hasNoKnownCause(findings: readonly MemberFinding[], address: Address): boolean {
+  return findings.some(({ code, host }) => code === 'cause-unknown' && host === address);
+}
+
 function isSilent({ running, noAnswerCause }: MemberStatus): boolean {
   return running === null && ['unreachable', 'timeout', 'lost'].includes(noAnswerCause ?? '');
 }
 
-/** `isBroken`: whether a member is missing, or the server lists differ. */
+/** `isBroken`: whether a member is missing or has a defect, or the server lists differ. */
 function runCommands(
   { run: holder, change, openRun }: ClusterStatus,
   isBroken: boolean,

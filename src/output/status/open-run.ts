@@ -5,9 +5,8 @@ import { offeredCommandSchema } from '../../engine/contract/lost-member-schemas.
 import { type OfferedCommand, spell } from '../../engine/contract/next-command.js';
 import { isOver, type RunState } from '../../engine/journal/run-state.js';
 import { isSoakRequest } from '../../engine/journal/soak-state.js';
-import { capital, moment } from '../../model/wording.js';
+import { moment } from '../../model/wording.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
-import { type Block, paragraph, verbatim } from '../text/document.js';
 import { continuable, nextCommands } from './failure-text.js';
 
 /** An unfinished run whose journal is on this machine. */
@@ -108,12 +107,4 @@ export function openRunCommands(open: OpenRun): readonly OfferedCommand[] {
       return nextCommands(open.state === 'stopped' ? open : {}, { run: open.run, canRollBack });
     }
   }
-}
-
-/** Each command on a line of its own, below its purpose. */
-export function commandBlocks(commands: readonly OfferedCommand[]): readonly Block[] {
-  return commands.flatMap(({ command, purpose }) => [
-    paragraph(`${capital(purpose)}:`),
-    verbatim([`  ${command}`]),
-  ]);
 }

@@ -14,12 +14,13 @@ import type { ServerReport, ServiceObservation } from '../../model/server-report
 import { reconfigurableHost, type ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
 import { type Document, list, section, type Span, span, table } from '../text/document.js';
 import type { ChangeUnderWay } from './change-under-way.js';
+import { commandBlocks } from './failure-text.js';
 import { conflictWords, failureToleranceWords } from './health-wording.js';
 import { heldLists } from '../../engine/observe/server-lists.js';
 import { listLines, markFiled } from './server-lists.js';
 import { closedPort, silenceWords, unmonitoredWords } from './silence.js';
 import { halfGrownLines } from './standalone-wording.js';
-import { commandBlocks, openRunWords } from './open-run.js';
+import { openRunWords } from './open-run.js';
 import { seesNoQuorum, unseenQuorumWords, votingMembersOf } from './lost-quorum.js';
 import type { MemberChecks } from '../../engine/contract/member-checks.js';
 import { findingBlocks, weakMembers, weaknessNotes } from './check-findings.js';

@@ -4,6 +4,7 @@
 
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { listRuns } from '../../../src/engine/journal/run-folder.js';
 import { statusSchema } from '../../../src/output/status/status-schema.js';
 import { begin, beginKilled, run } from '../../support/commands/command.js';
 import { offeredIn, typeOffered } from '../../support/commands/offered.js';
@@ -72,4 +73,32 @@ test('a run whose lock was released elsewhere offers status, and goes on by forc
   expect(refused.err).toContain("no longer has the cluster's lock");
   await typeOffered(lab.home, refused.err, 'status');
   finishedReport(await typeOffered(lab.home, refused.err, 'resume', '-o', 'json'));
+});
+
+test.each([
+  ['resume --down', ['resume', '--down', 'zk1', '--yes']],
+  ['its end', ['runs', '--abandon']],
+])('a rebuild that is left as a seed by %s is repeated with the printed command', async (_, words) => {
+  const lab = await losingLab(members);
+  await lab.write('zk2', '/before', 10);
+  await lab.emptyDisks('zk1');
+  await lab.serving('zk2', 'zk3');
+  const change = ['apply', '--cluster', lab.lab.clusterFile, '--rebuild', 'zk1', '--yes', '--no-backup'];
+  await beginKilled(lab.home, { begins: 'step-done seed' }, change).end;
+  if (words.includes('--down')) {
+    await lab.order('kill', 'zk1');
+    expect((await run(lab.home, 'rollback')).err).not.toMatch(/rollback \S+ --down/);
+  }
+  const ended = await run(lab.home, ...words, (await listRuns(lab.home)).at(-1) ?? '');
+  expect(ended.status, ended.err).toBe(0);
+
+  await typeOffered(
+    lab.home,
+    (await lab.command('status')).out,
+    'apply --rebuild zk1',
+    '--yes',
+    '--no-backup',
+  );
+  await lab.expectNodes(members, '/before', 10);
+  expect((await lab.command('status')).out).toContain('Tolerates 1 failure');
 });
