@@ -26,6 +26,14 @@ test('a known cause comes before a recovery, once for all members that have it',
   expect(advise({ ...trouble, findings })[0]?.purpose).toContain('on zk1 and zk2, raise jute.maxbuffer.');
 });
 
+test('a known cause also comes before a rebuild', () => {
+  const findings = [memberFinding('not-serving', 'zk1', 'too large', 'raise jute.maxbuffer')];
+  expect(
+    commandsFor({ quorum: 'possible', lost: [{ address: 'zk1', condition: 'down' }], findings }),
+  ).toEqual(['succession status', 'succession apply --rebuild zk1']);
+  expect(commandsFor({ quorum: 'possible', findings })).toEqual([]);
+});
+
 test('if no host answers, no member is offered as gone', () => {
   expect(commandsFor({ quorum: 'unseen', lost: gone('zk1', 'zk2', 'zk3') })).toEqual(['succession status']);
 });

@@ -67,8 +67,18 @@ export function advise(trouble: Trouble): readonly OfferedCommand[] {
         ...recoveries(trouble),
       ];
     case 'possible':
-      return run === null ? [...repairsOfGivenUp(trouble), ...repairs(trouble)] : waysInRun(run, trouble);
+      return run === null
+        ? [...correctionsFirst(ofLost(trouble)), ...repairsOfGivenUp(trouble), ...repairs(trouble)]
+        : waysInRun(run, trouble);
   }
+}
+
+/** While a quorum serves, the defect of a member that serves has its remedy among the findings. */
+function ofLost(trouble: Trouble): Trouble {
+  const findings = trouble.findings.filter(({ host }) =>
+    trouble.lost.some(({ address }) => address === host),
+  );
+  return { ...trouble, findings };
 }
 
 /** A cause that new data would not remove, such as a full disk. Members with the same remedy share a line. */

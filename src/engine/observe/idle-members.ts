@@ -11,6 +11,7 @@ import { schedule } from '../../planner/schedule/schedule.js';
 import type { IdleMember, StageState } from '../../planner/stage-state.js';
 import { isRollback, type RunState } from '../journal/run-state.js';
 import { type ClusterSnapshot, conditionIn, leadersOf, servingOf } from './cluster-snapshot.js';
+import { isSeedOfAnyRun } from './seed-state.js';
 import { isFenced, type StageContext, type StateReading } from './stage-reading.js';
 
 /** Finds the state of a stage in a snapshot. */
@@ -124,15 +125,24 @@ export function runningWithoutService(
   return members.filter((address) =>
     areAllKnown && !observers.includes(address)
       ? isIdle(snapshot, address)
-      : conditionIn(snapshot, address).kind === 'runs-without-serving',
+      : conditionIn(snapshot, address).kind === 'runs-without-serving' || runsAsSeed(snapshot, address),
   );
 }
 
 /** Whether the host has a process that is not seen to serve. Behind a broken tunnel, nothing is seen. */
 function isIdle(snapshot: ClusterSnapshot, address: Address): boolean {
+  if (runsAsSeed(snapshot, address)) return true;
   const condition = conditionIn(snapshot, address);
   if (condition.kind !== 'unreachable') return condition.kind === 'runs-without-serving';
   return condition.process === 'runs' && condition.obstacle !== 'no-path';
+}
+
+/** Whether the host of a voter runs a seed in its place, as after an abandoned rebuild. A seed serves, but never votes. */
+function runsAsSeed({ hosts, services }: ClusterSnapshot, address: Address): boolean {
+  const [host, leader] = [address, leadersOf(services)[0] ?? ''].map((one) => hosts.get(one));
+  if (host?.kind !== 'observed' || leader?.kind !== 'observed') return false;
+  const id = idOf(leader.ensemble ?? [], address);
+  return host.running && isSeedOfAnyRun(host) && id !== undefined && id !== host.serverId;
 }
 
 function withoutProcesses(

@@ -22,7 +22,8 @@ export function commandsAfterStatus(
     return [offer({ kind: 'explain', code: 'two-leaders' }, 'find out which side to stop')];
   const listed = addressesIn(...lists.map(({ list }) => list));
   const missing = members.filter(
-    ({ id, address, mode }) => mode === null && (id !== null || listed.includes(address)),
+    ({ id, address, mode, idle }) =>
+      (mode === null || idle === true) && (id !== null || listed.includes(address)),
   );
   const silent = missing.filter(isSilent).map(({ address }) => address);
   const gone = silent.map((address): LostMember => ({ address, condition: 'gone' }));
