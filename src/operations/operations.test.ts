@@ -95,6 +95,13 @@ test('an operator can have methods and its own state', async () => {
   });
 });
 
+test('a simulation refuses to add an observer', async () => {
+  const request = { current: 'zk1,zk2,zk3', addObserver: ['zk4'], home: newHome(), simulate: true };
+  const outcome = await rehearse(request);
+  expect(outcome).toMatchObject({ kind: 'failed', problem: { kind: 'bad-input' } });
+  expect(JSON.stringify(outcome)).toContain("can't add an observer");
+});
+
 test('if an async onEvent throws, the run pauses, and the operation rejects with that error', async () => {
   const kinds: string[] = [];
   const onEvent = async (event: OperationEvent) => {

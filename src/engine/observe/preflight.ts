@@ -129,7 +129,7 @@ function addedHosts(plan: Plan): readonly Address[] {
 }
 
 /** Hosts that the plan adds as observers, and that have no other role before or during the run. */
-function newObservers({ from, stages, observers }: Plan): readonly Address[] {
+export function newObservers({ from, stages, observers }: Plan): readonly Address[] {
   const known = [from, observers?.from ?? [], ...stages.map((stage) => stage.ensemble)];
   return addressesIn(observers?.to ?? []).filter((address) =>
     known.every((servers) => idOf(servers, address) === undefined),

@@ -3,6 +3,7 @@
 import { appendFileSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import { resumeRun, type LifecycleEnd, type RunPorts } from '../../engine/lifecycle/lifecycle.js';
+import { newObservers } from '../../engine/observe/preflight.js';
 import { eventLine, injectedKinds, type SimulationEvent } from '../../lab/simulation/events.js';
 import { simulate } from '../../lab/simulation/simulation.js';
 import { type Address, addressesIn, describeEnsemble, idOf } from '../../model/ensemble.js';
@@ -42,6 +43,11 @@ export async function rehearseSimulated(
   facts: SimulationFacts,
   choices: RunChoices,
 ): Promise<Rehearsed> {
+  if (newObservers(plan).length > 0)
+    throw badInput(
+      "The simulation can't add an observer.",
+      '  Rehearse it on real servers: leave out --simulate.',
+    );
   makeStateFolder(context.home);
   const settings = settingsFor(tickMs, plan.expected.unavailableMs);
   const folder = runFolder(context.home, nameOfSimulation(plan, settings, facts));
