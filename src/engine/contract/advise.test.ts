@@ -28,9 +28,13 @@ test('a known cause comes before a recovery, once for all members that have it',
 
 test('a known cause also comes before a rebuild', () => {
   const findings = [memberFinding('not-serving', 'zk1', 'too large', 'raise jute.maxbuffer')];
-  expect(
-    commandsFor({ quorum: 'possible', lost: [{ address: 'zk1', condition: 'down' }], findings }),
-  ).toEqual(['succession status', 'succession apply --rebuild zk1']);
+  const [repair] = advise({
+    ...trouble,
+    quorum: 'possible',
+    lost: [{ address: 'zk1', condition: 'down' }],
+    findings,
+  });
+  expect(repair?.purpose).toMatch(/^first correct the cause: on zk1, raise jute\.maxbuffer\. Then, only if /);
   expect(commandsFor({ quorum: 'possible', findings })).toEqual([]);
 });
 

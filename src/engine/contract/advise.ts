@@ -67,34 +67,29 @@ export function advise(trouble: Trouble): readonly OfferedCommand[] {
         ...recoveries(trouble),
       ];
     case 'possible':
-      return run === null
-        ? [...correctionsFirst(ofLost(trouble)), ...repairsOfGivenUp(trouble), ...repairs(trouble)]
-        : waysInRun(run, trouble);
+      return run === null ? [...repairsOfGivenUp(trouble), ...repairs(trouble)] : waysInRun(run, trouble);
   }
 }
 
-/** While a quorum serves, the defect of a member that serves has its remedy among the findings. */
-function ofLost(trouble: Trouble): Trouble {
-  const findings = trouble.findings.filter(({ host }) =>
-    trouble.lost.some(({ address }) => address === host),
-  );
-  return { ...trouble, findings };
-}
-
-/** A cause that new data would not remove, such as a full disk. Members with the same remedy share a line. */
-function correctionsFirst({ findings, startable = [], clusterFile }: Trouble): readonly OfferedCommand[] {
+/** The causes that new data would not remove, such as a full disk. Members with the same remedy share a clause. */
+function correctionWords(findings: readonly MemberFinding[]): string | null {
   const causes = findings.filter(
     (finding) => finding.commands === undefined && (finding.code === 'not-serving' || weakensMember(finding)),
   );
-  const lines = [...new Set(causes.map(({ remedy }) => remedy))].map((remedy) => {
+  const clauses = [...new Set(causes.map(({ remedy }) => remedy))].map((remedy) => {
     const hosts = causes.flatMap((cause) => (cause.remedy === remedy ? (cause.host ?? []) : []));
     return `on ${formatList([...new Set(hosts)])}, ${remedy}`;
   });
-  if (lines.length + startable.length === 0) return [];
+  return clauses.length === 0 ? null : `first correct the cause: ${clauses.join('; ')}`;
+}
+
+function correctionsFirst({ findings, startable = [], clusterFile }: Trouble): readonly OfferedCommand[] {
+  const correction = correctionWords(findings);
+  if (correction === null && startable.length === 0) return [];
   const purpose =
-    lines.length === 0
+    correction === null
       ? `first start the service on ${formatList(startable)} by hand. That erases nothing. Then check`
-      : `first correct the cause: ${lines.join('; ')}. Then start only the servers that still have their data, and check`;
+      : `${correction}. Then start only the servers that still have their data, and check`;
   return [offer({ kind: 'status' }, purpose, clusterFile)];
 }
 
@@ -144,7 +139,11 @@ function repairs({ lost, findings, clusterFile }: Trouble): readonly OfferedComm
     gone.length > 0 && `${ifLost(gone)}, replace ${itOrThem(gone)}`,
     down.length > 0 && `${rebuild}. A rebuild erases the data folder, and copies the leader's data`,
   ]);
-  return lost.length === 0 ? [] : [offer({ kind: 'repair', lost }, purposes.join('; and '), clusterFile)];
+  const correction = correctionWords(
+    findings.filter(({ host }) => down.some(({ address }) => address === host)),
+  );
+  const purpose = `${correction === null ? '' : `${correction}. Then, `}${purposes.join('; and ')}`;
+  return lost.length === 0 ? [] : [offer({ kind: 'repair', lost }, purpose, clusterFile)];
 }
 
 /** `apply` is refused while the run holds the lock, so a rebuild comes after the end of the run. */

@@ -313,6 +313,7 @@ test(
     const [first] =
       statusSchema.parse(JSON.parse((await lab.command('status', '-o', 'json')).out)).next ?? [];
     expect(first?.purpose).toMatch(/^first correct the cause: .*-Djute\.maxbuffer/);
-    expect(first?.command).toBe(`succession status --cluster ${lab.lab.clusterFile}`);
+    // Two members can lack that transaction, and serve again. The command is then the rebuild of the third.
+    expect(first?.command).toMatch(/^succession (?:status|apply --rebuild) /);
   },
 );
