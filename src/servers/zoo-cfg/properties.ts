@@ -58,7 +58,7 @@ export function settingsIn(text: string): ReadonlyMap<string, string> {
 }
 
 /** The key as ZooKeeper uses it. Empty for a line without a property. */
-export function keyOf({ property }: PropertyLine): string {
+export function propertyKey({ property }: PropertyLine): string {
   return javaTrim(property?.key ?? '');
 }
 

@@ -9,7 +9,7 @@ import { type Cluster, type ClusterHosts, syncTimeMs } from '../cluster-file/clu
 import { type HostView, hostView } from '../observe/host-view.js';
 import { withFurther } from '../server-list/edit-settings.js';
 import { listSettings } from '../server-list/new-member-files.js';
-import { keyOf, propertyLines, settingsIn } from '../../../servers/zoo-cfg/properties.js';
+import { propertyKey, propertyLines, settingsIn } from '../../../servers/zoo-cfg/properties.js';
 import { isListLine } from '../../../servers/zoo-cfg/server-list.js';
 import { readMemberFiles } from './prepare-files.js';
 import { type ActionTarget, runScript, unknownOn } from './run-script.js';
@@ -78,7 +78,7 @@ function foldersOn(host: HostView): { readonly home: string; readonly logs: stri
  */
 function secondZooCfg(cluster: Cluster, host: HostView, memberText: string, ensemble: Ensemble): string {
   const kept = propertyLines(memberText)
-    .filter((line) => !isListLine(line) && !memberKeys.test(keyOf(line)))
+    .filter((line) => !isListLine(line) && !memberKeys.test(propertyKey(line)))
     .map(({ text }) => text);
   const { home, logs } = foldersOn(host);
   return withFurther(memberText, kept, [

@@ -2,7 +2,7 @@
 
 import {
   javaTrim,
-  keyOf,
+  propertyKey,
   lineEndOf,
   type PropertyLine,
   propertyLines,
@@ -13,10 +13,10 @@ export function withSettings(text: string, settings: Readonly<Record<string, str
   const lines = propertyLines(text);
   const wanted = new Map(Object.entries(settings).map(([key, value]) => [key, escaped(value)]));
   // ZooKeeper takes the last line of a key.
-  const last = new Map(lines.map((line) => [keyOf(line), line]));
+  const last = new Map(lines.map((line) => [propertyKey(line), line]));
   const written = lines.map((line) => {
-    const value = wanted.get(keyOf(line));
-    return value === undefined || last.get(keyOf(line)) !== line
+    const value = wanted.get(propertyKey(line));
+    return value === undefined || last.get(propertyKey(line)) !== line
       ? line.text
       : withValue(line, javaTrim(line.property?.value ?? ''), value);
   });

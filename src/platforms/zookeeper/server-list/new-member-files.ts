@@ -17,7 +17,7 @@ import { isWildcard, type NamedServer } from '../../../servers/zoo-cfg/named-lis
 import { ownValue } from './own-value.js';
 import {
   javaTrim,
-  keyOf,
+  propertyKey,
   type PropertyLine,
   propertyLines,
   settingsIn,
@@ -223,7 +223,7 @@ function withOwnValues(
     .filter((member) => member.host.address !== source.host.address && member.host.address !== host.address)
     .map((member) => ({ host: member.host, settings: settingsIn(member.files.zooCfg.text) }));
   const lines = propertyLines(zooCfg.text).map((line) => {
-    const key = keyOf(line);
+    const key = propertyKey(line);
     const value = javaTrim(line.property?.value ?? '');
     if (line.property === undefined || isListLine(line)) return line.text;
     const given = own.get(key);

@@ -2,7 +2,7 @@
 
 import { type Address, ensembleOf, type Ensemble } from '../../../model/ensemble.js';
 import type { Cluster } from '../cluster-file/cluster-file.js';
-import { keyOf, lineEndOf, propertyLines, settingsIn } from '../../../servers/zoo-cfg/properties.js';
+import { propertyKey, lineEndOf, propertyLines, settingsIn } from '../../../servers/zoo-cfg/properties.js';
 import { valueWithRole } from './rewrite-list.js';
 import { listOf, type NewMemberFiles, type ServerFiles, withList } from './server-files.js';
 
@@ -55,7 +55,7 @@ export function withRole(files: ServerFiles, role: 'observer' | 'participant'): 
   const { zooCfg, dynamic, serverId } = files;
   const lineEnd = lineEndOf(zooCfg.text);
   const settings = propertyLines(zooCfg.text)
-    .filter((line) => keyOf(line) !== 'peerType')
+    .filter((line) => propertyKey(line) !== 'peerType')
     .map((line) => line.text)
     .join('');
   const ended = settings === '' || /[\r\n]$/.test(settings) ? settings : settings + lineEnd;
