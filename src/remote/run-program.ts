@@ -24,7 +24,7 @@ export function runProgram(run: ProgramRun): Promise<ProgramEnd> {
   const { program, signal, timeoutMs, heldBack, silenceMs, onLine, maxBytes = usualMaxBytes } = run;
   if (signal.aborted) return Promise.resolve(unknown('stopped before it was run', 'stopped'));
   return new Promise((resolve) => {
-    // A command that waits for no input can have run before `spawn` returns.
+    // `onStart` must precede the command. Without `heldBack`, the command can run before `spawn` returns.
     if (heldBack === undefined) run.onStart?.();
     const child = spawn(program, run.args, {
       detached: true,

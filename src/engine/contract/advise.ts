@@ -88,7 +88,7 @@ function correctionsFirst({ findings, startable = [], clusterFile }: Trouble): r
   if (correction === null && startable.length === 0) return [];
   const purpose =
     correction === null
-      ? `first start the service on ${formatList(startable)} by hand. That erases nothing. Then check`
+      ? `first start the service on ${formatList(startable)} by hand, and check`
       : `${correction}. Then start only the servers that still have their data, and check`;
   return [offer({ kind: 'status' }, purpose, clusterFile)];
 }

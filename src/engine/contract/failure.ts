@@ -56,7 +56,7 @@ export const failureSchema = z.object({
     .array(z.object({ command: z.string(), purpose: z.string() }).readonly())
     .readonly()
     .optional(),
-  /** The value of `--ignore` that passes only this check. Absent: the code, if `--ignore` accepts it. */
+  /** For the code `checks`: the narrower value of `--ignore`, such as `clients` if sessions have not come back. */
   ignoredAs: z.enum(narrowChecks).optional(),
 });
 

@@ -22,7 +22,7 @@ const memberSchema = z.object({
   zxid: z.string().nullable(),
   version: z.string().nullable(),
   running: z.boolean().nullable(),
-  /** True: it runs, and certainly does not follow the leader. Absent: it does, or that is not known. */
+  /** True: it runs, but certainly does not follow the leader, or only as a seed. Absent: it follows, or that is not known. */
   idle: z.literal(true).optional(),
   /** True: a member is stopped, and its data folder is empty. Absent: it is not, or that is not known. */
   empty: z.literal(true).optional(),

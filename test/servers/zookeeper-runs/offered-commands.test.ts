@@ -34,6 +34,8 @@ test('a finished run offers the opposite change, the former settings, and its ba
   );
 
   await lab.write('zk1', '/later', 1);
+  const report = (await run(lab.home, 'show', restart.run, '--details')).out;
+  expect(offeredIn(report, 'recover')).toEqual(offeredIn(afterRestart, 'recover'));
   await typeOffered(lab.home, afterRestart, 'recover --from-backup', '--confirm', 'test');
   await lab.expectNodes(members, '/before', 10);
   expect(await lab.namesOn('zk1', '/')).not.toContain('later');
@@ -62,6 +64,18 @@ test('a stopped member is started, and the run is watched and approved', async (
   await lab.serving(...members);
 });
 
+test('without a quorum, the start that status names first brings all data back', async () => {
+  const lab = await losingLab(members);
+  await lab.write('zk3', '/before', 10);
+  await lab.emptyDisks('zk1');
+  await lab.order('kill', 'zk2');
+  const first = async () =>
+    statusSchema.parse(JSON.parse((await lab.command('status', '-o', 'json')).out)).next?.[0]?.purpose;
+  await expect.poll(first, { timeout: 30_000 }).toBe('first start the service on zk2 by hand, and check');
+  await lab.start('zk2');
+  await lab.expectNodes(['zk2', 'zk3'], '/before', 10);
+});
+
 test('a run whose lock was released elsewhere offers status, and goes on by force', async () => {
   const lab = await losingLab(members);
   const change = ['apply', '--cluster', lab.lab.clusterFile, '--restart', '--yes', '--no-backup'];
@@ -87,7 +101,9 @@ test.each([
   await beginKilled(lab.home, { begins: 'step-done seed' }, change).end;
   if (words.includes('--down')) {
     await lab.order('kill', 'zk1');
-    expect((await run(lab.home, 'rollback')).err).not.toMatch(/rollback \S+ --down/);
+    const { err } = await run(lab.home, 'rollback');
+    expect(err).toMatch(/resume \S+ --down zk1/);
+    expect(err).not.toMatch(/rollback \S+ --down/);
   }
   const ended = await run(lab.home, ...words, (await listRuns(lab.home)).at(-1) ?? '');
   expect(ended.status, ended.err).toBe(0);

@@ -88,12 +88,7 @@ export function backupTask({ cluster, transport }: DcosHosts, masters: readonly 
       failure = copy.kind === 'unknown' ? copy.reason : hasIam ? await dumpIam(context) : null;
       return failure === null
         ? { kind: 'done', evidence: [] }
-        : {
-            kind: 'unknown',
-            reason: failure,
-            evidence: [],
-            remedy: 'correct that cause, or go on with --ignore backup',
-          };
+        : { kind: 'unknown', reason: failure, evidence: [], remedy: 'correct the cause' };
     },
   };
 }
