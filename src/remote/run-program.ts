@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { StringDecoder } from 'node:string_decoder';
-import type { CommandOptions, CommandResult, UnknownCause } from './transport.js';
+import { type CommandOptions, type CommandResult, type UnknownCause, withinLimit } from './transport.js';
 
 /** A program that prints more is killed, unless its caller has set `maxBytes`. */
 export const usualMaxBytes: number = 16 * 1024 * 1024;
@@ -62,10 +62,7 @@ export function runProgram(run: ProgramRun): Promise<ProgramEnd> {
       settle({ ...unknown(reason, cause), ...printed() });
     };
     const onAbort = (): void => giveUp('stopped while it ran', 'stopped');
-    const timer = setTimeout(
-      () => giveUp(`no answer within ${Math.round(timeoutMs)} ms`, 'timeout'),
-      timeoutMs,
-    );
+    const timer = setTimeout(() => giveUp(`no answer ${withinLimit(run)}`, 'timeout'), timeoutMs);
     signal.addEventListener('abort', onAbort, { once: true });
     const allowSilence = (ms: number | undefined): NodeJS.Timeout | undefined =>
       ms === undefined ? undefined : setTimeout(() => giveUp(`no output for ${ms} ms`, 'timeout'), ms);

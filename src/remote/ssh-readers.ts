@@ -11,7 +11,7 @@ import { base64 } from './quote.js';
 import { usualMaxBytes, withoutSecrets } from './run-program.js';
 import { commandArguments, sshEnvironment, type SshSettings } from './ssh-arguments.js';
 import { readerCommand, unwrapOutputs } from './ssh-command.js';
-import type { CommandOptions, CommandResult } from './transport.js';
+import { type CommandOptions, type CommandResult, withinLimit } from './transport.js';
 
 /** A shell with root rights does not stay open while a run waits for a person. */
 const idleLimitMs = 30_000;
@@ -84,7 +84,8 @@ class ReadingShell {
     for (const pipe of child.stdio) if (pipe instanceof Socket) pipe.unref();
   }
 
-  async read(command: string, { timeoutMs, signal }: CommandOptions): Promise<CommandResult | null> {
+  async read(command: string, options: CommandOptions): Promise<CommandResult | null> {
+    const { timeoutMs, signal } = options;
     if (this.#check !== null) return null;
     clearTimeout(this.#idleTimer);
     const [word, encoded] = [randomWord(), base64(command)];
@@ -108,8 +109,7 @@ class ReadingShell {
     });
     const result = await inTime(answer, { limitMs: timeoutMs, stop: signal }, (cause): CommandResult => {
       this.end();
-      const reason =
-        cause === 'stopped' ? 'stopped while it ran' : `no answer within ${Math.round(timeoutMs)} ms`;
+      const reason = cause === 'stopped' ? 'stopped while it ran' : `no answer ${withinLimit(options)}`;
       return { kind: 'unknown', reason, cause };
     });
     this.#check = null;

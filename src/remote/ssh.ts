@@ -16,7 +16,7 @@ import {
 import { sshReaders } from './ssh-readers.js';
 import { sshTunnels } from './ssh-tunnels.js';
 import { sudoLines } from './sudo-password.js';
-import type { CommandOptions, CommandResult, Transport } from './transport.js';
+import { type CommandOptions, type CommandResult, type Transport, withinLimit } from './transport.js';
 
 /** `no-connection`: the open connection had died, and nothing was run. */
 type Attempt = CommandResult | { readonly kind: 'no-connection'; readonly stderr: string };
@@ -48,7 +48,11 @@ export function sshTransport(settings: SshSettings): Transport {
     const badName = nameFailure(host);
     if (badName !== null) return badName;
     const until = performance.now() + options.timeoutMs;
-    const left = (): CommandOptions => ({ ...options, timeoutMs: Math.max(1, until - performance.now()) });
+    const left = (): CommandOptions => ({
+      wholeMs: options.timeoutMs,
+      ...options,
+      timeoutMs: Math.max(1, until - performance.now()),
+    });
     const attempt = async (socket: string | null, onStart = options.onStart): Promise<Attempt> => {
       const sending = (): SendOptions => ({ ...left(), environment, ...(onStart && { onStart }) });
       const line = await whileConnecting(sudoLineFor(host, socket), left());
@@ -194,6 +198,8 @@ function refused(settings: SshSettings, host: string, status: number, output: st
 function whileConnecting<Value>(work: Promise<Value>, options: CommandOptions): Promise<Value | SshFailure> {
   const { timeoutMs: limitMs, signal: stop } = options;
   return inTime(work, { limitMs, stop }, (cause): SshFailure =>
-    cause === 'stopped' ? stopped : { kind: 'unknown', reason: `no connection within ${limitMs} ms`, cause },
+    cause === 'stopped'
+      ? stopped
+      : { kind: 'unknown', reason: `no connection ${withinLimit(options)}`, cause },
   );
 }

@@ -24,12 +24,14 @@ export interface CommandOptions {
   readonly output?: Writable;
   /** ms after which the outcome is `unknown`. */
   readonly timeoutMs: number;
+  /** If `timeoutMs` is only what is left of a longer limit: that limit, which the reason of a timeout names. */
+  readonly wholeMs?: number;
   readonly signal: AbortSignal;
   /** Whether the command gets a connection of its own, which ends with it. For hosts of which there can be thousands. */
   readonly isSingle?: boolean;
   /**
    * Whether the command changes nothing, needs no input, and leaves no process behind. It can then share a shell with others of
-   * its kind, and can run twice. Of the other options, only `timeoutMs`, `signal` and `isSingle` count.
+   * its kind, and can run twice. Of the other options, only the limit, `signal` and `isSingle` count.
    */
   readonly onlyReads?: boolean;
   /** ms without any output after which the outcome is `unknown`; absent: no such limit. */
@@ -40,6 +42,11 @@ export interface CommandOptions {
   readonly onStart?: () => void;
   /** Called with each line of the standard output as it arrives. */
   readonly onLine?: (line: string) => void;
+}
+
+/** Such as `within 20000 ms`. */
+export function withinLimit({ timeoutMs, wholeMs = timeoutMs }: CommandOptions): string {
+  return `within ${Math.round(wholeMs)} ms`;
 }
 
 /** How commands reach hosts. */

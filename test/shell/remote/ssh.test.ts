@@ -241,6 +241,15 @@ describe.skipIf(sshdMissing !== null)('ssh transport', () => {
     expect(await transport.run(host, 'echo idle', patient())).toMatchObject({ stdout: 'idle\n' });
   });
 
+  test('a timeout names the whole limit, although the login has used a part of it', async () => {
+    const transport = transportWith();
+    const waiting = whileThereIs(join(sshd.folder, 'whole-limit'));
+    const first = await transport.run(host, waiting, { ...patient(), timeoutMs: 1500 });
+    expect(reasonOf(first)).toMatch(/ within 1500 ms$/);
+    await transport.run(host, 'true', patient());
+    expect(reasonOf(await read(transport, waiting, 300))).toBe('no answer within 300 ms');
+  });
+
   test('a timeout and a stop give an unknown outcome', async () => {
     const transport = transportWith();
     await transport.run(host, 'true', patient());
