@@ -7,7 +7,7 @@ import { basename, dirname, join } from 'node:path';
 import { type Document, isNode, type LineCounter } from 'yaml';
 import type * as z from 'zod';
 import { type Checked, refuse } from '../model/fault.js';
-import { withPlainBlanks } from '../model/saved-text.js';
+import { withLineFeeds, withPlainBlanks } from '../model/saved-text.js';
 import { schemaFaultWords, schemaFaults } from '../model/schema-faults.js';
 import { runProgram } from '../remote/run-program.js';
 import { decodedText } from './decoded-text.js';
@@ -35,7 +35,7 @@ function textOf(bytes: Uint8Array): string {
   try {
     const text = decodedText(bytes, 'strict');
     if (text.includes('\0')) throw new Error('a NUL character');
-    return withPlainBlanks(text, 'layout');
+    return withPlainBlanks(withLineFeeds(text), 'layout');
   } catch (error) {
     throw new Error('it is not UTF-8 text', { cause: error });
   }

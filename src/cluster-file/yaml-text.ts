@@ -1,6 +1,7 @@
 // YAML texts of unknown origin: parsed within limits.
 
 import { CST, type Document, Lexer, LineCounter, parse, parseDocument, type Tags, visit } from 'yaml';
+import { withLineFeeds } from '../model/saved-text.js';
 import { indentContinuedLines } from './yaml-indentation.js';
 
 /** A parsed text, or what is wrong with it. Lines count from 1. */
@@ -11,10 +12,12 @@ export type YamlReading =
       readonly lines: LineCounter;
       readonly content: unknown;
     }
-  | {
-      readonly kind: 'faulty';
-      readonly faults: readonly { readonly line: number; readonly reason: string }[];
-    };
+  | { readonly kind: 'faulty'; readonly faults: readonly YamlFault[] };
+
+interface YamlFault {
+  readonly line: number;
+  readonly reason: string;
+}
 
 /** Further errors mostly follow from the first ones. */
 const maxErrors = 10;
@@ -66,7 +69,7 @@ let last: { readonly text: string; readonly version: '1.1' | '1.2'; readonly rea
 /** Parses the text with the place of each node. Never throws. Do not change the document. */
 export function readYaml(text: string, version: '1.1' | '1.2' = '1.2'): YamlReading {
   if (last?.text !== text || last.version !== version)
-    last = { text, version, reading: parseYaml(text, version) };
+    last = { text, version, reading: parseYaml(withLineFeeds(text), version) };
   return last.reading;
 }
 
@@ -79,11 +82,11 @@ function parseYaml(text: string, version: '1.1' | '1.2'): YamlReading {
   // PyYAML accepts a comment directly behind quotes or brackets.
   const errors = document.errors.filter(({ code, pos }) => code !== 'MISSING_CHAR' || source[pos[0]] !== '#');
   if (errors.length > 0) {
-    const faults = errors.slice(0, maxErrors).map(({ message, pos }) => ({
+    const faults = errors.map(({ message, pos }) => ({
       line: lines.linePos(pos[0]).line,
       reason: message.replace(/\.$/, ''),
     }));
-    return { kind: 'faulty', faults };
+    return { kind: 'faulty', faults: causesOf(faults, text) };
   }
   try {
     const content: unknown = document.toJS();
@@ -94,6 +97,25 @@ function parseYaml(text: string, version: '1.1' | '1.2'): YamlReading {
     const [reason = ''] = (error instanceof Error ? error.message : String(error)).split('\n');
     return { kind: 'faulty', faults: [{ line: firstAlias(document, lines), reason }] };
   }
+}
+
+/**
+ * The library reports what follows from a mistake, often several times. A text that was copied from a page has one of two
+ * mistakes, which are then named instead. A no-break space counts only beside a reported line: a comment can have one.
+ */
+function causesOf(faults: readonly YamlFault[], text: string): readonly YamlFault[] {
+  const lines = text.split('\n');
+  const fence = lines.findIndex((line) => /^\ufeff?```/.test(line)) + 1;
+  if (fence > 0)
+    return [{ line: fence, reason: 'it is a fence of Markdown. Remove the lines that begin with ```' }];
+  const reported = new Set(faults.flatMap(({ line }) => [line - 1, line]));
+  const hasBlank = (line: string): boolean => /^[^#"']*[\u00a0\u2007\u202f]/.test(line);
+  const blank = lines.findIndex((line, index) => reported.has(index + 1) && hasBlank(line)) + 1;
+  if (blank > 0) return [{ line: blank, reason: 'it has a no-break space. Write a plain space' }];
+  return [...new Map(faults.map((fault) => [`${fault.line} ${fault.reason}`, fault])).values()].slice(
+    0,
+    maxErrors,
+  );
 }
 
 /** The line of the first alias without an anchor; without one, of the first alias. */
@@ -110,9 +132,10 @@ function firstAlias(document: Document, lines: LineCounter): number {
 
 /** The value as PyYAML reads it; undefined when the text is not YAML or exceeds a limit. Never throws. */
 export function yamlIn(text: string): unknown {
-  if (excessIn(text) !== null) return undefined;
+  const plain = withLineFeeds(text);
+  if (excessIn(plain) !== null) return undefined;
   try {
-    return parse(asPythonReads(text), options['1.1']);
+    return parse(asPythonReads(plain), options['1.1']);
   } catch {
     return undefined;
   }

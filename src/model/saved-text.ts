@@ -1,4 +1,4 @@
-// No-break spaces in files that people have copied together.
+// No-break spaces and line ends in files that people have saved or copied together.
 
 /** Text in quotes within one line, or a run of blanks. The limit keeps the search linear. */
 const quotedOrBlanks = /"(?:[^"\\\n]|\\.){0,4000}"|'[^'\n]{0,4000}'|[ \u00a0\u2007\u202f]+/g;
@@ -14,4 +14,9 @@ export function withPlainBlanks(text: string, where: 'layout' | 'unquoted'): str
     const isBetweenWords = !/[\r\n\ufeff:,[{-]/.test(before) && !/[\r\n#,\]}]/.test(after);
     return /^["']/.test(found) || (where === 'layout' && isBetweenWords) ? found : ' '.repeat(found.length);
   });
+}
+
+/** The text with LF for each CR that ends a line alone. Its length stays, and so does each offset in it. */
+export function withLineFeeds(text: string): string {
+  return text.replaceAll(/\r(?!\n)/g, '\n');
 }

@@ -35,6 +35,10 @@ function withList(list: string): string {
 }
 
 describe('withMasterList', () => {
+  test('reads and keeps lines that end with CR alone', () => {
+    expect(edited(person.replaceAll('\n', '\r'))).toBe(edited(person).replaceAll('\n', '\r'));
+  });
+
   test('puts a new address into the line of the outgoing one, and keeps every other byte', () => {
     expect(edited(person)).toBe(person.replace('172.31.31.63 ', '172.31.40.7 '));
   });

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Address } from '../../../../model/ensemble.js';
 import { type Checked, type Fault, refuse } from '../../../../model/fault.js';
+import { withLineFeeds } from '../../../../model/saved-text.js';
 import { indentContinuedLines } from '../../../../cluster-file/yaml-indentation.js';
 import { editList, type ListEdit } from '../../../../cluster-file/yaml-list.js';
 import { type ConfigDocument, readConfig, sameAddresses } from './config-yaml.js';
@@ -23,7 +24,7 @@ export function withMasterList(
   const { addresses } = list.value;
   if (sameAddresses(addresses, target)) return { ok: true, value: text };
   if (!sameAddresses(addresses, present)) return { ok: false, faults: unexpectedList(list.value, present) };
-  const indented = indentContinuedLines(text);
+  const indented = indentContinuedLines(withLineFeeds(text));
   let { text: edited } = indented;
   for (const edit of editsBetween(addresses, target)) {
     const next = editList(edited, masterListKey, edit);
@@ -31,6 +32,7 @@ export function withMasterList(
     edited = next;
   }
   edited = indented.restore(edited);
+  if (text.includes('\r') && !text.includes('\n')) edited = edited.replaceAll('\n', '\r');
   const after = readConfig(edited, fileName);
   return after.ok && differsInMastersOnly(config.value, after.value, target)
     ? { ok: true, value: edited }

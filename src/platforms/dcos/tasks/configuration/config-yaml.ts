@@ -16,6 +16,7 @@ import * as z from 'zod';
 import { byCodeUnit } from '../../../../model/ensemble.js';
 import { type Checked, type Fault, refuse } from '../../../../model/fault.js';
 import { lineWithTab, readYaml } from '../../../../cluster-file/yaml-text.js';
+import { withLineFeeds } from '../../../../model/saved-text.js';
 import { compact } from '../../../../model/compact.js';
 
 export interface ConfigDocument {
@@ -107,7 +108,8 @@ export function generatorFaults(config: ConfigDocument): readonly Fault[] {
  * The first character that the generator can't read. Its container has no locale, so Python opens the file as
  * ASCII (`installer_internal_wrapper.in` and `pkgpanda/util.py` in dcos/dcos, 1.9.10 to 2.1.2).
  */
-function characterFaults({ text, fileName }: ConfigDocument): readonly Fault[] {
+function characterFaults({ text: saved, fileName }: ConfigDocument): readonly Fault[] {
+  const text = withLineFeeds(saved);
   const found = /[^\t\n\r -~]/u.exec(text);
   const tab = found === null ? lineWithTab(text) : null;
   if (found === null && tab === null) return [];
