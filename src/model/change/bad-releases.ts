@@ -12,6 +12,13 @@ interface BadRelease {
 
 const badReleases: ReadonlyMap<string, BadRelease> = new Map([
   [
+    '3.4.7',
+    {
+      fault: 'can deadlock when it stops serving (ZOOKEEPER-2347, fixed in 3.4.8)',
+      instead: '3.4.8 or later',
+    },
+  ],
+  [
     '3.4.11',
     {
       fault: 'confuses dataDir and dataLogDir, and can start without its data (ZOOKEEPER-2960)',

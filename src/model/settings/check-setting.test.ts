@@ -38,6 +38,9 @@ test.each([
   'sslQuorum=yes',
   'skipACL=true',
   'forceSync=No',
+  'admin.enableServer=FALSE',
+  'kerberos.removeHostFromPrincipal=True',
+  'snapshot.compression.method=gzip',
   'ssl.quorum.clientAuth=optional',
 ])('%s has a wrong value', (line) => {
   expect(faultOf(line)?.rule).toBe('setting-value');
@@ -46,6 +49,10 @@ test.each([
 test.each([
   'minSessionTimeout=-1',
   'sslQuorum=TRUE',
+  'admin.enableServer=TRUE',
+  'kerberos.removeRealmFromPrincipal=FALSE',
+  'snapshot.compression.method=GZ',
+  'snapshot.compression.method=',
   'ssl.keyStore.type=pem',
   'snapSizeLimitInKb=4294967296',
   'metricsProvider.httpPort=7000',

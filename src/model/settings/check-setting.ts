@@ -54,8 +54,9 @@ function expectedInstead(type: ValueType, value: string): string | null {
     case 'text':
       return null;
     case 'word': {
-      const fold = (text: string): string => (type.ignoresCase ? text.toLowerCase() : text);
-      return type.words.map(fold).includes(fold(value)) ? null : type.words.join(' or ');
+      const isMeant = (word: string): boolean =>
+        type.caseMatters.includes(word) ? word === value : word.toLowerCase() === value.toLowerCase();
+      return type.words.some(isMeant) ? null : type.words.filter((word) => word !== '').join(' or ');
     }
     case 'integer': {
       // `Integer.getInteger` reads 010 as 8, and `Integer.parseInt` as 10.

@@ -10,7 +10,8 @@ import { invariant } from '../invariant.js';
  * Each row has the versions, the type, optional marks, a colon, and keys.
  *
  * - Versions: the first release with the key, once for each series that got it separately. `<V`: removed in V.
- * - Type: `int`, `int>=N`, `long`, `bool`, `text`, or the allowed words with `|` between them.
+ * - Type: `int`, `int>=N`, `long`, `bool`, `text`, or the allowed words with `|` between them. ZooKeeper compares a
+ *   word with `=` before it as it is written. An empty word allows an empty value.
  * - `java`: only a Java option. `same`: clients or other members notice if the members differ for long.
  *   `rounds`: members that differ can't talk to each other (quorum-security.ts). Other keys can differ.
  * - A key that ends with `*` stands for all keys that begin like it. `ssl~` stands for `ssl.` and `ssl.quorum.`.
@@ -19,13 +20,14 @@ const rows = `
 3.4.5 int>=1 same: tickTime initLimit syncLimit
 3.4.5 int>=0 same: maxClientCnxns autopurge.purgeInterval
 3.4.5 int>=-1 same: minSessionTimeout maxSessionTimeout
-3.4.5 yes|no same: skipACL forceSync
-3.4.5 yes|no: leaderServes
+3.4.5 =yes|=no same: skipACL forceSync
+3.4.5 =yes|=no: leaderServes
 3.4.5 int>=3: autopurge.snapRetainCount
 3.4.5 int>=2: snapCount
 3.4.5 int>=1: globalOutstandingLimit preAllocSize
 3.4.5 int: cnxTimeout clientPort electionAlg
-3.4.5 bool: allowSaslFailedClients jmx.log4j.disable kerberos.removeHostFromPrincipal kerberos.removeRealmFromPrincipal
+3.4.5 bool: allowSaslFailedClients jmx.log4j.disable
+3.4.5 =true|false: kerberos.removeHostFromPrincipal kerberos.removeRealmFromPrincipal
 3.4.5 text: dataDir dataLogDir clientPortAddress peerType serverCnxnFactory authProvider.* superUser* kinit sasl.serverconfig security.auth_to_local DigestAuthenticationProvider.superDigest SASLAuthenticationProvider.superPassword
 3.4.5 int java same: jute.maxbuffer
 3.4.5 bool java: readonlymode.enabled follower.nodelay leader.nodelay
@@ -39,7 +41,8 @@ const rows = `
 3.4.11,3.5.4 bool: tcpKeepAlive
 3.4.11,<3.5.0 int: ipReachableTimeout
 3.5.0 bool same: localSessionsEnabled
-3.5.0 bool: localSessionsUpgradingEnabled standaloneEnabled admin.enableServer datadir.autocreate forceSnapshotSync
+3.5.0 bool: localSessionsUpgradingEnabled standaloneEnabled datadir.autocreate forceSnapshotSync
+3.5.0 true|=false: admin.enableServer
 3.5.0 int: admin.serverPort commitProcessor.numWorkerThreads commitProcessor.shutdownTimeout nio.directBufferBytes nio.numSelectorThreads nio.numWorkerThreads nio.sessionlessCnxnTimeout nio.shutdownTimeout
 3.5.0 text: dynamicConfigFile admin.commandURL letAnySaslUserDoX snapshotSizeFactor
 3.5.0,<3.6.0 int: leader.maxConcurrentSnapshots leader.maxConcurrentSnapshotTimeout
@@ -66,7 +69,8 @@ const rows = `
 3.6.0 bool: admin.portUnification audit.enable closeSessionTxn.enabled db.autocreate digest.enabled enableEagerACLCheck messageTracker.Enabled multiAddress.enabled multiAddress.reachabilityCheckEnabled netty.advancedFlowControl.enabled pathStats.enabled connection_throttle_weight_enabled request_stale_connection_check request_stale_latency_check request_throttle_drop_stale
 3.6.0 int: admin.httpVersion bitHashCacheSize clientPortListenBacklog commitLogCount commitProcessor.maxCommitBatchSize commitProcessor.maxReadBatchSize connectToLearnerMasterLimit fastleader.maxNotificationInterval fastleader.minNotificationInterval intBufferStartingSizeBytes largeRequestMaxBytes largeRequestThreshold leader.ackLoggingFrequency leader.maxConcurrentDiffSyncs leader.maxConcurrentSnapSyncs leader.maxTimeToWaitForEpoch leaderConnectDelayDuringRetryMs maxBatchSize maxCnxns maxGetChildrenResponseCacheSize maxInProcessingDeadWatchers maxResponseCacheSize messageTracker.BufferSize multiAddress.reachabilityCheckTimeoutMs netty.server.outstandingHandshake.limit observerMaster.sizeLimit observerMasterPort quorumCnxnTimeoutMs request_throttle_max_requests request_throttle_stall_time request_throttler.shutdownTimeout watcherCleanIntervalInSeconds watcherCleanThreadsNum watcherCleanThreshold
 3.6.0 long: flushDelay maxWriteQueuePollTime observer.election.DelayMs observer.reconnectDelayMs snapSizeLimitInKb txnLogSizeLimitInKb
-3.6.0 text: audit.impl.class connection_throttle_* ensembleAuthName metricsProvider.* pathStats.* snapshot.compression.method ssl~context.supplier.class watchManagerName
+3.6.0 text: audit.impl.class connection_throttle_* ensembleAuthName metricsProvider.* pathStats.* ssl~context.supplier.class watchManagerName
+3.6.0 gz|snappy|none|checked|: snapshot.compression.method
 3.6.0 long java: znode.container.maxNeverUsedIntervalMs
 3.6.3,3.7.1 bool: admin.forceHttps learner.asyncSending
 3.7.0 bool: clientTcpKeepAlive DigestAuthenticationProvider.enabled enforce.auth.enabled enforceQuota follower.skipLearnerRequestToNextProcessor forward_learner_requests_to_commit_processor_disabled kerberos.canonicalizeHostNames
@@ -84,7 +88,7 @@ const rows = `
 
 export type ValueType =
   | { readonly kind: 'integer'; readonly least: number; readonly most: number }
-  | { readonly kind: 'word'; readonly words: readonly string[]; readonly ignoresCase: boolean }
+  | { readonly kind: 'word'; readonly words: readonly string[]; readonly caseMatters: readonly string[] }
   | { readonly kind: 'text' };
 
 export interface KnownSetting {
@@ -101,9 +105,11 @@ export interface KnownSetting {
 
 function typeNamed(name: string): ValueType {
   if (name === 'text') return { kind: 'text' };
-  if (name === 'bool') return { kind: 'word', words: ['true', 'false'], ignoresCase: true };
-  // ZooKeeper compares `yes` and `no` as they are written.
-  if (name.includes('|')) return { kind: 'word', words: name.split('|'), ignoresCase: name !== 'yes|no' };
+  if (name === 'bool') return { kind: 'word', words: ['true', 'false'], caseMatters: [] };
+  if (name.includes('|')) {
+    const caseMatters = name.split('|').flatMap((word) => (word.startsWith('=') ? word.slice(1) : []));
+    return { kind: 'word', words: name.replaceAll('=', '').split('|'), caseMatters };
+  }
   const [base, least] = name.split('>=');
   invariant(base === 'int' || base === 'long', `a setting has a known type: ${name}`);
   const most = base === 'int' ? 2 ** 31 - 1 : Number.MAX_SAFE_INTEGER;
