@@ -1,10 +1,10 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { shellScript } from '../../../remote/shell-file.js';
-import { containerLibrary } from './container.js';
+import { containerCommands, containerLibrary } from './container.js';
 
 /** As `systemctl show` prints a unit. */
 function unit(name: string, command: string, folder = '', state = 'enabled'): string {
@@ -65,16 +65,37 @@ test.each([
     'removed',
   ],
 ])('finds what starts a container: %s', (_, labels, units, expected) => {
-  const folder = mkdtempSync(join(tmpdir(), 'succession-starter-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const program = (name: string, text: string): void =>
-    writeFileSync(join(folder, name), `#!/bin/sh\ncat <<'END'\n${text}\nEND\n`, { mode: 0o755 });
-  program('docker', `{"AutoRemove":true}${labels}`);
-  program('systemctl', [unit('ssh.service', 'sshd -D'), ...units].join('\n'));
-  const script = shellScript(containerLibrary, "starter_of 'docker|test-zk|no|host||/data=/srv'");
-  const found = execFileSync('sh', ['-uc', script], {
-    encoding: 'utf8',
-    env: { ...process.env, PATH: `${folder}:${process.env['PATH'] ?? ''}` },
+  const env = withPrograms({
+    docker: `{"AutoRemove":true}${labels}`,
+    systemctl: [unit('ssh.service', 'sshd -D'), ...units].join('\n'),
   });
-  expect(found.trim()).toBe(expected);
+  const script = shellScript(containerLibrary, "starter_of 'docker|test-zk|no|host||/data=/srv'");
+  expect(execFileSync('sh', ['-uc', script], { encoding: 'utf8', env }).trim()).toBe(expected);
 });
+
+test.each([
+  ['restart-policy=always', 'always', 0],
+  ['restart-policy=always', 'unless-stopped', 1],
+  ['should-start-on-boot=true', 'unless-stopped', 0],
+  ['should-start-on-boot=true', 'on-failure', 1],
+  ['should-start-on-boot=true', 'no', 1],
+])(
+  'with the filter %s and the policy %s, `enabled` of Podman has the status %i',
+  (filter, restart, status) => {
+    const env = withPrograms({
+      podman: restart,
+      systemctl: unit('podman-restart.service', `podman start --all --filter ${filter}`),
+    });
+    const { enabled = '' } = containerCommands({ program: 'podman', name: 'zk', restart });
+    expect(spawnSync('sh', ['-uc', enabled], { env }).status).toBe(status);
+  },
+);
+
+/** An environment with stand-ins for programs. Each prints its text whatever it is asked, and succeeds. */
+function withPrograms(texts: Readonly<Record<string, string>>): NodeJS.ProcessEnv {
+  const folder = mkdtempSync(join(tmpdir(), 'succession-programs-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const [name, text] of Object.entries(texts))
+    writeFileSync(join(folder, name), `#!/bin/sh\ncat <<'END'\n${text}\nEND\n`, { mode: 0o755 });
+  return { ...process.env, PATH: `${folder}:${process.env['PATH'] ?? ''}` };
+}

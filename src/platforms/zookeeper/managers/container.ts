@@ -160,7 +160,9 @@ function mountRefusal(
  */
 export function containerCommands({ program, name, restart }: Container): ServiceCommands {
   const container = quote(name);
-  const policy = quote(restart === '' || restart === 'no' ? 'unless-stopped' : restart);
+  // Every Podman starts a container with the policy `always` at boot: see shell/podman.sh.
+  const usualPolicy = program === 'podman' ? 'always' : 'unless-stopped';
+  const policy = quote(restart === '' || restart === 'no' ? usualPolicy : restart);
   const filter = quote(`name=^/?${name.replace(/[.+]/g, '\\$&')}$`);
   /** Sets `id`, which is empty if there is no such container. Without `--all`, it must run. */
   const findId = (options: '' | '--all'): string =>
