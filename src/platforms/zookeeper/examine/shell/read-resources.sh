@@ -15,8 +15,9 @@ yes_if() { if "$@" >/dev/null 2>&1; then echo yes; else echo no; fi; }
 
 # opens FOLDER
 # Fails if the server's account can't write into the folder. Tries it as that account, if this script can act as it.
+# A container has the account of its image, whichever account runs the other members.
 opens() {
-  [ -n "$account" ] && [ "$account" != root ] || return 0
+  [ -n "$account" ] && [ "$account" != root ] && [ -z "$container_name" ] || return 0
   tried=
   if [ -d "$1" ] && find_named_account "$account"; then
     # This link leads to the folder without those above it, which only root can enter for the volume of a container.
