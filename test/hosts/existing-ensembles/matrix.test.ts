@@ -105,6 +105,8 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
       try {
         await replaceOne(combination, hosts);
       } finally {
+        // After a failure it still runs, and would spoil the next tests of the row.
+        await lab.on(hosts[1] ?? '', 'systemctl stop keeper 2>/dev/null || true');
         await stopEnsemble(lab, hosts, combination);
       }
     });

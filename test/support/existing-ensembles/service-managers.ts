@@ -179,12 +179,13 @@ echo '${loginOption.exec(server.javaOptions)?.[0] ?? ''}' >/etc/zookeeper/tool-o
 cat >/etc/systemd/system/${bootUnit} <<'END'
 [Service]
 User=zookeeper
+Environment=JAVA_TOOL_OPTIONS=${loginOption.exec(server.javaOptions)?.[0].trim() ?? ''}
 ExecStart=/usr/share/zookeeper/bin/zkServer.sh start-foreground
 [Install]
 WantedBy=multi-user.target
 END
 systemctl enable --quiet ${bootUnit}`,
-    // Only the environment of the running servers names the file for logins.
+    // A run that restarts such a server finds the file for logins only in the environment of its process.
     start: `runuser -u zookeeper -- env JAVA_TOOL_OPTIONS="$(cat /etc/zookeeper/tool-options)" \\
   /usr/share/zookeeper/bin/zkServer.sh start`,
     // A new member is started by its unit.
