@@ -5,6 +5,7 @@
  *
  * - `other-data`: the member has other data than the rest.
  * - `no-election`: the member would not survive the next election, and would not start again.
+ * - `no-vote`: the member serves, but can't take part in an election before its next start.
  * - `no-start`: the member would not start again, or would start without a part of its data.
  * - `no-run`: the member is healthy, but Succession can't change or observe it.
  * - `cause`: why a member does not serve.
@@ -14,6 +15,7 @@
 export const checkEffects = [
   'other-data',
   'no-election',
+  'no-vote',
   'no-start',
   'no-run',
   'cause',
@@ -29,6 +31,7 @@ export const effectOfCode = {
   'data-differ': 'other-data',
   'data-unwritable': 'no-election',
   'disk-full': 'no-election',
+  'election-port-closed': 'no-vote',
   'program-missing': 'no-start',
   'files-differ': 'no-start',
   'key-store': 'no-start',

@@ -66,7 +66,7 @@ export function unchecked(
 
 /** Whether the ensemble can't rely on this member after a failure. */
 export function weakensMember({ effect }: MemberFinding): boolean {
-  return effect === 'other-data' || effect === 'no-election' || effect === 'no-start';
+  return effect === 'other-data' || effect === 'no-election' || effect === 'no-vote' || effect === 'no-start';
 }
 
 /** Whether the finding can keep a run from beginning. */

@@ -45,6 +45,15 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
       'Free space. Remove old snapshots and logs only with `zkCleanup.sh`, which keeps what a start needs.',
     ],
   },
+  'election-port-closed': {
+    meaning:
+      "A voter serves, but no longer listens on its election port. The others can't ask for its vote: after a failure they can stay without a leader, and a member that restarts may not find the leader. Only a plan that begins with the restart of this member runs.",
+    cause:
+      'At its start, the port was in use or its own name did not resolve. ZooKeeper 3.4 gives up after three attempts, and runs on (ZOOKEEPER-3320).',
+    evidence:
+      'The listening sockets of the server. Succession does not connect to the port, so it does not notice a firewall in front of it.',
+    remedy: ['Run `succession apply --restart HOST`.'],
+  },
   'program-missing': {
     meaning:
       'The next start needs a program, a Java or a jar that no longer exists, or a unit that systemd does not load.',
@@ -166,7 +175,8 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
   },
   'bad-release': {
     meaning: 'The member runs a release with a serious fault that only this release has.',
-    cause: '3.4.11 (ZOOKEEPER-2960), 3.6.0 (ZOOKEEPER-3758) or 3.9.3 (ZOOKEEPER-4925).',
+    cause:
+      '3.4.7 (ZOOKEEPER-2347), 3.4.11 (ZOOKEEPER-2960), 3.6.0 (ZOOKEEPER-3758) or 3.9.3 (ZOOKEEPER-4925).',
     evidence: 'The version that the server reports.',
     remedy: ['Upgrade with `succession apply --upgrade-to`.'],
   },

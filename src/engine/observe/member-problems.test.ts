@@ -46,6 +46,9 @@ test.each<[keyof typeof plans, Record<string, CheckCode>, readonly string[]]>([
   ['replace zk1', { [zk1]: 'newer-data' }, [zk1]],
   ['rebuild zk1', { [zk1]: 'damaged-data', [zk2]: 'newer-data' }, [zk2]],
   ['rebuild zk1', { [zk2]: 'small-heap' }, []],
+  // The seed would have to ask this member who leads.
+  ['replace zk1', { [zk1]: 'election-port-closed' }, [zk1]],
+  ['replace zk1', { [zk2]: 'election-port-closed' }, [zk2]],
 ])('%s with %o is blocked by %o', (name, defects, blocking) => {
   const findings = Object.entries(defects).map(([host, code]) => memberFinding(code, host, 'seen', 'remedy'));
   const faults = problemsOf(plans[name], findings).filter(({ kind }) => kind !== 'hint');

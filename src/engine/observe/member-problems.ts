@@ -1,7 +1,7 @@
 // Decides which findings of the members' checks keep a plan from running.
 //
 // A defect blocks every plan, with one exception: the operator must be able to repair it with Succession. So a
-// plan that rebuilds or removes a defective member may run, as long as it does not depend on such a member.
+// plan that repairs or removes a defective member may run, as long as it does not depend on such a member.
 
 import { type Address, addressesIn, idOf, sameEnsemble } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
@@ -93,6 +93,8 @@ export function problemsOf(
     // It can have the only good data, so no plan counts as its repair.
     if (code === 'newer-data') return [fault];
     if (host !== null && added.includes(host)) return [ofNewMember(fault)];
+    // A member that starts asks a quorum who leads, so even a step without an election needs this vote.
+    if (defect.effect === 'no-vote') return beginsByStopping(stages, host) ? [] : [fault];
     const repair = repairOf(stages, defect);
     const isNeeded = dependsOn(stages, defect, repair);
     if (repair !== null) return isNeeded ? [neededUntil(repair, fault)] : [];
@@ -130,6 +132,7 @@ export function defectsAgainst(
   return findings.filter(({ host, effect }) => {
     if (host === null) return false;
     if (effect === 'no-election') return restarts.includes(host) || votes.includes(host);
+    if (effect === 'no-vote') return votes.includes(host);
     return effect === 'no-start' && restarts.includes(host);
   });
 }
@@ -143,6 +146,11 @@ export function defectFault({ code, host, seen, remedy }: MemberFinding): HostPr
 function neededUntil({ id, host }: Step, fault: HostProblem): HostProblem {
   const remedy = `${fault.remedy}. Or stop its server and plan again: this plan needs ${host} until step ${id}, and a plan without it can have an outage`;
   return { ...fault, remedy };
+}
+
+function beginsByStopping(stages: readonly Stage[], host: Address | null): boolean {
+  const first = stages[0]?.steps[0];
+  return first?.host === host && ['stop', 'update', 'restart'].includes(first.kind);
 }
 
 /** These defects are in the data folders, which a rebuild replaces. */

@@ -12,6 +12,7 @@ export function weakMembers({ findings }: MemberChecks): readonly string[] {
 const consequences = {
   'other-data': ['has other data', 'have other data'],
   'no-election': ['would not survive an election', 'would not survive an election'],
+  'no-vote': ["can't take part in an election", "can't take part in an election"],
   'no-start': ["can't start again as it is", "can't start again as they are"],
 } as const;
 
@@ -30,6 +31,7 @@ export function weaknessNotes({ findings }: MemberChecks): readonly Span[] {
 const labels: Readonly<Record<MemberFinding['effect'], Span>> = {
   'other-data': span('bad', 'Defect'),
   'no-election': span('bad', 'Defect'),
+  'no-vote': span('bad', 'Defect'),
   'no-start': span('bad', 'Defect'),
   'no-run': span('warn', 'Blocks changes'),
   cause: span('bad', 'Does not serve'),

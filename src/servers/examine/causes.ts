@@ -10,9 +10,8 @@ import { isLoopback } from '../../model/address.js';
 import { emptyQuorumDanger } from '../../model/empty-servers.js';
 import { conditionOf } from '../../model/member-condition.js';
 import { formatList } from '../../model/wording.js';
-import { parseSocketAddress } from '../host/socket-address.js';
 import { knownMessages } from './known-messages.js';
-import { type CheckedMember, rebuildRemedy, restartRemedy } from './read-server.js';
+import { type CheckedMember, listensAt, rebuildRemedy, restartRemedy } from './read-server.js';
 
 /** Null if the member serves, or if only this machine fails to reach it. */
 export function whyNotServing(member: CheckedMember): MemberFinding | null {
@@ -50,7 +49,7 @@ function noData({ address, paths }: CheckedMember): MemberFinding {
 function failsToStart(member: CheckedMember): boolean {
   const { host, ports, settings } = member;
   const clientPorts = [ports.clientPort, Number(settings.get('clientPort'))];
-  const isListening = clientPorts.some((port) => addressesAt(member, port).length > 0);
+  const isListening = clientPorts.some((port) => listensAt(member, port).length > 0);
   return !isListening && host.error.some((line) => /\b(?:ERROR|FATAL)\b|status=[1-9]/.test(line));
 }
 
@@ -72,25 +71,17 @@ function partsWith(line: string, pattern: RegExp): readonly string[] {
   return known === undefined ? [line] : [...new Set([known, ...parts.slice(-1)])];
 }
 
-/** The addresses at which the server listens on this port. */
-function addressesAt({ host }: Pick<CheckedMember, 'host'>, port: number): readonly string[] {
-  return host.listens
-    .map(parseSocketAddress)
-    .flatMap((socket) => (socket.port === port ? [socket.address] : []));
-}
-
 function otherPortCause(member: CheckedMember): MemberFinding | null {
   const { address, settings, ports, paths } = member;
   const named = Number(settings.get('clientPort'));
-  if (addressesAt(member, named).length === 0 || addressesAt(member, ports.clientPort).length > 0)
-    return null;
+  if (listensAt(member, named).length === 0 || listensAt(member, ports.clientPort).length > 0) return null;
   const seen = `it listens for clients at port ${named}, and Succession asks port ${ports.clientPort}`;
   const remedy = `correct clientPort in ${paths.configuration} and restart it, or correct the port in the cluster file`;
   return memberFinding('not-serving', address, seen, remedy);
 }
 
 function socketCause({ address, host, ports, shell, paths }: CheckedMember): MemberFinding | null {
-  const addresses = addressesAt({ host }, ports.electionPort);
+  const addresses = listensAt({ host }, ports.electionPort);
   // In a lab, all servers have addresses of the loopback.
   if (addresses.length === 0 || !addresses.every(isLoopback) || isLoopback(shell.dial)) return null;
   const seen = `its election port ${ports.electionPort} listens only at a loopback address, which no other member reaches`;

@@ -7,6 +7,7 @@ import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { shellFile, type ShellPart, shellScript } from '../../remote/shell-file.js';
 import { printed } from '../host/run-script.js';
+import { parseSocketAddress } from '../host/socket-address.js';
 import { spaceLibrary, spaceSchema } from './free-space.js';
 
 const asServerFile = shellFile(new URL('./shell/as-server.sh', import.meta.url));
@@ -20,7 +21,7 @@ const readTroubleFile = shellFile(new URL('./shell/read-trouble.sh', import.meta
 /** as-server.sh: acts as the account of the running server. */
 export const asServerLibrary: ShellPart = asServerFile({});
 
-/** read-trouble.sh: prints the errors in the log, and the listening sockets. */
+/** read-trouble.sh: prints the errors in the log. */
 export const troubleScript: ShellPart = readTroubleFile({});
 
 /** The paths as the server sees them. `files`: those that a start reads, besides the data. */
@@ -68,10 +69,11 @@ export const serverSchema = z.object({
   openLog: printed.texts.pipe(z.array(pathWith(['found', 'lost']))),
   /** The first path that its account can't use. Absent: our account can't act as that one. */
   access: printed.text.pipe(pathWith(['good', 'folder', 'data', 'file'])).optional(),
-  /** Only for a server that does not serve: where its log is, the errors in it, and sockets as in `/proc/net/tcp`. */
+  /** Its listening sockets, or else all in its network, as in `/proc/net/tcp`. */
+  listens: printed.texts,
+  /** Only for a server that does not serve: where its log is, and the errors in it. */
   logSource: printed.text.optional(),
   error: printed.texts,
-  listens: printed.texts,
 });
 
 /** A member whose host has answered. */
@@ -104,6 +106,13 @@ export function effectiveSettings(
 /** Whether a setting of the member is `true`. */
 export function isSettingOn({ settings }: Pick<CheckedMember, 'settings'>, key: string): boolean {
   return settings.get(key)?.toLowerCase() === 'true';
+}
+
+/** The addresses at which the server listens on this port. */
+export function listensAt({ host }: Pick<CheckedMember, 'host'>, port: number): readonly string[] {
+  return host.listens
+    .map(parseSocketAddress)
+    .flatMap((socket) => (socket.port === port ? [socket.address] : []));
 }
 
 /** The remedy for data that can't be repaired in place. */

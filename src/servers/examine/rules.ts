@@ -12,6 +12,7 @@ import {
   temporaryFindings,
 } from './data-folders.js';
 import { spaceFindings } from './disk-full.js';
+import { electionPortFindings } from './election-port.js';
 import type { CheckedMember } from './read-server.js';
 import { heapFindings } from './small-heap.js';
 
@@ -27,6 +28,7 @@ export type EnsembleRule<Member> = (
 const ofRunning: readonly MemberRule[] = [
   accessFindings,
   spaceFindings,
+  electionPortFindings,
   epochFileFindings,
   openLogFindings,
   snapshotFindings,

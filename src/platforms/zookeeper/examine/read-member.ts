@@ -113,7 +113,8 @@ export async function readMember(
     host,
     settings: effectiveSettings(host.options, [...observed.settings, ...Object.entries(settings)]),
     paths,
-    ports: view.ports,
+    // A container can publish the port of its own line under another number.
+    ports: { ...view.ports, electionPort: own?.addresses[0].electionPort ?? view.ports.electionPort },
     shell: { script: (...parts) => hostScript(next, 'alive', ...parts), dial: view.dial },
     view,
     start: host,

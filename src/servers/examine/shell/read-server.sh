@@ -26,6 +26,18 @@ say_data_files() {
     END { printf "logs=%d\nsnapshots=%d\nsnapshotBytes=%.0f\nallSnapshotBytes=%.0f\n", logs, snapshots, largest, all }'
 }
 
+# Several servers can share a network, so only the server's own sockets count. If none is known, all count: `pid`
+# can be a program that has started the server. The state 0A is LISTEN, and field 10 is the inode.
+say_listeners() {
+  {
+    ! grep -qF .QuorumPeerMain "/proc/$pid/cmdline" || find "/proc/$pid/fd/" -lname 'socket:*' -exec readlink {} +
+    cat "/proc/$pid/net/tcp" "/proc/$pid/net/tcp6"
+  } | awk '
+    /^socket:/ { isOwn[$1] = 1 }
+    $4 == "0A" { line = "listens=" $2 "\n"; all = all line; if (("socket:[" $10 "]") in isOwn) own = own line }
+    END { printf "%s", (own == "" ? all : own) }'
+}
+
 say_process() {
   say account "$(stat -c %U "/proc/$pid")"
   say state "$(awk '$1 == "State:" { print $2 }' "/proc/$pid/status")"
@@ -39,6 +51,7 @@ say_process() {
   find "/proc/$pid/fd/" -lname '*/version-2/log.*' -perm -200 -exec readlink {} + | while IFS= read -r name; do
     if [ -e "$log/version-2/${name##*/}" ]; then say openLog "found $name"; else say openLog "lost $name"; fi
   done
+  say_listeners
 }
 
 say_disk "$data"
