@@ -97,8 +97,9 @@ function connect(): void {
   stream = opened;
   opened.addEventListener('open', () => change({ link: 'open' }));
   opened.addEventListener('begin', (event) => {
+    const { next, platforms } = parsed(event.data, isBegin) ?? { next: 0, platforms: [] };
+    registerPlatforms(platforms);
     takeArrived();
-    const { next } = parsed(event.data, isBegin) ?? { next: 0 };
     if (next !== feed.records.length) startAnew(next);
   });
   opened.addEventListener('record', (event) => {
@@ -110,9 +111,8 @@ function connect(): void {
   opened.addEventListener('live', (event) => {
     const message = parsed(event.data, isMessage);
     if (message === null) return;
-    const presence = presenceOf(message);
     takeArrived();
-    change({ presence });
+    change({ presence: presenceOf(message) });
   });
   opened.addEventListener('error', () => {
     change({ link: 'lost' });
@@ -134,6 +134,7 @@ async function lookHidden(): Promise<void> {
     const answer = await request(`api/run?after=${feed.records.length - 1}`);
     const message: unknown = await answer.json();
     if (isMessage(message)) {
+      registerPlatforms(message.platforms);
       const other = feed.presence !== null && feed.presence.generation !== message.generation;
       if (other) startAnew(0);
       else if (hasRecords(message)) take(message.records);
@@ -188,11 +189,11 @@ export function request(path: string, body?: object): Promise<Response> {
 
 interface ServerMessage extends Omit<Presence, 'aheadMs'> {
   readonly now: number;
+  /** Register them before `take`: the sentence of a record can depend on its platform. */
   readonly platforms: readonly PlatformTraits[];
 }
 
-function presenceOf({ now, platforms, ...rest }: ServerMessage): Presence {
-  registerPlatforms(platforms);
+function presenceOf({ now, ...rest }: ServerMessage): Presence {
   return { ...rest, aheadMs: now - Date.now() };
 }
 
@@ -202,7 +203,7 @@ function parsed<Value>(text: unknown, is: (value: unknown) => value is Value): V
   return is(value) ? value : null;
 }
 
-function isBegin(value: unknown): value is { readonly next: number } {
+function isBegin(value: unknown): value is Pick<ServerMessage, 'platforms'> & { readonly next: number } {
   return typeof value === 'object' && value !== null && 'next' in value && typeof value.next === 'number';
 }
 

@@ -111,7 +111,7 @@ describe('/api/events', () => {
     // Another journal: the records start again.
     become({ generation: 1, records: records.slice(0, 1) });
     const anew = await readUntil(reader, 'event: record');
-    expect(anew).toContain('{"next":0}');
+    expect(anew).toContain('{"next":0,"platforms":[{');
     await reader.cancel();
   });
 });

@@ -124,14 +124,17 @@ async function streamRecords(stream: SSEStreamingApi, options: PageOptions, afte
   // The id is from another journal: start from the first record.
   let next = after >= records.length ? 0 : after + 1;
   let sent: PageMoment | null = null;
-  await stream.writeSSE({ event: 'begin', data: JSON.stringify({ next }) });
+  // The page needs the platforms to read the records, and the event `live` comes only after them.
+  const begin = (): Promise<void> =>
+    stream.writeSSE({ event: 'begin', data: JSON.stringify({ next, platforms: registeredPlatforms() }) });
+  await begin();
   while (!stream.aborted) {
     const change = source.changed();
     const moment = source.read();
     if (moment.generation !== generation) {
       generation = moment.generation;
       next = 0;
-      await stream.writeSSE({ event: 'begin', data: JSON.stringify({ next }) });
+      await begin();
     }
     ({ records } = moment);
     for (; next < records.length && !stream.aborted; next += 1)

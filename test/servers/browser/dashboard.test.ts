@@ -73,7 +73,10 @@ async function readToEnd(url: string): Promise<readonly number[]> {
 }
 
 /** A page that records its requests and errors. */
-async function openedPage(url: string): Promise<{
+async function openedPage(
+  url: string,
+  prepare?: (page: Page) => Promise<unknown>,
+): Promise<{
   readonly page: Page;
   readonly asked: ReadonlySet<string>;
   readonly troubles: readonly string[];
@@ -91,6 +94,7 @@ async function openedPage(url: string): Promise<{
     if (message.type() === 'error' && !/ERR_|net::/.test(message.text())) troubles.push(message.text());
   });
   page.on('pageerror', (error) => troubles.push(error.message));
+  await prepare?.(page);
   await page.goto(url);
   return { page, asked, troubles };
 }
@@ -126,6 +130,28 @@ async function walkByKeyboard(page: Page): Promise<void> {
   expect(await evidence.isVisible()).toBe(false);
   await line.locator('summary').press('Enter');
   expect(await evidence.isVisible()).toBe(true);
+}
+
+/** The id of a finished run. */
+async function simulatedRun(): Promise<string> {
+  const change = ['--current', here.join(','), '--replace', '10.0.0.2=10.0.0.25', '--zookeeper', '3.8.4'];
+  const end = await run(lab.home, 'rehearse', '--simulate', ...change, '-o', 'json');
+  expect(end.status, end.err).toBe(0);
+  return (JSON.parse(end.out) as { readonly run: string }).run;
+}
+
+/** The page's first stream ends before its first event `live`, which a busy server also sends late. */
+async function cutFirstStream(page: Page, url: string): Promise<void> {
+  const answer = await fetch(url.replace('/?', '/api/events?'));
+  let text = '';
+  for await (const chunk of answer.body ?? []) {
+    text += Buffer.from(chunk).toString('utf8');
+    if (text.includes('event: live')) break;
+  }
+  const body = text.slice(0, text.indexOf('event: live'));
+  await page.route('**/api/events?*', (route) => route.fulfill({ contentType: 'text/event-stream', body }), {
+    times: 1,
+  });
 }
 
 describe('succession watch', () => {
@@ -267,6 +293,23 @@ describe('succession watch', () => {
     await grid.getByText(/4 of 5 .*1 failed/).waitFor(patience);
     expect(await grid.getByText('172.31.20.13: docker ps ends with 1', { exact: true }).count()).toBe(1);
     expect(await Promise.all(['done', 'work', 'failed', 'ahead'].map(squares))).toEqual([4, 0, 1, 0]);
+    expect(troubles).toEqual([]);
+    await page.context().close();
+  });
+
+  test.each<[string, (page: Page, url: string) => Promise<unknown>]>([
+    [
+      'in a hidden tab',
+      (page) => page.addInitScript('Object.defineProperty(document, "hidden", { value: true })'),
+    ],
+    ['whose stream breaks after the records', cutFirstStream],
+  ])('a page %s shows a run that has steps already', async (_, prepare) => {
+    const url = await watch(await simulatedRun());
+    const { page, troubles } = await openedPage(url, (one) => prepare(one, url));
+    await page
+      .locator('.log li', { hasText: /done in .* leads/ })
+      .first()
+      .waitFor({ timeout: 30_000 });
     expect(troubles).toEqual([]);
     await page.context().close();
   });
