@@ -83,12 +83,28 @@ function correctionWords(findings: readonly MemberFinding[]): string | null {
   return clauses.length === 0 ? null : `first correct the cause: ${clauses.join('; ')}`;
 }
 
-function correctionsFirst({ findings, startable = [], clusterFile }: Trouble): readonly OfferedCommand[] {
+/**
+ * Example: zk1 and zk3 have acknowledged a write, and zk1 now runs with an empty disk. If zk2 starts before zk3, then zk1
+ * and zk2 are a quorum without that write. With only one member missing, no such order exists.
+ */
+function startWords(startable: readonly Address[], lost: readonly LostMember[]): string {
+  const start = `start the service on ${formatList(startable)} by hand, and check`;
+  return startable.length + lost.length < 2
+    ? `first ${start}`
+    : `if a running member has lost its data, first stop it: with its vote, writes can be lost. Then ${start}`;
+}
+
+function correctionsFirst({
+  findings,
+  startable = [],
+  lost,
+  clusterFile,
+}: Trouble): readonly OfferedCommand[] {
   const correction = correctionWords(findings);
   if (correction === null && startable.length === 0) return [];
   const purpose =
     correction === null
-      ? `first start the service on ${formatList(startable)} by hand, and check`
+      ? startWords(startable, lost)
       : `${correction}. Then start only the servers that still have their data, and check`;
   return [offer({ kind: 'status' }, purpose, clusterFile)];
 }

@@ -137,6 +137,14 @@ test('without a quorum, the start of a stopped member with data comes before a r
   expect(second?.command).toBe('succession recover --cluster west.yaml');
 });
 
+test('that start has a warning if a further disk can be newer, because a running member can be empty', () => {
+  const silent = member(3, { running: null, noAnswerCause: 'timeout' });
+  const members = [member(1, {}), member(2, { running: false }), silent];
+  const checks = checksOf(memberFinding('cause-unknown', 'zk2', 'it is stopped', 'start it'));
+  const [first] = offered(statusOf(members, { ...leaderless, writes: 'no', checks }));
+  expect(first?.purpose).toMatch(/^if a running member has lost its data, first stop it.* service on zk2/);
+});
+
 test('sentences and clauses are joined with one full stop', () => {
   expect(instructionsText(['Deploy it before that master leaves.', 'or add --ignore audit'])).toBe(
     'Deploy it before that master leaves. Or add --ignore audit',
