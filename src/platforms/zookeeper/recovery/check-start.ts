@@ -28,9 +28,10 @@ export interface StartingHosts {
   readonly ignoresLogs: boolean;
 }
 
-/** New data and a new server list repair these defects, or the recovery has a rule of its own. All others block it. */
+/** New data, a new server list and a restart repair these defects, or the recovery has a rule of its own. All others block it. */
 const repairedByRecovery: readonly CheckCode[] = [
   'disk-full',
+  'election-port-closed',
   'files-differ',
   'epoch-files',
   'damaged-data',
