@@ -6,7 +6,7 @@ const versions = ['1.1', '1.2'] as const;
 
 function faultsOf(text: string, version: (typeof versions)[number]) {
   const reading = readYaml(text, version);
-  return reading.kind === 'faulty' ? reading.faults : [];
+  return reading.kind === 'faulty' ? reading.faults.map(({ line, reason }) => `${line}: ${reason}`) : [];
 }
 
 test.each(versions)('YAML %s: lines can end with CR alone', (version) => {
@@ -18,15 +18,15 @@ test.each(versions)('YAML %s: lines can end with CR alone', (version) => {
 
 test.each(versions)('YAML %s: a mistake of copying is named once, with its line', (version) => {
   expect(faultsOf(`\`\`\`yaml\n${clean}\`\`\`\n`, version)).toEqual([
-    { line: 1, reason: expect.stringContaining('fence of Markdown') },
+    expect.stringMatching(/^1: .*fence of Markdown/),
   ]);
   expect(faultsOf(clean.replace('port: ', 'port:\u00a0'), version)).toEqual([
-    { line: 3, reason: expect.stringContaining('no-break space') },
+    expect.stringMatching(/^3: .*no-break space/),
   ]);
 });
 
 test('a no-break space in a comment is not blamed, and no fault is repeated', () => {
   expect(faultsOf(clean.replace('port: ', 'port: a: b: c: '), '1.2')).toEqual([
-    { line: 3, reason: expect.stringContaining('Nested mappings') },
+    expect.stringMatching(/^3: .*Nested mappings/),
   ]);
 });

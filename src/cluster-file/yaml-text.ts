@@ -109,8 +109,8 @@ function causesOf(faults: readonly YamlFault[], text: string): readonly YamlFaul
   if (fence > 0)
     return [{ line: fence, reason: 'it is a fence of Markdown. Remove the lines that begin with ```' }];
   const reported = new Set(faults.flatMap(({ line }) => [line - 1, line]));
-  const hasBlank = (line: string): boolean => /^[^#"']*[\u00a0\u2007\u202f]/.test(line);
-  const blank = lines.findIndex((line, index) => reported.has(index + 1) && hasBlank(line)) + 1;
+  const outsideOfText = /^[^#"']*[\u00a0\u2007\u202f]/;
+  const blank = lines.findIndex((line, index) => reported.has(index + 1) && outsideOfText.test(line)) + 1;
   if (blank > 0) return [{ line: blank, reason: 'it has a no-break space. Write a plain space' }];
   return [...new Map(faults.map((fault) => [`${fault.line} ${fault.reason}`, fault])).values()].slice(
     0,

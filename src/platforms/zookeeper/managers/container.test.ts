@@ -86,7 +86,7 @@ test.each([
       podman: restart,
       systemctl: unit('podman-restart.service', `podman start --all --filter ${filter}`),
     });
-    const { enabled = '' } = containerCommands({ program: 'podman', name: 'zk', restart });
+    const { enabled } = containerCommands({ program: 'podman', name: 'zk', restart });
     expect(spawnSync('sh', ['-uc', enabled], { env }).status).toBe(status);
   },
 );
