@@ -1,7 +1,7 @@
 // YAML texts of unknown origin: parsed within limits.
 
 import { CST, type Document, Lexer, LineCounter, parse, parseDocument, type Tags, visit } from 'yaml';
-import { withLineFeeds } from '../model/saved-text.js';
+import { withLineFeeds, withPlainBlanks } from '../model/saved-text.js';
 import { indentContinuedLines } from './yaml-indentation.js';
 
 /** A parsed text, or what is wrong with it. Lines count from 1. */
@@ -100,8 +100,8 @@ function parseYaml(text: string, version: '1.1' | '1.2'): YamlReading {
 }
 
 /**
- * The library reports what follows from a mistake, often several times. A text that was copied from a page has one of two
- * mistakes, which are then named instead. A no-break space counts only beside a reported line: a comment can have one.
+ * The library reports what follows from a mistake, often several times. So a Markdown fence or a no-break space is named
+ * instead. A no-break space counts only on a reported line or the line above it, and not in quotes or a comment.
  */
 function causesOf(faults: readonly YamlFault[], text: string): readonly YamlFault[] {
   const lines = text.split('\n');
@@ -109,8 +109,10 @@ function causesOf(faults: readonly YamlFault[], text: string): readonly YamlFaul
   if (fence > 0)
     return [{ line: fence, reason: 'it is a fence of Markdown. Remove the lines that begin with ```' }];
   const reported = new Set(faults.flatMap(({ line }) => [line - 1, line]));
-  const outsideOfText = /^[^#"']*[\u00a0\u2007\u202f]/;
-  const blank = lines.findIndex((line, index) => reported.has(index + 1) && outsideOfText.test(line)) + 1;
+  const blank =
+    lines
+      .map((line) => line.replace(/#.*/, ''))
+      .findIndex((line, index) => reported.has(index + 1) && withPlainBlanks(line, 'unquoted') !== line) + 1;
   if (blank > 0) return [{ line: blank, reason: 'it has a no-break space. Write a plain space' }];
   return [...new Map(faults.map((fault) => [`${fault.line} ${fault.reason}`, fault])).values()].slice(
     0,

@@ -84,8 +84,8 @@ function correctionWords(findings: readonly MemberFinding[]): string | null {
 }
 
 /**
- * Example: zk1 and zk3 have acknowledged a write, and zk1 now runs with an empty disk. If zk2 starts before zk3, then zk1
- * and zk2 are a quorum without that write. With only one member missing, no such order exists.
+ * Warns of an emptied member if two or more members are missing. Example: zk1 and zk3 have acknowledged a write, and zk1
+ * now runs with an empty disk. If zk2 starts before zk3, then zk1 and zk2 are a quorum without that write.
  */
 function startWords(startable: readonly Address[], lost: readonly LostMember[]): string {
   const start = `start the service on ${formatList(startable)} by hand, and check`;

@@ -47,7 +47,7 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
   },
   'election-port-closed': {
     meaning:
-      "A voter serves, but no longer listens on its election port. The others can't ask for its vote: after a failure they can stay without a leader, and a member that restarts may not find the leader. Only a plan that begins with the restart of this member runs.",
+      "A voter serves, but does not listen on its election port. The others can't ask for its vote: after a failure they can stay without a leader, and a member that restarts may not find the leader. Only a plan that begins with the restart of this member runs.",
     cause:
       'At its start, the port was in use or its own name did not resolve. ZooKeeper 3.4 gives up after three attempts, and runs on (ZOOKEEPER-3320).',
     evidence:

@@ -1,4 +1,4 @@
-// A voter that serves without its election port (ZOOKEEPER-3320). The loss of the leader judges what `status` has said.
+// A voter that serves without its election port (ZOOKEEPER-3320). After its repair, the test kills the leader.
 
 import { once } from 'node:events';
 import { createServer } from 'node:net';

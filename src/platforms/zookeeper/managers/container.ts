@@ -160,7 +160,7 @@ function mountRefusal(
  */
 export function containerCommands({ program, name, restart }: Container): ServiceCommands {
   const container = quote(name);
-  // Every Podman starts a container with the policy `always` at boot: see shell/podman.sh.
+  // In Podman 4.3, podman-restart.service starts only containers with the policy `always`: see shell/podman.sh.
   const usualPolicy = program === 'podman' ? 'always' : 'unless-stopped';
   const policy = quote(restart === '' || restart === 'no' ? usualPolicy : restart);
   const filter = quote(`name=^/?${name.replace(/[.+]/g, '\\$&')}$`);
