@@ -21,7 +21,8 @@ export interface WriterOptions {
   readonly serves: (letter: Letter) => boolean;
 }
 
-const pauseMs = 20;
+/** Five scenarios share two cores. If they use all of the processor, a restarted server joins too late for `settle`. */
+const pauseMs = 150;
 const retryMs = 50;
 
 /** Parent node of all writes through a server. */
