@@ -55,7 +55,7 @@ import { stepFindings } from './findings/step-findings.js';
 import { upgradeFindings, upgradeObstacles } from './findings/upgrade-findings.js';
 import { membershipChange } from './route/transition.js';
 import { unreachableFindings } from './route/unreachable.js';
-import { staleAddressFindings, withNewAddresses } from './route/stale-addresses.js';
+import { firstRestartFindings, hasRepairStage, withFirstRestarts } from './route/first-restarts.js';
 import { restartFactsOf } from './work/stage-work.js';
 
 /** Default number of faults that each stage must tolerate: one server can always fail. */
@@ -128,7 +128,7 @@ function planFor(request: PlanRequest, change: Change): PlanResult {
       ...upgradeFindings(stages),
       ...services,
       ...admissionFindings(stages),
-      ...staleAddressFindings(request, stages),
+      ...firstRestartFindings(request, stages),
       ...seedFindings(request, stages),
       ...noted,
     ];
@@ -200,7 +200,7 @@ function voterStages(request: PlanRequest, goal: Goal, setting: StageOptions): B
     );
     if (!route) break;
     const transitions = route.stages.map((stage) => membershipChange(stage, 'restart'));
-    const built = buildStages(withNewAddresses(request, withAdmission(request, transitions)), setting);
+    const built = buildStages(withFirstRestarts(request, withAdmission(request, transitions)), setting);
     if (built.kind === 'built') {
       const end = built.stages.at(-1)?.ensemble ?? current;
       invariant(sameEnsemble(end, goal.target), `a route ends at the target: ${describeEnsemble(end)}`);
@@ -323,7 +323,11 @@ function unscheduledFinding(request: PlanRequest, { transition, number, refuted 
 }
 
 /** The oldest version of the format in which no earlier release can misread the plan. */
-function schemaFor({ halfDone }: PlanRequest, stages: readonly Stage[]): Plan['schema'] {
+function schemaFor(
+  { halfDone, zookeeper, gone = [] }: PlanRequest,
+  stages: readonly Stage[],
+): Plan['schema'] {
+  if (hasRepairStage({ zookeeper, gone, stages })) return 'succession.plan/5';
   const format = stages
     .map((stage) => restartFactsOf(stage).format)
     .toSorted()

@@ -266,7 +266,13 @@ export type Proof = Readonly<z.infer<typeof proofSchema>>;
  * `schemas/plan.json`.
  */
 export const planSchema = z.object({
-  schema: z.enum(['succession.plan/1', 'succession.plan/2', 'succession.plan/3', 'succession.plan/4']),
+  schema: z.enum([
+    'succession.plan/1',
+    'succession.plan/2',
+    'succession.plan/3',
+    'succession.plan/4',
+    'succession.plan/5',
+  ]),
   createdBy: z.string(),
   /** The name in the cluster file. Null for a plan without one. */
   cluster: z.string().nullable(),

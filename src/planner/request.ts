@@ -33,6 +33,10 @@ export interface PlanRequest extends Pick<
   readonly down?: readonly Address[];
   /** Members of `down` whose machines are permanently lost. They are not observed and must not return. */
   readonly gone?: readonly Address[];
+  /** Members that serve, but can't take part in an election before their next start. Absent: none. */
+  readonly restartFirst?: readonly Address[];
+  /** Members whose Java keeps the address of a name for longer than a run waits. Absent: none. */
+  readonly cachingNames?: readonly Address[];
   /** The versions that members and observers report. The others have `zookeeper`. */
   readonly versions?: ReadonlyMap<Address, string>;
   /** The present observers. Absent: none. */

@@ -45,18 +45,43 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
       'Free space. Remove old snapshots and logs only with `zkCleanup.sh`, which keeps what a start needs.',
     ],
   },
+  'peer-unreachable': {
+    meaning:
+      "Two voters serve, but one can't open a new connection to the other. After a failure they can stay without a leader, and a member that restarts may not join.",
+    cause:
+      'A firewall rule that spares old connections, a name that does not resolve, or an election port that listens at another address.',
+    evidence:
+      "A connection with curl from each voter to each other election port, and to the quorum port of each follower. It sends no byte, and the server logs one warning for it. The leader's quorum port is left out, because there it would log an error.",
+    remedy: ['Open both ports between all members, in both directions, or correct the name.'],
+  },
   'election-port-closed': {
     meaning:
-      "A voter serves, but does not listen on its election port. The others can't ask for its vote: after a failure they can stay without a leader, and a member that restarts may not find the leader. Only a plan that begins with the restart of this member runs.",
+      "A voter serves, but does not listen on its election port. The others can't ask for its vote: after a failure they can stay without a leader, and a member that restarts may not find the leader. A plan restarts this member first. A plan that can't, such as an upgrade, is refused.",
     cause:
       'At its start, the port was in use or its own name did not resolve. ZooKeeper 3.4 gives up after three attempts, and runs on (ZOOKEEPER-3320).',
-    evidence:
-      'The listening sockets of the server. Succession does not connect to the port, so it does not notice a firewall in front of it.',
+    evidence: 'The listening sockets of the server.',
     remedy: ['Run `succession apply --restart HOST`.'],
+  },
+  'old-address': {
+    meaning:
+      "A voter keeps the addresses that names had at its start, and another member has been set up since then. If that member has a new address and wins an election, this voter can't follow it. A plan restarts this voter first.",
+    cause:
+      'A name was moved to a new machine by hand, and the server has `names-cached` or is ZooKeeper 3.4.6 or older.',
+    evidence:
+      "The other member's `myid` is younger than this server's process, and no run has written it. A server does not show the addresses that it has cached, so the address can also be the same.",
+    remedy: ['Run `succession apply --restart HOST`.'],
+  },
+  'options-fail': {
+    meaning: 'The next start gets a Java option with which the server would stay down.',
+    cause:
+      'An edit after the last start: a heap size that Java refuses, an option `-XX` that it does not know, or a lower `jute.maxbuffer` than the server and another member have.',
+    evidence:
+      'As for `options-changed`. The Java of the server is asked about options `-XX`, unless the files name another Java or have conditions. A lower `jute.maxbuffer` counts unless all data together are smaller than it.',
+    remedy: ['Correct the named file. The server needs no restart.'],
   },
   'program-missing': {
     meaning:
-      'The next start needs a program, a Java or a jar that no longer exists, or a unit that systemd does not load.',
+      'The next start needs a program, a Java, a jar or a file of a Java agent that no longer exists, or a unit that systemd does not load.',
     cause: 'An update has removed the folder of the former Java or release.',
     evidence:
       'A path of the running process that is gone, and the unit, script or command that still names it.',
@@ -140,7 +165,8 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
   'not-serving': {
     meaning: 'A member does not serve, and its log or its sockets say why.',
     cause: 'The finding names it.',
-    evidence: 'The line of the log, from the last start that had errors.',
+    evidence:
+      "A line in its log, its journal or its standard output that can explain its state. A line from an earlier start is marked, and does not count once the server takes part in elections. Errors that a stranger's connection causes never count.",
     remedy: [
       'Follow the printed remedy. If the server is stopped then, run `succession apply --restart HOST`.',
       'If a stopped run holds the lock, `apply` is refused. `succession status` prints the commands that continue or end that run.',
@@ -220,6 +246,27 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     cause: 'An update without a restart.',
     evidence: 'The path that is gone.',
     remedy: ['Restart one member while all others are healthy, to see that the new files work.'],
+  },
+  'options-changed': {
+    meaning: 'The next start gets other Java options than the running server has.',
+    cause: 'Its unit, `java.env`, `zookeeper-env.sh` or another file of its start has changed since.',
+    evidence:
+      'The options in the text of these files, beside those of the process. Succession runs none of the files, so it misses a value that a variable computes. Containers are not checked.',
+    remedy: ['If the change is intended, restart one member while all others are healthy.'],
+  },
+  'other-owner': {
+    meaning:
+      'Another program manages the server, and can undo a change. Read `docs/how-to/other-managers.md`.',
+    cause: 'Exhibitor, Cloudera Manager, Ambari, Puppet, Chef, Salt, Ansible or Kubernetes.',
+    evidence: 'A comment in `zoo.cfg`, the path of that file, or a running agent.',
+    remedy: ['Pause that program for the run, and make the same change in it before it runs again.'],
+  },
+  'names-cached': {
+    meaning:
+      'The server keeps the address of a name for more than two minutes. It would not find a member that moves to a new machine.',
+    cause: '`networkaddress.cache.ttl` in `java.security`, `-Dsun.net.inetaddr.ttl`, or a security manager.',
+    evidence: 'The Java options of the server, and the `java.security` of its Java.',
+    remedy: ['Remove that setting: by default, Java keeps an address for 30 s.'],
   },
   'members-differ': {
     meaning:

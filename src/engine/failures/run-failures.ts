@@ -28,13 +28,13 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
   },
   'unexpected-configuration': {
     meaning:
-      'The server list or `myid` of a server, or the list of a running ensemble, belongs to no state of this stage. Or the file changed after its process started.',
+      'The server list or `myid` of a server, or the list of a running ensemble, belongs to no state of this stage. Or the file changed after its process started. Or something has undone a fence or a new server list.',
     cause:
       'A person or a configuration management system changed it during the run. On DC/OS an old `dcos_node_upgrade.sh` does this.',
     responsible: 'operator',
     evidence: 'The list and the id on the host, and those that the stage expects.',
     remedy: [
-      'Find out what changed it, and stop that.',
+      'Find out what changed it, and stop that. `docs/how-to/other-managers.md` names the usual programs.',
       'Restore the expected list. On DC/OS run the `dcos_node_upgrade.sh` that the log of this run names after `configure`.',
       'Resume.',
     ],

@@ -42,6 +42,10 @@ export function alarmed(
 function remedyOfAlarm(code: FailureCode | null, about: readonly Address[]): readonly string[] {
   if (code === 'two-leaders')
     return ['restart and update nothing before one of them has stopped', readLogsRemedy];
+  if (code === 'unexpected-server')
+    return [
+      'find out what has started that server, such as Exhibitor, Puppet or a job of cron, and pause it on all members',
+    ];
   if (code === 'seed-failed')
     return [`correct what this message and the log on ${about.join(' and ')} report. No member was changed`];
   return code === 'gate-limit' ? ['correct what this message names'] : [readLogsRemedy];

@@ -173,6 +173,7 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
       'succession.journal/2',
       'succession.journal/3',
       'succession.journal/4',
+      'succession.journal/5',
     ]),
     version: z.string(),
     run: z.string(),

@@ -202,6 +202,7 @@ const journalVersions = {
   'succession.plan/2': 'succession.journal/2',
   'succession.plan/3': 'succession.journal/3',
   'succession.plan/4': 'succession.journal/4',
+  'succession.plan/5': 'succession.journal/5',
 } as const;
 
 export function runStartedEvent(ports: RunPorts, request: NewRun): RunEvent {

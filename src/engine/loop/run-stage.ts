@@ -5,6 +5,7 @@ import type { Stage } from '../../planner/plan.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import type { Failure } from '../contract/failure.js';
 import { seedFailure } from '../gate/seed-progress.js';
+import { fenceTrialLeftMs } from '../observe/undone-steps.js';
 import { type Run, interruptionOf, type RunEnd } from '../run/run.js';
 import { awaitStepApproval, stopped, type WaitEnd } from '../tasks/wait-for-approval.js';
 import { waitQuietTime } from '../tasks/quiet-time.js';
@@ -14,6 +15,7 @@ import { observeAndProve, type ProvedRound, type StageLoop } from './observe-and
 import { takeStep } from './take-step.js';
 
 const goOn: WaitEnd = { kind: 'continue' };
+const fencePollMs = 3000;
 
 /**
  * Takes at most one step in each round, until the stage is complete:
@@ -75,6 +77,11 @@ async function takeNextStep(
   step: PlannedStep,
   round: ProvedRound,
 ): Promise<WaitEnd> {
+  const leftMs = fenceTrialLeftMs(run.log.state(), stage, step, run.now());
+  if (leftMs > 0) {
+    await run.sleep(Math.min(leftMs, fencePollMs), run.signal);
+    return goOn;
+  }
   const defect = await defectBeforeStep(run, stage, step, round);
   if (defect !== null) return stopped(defect);
   memory.stepBegunMs = run.elapsedMs();

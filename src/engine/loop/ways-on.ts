@@ -33,6 +33,7 @@ import {
 } from '../observe/cluster-snapshot.js';
 import { runningWithoutService } from '../observe/idle-members.js';
 import type { ObservePorts } from '../observe/observe-stage.js';
+import { undoneStep } from '../observe/undone-steps.js';
 
 /** After these failures, nobody must change the ensemble before a person has looked at it. */
 const needingPerson: readonly FailureCode[] = [
@@ -54,9 +55,10 @@ export async function withWaysOn(
 ): Promise<Failure> {
   const stage = state.plan.stages.find((one) => !hasStageEnded(state, one)) ?? state.plan.stages.at(-1);
   if (stage === undefined || needingPerson.includes(failure.code) || signal.aborted) return failure;
-  const observers = failure.code === 'observers' ? observersOf(state) : [];
-  const addresses = [...new Set([...addressesIn(stage.from, stage.ensemble), ...observers])];
+  const addresses = serversAbout(state, stage, failure);
   const snapshot = await takeSnapshot(platform, addresses, signal, goneIn(state.plan, stage));
+  // A run without that member would not watch it, and give its id away.
+  if (undoneStep(state, stage, snapshot) !== null) return failure;
   const suspects = addresses
     .filter((address) => !named.some((member) => member.address === address))
     .flatMap((address) => lossOf(state, stage, snapshot, address));
@@ -75,6 +77,10 @@ export async function withWaysOn(
       ? waysWithoutLoss(state, failure, snapshot)
       : adviseRun(state, { ...troubleIn(state, stage, snapshot, lost), findings });
   return ways.length === 0 ? failure : { ...failure, commands: [...ways, ...(failure.commands ?? [])] };
+}
+
+function serversAbout(state: RunState, { from, ensemble }: Stage, { code }: Failure): readonly Address[] {
+  return [...new Set([...addressesIn(from, ensemble), ...(code === 'observers' ? observersOf(state) : [])])];
 }
 
 /** Why the members do not serve. It matters only if each of them stays in the ensemble, because only then a rebuild helps. */

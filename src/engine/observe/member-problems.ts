@@ -6,6 +6,7 @@
 import { type Address, addressesIn, idOf, sameEnsemble } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
 import type { Stage, Step } from '../../planner/plan.js';
+import { beginsWithRestarts } from '../../planner/route/first-restarts.js';
 import { isByReconfiguration, rollingWorkOf, settingsOf } from '../../planner/work/stage-work.js';
 import type { CheckCode } from '../contract/check-codes.js';
 import type { ExamRequest, PlannedSteps } from '../contract/examination.js';
@@ -29,6 +30,7 @@ export interface ExaminedPlan {
   readonly used: readonly UsedHost[];
   /** The members whose data differ from those of the rest. */
   readonly withOtherData: readonly Address[];
+  readonly findings: readonly MemberFinding[];
 }
 
 /** Examines the hosts for these stages, and judges what it finds. With `request.plan`, also what its steps need. Read-only. */
@@ -48,7 +50,8 @@ export async function examineFor(
   ]);
   const members = [...present].filter((address) => !gone.includes(address));
   const added = [...new Set(stages.flatMap(({ fresh }) => fresh))].filter((host) => !members.includes(host));
-  const settings = restarts[0] === undefined ? {} : settingsOf(restarts[0].config);
+  const change = restarts[beginsWithRestarts(stages) ? 1 : 0];
+  const settings = change === undefined ? {} : settingsOf(change.config);
   const passingLists =
     plan.halfDone === undefined ? [] : stages.flatMap((stage) => [stage.from, stage.ensemble]);
   const { checks, problems, used } = await platform.examine(
@@ -59,6 +62,7 @@ export async function examineFor(
   return {
     readiness: readinessOf([...problemsOf(plan, findings, added), ...problems]),
     used,
+    findings,
     withOtherData: findings.flatMap(({ effect, host }) => (effect === 'other-data' ? (host ?? []) : [])),
   };
 }
@@ -93,6 +97,7 @@ export function problemsOf(
     // It can have the only good data, so no plan counts as its repair.
     if (code === 'newer-data') return [fault];
     if (host !== null && added.includes(host)) return [ofNewMember(fault)];
+    if (code === 'old-address') return votesBeforeRestart(stages, host) ? [fault] : [];
     // A member that starts asks a quorum who leads, so even a step without an election needs this vote.
     if (defect.effect === 'no-vote') return beginsByStopping(stages, host) ? [] : [fault];
     const repair = repairOf(stages, defect);
@@ -107,6 +112,7 @@ export function problemsOf(
     ...problems,
     ...failedStartHints(stages, findings),
     ...uncheckedHints(findings),
+    ...changeHints(findings),
     ...adviceHints(findings),
   ];
 }
@@ -151,6 +157,14 @@ function neededUntil({ id, host }: Step, fault: HostProblem): HostProblem {
 function beginsByStopping(stages: readonly Stage[], host: Address | null): boolean {
   const first = stages[0]?.steps[0];
   return first?.host === host && ['stop', 'update', 'restart'].includes(first.kind);
+}
+
+/** Whether an election needs this member before a step has stopped it. */
+function votesBeforeRestart(stages: readonly Stage[], host: Address | null): boolean {
+  const step = stages
+    .flatMap(({ steps }) => steps)
+    .find((one) => (one.host === host && one.kind !== 'seed') || one.elections > 0);
+  return step !== undefined && step.host !== host;
 }
 
 /** These defects are in the data folders, which a rebuild replaces. */
@@ -222,9 +236,25 @@ function uncheckedHints(findings: readonly MemberFinding[]): readonly HostProble
   );
 }
 
-/** One hint for all advice, so that it does not push the warnings about the change itself off the screen. */
+/** This advice is about what a change does, so a plan shows its text. */
+const aboutChanges: readonly CheckCode[] = ['other-owner', 'options-changed'];
+
+/** One hint for all hosts with the same finding. */
+function changeHints(findings: readonly MemberFinding[]): readonly HostProblem[] {
+  const shown = findings.filter(({ code }) => aboutChanges.includes(code));
+  return [...new Map(shown.map((finding) => [finding.seen, finding])).values()].map(
+    ({ code, seen, remedy }) => {
+      const hosts = shown.flatMap((finding) => (finding.seen === seen ? (finding.host ?? []) : []));
+      const instruction = code === 'other-owner' ? remedy : 'check that you want this';
+      return hostHint(`On ${formatList(hosts)},`, seen, instruction);
+    },
+  );
+}
+
+/** One hint for all other advice, so that it does not push the warnings about the change itself off the screen. */
 function adviceHints(findings: readonly MemberFinding[]): readonly HostProblem[] {
-  const codes = [...new Set(findings.flatMap(({ effect, code }) => (effect === 'advice' ? [code] : [])))];
+  const advice = findings.filter(({ effect, code }) => effect === 'advice' && !aboutChanges.includes(code));
+  const codes = [...new Set(advice.map(({ code }) => code))];
   if (codes.length === 0) return [];
   const seen = `can run into trouble later (${formatList(codes)})`;
   return [hostHint('The ensemble', seen, '`succession status` has the details')];

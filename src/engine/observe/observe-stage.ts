@@ -30,6 +30,7 @@ import { readRestartState } from './restart-state.js';
 import { seedContext } from './seed-state.js';
 import { refusedState, type StageContext, type StateReading } from './stage-reading.js';
 import { hostUnknown } from './state-failures.js';
+import { undoneStep } from './undone-steps.js';
 
 export interface ObservePorts {
   readonly platform: Platform;
@@ -58,6 +59,8 @@ export async function observeStage(ports: ObservePorts, stage: Stage): Promise<S
   const startedAtMs = ports.elapsedMs();
   for (;;) {
     const snapshot = await takeSnapshot(ports.platform, addresses, ports.signal, unasked);
+    const undone = undoneStep(state, stage, snapshot);
+    if (undone !== null) return refusedState(undone);
     const reading = silentHost(toFence, snapshot) ?? readWithIdleMembers(state, context, snapshot, readState);
     const limitMs = transientLimitMs(ports.settings, context, reading, snapshot);
     const leftMs = limitMs - (ports.elapsedMs() - startedAtMs);

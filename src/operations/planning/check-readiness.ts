@@ -2,6 +2,7 @@
 
 import type { Failure } from '../../engine/contract/failure.js';
 import type { HostProblem } from '../../engine/contract/host-problem.js';
+import type { MemberFinding } from '../../engine/contract/member-checks.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
 import type { Platform } from '../../engine/contract/platform.js';
 import type { CheckContext, Task } from '../../engine/contract/task.js';
@@ -38,6 +39,7 @@ interface PlanReadiness {
   readonly obstacles: readonly string[];
   /** Remedies and hints, a sentence each. */
   readonly notes: readonly string[];
+  readonly findings: readonly MemberFinding[];
 }
 
 /**
@@ -51,7 +53,7 @@ export async function checkReadiness(
   purpose: 'plan' | 'apply',
 ): Promise<PlanReadiness> {
   const platform = cluster.platformFor(observers);
-  const [{ readiness, used }, snapshot] = await Promise.all([
+  const [{ readiness, used, findings }, snapshot] = await Promise.all([
     within(deepCheckLimitMs, stop, (signal) =>
       examineFor(platform, plan, { depth: 'deep', plan, say, clusterFile: file }, signal),
     ),
@@ -75,6 +77,7 @@ export async function checkReadiness(
         )
       : null;
   return {
+    findings,
     refusal: kind === 'not-ready' ? notReadyForPlan(readiness) : null,
     areHostsReady: kind === 'ready' && used.length === 0,
     obstacles: failure === null ? faults.map(({ host, seen }) => `${host}: ${seen}`) : [failure.message],

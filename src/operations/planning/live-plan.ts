@@ -45,6 +45,7 @@ import type { Input } from './plan-file.js';
 import { observedSecurity } from './observed-security.js';
 import { withObservedSize } from './observed-size.js';
 import { checkReadiness } from './check-readiness.js';
+import { type RestartsNeeded, restartsNeeded } from './restarts-needed.js';
 import { isIpAddress } from '../../model/address.js';
 
 /** A cluster file and the cluster that it describes. */
@@ -74,12 +75,30 @@ export async function planLive(
   purpose: 'plan' | 'apply',
   configuration?: Input,
 ): Promise<LivePlan> {
-  const { signal } = context;
   const given = named === null ? typed : withFullNames(typed, namesOf(named.cluster));
   if (named !== null) checkAgrees(given, named.cluster.platformVersion, named.file);
   const live: PlanningFacts =
     named === null ? { current: currentEnsemble(given) } : await liveFacts(context, given, named);
   const request = withFullNames({ ...given, platform: live.platform ?? given.platform }, observedNames(live));
+  return planChecked(context, { request, live, named, purpose, configuration }, null);
+}
+
+interface LiveRequest {
+  readonly request: ChangeRequest;
+  readonly live: PlanningFacts;
+  readonly named: NamedCluster | null;
+  readonly purpose: 'plan' | 'apply';
+  readonly configuration: Input | undefined;
+}
+
+/** Plans, and checks the hosts for that plan. If they show that members must restart first, it plans once more with `needed`. */
+async function planChecked(
+  context: OperationContext,
+  liveRequest: LiveRequest,
+  needed: RestartsNeeded | null,
+): Promise<LivePlan> {
+  const { signal } = context;
+  const { request, live, named, purpose, configuration } = liveRequest;
   const { observers = [], closed = [], snapshot = null } = live;
   // The module needs the YAML parser, and `plan` without a cluster starts faster without it.
   const listed =
@@ -91,7 +110,7 @@ export async function planLive(
   const { kind, plan: forSmallTree } = planRequested(
     context,
     request,
-    { ...live, serviceGate },
+    { ...live, ...needed, serviceGate },
     measured,
     listed,
   );
@@ -121,6 +140,9 @@ export async function planLive(
   const configured = await withNewConfiguration(cluster, withClientAddresses(plan, cluster), signal);
   const subject = { file: named.file, cluster, plan: configured, observers, snapshot };
   const readiness = await checkReadiness(context, subject, purpose);
+  const restarts =
+    needed === null ? restartsNeeded(plan, readiness.findings, readiness.refusal !== null) : null;
+  if (restarts !== null) return planChecked(context, liveRequest, restarts);
   if (readiness.refusal !== null) throw new ProblemError({ kind: 'not-ready', failure: readiness.refusal });
   const plannedTasks = tasksOfRun(cluster, configured, observers);
   const planned = {
@@ -193,7 +215,7 @@ function versionFor(request: ChangeRequest, live: PlanningFacts): string {
 export function planRequested(
   context: OperationContext,
   typed: ChangeRequest,
-  live: PlanningFacts & Pick<PlanRequest, 'serviceGate'>,
+  live: PlanningFacts & RestartsNeeded & Pick<PlanRequest, 'serviceGate'>,
   measured?: MeasuredElections,
   listed?: readonly Address[],
 ): Pick<Planned, 'kind' | 'plan'> {
@@ -238,6 +260,8 @@ export function planRequested(
       ...new Set([...voters(request.down, '--down'), ...gone, ...(live.down ?? []), ...(live.idle ?? [])]),
     ],
     gone,
+    restartFirst: live.restartFirst ?? [],
+    cachingNames: live.cachingNames ?? [],
     serviceGate: live.serviceGate ?? namedDcos(request)?.bootstrapGate,
     shortcuts: request.shortcuts || shortcuts === undefined ? shortcuts : [],
     observers: (live.observers ?? []).map(({ id, address }) => ({ id, address })),

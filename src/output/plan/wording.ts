@@ -15,6 +15,7 @@ import {
   rollingWorkOf,
   upgradesIn,
 } from '../../planner/work/stage-work.js';
+import { beginsWithRestarts } from '../../planner/route/first-restarts.js';
 import { securityChangeWords } from '../../planner/route/setting-rounds.js';
 import { stepsByTolerance } from './step-tolerance.js';
 import { gapTime } from './time-wording.js';
@@ -39,6 +40,11 @@ export function changeWords({
   if (oldest !== undefined) {
     const through = newer.length > 1 ? ` through ${formatList(newer.slice(0, -1))}` : '';
     return `upgrade ${countWords(from.length, noun)} from ZooKeeper ${oldest}${through} to ${newer.at(-1)}${upgradeSettingWords(stages)}`;
+  }
+  if (beginsWithRestarts(stages) && onlyRestarts(stages)) {
+    const repaired = stages.slice(0, 1).flatMap((stage) => rollingWorkOf(stage)?.servers ?? []);
+    const change = stages.slice(1).flatMap((stage) => restartWords(stage, from, noun));
+    return `restart ${formatList(repaired)}, then ${formatList(change)}`;
   }
   const promoted = missingFrom(from, to).filter((address) => isAmong(observers.from, address));
   const demoted = missingFrom(to, from).filter((address) => isAmong(observers.to, address));

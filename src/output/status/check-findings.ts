@@ -48,7 +48,9 @@ export function findingBlocks(checks: MemberChecks, details: boolean): readonly 
   for (const [index, finding] of checks.findings.entries()) {
     // Two disks never have the same damage.
     const standsAlone = details || finding.effect === 'cause' || finding.code === 'damaged-data';
-    const key = standsAlone ? String(index) : `${finding.effect} ${finding.code}`;
+    const key = standsAlone
+      ? String(index)
+      : `${finding.effect} ${finding.code}${finding.code === 'other-owner' ? finding.remedy : ''}`;
     groups.set(key, [...(groups.get(key) ?? []), finding]);
   }
   const all = [...groups.values()];

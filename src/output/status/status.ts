@@ -182,7 +182,7 @@ function memberStatus(
     ...(service.speaksTls === true ? { speaksTls: true } : {}),
     ...(service.isMonitored === false ? { monitored: false } : {}),
     observer: observer !== undefined,
-    epoch: service.epoch,
+    epoch: hasOlderZxid(service, snapshot) ? null : service.epoch,
     zxid: service.zxid,
     version: service.version,
     running: observed?.running ?? null,
@@ -342,4 +342,11 @@ function registrationLine({
   const line = `Registered ${hosts}: ${registered} of ${listed}`;
   if (unregistered.length === 0) return span('good', `${line}.`);
   return span('warn', `${line}; not ${firstOf(unregistered, maxNamed)}.`);
+}
+
+/** The epoch comes from the last zxid. Until the first write after an election, only the leader has one of the new epoch. */
+function hasOlderZxid({ mode, epoch }: ServiceObservation, { services }: ClusterSnapshot): boolean {
+  const leaders = [...services.values()].filter((service) => service.mode === 'leader');
+  const isBehind = leaders.length === 1 && (epoch ?? 0) < (leaders[0]?.epoch ?? 0);
+  return isBehind && (mode === 'follower' || mode === 'observer');
 }

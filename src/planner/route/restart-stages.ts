@@ -15,6 +15,7 @@ import { invariant } from '../../model/invariant.js';
 import type { PlanRequest } from '../request.js';
 import { plainRestarts, type RollingWork } from '../work/stage-work.js';
 import { buildStages, type BuiltStages, type StageOptions } from './build-stages.js';
+import { withFirstRestarts } from './first-restarts.js';
 import { settingRounds } from './setting-rounds.js';
 import { rollingTransition } from './transition.js';
 
@@ -33,18 +34,21 @@ export function restartStages(
     );
   const upgrade = upgradeRounds(request);
   if (upgrade?.ok === true) return build(upgrade.value);
-  if (settings === undefined) return build([{ ...plainRestarts(servers), whileStopped }]);
+  const afterRepairs = (work: RollingWork): BuiltStages =>
+    buildStages(withFirstRestarts(request, [rollingTransition(current, work)]), setting);
+  if (settings === undefined) return afterRepairs({ ...plainRestarts(servers), whileStopped });
   const rounds = settingRounds(request, settings);
-  const built = build(
-    rounds.map((round, index) => ({
-      ...plainRestarts(servers, { kind: 'set', settings: round.settings }),
-      whileStopped: index === 0 ? whileStopped : null,
-    })),
-  );
+  const works = rounds.map((round, index) => ({
+    ...plainRestarts(servers, { kind: 'set', settings: round.settings }),
+    whileStopped: index === 0 ? whileStopped : null,
+  }));
+  const [only, ...further] = works;
+  const built = only !== undefined && further.length === 0 ? afterRepairs(only) : build(works);
   if (built.kind !== 'built') return built;
+  const repairs = built.stages.length - rounds.length;
   const stages = built.stages.map((stage, index) => ({
     ...stage,
-    reason: `${rounds[index]?.result ?? ''} ${stage.reason}`.trim(),
+    reason: `${rounds[index - repairs]?.result ?? ''} ${stage.reason}`.trim(),
   }));
   return { ...built, stages };
 }

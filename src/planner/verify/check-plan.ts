@@ -16,12 +16,14 @@ import {
 import { parseAddress } from '../../model/address.js';
 import { parseSetting } from '../../model/change/setting.js';
 import { upgradeSteps } from '../../model/change/upgrade.js';
-import { familyOf, hasRollingChangeBug, resolvesNamesAgain } from '../../model/family.js';
+import { familyOf, hasRollingChangeBug } from '../../model/family.js';
 import { missingFrom } from '../../model/change.js';
 import type { StepKind } from '../../model/stage.js';
 import { formatList } from '../../model/wording.js';
 import type { Plan, Stage, StageKind, Step } from '../plan.js';
 import { traitsOf } from '../platform-traits.js';
+import { restartFactsOf } from '../work/stage-work.js';
+import { beginsWithRestarts, hasRepairStage } from '../route/first-restarts.js';
 import { areSecurityRounds } from '../route/setting-rounds.js';
 import type { OptionalField } from '../work/stage-work.js';
 
@@ -373,23 +375,18 @@ function listWords(observers: Stage['from']): string {
   return observers.length === 0 ? '(none)' : describeEnsemble(observers);
 }
 
-/** Whether the members only restart to learn the address of a machine that has the name of a lost one. */
-function renewsAddresses({ zookeeper, gone }: Plan, stage: Stage): boolean {
-  const fields = ['settings', 'whileStopped', 'upgrade', 'reboot', 'newConfiguration', 'restores'] as const;
-  const isPlain = fields.every((field) => stage[field] === undefined);
-  return stage.number === 1 && isPlain && gone.length > 0 && !resolvesNamesAgain(zookeeper);
-}
-
 function* wholePlanFaults(plan: Plan): Iterable<string> {
   const { schema, stages, plannedTasks } = plan;
   // The title of a plan names one restart, or one upgrade, and DC/OS chooses its tasks for the whole plan.
-  const restart = stages.find((stage) => stage.kind === 'restart' && !renewsAddresses(plan, stage));
+  const isPrepared = beginsWithRestarts(stages) && (schema === 'succession.plan/5' || !hasRepairStage(plan));
+  const ofChange = isPrepared ? stages.slice(1) : stages;
+  const restart = ofChange.find((stage) => stage.kind === 'restart');
   if (areSecurityRounds(stages)) {
     if (schema !== 'succession.plan/3')
       yield 'Several stages that change TLS or SASL between the servers need the schema succession.plan/3.';
   } else if (
     restart !== undefined &&
-    stages.length > 1 &&
+    (ofChange.length > 1 || (isPrepared && !restartFactsOf(restart).isPlain)) &&
     stages.some(({ upgrade }) => upgrade === undefined)
   )
     yield `Stage ${restart.number} is a restart, so the plan can have no other stage, unless all stages belong to one upgrade.`;

@@ -204,6 +204,12 @@ export function rollingWorkOf(stage: StoredWork): RollingWork | null {
   return work.kind === 'rolling' ? work : null;
 }
 
+/** Whether the stage only stops and starts servers: it changes no file, and runs no command of the operator. */
+export function isPlainRestart(stage: StoredWork): boolean {
+  const work = rollingWorkOf(stage);
+  return work?.how.kind === 'restart' && work.config.kind === 'none' && work.whileStopped === null;
+}
+
 /** What a step `restart` means in this stage. Outside of rolling work it is a plain restart. */
 export function restartFactsOf(stage: StoredWork | undefined): RestartFacts {
   return factsOf((stage && rollingWorkOf(stage)?.how) ?? { kind: 'restart' });

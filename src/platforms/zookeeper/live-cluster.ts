@@ -29,6 +29,7 @@ import { sessionTasks } from './tasks/clients/session-tasks.js';
 import { readShortSessions } from './tasks/clients/short-sessions.js';
 import { readClients } from './tasks/clients/read-clients.js';
 import { joinTasks } from './tasks/join-tasks.js';
+import { nameCacheTasks } from './tasks/name-cache-task.js';
 import { serverListTasks } from './tasks/list-tasks.js';
 import { settingTasks } from './tasks/setting-tasks.js';
 import { trialTasks } from './tasks/trial-task.js';
@@ -113,6 +114,7 @@ export function liveZookeeper(cluster: Cluster, transport: Transport = transport
         serverListTasks(cluster, transport, plan),
         trialTasks(cluster, transport, plan),
         sessionTasks(cluster, transport, plan),
+        nameCacheTasks(cluster, transport, plan),
       ]);
     },
     clients: {

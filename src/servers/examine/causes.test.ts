@@ -33,6 +33,13 @@ test('the error of a crash loop outlasts the next start, and its exception names
   expect(causeIn(start, unloadable, full, start, unloadable)).toBe("it can't load its data");
 });
 
+test('errors of an earlier start are marked, and each log has its own starts', () => {
+  expect(errorsIn(start, unloadable, start, '--- next log ---', start, ...refused)).toEqual([
+    `(earlier start) ${unloadable}`,
+    refused.join(' | '),
+  ]);
+});
+
 test('a server that has served since has no error', () => {
   expect(errorsIn(start, unloadable, start, 'INFO - Peer state changed: following - broadcast')).toEqual([]);
 });

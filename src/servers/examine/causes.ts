@@ -14,7 +14,8 @@ import { knownMessages } from './known-messages.js';
 import { type CheckedMember, listensAt, rebuildRemedy, restartRemedy } from './read-server.js';
 
 /** Null if the member serves, or if only this machine fails to reach it. */
-export function whyNotServing(member: CheckedMember): MemberFinding | null {
+export function whyNotServing(read: CheckedMember): MemberFinding | null {
+  const member = withPresentErrors(read);
   const { address, service, host } = member;
   const condition = conditionOf({ report: service, process: host.account === undefined ? 'none' : 'runs' });
   if (condition.kind === 'serves' || service.speaksTls === true) return null;
@@ -53,13 +54,30 @@ function failsToStart(member: CheckedMember): boolean {
   return !isListening && host.error.some((line) => /\b(?:ERROR|FATAL)\b|status=[1-9]/.test(line));
 }
 
+/** Whether the server has loaded its data, and takes part in elections. */
+function hasStarted(member: CheckedMember): boolean {
+  return listensAt(member, member.ports.electionPort).length > 0;
+}
+
+/** The member without the errors that log-errors.sh marks as those of an earlier start, if the present one has succeeded. */
+function withPresentErrors(member: CheckedMember): CheckedMember {
+  const error = member.host.error.filter((line) => !line.startsWith('(earlier start) '));
+  return hasStarted(member) ? { ...member, host: { ...member.host, error } } : member;
+}
+
 function knownCause(member: CheckedMember): MemberFinding | null {
-  for (const { pattern, cause, remedy } of knownMessages) {
-    const lines = member.host.error.filter((error) => pattern.test(error));
+  const { address, host } = member;
+  const unfit = hasStarted(member) ? 'end' : host.account === undefined ? 'wait' : 'none';
+  for (const { pattern, cause, remedy, explains, isHint } of knownMessages) {
+    const lines = explains === unfit ? [] : host.error.filter((error) => pattern.test(error));
     // ZooKeeper also prints some errors without their exceptions.
-    const line = lines.findLast((error) => error.includes(' | ')) ?? lines.at(-1);
-    if (line !== undefined)
-      return memberFinding('not-serving', member.address, cause, remedy(member), partsWith(line, pattern));
+    const line = lines.findLast((error) => error.includes(' | ')) ?? lines.at(0);
+    if (line === undefined) continue;
+    const [code, seen] =
+      isHint === true
+        ? (['cause-unknown', `the cause is not known. Its log has a hint that ${cause}`] as const)
+        : (['not-serving', cause] as const);
+    return memberFinding(code, address, seen, remedy(member), partsWith(line, pattern));
   }
   return null;
 }
@@ -149,7 +167,7 @@ function unknownCause(
     logSource === undefined
       ? 'no log was found'
       : lines.length === 0
-        ? `${logSource} has no error`
+        ? `${logSource} has no error since the server last started or served`
         : `Succession knows none of the errors in ${logSource}. The last ones follow, and they can be unrelated`;
   const seen = `${isStopped ? 'it is stopped, and ' : ''}the cause is not known: ${evidence}`;
   return memberFinding('cause-unknown', address, seen, remedy, lines);

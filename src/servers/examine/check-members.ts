@@ -24,6 +24,7 @@ import { withLimit } from '../../time/limit.js';
 import { whyNotServing } from './causes.js';
 import { dataFindings } from './check-data.js';
 import { keyFileFindings } from './check-files.js';
+import { peerFindings, type PeerLine } from './peer-ports.js';
 import type { CheckedMember } from './read-server.js';
 import { type EnsembleRule, ruleFindings } from './rules.js';
 import { compareData } from './same-data.js';
@@ -37,6 +38,8 @@ export interface MemberSource<Member extends CheckedMember> extends NewerDataPor
     service: ServiceObservation,
     look: Look,
   ) => Promise<(Member & { kind: 'known' }) | HostUnknown>;
+  /** The members that this one connects to, as its server list names them. */
+  readonly peersOf: (member: Member) => readonly PeerLine[];
   /** The platform's own checks. */
   readonly rules: readonly EnsembleRule<Member>[];
 }
@@ -94,8 +97,11 @@ async function lookOnce<Member extends CheckedMember>(
       dataCompared: 'nothing',
       findings: withoutExplained([...causes, ...ofHosts.filter(weakensMember)]),
     };
-  const ofKeys = Promise.all(running.map((member) => keyFileFindings(source, member)));
-  if (depth === 'hosts') return { ...nothingFound.checks, findings: [...ofHosts, ...(await ofKeys).flat()] };
+  const ofProbes = Promise.all([
+    ...running.map((member) => keyFileFindings(source, member)),
+    peerFindings(source, running),
+  ]).then((found) => found.flat());
+  if (depth === 'hosts') return { ...nothingFound.checks, findings: [...ofHosts, ...(await ofProbes)] };
   const withoutDigests = running.filter(({ settings }) => settings.get('digest.enabled') === 'false');
   const anyVersion = members.find(({ service }) => service.version !== null)?.service.version ?? null;
   const [data, ...ofFiles] = await Promise.all([
@@ -109,7 +115,7 @@ async function lookOnce<Member extends CheckedMember>(
       services,
       withoutDigests.map(({ address }) => address),
     ),
-    ofKeys.then((found) => found.flat()),
+    ofProbes,
     ...{ quick: [], deep: running, 'every-disk': members }[depth].map((member) =>
       dataFindings(source, member, request, member.service.version ?? anyVersion),
     ),

@@ -1,6 +1,6 @@
 // The messages with which ZooKeeper 3.4 to 3.9, Java and systemd say why a server does not serve.
 //
-// The texts are from the classes that each entry names. A running server logs many other errors whenever a
+// known-messages.test.ts in test/servers provokes each message on a real server. A running server logs many other errors whenever a
 // peer restarts, such as "Connection broken", so those are not in the table.
 
 import type { Remedy } from '../../engine/contract/member-checks.js';
@@ -11,6 +11,13 @@ interface KnownMessage {
   /** Matches one error together with its exceptions. */
   readonly pattern: RegExp;
   readonly cause: string;
+  /**
+   * Absent: the message can explain any server that does not serve. `end`: the server ends before it opens its election
+   * port. `wait`: the server runs on, so the message does not explain why one is stopped.
+   */
+  readonly explains?: 'end' | 'wait';
+  /** No test can provoke the message, so it is quoted only as a hint. */
+  readonly isHint?: true;
   readonly remedy: (member: CheckedMember) => Remedy;
 }
 
@@ -35,12 +42,14 @@ const ofProgram: readonly ManualMessage[] = [
   {
     pattern:
       /status=203\/EXEC|Failed at step EXEC|JAVA_HOME is not set|java: (?:command )?not found|java\S*: No such file/,
-    cause: 'its program or its Java does not exist',
+    cause: 'its program or its Java does not exist, or is not executable',
+    explains: 'end',
     remedy: () => 'install it again, or correct the path in its service',
   },
   {
     pattern: /status=(?:217\/USER|216\/GROUP|200\/CHDIR)/,
     cause: 'the account or the working folder of its unit does not exist',
+    explains: 'end',
     remedy: () => 'create it, or correct User=, Group= or WorkingDirectory= in the unit',
   },
   {
@@ -52,17 +61,27 @@ const ofProgram: readonly ManualMessage[] = [
   {
     pattern: /UnsupportedClassVersionError/,
     cause: 'its Java is too old for its jars',
+    explains: 'end',
     remedy: () => 'install a newer Java',
   },
   {
     pattern:
-      /Unrecognized (?:VM )?option|Invalid (?:maximum|initial) heap size|Could not create the Java Virtual/,
+      /Unrecognized (?:VM )?option|Invalid (?:maximum|initial) heap size|Initial heap size set to|Could not create the Java Virtual/,
     cause: 'Java refuses one of its options',
+    explains: 'end',
     remedy: () => 'correct that option in its service or in java.env',
+  },
+  {
+    pattern: /Error opening zip file or JAR manifest missing|processing of -javaagent failed/,
+    cause: 'its Java agent does not start',
+    explains: 'end',
+    remedy: () =>
+      'restore the jar and the settings file that its option -javaagent names, or remove that option',
   },
   {
     pattern: /Could not reserve enough space|insufficient memory for the Java|killed by the OOM killer/,
     cause: 'its host has too little memory',
+    explains: 'end',
     remedy: () => 'give the host more memory, or lower -Xmx',
   },
   {
@@ -117,11 +136,13 @@ export const knownMessages: readonly KnownMessage[] = [
   {
     pattern: /Missing (?:data|snap) directory|dataLogDir \S+ is missing/,
     cause: 'its data folder does not exist',
+    explains: 'end',
     remedy: ({ paths }) => `mount the disk with ${paths.data} and ${paths.log}`,
   },
   {
     pattern: /Log directory has snapshot files|Snapshot directory has log files/,
     cause: "snapshots and logs are in each other's folder",
+    explains: 'end',
     remedy: ({ paths }) => `move snapshot.* to ${paths.data}/version-2, and log.* to ${paths.log}/version-2`,
   },
   ...ofProgram,
@@ -129,22 +150,26 @@ export const knownMessages: readonly KnownMessage[] = [
   {
     pattern: /myid file is missing/,
     cause: 'it has no myid',
+    explains: 'end',
     remedy: ({ paths }) =>
       `check that dataDir=${paths.data} in ${paths.configuration} is right, and that its disk is mounted. If so, write the server id into ${paths.data}/myid`,
   },
   {
     pattern: /serverid \d+ \(removed from the ensemble/,
     cause: 'a run has removed it from the ensemble',
+    explains: 'end',
     remedy: () => 'leave it stopped, or roll that run back',
   },
   {
     pattern: /serverid .* is not a number|My id -?\d+ not in the peer list/,
     cause: 'its myid has no id of the server list',
+    explains: 'end',
     remedy: ({ paths }) => `write the number of its server line into ${paths.data}/myid`,
   },
   {
     pattern: /Invalid config, exiting|ConfigException|SSL isn't supported in NIOServerCnxn/,
     cause: 'ZooKeeper refuses its settings',
+    explains: 'end',
     remedy: inZooCfg('correct what the log line names'),
   },
   // Learner. This member can have the only good data, so a rebuild must not be the first remedy.
@@ -165,6 +190,7 @@ export const knownMessages: readonly KnownMessage[] = [
   {
     pattern: /Not able to find valid snapshots|No snapshot found, but there are log entries\. Something/,
     cause: 'it has no usable snapshot',
+    explains: 'end',
     remedy: rebuild,
   },
   {
@@ -189,13 +215,16 @@ export const knownMessages: readonly KnownMessage[] = [
   {
     pattern: /server with our own ID/,
     cause: 'another server uses its id',
+    explains: 'wait',
     remedy: () => 'compare myid on all members',
   },
   // X509Util, ZKTrustManager and the classes in quorum.auth.
   keyStore,
   {
-    pattern: /SSLHandshakeException|Failed to verify (?:both )?host|PKIX path|Blocked insecure connection/,
+    pattern:
+      /SSLHandshakeException|Failed to verify (?:both )?host|PKIX path|Cannot open secure channel[^|]*\| javax\.net\.ssl\./,
     cause: 'its TLS handshake with another member fails',
+    explains: 'wait',
     remedy: inZooCfg(
       'compare sslQuorum with the other members. If it is the same, correct the stores of ssl.quorum',
     ),
@@ -209,6 +238,8 @@ export const knownMessages: readonly KnownMessage[] = [
   {
     pattern: /Read timed out.*syncWithLeader/,
     cause: 'the copy of the data takes longer than initLimit allows',
+    explains: 'wait',
+    isHint: true,
     remedy: () => 'raise initLimit on this member and on the leader',
   },
 ];

@@ -63,7 +63,7 @@ export const serverSchema = z.object({
   state: printed.text.default(''),
   /** Its working folder. */
   folder: printed.text.default(''),
-  /** Its Java options that begin with `-D` or `-Xmx`. They can contain passwords. */
+  /** Its Java options that begin with `-D`, `-X` or `-javaagent`. They can contain passwords. */
   options: printed.text.default('').transform((text) => text.split('\n').filter((line) => line !== '')),
   /** The logs that it writes, and whether `dataLogDir` has them. */
   openLog: printed.texts.pipe(z.array(pathWith(['found', 'lost']))),

@@ -110,3 +110,8 @@ export function obstacleText(obstacle: Obstacle, to: Address): string {
       return `can't check the connection to ${to}: ${obstacle.reason}`;
   }
 }
+
+/** The remedy for a firewall between members. */
+export function openPeerPorts(ports: readonly number[]): string {
+  return `open ports ${ports.join(' and ')} between all members, in both directions`;
+}

@@ -8,12 +8,11 @@ import { type ClusterStatus, statusSchema } from '../../../src/output/status/sta
 import { hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { localTransport } from '../../../src/remote/local.js';
 import { run } from '../../support/commands/command.js';
-import { typeOffered } from '../../support/commands/offered.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { never } from '../../support/zookeeper/temporary-lab.js';
 
 const three = ['10.0.0.1', '10.0.0.2', '10.0.0.3'] as const;
-const [zk1, , zk3] = three;
+const zk3 = three[2];
 const patience = { timeout: 60_000, interval: 250 };
 let lab: TestLab;
 
@@ -51,7 +50,7 @@ async function startWhilePortIsTaken(): Promise<void> {
   expect(await waitServing(lab.lab.cluster, three)).toEqual([]);
 }
 
-test('it does not count for the failure tolerance, blocks other plans, and the printed restart repairs it', async () => {
+test('it does not count for the failure tolerance, and a plan restarts it first', async () => {
   await startWhilePortIsTaken();
   const before = await status();
   const defects = before.checks?.findings.filter(({ effect }) => effect === 'no-vote');
@@ -59,13 +58,25 @@ test('it does not count for the failure tolerance, blocks other plans, and the p
   const shown = await run(lab.home, 'status', ...cluster());
   expect(shown.out).not.toContain('Tolerates 1 failure');
 
-  for (const host of [zk1, before.leader ?? '']) {
-    const refused = await run(lab.home, 'apply', ...cluster(), '--restart', host, '--yes');
-    expect(refused.status).not.toBe(0);
-    expect(refused.err).toContain('(election-port-closed)');
-  }
+  expect(shown.out).toContain(`apply --restart ${zk3}`);
+  const refused = await run(
+    lab.home,
+    'apply',
+    ...cluster(),
+    '--upgrade-to',
+    '3.5.10',
+    '--while-stopped',
+    'echo {version}',
+    '--yes',
+  );
+  expect([refused.status, refused.err]).toEqual([5, expect.stringContaining('(election-port-closed)')]);
 
-  await typeOffered(lab.home, shown.out, `apply --restart ${zk3}`, '--yes');
+  const plan = await run(lab.home, 'plan', ...cluster(), '--restart', before.leader ?? '', '-o', 'json');
+  expect(JSON.parse(plan.out)).toMatchObject({
+    stages: [{ restarts: [zk3] }, { restarts: [before.leader] }],
+  });
+  const applied = await run(lab.home, 'apply', ...cluster(), '--restart', before.leader ?? '', '--yes');
+  expect(applied.status, applied.err).toBe(0);
   expect((await run(lab.home, 'status', ...cluster())).out).toContain('Tolerates 1 failure');
   const leader = (await status()).leader ?? expect.fail('no leader');
   await orderServer(lab.lab.directory, 'kill', leader);

@@ -32,6 +32,8 @@ export function serverProcess(changes: Partial<ServerProcess> = {}): ServerProce
     zkServer: '/opt/zookeeper/bin/zkServer.sh',
     initScripts: [],
     probes: [],
+    ownerSign: [],
+    pidFile: '',
     startsAtBoot: [],
     beganAt: 0,
     renderer: '',

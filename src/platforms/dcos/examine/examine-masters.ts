@@ -32,17 +32,23 @@ const paths = {
   log: '/var/lib/dcos/exhibitor/zookeeper/transactions',
   configuration: '/var/lib/dcos/exhibitor/conf/zoo.cfg',
 };
+const serverPorts = { quorumPort: 2888, electionPort: 3888 };
 const start = [masterLibrary, 'find_zookeeper; pid=$zookeeper_pid'];
 
 /** Read-only. */
 export async function examineMasters(
-  source: DcosHosts & Omit<MemberSource<CheckedMember>, 'readMember' | 'rules' | 'newerDataRemedy'>,
+  source: DcosHosts &
+    Omit<MemberSource<CheckedMember>, 'readMember' | 'peersOf' | 'rules' | 'newerDataRemedy'>,
   request: ExamRequest,
 ): Promise<Examination> {
   const { plan, added = [] } = request;
   const readMember = (service: ServiceObservation): ReturnType<typeof readMaster> =>
     readMaster(source, service);
-  const checks = checkMembers({ ...source, readMember, rules: [], newerDataRemedy }, request);
+  const peers = request.members.map((address) => ({ address, host: address, ...serverPorts }));
+  const checks = checkMembers(
+    { ...source, readMember, peersOf: () => peers, rules: [], newerDataRemedy },
+    request,
+  );
   if (plan === undefined) return { ...nothingFound, checks: await checks };
   const newHosts = added.filter((address) => idOf(plan.from, address) === undefined);
   const [ofMembers, ofFiles, ofReboots, ofNewHosts] = await Promise.all([
@@ -76,7 +82,7 @@ async function readMaster(
     host,
     settings: effectiveSettings(host.options, []),
     paths,
-    ports: { clientPort, electionPort: 3888 },
+    ports: { clientPort, ...serverPorts },
     shell: { script: (...parts) => shellScript(start, ...parts), dial: address },
   };
 }

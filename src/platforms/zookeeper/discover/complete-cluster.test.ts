@@ -23,7 +23,7 @@ function clusterWith(...servers: readonly Partial<ServerProcess>[]): {
   const members = servers.map((changes, index) => {
     const found = memberOn({
       kind: 'read',
-      address: `zk${index + 1}`,
+      address: changes.text?.includes('=127.') === true ? `127.0.0.${index + 1}` : `zk${index + 1}`,
       account: 'root',
       sudo: 'no',
       servers: [serverProcess({ myid: `${index + 1}`, ...changes })],
@@ -112,4 +112,13 @@ test('servers that elect over UDP need no election port', () => {
   const { cluster } = clusterWith({ text, version: '3.4.14' });
   expect(cluster.ensemble).toHaveLength(2);
   expect(hostView(cluster, 'zk2')?.ports).toEqual({ clientPort: 2181, quorumPort: 2888, electionPort: 2888 });
+});
+
+test('a stopped member on the same machine does not get the commands of a running one', () => {
+  const { cluster } = clusterWith({
+    text: [1, 2].map((id) => `server.${id}=127.0.0.${id}:2888:3888`).join('\n'),
+  });
+  const commandsOf = (address: string) => hostView(cluster, address)?.commands;
+  expect(commandsOf('127.0.0.1')?.unknown).toBeUndefined();
+  expect(commandsOf('127.0.0.2')).toMatchObject({ running: 'exit 1', stop: 'exit 2' });
 });

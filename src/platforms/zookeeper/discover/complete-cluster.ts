@@ -5,6 +5,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { ReachabilityMonitor } from '../../../clients/reachability-monitor.js';
 import { sendFourLetterWord } from '../../../clients/zookeeper/four-letter.js';
 import { serverVersionIn } from '../../../clients/zookeeper/four-letter-answers.js';
+import { isLoopback } from '../../../model/address.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { Checked, Fault } from '../../../model/fault.js';
 import { capital } from '../../../model/wording.js';
@@ -190,9 +191,13 @@ export function resolvedCluster(
     const member = known ?? model;
     // Only this machine reaches a container there.
     const place = given.transport === 'local' && known?.server.ownNetwork;
-    const { paths, commands, directory } = hostOf(given, member);
     const own = given.hosts.find((host) => host.address === address);
     const id = servers.find((server) => server.address === address)?.id ?? null;
+    const values = hostOf(given, member);
+    const { paths, commands, directory } =
+      known === undefined && id !== null && isBesideModel(given, address, model)
+        ? withoutServer(values)
+        : values;
     const ports = id === null ? usualPorts : portsOf(given, member, id);
     const portOf = (key: keyof Ports): number | undefined =>
       own?.[key] ?? (ports[key] === usualPorts[key] ? undefined : ports[key]);
@@ -224,6 +229,21 @@ export function resolvedCluster(
 }
 
 type HostValues = Pick<Cluster, 'paths' | 'commands'> & Pick<ClusterHost, 'directory'>;
+
+/** Whether a member that was not found shares this machine with the running model. The model's commands would reach the model's server. */
+function isBesideModel(given: GivenCluster, address: Address, { server }: FoundMember): boolean {
+  return server.pid !== 0 && isLoopback(address) && given.commands === undefined;
+}
+
+function withoutServer(values: HostValues): HostValues {
+  const unknown = {
+    reason: 'its server was not found, and other members run on the same machine',
+    remedy: 'start it by hand, or write `paths` and `commands` for this host into the cluster file',
+  };
+  const [refuse, no] = ['exit 2', 'exit 1'];
+  const commands = { start: refuse, stop: refuse, running: no, enable: refuse, disable: refuse, enabled: no };
+  return { ...values, commands: { ...commands, unknown } };
+}
 
 /** The values of a host with this server. */
 function hostOf(

@@ -60,8 +60,8 @@ export function memberOn(host: HostServers): MemberReading {
       ? none(asked, 'no ZooKeeper server runs there, and it has no zoo.cfg in a usual place', stoppedRemedy)
       : none(
           asked,
-          `no ZooKeeper server runs there on its own: ${host.otherProgram} contains one`,
-          `start ZooKeeper with ${mainClass}, for example with zkServer.sh`,
+          `its ZooKeeper server runs inside another program: ${host.otherProgram}`,
+          `change it with that program, because Succession does not handle embedded servers. It handles those that ${mainClass} runs, as zkServer.sh does`,
         );
   const found = membersIn(readings);
   const isListed = found.some(({ servers }) => servers.some((server) => isNamed(server, asked)));

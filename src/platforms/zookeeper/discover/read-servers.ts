@@ -8,6 +8,7 @@ import { serverLibrary } from '../../../servers/host/shell-report.js';
 import { bootLibrary } from '../managers/by-hand.js';
 import { processLibrary } from '../managers/commands.js';
 import { containerLibrary } from '../managers/container.js';
+import { ownerSignsLibrary } from '../managers/owners.js';
 import { serviceManagers } from '../managers/registry.js';
 import {
   filesSchema,
@@ -40,7 +41,7 @@ export type HostServers =
       /** Whether that account can run commands as root by `sudo` without a password. */
       readonly sudo: 'yes' | 'no' | 'needs-terminal';
       readonly servers: readonly ServerProcess[];
-      /** The main class of a program that contains a ZooKeeper server, such as that of HBase or Pulsar. */
+      /** A program that contains a ZooKeeper server, such as HBase, Pulsar or NiFi: its main class, or its process. */
       readonly otherProgram?: string | undefined;
     }
   | { readonly kind: 'unknown'; readonly address: Address; readonly reason: string };
@@ -108,6 +109,7 @@ function serversScript(address: Address, configuration: string): string {
   const probes = serviceManagers.flatMap(({ name, probe }) => (probe === undefined ? [] : [name, probe]));
   return shellScript(
     [serverLibrary, processLibrary, containerLibrary, bootLibrary, startTimeLibrary, sayFile({})],
+    ownerSignsLibrary,
     describeServer({ only: configuration, manager_probes: probes }),
     readAllServers({ asked: address }),
   );

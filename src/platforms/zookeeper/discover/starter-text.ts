@@ -6,6 +6,7 @@ import { emptyQuorumWarning, emptyServersGuide } from '../../../model/empty-serv
 import { capital, formatList } from '../../../model/wording.js';
 import { isSettingOn } from '../../../servers/examine/read-server.js';
 import type { GivenCluster } from '../cluster-file/cluster-file.js';
+import { ownersOf } from '../managers/owners.js';
 import { detectService } from '../managers/registry.js';
 import type { DetectedService } from '../managers/service-manager.js';
 import type { FoundEnsemble } from './complete-cluster.js';
@@ -158,12 +159,24 @@ function allStopped(members: FoundEnsemble['members']): string {
   ].join(' ');
 }
 
+/** One line for each owner, with all of its hosts. */
+function ownerLines(members: FoundEnsemble['members']): readonly string[] {
+  const hosts = new Map<string, readonly string[]>();
+  for (const [address, { server }] of members)
+    for (const { seen, remedy } of ownersOf(server)) {
+      const text = `${seen}. ${capital(remedy)}.`;
+      hosts.set(text, [...(hosts.get(text) ?? []), address]);
+    }
+  return [...hosts].map(([text, addresses]) => `${formatList(addresses)}: ${text}`);
+}
+
 /** What the operator must still do, each with its host. */
 export function openQuestions({ members, silent, servers, isRunning }: FoundEnsemble): readonly string[] {
   const listed = new Set(servers.map(({ address }) => address));
   return [
     ...(isRunning || members.size === 0 ? [] : [allStopped(members)]),
     ...silent.map(({ asked, reason, remedy }) => `${asked}: ${reason}. ${capital(remedy)}.`),
+    ...ownerLines(members),
     ...[...members].flatMap(([address, { asked, server }]) => {
       const service = detectService(server);
       const fault = service.kind === 'unknown' ? service : rewriteFault(server);

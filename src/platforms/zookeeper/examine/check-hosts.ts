@@ -214,7 +214,7 @@ function checkCommands({ hosts, planned: { changed, observers } }: Subject): Che
   );
   const repeated = views.filter(({ commands }) => repeatsCommandLine(commands)).map(({ address }) => address);
   const seen =
-    'will start with the command line of the running server, so a new Java or new jars take no effect';
+    'will start with the command line of the running server, so a new Java, new jars or new options take no effect';
   const remedy = 'to use a script instead, write the key `commands` into the cluster file';
   return checked([
     ...views.flatMap(({ address, commands: { unknown } }) =>

@@ -5,7 +5,7 @@ import type { PlannedSteps } from '../../../engine/contract/examination.js';
 import type { HostProblem } from '../../../engine/contract/host-problem.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import { pause } from '../../../remote/pause.js';
-import type { NetworkPath } from '../../../servers/host/blocked-ports.js';
+import { type NetworkPath, openPeerPorts } from '../../../servers/host/blocked-ports.js';
 import {
   checkConnections,
   type Direction,
@@ -13,11 +13,6 @@ import {
 } from '../../../servers/host/check-connections.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
 import { dialAddress, hostView, portsAt } from '../observe/host-view.js';
-
-/** The remedy for a firewall between members. */
-export function openPeerPorts(ports: readonly number[]): string {
-  return `open ports ${ports.join(' and ')} between all members, in both directions`;
-}
 
 /**
  * Checks that each new member and the running members of its ensemble reach each other.

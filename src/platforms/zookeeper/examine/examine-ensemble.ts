@@ -1,11 +1,12 @@
 // The examination of a plain ensemble: its members, the hosts that will get a server, and what a plan needs.
 
 import type { Examination, ExamRequest } from '../../../engine/contract/examination.js';
-import type { MemberChecks, MemberFinding } from '../../../engine/contract/member-checks.js';
+import type { MemberFinding } from '../../../engine/contract/member-checks.js';
 import { spell } from '../../../engine/contract/next-command.js';
 import type { KnownObserver } from '../../../engine/contract/observer.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
+import { isPlainRestart } from '../../../planner/work/stage-work.js';
 import { checkMembers } from '../../../servers/examine/check-members.js';
 import { isSettingOn } from '../../../servers/examine/read-server.js';
 import type { EnsembleRule } from '../../../servers/examine/rules.js';
@@ -15,6 +16,9 @@ import { isWildcard } from '../../../servers/zoo-cfg/named-list.js';
 import { observeHost } from '../observe/observe-host.js';
 import { checkPlannedHosts } from './check-hosts.js';
 import { fileMismatches } from './file-checks.js';
+import { nameCacheFindings } from './name-checks.js';
+import { optionFindings } from './option-checks.js';
+import { ownerFaults, ownerFindings } from './owner-checks.js';
 import { type PlainMember, readMember, readNewHost, type StartReading } from './read-member.js';
 import { settingFindings } from './setting-checks.js';
 import { addressFindings, rightFindings, startFindings } from './start-checks.js';
@@ -33,17 +37,20 @@ export async function examineEnsemble(
     readings.set(address, reading);
     return reading;
   };
-  const [checks, problems] = await Promise.all([
+  const [examined, problems] = await Promise.all([
     checkPlainMembers(hosts, request, observeOnce, observeService),
     plan === undefined ? [] : checkPlannedHosts(hosts, plan, observers, observeOnce, observeService),
   ]);
-  return { checks, problems, used: [] };
+  return { ...examined, problems: [...examined.problems, ...problems], used: [] };
 }
 
 /** The checks of the members on this platform alone. Each gets all members whose server runs. */
 export const plainRules: readonly EnsembleRule<PlainMember>[] = [
   (members, { passingLists }) => fileMismatches(members, passingLists),
   (members) => members.flatMap(startFindings),
+  optionFindings,
+  nameCacheFindings,
+  (members) => members.flatMap(ownerFindings),
   settingFindings,
 ];
 
@@ -52,13 +59,13 @@ async function checkPlainMembers(
   request: ExamRequest,
   observeOnce: (address: Address) => ReturnType<typeof observeHost>,
   observeService: (address: Address) => Promise<ServiceObservation>,
-): Promise<MemberChecks> {
+): Promise<Pick<Examination, 'checks' | 'problems'>> {
   const added = Promise.all(
     (request.added ?? [])
       .flatMap((address) => hostView(hosts.cluster, address) ?? [])
       .map((view) => readNewHost(hosts, view)),
   );
-  const models = new Map<Address, PlainMember>();
+  const members = new Map<Address, PlainMember>();
   const checks = await checkMembers<PlainMember>(
     {
       ...hosts,
@@ -82,17 +89,23 @@ async function checkPlainMembers(
         const observed = await (look === 'first' ? observeOnce(address) : observeHost(hosts, address));
         const member =
           observed.kind === 'unknown' ? observed : await readMember(hosts, service, observed, request);
-        if (member.kind === 'known' && member.host.account !== undefined) models.set(address, member);
+        if (member.kind === 'known') members.set(address, member);
         return member;
       },
+      // On one machine, no firewall is between the servers.
+      peersOf: ({ peers }) => (hosts.cluster.transport === 'local' ? [] : peers),
       rules: plainRules,
     },
     request,
   );
-  const ofAdded = (await added).flatMap((host) =>
-    host === null ? [] : newHostFindings(host, [...models.values()]),
-  );
-  return { ...checks, findings: [...checks.findings, ...ofAdded] };
+  const newHosts = (await added).filter((host) => host !== null);
+  const models = [...members.values()].filter(({ host }) => host.account !== undefined);
+  const ofAdded = newHosts.flatMap((host) => newHostFindings(host, models));
+  const changesFiles = request.plan?.stages.every(isPlainRestart) === false;
+  return {
+    checks: { ...checks, findings: [...checks.findings, ...ofAdded] },
+    problems: changesFiles ? ownerFaults([...members.values()], newHosts) : [],
+  };
 }
 
 /** A new member gets the `zoo.cfg` of a member, with the settings of the cluster file. */

@@ -13,13 +13,17 @@ import {
   serverScript,
   troubleScript,
 } from '../../../servers/examine/read-server.js';
+import type { PeerLine } from '../../../servers/examine/peer-ports.js';
 import { type KnownHost, printed, readServer } from '../../../servers/host/run-script.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { hostScript, serverLogLibrary } from '../observe/host-script.js';
 import { type HostView, hostView } from '../observe/host-view.js';
 import type { ObservedServer } from '../observe/observe-host.js';
+import { ownerSignsLibrary } from '../managers/owners.js';
 import { requiredCommands } from '../managers/service-manager.js';
 import { listOf } from '../server-list/server-files.js';
+import { nameCacheSchema, nameCacheScript } from './name-cache.js';
+import { type NextOptions, nextOptionsOf, optionFilesSchema } from './next-options.js';
 
 const readStartFile = shellFile(new URL('./shell/read-start.sh', import.meta.url), [
   'unit',
@@ -27,6 +31,8 @@ const readStartFile = shellFile(new URL('./shell/read-start.sh', import.meta.url
   'sudo_commands',
   'stops_by',
 ]);
+
+const readOptionsFile = shellFile(new URL('./shell/read-options.sh', import.meta.url));
 
 const startSchema = z.object({
   /** Service commands that `sudo` does not allow without a password. */
@@ -37,6 +43,8 @@ const startSchema = z.object({
   ownAddress: printed.text.optional(),
   /** The IPv4 addresses in the network of the server. */
   localAddress: printed.texts,
+  /** As owner-signs.sh prints them. */
+  ownerSign: printed.texts,
   /** Whether the `dataDir` of its `zoo.cfg` has a `myid`. */
   hasIdFile: printed.flag.optional(),
   /** `LoadState` of its unit. Empty without a unit. */
@@ -50,7 +58,11 @@ const startSchema = z.object({
   ),
 });
 
-const memberSchema = serverSchema.extend(startSchema.shape);
+const memberSchema = serverSchema.extend({
+  ...startSchema.shape,
+  ...optionFilesSchema.shape,
+  ...nameCacheSchema.shape,
+});
 
 /** A host, and what its next start depends on. */
 export interface StartReading {
@@ -65,6 +77,10 @@ export interface PlainMember extends CheckedMember, StartReading {
   readonly observed: ObservedServer;
   /** Why its server list can't be read, with the place. Null: it can be read, or there is no `zoo.cfg`. */
   readonly listFault: string | null;
+  /** The lines of its server list. One with several addresses is left out: a server needs only one of them. */
+  readonly peers: readonly PeerLine[];
+  readonly next: NextOptions;
+  readonly cache: Readonly<z.infer<typeof nameCacheSchema>>;
 }
 
 /** A server that has been down for days has its errors in an old log. */
@@ -85,10 +101,10 @@ export async function readMember(
   const list = files && listOf(hosts.cluster, address, files);
   const own = list?.kind === 'list' ? list.servers.find((server) => server.address === address) : undefined;
   const ownName = own?.addresses.length === 1 && service.mode !== 'standalone' ? own.addresses[0].host : '';
-  const next = withNamedFolders(view, observed.settings);
+  const named = withNamedFolders(view, observed.settings);
   const paths = {
-    data: next.dataDirectory,
-    log: next.dataLogDirectory,
+    data: named.dataDirectory,
+    log: named.dataLogDirectory,
     configuration: view.configurationPath,
   };
   const startFiles = [
@@ -98,29 +114,38 @@ export async function readMember(
     ...(files?.dynamic ? [files.dynamic.path] : []),
   ];
   const script = hostScript(
-    next,
+    named,
     'alive',
     serverScript(paths.data, paths.log, startFiles),
     startScript(view, ownName),
+    readOptionsFile({}),
+    nameCacheScript,
     service.mode === null ? [serverLogLibrary(view), readLog, troubleScript] : [],
   );
   const host = await readServer(hosts, view, script, memberSchema);
   if (host.kind === 'unknown') return host;
+  const next = nextOptionsOf(host.options, host, view.commands);
+  const peers = (list?.kind === 'list' ? list.servers : []).flatMap(({ address: peer, addresses }) =>
+    addresses.length === 1 ? [{ ...addresses[0], address: peer }] : [],
+  );
   return {
     kind: 'known',
     address,
     service,
     host,
-    settings: effectiveSettings(host.options, [...observed.settings, ...Object.entries(settings)]),
+    settings: effectiveSettings(next.all, [...observed.settings, ...Object.entries(settings)]),
     paths,
     // A container can publish the port of its own line under another number.
     ports: { ...view.ports, electionPort: own?.addresses[0].electionPort ?? view.ports.electionPort },
-    shell: { script: (...parts) => hostScript(next, 'alive', ...parts), dial: view.dial },
+    shell: { script: (...parts) => hostScript(named, 'alive', ...parts), dial: view.dial },
     view,
     start: host,
     ownName,
     observed,
     listFault: list?.kind === 'unsupported' ? list.reason : null,
+    peers,
+    next,
+    cache: host,
   };
 }
 
@@ -148,12 +173,13 @@ export async function readNewHost(hosts: ClusterHosts, view: HostView): Promise<
 function startScript({ commands, unit }: HostView, ownName: string): ShellPart {
   const { stop, isByHand } = commands;
   const withoutSudo = unit === null ? (isByHand === true ? 'signal' : 'nothing') : 'systemctl';
-  return readStartFile({
+  const script = readStartFile({
     unit: unit ?? '',
     own_name: ownName,
     sudo_commands: [...new Set(requiredCommands(commands).flatMap(afterSudo))],
     stops_by: /\bsudo\b|--user\b/.test(stop) ? 'nothing' : withoutSudo,
   });
+  return [ownerSignsLibrary, script];
 }
 
 /** The command after `sudo`. Empty when only a shell can find it, as in a text of several lines. */

@@ -18,7 +18,7 @@ export function startFindings(member: PlainMember): readonly MemberFinding[] {
  * A missing Java is a defect only if something still names it. Otherwise the operator can have installed another
  * one, and a restart is how it takes effect.
  */
-function programFindings({ address, view, start }: PlainMember): readonly MemberFinding[] {
+function programFindings({ address, view, start, next }: PlainMember): readonly MemberFinding[] {
   const { unit } = view;
   if (unit !== null && !['', 'loaded'].includes(start.unitState)) {
     const seen = `systemd can't start ${unit}: its state is ${start.unitState}`;
@@ -31,7 +31,9 @@ function programFindings({ address, view, start }: PlainMember): readonly Member
       ),
     ];
   }
-  const paths = start.gone.map(({ path, namedIn }) => {
+  // `optionFindings` reports the jar of an agent.
+  const gone = start.gone.filter(({ path }) => !next.missing.some((file) => file.startsWith(path)));
+  const paths = gone.map(({ path, namedIn }) => {
     const isInCommand = view.commands.start.replaceAll(/['":\s]|$/g, '/').includes(`${path}/`);
     return { path, namedIn: isInCommand ? 'the command that started it' : namedIn };
   });

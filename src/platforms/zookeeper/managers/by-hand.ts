@@ -201,14 +201,29 @@ function commands(
     }),
   }[kind]();
   const boot = [bootLibrary, initScriptLibrary, switchBootFile({ zoo_cfg: configuration })];
+  const control = processCommands({ start, stop, running, afterCrash: { kind: 'stale-pid' } });
   return {
-    ...processCommands({ start, stop, running, afterCrash: { kind: 'stale-pid' } }),
+    ...control,
+    // `zkServer.sh` writes its own pid file.
+    start: control.start + (kind === 'zkServer.sh' ? '' : pidFileUpdate(server, running)),
     enable: commandOf(boot, 'enable_boot'),
     disable: commandOf(boot, 'disable_boot'),
     enabled: commandOf(boot, 'has_boot'),
     ready,
     isByHand: true,
   };
+}
+
+/**
+ * The end of `start` that lets the operator's own script find the new process. The owner of the file writes it, because root
+ * must not follow a link that another account has made. A new member can lack the folder.
+ */
+function pidFileUpdate({ pidFile }: ServerProcess, running: string): string {
+  const [, owner, path] = /^(\S+) (\/.*)$/.exec(pidFile) ?? [];
+  if (owner === undefined || path === undefined) return '';
+  const file = quoteBraces(path);
+  const write = `pid=$(${running}\n) && [ ! -L ${file} ] && echo "$pid" >${file}`;
+  return `\n(${asAccount(owner, write)}\n) 2>/dev/null || :`;
 }
 
 /**

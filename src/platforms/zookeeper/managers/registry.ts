@@ -7,7 +7,12 @@ import { initScript } from './init-script.js';
 import { openrc } from './openrc.js';
 import { runit } from './runit.js';
 import type { ServerProcess } from './server-process.js';
-import type { DetectedService, ServiceCommands, ServiceManager } from './service-manager.js';
+import {
+  type DetectedService,
+  type ServiceCommands,
+  type ServiceManager,
+  unknownService,
+} from './service-manager.js';
 import { supervisord } from './supervisord.js';
 import { systemd } from './systemd.js';
 
@@ -32,6 +37,12 @@ export function detectService(server: ServerProcess): DetectedService {
     const service = detect(server, line.trim().split(/\s+/).slice(1));
     if (service !== null) return service;
   }
+  // Its stop would end the script that stops it.
+  if (server.pid === 1)
+    return unknownService(
+      `it is process 1 of a ${server.ownerSign.includes('pod') ? 'pod of Kubernetes' : 'container'}, which ends with it`,
+      'change what creates it, such as a chart or a manifest. Succession does not change a server from inside its container',
+    );
   return byHand(server);
 }
 

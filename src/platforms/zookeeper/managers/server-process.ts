@@ -53,6 +53,10 @@ export const processSchema = z.object({
   initScripts: printed.texts,
   /** `MANAGER OUTPUT` for each service manager that has a `probe`. */
   probes: printed.texts,
+  /** As `say_owner_signs` in shell/owner-signs.sh prints them. */
+  ownerSign: printed.texts,
+  /** `ACCOUNT PATH` of a file that has the process id of the server; empty: none was found. */
+  pidFile: printed.text.default(''),
   /** What starts ZooKeeper after a reboot: enabled units and init scripts, crontabs and `rc.local`. */
   startsAtBoot: printed.texts,
   /** When its service manager began to start the server. */

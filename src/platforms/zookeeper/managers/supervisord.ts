@@ -20,6 +20,8 @@ const autostartFile = shellFile(new URL('./shell/supervisord.sh', import.meta.ur
   'process_name',
 ]);
 
+const controllerFile = shellFile(new URL('./shell/find-supervisorctl.sh', import.meta.url));
+
 /** Where supervisord looks for its settings if its command line names no file. */
 const usualFiles = ['/etc/supervisord.conf', '/etc/supervisor/supervisord.conf'];
 
@@ -28,6 +30,8 @@ interface Supervised {
   readonly program: string;
   /** The settings of supervisord; null: one of {@link usualFiles}. */
   readonly file: string | null;
+  /** The name or the path of `supervisorctl`. */
+  readonly controller: string;
 }
 
 /**
@@ -37,10 +41,11 @@ interface Supervised {
 export const supervisord: ServiceManager = {
   name: 'supervisord',
   parentCommand: 'supervisord',
-  probe: stoppedProbe('supervised_programs'),
+  probe: commandOf(stoppedProbe('supervised_programs'), controllerFile({})),
   detect: (server, probed) => {
     const { ancestors, environment } = server;
     const supervisor = ancestors.find((text) => /\bsupervisord\b/.test(text));
+    const controller = (supervisor === undefined ? undefined : probed[0]) ?? 'supervisorctl';
     const program =
       supervisor === undefined
         ? stoppedService(server, probed)
@@ -49,13 +54,13 @@ export const supervisord: ServiceManager = {
     const group = variableIn(environment, 'SUPERVISOR_GROUP_NAME') ?? program;
     const file = /\s(?:-c|--configuration)[\s=]*(\/\S+)/.exec(supervisor ?? '')?.[1] ?? null;
     return knownService(`supervisord, as ${group}:${program}`, (configuration) =>
-      commands({ group, program, file }, configuration),
+      commands({ group, program, file, controller }, configuration),
     );
   },
 };
 
-function commands({ group, program, file }: Supervised, configuration: string): ServiceCommands {
-  const control = `supervisorctl${file === null ? '' : ` -c ${quote(file)}`}`;
+function commands({ group, program, file, controller }: Supervised, configuration: string): ServiceCommands {
+  const control = `${quote(controller)}${file === null ? '' : ` -c ${quote(file)}`}`;
   const name = `${group}:${program}`;
   const autostart = autostartFile({
     main_files: file === null ? usualFiles : [file],

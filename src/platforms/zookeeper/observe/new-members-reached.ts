@@ -8,11 +8,16 @@ import type { GateMoment } from '../../../engine/contract/platform.js';
 import { pause } from '../../../remote/pause.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { runHostScript, type HostAnswer } from '../../../servers/host/run-script.js';
-import { type Obstacle, obstacleOn, obstacleText } from '../../../servers/host/blocked-ports.js';
+import {
+  type Obstacle,
+  obstacleOn,
+  obstacleText,
+  openPeerPorts,
+} from '../../../servers/host/blocked-ports.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { hostScript } from './host-script.js';
 import { hostView, portsAt } from './host-view.js';
-import { openPeerPorts, pathBetween } from '../examine/check-network.js';
+import { pathBetween } from '../examine/check-network.js';
 import { quorumPortObstacle } from '../examine/closed-port.js';
 
 const listenerFile = shellFile(new URL('../examine/shell/listener.sh', import.meta.url));

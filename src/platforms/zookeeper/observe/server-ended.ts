@@ -4,6 +4,7 @@ import type { Condition } from '../../../engine/contract/expectation.js';
 import type { GateMoment } from '../../../engine/contract/platform.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
+import { isUnheard, unheardConditions } from './hears-nobody.js';
 import { observeHost } from './observe-host.js';
 
 /** The wait before the first poll of the host, and between two polls. Most servers serve before the first. */
@@ -19,28 +20,45 @@ interface Starting {
   polledAt: number;
   /** What is wrong; null: nothing is known to be wrong. */
   fault: string | null;
+  /** Since when no other member has answered it; null: it has a connection, or loads its data. */
+  unheardSince: number | null;
 }
 
 /**
  * Returns the function that a gate calls for each sample. It gives an alarm while the server of the present
- * step has no process, or ends again and again. Otherwise it gives no condition. So a server that loads many
+ * step has no process, ends again and again, or hears nobody. Otherwise it gives no condition. So a server that loads many
  * data, or whose host does not answer, has the whole limit of the gate.
  */
 export function watchStart(): (hosts: ClusterHosts, moment: GateMoment) => Promise<readonly Condition[]> {
   let starting: Starting | null = null;
-  return async (hosts, { expectation: { host: address, serving }, services }) => {
-    if (address === null || !serving.includes(address) || services.get(address)?.mode != null) {
+  return async (hosts, moment) => {
+    const { host: address, serving } = moment.expectation;
+    if (address === null || !serving.includes(address) || moment.services.get(address)?.mode != null) {
       starting = null;
       return [];
     }
     if (starting?.address !== address)
-      starting = { address, processes: new Set(), polledAt: performance.now(), fault: null };
+      starting = {
+        address,
+        processes: new Set(),
+        polledAt: performance.now(),
+        fault: null,
+        unheardSince: null,
+      };
     const server = starting;
     if (performance.now() - server.polledAt >= pollMs) {
-      server.fault = await faultOf(hosts, server);
+      const [fault, isAlone] = await Promise.all([faultOf(hosts, server), isUnheard(hosts, address, moment)]);
+      server.fault = fault;
       server.polledAt = performance.now();
+      server.unheardSince = isAlone ? (server.unheardSince ?? server.polledAt) : null;
     }
-    if (server.fault === null) return [];
+    if (server.fault === null)
+      return unheardConditions(
+        hosts,
+        address,
+        moment,
+        server.polledAt - (server.unheardSince ?? server.polledAt),
+      );
     const about = { code: 'server-runs', label: 'server runs', about: [address] };
     return [{ ...about, state: 'alarm', seen: server.fault, failureCode: 'member-down' }];
   };

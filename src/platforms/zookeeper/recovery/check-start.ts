@@ -15,6 +15,7 @@ import { keyFileFindings } from '../../../servers/examine/check-files.js';
 import { ruleFindings } from '../../../servers/examine/rules.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { newHostFindings, plainRules } from '../examine/examine-ensemble.js';
+import { ownerFaults } from '../examine/owner-checks.js';
 import { type PlainMember, readMember, readNewHost } from '../examine/read-member.js';
 import { addressFindings, rightFindings } from '../examine/start-checks.js';
 import type { AnsweringHost } from './read-hosts.js';
@@ -73,7 +74,11 @@ export async function startProblems(
   );
   const seen = `has a transaction of ${longestBytes} bytes`;
   const remedy = `a server loads it only with the option -Djute.maxbuffer=${longestBytes} or more`;
-  return [...problems.flat(), ...(isLarge ? [hostHint('The source', seen, remedy)] : [])];
+  return [
+    ...ownerFaults(members),
+    ...problems.flat(),
+    ...(isLarge ? [hostHint('The source', seen, remedy)] : []),
+  ];
 }
 
 async function targetFindings(

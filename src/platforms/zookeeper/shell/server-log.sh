@@ -8,6 +8,48 @@
 # The checks of a gate alone make the server log about 2000 lines in 2 minutes.
 max_log_lines=20000
 
+# is_other_log PATH: whether the name is that of a log of garbage collections, of requests, or of a client.
+is_other_log() {
+  case ${1##*/} in gc[-._]* | *[-._]gc[-._]* | *audit* | *trace* | *client*) true ;; *) false ;; esac
+}
+
+# Prints the logs that the running server has open, and its standard output, as links in /proc. These also lead into a
+# container, and to a deleted file. A file that the present start has not written to is left out.
+open_logs() {
+  [ -n "${pid-}" ] || return 0
+  since=$(($(started_at "$pid") - 2))
+  {
+    find "/proc/$pid/fd/" -perm -200 \( -lname '*.log' -o -lname '*.out' -o -lname '*.log (deleted)' \)
+    printf '%s\n' "/proc/$pid/fd/1" "/proc/$pid/fd/2"
+  } | while IFS= read -r link; do
+    [ -f "$link" ] && ! is_other_log "$(readlink "$link")" && stat -L -c '%d:%i %Y %n' "$link"
+  done | awk -v since="$since" '$2 >= since && !seen[$1]++ { print $3 }'
+}
+
+# Prints the files and folders for logs that the unit and the scripts of the server name, and the usual ones.
+log_places() {
+  printf '%s\n' /var/log/zookeeper /var/log/supervisor "$(dirname "$configuration")/../logs" "$log/../logs"
+  {
+    [ -z "$journal_unit" ] || systemctl cat "$journal_unit"
+    cat "$(dirname "$configuration")/java.env" "$(dirname "$configuration")/zookeeper-env.sh"
+  } | sed -nE 's/^[^#]*(LOG_DIR=|zookeeper\.log\.dir=|Standard(Output|Error)=[a-z]+:)"?(\/[^ "$]*).*/\3/p'
+}
+
+# closed_logs MINUTES: prints the newest *.log and the newest *.out of a server in those places. A folder can also have the
+# logs of Kafka. A file that is 5 minutes older than the other one is from an earlier start.
+closed_logs() {
+  log_places | while IFS= read -r place; do
+    find -H "$place" -maxdepth 1 -type f -mmin "-$1" \( -name '*.log' -o -name '*.out' \) -exec stat -c '%Y %n' {} +
+  done | sort -rn | head -n 50 | while read -r changed file; do
+    ! is_other_log "$file" || continue
+    case ${file##*/} in
+      *zookeeper* | zk*) ;;
+      *) tail -n 2000 "$file" | grep -qE 'QuorumPeer|QuorumCnxManager|ZooKeeperServer|\[myid' || continue ;;
+    esac
+    printf '%s %s %s\n' "$changed" "${file##*.}" "$file"
+  done | awk 'NR == 1 { newest = $1 } $1 > newest - 300 && !seen[$2]++ { sub(/^[^ ]* [^ ]* /, ""); print }'
+}
+
 # recent_log MINUTES: sets `text` to what the server logged in that time, and `log_source` to where that was found.
 recent_log() {
   log_source='the journal'
@@ -18,24 +60,28 @@ recent_log() {
   elif [ -n "$journal_unit" ]; then
     text=$(journalctl -q -u "$journal_unit" --since "-$1min" -n "$max_log_lines" -o cat --no-pager 2>/dev/null)
   fi
-  # The newest *.log or *.out in the usual folders.
-  file=$(find /var/log/zookeeper "$(dirname "$configuration")/../logs" "$log/../logs" \
-    -maxdepth 1 -type f -mmin "-$1" -name '*.[lo][ou][gt]' -exec ls -t {} + 2>/dev/null | head -n 1)
-  # The file counts only if `text` has no line of the server. If a unit runs zkServer.sh, for example, its
-  # journal has only the messages of systemd.
-  case $text in
-    *INFO* | *WARN* | *ERROR* | *Exception* | *Error* | *Unrecognized*) file= ;;
+  files=$(open_logs 2>/dev/null)
+  # If a unit runs zkServer.sh, its journal has only the messages of systemd.
+  case $files:$text in
+    :*INFO* | :*WARN* | :*ERROR* | :*Exception* | :*Error* | :*Unrecognized*) ;;
+    :*) files=$(closed_logs "$1" 2>/dev/null) ;;
   esac
-  if [ -n "$file" ]; then
-    log_source=$(readlink -f "$file") || log_source=$file
-    text=$(tail -n "$max_log_lines" "$file")
-  fi
+  [ -n "$text" ] || log_source=
+  while IFS= read -r file; do
+    [ -n "$file" ] || continue
+    log_source=${log_source:+$log_source and }$(readlink -f "$file" || echo "$file")
+    text=${text:+$text
+$next_log
+}$(tail -n "$max_log_lines" "$file" 2>/dev/null)
+  done <<END
+$files
+END
 }
 
 # Reads a log, and leaves out stack traces, lines that can contain secrets, and the server's remarks on
 # connections that read its state.
 plain_lines() {
-  grep -vE '^([[:space:]]|$)|Picked up [A-Z_]*OPTIONS|[Pp]assword|First digest mismatch' |
+  grep -vxF -e "$next_log" | grep -vE '^([[:space:]]|$)|Picked up [A-Z_]*OPTIONS|[Pp]assword|First digest mismatch' |
     grep -vE 'Len error|session 0x0|ZooKeeperServer not running|Processing [a-z]+ command' | uniq
 }
 

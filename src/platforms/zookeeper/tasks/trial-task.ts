@@ -16,14 +16,14 @@ import { formatList } from '../../../model/wording.js';
 import type { Plan, Stage } from '../../../planner/plan.js';
 import { isByReconfiguration } from '../../../planner/work/stage-work.js';
 import type { Transport } from '../../../remote/transport.js';
-import { obstacleOn } from '../../../servers/host/blocked-ports.js';
+import { obstacleOn, openPeerPorts } from '../../../servers/host/blocked-ports.js';
 import { connectionProblems } from '../../../servers/host/check-connections.js';
 import { failed } from '../../../engine/contract/outcome.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
 import { portsAt } from '../observe/host-view.js';
 import { observeSeed } from '../observe/observe-seed.js';
 import { zookeeperPlatform } from '../platform.js';
-import { openPeerPorts, pathBetween } from '../examine/check-network.js';
+import { pathBetween } from '../examine/check-network.js';
 import { zookeeperTraits } from '../traits.js';
 
 /** An empty server answers after a few seconds, also on a busy host. */

@@ -39,14 +39,14 @@ say_listeners() {
 }
 
 say_process() {
-  say account "$(stat -c %U "/proc/$pid")"
+  say account "$(account_of "/proc/$pid")"
   say state "$(awk '$1 == "State:" { print $2 }' "/proc/$pid/status")"
   say folder "$(readlink "/proc/$pid/cwd")"
   {
     # Java also takes options from these two variables. The command line overrides them.
     tr '\0' '\n' <"/proc/$pid/environ" | sed -n 's/^\(JAVA_TOOL\|JDK_JAVA\)_OPTIONS=//p' | tr ' ' '\n'
     tr '\0' '\n' <"/proc/$pid/cmdline"
-  } | grep -E '^-(D|Xmx)' | say64 options
+  } | grep -E '^-(D|X|javaagent:)' | say64 options
   # The link of a file that is open for writing has the mode 300.
   find "/proc/$pid/fd/" -lname '*/version-2/log.*' -perm -200 -exec readlink {} + | while IFS= read -r name; do
     if [ -e "$log/version-2/${name##*/}" ]; then say openLog "found $name"; else say openLog "lost $name"; fi

@@ -35,6 +35,16 @@ process_name() {
   printf %s "$name/${20}"
 }
 
+# started_at PID
+# Prints when the process began, in seconds since 1970, rounded up.
+started_at() {
+  process_name "$1" | awk -F / -v now="$(date +%s)" '{ getline up <"/proc/uptime"; printf "%.0f", now - up + $3 / 100 + 1 }'
+}
+
+# account_of PATH
+# Prints the owner of PATH. For an account without a name, as in many containers, that is its number.
+account_of() { stat -c '%U %u' "$1" 2>/dev/null | { read -r name number; [ "$name" != UNKNOWN ] || name=$number; printf %s "$name"; }; }
+
 # show KEY FILE
 # Prints the first line of FILE as the value of KEY. The value is empty if FILE does not exist. If FILE can't
 # be read, the script fails.

@@ -15,6 +15,7 @@
 . ../../managers/shell/server-processes.sh
 . ../../managers/shell/find-container.sh
 . ../../managers/shell/find-boot.sh
+. ../../managers/shell/owner-signs.sh
 . ./say-file.sh
 . ./start-time.sh
 : "${only?}"           # Describes only the server with this zoo.cfg. Empty: any server.
@@ -44,8 +45,11 @@ describe() {
   say_zk_server
   if [ "$id" = 0 ]; then
     case $file in *.properties) say kafkaScript "$(beside_settings zookeeper-server-start.sh zookeeper-server-start)" ;; esac
-  elif [ -z "$root" ]; then say_script_start
+  elif [ -z "$root" ]; then
+    say_script_start
+    [ "$main" = "MainPID=$id" ] || say_pid_file
   fi
+  say_owner_signs "$id"
   say_init_scripts
   eval "say_probes $manager_probes"
   for name in $(boot_services "$root$file"; boot_files); do
@@ -58,7 +62,7 @@ describe() {
 }
 
 say_process() {
-  say user "$([ "$id" = 0 ] || stat -c %U "/proc/$id" 2>/dev/null)"
+  say user "$([ "$id" = 0 ] || account_of "/proc/$id")"
   say umask "$(sed -n 's/^Umask:[[:space:]]*//p' "/proc/$id/status" 2>/dev/null)"
   say output "$([ ! -f "/proc/$id/fd/1" ] || readlink "/proc/$id/fd/1" | sed 's/ (deleted)$//')"
   head -c 200000 "/proc/$id/cmdline" | say64 arguments
@@ -170,14 +174,21 @@ say_script_start() {
   for name in "$bin/zookeeper-server-start.sh" "$bin/zookeeper-server-start"; do
     if [ -n "$bin" ] && [ -x "$name" ]; then say kafkaScript "$name"; break; fi
   done
-  started_at=$(process_name "$id" | awk -F / -v now="$(date +%s)" '{ getline up <"/proc/uptime"; printf "%.0f", now - up + $3 / 100 + 1 }')
+  start_seconds=$(started_at "$id")
   # Only a plain path counts, because root must not run a profile. A later file overrides an earlier one.
   home=$(getent passwd "$(stat -c %u "/proc/$id")" | cut -d : -f 6)
   for name in /etc/environment /etc/profile /etc/profile.d/*.sh "$home/.profile" "$home/.bash_profile"; do
     value=$(sed -nE "s/^[[:space:]]*(export[[:space:]]+)?JAVA_HOME=[\"']?(\/[A-Za-z0-9_.+\/-]+)[\"']?[[:space:]]*\$/\2/p" "$name" 2>/dev/null | tail -n 1)
     [ -n "$value" ] || continue
-    if [ "$(stat -L -c %Z "$name")" -gt "$started_at" ] && [ -x "$value/bin/java" ]; then say newJavaHome "$value"; else say newJavaHome ''; fi
+    if [ "$(stat -L -c %Z "$name")" -gt "$start_seconds" ] && [ -x "$value/bin/java" ]; then say newJavaHome "$value"; else say newJavaHome ''; fi
   done
+}
+
+# An operator's own script finds its server by such a file.
+say_pid_file() {
+  name=$(find "${folder:-/run/}" "$(dirname "$(dirname "$file")")" /run/ -maxdepth 2 -xdev -type f -size -2 \
+    -name '*.pid' -exec grep -lsx -e "$id" {} + 2>/dev/null | head -n 1)
+  [ -z "$name" ] || say pidFile "$(account_of "$name") $name"
 }
 
 # For a running server: the scripts that name ZooKeeper and whose `status` succeeds. For a stopped one: those

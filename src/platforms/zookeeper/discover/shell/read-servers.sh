@@ -49,6 +49,16 @@ stopped_files() {
   fi
 }
 
+# Prints each Java program that listens on port 2181 or writes a transaction log, whatever its main class is.
+embedding_programs() {
+  sockets=$(cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | awk '$4 == "0A" && $2 ~ /:0885$/ { print "socket:[" $10 "]" }')
+  for id in $(grep -lsx java /proc/[0-9]*/comm | tr -dc '0-9\n'); do
+    readlink "/proc/$id/fd/"* 2>/dev/null | grep -qF -e /version-2/log. -e "${sockets:-/version-2/log.}" || continue
+    name=$(tr '\0' '\n' <"/proc/$id/cmdline" | sed -nE '/^-jar$/ { n; p; q; }; /^([a-z][a-z0-9_]*\.)+[A-Z][A-Za-z0-9]*$/ { p; q; }')
+    echo "process $id (${name:-java})"
+  done
+}
+
 say_account
 [ -r /proc/1/cmdline ] || fail 'this account does not see the processes of others (hidepid)'
 # More than 50 servers on one host are a mistake, even on a machine for tests.
@@ -57,7 +67,7 @@ choose_servers
 for id in ${near:-$all}; do describe "$id" "$(setting_file "$id")"; done
 
 other=
-[ -n "$all" ] || other=$(other_programs | head -n 1)
+[ -n "$all" ] || other=$({ embedding_programs; other_programs; } | head -n 1)
 if [ -n "$other" ]; then say otherProgram "$other"
 elif [ -z "$all" ]; then
   unit_file=$(service_files | head -n 1)

@@ -2,6 +2,7 @@
 # read-member.ts explains each key. The caller sets `pid`, which is empty without a process.
 
 . ../../shell/host.sh
+. ../../managers/shell/owner-signs.sh
 : "${unit?}"          # The systemd unit in the service commands. Empty if they name none.
 : "${own_name?}"      # The host in the server's own line. Empty if it has no such line.
 : "${sudo_commands?}" # A list of the commands that the service commands give to sudo.
@@ -35,7 +36,8 @@ gone_paths() {
 # Prints the files that can name the Java or the jars of the next start.
 start_files() {
   folder=$(dirname "$configuration")
-  printf '%s\n' "$folder/java.env" "$folder/zookeeper-env.sh" "$folder/environment"
+  # Only scripts read these.
+  case $unit_program in */java) ;; *) printf '%s\n' "$folder/java.env" "$folder/zookeeper-env.sh" "$folder/environment" ;; esac
   if [ -n "$unit" ]; then
     printf '%s\n' "$unit_facts" | sed -n 's/^\(FragmentPath\|SourcePath\|DropInPaths\|EnvironmentFiles*\)=//p' |
       tr ' ' '\n' | grep '^/'
@@ -96,6 +98,7 @@ say_own_address() {
 
 say_rights
 say_own_address
+say_owner_signs "$pid"
 if [ -e "$data/myid" ]; then say hasIdFile yes; else say hasIdFile no; fi
 # The image of a container has its own programs.
 if [ -n "$pid" ] && [ -z "$container_name" ]; then

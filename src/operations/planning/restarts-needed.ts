@@ -1,0 +1,27 @@
+// What the checks of the members add to a request: members that must restart before the change. Pure.
+
+import type { MemberFinding } from '../../engine/contract/member-checks.js';
+import type { Address } from '../../model/ensemble.js';
+import type { Plan } from '../../planner/plan.js';
+import { traitsOf } from '../../planner/platform-traits.js';
+import type { PlanRequest } from '../../planner/request.js';
+
+export type RestartsNeeded = Pick<PlanRequest, 'restartFirst' | 'cachingNames'>;
+
+/** Null: these findings would not change `plan`. `isRefused`: the hosts are not ready for it. */
+export function restartsNeeded(
+  plan: Plan,
+  findings: readonly MemberFinding[],
+  isRefused: boolean,
+): RestartsNeeded | null {
+  // DC/OS chooses its tasks for the whole plan, so a restart shares its plan with no other stage.
+  if (!traitsOf(plan.platform).capabilities.editableServerList) return null;
+  const hostsWith = (holds: (finding: MemberFinding) => boolean): readonly Address[] =>
+    findings.flatMap((finding) => (holds(finding) ? (finding.host ?? []) : []));
+  const restartFirst = isRefused ? hostsWith(({ effect }) => effect === 'no-vote') : [];
+  const renewsName = plan.stages.some(({ fresh }) => fresh.some((host) => plan.down.includes(host)));
+  const cachingNames = renewsName
+    ? hostsWith(({ code }) => code === 'names-cached' || code === 'old-address')
+    : [];
+  return restartFirst.length + cachingNames.length === 0 ? null : { restartFirst, cachingNames };
+}

@@ -1,0 +1,80 @@
+// Judges how the Java options of the next start differ from those of the running server. Pure.
+
+import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
+import { hasSecret } from '../../../model/secrets.js';
+import { bytesWords, formatList } from '../../../model/wording.js';
+import { effectiveSettings, restartRemedy } from '../../../servers/examine/read-server.js';
+import { heapBytesOf } from '../../../servers/examine/small-heap.js';
+import { type NextOptions, optionName } from './next-options.js';
+import type { PlainMember } from './read-member.js';
+
+export function optionFindings(members: readonly PlainMember[]): readonly MemberFinding[] {
+  return members.flatMap((member) => {
+    const { address, next } = member;
+    const { files, added, dropped, missing } = next;
+    const [path] = missing;
+    if (path !== undefined) {
+      const seen = `${path} does not exist, but the option -javaagent of its next start names it`;
+      return [memberFinding('program-missing', address, seen, `restore ${path}, or correct that option`)];
+    }
+    if (added.length + dropped.length === 0) return [];
+    const since = `${formatList(files)} ${files.length === 1 ? 'has' : 'have'} changed since its start`;
+    if (next.isRepeated) {
+      const seen = `${since}, and names ${shown(added)}. A run would start the server with its present options`;
+      return [
+        memberFinding(
+          'options-changed',
+          address,
+          seen,
+          'if your script reads that file, check these options',
+        ),
+      ];
+    }
+    const fault = javaFault(next) ?? bufferFault(member, members);
+    if (fault !== undefined)
+      return [memberFinding('options-fail', address, `${since}: ${fault}`, `correct ${formatList(files)}`)];
+    const changes = [
+      ...(added.length === 0 ? [] : [`gets ${shown(added)}`]),
+      ...(dropped.length === 0 ? [] : [`loses ${shown(dropped)}`]),
+    ];
+    const seen = `${since}: its next start ${changes.join(', and ')}`;
+    return [
+      memberFinding('options-changed', address, seen, restartRemedy(address, 'if you want that, try it')),
+    ];
+  });
+}
+
+/** So many options fit into a line or two. */
+const shownOptions = 4;
+
+function shown(options: readonly string[]): string {
+  const words = options.map((option) => (hasSecret(option) ? `${optionName(option)}=…` : option));
+  const further = words.length - shownOptions;
+  return words.slice(0, shownOptions).join(' ') + (further > 0 ? ` and ${further} more` : '');
+}
+
+function javaFault({ added, written, unknownOption }: NextOptions): string | undefined {
+  if (unknownOption !== undefined) return `its Java does not know the option ${unknownOption}`;
+  const wrong = added.find((option) => /^-Xm[sx](?!\d+[kmgt]?$)/i.test(option));
+  if (wrong !== undefined) return `Java refuses the option ${wrong}`;
+  // A script can compute another -Xmx, so both options must be in the files.
+  const [first, most] = [heapBytesOf(written, '-Xms'), heapBytesOf(written, '-Xmx')];
+  return (first ?? 0) > (most ?? Infinity) ? 'Java refuses an option -Xms above -Xmx' : undefined;
+}
+
+function bufferBytes(options: readonly string[]): number {
+  return Number(effectiveSettings(options, []).get('jute.maxbuffer')) || 0xf_ff_ff;
+}
+
+/** If all members get the lower limit, the operator wants it. The check of the transaction logs then uses that limit. */
+function bufferFault(
+  { host, next, service }: PlainMember,
+  members: readonly PlainMember[],
+): string | undefined {
+  const limitBytes = bufferBytes(next.all);
+  const isLower = (options: readonly string[]): boolean => limitBytes < bufferBytes(options);
+  const fitsAll = (service.dataBytes ?? Infinity) <= limitBytes;
+  if (fitsAll || !isLower(host.options) || !members.some((other) => isLower(other.next.all)))
+    return undefined;
+  return `jute.maxbuffer falls from ${bytesWords(bufferBytes(host.options))} to ${bytesWords(limitBytes)}, so the server would not load a larger znode`;
+}

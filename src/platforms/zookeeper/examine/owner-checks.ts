@@ -1,0 +1,36 @@
+// What follows from the owners of the servers, for `status` and for a change. Pure.
+
+import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
+import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
+import { type Owner, ownersOf } from '../managers/owners.js';
+import type { PlainMember, StartReading } from './read-member.js';
+
+function ownersOn({ view, start }: StartReading, text: string): readonly Owner[] {
+  return ownersOf({ configuration: view.configurationPath, text, ownerSign: start.ownerSign });
+}
+
+function zooCfgOf(member: PlainMember | undefined): string {
+  return member?.observed.files?.zooCfg.text ?? '';
+}
+
+export function ownerFindings(member: PlainMember): readonly MemberFinding[] {
+  return ownersOn(member, zooCfgOf(member)).map(({ seen, remedy }) =>
+    memberFinding('other-owner', member.address, seen, remedy),
+  );
+}
+
+/** The owners that forbid a change of files or members. A host of `added` gets the `zoo.cfg` of a member. */
+export function ownerFaults(
+  members: readonly PlainMember[],
+  added: readonly StartReading[] = [],
+): readonly HostProblem[] {
+  const texts = [
+    ...members.map((member) => [member, zooCfgOf(member)] as const),
+    ...added.map((host) => [host, zooCfgOf(members[0])] as const),
+  ];
+  return texts.flatMap(([host, text]) =>
+    ownersOn(host, text).flatMap(({ undoes, seen, remedy }) =>
+      undoes === 'at-once' ? [hostFault(host.view.address, seen, remedy)] : [],
+    ),
+  );
+}

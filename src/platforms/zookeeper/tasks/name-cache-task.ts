@@ -1,0 +1,71 @@
+// After a new machine has got the name of a lost one, waits until the other members have forgotten the old address.
+// Before that, they could not follow the new member if it won an election.
+
+import type { RunTasks, Task } from '../../../engine/contract/task.js';
+import { isIpAddress } from '../../../model/address.js';
+import { type Address, addressesIn } from '../../../model/ensemble.js';
+import { resolvesNamesAgain } from '../../../model/family.js';
+import { formatList } from '../../../model/wording.js';
+import type { Plan } from '../../../planner/plan.js';
+import type { Transport } from '../../../remote/transport.js';
+import { readServer } from '../../../servers/host/run-script.js';
+import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
+import {
+  cacheSecondsOf,
+  nameCacheSchema,
+  nameCacheScript,
+  shortCacheSeconds,
+} from '../examine/name-cache.js';
+import { hostScript } from '../observe/host-script.js';
+import { dialAddress, hostView } from '../observe/host-view.js';
+import { javaOptions } from '../observe/java-options.js';
+
+export function nameCacheTasks(cluster: Cluster, transport: Transport, plan: Plan): RunTasks {
+  const renewed = plan.gone.filter(
+    (address) =>
+      !isIpAddress(dialAddress(cluster, address)) && plan.stages.some(({ fresh }) => fresh.includes(address)),
+  );
+  const others = addressesIn(plan.to).filter((address) => !renewed.includes(address));
+  // The name has moved before this process began: the checks of the hosts have reached the new machine by it.
+  const begunMs = performance.now();
+  let evidence: string | null = null;
+  const task: Task = {
+    id: 'name-caches',
+    kind: 'dns',
+    sentence: `wait until no member has the old address of ${formatList(renewed)} in its cache`,
+    estimateMs: 15_000,
+    check: () =>
+      Promise.resolve(
+        evidence === null ? { kind: 'to-do', evidence: [] } : { kind: 'done', evidence: [evidence] },
+      ),
+    perform: async ({ signal, sleep, progress }) => {
+      const times = await Promise.all(
+        others.map((address) => staleSeconds({ cluster, transport, signal }, address)),
+      );
+      const seconds = Math.max(0, ...times);
+      const leftMs = Math.max(0, seconds * 1000 - (performance.now() - begunMs));
+      progress({ kind: 'waiting', for: [`Java keeps an address for ${seconds} s`], leftMs });
+      await sleep(leftMs, signal);
+      if (signal.aborted)
+        return { kind: 'unknown', reason: 'the wait was interrupted', evidence: [], remedy: 'resume' };
+      evidence = `Java keeps an address for ${seconds} s, and that time has passed. A DNS resolver can keep it longer`;
+      return { kind: 'done', evidence: [evidence] };
+    },
+  };
+  // The members of a release that never resolves a name again have restarted instead.
+  const tasks = renewed.length > 0 && resolvesNamesAgain(plan.zookeeper) ? [task] : [];
+  return { beforeRun: () => [], beforeStage: () => [], afterStage: () => [], afterRun: () => tasks };
+}
+
+/** How long this member can have an old address. One with a longer cache has restarted in the first stage. */
+async function staleSeconds(hosts: ClusterHosts, address: Address): Promise<number> {
+  const host = hostView(hosts.cluster, address);
+  if (host === undefined) return 0;
+  const [options, cache] = await Promise.all([
+    javaOptions(hosts, host),
+    readServer(hosts, host, hostScript(host, 'alive', nameCacheScript), nameCacheSchema),
+  ]);
+  const written = [...(options ?? [])].map(([name, value]) => `-D${name}=${value}`);
+  const seconds = cacheSecondsOf(written, cache.kind === 'known' ? cache.cacheSetting : undefined);
+  return seconds > shortCacheSeconds ? 0 : seconds;
+}

@@ -1,0 +1,120 @@
+// Whether the voters can open new connections to each other. An election needs them, and so does a member that restarts.
+//
+// The test connects and closes without a byte. `QuorumCnxManager.receiveConnection` (3.4.6 to 3.9.5) then meets the end of
+// the stream, logs a warning and accepts the next connection. It does not count that among the errors that end its listener.
+
+import { memberFinding, type MemberFinding, unchecked } from '../../engine/contract/member-checks.js';
+import { isLoopback } from '../../model/address.js';
+import type { Address } from '../../model/ensemble.js';
+import { formatList } from '../../model/wording.js';
+import { shellFile } from '../../remote/shell-file.js';
+import { obstacleText, openPeerPorts, portLibrary } from '../host/blocked-ports.js';
+import { type HostReach, runHostScript } from '../host/run-script.js';
+import { electionPortFindings, votesByTcp } from './election-port.js';
+import type { CheckedMember } from './read-server.js';
+
+const tryPeersFile = shellFile(new URL('./shell/try-peers.sh', import.meta.url), ['peer_ports']);
+
+/** A member as the server line on another member names it. */
+export interface PeerLine {
+  readonly address: Address;
+  readonly host: string;
+  readonly quorumPort: number;
+  readonly electionPort: number;
+}
+
+/** One attempt to connect. `state`: the word of `port_state` in ports.sh. */
+export interface PeerAttempt {
+  readonly from: Address;
+  readonly to: PeerLine;
+  readonly port: number;
+  readonly state: string;
+}
+
+/** A silent port takes 3 s. All are tried at the same time. */
+const timeoutMs = 10_000;
+
+/** Tries all connections between the voters that serve. Read-only. */
+export async function peerFindings<Member extends CheckedMember>(
+  source: HostReach & { readonly peersOf: (member: Member) => readonly PeerLine[] },
+  members: readonly Member[],
+): Promise<readonly MemberFinding[]> {
+  const voters = members.filter(votesByTcp);
+  const attempts = await Promise.all(
+    voters.map(async (member): Promise<readonly PeerAttempt[]> => {
+      const tried = source.peersOf(member).flatMap((to) => {
+        const peer = voters.find(({ address }) => address === to.address && address !== member.address);
+        // On one machine, no firewall is between the servers.
+        return peer === undefined || isLoopback(to.host)
+          ? []
+          : portsOf(peer, to).map((port) => ({ to, port }));
+      });
+      if (tried.length === 0) return [];
+      const list = tried.flatMap(({ to, port }, index) => [`peer${index}`, to.host, String(port)]);
+      const script = member.shell.script(portLibrary, tryPeersFile({ peer_ports: list }));
+      const answer = await runHostScript(source, member.shell.dial, script, { timeoutMs, onlyReads: true });
+      const states = answer.kind === 'answered' ? answer.values : new Map<string, string>();
+      return tried.map((one, index) => ({
+        ...one,
+        from: member.address,
+        state: states.get(`peer${index}`) ?? 'unknown',
+      }));
+    }),
+  );
+  return attemptFindings(attempts.flat());
+}
+
+/** A leader logs an error with a stack trace for each stranger on its quorum port, and monitors raise alarms for errors. */
+function portsOf(peer: CheckedMember, { quorumPort, electionPort }: PeerLine): readonly number[] {
+  return [
+    ...(peer.service.mode === 'leader' ? [] : [quorumPort]),
+    ...(electionPortFindings(peer).length > 0 ? [] : [electionPort]),
+  ];
+}
+
+/** Pure. */
+export function attemptFindings(attempts: readonly PeerAttempt[]): readonly MemberFinding[] {
+  // A follower does not listen on its quorum port.
+  const failed = attempts.filter(
+    ({ state, port, to }) =>
+      state === 'silent' || state === 'unresolved' || (state === 'refused' && port === to.electionPort),
+  );
+  const unsure = new Set(attempts.flatMap(({ state, from }) => (state === 'unknown' ? [from] : [])));
+  const seen = 'its connections to the other members could not be tried';
+  const remedy =
+    'install curl there. For a container with a network of its own, log in as root or set ssh.sudo';
+  return [...blamed(failed), ...[...unsure].map((host) => unchecked('peer-unreachable', host, seen, remedy))];
+}
+
+/**
+ * The fewest members without which all others reach each other, so that the failure tolerance counts the rest.
+ * Example: zk2 and zk3 can't reach zk1. Only zk1 has the defect.
+ */
+function blamed(failed: readonly PeerAttempt[]): readonly MemberFinding[] {
+  const pairsOf = (host: Address): number =>
+    new Set(failed.flatMap(({ from, to }) => (from === host ? to.address : to.address === host ? from : [])))
+      .size;
+  const [host] = failed
+    .flatMap(({ from, to, state }) => (state === 'unresolved' ? [from, to.address] : [to.address, from]))
+    .toSorted((a, b) => pairsOf(b) - pairsOf(a));
+  if (host === undefined) return [];
+  const own = failed.filter(({ from, to }) => from === host || to.address === host);
+  return [finding(host, own), ...blamed(failed.filter((attempt) => !own.includes(attempt)))];
+}
+
+function finding(host: Address, failed: readonly PeerAttempt[]): MemberFinding {
+  const textOf = ({ from, to, state }: PeerAttempt): string => {
+    const ports = failed.flatMap((one) => (one.from === from && one.to === to ? [one.port] : []));
+    return obstacleText(state === 'unresolved' ? { kind: state } : { kind: 'blocked', ports }, to.host);
+  };
+  const texts = [...new Set(failed.map(textOf))].map((text) => {
+    const sources = new Set(failed.filter((one) => textOf(one) === text).map(({ from }) => from));
+    return `${formatList([...sources])} ${text}`;
+  });
+  const blocked = failed.find(({ state }) => state !== 'unresolved')?.to;
+  const remedy =
+    blocked === undefined
+      ? 'correct the name in DNS or /etc/hosts'
+      : `${openPeerPorts([blocked.quorumPort, blocked.electionPort])}, and check that the names lead to the right hosts`;
+  return memberFinding('peer-unreachable', host, `only old connections work: ${texts.join('; ')}`, remedy);
+}
