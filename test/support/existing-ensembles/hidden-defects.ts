@@ -23,6 +23,16 @@ const withLines = (...lines: readonly string[]): Pick<HiddenDefect, 'cause' | 'r
   repair: `cp -p /root/zoo.cfg ${configurationPath}`,
 });
 
+const withOption = (option: string): Pick<HiddenDefect, 'cause' | 'repair'> => ({
+  cause: `cp -p ${unit} /root/unit; sed -i 's| -cp | ${option}&|' ${unit}; systemctl daemon-reload`,
+  repair: `cp -p /root/unit ${unit}; systemctl daemon-reload`,
+});
+/** A rule for new connections only. */
+const withRule = (hook: string, rule: string): Pick<HiddenDefect, 'cause' | 'repair'> => ({
+  cause: `nft 'add table inet defect; add chain inet defect rules { type filter hook ${hook} priority 0; }; add rule inet defect rules tcp flags & (syn | ack) == syn ${rule}'`,
+  repair: 'nft delete table inet defect',
+});
+
 /** Fills the disk of the host up to `bytes`, a number or an expression of the shell. */
 export function leaveFree(bytes: string): string {
   return `fallocate -l $(($(df -B1 --output=avail ${dataFolder} | tail -n 1) - ${bytes})) /var/lib/filler`;
@@ -43,6 +53,23 @@ export const hiddenDefects = {
     code: 'program-missing',
     cause: `sed -i 's|=${java}|=/opt/jdk-17.0.9/bin/java|' ${unit}; systemctl daemon-reload`,
     repair: `sed -i 's|=/opt/jdk-17.0.9/bin/java|=${java}|' ${unit}; systemctl daemon-reload`,
+  },
+  'a firewall drops new connections to it': {
+    code: 'peer-unreachable',
+    ...withRule('input', 'tcp dport { 2888, 3888 } drop'),
+  },
+  'a firewall refuses its new connections': {
+    code: 'peer-unreachable',
+    ...withRule('output', 'tcp dport 3888 reject with tcp reset'),
+  },
+  'the unit names an agent that does not exist': {
+    code: 'program-missing',
+    ...withOption('-javaagent:/opt/jmx.jar=7071:/etc/jmx.yaml'),
+  },
+  'the unit has a heap size with a typo': { code: 'options-fail', ...withOption('-Xmx1gb') },
+  'the unit has an option of an older Java': {
+    code: 'options-fail',
+    ...withOption('-XX:+UseConcMarkSweepGC'),
   },
   'only root can read zoo.cfg': {
     code: 'files-differ',

@@ -21,6 +21,8 @@ export interface NamedHosts {
   /** Files of the operator. It is `/home/me` in the cluster files. */
   readonly home: string;
   readonly names: readonly string[];
+  /** Lets a name lead to another host for the operator. `on` still reaches the first one by that name. */
+  readonly leadTo: (name: string, address: Address) => void;
   /** Starts `succession` where the names resolve. */
   readonly begin: (...args: readonly string[]) => RunningCommand;
   /** Runs it to its end. */
@@ -46,13 +48,21 @@ export async function nameHosts(lab: HostsLab, addresses: readonly Address[]): P
   const home = join(lab.home, `operator-of-${addresses[0]}`);
   mkdirSync(join(home, '.ssh'), { recursive: true });
   const names = addresses.map((_, index) => `zk${index + 1}`);
-  const resolution = addresses.map((address, index) => `${address} ${names[index]}\n`).join('');
-  writeFileSync(join(home, 'hosts'), `127.0.0.1 localhost\n${resolution}`);
-  const ssh = addresses.map((address, index) => `Host ${names[index]}\n  HostName ${address}\n  User root\n`);
+  const places = new Map(names.map((name, index) => [name, addresses[index]]));
+  const lines = (): string => [...places].map(([name, address]) => `${address} ${name}\n`).join('');
   const known = readFileSync(join(lab.folder, 'ssh_config'), 'utf8').replace(/^Host .*$/m, 'Host zk*');
-  writeFileSync(join(home, '.ssh', 'config'), `${ssh.join('')}${known}`, { mode: 0o600 });
+  const writeNames = (): void => {
+    writeFileSync(join(home, 'hosts'), `127.0.0.1 localhost\n${lines()}`);
+    const ssh = [...places].map(([name, address]) => `Host ${name}\n  HostName ${address}\n  User root\n`);
+    writeFileSync(join(home, '.ssh', 'config'), `${ssh.join('')}${known}`, { mode: 0o600 });
+  };
+  writeNames();
+  const leadTo: NamedHosts['leadTo'] = (name, address) => {
+    places.set(name, address);
+    writeNames();
+  };
   const on: NamedHosts['on'] = (name, command) => lab.on(addresses[names.indexOf(name)] ?? '', command);
-  const prepare = `printf %s ${quote(resolution)} >>/etc/hosts
+  const prepare = `printf %s ${quote(lines())} >>/etc/hosts
 id zookeeper >/dev/null 2>&1 || useradd --system --user-group --home-dir /var/lib/zookeeper zookeeper`;
   await Promise.all(names.map((name) => on(name, prepare)));
   const state = `SUCCESSION_HOME=${join(home, 'state')}`;
@@ -61,7 +71,7 @@ id zookeeper >/dev/null 2>&1 || useradd --system --user-group --home-dir /var/li
   const named = ['unshare', '--mount', 'sh', '-c', script, join(home, 'hosts'), 'env', state];
   const begin: NamedHosts['begin'] = (...args) =>
     startLabCommand(lab.home, 'run', '--', ...named, process.execPath, bin, ...args);
-  return { home, names, on, begin, cli: (...args) => begin(...args).end };
+  return { home, names, on, leadTo, begin, cli: (...args) => begin(...args).end };
 }
 
 /** What differs from the files of the input. */

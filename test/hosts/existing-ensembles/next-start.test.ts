@@ -1,0 +1,162 @@
+// What the next start of a member would be, and why a start has failed, on real hosts.
+// @module-tag long
+
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
+import { debianPackages } from '../../support/existing-ensembles/debian-packages.js';
+import {
+  type ExaminedEnsemble,
+  examinedEnsemble,
+  members,
+} from '../../support/existing-ensembles/examined-ensemble.js';
+import { hiddenDefects } from '../../support/existing-ensembles/hidden-defects.js';
+import { mavenJars } from '../../support/existing-ensembles/maven-jars.js';
+
+const lacking = whyNoHosts();
+const unit = '/etc/systemd/system/zookeeper.service';
+const settings = '/etc/zookeeper/conf/environment';
+
+describe.skipIf(lacking !== null)(`the next start${lacking === null ? '' : ` (${lacking.reason})`}`, () => {
+  let zk: ExaminedEnsemble;
+
+  beforeAll(async () => {
+    zk = await examinedEnsemble('10.77.23', [
+      await debianPackages(['zookeeper']),
+      await mavenJars('exporter', ['io.prometheus.jmx:jmx_prometheus_javaagent:0.20.0']),
+    ]);
+  });
+
+  afterAll(() => zk?.lab.end());
+
+  test('a member that would lose its jute.maxbuffer is not stopped, and another change of its options is shown', async () => {
+    await zk.start('zkServer.sh', '-Djute.maxbuffer=0x9fffff');
+    await zk.init();
+    expect(await zk.canWrite(20, 5_000_000)).toBe(true);
+    expect(await zk.findings()).toEqual([]);
+
+    await zk.hosts.on('zk1', `sed -i 's/-Djute.maxbuffer=0x9fffff//' ${settings}`);
+    await zk.hosts.on('zk2', `sed -i 's/-Xmx128m/-Xmx200m/' ${settings}`);
+    const found = (await zk.findings()).filter(({ code }) => code !== 'members-differ');
+    expect(found).toMatchObject([
+      { code: 'options-fail', host: 'zk1' },
+      { code: 'options-changed', host: 'zk2', seen: expect.stringContaining('gets -Xmx200m') as string },
+    ]);
+    const end = await zk.cli('apply', '--restart', 'zk1', '--yes');
+    expect([end.status, end.err]).toEqual([5, expect.stringContaining('(options-fail)')]);
+
+    // The server is the judge.
+    const script = 'runuser -u zookeeper -- /usr/share/zookeeper/bin/zkServer.sh';
+    await zk.hosts.on(
+      'zk1',
+      `${script} restart; echo 'Error: Unrecognized option' >/var/log/zookeeper/zookeeper-gc.log`,
+    );
+    await expect.poll(zk.findings, { timeout: 30_000 }).toContainEqual(
+      expect.objectContaining({
+        host: 'zk1',
+        seen: expect.stringContaining('jute.maxbuffer') as string,
+        code: 'not-serving',
+      }),
+    );
+  });
+
+  test('a run gives up a member that hears nobody, and reads its standard output', async () => {
+    await zk.start();
+    await zk.init();
+    const output = `sed -i 's|^User=|StandardOutput=append:/var/tmp/output\\n&|' ${unit}; systemctl daemon-reload`;
+    const firewall = `${hiddenDefects['a firewall refuses its new connections'].cause}; ${output}`;
+    const end = await zk.cli(
+      'apply',
+      '--restart',
+      'zk1',
+      '--while-stopped',
+      firewall,
+      '--yes',
+      '--no-backup',
+    );
+    expect([end.status, end.err]).toEqual([
+      4,
+      expect.stringMatching(/no\s+connection\s+to\s+another\s+member\s+for\s+[23]\d\s+s/),
+    ]);
+    expect(end.err).toContain('Cannot open channel');
+  });
+
+  test('a unit without its account is named as the cause', async () => {
+    await zk.start();
+    await zk.init();
+    await zk.hosts.on(
+      'zk1',
+      `sed -i s/^User=.*/User=gone/ ${unit}; systemctl daemon-reload; systemctl restart zookeeper || :`,
+    );
+    await expect
+      .poll(zk.findings, { timeout: 30_000 })
+      .toMatchObject([
+        { code: 'not-serving', seen: expect.stringContaining('the account or the working folder') as string },
+      ]);
+  });
+
+  // Each is from a public report: prometheus/jmx_exporter 639 and 402, and TOSIT-IO/tdp-collection 234.
+  test.each([
+    ['its settings file is gone', '/opt/agent.jar', 'rm /opt/agent.yaml'],
+    ['its jar has a relative path, and is gone', './opt/agent.jar', 'rm /opt/agent.jar'],
+    ['the link to its jar leads nowhere', '/opt/agent.jar', 'ln -sf /opt/newer.jar /opt/agent.jar'],
+  ])(
+    "Prometheus' agent, %s: that is a defect, and then the cause of the failed start",
+    async (_, jar, cause) => {
+      await zk.onEach(
+        members,
+        "ln -sf /opt/exporter/lib/jmx_prometheus_javaagent-*.jar /opt/agent.jar; echo '{}' >/opt/agent.yaml",
+      );
+      await zk.start('systemd', `-javaagent:${jar}=7071:/opt/agent.yaml`);
+      await zk.init();
+      await zk.hosts.on('zk1', cause);
+      expect(await zk.findings()).toMatchObject([{ code: 'program-missing', host: 'zk1' }]);
+      await zk.hosts.on('zk1', 'systemctl restart zookeeper || :');
+      await expect
+        .poll(zk.findings, { timeout: 20_000 })
+        .toContainEqual(
+          expect.objectContaining({ code: 'not-serving', seen: 'its Java agent does not start' }),
+        );
+    },
+  );
+
+  // bitnami/charts 8538 and 24639.
+  test("a load balancer's checks of the quorum port are not quoted, and Java's own failure is", async () => {
+    await zk.start();
+    await zk.init();
+    const leader = (await zk.status()).leader ?? expect.fail('no leader');
+    await zk.hosts.on('zk4', `bash -c ': >/dev/tcp/${leader}/2888'`);
+    await expect
+      .poll(() => zk.hosts.on(leader, 'journalctl -u zookeeper -n 200'), { timeout: 20_000 })
+      .toContain('Unexpected exception in LearnerHandler');
+    await zk.hosts.on(
+      leader,
+      `mkdir -p ${unit}.d; printf '[Service]\\nRestart=no\\nSystemCallFilter=~clone3\\nSystemCallErrorNumber=EPERM\\n' >${unit}.d/limit.conf
+systemctl daemon-reload; systemctl kill -s KILL zookeeper`,
+    );
+    const causeOf = async () =>
+      (await zk.findings()).find(({ host, effect }) => host === leader && effect === 'cause');
+    expect(await causeOf()).toMatchObject({ code: 'cause-unknown' });
+    expect((await causeOf())?.log.join()).not.toContain('LearnerHandler');
+    await zk.hosts.on(leader, 'systemctl start zookeeper || :');
+    await expect.poll(async () => (await causeOf())?.log.join(), { timeout: 20_000 }).toMatch(/thread/i);
+  });
+
+  test('the errors that a port check causes on the only survivor are not its cause', async () => {
+    await zk.start();
+    await zk.init();
+    const store = `cd /etc/zookeeper; openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=zk -keyout key -out trust.pem 2>/dev/null
+cat key trust.pem >store.pem; printf '%s\\n' sslQuorum=true ssl.quorum.keyStore.location=$PWD/store.pem ssl.quorum.trustStore.location=$PWD/trust.pem >>conf/zoo.cfg`;
+    await zk.onEach(members, 'systemctl stop zookeeper');
+    await zk.hosts.on('zk3', `${store}; systemctl start zookeeper`);
+    await zk.hosts.on(
+      'zk4',
+      "until bash -c 'echo stranger >/dev/tcp/zk3/3888'; do sleep 0.3; done 2>/dev/null",
+    );
+    await expect
+      .poll(() => zk.hosts.on('zk3', 'journalctl -u zookeeper -n 2000'), { timeout: 20_000 })
+      .toContain('Blocked insecure');
+    expect(
+      (await zk.findings()).filter(({ host, effect }) => host === 'zk3' && effect === 'cause'),
+    ).toMatchObject([{ code: 'waits-for-others' }]);
+  });
+});
