@@ -23,7 +23,7 @@ function clusterWith(...servers: readonly Partial<ServerProcess>[]): {
   const members = servers.map((changes, index) => {
     const found = memberOn({
       kind: 'read',
-      address: changes.text?.includes('=127.') === true ? `127.0.0.${index + 1}` : `zk${index + 1}`,
+      address: changes.text?.includes('server.1=127.') === true ? `127.0.0.${index + 1}` : `zk${index + 1}`,
       account: 'root',
       sudo: 'no',
       servers: [serverProcess({ myid: `${index + 1}`, ...changes })],
