@@ -74,8 +74,10 @@ export function fenceTrialLeftMs(state: RunState, stage: Stage, next: PlannedSte
       result === 'done' &&
       (kind === 'fence' || (kind === 'stop' && marksAtStop && idOf(stage.ensemble, host) === undefined)),
   );
+  // A stop that has fenced its host makes the planned fence unneeded.
+  const skipped = unneeded.filter(({ kind }) => kind === 'fence');
   const repeated = fences.findLast(({ step }, index) =>
-    [...fences.slice(0, index).map((earlier) => earlier.step), ...unneeded].some((other) =>
+    [...fences.slice(0, index).map((earlier) => earlier.step), ...skipped].some((other) =>
       isSameStep(step, other),
     ),
   );

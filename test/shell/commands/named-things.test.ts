@@ -24,7 +24,7 @@ const foreignScripts = {
     'dcos_generate_config.ee.sh',
     'dcos.sh',
   ],
-  ZooKeeper: ['zkServer.sh', 'zkEnv.sh', 'zkCleanup.sh'],
+  ZooKeeper: ['zkServer.sh', 'zkEnv.sh', 'zkCleanup.sh', 'zookeeper-env.sh'],
   Kafka: ['zookeeper-server-start.sh', 'zookeeper-server-stop.sh'],
 };
 
