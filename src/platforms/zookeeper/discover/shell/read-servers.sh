@@ -64,7 +64,13 @@ say_account
 # More than 50 servers on one host are a mistake, even on a machine for tests.
 all=$(servers | head -n 50)
 choose_servers
-for id in ${near:-$all}; do describe "$id" "$(setting_file "$id")"; done
+# A server in a crash loop can end during its description, which then lacks its unit. It counts as stopped.
+living=
+for server_id in ${near:-$all}; do
+  description=$(describe "$server_id" "$(setting_file "$server_id")")
+  if grep -qsa . "/proc/$server_id/cmdline"; then living=yes; printf '%s\n' "$description"; fi
+done
+[ -n "$living" ] || all=
 
 other=
 [ -n "$all" ] || other=$({ embedding_programs; other_programs; } | head -n 1)
