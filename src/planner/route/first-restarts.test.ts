@@ -3,6 +3,7 @@ import { ensemble, host } from '../../../test/support/run-model/model-plans.js';
 import { edits, planFrom, zookeeperRequest } from '../../../test/support/run-model/plan-request.js';
 import type { Change } from '../../model/change.js';
 import { checkPlan } from '../verify/check-plan.js';
+import { firstRestartFindings } from './first-restarts.js';
 
 const request = { ...zookeeperRequest, current: ensemble(3), leader: host(2), restartFirst: [host(3)] };
 
@@ -33,3 +34,11 @@ test.each([
     expect(checkPlan(plan)).toEqual([]);
   },
 );
+
+test('a plan without a stage of restarts does not say that members restart first', () => {
+  const current = [1, 2, 3].map((id) => ({ id, address: `zk${id}` }));
+  const lost = { down: ['zk3'], gone: ['zk3'], change: edits({ rebuild: ['zk3'] }) };
+  const rebuild = { ...zookeeperRequest, ...lost, current, leader: 'zk2' };
+  const [finding] = firstRestartFindings({ ...rebuild, cachingNames: ['zk1'] }, planFrom(rebuild).stages);
+  expect(finding?.message).toContain('You must restart them');
+});

@@ -66,12 +66,17 @@ export function firstRestartFindings(request: PlanRequest, stages: readonly Stag
   const [cause, others] = resolvesNamesAgain(zookeeper)
     ? [`Java on ${formatList(cachingNames)} keeps the address of a name (names-cached)`, 'these']
     : [`ZooKeeper ${zookeeper} resolves a name only at its start (ZOOKEEPER-1506)`, 'the other'];
+  // A plan by reconfiguration has no stage of restarts.
+  const consequence =
+    restarted.length > 0
+      ? `So ${others} members restart first`
+      : `This plan does not restart ${others} members. You must restart them`;
   const ofNames = renewedNames(request, down, stages).map((name): Finding => ({
     rule: 'stale-address',
     severity: 'warning',
     subject: name,
     message: gone.includes(name)
-      ? `${cause}. So ${others} members restart first, to learn the address of the new ${name}.`
+      ? `${cause}. ${consequence}, to learn the address of the new ${name}.`
       : `If ${name} has a new address, the others can't reach it: ${cause}. Then plan with --gone ${name}.`,
     remedy: `Before the change, let ${formatList(addressesIn(request.current).filter((other) => !down.includes(other)))} resolve ${name} to its present address.`,
   }));
