@@ -157,7 +157,7 @@ async function perform(event: Event, scenario: Scenario, stage: Stage): Promise<
       await servers.wipe(event.server);
       break;
     case 'hang':
-      servers.hang(event.server);
+      await servers.hang(event.server);
       break;
     case 'wake':
       servers.wake(event.server);

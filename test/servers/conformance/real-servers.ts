@@ -27,7 +27,7 @@ export interface RealServers {
   favour(letter: Letter): Promise<void>;
   start(letter: Letter): void;
   end(letter: Letter, signal: 'SIGTERM' | 'SIGKILL'): Promise<void>;
-  hang(letter: Letter): void;
+  hang(letter: Letter): Promise<void>;
   wake(letter: Letter): void;
   /** The list on its disk. */
   heldBy(letter: Letter): Ensemble;

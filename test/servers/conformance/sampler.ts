@@ -6,12 +6,12 @@ import { parseServerAnswer } from '../../../src/clients/zookeeper/four-letter-an
 import type { RealServers } from './real-servers.js';
 import type { Letter } from '../../model/conformance/scenarios/scenario.js';
 
-const everyMs = 150;
+const everyMs = 50;
 const answerLimitMs = 500;
 
 type Mode = 'leader' | 'follower' | 'observer';
 
-/** Observes every server twice in each tick, until `stop`. Times are those of `performance.now`. */
+/** Observes every server at least ten times per second, until `stop`. Times are those of `performance.now`. */
 export class Sampler {
   readonly #servers: RealServers;
   readonly #modes = new Map<Letter, Mode>();

@@ -1,6 +1,6 @@
 // The scenarios on real servers of one version, compared with the model and with the recordings.
 
-import { beforeAll, describe, test } from 'vitest';
+import { beforeAll, describe, test, vi } from 'vitest';
 import { type HeldSubnet, holdSubnet } from '../../../src/lab/processes/subnet.js';
 import { type Distribution, findDistribution } from '../../../src/lab/processes/zookeeper-distribution.js';
 import { contradictionsOf, surprisesIn } from '../../model/conformance/judge.js';
@@ -12,8 +12,12 @@ import { runScenario } from './real-run.js';
 /** `all` writes all recordings again, `missing` only new ones: one run per scenario, two for a race. */
 const recording = process.env['SUCCESSION_WRITE_RECORDINGS'];
 
-/** A scenario mostly waits until nothing changes, so five run at once. A recording has the machine to itself. */
+/**
+ * A scenario mostly waits until nothing changes, so three run at once. More use all of two cores, and a restarted server then
+ * joins too late for `settle`. A recording has the machine to itself.
+ */
 export function testScenarios(version: string, chosen = scenarios): void {
+  vi.setConfig({ maxConcurrency: 3 });
   const known = recordedVersions.find(({ wanted }) => wanted === version);
   if (known === undefined) throw new Error(`recorded.ts lacks ZooKeeper ${version}`);
   const { exact, family } = known;

@@ -21,8 +21,7 @@ export interface WriterOptions {
   readonly serves: (letter: Letter) => boolean;
 }
 
-/** Five scenarios share two cores. If they use all of the processor, a restarted server joins too late for `settle`. */
-const pauseMs = 150;
+const pauseMs = 20;
 const retryMs = 50;
 
 /** Parent node of all writes through a server. */

@@ -85,6 +85,6 @@ test('names what is wrong with a principal, a server or the key server', async (
   const keytabFile = at('operator.keytab');
   await expect(write({ keytabFile, principal: 'other' })).rejects.toThrow(/other.*kinit -k -t/);
   await expect(write({ keytabFile, service: 'other' })).rejects.toThrow(/Server other.*kvno other/);
-  realm.pause();
+  await realm.pause();
   await expect(write({ keytabFile, service: 'another' })).rejects.toThrow(/no answer from Kerberos within/);
 });

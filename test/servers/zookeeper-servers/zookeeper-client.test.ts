@@ -168,7 +168,7 @@ describe.each(await distributions())('three servers of $version', (distribution)
   });
 
   test('a server that hangs is silent, and the round trip names it', async () => {
-    servers.pause(third);
+    await servers.pause(third);
     const seen = await observeService(third, 2181, { timeoutMs: 300 });
     expect(seen).toMatchObject({
       port: 'silent',

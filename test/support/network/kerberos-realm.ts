@@ -5,6 +5,7 @@ import { once } from 'node:events';
 import { chmod, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { freeze } from '../freeze.js';
 
 const execute = promisify(execFile);
 const name = 'EXAMPLE.TEST';
@@ -15,7 +16,7 @@ export interface KerberosRealm {
   /** Creates principals, and writes their keys into this new file. */
   readonly keytab: (file: string, ...principals: readonly string[]) => Promise<void>;
   /** No client gets an answer from now on. */
-  readonly pause: () => void;
+  readonly pause: () => Promise<void>;
   readonly end: () => Promise<void>;
 }
 
@@ -66,7 +67,7 @@ ${name} = {
       }
       await chmod(file, 0o600);
     },
-    pause: () => void child.kill('SIGSTOP'),
+    pause: () => freeze(child),
     end: async () => {
       process.removeListener('exit', stop);
       if (child.exitCode !== null || child.signalCode !== null) return;

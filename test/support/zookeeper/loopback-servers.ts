@@ -10,6 +10,7 @@ import { quickJava } from '../../../src/lab/processes/quick-java.js';
 import type { Distribution } from '../../../src/lab/processes/zookeeper-distribution.js';
 import type { Ensemble } from '../../../src/model/ensemble.js';
 import { invariant } from '../../../src/model/invariant.js';
+import { freeze } from '../freeze.js';
 
 /** Short ticks make short runs. The limits in ticks are ZooKeeper's usual ones. */
 export const tickMs = 300;
@@ -28,7 +29,7 @@ export interface LoopbackServers {
   ) => Promise<void>;
   readonly start: (address: string) => void;
   readonly kill: (address: string, signal: NodeJS.Signals) => Promise<void>;
-  readonly pause: (address: string) => void;
+  readonly pause: (address: string) => Promise<void>;
   readonly unpause: (address: string) => void;
   readonly stateOf: (address: string) => 'stopped' | 'paused' | 'running';
   /** Ends all servers and removes their folders. */
@@ -83,8 +84,11 @@ export async function loopbackServers(
       });
     },
     kill,
-    pause: (address) => {
-      if (running.get(address)?.kill('SIGSTOP') === true) paused.add(address);
+    pause: async (address) => {
+      const child = running.get(address);
+      if (child === undefined) return;
+      paused.add(address);
+      await freeze(child);
     },
     unpause: (address) => {
       running.get(address)?.kill('SIGCONT');

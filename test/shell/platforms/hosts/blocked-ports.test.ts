@@ -7,6 +7,7 @@ import { listening } from '../../../support/network/local-servers.js';
 import { shellScript } from '../../../../src/remote/shell-file.js';
 import { portLibrary } from '../../../../src/servers/host/blocked-ports.js';
 import { outputLibrary } from '../../../../src/servers/host/shell-report.js';
+import { freeze } from '../../../support/freeze.js';
 
 const address = '127.89.0.1';
 const endings: (() => unknown)[] = [];
@@ -50,7 +51,7 @@ server.listen({ port: 0, host: '${address}', backlog: 1 }, () => console.log(ser
   const server = spawn(process.execPath, ['-e', listen]);
   endings.push(() => server.kill('SIGKILL'));
   const port = Number(String(await once(server.stdout, 'data')));
-  server.kill('SIGSTOP');
+  await freeze(server);
   // They fill the queue of the stopped process. The kernel drops further attempts.
   const waiting = Array.from({ length: 4 }, (): Socket => connect(port, address));
   endings.push(() => waiting.forEach((socket) => socket.on('error', () => undefined).destroy()));
