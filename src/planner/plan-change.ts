@@ -55,7 +55,7 @@ import { stepFindings } from './findings/step-findings.js';
 import { upgradeFindings, upgradeObstacles } from './findings/upgrade-findings.js';
 import { membershipChange } from './route/transition.js';
 import { unreachableFindings } from './route/unreachable.js';
-import { firstRestartFindings, hasRepairStage, withFirstRestarts } from './route/first-restarts.js';
+import { addedRestartFindings, hasRepairStage, withAddedRestarts } from './route/add-restarts.js';
 import { restartFactsOf } from './work/stage-work.js';
 
 /** Default number of faults that each stage must tolerate: one server can always fail. */
@@ -128,7 +128,7 @@ function planFor(request: PlanRequest, change: Change): PlanResult {
       ...upgradeFindings(stages),
       ...services,
       ...admissionFindings(stages),
-      ...firstRestartFindings(request, stages),
+      ...addedRestartFindings(request, stages),
       ...seedFindings(request, stages),
       ...noted,
     ];
@@ -182,9 +182,9 @@ function voterStages(request: PlanRequest, goal: Goal, setting: StageOptions): B
   const { restarts } = goal;
   if (request.halfDone !== undefined)
     return halfDoneStages({ from: current, to: goal.target }, request.halfDone, setting);
-  if (request.change.kind === 'reboot') return rebootStages(current, request.change, restarts, setting);
+  if (request.change.kind === 'reboot') return rebootStages(request, request.change, restarts, setting);
   if (restarts.length > 0) return restartStages(request, restarts, setting);
-  if (request.reconfigure === true) return reconfigureStages(current, goal, setting);
+  if (request.reconfigure === true) return reconfigureStages(request, goal, setting);
   const isChange = !sameEnsemble(current, goal.target);
   if (isChange && !setting.changesOneByOne && !setting.consents.allowOutage) return null;
   const unscheduled: Unscheduled[] = [];
@@ -200,7 +200,7 @@ function voterStages(request: PlanRequest, goal: Goal, setting: StageOptions): B
     );
     if (!route) break;
     const transitions = route.stages.map((stage) => membershipChange(stage, 'restart'));
-    const built = buildStages(withFirstRestarts(request, withAdmission(request, transitions)), setting);
+    const built = buildStages(withAddedRestarts(request, withAdmission(request, transitions)), setting);
     if (built.kind === 'built') {
       const end = built.stages.at(-1)?.ensemble ?? current;
       invariant(sameEnsemble(end, goal.target), `a route ends at the target: ${describeEnsemble(end)}`);

@@ -33,6 +33,7 @@ export const effectOfCode = {
   'disk-full': 'no-election',
   'peer-unreachable': 'no-election',
   'election-port-closed': 'no-vote',
+  'no-rejoin': 'no-vote',
   'old-address': 'no-vote',
   'options-fail': 'no-start',
   'program-missing': 'no-start',

@@ -56,11 +56,20 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
   },
   'election-port-closed': {
     meaning:
-      "A voter serves, but does not listen on its election port. The others can't ask for its vote: after a failure they can stay without a leader, and a member that restarts may not find the leader. A plan restarts this member first. A plan that can't, such as an upgrade, is refused.",
+      "A voter serves, but does not listen on its election port. The others can't ask for its vote: after a failure they can stay without a leader, and a member that restarts may not find the leader. A plan restarts this member first.",
     cause:
       'At its start, the port was in use or its own name did not resolve. ZooKeeper 3.4 gives up after three attempts, and runs on (ZOOKEEPER-3320).',
     evidence: 'The listening sockets of the server.',
     remedy: ['Run `succession apply --restart HOST`.'],
+  },
+  'no-rejoin': {
+    meaning:
+      'Several voters have `election-port-closed`, and the leader or too many are among them. One that restarts would not hear the leader and a quorum, so no run can restart them in turn.',
+    cause: 'As for `election-port-closed`.',
+    evidence: 'The listening sockets of the servers.',
+    remedy: [
+      'Restart these servers by hand, one right after the other. The first one joins only after the last one has restarted, and writes pause until then.',
+    ],
   },
   'old-address': {
     meaning:

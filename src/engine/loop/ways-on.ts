@@ -34,6 +34,7 @@ import {
 import { runningWithoutService } from '../observe/idle-members.js';
 import type { ObservePorts } from '../observe/observe-stage.js';
 import { undoneStep } from '../observe/undone-steps.js';
+import { stagesOfChange } from '../../planner/work/added-restarts.js';
 
 /** After these failures, nobody must change the ensemble before a person has looked at it. */
 const needingPerson: readonly FailureCode[] = [
@@ -211,7 +212,7 @@ function directionsOutOf(
   // Between two stages, the run has nothing to undo, and ends with the members that it has reached.
   if (lost.some(leaves) || currentStage(state) !== stage) return ['resume'];
   // No rollback brings an erased disk back.
-  if (state.plan.stages.every(({ kind }) => kind === 'rebuild')) return ['resume'];
+  if (stagesOfChange(state.plan.stages).every(({ kind }) => kind === 'rebuild')) return ['resume'];
   // A rollback brings a healthy member back in place of a lost new one.
   const isNew = (member: LostMember): boolean =>
     !isPresent(member) && idOf(stage.ensemble, member.address) !== undefined;

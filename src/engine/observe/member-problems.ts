@@ -6,8 +6,8 @@
 import { type Address, addressesIn, idOf, sameEnsemble } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
 import type { Stage, Step } from '../../planner/plan.js';
-import { beginsWithRestarts } from '../../planner/route/first-restarts.js';
-import { isByReconfiguration, rollingWorkOf, settingsOf } from '../../planner/work/stage-work.js';
+import { stagesOfChange } from '../../planner/work/added-restarts.js';
+import { isByReconfiguration, newSettingsOf, rollingWorkOf } from '../../planner/work/stage-work.js';
 import type { CheckCode } from '../contract/check-codes.js';
 import type { ExamRequest, PlannedSteps } from '../contract/examination.js';
 import {
@@ -50,8 +50,8 @@ export async function examineFor(
   ]);
   const members = [...present].filter((address) => !gone.includes(address));
   const added = [...new Set(stages.flatMap(({ fresh }) => fresh))].filter((host) => !members.includes(host));
-  const change = restarts[beginsWithRestarts(stages) ? 1 : 0];
-  const settings = change === undefined ? {} : settingsOf(change.config);
+  const [change] = stagesOfChange(stages);
+  const settings = change === undefined ? {} : newSettingsOf(change);
   const passingLists =
     plan.halfDone === undefined ? [] : stages.flatMap((stage) => [stage.from, stage.ensemble]);
   const { checks, problems, used } = await platform.examine(
@@ -91,6 +91,9 @@ export function problemsOf(
   const { stages } = plan;
   const defects = findings.filter(isDefect);
   const isRepair = defects.some((defect) => repairOf(stages, defect) !== null);
+  const notListening = defects.flatMap(({ code, host }) =>
+    code === 'election-port-closed' ? (host ?? []) : [],
+  );
   const problems = defects.flatMap((defect): readonly HostProblem[] => {
     const { code, host, remedy } = defect;
     const fault = defectFault(defect);
@@ -99,7 +102,9 @@ export function problemsOf(
     if (host !== null && added.includes(host)) return [ofNewMember(fault)];
     if (code === 'old-address') return votesBeforeRestart(stages, host) ? [fault] : [];
     // A member that starts asks a quorum who leads, so even a step without an election needs this vote.
-    if (defect.effect === 'no-vote') return beginsByStopping(stages, host) ? [] : [fault];
+    if (code === 'election-port-closed')
+      return stoppedFirst(stages, notListening).includes(fault.host) ? [] : [fault];
+    if (code === 'no-rejoin') return [fault];
     const repair = repairOf(stages, defect);
     const isNeeded = dependsOn(stages, defect, repair);
     if (repair !== null) return isNeeded ? [neededUntil(repair, fault)] : [];
@@ -154,9 +159,13 @@ function neededUntil({ id, host }: Step, fault: HostProblem): HostProblem {
   return { ...fault, remedy };
 }
 
-function beginsByStopping(stages: readonly Stage[], host: Address | null): boolean {
-  const first = stages[0]?.steps[0];
-  return first?.host === host && ['stop', 'update', 'restart'].includes(first.kind);
+/** Those of `hosts` that the plan stops before it takes any other step. */
+function stoppedFirst(stages: readonly Stage[], hosts: readonly Address[]): readonly Address[] {
+  const steps = stages[0]?.steps ?? [];
+  const other = steps.findIndex(
+    ({ host, kind }) => !hosts.includes(host) || !['stop', 'update', 'restart'].includes(kind),
+  );
+  return steps.slice(0, other === -1 ? undefined : other).map(({ host }) => host);
 }
 
 /** Whether an election needs this member before a step has stopped it. */

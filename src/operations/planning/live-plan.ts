@@ -260,6 +260,7 @@ export function planRequested(
       ...new Set([...voters(request.down, '--down'), ...gone, ...(live.down ?? []), ...(live.idle ?? [])]),
     ],
     gone,
+    empty: live.empty ?? [],
     restartFirst: live.restartFirst ?? [],
     cachingNames: live.cachingNames ?? [],
     serviceGate: live.serviceGate ?? namedDcos(request)?.bootstrapGate,

@@ -3,7 +3,6 @@
 import type { MemberFinding } from '../../engine/contract/member-checks.js';
 import type { Address } from '../../model/ensemble.js';
 import type { Plan } from '../../planner/plan.js';
-import { traitsOf } from '../../planner/platform-traits.js';
 import type { PlanRequest } from '../../planner/request.js';
 
 export type RestartsNeeded = Pick<PlanRequest, 'restartFirst' | 'cachingNames'>;
@@ -14,11 +13,11 @@ export function restartsNeeded(
   findings: readonly MemberFinding[],
   isRefused: boolean,
 ): RestartsNeeded | null {
-  // DC/OS chooses its tasks for the whole plan, so a restart shares its plan with no other stage.
-  if (!traitsOf(plan.platform).capabilities.editableServerList) return null;
   const hostsWith = (holds: (finding: MemberFinding) => boolean): readonly Address[] =>
     findings.flatMap((finding) => (holds(finding) ? (finding.host ?? []) : []));
-  const restartFirst = isRefused ? hostsWith(({ effect }) => effect === 'no-vote') : [];
+  const restartFirst = isRefused
+    ? hostsWith(({ code }) => code === 'election-port-closed' || code === 'old-address')
+    : [];
   const renewsName = plan.stages.some(({ fresh }) => fresh.some((host) => plan.down.includes(host)));
   const cachingNames = renewsName
     ? hostsWith(({ code }) => code === 'names-cached' || code === 'old-address')

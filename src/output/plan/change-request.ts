@@ -57,6 +57,7 @@ import {
 import { waysSection } from './refusal.js';
 import { shortcutsSection } from './shortcut-wording.js';
 import { sizeSentence } from './size-wording.js';
+import { stagesOfChange } from '../../planner/work/added-restarts.js';
 
 export function changeRequest(plan: Plan, measured: MeasuredTimes | null): Document {
   const { stages } = plan;
@@ -128,9 +129,9 @@ function risksSection(plan: Plan): readonly Section[] {
 
 /** Facts: docs/how-to/resume-and-rollback.md. */
 function wayBackSection({ stages }: Plan): readonly Section[] {
-  const [first] = stages;
+  const [first] = stagesOfChange(stages);
   if (first === undefined) return [];
-  // A restart or an upgrade shares its plan with no other work, so the first stage decides.
+  // A restart or an upgrade shares its plan with no other change, so the first stage decides.
   const sentences = wayBackSentences(workOf(first), stages);
   return section('Way back', ...sentences.map((text) => paragraph(text)));
 }

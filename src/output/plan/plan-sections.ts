@@ -134,17 +134,14 @@ function stepTable(plan: Plan, stage: Stage, measured: MeasuredTimes | null): Bl
 
 /** The meaning of the kinds of steps that the plan has. */
 export function stepKindsSection({ stages }: Plan): readonly Section[] {
-  const used = stepKinds.filter((kind) =>
-    stages.some(({ steps }) => steps.some((step) => step.kind === kind)),
+  const verbs = stepKinds.flatMap((kind) =>
+    stages
+      .filter(({ steps }) => steps.some((step) => step.kind === kind))
+      .map((stage) => (kind === 'restart' ? restartFactsOf(stage).verb : kind)),
   );
   return section(
     'What the steps do',
-    list(
-      used.map((kind) => {
-        const verb = kind === 'restart' ? restartFactsOf(stages[0]).verb : kind;
-        return [span('code', verb), `: ${stepMeanings[verb]}`];
-      }),
-    ),
+    list([...new Set(verbs)].map((verb) => [span('code', verb), `: ${stepMeanings[verb]}`])),
   );
 }
 

@@ -15,7 +15,7 @@ import {
   rollingWorkOf,
   upgradesIn,
 } from '../../planner/work/stage-work.js';
-import { beginsWithRestarts } from '../../planner/route/first-restarts.js';
+import { partsOf } from '../../planner/work/added-restarts.js';
 import { securityChangeWords } from '../../planner/route/setting-rounds.js';
 import { stepsByTolerance } from './step-tolerance.js';
 import { gapTime } from './time-wording.js';
@@ -23,13 +23,17 @@ import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import { recoverySourceWords } from '../../planner/recovery/recovery-wording.js';
 
 /** The whole change: `replace 5 of 5 masters`, `add 2 masters`, `rebuild 1 of 3 servers`, `add the observer zk5`. */
-export function changeWords({
-  platform,
-  from,
-  to,
-  stages,
-  observers = noObservers,
-}: Pick<Plan, 'platform' | 'from' | 'to' | 'stages' | 'observers'>): string {
+export function changeWords(plan: NamedChange): string {
+  const { before, change, after } = partsOf(plan.stages);
+  const added = (stage: Stage): string => `restart ${formatList(rollingWorkOf(stage)?.servers ?? [])}`;
+  return [...before.map(added), requestedWords({ ...plan, stages: change }), ...after.map(added)].join(
+    ', then ',
+  );
+}
+
+type NamedChange = Pick<Plan, 'platform' | 'from' | 'to' | 'stages' | 'observers'>;
+
+function requestedWords({ platform, from, to, stages, observers = noObservers }: NamedChange): string {
   const { memberNoun: noun } = traitsOf(platform);
   const recovery = recoveryOf({ stages });
   if (recovery !== null)
@@ -40,11 +44,6 @@ export function changeWords({
   if (oldest !== undefined) {
     const through = newer.length > 1 ? ` through ${formatList(newer.slice(0, -1))}` : '';
     return `upgrade ${countWords(from.length, noun)} from ZooKeeper ${oldest}${through} to ${newer.at(-1)}${upgradeSettingWords(stages)}`;
-  }
-  if (beginsWithRestarts(stages) && onlyRestarts(stages)) {
-    const repaired = stages.slice(0, 1).flatMap((stage) => rollingWorkOf(stage)?.servers ?? []);
-    const change = stages.slice(1).flatMap((stage) => restartWords(stage, from, noun));
-    return `restart ${formatList(repaired)}, then ${formatList(change)}`;
   }
   const promoted = missingFrom(from, to).filter((address) => isAmong(observers.from, address));
   const demoted = missingFrom(to, from).filter((address) => isAmong(observers.to, address));

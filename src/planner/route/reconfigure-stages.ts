@@ -12,6 +12,7 @@ import {
 } from '../../model/ensemble.js';
 import { type Change, type Goal, missingFrom, resolveChange } from '../../model/change.js';
 import { familyOf } from '../../model/family.js';
+import { withAddedRestarts } from './add-restarts.js';
 import { admitting, withUnusedIds } from './admit-stage.js';
 import { buildStages, type BuiltStages, draftByRestart, rulesIn, type StageOptions } from './build-stages.js';
 import { explainStage } from '../findings/explain-stage.js';
@@ -97,12 +98,12 @@ function* obstaclesTo(
 }
 
 /** Stages in which the running ensemble changes its server list. Only a rebuild needs a stop and a start. */
-export function reconfigureStages(current: Ensemble, goal: Goal, setting: StageOptions): BuiltStages {
-  const transitions = transitionsOf(current, goal, setting);
-  const draftAdmission = draftByRestart(transitions, setting);
+export function reconfigureStages(request: PlanRequest, goal: Goal, setting: StageOptions): BuiltStages {
+  const transitions = withAddedRestarts(request, transitionsOf(request.current, goal, setting));
+  const draftRestarts = draftByRestart(transitions, setting);
   return buildStages(transitions, setting, (transition, now, index) => {
     const { kind, from, to, fresh } = transition;
-    if (transition.work.kind === 'admit') return draftAdmission(transition, now, index);
+    if (transition.work.kind !== 'membership') return draftRestarts(transition, now, index);
     const { leader, down, gone } = now;
     const { family, faults, replicated, acceptsSeeds } = setting;
     const rules = rulesIn(transitions, transition, setting);

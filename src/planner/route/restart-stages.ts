@@ -14,8 +14,8 @@ import type { Checked } from '../../model/fault.js';
 import { invariant } from '../../model/invariant.js';
 import type { PlanRequest } from '../request.js';
 import { plainRestarts, type RollingWork } from '../work/stage-work.js';
+import { withAddedRestarts } from './add-restarts.js';
 import { buildStages, type BuiltStages, type StageOptions } from './build-stages.js';
-import { withFirstRestarts } from './first-restarts.js';
 import { settingRounds } from './setting-rounds.js';
 import { rollingTransition } from './transition.js';
 
@@ -27,23 +27,19 @@ export function restartStages(
   const { current, change } = request;
   invariant(change.kind === 'restart', `members restart only on request: ${change.kind}`);
   const { settings, whileStopped = null } = change.work;
-  const build = (works: readonly RollingWork[]): BuiltStages =>
-    buildStages(
-      works.map((work) => rollingTransition(current, work)),
-      setting,
-    );
+  const build = (works: readonly RollingWork[]): BuiltStages => {
+    const route = works.map((work) => rollingTransition(current, work));
+    return buildStages(withAddedRestarts(request, route), setting);
+  };
   const upgrade = upgradeRounds(request);
   if (upgrade?.ok === true) return build(upgrade.value);
-  const afterRepairs = (work: RollingWork): BuiltStages =>
-    buildStages(withFirstRestarts(request, [rollingTransition(current, work)]), setting);
-  if (settings === undefined) return afterRepairs({ ...plainRestarts(servers), whileStopped });
+  if (settings === undefined) return build([{ ...plainRestarts(servers), whileStopped }]);
   const rounds = settingRounds(request, settings);
   const works = rounds.map((round, index) => ({
     ...plainRestarts(servers, { kind: 'set', settings: round.settings }),
     whileStopped: index === 0 ? whileStopped : null,
   }));
-  const [only, ...further] = works;
-  const built = only !== undefined && further.length === 0 ? afterRepairs(only) : build(works);
+  const built = build(works);
   if (built.kind !== 'built') return built;
   const repairs = built.stages.length - rounds.length;
   const stages = built.stages.map((stage, index) => ({

@@ -12,6 +12,7 @@ import { formatList } from '../../model/wording.js';
 import type { Stage } from '../plan.js';
 import type { PlanRequest } from '../request.js';
 import { newSettingsOf, restartFactsOf } from '../work/stage-work.js';
+import { stagesOfChange } from '../work/added-restarts.js';
 
 /** The route for each protocol that `settings` name. A single server has nobody to talk to, and needs none. */
 export function securityRoutes(
@@ -52,8 +53,9 @@ export function settingRounds(request: PlanRequest, settings: Settings): readonl
   });
 }
 
-/** Whether these are several stages that turn TLS or SASL between the servers on or off. */
-export function areSecurityRounds(stages: readonly Stage[]): boolean {
+/** Whether the change has several stages that turn TLS or SASL between the servers on or off. */
+export function areSecurityRounds(all: readonly Stage[]): boolean {
+  const stages = stagesOfChange(all);
   return (
     stages.length > 1 &&
     stages.every(

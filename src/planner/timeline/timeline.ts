@@ -14,6 +14,7 @@ import { startsEarly } from './dependents.js';
 import { plainGaps } from './plain-gaps.js';
 import type { StepGaps } from './step-gaps.js';
 import { supervisedGaps } from './supervised-gaps.js';
+import { stagesOfChange } from '../work/added-restarts.js';
 
 /** One step of a plan. */
 export interface Interval extends StepGaps {
@@ -56,7 +57,8 @@ function gapsUnder(
   stages: readonly Stage[],
   basis: TimeBasis,
 ): readonly StepGaps[] {
-  const laterMs = (restartFactsOf(stages[0]).hostAway?.usualMs ?? 0) + addedMs('start', basis.size);
+  const laterMs =
+    (restartFactsOf(stagesOfChange(stages)[0]).hostAway?.usualMs ?? 0) + addedMs('start', basis.size);
   const { zookeeperMs, reportedMs } = timing[kind];
   const start = { zookeeperMs: zookeeperMs + laterMs, reportedMs: reportedMs + laterMs };
   return supervisedGaps(stages, { ...basis, timing, start, electionMs: oneElectionMs(basis) });

@@ -22,8 +22,8 @@ import type { StepKind } from '../../model/stage.js';
 import { formatList } from '../../model/wording.js';
 import type { Plan, Stage, StageKind, Step } from '../plan.js';
 import { traitsOf } from '../platform-traits.js';
-import { restartFactsOf } from '../work/stage-work.js';
-import { beginsWithRestarts, hasRepairStage } from '../route/first-restarts.js';
+import { stagesOfChange } from '../work/added-restarts.js';
+import { hasRepairStage } from '../route/add-restarts.js';
 import { areSecurityRounds } from '../route/setting-rounds.js';
 import type { OptionalField } from '../work/stage-work.js';
 
@@ -328,9 +328,14 @@ function* capabilityFaults(platform: string, stage: Stage): Iterable<string> {
 
 /** Every platform can reboot, and can run the operator's command before it. */
 function* rebootFaults(schema: Plan['schema'], stage: Stage): Iterable<string> {
-  if (schema !== 'succession.plan/3') yield 'it has `reboot`, which needs the schema succession.plan/3';
+  if (!hasFormat3(schema)) yield 'it has `reboot`, which needs the schema succession.plan/3';
   for (const field of ['settings', 'upgrade', 'newConfiguration'] as const)
     if (stage[field] !== undefined) yield `it has both \`reboot\` and \`${field}\``;
+}
+
+/** Version 5 only adds stages of restarts. */
+function hasFormat3(schema: Plan['schema']): boolean {
+  return schema === 'succession.plan/3' || schema === 'succession.plan/5';
 }
 
 function* admissionFaults(
@@ -378,16 +383,16 @@ function listWords(observers: Stage['from']): string {
 function* wholePlanFaults(plan: Plan): Iterable<string> {
   const { schema, stages, plannedTasks } = plan;
   // The title of a plan names one restart, or one upgrade, and DC/OS chooses its tasks for the whole plan.
-  const isPrepared = beginsWithRestarts(stages) && (schema === 'succession.plan/5' || !hasRepairStage(plan));
-  const ofChange = isPrepared ? stages.slice(1) : stages;
+  const canAddRestarts = schema === 'succession.plan/5' || !hasRepairStage(plan);
+  const ofChange = canAddRestarts ? stagesOfChange(stages) : stages;
   const restart = ofChange.find((stage) => stage.kind === 'restart');
-  if (areSecurityRounds(stages)) {
-    if (schema !== 'succession.plan/3')
+  if (canAddRestarts && areSecurityRounds(stages)) {
+    if (!hasFormat3(schema))
       yield 'Several stages that change TLS or SASL between the servers need the schema succession.plan/3.';
   } else if (
     restart !== undefined &&
-    (ofChange.length > 1 || (isPrepared && !restartFactsOf(restart).isPlain)) &&
-    stages.some(({ upgrade }) => upgrade === undefined)
+    ofChange.length > 1 &&
+    ofChange.some(({ upgrade }) => upgrade === undefined)
   )
     yield `Stage ${restart.number} is a restart, so the plan can have no other stage, unless all stages belong to one upgrade.`;
   const upgrades = stages.flatMap(({ upgrade }) => upgrade ?? []);

@@ -4,9 +4,16 @@ import { memberFinding, type MemberFinding } from '../../engine/contract/member-
 import { compareVersions } from '../../model/change/upgrade.js';
 import type { CheckedMember } from './read-server.js';
 
+/** The default of `jute.maxbuffer` (`BinaryInputArchive`, 3.4 to 3.9). */
+export const usualBufferBytes = 0xf_ff_ff;
+
+export function bufferBytesOf(settings: ReadonlyMap<string, string>): number {
+  return Number(settings.get('jute.maxbuffer')) || usualBufferBytes;
+}
+
 /** `BinaryInputArchive.checkLength`: from 3.5.7, a server reads records of twice `jute.maxbuffer`. */
 export function transactionLimit(settings: ReadonlyMap<string, string>, version: string | null): number {
-  const bufferBytes = Number(settings.get('jute.maxbuffer')) || 0xf_ff_ff;
+  const bufferBytes = bufferBytesOf(settings);
   const hasExtraSize = version === null || compareVersions(version, '3.5.7') >= 0;
   const extraBytes = hasExtraSize ? Number(settings.get('jute.maxbuffer.extrasize')) || bufferBytes : 0;
   return bufferBytes + Math.max(1024, extraBytes);

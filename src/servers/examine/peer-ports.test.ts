@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { attemptFindings } from './peer-ports.js';
+import { attemptFindings, type PeerAttempt } from './peer-ports.js';
 
 /** `FROM TO PORT STATE`. */
 function findingsOf(...attempts: readonly string[]) {
@@ -10,7 +10,7 @@ function findingsOf(...attempts: readonly string[]) {
         from,
         to: { address: to, host: to, quorumPort: 2888, electionPort: 3888 },
         port: Number(port),
-        state,
+        state: state as PeerAttempt['state'],
       };
     }),
   ).map(({ host, effect }) => `${host} ${effect}`);

@@ -3,14 +3,15 @@
 // The test connects and closes without a byte. `QuorumCnxManager.receiveConnection` (3.4.6 to 3.9.5) then meets the end of
 // the stream, logs a warning and accepts the next connection. It does not count that among the errors that end its listener.
 
+import * as z from 'zod';
 import { memberFinding, type MemberFinding, unchecked } from '../../engine/contract/member-checks.js';
 import { isLoopback } from '../../model/address.js';
 import type { Address } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
 import { shellFile } from '../../remote/shell-file.js';
 import { obstacleText, openPeerPorts, portLibrary } from '../host/blocked-ports.js';
-import { type HostReach, runHostScript } from '../host/run-script.js';
-import { electionPortFindings, votesByTcp } from './election-port.js';
+import { type HostReach, printed, readHost } from '../host/run-script.js';
+import { isElectionPortClosed, votesByTcp } from './election-port.js';
 import type { CheckedMember } from './read-server.js';
 
 const tryPeersFile = shellFile(new URL('./shell/try-peers.sh', import.meta.url), ['peer_ports']);
@@ -23,12 +24,18 @@ export interface PeerLine {
   readonly electionPort: number;
 }
 
-/** One attempt to connect. `state`: the word of `port_state` in ports.sh. */
+/** The words of `port_state` in ports.sh. */
+const portState = z.enum(['open', 'refused', 'silent', 'unresolved', 'unknown']);
+const statesSchema = z
+  .record(z.string(), printed.text.pipe(portState).catch('unknown'))
+  .transform((states) => ({ states }));
+
+/** One attempt to connect. */
 export interface PeerAttempt {
   readonly from: Address;
   readonly to: PeerLine;
   readonly port: number;
-  readonly state: string;
+  readonly state: z.infer<typeof portState>;
 }
 
 /** A silent port takes 3 s. All are tried at the same time. */
@@ -52,12 +59,15 @@ export async function peerFindings<Member extends CheckedMember>(
       if (tried.length === 0) return [];
       const list = tried.flatMap(({ to, port }, index) => [`peer${index}`, to.host, String(port)]);
       const script = member.shell.script(portLibrary, tryPeersFile({ peer_ports: list }));
-      const answer = await runHostScript(source, member.shell.dial, script, { timeoutMs, onlyReads: true });
-      const states = answer.kind === 'answered' ? answer.values : new Map<string, string>();
+      const answer = await readHost(source, member.shell.dial, script, statesSchema, {
+        timeoutMs,
+        onlyReads: true,
+      });
+      const states = answer.kind === 'known' ? answer.states : {};
       return tried.map((one, index) => ({
         ...one,
         from: member.address,
-        state: states.get(`peer${index}`) ?? 'unknown',
+        state: states[`peer${index}`] ?? 'unknown',
       }));
     }),
   );
@@ -68,7 +78,7 @@ export async function peerFindings<Member extends CheckedMember>(
 function portsOf(peer: CheckedMember, { quorumPort, electionPort }: PeerLine): readonly number[] {
   return [
     ...(peer.service.mode === 'leader' ? [] : [quorumPort]),
-    ...(electionPortFindings(peer).length > 0 ? [] : [electionPort]),
+    ...(isElectionPortClosed(peer) ? [] : [electionPort]),
   ];
 }
 

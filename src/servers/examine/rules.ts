@@ -28,7 +28,6 @@ export type EnsembleRule<Member> = (
 const ofRunning: readonly MemberRule[] = [
   accessFindings,
   spaceFindings,
-  electionPortFindings,
   epochFileFindings,
   openLogFindings,
   snapshotFindings,
@@ -42,13 +41,14 @@ const ofStopped: readonly MemberRule[] = [epochFileFindings, logFolderFindings];
 export function ruleFindings<Member extends CheckedMember>(
   members: readonly Member[],
   ofPlatform: readonly EnsembleRule<Member>[],
-  request: Pick<ExamRequest, 'passingLists'> = {},
+  request: Partial<Pick<ExamRequest, 'members' | 'passingLists'>> = {},
 ): readonly MemberFinding[] {
   const running = members.filter(({ host }) => host.account !== undefined);
   const stopped = members.filter((member) => !running.includes(member));
   return [
     ...ofPlatform.flatMap((rule) => rule(running, request)),
     ...running.flatMap((member) => ofRunning.flatMap((rule) => rule(member))),
+    ...electionPortFindings(running, (request.members ?? members).length),
     ...stopped.flatMap((member) => ofStopped.flatMap((rule) => rule(member))),
   ];
 }

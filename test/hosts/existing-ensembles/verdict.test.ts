@@ -104,7 +104,7 @@ describe.skipIf(lacking !== null)(
     }
 
     describe('the name zk3 moves to a new machine', () => {
-      const rebuild = ['--gone', 'zk3', '--rebuild', 'zk3', '--yes', '--confirm', 'test'];
+      const rebuild = ['--rebuild', 'zk3', '--yes', '--confirm', 'test'];
       const forEver = '-Dsun.net.inetaddr.ttl=-1';
 
       test('by hand: status names the members with the old address, and a plan restarts them first', async () => {
@@ -127,11 +127,12 @@ describe.skipIf(lacking !== null)(
       });
 
       test.each([
-        ['for ever', forEver],
-        ['for 30 s', ''],
-      ])('in a run, and Java keeps addresses %s: the leader can fail right afterwards', async (_, option) => {
+        ['--gone, and Java keeps addresses for ever', forEver, ['--gone', 'zk3']],
+        ['--gone, and Java keeps addresses for 30 s', '', ['--gone', 'zk3']],
+        ['no --gone, and Java keeps addresses for ever', forEver, []],
+      ])('in a run with %s: the leader can fail right afterwards', async (_, option, gone) => {
         await moveName(option);
-        const end = await zk.cli('apply', ...rebuild);
+        const end = await zk.cli('apply', ...gone, ...rebuild);
         expect(end.status, end.err).toBe(0);
         const { leader, failureTolerance } = await zk.status();
         expect(failureTolerance).toBe(1);

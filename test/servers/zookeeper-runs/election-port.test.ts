@@ -2,7 +2,7 @@
 
 import { once } from 'node:events';
 import { createServer } from 'node:net';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { orderServer, waitServing } from '../../../src/lab/processes/lab.js';
 import { type ClusterStatus, statusSchema } from '../../../src/output/status/status-schema.js';
 import { hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
@@ -10,17 +10,23 @@ import { localTransport } from '../../../src/remote/local.js';
 import { run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { never } from '../../support/zookeeper/temporary-lab.js';
+import { reportSchema } from '../../../src/output/report/report.js';
+import { typeOffered } from '../../support/commands/offered.js';
+import { long } from '../../support/all-cases.js';
+import { labInstallCommand, offerVersions } from '../../../src/lab/processes/lab-versions.js';
+import { distributionFor } from '../../../src/operations/rehearsal/rehearsal-lab.js';
 
 const three = ['10.0.0.1', '10.0.0.2', '10.0.0.3'] as const;
 const zk3 = three[2];
 const patience = { timeout: 60_000, interval: 250 };
 let lab: TestLab;
+let members: readonly string[];
 
-beforeAll(async () => {
-  lab = await testLab(three, [], '3.4.14', 500);
-});
-
-afterAll(() => lab.end());
+async function begin(addresses: readonly string[]): Promise<void> {
+  members = addresses;
+  lab = await testLab(addresses, [], '3.4.14', 500);
+  onTestFinished(() => lab.end());
+}
 
 const cluster = (): readonly string[] => ['--cluster', lab.lab.clusterFile];
 
@@ -33,53 +39,76 @@ async function shell(command: string): Promise<string> {
   return end.kind === 'exited' ? end.stdout : expect.fail(end.reason);
 }
 
-/** The highest id opens all connections of an election itself, so zk3 joins without its port. */
-async function startWhilePortIsTaken(): Promise<void> {
-  const { commands, dial, ports, directory } = hostView(lab.lab.cluster, zk3) ?? expect.fail(zk3);
-  await shell(commands.stop);
+/** The member joins without its port if it has a higher id than a quorum: it then opens those connections itself. */
+async function startWhilePortIsTaken(address: string): Promise<void> {
+  const { commands, dial, ports, directory } = hostView(lab.lab.cluster, address) ?? expect.fail(address);
+  const losses = async (): Promise<number> =>
+    (await shell(`grep -rIh 'leaving the listener thread' ${directory}`)).split('\n').length;
+  const before = await losses();
   const other = createServer((socket) => socket.destroy()).listen(ports.electionPort, dial);
   await once(other, 'listening');
   try {
     await shell(commands.start);
-    await expect
-      .poll(() => shell(`grep -rIl 'leaving the listener thread' ${directory}`), patience)
-      .not.toBe('');
+    await expect.poll(losses, patience).toBeGreaterThan(before);
   } finally {
     await once(other.close(), 'close');
   }
-  expect(await waitServing(lab.lab.cluster, three)).toEqual([]);
 }
 
-test('it does not count for the failure tolerance, and a plan restarts it first', async () => {
-  await startWhilePortIsTaken();
-  const before = await status();
-  const defects = before.checks?.findings.filter(({ effect }) => effect === 'no-vote');
-  expect(defects).toMatchObject([{ code: 'election-port-closed', host: zk3 }]);
-  const shown = await run(lab.home, 'status', ...cluster());
-  expect(shown.out).not.toContain('Tolerates 1 failure');
+/** Returns the codes of the defects. */
+async function closePorts(...addresses: readonly string[]): Promise<readonly string[]> {
+  for (const address of addresses) await orderServer(lab.lab.directory, 'kill', address);
+  for (const address of addresses) await startWhilePortIsTaken(address);
+  expect(await waitServing(lab.lab.cluster, members)).toEqual([]);
+  const defects = (await status()).checks?.findings.filter(({ effect }) => effect === 'no-vote') ?? [];
+  expect(defects.map(({ host }) => host)).toEqual(addresses);
+  return defects.map(({ code }) => code);
+}
 
-  expect(shown.out).toContain(`apply --restart ${zk3}`);
-  const refused = await run(
-    lab.home,
-    'apply',
-    ...cluster(),
-    '--upgrade-to',
-    '3.5.10',
-    '--while-stopped',
-    'echo {version}',
-    '--yes',
-  );
-  expect([refused.status, refused.err]).toEqual([5, expect.stringContaining('(election-port-closed)')]);
+async function apply(...change: readonly string[]): Promise<readonly string[]> {
+  const end = await run(lab.home, 'apply', ...cluster(), ...change, '--yes', '-o', 'json');
+  expect(end.status, end.err).toBe(0);
+  return reportSchema.parse(JSON.parse(end.out)).stages.map(({ title }) => title);
+}
 
-  const plan = await run(lab.home, 'plan', ...cluster(), '--restart', before.leader ?? '', '-o', 'json');
-  expect(JSON.parse(plan.out)).toMatchObject({
-    stages: [{ restarts: [zk3] }, { restarts: [before.leader] }],
-  });
-  const applied = await run(lab.home, 'apply', ...cluster(), '--restart', before.leader ?? '', '--yes');
-  expect(applied.status, applied.err).toBe(0);
-  expect((await run(lab.home, 'status', ...cluster())).out).toContain('Tolerates 1 failure');
-  const leader = (await status()).leader ?? expect.fail('no leader');
-  await orderServer(lab.lab.directory, 'kill', leader);
+async function survivesKillOfLeader(tolerance: number): Promise<void> {
+  const { leader, failureTolerance } = await status();
+  expect(failureTolerance).toBe(tolerance);
+  await orderServer(lab.lab.directory, 'kill', leader ?? expect.fail('no leader'));
   await expect.poll(async () => [null, leader].includes((await status()).leader), patience).toBe(false);
   expect((await status()).writes).toBe('yes');
+}
+
+test('it does not count for the failure tolerance, and the printed restart repairs it', async () => {
+  await begin(three);
+  expect(await closePorts(zk3)).toEqual(['election-port-closed']);
+  const shown = await run(lab.home, 'status', ...cluster());
+  expect(shown.out).not.toContain('Tolerates 1 failure');
+  await typeOffered(lab.home, shown.out, `apply --restart ${zk3}`, '--yes');
+  await survivesKillOfLeader(1);
+});
+
+test('a plan restarts it first', long, async () => {
+  await begin(three);
+  await closePorts(zk3);
+  const { leader } = await status();
+  expect(await apply('--restart', leader ?? '')).toEqual([`restart ${zk3}`, `restart ${leader}`]);
+  await survivesKillOfLeader(1);
+});
+
+test('an upgrade restarts it first', long, async () => {
+  await begin(three);
+  await offerVersions(lab.lab.directory, [await distributionFor('3.5.10')]);
+  await closePorts(zk3);
+  const titles = await apply('--upgrade-to', '3.5.10', '--while-stopped', labInstallCommand);
+  expect(titles[0]).toBe(`restart ${zk3}`);
+  expect((await status()).members.map(({ version }) => version)).toEqual(three.map(() => '3.5.10'));
+  await survivesKillOfLeader(1);
+});
+
+test('two of five restart in turn', long, async () => {
+  await begin([...three, '10.0.0.4', '10.0.0.5']);
+  expect(await closePorts('10.0.0.4', '10.0.0.5')).toEqual(['election-port-closed', 'election-port-closed']);
+  await apply('--restart', zk3);
+  await survivesKillOfLeader(2);
 });

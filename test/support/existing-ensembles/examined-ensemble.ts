@@ -36,9 +36,10 @@ client.stop()`;
 export async function examinedEnsemble(
   network: string,
   shared: readonly { readonly here: string; readonly there: string }[] = [],
+  version: '3.4.14' | '3.8' = '3.8',
 ) {
   const addresses = [11, 12, 13, 14].map((last) => `${network}.${last}`);
-  const jars = await jarsOf('3.8');
+  const jars = await jarsOf(version);
   const lab = await bareHosts('examined', [`${network}.10`, ...addresses], [jars, ...shared]);
   const hosts = await nameHosts(lab, addresses);
   const file = join(hosts.home, 'succession.yaml');
@@ -65,7 +66,7 @@ export async function examinedEnsemble(
     start: async (manager: ServiceManager = 'systemd', javaOptions = ''): Promise<void> => {
       await onEach(hosts.names, `${clear}\n${logging}`);
       const settings = ['clientPort=2181', '4lw.commands.whitelist=*', 'admin.enableServer=false'];
-      const combination = { manager, version: '3.8', security: 'plain' } as const;
+      const combination = { manager, version, security: 'plain' } as const;
       const secured = { settings, files: {}, javaOptions, client: null };
       await startEnsemble({ ...lab, on: hosts.on }, hosts.names, combination, jars, secured);
     },

@@ -1,6 +1,6 @@
 import { type Address, addressesIn, type Ensemble, idOf } from '../../../model/ensemble.js';
-import type { Plan, Stage } from '../../../planner/plan.js';
-import { newConfigurationOf, rollingWorkOf } from '../../../planner/work/stage-work.js';
+import type { NewConfiguration, Plan, Stage } from '../../../planner/plan.js';
+import { isPlainRestart, newConfigurationOf, rollingWorkOf } from '../../../planner/work/stage-work.js';
 import type { Task, RunTasks } from '../../../engine/contract/task.js';
 import {
   blockedBy,
@@ -31,6 +31,7 @@ import { type MesosAccess, mesosAccess } from '../observe/services/mesos-access.
 import { storesOf } from './databases/stores.js';
 import { compact } from '../../../model/compact.js';
 import { exhibitorTlsTask } from './certificates/exhibitor-tls-task.js';
+import { stagesOfChange } from '../../../planner/work/added-restarts.js';
 
 const defaultSoakMs = 3_600_000;
 
@@ -47,10 +48,12 @@ export function dcosTasks(
   const last = plan.stages.at(-1)?.ensemble ?? plan.from;
   const blockers = blockedBy(cluster, plan.down);
   const running = runningMasters(plan);
-  const isRestart = plan.stages.some((stage) => rollingWorkOf(stage) !== null);
+  const isRestart = plan.stages.length > 0 && plan.stages.every((stage) => rollingWorkOf(stage) !== null);
   const isWhole = plan.halfDone === undefined;
-  const [first] = plan.stages;
+  const [first] = stagesOfChange(plan.stages);
   const change = first === undefined ? null : newConfigurationOf(first);
+  // The restarts before a roll-out change no configuration.
+  const changeIn = (stage: Stage): NewConfiguration | null => (isPlainRestart(stage) ? null : change);
   const notIn = (ensemble: Ensemble): readonly Address[] =>
     without(addressesIn(plan.from, ...plan.stages.map((stage) => stage.ensemble)), ensemble);
   const reachedBy = (finished: readonly Stage[]): Ensemble => finished.at(-1)?.ensemble ?? last;
@@ -73,8 +76,8 @@ export function dcosTasks(
         backupTask(hosts, stayingFirst(plan, running)),
       ]),
     beforeStage: (stage) =>
-      isRestart
-        ? tasksBeforeRestarts(hosts, access, stage, change)
+      rollingWorkOf(stage) !== null
+        ? tasksBeforeRestarts(hosts, access, stage, changeIn(stage))
         : [
             ...handoverTasks(addresses, stage, clients),
             configureTask(hosts, stage),
@@ -85,7 +88,8 @@ export function dcosTasks(
     afterStage: (stage, next) => {
       const after = tasksAfter(hosts, access, plan, stage, next);
       // If a rollback has no master to restore, no agent was changed either.
-      if (change === null || rollingWorkOf(stage)?.servers.length === 0 || !hasAgents(cluster)) return after;
+      if (changeIn(stage) === null || rollingWorkOf(stage)?.servers.length === 0 || !hasAgents(cluster))
+        return after;
       const what = `the ${newConfigurationOf(stage) === null ? 'former' : 'new'} configuration`;
       return [...after, agentsTask(hosts, access, stage.number, 'last', what)];
     },

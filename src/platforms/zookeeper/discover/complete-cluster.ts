@@ -37,7 +37,7 @@ import {
 } from './found-member.js';
 import { readServers } from './read-servers.js';
 import { rewriteFault } from './settings-writer.js';
-import { commandsFor, detectService } from '../managers/registry.js';
+import { refusingCommands, commandsFor, detectService } from '../managers/registry.js';
 import { connectorOver } from '../../../servers/connections/cluster-connector.js';
 
 /** The members, and all servers that they list. */
@@ -240,9 +240,7 @@ function withoutServer(values: HostValues): HostValues {
     reason: 'its server was not found, and other members run on the same machine',
     remedy: 'start it by hand, or write `paths` and `commands` for this host into the cluster file',
   };
-  const [refuse, no] = ['exit 2', 'exit 1'];
-  const commands = { start: refuse, stop: refuse, running: no, enable: refuse, disable: refuse, enabled: no };
-  return { ...values, commands: { ...commands, unknown } };
+  return { ...values, commands: refusingCommands(unknown, { running: 'exit 1', enabled: 'exit 1' }) };
 }
 
 /** The values of a host with this server. */

@@ -39,6 +39,7 @@ import { restartedObservers } from '../../../engine/observe/member-problems.js';
 import { readNewHost } from './read-member.js';
 import { rightFindings } from './start-checks.js';
 import { repeatsCommandLine } from '../managers/by-hand.js';
+import { stagesOfChange } from '../../../planner/work/added-restarts.js';
 
 /** The hosts of a plan, by what the plan does with them. */
 interface PlannedHosts {
@@ -132,7 +133,7 @@ function hostsOf(
   observers: readonly KnownObserver[],
 ): PlannedHosts {
   // A reconfiguration writes no file of an observer. An observer that is down never stops a run.
-  const updated = stages.every(isByReconfiguration)
+  const updated = stagesOfChange(stages).every(isByReconfiguration)
     ? []
     : observers.filter(({ address, served }) => served && hostView(cluster, address) !== undefined);
   return {

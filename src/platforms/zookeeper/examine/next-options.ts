@@ -32,8 +32,8 @@ export interface NextOptions {
   /** The files of agents that the next start needs, and that do not exist. */
   readonly missing: readonly string[];
   readonly unknownOption: string | undefined;
-  /** A run repeats the command line of the server, so only the operator's own script can use the files. */
-  readonly isRepeated: boolean;
+  /** Where a start by a run gets its options. With `command-line`, only the operator's own script can use the files. */
+  readonly source: 'files' | 'command-line';
 }
 
 /** Scripts compute many options, so their absence from all texts proves little. These, an operator writes. */
@@ -71,7 +71,7 @@ export function nextOptionsOf(
     dropped,
     all,
     unknownOption,
-    isRepeated,
+    source: isRepeated ? 'command-line' : 'files',
     missing: missingFile.filter((path) => text.includes(path)),
   };
 }

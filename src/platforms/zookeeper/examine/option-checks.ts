@@ -7,6 +7,7 @@ import { effectiveSettings, restartRemedy } from '../../../servers/examine/read-
 import { heapBytesOf } from '../../../servers/examine/small-heap.js';
 import { type NextOptions, optionName } from './next-options.js';
 import type { PlainMember } from './read-member.js';
+import { bufferBytesOf } from '../../../servers/examine/large-transactions.js';
 
 export function optionFindings(members: readonly PlainMember[]): readonly MemberFinding[] {
   return members.flatMap((member) => {
@@ -19,7 +20,7 @@ export function optionFindings(members: readonly PlainMember[]): readonly Member
     }
     if (added.length + dropped.length === 0) return [];
     const since = `${formatList(files)} ${files.length === 1 ? 'has' : 'have'} changed since its start`;
-    if (next.isRepeated) {
+    if (next.source === 'command-line') {
       const seen = `${since}, and names ${shown(added)}. A run would start the server with its present options`;
       return [
         memberFinding(
@@ -63,7 +64,7 @@ function javaFault({ added, written, unknownOption }: NextOptions): string | und
 }
 
 function bufferBytes(options: readonly string[]): number {
-  return Number(effectiveSettings(options, []).get('jute.maxbuffer')) || 0xf_ff_ff;
+  return bufferBytesOf(effectiveSettings(options, []));
 }
 
 /** If all members get the lower limit, the operator wants it. The check of the transaction logs then uses that limit. */

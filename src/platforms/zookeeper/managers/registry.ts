@@ -49,11 +49,19 @@ export function detectService(server: ServerProcess): DetectedService {
 /** The commands for the server with this `zoo.cfg`. Those of an unknown service only observe the server. */
 export function commandsFor(service: DetectedService, configuration: string): ServiceCommands {
   if (service.kind === 'known') return service.commands(configuration);
-  const { running, enabled } =
+  const observing =
     service.container === null
       ? { running: findServer(configuration), enabled: 'exit 1' }
       : containerCommands(service.container);
   const remedy = service.remedy ?? 'write the key `commands` into the cluster file';
-  const [refuse, unknown] = ['exit 2', { reason: service.reason, remedy }];
+  return refusingCommands({ reason: service.reason, remedy }, observing);
+}
+
+/** Commands that change nothing. `unknown` says why. */
+export function refusingCommands(
+  unknown: NonNullable<ServiceCommands['unknown']>,
+  { running, enabled }: Pick<ServiceCommands, 'running' | 'enabled'>,
+): ServiceCommands {
+  const refuse = 'exit 2';
   return { start: refuse, stop: refuse, running, enable: refuse, disable: refuse, enabled, unknown };
 }

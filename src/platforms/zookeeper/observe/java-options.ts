@@ -10,6 +10,7 @@ import { printed, readServer } from '../../../servers/host/run-script.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { hostScript } from './host-script.js';
 import type { HostView } from './host-view.js';
+import { usualBufferBytes } from '../../../servers/examine/large-transactions.js';
 
 const readOptionsFile = shellFile(new URL('../shell/read-java-options.sh', import.meta.url));
 
@@ -58,7 +59,7 @@ const local = /^zookeeper\.(?:admin\.|clientPort|console\.|datadir\.|jmx\.|log\.
  * The longest record that a server accepts, in bytes (`BinaryInputArchive`, 3.4 to 3.9). A leader with a
  * lower limit refuses writes that the other members accept.
  */
-const longestRecord = { name: 'jute.maxbuffer', usual: 0xf_ff_ff };
+const longestRecord = { name: 'jute.maxbuffer', usual: usualBufferBytes };
 
 /** Options of all members that a new member lacks. */
 interface LackingOptions {

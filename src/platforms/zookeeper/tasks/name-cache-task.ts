@@ -58,7 +58,7 @@ export function nameCacheTasks(cluster: Cluster, transport: Transport, plan: Pla
 }
 
 /** How long this member can have an old address. One with a longer cache has restarted in the first stage. */
-async function staleSeconds(hosts: ClusterHosts, address: Address): Promise<number> {
+export async function staleSeconds(hosts: ClusterHosts, address: Address): Promise<number> {
   const host = hostView(hosts.cluster, address);
   if (host === undefined) return 0;
   const [options, cache] = await Promise.all([

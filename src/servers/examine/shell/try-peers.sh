@@ -17,9 +17,9 @@ fi
 peer_state() {
   case ${container_name:+in}:$1 in
     in:*[!0-9.]*)
-      found=$("$container_program" exec "$container_name" getent ahosts "$1" 2>/dev/null </dev/null)
+      found=$(address_in "$container_program" "$container_name" "$1")
       case $? in
-        0) port_state "${found%%[[:space:]]*}" "$2" ;;
+        0) port_state "$found" "$2" ;;
         2) echo unresolved ;;
         *) echo unknown ;;
       esac

@@ -7,11 +7,10 @@
 : "${target?}"            # The name of the other host.
 : "${target_ports?}"      # Its ports, as a list.
 
-found=$("$container_program" exec "$container_name" getent ahosts "$target" 2>/dev/null </dev/null)
+found=$(address_in "$container_program" "$container_name" "$target")
 status=$?
-# getent ends with status 2 if the name has no address. After any other failure, for example because the
-# container is stopped, the host resolves the name itself.
+# After a failure other than 2, for example because the container is stopped, the host resolves the name itself.
 say names "$status"
-if [ "$status" = 0 ]; then target=${found%%[[:space:]]*}; fi
+if [ "$status" = 0 ]; then target=$found; fi
 eval "set -- $target_ports"
 [ "$status" = 2 ] || say_ports "$target" "$@"

@@ -40,3 +40,9 @@ say_ports() {
     wait
   } | sort
 }
+
+# address_in PROGRAM CONTAINER NAME
+# Prints the first address of NAME as the container resolves it. The status is that of getent: 2 if the name has no address.
+address_in() {
+  found=$("$1" exec "$2" getent ahosts "$3" 2>/dev/null </dev/null) && printf '%s\n' "${found%%[[:space:]]*}"
+}

@@ -20,11 +20,6 @@ const callers = new Set([
   'platforms/dcos/actions/shortcuts/early-start',
   'platforms/dcos/actions/shortcuts/leader-node',
   'platforms/dcos/actions/shortcuts/unreachable-route',
-  // They compare the words that their own scripts print.
-  'platforms/zookeeper/observe/hears-nobody',
-  'servers/examine/peer-ports',
-  // It reads what `examine/read-member` reads too.
-  'platforms/zookeeper/tasks/name-cache-task',
   // It checks the arguments of a program, which are no text.
   'operations/operate',
   'compat/library',

@@ -25,6 +25,7 @@ import { detectedLater, ipDetectLibrary } from '../../shell-libraries.js';
 import { silentFault } from '../../examine/judge-hosts.js';
 import { mesosAccess } from '../../observe/services/mesos-access.js';
 import { changedSettings, changeFindings, obstacles, type GenconfSettings } from './changed-settings.js';
+import { stagesOfChange } from '../../../../planner/work/added-restarts.js';
 
 const tryIpDetect = shellFile(new URL('../../shell/preflight/try-ip-detect.sh', import.meta.url));
 
@@ -34,7 +35,7 @@ type Hosts = DcosHosts & HostReach;
  * The plan with the change that its restarts roll out. Other plans stay as they are. Read-only; never throws.
  */
 export async function withNewConfiguration(hosts: Hosts, plan: Plan): Promise<OrFaults<Plan>> {
-  const [stage] = plan.stages;
+  const [stage] = stagesOfChange(plan.stages);
   const work = stage === undefined ? null : rollingWorkOf(stage);
   if (stage === undefined || work === null || !restartFactsOf(stage).isPlain)
     return { kind: 'ok', value: plan };
@@ -49,7 +50,8 @@ export async function withNewConfiguration(hosts: Hosts, plan: Plan): Promise<Or
       `genconf/ changes ${changes.map(({ key }) => key).join(', ')}, and all masters must run the same configuration`,
       'name no master after --restart',
     );
-  const stages = [stageOf(stage, { ...work, config: { kind: 'roll-out', configuration } })];
+  const rollOut = stageOf(stage, { ...work, config: { kind: 'roll-out', configuration } });
+  const stages = plan.stages.map((one) => (one === stage ? rollOut : one));
   return { kind: 'ok', value: { ...plan, stages, findings: [...changeFindings(changes), ...plan.findings] } };
 }
 

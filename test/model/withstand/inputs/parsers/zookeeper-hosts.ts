@@ -32,6 +32,10 @@ import { keyFileFindings } from '../../../../../src/servers/examine/check-files.
 import { withOwnUnits } from '../../../../../src/platforms/zookeeper/discover/own-units.js';
 import { readMember } from '../../../../../src/platforms/zookeeper/examine/read-member.js';
 import { testCluster } from '../../../../support/dcos/task-context.js';
+import { peerFindings } from '../../../../../src/servers/examine/peer-ports.js';
+import { isUnheard } from '../../../../../src/platforms/zookeeper/observe/hears-nobody.js';
+import { staleSeconds } from '../../../../../src/platforms/zookeeper/tasks/name-cache-task.js';
+import type { GateMoment } from '../../../../../src/engine/contract/platform.js';
 
 const file = parseClusterFile(
   JSON.stringify({
@@ -128,6 +132,60 @@ const settings = linesOf(
   'k\\u0041=v',
 );
 const format = { syntax: '3.6', file: 'static' } as const;
+const memberText = linesOf(
+  'process=b/7/9',
+  'enabled=',
+  'myid=1',
+  `configuration+=${zooCfg}`,
+  'dynamicName=',
+  'dynamicPath=',
+  'dynamic=',
+  'outdated=',
+  'stamp=',
+  'data=yes',
+  'upSeconds=9',
+  'listSeconds=9',
+  'user=root',
+  'disk=64 9000000 9999999 99 ext4 /d',
+  'currentEpoch=1',
+  'acceptedEpoch=1',
+  'logs=1',
+  'snapshots=1',
+  'snapshotBytes=9',
+  'allSnapshotBytes=9',
+  'account=zk',
+  'options=-Xmx1g␊-Djute.maxbuffer=9␊',
+
+  'openLog=found /d/log.1',
+  'access=folder /d',
+  'logSource=l',
+  'error=CRC check failed',
+  'listens=0100007F:0F30',
+
+  'ownAddress=10.0.0.1',
+  'localAddress=10.0.0.1',
+  'gone=/j|/u',
+  'ownerSign=/bin/puppet',
+  'changedFile=/java.env',
+  'changedText=FLAGS=-Xmx2g -javaagent:/a.jar',
+  'startText=-javaagent:/a.jar',
+  'missingFile=/b.jar',
+  'cacheSetting=-1',
+  'result=good 9',
+  'unitFile=/u.service',
+);
+
+let voter: ReturnType<typeof readVoter> | undefined;
+
+async function readVoter() {
+  const hosts = hostsWith(memberText);
+  const observed = await observeHost(hosts, 'a');
+  const follower = { ...notServing('a'), mode: 'follower' } as const;
+  const member = observed.kind === 'unknown' ? observed : await readMember(hosts, follower, observed, {});
+  if (member.kind === 'unknown') throw new Error(member.reason);
+  return member;
+}
+
 /** Files of the platform. */
 export const inZookeeper = (...names: readonly string[]): readonly string[] =>
   names.map((name) => `platforms/zookeeper/${name}`);
@@ -226,50 +284,7 @@ export const zookeeperParsers: readonly Parser[] = [
       'servers/java/ask-java',
       'platforms/dcos/examine/examine-masters',
     ],
-    seeds: [
-      linesOf(
-        'process=b/7/9',
-        'enabled=',
-        'myid=1',
-        `configuration+=${zooCfg}`,
-        'dynamicName=',
-        'dynamicPath=',
-        'dynamic=',
-        'outdated=',
-        'stamp=',
-        'data=yes',
-        'upSeconds=9',
-        'listSeconds=9',
-        'user=root',
-        'disk=64 9000000 9999999 99 ext4 /d',
-        'currentEpoch=1',
-        'acceptedEpoch=1',
-        'logs=1',
-        'snapshots=1',
-        'snapshotBytes=9',
-        'allSnapshotBytes=9',
-        'account=zk',
-        'options=-Xmx1g␊-Djute.maxbuffer=9␊',
-
-        'openLog=found /d/log.1',
-        'access=folder /d',
-        'logSource=l',
-        'error=CRC check failed',
-        'listens=0100007F:0F30',
-
-        'ownAddress=10.0.0.1',
-        'localAddress=10.0.0.1',
-        'gone=/j|/u',
-        'ownerSign=/bin/puppet',
-        'changedFile=/java.env',
-        'changedText=FLAGS=-Xmx2g -javaagent:/a.jar',
-        'startText=-javaagent:/a.jar',
-        'missingFile=/b.jar',
-        'cacheSetting=-1',
-        'result=good 9',
-        'unitFile=/u.service',
-      ),
-    ],
+    seeds: [memberText],
     parse: async (text) => {
       const hosts = hostsWith(text);
       const request = { depth: 'deep', members: ['a'], added: ['c'] } as const;
@@ -291,6 +306,42 @@ export const zookeeperParsers: readonly Parser[] = [
         ...ruleFindings([member], plainRules),
         ...(await keyFileFindings(hosts, member)),
       ];
+    },
+  },
+  {
+    name: 'ports of the other members',
+    files: ['servers/examine/peer-ports'],
+    seeds: [linesOf('peer0=refused', 'peer1=silent', 'peer2=unresolved', 'peer3=open')],
+    parse: async (text) => {
+      const member = await (voter ??= readVoter());
+      const peers = ['a', 'b', 'c'].map((address) => ({
+        quorumPort: 1,
+        electionPort: 2,
+        address,
+        host: address,
+      }));
+      const voters = peers.map(({ address }) => ({ ...member, address }));
+      return { findings: await peerFindings({ ...reporting(text), peersOf: () => peers }, voters) };
+    },
+  },
+  {
+    name: 'sockets of a server',
+    files: inZookeeper('observe/hears-nobody'),
+    seeds: [linesOf('socket=0A 0F30', 'socket=08 0B48')],
+    parse: (text) => {
+      const services = new Map([['b', { ...notServing('b'), mode: 'leader' }]]);
+      const moment = { expectation: { running: ['a', 'b'] }, services };
+      return isUnheard(hostsWith(text), 'a', moment as unknown as GateMoment);
+    },
+  },
+  {
+    name: "Java's cache of names",
+    files: inZookeeper('tasks/name-cache-task'),
+    seeds: [linesOf('options=sun.net.inetaddr.ttl=60␊', 'cacheSetting=10', 'idAge=9', 'processAge=9')],
+    parse: async (text) => {
+      const seconds = await staleSeconds(hostsWith(text), 'a');
+      if (!(seconds >= 0 && seconds <= 120)) throw new Error(`a run would wait for ${seconds} s`);
+      return true;
     },
   },
   {
