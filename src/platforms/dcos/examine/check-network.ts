@@ -1,10 +1,10 @@
 import { checked, type CheckResult } from '../../../engine/contract/host-check.js';
 import { readinessOf } from '../../../engine/contract/host-problem.js';
-import { addressesIn } from '../../../model/ensemble.js';
+import { type Address, addressesIn } from '../../../model/ensemble.js';
 import { checkConnections } from '../../../servers/host/check-connections.js';
 import { openMasterPorts } from '../actions/explain-failure.js';
 import { type Preflight } from './check-subject.js';
-import { masterPorts } from '../master-ports.js';
+import { clientPort, masterPorts } from '../master-ports.js';
 
 /** ZooKeeper of every running master listens on these. Only a leader has port 2888. */
 const alwaysOpen: readonly number[] = [2181, 3888];
@@ -15,7 +15,10 @@ const concurrentAttempts = 32;
  * check, only the install would find a firewall, and the outgoing master is down by then.
  */
 export async function checkNetwork(preflight: Preflight): Promise<CheckResult> {
-  const { plan, masters, fresh, context } = preflight;
+  const { plan, masters, fresh, restartedFirst, context } = preflight;
+  // A master can restart first because its election port is closed. A firewall that drops packets still shows.
+  const openAt = (master: Address): readonly number[] =>
+    restartedFirst.includes(master) ? [clientPort] : alwaysOpen;
   const newMembers = fresh.map((added) => {
     const stages = plan.stages.filter((stage) => stage.fresh.includes(added));
     const beside = new Set(addressesIn(...stages.map(({ ensemble }) => ensemble)));
@@ -25,7 +28,7 @@ export async function checkNetwork(preflight: Preflight): Promise<CheckResult> {
     preflight,
     newMembers,
     (direction, isToNewMember) => ({
-      path: { ...direction, listening: isToNewMember ? [] : alwaysOpen },
+      path: { ...direction, listening: isToNewMember ? [] : openAt(direction.to) },
       ports: masterPorts,
       firewallRemedy: openMasterPorts,
     }),

@@ -21,15 +21,19 @@ export interface Preflight extends DcosHosts, HostReach {
   readonly blockers: readonly Address[];
   /** What the plan rolls out, if it is a restart with changes in `genconf/`. */
   readonly newConfiguration: NewConfiguration | null;
+  /** The masters that restart before the change. */
+  readonly restartedFirst: readonly Address[];
   readonly context: CheckContext;
 }
+
+export type PlannedRestarts = Pick<Preflight, 'newConfiguration' | 'restartedFirst'>;
 
 export function preflightOf(
   hosts: DcosHosts,
   plan: ListedPlan,
   context: CheckContext,
   access: MesosAccess = mesosAccess(hosts),
-  newConfiguration: NewConfiguration | null = null,
+  restarts: PlannedRestarts = { newConfiguration: null, restartedFirst: [] },
 ): Preflight {
   return {
     ...hosts,
@@ -39,7 +43,7 @@ export function preflightOf(
     masters: runningMasters(plan),
     fresh: installedHosts(plan),
     blockers: blockedBy(hosts.cluster, plan.down),
-    newConfiguration,
+    ...restarts,
     context,
   };
 }

@@ -1,7 +1,6 @@
 import { alsoWithoutRun, type Task } from '../../../engine/contract/task.js';
 import { type Check, runChecks } from '../../../engine/contract/host-check.js';
 import { notReady, readinessOf } from '../../../engine/contract/host-problem.js';
-import type { NewConfiguration } from '../../../planner/plan.js';
 import type { ListedPlan } from '../tasks/agents/agent-rounds.js';
 import { checkEndingTasks } from '../tasks/agents/check-ending-tasks.js';
 import { checkBootstrapAuthority } from '../tasks/certificates/bootstrap-authority.js';
@@ -15,7 +14,7 @@ import { checkNetwork } from './check-network.js';
 import { checkStores } from './check-stores.js';
 import { checkAuthorityKey, checkIdentity, checkTlsPort } from './check-certificates.js';
 import { checkUsedHosts } from './used-hosts.js';
-import { type Preflight, preflightOf } from './check-subject.js';
+import { type PlannedRestarts, type Preflight, preflightOf } from './check-subject.js';
 
 const checks: readonly Check<Preflight>[] = [
   // First: the log shows the first notes, and these name the tasks that would end and the agents that are down.
@@ -41,14 +40,14 @@ export function preflightTask(
   hosts: DcosHosts,
   access: MesosAccess,
   plan: ListedPlan,
-  newConfiguration: NewConfiguration | null,
+  restarts?: PlannedRestarts,
 ): Task {
   return {
     id: 'preflight',
     kind: 'preflight',
     sentence: 'check every master, agent and new member',
     ...alsoWithoutRun(async (context) => {
-      const preflight = preflightOf(hosts, plan, context, access, newConfiguration);
+      const preflight = preflightOf(hosts, plan, context, access, restarts);
       const chosen = checks.filter((check) => plan.halfDone === undefined || !needingOneList.includes(check));
       const { problems, notes, outputs } = await runChecks(chosen, preflight);
       const { kind, faults } = readinessOf(problems);

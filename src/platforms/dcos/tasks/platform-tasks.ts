@@ -31,7 +31,7 @@ import { type MesosAccess, mesosAccess } from '../observe/services/mesos-access.
 import { storesOf } from './databases/stores.js';
 import { compact } from '../../../model/compact.js';
 import { exhibitorTlsTask } from './certificates/exhibitor-tls-task.js';
-import { stagesOfChange } from '../../../planner/work/added-restarts.js';
+import { partsOf } from '../../../planner/work/added-restarts.js';
 
 const defaultSoakMs = 3_600_000;
 
@@ -50,7 +50,9 @@ export function dcosTasks(
   const running = runningMasters(plan);
   const isRestart = plan.stages.length > 0 && plan.stages.every((stage) => rollingWorkOf(stage) !== null);
   const isWhole = plan.halfDone === undefined;
-  const [first] = stagesOfChange(plan.stages);
+  const parts = partsOf(plan.stages);
+  const restartedFirst = parts.before.flatMap((stage) => rollingWorkOf(stage)?.servers ?? []);
+  const [first] = parts.change;
   const change = first === undefined ? null : newConfigurationOf(first);
   // The restarts before a roll-out change no configuration.
   const changeIn = (stage: Stage): NewConfiguration | null => (isPlainRestart(stage) ? null : change);
@@ -67,7 +69,7 @@ export function dcosTasks(
     soakMs: cluster.soakMs ?? defaultSoakMs,
     beforeRun: () =>
       compact([
-        preflightTask(hosts, access, plan, change),
+        preflightTask(hosts, access, plan, { newConfiguration: change, restartedFirst }),
         // While the masters have two lists, their services can wait for each other. The checks after the stage cover them.
         isWhole && checksTask(hosts, { id: 'checks', masters: running, waits: false, blockedBy: blockers }),
         isWhole &&

@@ -8,7 +8,11 @@ export const nameCacheScript: ShellPart = shellFile(new URL('./shell/read-name-c
   {},
 );
 
-const seconds = printed.text.transform(Number).optional();
+const seconds = printed.text
+  .pipe(z.string().regex(/^-?\d+$/))
+  .transform(Number)
+  .optional()
+  .catch(undefined);
 
 /** What read-name-cache.sh prints. */
 export const nameCacheSchema = z.object({

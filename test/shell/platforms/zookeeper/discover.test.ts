@@ -110,3 +110,30 @@ test.each(['org.apache.hadoop.hbase.zookeeper.HQuorumPeer', 'org.apache.pulsar.z
     expect(found).toMatchObject({ status: 0, stdout: expect.stringContaining(`${name}\n`) as string });
   },
 );
+
+test('a server that ends while it is described does not count as running', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'succession-server-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const configuration = join(folder, 'zoo.cfg');
+  writeFileSync(configuration, `dataDir=${folder}\nserver.7=zk7:2888:3888\n`);
+  const main = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
+  const child = spawn(process.execPath, [
+    '-e',
+    'console.log(); setInterval(() => 0, 1e6)',
+    main,
+    configuration,
+  ]);
+  onTestFinished(() => void child.kill());
+  await once(child.stdout, 'data');
+  // Only a description encodes values.
+  const ending = `base64() { kill -9 ${child.pid} 2>/dev/null; while grep -qsa . /proc/${child.pid}/cmdline; do :; done; command base64 "$@"; }\n`;
+  const pidsWith = async (first: string): Promise<readonly number[]> => {
+    const run: typeof transport.run = (address, script, options) =>
+      transport.run(address, first + script, options);
+    const host = await readServers({ transport: { ...transport, run }, signal }, 'zk7', configuration);
+    return host.kind === 'read' ? host.servers.map(({ pid }) => pid) : expect.fail(host.reason);
+  };
+  expect(await pidsWith('')).toEqual([child.pid]);
+  expect(await pidsWith(ending)).not.toContain(child.pid);
+  expect(child.signalCode).toBe('SIGKILL');
+});
