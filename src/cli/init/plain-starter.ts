@@ -3,7 +3,7 @@
 import { resolve } from 'node:path';
 import { isLoopback } from '../../model/address.js';
 import type { Address } from '../../model/ensemble.js';
-import { countWords } from '../../model/wording.js';
+import { formatList, countWords } from '../../model/wording.js';
 import { valueOf } from '../../operations/problem.js';
 import { digestOfPlaces } from '../../cluster-file/cluster-identity.js';
 import { transportFor } from '../../servers/connections/transport-for.js';
@@ -27,7 +27,7 @@ import { requirettyWords } from '../../remote/ssh-outcome.js';
 
 export interface PlainOptions extends AccessOptions {
   readonly name?: string;
-  readonly zooCfg?: string;
+  readonly zooCfg?: string | undefined;
 }
 
 const limitMs = 60_000;
@@ -53,9 +53,9 @@ export async function plainStarter(hosts: readonly string[], typed: PlainOptions
     sshUser,
     unusualPorts,
   } = namedHosts(hosts, 'ip-or-host-name', 'HOST', typed.sshUser);
-  const options = { ...typed, sshUser };
+  const options = { ...typed, sshUser, zooCfg: absolutePath(typed.zooCfg, named) };
   const signal = deadline(limitMs);
-  const local = named.every(isLoopback) ? await find(named, { transport: 'local' }, options, signal) : null;
+  const local = named.every(isLoopback) ? await findLocal(named, options, signal) : null;
   // `localhost` is one member of several hosts: its server list has their addresses. Or all run in containers
   // on this machine.
   const remote =
@@ -83,6 +83,27 @@ export async function plainStarter(hosts: readonly string[], typed: PlainOptions
     open: (fileName) =>
       liveZookeeper(valueOf(completedWith(valueOf(parseGivenFile(text, fileName)), fileName, found))),
   };
+}
+
+function absolutePath(zooCfg: string | undefined, hosts: readonly Address[]): string | undefined {
+  if (zooCfg === undefined || zooCfg.startsWith('/')) return zooCfg;
+  if (hosts.every(isLoopback)) return resolve(zooCfg);
+  throw new CommandError(exitStatus.badInput, [
+    `--zoo-cfg: '${zooCfg}' must be an absolute path on ${formatList(hosts)}.`,
+  ]);
+}
+
+/** Members on one machine can't share a `zoo.cfg`. There, that file only says which ensemble is meant. */
+async function findLocal(
+  members: readonly Address[],
+  options: PlainOptions,
+  signal: AbortSignal,
+): ReturnType<typeof find> {
+  const first = await find(members, { transport: 'local' }, options, signal);
+  const all = addressesOf(first.found);
+  if (options.zooCfg === undefined || all.length < 2 || !all.every(isLoopback)) return first;
+  const byAddress = await find(all, { transport: 'local' }, {}, signal);
+  return byAddress.found.members.size > first.found.members.size ? byAddress : first;
 }
 
 function hasSeveralServers({ members }: FoundEnsemble): boolean {

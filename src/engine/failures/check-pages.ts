@@ -83,7 +83,7 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
   'options-fail': {
     meaning: 'The next start gets a Java option with which the server would stay down.',
     cause:
-      'An edit after the last start: a heap size that Java refuses, an option `-XX` that it does not know, or a lower `jute.maxbuffer` than the server and another member have.',
+      'An edit after the last start: a heap size or an option `-XX` that Java refuses, two garbage collectors, a word that is no option, or a lower `jute.maxbuffer` than the server and another member have.',
     evidence:
       'As for `options-changed`. The Java of the server is asked about options `-XX`, unless the files name another Java or have conditions. A lower `jute.maxbuffer` counts unless all data together are smaller than it.',
     remedy: ['Correct the named file. The server needs no restart.'],
@@ -260,7 +260,7 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     meaning: 'The next start gets other Java options than the running server has.',
     cause: 'Its unit, `java.env`, `zookeeper-env.sh` or another file of its start has changed since.',
     evidence:
-      'The options in the text of these files, beside those of the process. Succession runs none of the files, so it misses a value that a variable computes. Containers are not checked.',
+      'The options in the text of these files, beside those of the process. Succession runs none of the files, so it misses a value that a variable computes, and an error of shell. It does not start Java with the new options, so they can still fail. Containers are not checked.',
     remedy: ['If the change is intended, restart one member while all others are healthy.'],
   },
   'other-owner': {

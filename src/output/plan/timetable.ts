@@ -130,7 +130,8 @@ function stageRows(plan: Plan, measured: MeasuredTimes | null): Timetable['rows'
     const times = timeline.filter((one) => one.stage === stage).map((one) => stepTime(one, measured));
     return {
       when: `stage ${stage.number}`,
-      what: `${stage.steps.length} steps with their gates`,
+      what:
+        stage.steps.length === 1 ? '1 step with its gate' : `${stage.steps.length} steps with their gates`,
       ms: times.reduce((sum, time) => sum + time.ms, 0),
       measured: times.length === 0 ? 0 : Math.min(...times.map((time) => time.measured)),
     };

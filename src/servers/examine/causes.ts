@@ -68,7 +68,7 @@ function withPresentErrors(member: CheckedMember): CheckedMember {
 function knownCause(member: CheckedMember): MemberFinding | null {
   const { address, host } = member;
   const unfit = hasStarted(member) ? 'end' : host.account === undefined ? 'wait' : 'none';
-  for (const { pattern, cause, remedy, explains, isHint } of knownMessages) {
+  for (const { pattern, cause, remedy, explains, isHint, isSecret } of knownMessages) {
     const lines = explains === unfit ? [] : host.error.filter((error) => pattern.test(error));
     // ZooKeeper also prints some errors without their exceptions.
     const line = lines.findLast((error) => error.includes(' | ')) ?? lines.at(0);
@@ -77,7 +77,13 @@ function knownCause(member: CheckedMember): MemberFinding | null {
       isHint === true
         ? (['cause-unknown', `the cause is not known. Its log has a hint that ${cause}`] as const)
         : (['not-serving', cause] as const);
-    return memberFinding(code, address, seen, remedy(member), partsWith(line, pattern));
+    return memberFinding(
+      code,
+      address,
+      seen,
+      remedy(member),
+      isSecret === true ? [] : partsWith(line, pattern),
+    );
   }
   return null;
 }
@@ -130,7 +136,7 @@ function unreachedPeers({ address, host }: CheckedMember): MemberFinding | null 
   const lines = [...last.values()];
   const peers = formatList([...last].map(([peer, line]) => `${peer} (${obstacleIn(line)})`));
   const remedy = lines.every((line) => line.includes('Connection refused'))
-    ? 'start those servers, but only if they still have their data'
+    ? 'start those servers, but only if they still have their data. If they run, compare these ports with their own server lines'
     : 'check that these addresses are right, that the hosts run, and that the network lets this member reach them';
   return memberFinding(
     'waits-for-others',

@@ -18,6 +18,8 @@ interface KnownMessage {
   readonly explains?: 'end' | 'wait';
   /** No test can provoke the message, so it is quoted only as a hint. */
   readonly isHint?: true;
+  /** The line can have a part of a password, so no finding quotes it. */
+  readonly isSecret?: true;
   readonly remedy: (member: CheckedMember) => Remedy;
 }
 
@@ -51,6 +53,13 @@ const ofProgram: readonly ManualMessage[] = [
     cause: 'the account or the working folder of its unit does not exist',
     explains: 'end',
     remedy: () => 'create it, or correct User=, Group= or WorkingDirectory= in the unit',
+  },
+  {
+    pattern: /Could not find or load main class (?!org\.apache\.)/,
+    cause: 'a word among its Java options is no option, so Java takes it for the main class',
+    explains: 'end',
+    isSecret: true,
+    remedy: () => 'look in its service and in java.env for a missing dash, or for a value with a space',
   },
   {
     // A server without Jetty only warns, and runs without its admin server.

@@ -11,6 +11,7 @@ import {
 } from '../../support/existing-ensembles/examined-ensemble.js';
 import { hiddenDefects } from '../../support/existing-ensembles/hidden-defects.js';
 import { mavenJars } from '../../support/existing-ensembles/maven-jars.js';
+import { java } from '../../support/existing-ensembles/service.js';
 
 const lacking = whyNoHosts();
 const unit = '/etc/systemd/system/zookeeper.service';
@@ -57,6 +58,21 @@ describe.skipIf(lacking !== null)(`the next start${lacking === null ? '' : ` (${
         code: 'not-serving',
       }),
     );
+  });
+
+  test('an edit is a defect if the server then stays down', async () => {
+    await zk.start('zkServer.sh');
+    await zk.init();
+    await zk.hosts.on('zk1', `cp ${settings} /root/good`);
+    const flags = ['-Xmx96', '-XX:+UseG1GC -XX:+UseSerialGC', '-XX:MaxMetaspaceSize=abc', 'Dfoo=bar'];
+    for (const line of flags.map((words) => `JVMFLAGS="${words}"`)) {
+      await zk.hosts.on('zk1', `{ cat /root/good; echo '${line}'; } >${settings}`);
+      expect(await zk.findings(), line).toMatchObject([{ code: 'options-fail', host: 'zk1' }]);
+      const judge = `. ${settings}; ${java} $JVMFLAGS -version 2>/dev/null || echo refused`;
+      expect(await zk.hosts.on('zk1', judge), line).toBe('refused\n');
+    }
+    await zk.hosts.on('zk1', `{ cat /root/good; echo 'export JAVA_HOME=/opt/nojdk'; } >${settings}`);
+    expect(await zk.findings()).toMatchObject([{ code: 'program-missing', host: 'zk1' }]);
   });
 
   test('a run gives up a member that hears nobody, and reads its standard output', async () => {

@@ -189,6 +189,18 @@ runuser -u zookeeper -- /usr/share/zookeeper/bin/zkServer.sh start zoo${id}.cfg`
     await on(`mkdir /srv/localhost; ${cli} init localhost --name zookeeper`);
     const status = await on(`${cli} status --output json`);
     expect(JSON.parse(status), status).toMatchObject({ failureTolerance: 1 });
+
+    const named = `cd /etc/zookeeper; ${checkout}/bin/succession init localhost --output-file /srv/localhost/named.yaml --zoo-cfg`;
+    expect(await on(`${named} conf/other.cfg 2>&1 || :`)).toContain('with /etc/zookeeper/conf/other.cfg');
+    expect(await on(`${named} conf/zoo2.cfg 2>&1`)).not.toMatch(/does not run|is stopped/);
+    const script = 'runuser -u zookeeper -- /usr/share/zookeeper/bin/zkServer.sh';
+    await on(`${script} stop zoo3.cfg; while pgrep -f '[z]oo3[.]cfg$'; do sleep 0.1; done`);
+    await expect
+      .poll(() => on(`${cli} status --output json || :`), { timeout: 30_000 })
+      .toContain('only a running server shows which files');
+    await on(`${script} start zoo3.cfg
+until /usr/share/zookeeper/bin/zkServer.sh status zoo3.cfg | grep -q ^Mode; do sleep 0.5; done`);
+
     // The other lines stay as they are, with the shared address.
     await on(`${cli} apply --remove 127.0.0.3 --yes --confirm zookeeper`);
     expect(await on('grep server /etc/zookeeper/conf/zoo2.cfg')).toBe(

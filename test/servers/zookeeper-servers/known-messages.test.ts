@@ -64,6 +64,9 @@ ulimit -n 90`,
   },
   "snapshots and logs are in each other's folder": { settings: ['dataLogDir=logs'] },
   'its program or its Java does not exist, or is not executable': { through: '/opt/gone/bin/java' },
+  'a word among its Java options is no option, so Java takes it for the main class': {
+    options: '-Dx=two words',
+  },
   'its class path lacks a jar': { options: '-cp /opt/gone.jar' },
   'its Java is too old for its jars': {
     before: String.raw`mkdir -p org/apache/zookeeper/server/quorum

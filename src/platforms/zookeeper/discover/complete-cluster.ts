@@ -123,7 +123,7 @@ export async function findEnsemble(hosts: HostReach, given: GivenCluster): Promi
   const readMembers = (addresses: readonly Address[]): Promise<readonly MemberReading[]> =>
     Promise.all(
       addresses.map(async (address) => {
-        const found = memberOn(await readServers(hosts, address, configuration));
+        const found = memberOn(await readServers(hosts, address, configuration), configuration);
         const reading = aloneOrNone(
           found,
           ensemble.map((member) => member.address),

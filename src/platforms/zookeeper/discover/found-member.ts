@@ -43,7 +43,7 @@ const usualVersion = '3.8';
 /**
  * The server on a host. Of several servers, it is the one that has the address at which the host was asked.
  */
-export function memberOn(host: HostServers): MemberReading {
+export function memberOn(host: HostServers, named?: string): MemberReading {
   const { address: asked } = host;
   if (host.kind === 'unknown')
     return {
@@ -57,7 +57,7 @@ export function memberOn(host: HostServers): MemberReading {
   const [only, ...further] = readings;
   if (only === undefined)
     return host.otherProgram === undefined
-      ? none(asked, 'no ZooKeeper server runs there, and it has no zoo.cfg in a usual place', stoppedRemedy)
+      ? noServer(asked, named)
       : none(
           asked,
           `its ZooKeeper server runs inside another program: ${host.otherProgram}`,
@@ -90,6 +90,13 @@ export function memberOn(host: HostServers): MemberReading {
     `it has ${files.length} servers, with ${formatList(files)}`,
     'name one of these files with --zoo-cfg, or as paths.configuration in the cluster file',
   );
+}
+
+/** `named`: the `zoo.cfg` that the operator has named. */
+function noServer(asked: Address, named: string | undefined): MemberReading {
+  return named === undefined
+    ? none(asked, 'no ZooKeeper server runs there, and it has no zoo.cfg in a usual place', stoppedRemedy)
+    : none(asked, `no ZooKeeper server runs there with ${named}`, `check that path, or ${stoppedRemedy}`);
 }
 
 const mainClass = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';

@@ -1,10 +1,10 @@
 // The examination of a plain ensemble: its members, the hosts that will get a server, and what a plan needs.
 
 import type { Examination, ExamRequest } from '../../../engine/contract/examination.js';
-import type { MemberFinding } from '../../../engine/contract/member-checks.js';
+import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
 import { spell } from '../../../engine/contract/next-command.js';
 import type { KnownObserver } from '../../../engine/contract/observer.js';
-import type { Address } from '../../../model/ensemble.js';
+import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { isPlainRestart } from '../../../planner/work/stage-work.js';
 import { checkMembers } from '../../../servers/examine/check-members.js';
@@ -66,6 +66,7 @@ async function checkPlainMembers(
       .map((view) => readNewHost(hosts, view)),
   );
   const members = new Map<Address, PlainMember>();
+  const notFound = new Map<Address, MemberFinding>();
   const checks = await checkMembers<PlainMember>(
     {
       ...hosts,
@@ -87,6 +88,14 @@ async function checkPlainMembers(
       readMember: async (service, look) => {
         const { address } = service;
         const observed = await (look === 'first' ? observeOnce(address) : observeHost(hosts, address));
+        if (
+          observed.kind === 'observed' &&
+          !observed.running &&
+          (await hasFilesOfOther(hosts, address, observeOnce))
+        ) {
+          notFound.set(address, notFoundFinding(address));
+          return { kind: 'unknown', address, obstacle: 'no-answer', reason: 'its files are not known' };
+        }
         const member =
           observed.kind === 'unknown' ? observed : await readMember(hosts, service, observed, request);
         if (member.kind === 'known') members.set(address, member);
@@ -103,9 +112,34 @@ async function checkPlainMembers(
   const ofAdded = newHosts.flatMap((host) => newHostFindings(host, models));
   const changesFiles = request.plan?.stages.every(isPlainRestart) === false;
   return {
-    checks: { ...checks, findings: [...checks.findings, ...ofAdded] },
+    checks: { ...checks, findings: [...notFound.values(), ...checks.findings, ...ofAdded] },
     problems: changesFiles ? ownerFaults([...members.values()], newHosts) : [],
   };
+}
+
+/** Whether the paths of this member are those of a server that runs on the same machine. Discovery assumes them for a stopped one. */
+async function hasFilesOfOther(
+  { cluster }: ClusterHosts,
+  address: Address,
+  observe: (address: Address) => ReturnType<typeof observeHost>,
+): Promise<boolean> {
+  const own = hostView(cluster, address);
+  if (cluster.transport !== 'local' || own?.container !== null) return false;
+  const others = addressesIn(cluster.ensemble).filter(
+    (other) => other !== address && hostView(cluster, other)?.configurationPath === own.configurationPath,
+  );
+  return (await Promise.all(others.map(observe))).some((host) => host.kind === 'observed' && host.running);
+}
+
+function notFoundFinding(address: Address): MemberFinding {
+  const seen =
+    'it is stopped, and the cause is not known: only a running server shows which files on this machine are its own';
+  return memberFinding(
+    'cause-unknown',
+    address,
+    seen,
+    `write \`paths\` for ${address} under \`hosts\` into the cluster file`,
+  );
 }
 
 /** A new member gets the `zoo.cfg` of a member, with the settings of the cluster file. */

@@ -27,6 +27,26 @@ test.each([
   expect(nextWith(text)).toMatchObject({ added, dropped });
 });
 
+test.each([
+  ['JVMFLAGS="-Xmx96"', 'refuses the option -Xmx96'],
+  ['JVMFLAGS="-XX:+UseG1GC -XX:+UseSerialGC"', '-XX:+UseG1GC with -XX:+UseSerialGC'],
+  ['JVMFLAGS="-Xmx1g Dfoo=bar"', 'word 2 of JVMFLAGS is no option'],
+  ['export SERVER_JVMFLAGS="-Dssl.keyStore.password=two secrets"', 'word 2 of SERVER_JVMFLAGS is no option'],
+])('Java would not start with %s', (text, fault) => {
+  expect(nextWith(text).javaFault).toContain(fault);
+  expect(nextWith(text).javaFault).not.toContain('secrets');
+});
+
+test.each([
+  'A="-XX:+UseG1GC"\nA="-XX:+UseSerialGC"',
+  'JVMFLAGS="-XX:+UseG1GC -XX:-UseG1GC -XX:+UseSerialGC"',
+  'JVMFLAGS="$JVMFLAGS ${MORE:--Da=1 -Db=2} --add-opens java.base/java.lang=ALL-UNNAMED @/etc/options -cp /a.jar"',
+  `JVMFLAGS="-XX:OnOutOfMemoryError='kill -9 %p'"`,
+  'JVMFLAGS="$(cat /etc/flags) -Xmx2097152"',
+])('no fault is found in %s', (text) => {
+  expect(nextWith(text).javaFault).toBeUndefined();
+});
+
 test('a start by hand keeps a variable, unless a file gives it another value', () => {
   const start = "export 'JVMFLAGS=-Djute.maxbuffer=9'; zkServer.sh start";
   expect(nextWith('JVMFLAGS="$JVMFLAGS -Xmx1g"', start).dropped).toEqual([]);

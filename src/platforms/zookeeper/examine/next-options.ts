@@ -4,8 +4,9 @@
 
 import * as z from 'zod';
 import { printed } from '../../../servers/host/run-script.js';
-import { repeatsCommandLine } from '../managers/by-hand.js';
+import { overwrittenVariables, repeatsCommandLine } from '../managers/by-hand.js';
 import type { ServiceCommands } from '../managers/service-manager.js';
+import { javaFaultOf } from './java-faults.js';
 
 /** What read-options.sh prints. The texts can contain passwords. */
 export const optionFilesSchema = z.object({
@@ -18,20 +19,23 @@ export const optionFilesSchema = z.object({
   missingFile: printed.texts,
   /** The name of an option `-XX` in `changedText` that the Java of the server refuses. */
   unknownOption: printed.text.optional(),
+  /** The Java of a `JAVA_HOME` in `changedText`, if it does not exist. */
+  missingJava: printed.text.optional(),
 });
 
 /** How the next start differs from the running server. */
 export interface NextOptions {
   readonly files: readonly string[];
-  /** The options in these files, and those of them that the server lacks. */
-  readonly written: readonly string[];
+  /** The options in these files that the server lacks, and those of the server that no file has. */
   readonly added: readonly string[];
   readonly dropped: readonly string[];
   /** All options of the next start. */
   readonly all: readonly string[];
   /** The files of agents that the next start needs, and that do not exist. */
   readonly missing: readonly string[];
-  readonly unknownOption: string | undefined;
+  readonly missingJava: string | undefined;
+  /** Why Java would not start with the options in `files`. */
+  readonly javaFault: string | undefined;
   /** Where a start by a run gets its options. With `command-line`, only the operator's own script can use the files. */
   readonly source: 'files' | 'command-line';
 }
@@ -47,6 +51,7 @@ export function nextOptionsOf(
     changedText,
     startText,
     missingFile,
+    missingJava,
     unknownOption,
   }: z.infer<typeof optionFilesSchema>,
   commands: ServiceCommands,
@@ -66,11 +71,11 @@ export function nextOptionsOf(
   const all = isRepeated ? running : [...running.filter((option) => !dropped.includes(option)), ...added];
   return {
     files,
-    written,
     added,
     dropped,
     all,
-    unknownOption,
+    missingJava,
+    javaFault: javaFaultOf({ text: changedText, written, added, unknownOption }),
     source: isRepeated ? 'command-line' : 'files',
     missing: missingFile.filter((path) => text.includes(path)),
   };
@@ -83,8 +88,6 @@ export function optionName(option: string): string {
 
 /** A start by hand passes on the variables of the running server, unless a file gives them another value. */
 function withoutOverwritten(start: string, changedText: string): string {
-  const names = [...changedText.matchAll(/^[ \t]*(?:export[ \t]+)?(\w+)=(.*)$/gm)].flatMap(
-    ([, name = '', value = '']) => (value.includes(name) ? [] : [name]),
-  );
+  const names = overwrittenVariables(changedText);
   return start.replaceAll(/\b(\w+)=[^']*/g, (whole, name: string) => (names.includes(name) ? '' : whole));
 }

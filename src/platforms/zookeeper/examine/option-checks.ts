@@ -4,8 +4,7 @@ import { memberFinding, type MemberFinding } from '../../../engine/contract/memb
 import { hasSecret } from '../../../model/secrets.js';
 import { bytesWords, formatList } from '../../../model/wording.js';
 import { effectiveSettings, restartRemedy } from '../../../servers/examine/read-server.js';
-import { heapBytesOf } from '../../../servers/examine/small-heap.js';
-import { type NextOptions, optionName } from './next-options.js';
+import { optionName } from './next-options.js';
 import type { PlainMember } from './read-member.js';
 import { bufferBytesOf } from '../../../servers/examine/large-transactions.js';
 
@@ -18,8 +17,20 @@ export function optionFindings(members: readonly PlainMember[]): readonly Member
       const seen = `${path} does not exist, but the option -javaagent of its next start names it`;
       return [memberFinding('program-missing', address, seen, `restore ${path}, or correct that option`)];
     }
-    if (added.length + dropped.length === 0) return [];
     const since = `${formatList(files)} ${files.length === 1 ? 'has' : 'have'} changed since its start`;
+    const correct = `correct ${formatList(files)}`;
+    if (next.source === 'files' && next.missingJava !== undefined)
+      return [
+        memberFinding(
+          'program-missing',
+          address,
+          `${since}: JAVA_HOME leads to ${next.missingJava}, which does not exist`,
+          correct,
+        ),
+      ];
+    const fault = next.source === 'files' ? (next.javaFault ?? bufferFault(member, members)) : undefined;
+    if (fault !== undefined) return [memberFinding('options-fail', address, `${since}: ${fault}`, correct)];
+    if (added.length + dropped.length === 0) return [];
     if (next.source === 'command-line') {
       const seen = `${since}, and names ${shown(added)}. A run would start the server with its present options`;
       return [
@@ -31,9 +42,6 @@ export function optionFindings(members: readonly PlainMember[]): readonly Member
         ),
       ];
     }
-    const fault = javaFault(next) ?? bufferFault(member, members);
-    if (fault !== undefined)
-      return [memberFinding('options-fail', address, `${since}: ${fault}`, `correct ${formatList(files)}`)];
     const changes = [
       ...(added.length === 0 ? [] : [`gets ${shown(added)}`]),
       ...(dropped.length === 0 ? [] : [`loses ${shown(dropped)}`]),
@@ -52,15 +60,6 @@ function shown(options: readonly string[]): string {
   const words = options.map((option) => (hasSecret(option) ? `${optionName(option)}=…` : option));
   const further = words.length - shownOptions;
   return words.slice(0, shownOptions).join(' ') + (further > 0 ? ` and ${further} more` : '');
-}
-
-function javaFault({ added, written, unknownOption }: NextOptions): string | undefined {
-  if (unknownOption !== undefined) return `its Java does not know the option ${unknownOption}`;
-  const wrong = added.find((option) => /^-Xm[sx](?!\d+[kmgt]?$)/i.test(option));
-  if (wrong !== undefined) return `Java refuses the option ${wrong}`;
-  // A script can compute another -Xmx, so both options must be in the files.
-  const [first, most] = [heapBytesOf(written, '-Xms'), heapBytesOf(written, '-Xmx')];
-  return (first ?? 0) > (most ?? Infinity) ? 'Java refuses an option -Xms above -Xmx' : undefined;
 }
 
 function bufferBytes(options: readonly string[]): number {

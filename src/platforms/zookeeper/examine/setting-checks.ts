@@ -86,6 +86,7 @@ const aspects: readonly ((member: PlainMember) => string | null)[] = [
   ({ view: { container, commands, unit } }) => {
     if (commands.isByHand === true) return 'was started by hand';
     if (container !== null) return 'runs in a container';
+    if (commands.unknown !== undefined && unit === null) return null;
     return unit === null ? 'has a service manager other than systemd' : 'is started by systemd';
   },
   ({ service: { version } }) => version && `runs ZooKeeper ${version}`,

@@ -127,10 +127,31 @@ function neededEnvironment(environment: readonly string[], javaEnv: string): rea
       // Exported functions of Bash have names that `sh` refuses. Each host has its own `HOSTNAME`.
       .filter((text) => /^(?!(?:ZOOCFG|ZOOCFGDIR|ZOOBINDIR|HOSTNAME)=)[a-z_]\w*=/i.test(text))
       .filter((text) => neededVariable.test(text) || isRead(text, javaEnv))
+      .map((text) => withoutFormerSecrets(text, javaEnv))
       .map((text) => withoutRepeats(text, isSetAgain))
       // A secret that nothing reads is left out. One that is read makes `manualStartOf` refuse the server.
       .filter((text) => !hasSecret(text) || isRead(text, javaEnv))
   );
+}
+
+/** The variables that these lines of shell give a new value, without their former one. */
+export function overwrittenVariables(lines: string): readonly string[] {
+  return [...lines.matchAll(/^[ \t]*(?:export[ \t]+)?(\w+)=(.*)$/gm)].flatMap(([, name = '', value = '']) =>
+    value.includes(name) ? [] : [name],
+  );
+}
+
+/** The variable without the passwords that `java.env` has changed or removed since the start of the server. */
+function withoutFormerSecrets(variable: string, javaEnv: string): string {
+  const [, name = '', value = ''] = /^(\w*JVMFLAGS)=([^]*)$/.exec(variable) ?? [];
+  if (name === '') return variable;
+  const words = value.split(/\s+/);
+  const isOverwritten = overwrittenVariables(javaEnv).includes(name);
+  const ownLines = javaEnv.split('\n').filter((line) => new RegExp(`\\b${name}=`).test(line));
+  const newer = wordsIn(ownLines.join('\n')).filter((word) => !words.includes(word));
+  const isFormer = (word: string): boolean =>
+    hasSecret(word) && (isOverwritten || newer.some((other) => other.split('=')[0] === word.split('=')[0]));
+  return `${name}=${words.filter((word) => !isFormer(word)).join(' ')}`;
 }
 
 /** Whether Java, the scripts of ZooKeeper or Kafka, or `java.env` read this variable. */
@@ -142,13 +163,18 @@ function isRead(variable: string, javaEnv: string): boolean {
   );
 }
 
-/** Whether `java.env` sets a Java option of the server. The value can come from a variable or a command. */
-function optionsIn(javaEnv: string): (option: string) => boolean {
-  const words = javaEnv
+/** The words of `java.env` that can be Java options of the server. */
+function wordsIn(javaEnv: string): readonly string[] {
+  return javaEnv
     .replace(/^[ \t]*(?:#|(?:export[ \t]+)?CLIENT_JVMFLAGS=).*/gm, '')
     .replace(/["']/g, '')
     .split(/\s+/)
     .map((word) => word.replace(/^\w+=/, ''));
+}
+
+/** Whether `java.env` sets a Java option of the server. The value can come from a variable or a command. */
+function optionsIn(javaEnv: string): (option: string) => boolean {
+  const words = wordsIn(javaEnv);
   const computed = words.flatMap((word) => /^(-[^=]+=).*[$`]/.exec(word)?.[1] ?? []);
   return (option) => words.includes(option) || computed.some((name) => option.startsWith(name));
 }

@@ -302,6 +302,17 @@ test.each([
 });
 
 test.each([
+  'export JVMFLAGS="-Dzookeeper.ssl.keyStore.password=y8"',
+  'JVMFLAGS="$JVMFLAGS -Dzookeeper.ssl.keyStore.password=y8"',
+  'JVMFLAGS=-Dy=2',
+])('a password that java.env has changed or removed does not forbid a restart: %s', (javaEnv) => {
+  const environment = ['JVMFLAGS=-Dx=1 -Dzookeeper.ssl.keyStore.password=x7'];
+  expect(manualStartOf(serverProcess({ environment, javaEnv }))).toMatchObject({
+    environment: ['JVMFLAGS=-Dx=1'],
+  });
+});
+
+test.each([
   'ZK_KEYSTORE_PASS=x7',
   'JVMFLAGS=-Xmx1g -Dmy.passphrase=x7',
   'ZOO_API_KEY=x7',

@@ -41,10 +41,23 @@ missing_agent_files() {
     done
 }
 
+has_conditions() {
+  printf '%s\n' "$changed_text" | grep -qE '^[[:space:]]*(if|case|\[)[[:space:]]'
+}
+
+# Prints the Java of the last JAVA_HOME in the changed files, if it does not exist.
+say_missing_java() {
+  next_home=$(printf '%s\n' "$changed_text" | sed -nE "s/^(.*[[:space:]\"=])?JAVA_HOME=[\"']?([^\"';]*).*/\\2/p" | tail -n 1 | tr -d '\r' | sed 's/[[:space:]]*$//')
+  case $next_home in
+    *[!A-Za-z0-9/._+-]*) ;;
+    /*) has_conditions || [ -e "$next_home/bin/java" ] || say missingJava "$next_home/bin/java" ;;
+  esac
+}
+
 # Whether the next start runs the same Java, with each option of the changed files.
 keeps_java() {
   case $changed_text in *IgnoreUnrecognized*) return 1 ;; esac
-  ! printf '%s\n' "$changed_text" | grep -qE '^[[:space:]]*(if|case|\[)[[:space:]]' || return 1
+  ! has_conditions || return 1
   {
     tr '\0' '\n' <"/proc/$pid/cmdline" | sed -n '1 { /^\//p; }; /IgnoreUnrecognized/p'
     printf '%s\n' "$changed_text" | sed -nE 's/.*JAVA_HOME="?([^ ";]*).*/\1\/bin\/java/p; s/.*[= "](\/[^ "=]*\/java)([ "].*)?$/\1/p'
@@ -54,7 +67,7 @@ keeps_java() {
   done
 }
 
-# Prints the first option -XX of the changed files that Java does not know. The last option never exists, so Java ends while it
+# Prints the first option -XX of the changed files that Java refuses. The last option never exists, so Java ends while it
 # reads them.
 say_unknown_option() {
   words=$(printf '%s\n' "$changed_text" | grep -oE -e '-XX:[+-]?[A-Za-z0-9_]+(=[A-Za-z0-9.]+([ "]|$)|[ "]|$)' | tr -d '"' | head -n 100)
@@ -62,7 +75,7 @@ say_unknown_option() {
   # shellcheck disable=SC2016,SC2086 # The inner shell expands it. Each option becomes one argument.
   as_server 'exec "$@"' "$(readlink "/proc/$pid/exe")" -XX:+UnlockDiagnosticVMOptions -XX:+UnlockExperimentalVMOptions \
     $words -XX:+NoFurtherOption -version 2>&1 </dev/null |
-    sed -n "/NoFurtherOption/d; s/^Unrecognized VM option '\(.*\)'\$/unknownOption=\1/p"
+    sed -n "/NoFurtherOption/d; s/^Improperly specified/Unrecognized/; s/^Unrecognized VM option '\(.*\)'\$/unknownOption=\1/p"
 }
 
 say_option_files() {
@@ -77,6 +90,7 @@ say_option_files() {
   printf '%s\n' "$missing" | sed '/./!d; s/^/missingFile=/'
   printf %s "$changed_text" | say64 changedText
   say_unknown_option
+  say_missing_java
   { start_files; further_files; } | lines_of_files | grep -E -e '-D|-X|-javaagent' | say64 startText
 }
 
