@@ -68,7 +68,7 @@ describe.skipIf(lacking !== null)(`the next start${lacking === null ? '' : ` (${
     for (const line of flags.map((words) => `JVMFLAGS="${words}"`)) {
       await zk.hosts.on('zk1', `{ cat /root/good; echo '${line}'; } >${settings}`);
       expect(await zk.findings(), line).toMatchObject([{ code: 'options-fail', host: 'zk1' }]);
-      const judge = `. ${settings}; ${java} $JVMFLAGS -version 2>/dev/null || echo refused`;
+      const judge = `. ${settings}; ${java} $JVMFLAGS -version >/dev/null 2>&1 || echo refused`;
       expect(await zk.hosts.on('zk1', judge), line).toBe('refused\n');
     }
     await zk.hosts.on('zk1', `{ cat /root/good; echo 'export JAVA_HOME=/opt/nojdk'; } >${settings}`);
