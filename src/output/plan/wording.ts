@@ -25,10 +25,15 @@ import { recoverySourceWords } from '../../planner/recovery/recovery-wording.js'
 /** The whole change: `replace 5 of 5 masters`, `add 2 masters`, `rebuild 1 of 3 servers`, `add the observer zk5`. */
 export function changeWords(plan: NamedChange): string {
   const { before, change, after } = partsOf(plan.stages);
-  const added = (stage: Stage): string => `restart ${formatList(rollingWorkOf(stage)?.servers ?? [])}`;
-  return [...before.map(added), requestedWords({ ...plan, stages: change }), ...after.map(added)].join(
-    ', then ',
-  );
+  return [
+    ...before.map(addedRestartWords),
+    requestedWords({ ...plan, stages: change }),
+    ...after.map(addedRestartWords),
+  ].join(', then ');
+}
+
+function addedRestartWords(stage: Stage): string {
+  return `restart ${formatList(rollingWorkOf(stage)?.servers ?? [])}`;
 }
 
 type NamedChange = Pick<Plan, 'platform' | 'from' | 'to' | 'stages' | 'observers'>;

@@ -40,9 +40,13 @@ function strayWordFault(line: string): string | undefined {
   const [, name, value = ''] =
     /^(?:export +)?((?:SERVER_)?JVMFLAGS|KAFKA_(?:HEAP_)?OPTS)="([^"'`\\(]*)"\s*$/.exec(line) ?? [];
   const words = value.replaceAll(/\$\{[^}]*\}/g, '$').match(/\S+/g) ?? [];
-  const takesValue = (word = ''): boolean => /^(?:-cp|-classpath|-p|--[^=]+|\$.*)$/.test(word);
   const stray = words.findIndex((word, index) => !/^[-$@]/.test(word) && !takesValue(words[index - 1]));
   return stray === -1
     ? undefined
     : `word ${stray + 1} of ${name} is no option, so Java would take it for the main class`;
+}
+
+/** Whether the next word can be the value of this one. A variable can end with such an option. */
+function takesValue(word = ''): boolean {
+  return /^(?:-cp|-classpath|-p|--[^=]+|\$.*)$/.test(word);
 }
