@@ -75,6 +75,18 @@ describe.skipIf(lacking !== null)(`the next start${lacking === null ? '' : ` (${
     expect(await zk.findings()).toMatchObject([{ code: 'program-missing', host: 'zk1' }]);
   });
 
+  // saltstack-formulas/zookeeper-formula 8: a template has written an empty value as None.
+  test('a word among the options is a defect, and then the cause of the failed start', async () => {
+    await zk.start('zkServer.sh');
+    await zk.init();
+    await zk.hosts.on('zk1', `echo 'export SERVER_JVMFLAGS="-Xmx128m None"' >>${settings}`);
+    expect(await zk.findings()).toMatchObject([{ code: 'options-fail', host: 'zk1' }]);
+    await zk.hosts.on('zk1', 'runuser -u zookeeper -- /usr/share/zookeeper/bin/zkServer.sh restart || :');
+    await expect
+      .poll(zk.findings, { timeout: 30_000 })
+      .toMatchObject([{ code: 'not-serving', seen: expect.stringContaining('is no option') as string }]);
+  });
+
   test('a run gives up a member that hears nobody, and reads its standard output', async () => {
     await zk.start();
     await zk.init();
