@@ -13,11 +13,11 @@ import { runScenario } from './real-run.js';
 const recording = process.env['SUCCESSION_WRITE_RECORDINGS'];
 
 /**
- * A scenario mostly waits until nothing changes, so three run at once. More use all of two cores, and a restarted server then
+ * A scenario mostly waits until nothing changes, so two run at once. More use all of two cores, and a restarted server then
  * joins too late for `settle`. A recording has the machine to itself.
  */
 export function testScenarios(version: string, chosen = scenarios): void {
-  vi.setConfig({ maxConcurrency: 3 });
+  vi.setConfig({ maxConcurrency: 2 });
   const known = recordedVersions.find(({ wanted }) => wanted === version);
   if (known === undefined) throw new Error(`recorded.ts lacks ZooKeeper ${version}`);
   const { exact, family } = known;
