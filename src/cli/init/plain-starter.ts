@@ -3,7 +3,7 @@
 import { resolve } from 'node:path';
 import { isLoopback } from '../../model/address.js';
 import type { Address } from '../../model/ensemble.js';
-import { formatList, countWords } from '../../model/wording.js';
+import { countWords, formatList } from '../../model/wording.js';
 import { valueOf } from '../../operations/problem.js';
 import { digestOfPlaces } from '../../cluster-file/cluster-identity.js';
 import { transportFor } from '../../servers/connections/transport-for.js';
@@ -61,7 +61,7 @@ export async function plainStarter(hosts: readonly string[], typed: PlainOptions
   const remote =
     local === null
       ? named
-      : hasSeveralServers(local.found)
+      : processesOf(local.found).length > 1
         ? []
         : addressesOf(local.found).filter((address) => !isLoopback(address));
   const { access, notes } =
@@ -103,11 +103,12 @@ async function findLocal(
   const all = addressesOf(first.found);
   if (options.zooCfg === undefined || all.length < 2 || !all.every(isLoopback)) return first;
   const byAddress = await find(all, { transport: 'local' }, {}, signal);
-  return byAddress.found.members.size > first.found.members.size ? byAddress : first;
+  const [named, found] = [processesOf(first.found), processesOf(byAddress.found)];
+  return found.length > named.length && named.every((pid) => found.includes(pid)) ? byAddress : first;
 }
 
-function hasSeveralServers({ members }: FoundEnsemble): boolean {
-  return new Set([...members.values()].map(({ server }) => server.pid)).size > 1;
+function processesOf({ members }: FoundEnsemble): readonly number[] {
+  return [...new Set([...members.values()].map(({ server }) => server.pid))];
 }
 
 function addressesOf({ servers }: FoundEnsemble): readonly Address[] {

@@ -48,6 +48,8 @@ has_conditions() {
 # Prints the Java of the last JAVA_HOME in the changed files, if it does not exist.
 say_missing_java() {
   next_home=$(printf '%s\n' "$changed_text" | sed -nE "s/^(.*[[:space:]\"=])?JAVA_HOME=[\"']?([^\"';]*).*/\\2/p" | tail -n 1 | tr -d '\r' | sed 's/[[:space:]]*$//')
+  # The server has started with this value, so its script does not need it.
+  ! tr '\0' '\n' <"/proc/$pid/environ" | grep -qxF "JAVA_HOME=$next_home" || return 0
   case $next_home in
     *[!A-Za-z0-9/._+-]*) ;;
     /*) has_conditions || [ -e "$next_home/bin/java" ] || say missingJava "$next_home/bin/java" ;;
