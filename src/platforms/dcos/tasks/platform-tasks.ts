@@ -55,7 +55,8 @@ export function dcosTasks(
   const [first] = parts.change;
   const change = first === undefined ? null : newConfigurationOf(first);
   // The restarts before a roll-out change no configuration.
-  const changeIn = (stage: Stage): NewConfiguration | null => (isPlainRestart(stage) ? null : change);
+  const changeIn = (stage: Stage): NewConfiguration | null =>
+    restartedFirst.length > 0 && isPlainRestart(stage) ? null : change;
   const notIn = (ensemble: Ensemble): readonly Address[] =>
     without(addressesIn(plan.from, ...plan.stages.map((stage) => stage.ensemble)), ensemble);
   const reachedBy = (finished: readonly Stage[]): Ensemble => finished.at(-1)?.ensemble ?? last;
