@@ -88,7 +88,7 @@ test('it does not count for the failure tolerance, and the printed restart repai
   await survivesKillOfLeader(1);
 });
 
-test('a plan restarts it first', long, async () => {
+test('a plan restarts it first', async () => {
   await begin(three);
   await closePorts(zk3);
   const { leader } = await status();
