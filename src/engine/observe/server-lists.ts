@@ -10,7 +10,7 @@ import {
 } from '../../model/ensemble.js';
 import type { HalfDoneServer } from '../../planner/plan.js';
 import type { HostObservation } from '../contract/observation.js';
-import { type ClusterSnapshot, leadersOf, servingOf } from './cluster-snapshot.js';
+import { reconfigurableHost, type ClusterSnapshot, leadersOf, servingOf } from './cluster-snapshot.js';
 import { isSeedOfAnyRun } from './seed-state.js';
 import { isFenced } from './stage-reading.js';
 
@@ -56,6 +56,17 @@ export function mayBeHalfDone(snapshot: ClusterSnapshot, filed: Ensemble): boole
     filed.some(({ address }) => !serving.includes(address)) ||
     heldLists(snapshot, filed).some(({ list }) => !sameEnsemble(list, filed))
   );
+}
+
+/** The stopped members that can't start as they are: they have no data, or not the server list `current`. */
+export function unstartableMembers(snapshot: ClusterSnapshot, current: Ensemble): readonly Address[] {
+  // With `reconfigEnabled=true`, a server learns the present list from the leader.
+  const learnsList = reconfigurableHost(snapshot) !== null;
+  return addressesIn(current).filter((address) => {
+    const host = snapshot.hosts.get(address);
+    if (host?.kind !== 'observed' || host.running) return false;
+    return !host.hasData || (!learnsList && !sameEnsemble(host.ensemble ?? [], current));
+  });
 }
 
 function listOfVoter(snapshot: ClusterSnapshot, host: HostObservation): Ensemble | null {

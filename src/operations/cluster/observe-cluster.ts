@@ -39,6 +39,7 @@ import { pause } from '../../remote/pause.js';
 import { notAsExpected } from '../problem.js';
 import { deadline, within } from './cluster.js';
 import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
+import { unstartableMembers } from '../../engine/observe/server-lists.js';
 
 /** The current ensemble, and what a live cluster reports. A request overrides `leader` and `zookeeper`. */
 export interface PlanningFacts {
@@ -222,8 +223,6 @@ export function planningFacts(
   });
   const observers = observersIn(snapshot, cluster.ensemble);
   const idle = runningWithoutService(snapshot, addressesIn(cluster.ensemble));
-  // With `reconfigEnabled=true`, a server learns the present list from the leader.
-  const reconfigure = reconfigurableHost(snapshot) !== null;
   const stoppedWhere = (holds: (host: HostObservation) => boolean): readonly Address[] =>
     addressesIn(cluster.ensemble).filter((address) => {
       const host = snapshot.hosts.get(address);
@@ -238,7 +237,7 @@ export function planningFacts(
     current: cluster.ensemble,
     leader: leaders.length === 1 ? (leaders[0] ?? null) : null,
     zookeeper: versions[0] ?? cluster.zookeeperVersion,
-    reconfigure,
+    reconfigure: reconfigurableHost(snapshot) !== null,
     quorumKerberos: [...snapshot.hosts.values()].some(
       (host) => host.kind === 'observed' && host.quorumKerberos === true,
     ),
@@ -257,9 +256,7 @@ export function planningFacts(
       return (service && closedPort(service, snapshot)) ?? [];
     }),
     unchecked: unmonitoredWords([...snapshot.services.values()]),
-    unstartable: stoppedWhere(
-      ({ hasData, ensemble }) => !hasData || (!reconfigure && !sameEnsemble(ensemble ?? [], current)),
-    ),
+    unstartable: unstartableMembers(snapshot, current),
     empty: stoppedWhere(({ hasData, serverId }) => !hasData && serverId === null),
     down: stoppedWhere(() => true),
   };

@@ -3,7 +3,7 @@
 // A small interpreter stands in for the command line. It differs in that it plans from the true state of the servers, accepts
 // each risk, and can't `recover`. One lost server must never need that, except during a rebuild of one of three members.
 
-import { describe, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { LostMember } from '../../../../src/engine/contract/lost-member.js';
 import { takeSnapshot } from '../../../../src/engine/observe/cluster-snapshot.js';
 import { runningWithoutService } from '../../../../src/engine/observe/idle-members.js';
@@ -13,7 +13,6 @@ import { repairsAfter } from '../../../../src/output/report/repairs.js';
 import { nextCommands } from '../../../../src/output/status/failure-text.js';
 import { commandsAfterStatus } from '../../../../src/output/status/next-commands.js';
 import { clusterStatus } from '../../../../src/output/status/status.js';
-import { makePlan } from '../../../../src/planner/plan-change.js';
 import type { PlanRequest } from '../../../../src/planner/request.js';
 import { ensemble, host } from '../../../support/run-model/model-plans.js';
 import {
@@ -28,6 +27,8 @@ import { edits, planFrom, zookeeperRequest } from '../../../support/run-model/pl
 import { isFullCampaign, judge, slow, type Tried } from '../../../support/withstand/campaign.js';
 import { triedBy } from '../../../support/withstand/rig/simulated.js';
 import { type Answer, followAdvice, valuesOf } from '../../../support/withstand/losses/advice.js';
+import { planWithUnstartable } from '../../../../src/planner/unstartable-members.js';
+import { unstartableMembers } from '../../../../src/engine/observe/server-lists.js';
 
 const trials = trialsFolder();
 const share = isFullCampaign ? 1 : 101;
@@ -78,21 +79,23 @@ const methods = [
   { zookeeper: '3.8.0', reconfigure: true },
 ] as const;
 
-const cases = methods.flatMap((method) =>
-  [3, 5].flatMap((size) =>
-    Object.entries(changes).flatMap(([name, change]) => {
-      if (method.reconfigure && (name === 'a member rebuilt' || name === 'all restarted')) return [];
-      const request = {
-        ...zookeeperRequest,
-        ...method,
-        current: ensemble(size),
-        leader: host(3),
-        change,
-        faults: 0,
-      };
-      const how = method.reconfigure ? 'by reconfiguration' : 'by restarts';
-      return [{ name: `${name}, ${size} members, ${method.zookeeper} ${how}`, request }];
-    }),
+const cases = new Map(
+  methods.flatMap((method) =>
+    [3, 5].flatMap((size) =>
+      Object.entries(changes).flatMap(([name, change]) => {
+        if (method.reconfigure && (name === 'a member rebuilt' || name === 'all restarted')) return [];
+        const request = {
+          ...zookeeperRequest,
+          ...method,
+          current: ensemble(size),
+          leader: host(3),
+          change,
+          faults: 0,
+        };
+        const how = method.reconfigure ? 'by reconfiguration' : 'by restarts';
+        return [[`${name}, ${size} members, ${method.zookeeper} ${how}`, request] as const];
+      }),
+    ),
   ),
 );
 
@@ -146,8 +149,9 @@ async function applyChange(desk: Desk, command: string): Promise<Answer> {
   const { platform, servers } = desk.trial.cluster;
   const members = addressesIn(desk.filed);
   const gone = valuesOf(command, '--gone');
-  const idle = runningWithoutService(await takeSnapshot(platform, members, signal), members);
-  const planned = makePlan({
+  const snapshot = await takeSnapshot(platform, members, signal);
+  const idle = runningWithoutService(snapshot, members);
+  const request = {
     ...desk.request,
     current: desk.filed,
     leader: servers.leader,
@@ -157,7 +161,8 @@ async function applyChange(desk: Desk, command: string): Promise<Answer> {
       replace: gone.map((old) => ({ old, new: spare })),
       rebuild: valuesOf(command, '--rebuild'),
     }),
-  });
+  };
+  const planned = planWithUnstartable(request, unstartableMembers(snapshot, desk.filed));
   if (planned.kind !== 'planned') return { isDone: false, offered: [] };
   desk.trial = desk.trial.next(planned.plan);
   desk.breaches.push(desk.trial.breaches);
@@ -210,10 +215,18 @@ async function attempt(
   return triedBy(trial, isRight ? null : story.join('; '));
 }
 
+const options = { settings: { gateLimitMs: 30_000 }, spares: [spare] };
+
+test('two members are given up in the second stage, and one of them still has the list of the first', async () => {
+  const request = cases.get('two members replaced, 5 members, 3.4.8 by restarts') as PlanRequest;
+  const trial = await trials.of(planFrom(request), options);
+  expect((await attempt(trial, request, 32, 'runs but never joins', host(5))).faults).toEqual([]);
+  expect(done(trial)).toEqual(expect.arrayContaining([`fence ${host(4)}`, `fence ${host(5)}`]));
+});
+
 describe('the printed commands lead to a whole ensemble', () => {
-  test.for(cases)('$name', slow, async ({ request }, context) => {
+  test.for([...cases])('%s', slow, async ([, request], context) => {
     const plan = planFrom(request);
-    const options = { settings: { gateLimitMs: 30_000 }, spares: [spare] };
     const straight = await trials.of(plan, options);
     await straight.start();
     const all = straight.records.flatMap((_, index) =>
@@ -222,7 +235,7 @@ describe('the printed commands lead to a whole ensemble', () => {
       ),
     );
     // The short form takes every 101st try. That number shares no divisor with the number of tries at one record.
-    const offset = cases.findIndex((one) => one.request === request);
+    const offset = [...cases.values()].indexOf(request);
     const tries: Tried[] = [];
     for (const { records, fault, victim } of all.filter((_, index) => (index + offset) % share === 0))
       tries.push(await attempt(await trials.of(plan, options), request, records, fault, victim));
