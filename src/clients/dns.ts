@@ -1,5 +1,6 @@
 import { lookup, Resolver } from 'node:dns/promises';
-import { withLimit } from '../time/limit.js';
+import { inTime, withLimit } from '../time/limit.js';
+import { isLoopback } from '../model/address.js';
 
 /** The addresses of a name; none for a name that does not exist. `unknown`: a timeout or an error. */
 export type NameReading =
@@ -45,6 +46,37 @@ async function queryResolver(
     if (code === 'ENOTFOUND' || code === 'ENODATA') return resolved(name, []);
     return { kind: 'unknown', name, reason: error instanceof Error ? error.message : String(error) };
   }
+}
+
+/**
+ * The longest time to live that these name servers, or that of this machine, report for the record that leads `name` to
+ * `address`. A resolver with a cache reports only what is left of it. Null: none has that record. Never rejects.
+ */
+export async function timeToLiveMs(
+  name: string,
+  address: string,
+  servers: readonly string[],
+  signal: AbortSignal,
+): Promise<number | null> {
+  const ask = async (server: string | null): Promise<readonly number[]> => {
+    const resolver = new Resolver({ timeout: 2000, tries: 1 });
+    if (server !== null) resolver.setServers([server]);
+    const records = await (address.includes(':')
+      ? resolver.resolve6(name, { ttl: true })
+      : resolver.resolve4(name, { ttl: true }));
+    return records.flatMap((record) => (record.address === address ? [record.ttl * 1000] : []));
+  };
+  // A resolver on the loopback address of a member is not ours.
+  const remote = servers.filter((server) => !isLoopback(server)).slice(0, 3);
+  const answers = [...remote, null].map((server) =>
+    inTime(
+      ask(server).catch(() => []),
+      { limitMs: 3000, stop: signal },
+      () => [],
+    ),
+  );
+  const times = (await Promise.all(answers)).flat();
+  return times.length === 0 ? null : Math.max(...times);
 }
 
 function resolved(name: string, addresses: readonly string[]): NameReading {

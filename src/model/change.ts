@@ -1,7 +1,13 @@
 // A requested change, and the resulting ensemble.
 
-import { duplicateAddresses, emptyList, itemPlace, memberFaults } from './address-sets/address-list.js';
-import { editFaults, unknownMember } from './change/edit-faults.js';
+import {
+  duplicateAddresses,
+  emptyList,
+  itemPlace,
+  memberFaults,
+  type Replacement,
+} from './address-sets/address-list.js';
+import { editFaults, moveFaults, unknownMember } from './change/edit-faults.js';
 import type { Edits } from './change/edits.js';
 import { unusedIds } from './change/unused-ids.js';
 import {
@@ -25,6 +31,7 @@ export type Change =
   | { readonly kind: 'target-with-ids'; readonly members: readonly Member[] }
   | RestartRequest
   | RebootRequest
+  | MoveRequest
   | Edits;
 
 /** Restarts that change no server list. */
@@ -54,6 +61,13 @@ export interface RebootRequest {
   readonly whileStopped: string | null;
   /** How long a host may take to return. */
   readonly limitMs: number;
+}
+
+/** Members that go to new machines, and keep their names or addresses. */
+export interface MoveRequest {
+  readonly kind: 'move';
+  /** `old` is the member, and `new` the host of its new machine. */
+  readonly moves: readonly Replacement[];
 }
 
 /** Target of a change. */
@@ -105,7 +119,18 @@ function resolveVoters(
   if (change.kind === 'target-with-ids') return resolveMembers(policy, change.members);
   if (change.kind === 'restart' || change.kind === 'reboot')
     return resolveRestarts(current, change, observers);
+  if (change.kind === 'move') return resolveMoves(current, change, observers);
   return resolveEdits(current, policy, change, observers);
+}
+
+function resolveMoves(
+  current: Ensemble,
+  { moves }: MoveRequest,
+  observers: readonly Member[],
+): Checked<VoterGoal> {
+  const faults = moveFaults(current, observers, moves);
+  if (faults.length > 0) return { ok: false, faults };
+  return { ok: true, value: { target: current, rebuilds: moves.map(({ old }) => old), restarts: [] } };
 }
 
 function resolveRestarts(

@@ -16,6 +16,8 @@ import type { Address } from './ensemble.js';
  * - `start`: starts the server with its present server list.
  * - `restart`: restarts the server with the old server list. The stage restarts this member, or another one
  *   must lead, or the member can't join with the new list yet.
+ * - `move`: has the member's name or address moved to its new machine. The steps before it stop and fence the
+ *   old machine, and `install` then starts the member on the new one.
  *
  * Only by reconfiguration:
  * - `join`: starts the server with the present server list and itself. It copies the data and has no vote
@@ -34,18 +36,32 @@ export const stepKinds = [
   'join',
   'add',
   'remove',
+  'move',
 ] as const;
 export type StepKind = (typeof stepKinds)[number];
 
-/** The steps of a stage by restart that change which members run. A `seed` changes no member. */
-export type RestartStepKind = Exclude<StepKind, 'seed' | 'join' | 'add' | 'remove'>;
+/** The steps of a stage by restart that change which members run. `seed` and `move` start and stop no member. */
+export type RestartStepKind = Exclude<StepKind, 'seed' | 'move' | 'join' | 'add' | 'remove'>;
 
 export function isByRestart(kind: StepKind): kind is RestartStepKind {
-  return kind !== 'seed' && kind !== 'join' && kind !== 'add' && kind !== 'remove';
+  return !['seed', 'move', 'join', 'add', 'remove'].includes(kind);
+}
+
+/**
+ * How far a member's name or address has moved. `begun`: it can lead to either machine. From then on, the state of the member
+ * is that of its new machine.
+ */
+export type MovePhase = 'before' | 'begun' | 'done';
+
+/** The member that a stage moves, and the host of its new machine. */
+export interface MoveState {
+  readonly member: Address;
+  readonly host: Address;
+  readonly phase: MovePhase;
 }
 
 export function leavesServerDown(kind: StepKind): boolean {
-  return kind === 'stop' || kind === 'fence';
+  return kind === 'stop' || kind === 'fence' || kind === 'move';
 }
 
 /**
@@ -66,7 +82,7 @@ export type StageSide = 'from' | 'to' | 'nothing';
  * - `started`: the host's own server is the seed. It is no member, so `running` is false.
  * - `interrupted`: the host has the disk of a seed, but the run must start that seed again.
  * - `second-server`: the seed is a second process beside a member that the stage rebuilds. `running`
- *   describes that member.
+ *   describes that member. The seed on the new machine of a member that moves is the same.
  */
 export type SeedState = 'none' | 'started' | 'interrupted' | 'second-server';
 

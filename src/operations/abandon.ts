@@ -19,6 +19,7 @@ import type { Operator } from './operator.js';
 import { badInput, type Failed, notAsExpected, ProblemError } from './problem.js';
 import { didYouMean } from './suggestions.js';
 import { clusterFileOfRun } from './trusted-files.js';
+import { machinesNow } from '../engine/journal/moves.js';
 
 /** The lock of a simulation ended with its process. */
 const noLock: AbandonPorts['lock'] = {
@@ -68,6 +69,7 @@ async function abandonRequested(
     !(await hasRun(context, cluster, file, run));
   if (isOfOther) await requireLock(context, cluster, file, stored);
   const [folder, state] = isOfOther ? [null, null] : [local, stored];
+  if (state !== null) cluster?.moves?.follow(machinesNow(state));
   const addresses = cluster === null ? [] : knownAddresses(cluster, state?.plan ?? null);
   const end = await abandonRun(
     {

@@ -40,6 +40,8 @@ const requestSchema = z.strictObject({
   dryRun: z.boolean().default(false),
   /** Save the members' data before the run. Default: true. */
   backup: z.boolean().default(true),
+  /** Ask `operator.approve` before the run restarts the only member that the clients know. */
+  askAboutClients: z.boolean().default(false),
   /** Wait for an approval before each stage, or before each step. */
   approve: z.enum(approvalScopes).optional(),
 });
@@ -77,6 +79,7 @@ export function apply(options: ApplyOptions, operator: Operator = {}): Promise<A
         backup: request.backup,
         ...(request.allowTaskLoss ? { allowTaskLoss: true } : {}),
         ...(request.clientsReady ? { clientsReady: true } : {}),
+        ...(request.askAboutClients ? { askAboutClients: true } : {}),
         ignore,
         load: productionLoad,
         notify: request,

@@ -23,6 +23,7 @@ import type { Rehearsed } from './rehearsal/rehearsed.js';
 import { notifyFields, type RunChoices } from './run/run-choices.js';
 import { requestedScene } from './recovery/requested-scene.js';
 import { rehearseRecovery } from './recovery/rehearse-recovery.js';
+import { movesIn } from '../planner/work/stage-work.js';
 
 const requestSchema = z.strictObject({
   ...commonFields,
@@ -73,6 +74,11 @@ async function rehearseRequested(context: OperationContext, request: Request): P
   const scene = await requestedScene(request);
   if (scene !== null) return rehearseRecovery(context, scene, choices);
   const given = input === undefined ? null : planToRun(context, inputName(input), await readPlanFile(input));
+  if (request.move.length + movesIn(given?.stages ?? []).length > 0)
+    throw badInput(
+      'A move can’t be rehearsed: a lab has neither your DNS nor two machines for one name.',
+      '  For the ensemble, a move is a rebuild. To rehearse that, use --rebuild MEMBER.',
+    );
   const distribution = request.simulate ? null : await distributionFor(zookeeper ?? given?.zookeeper ?? null);
   const version = distribution?.version ?? zookeeper;
   if (given !== null && version !== null) checkVersion(given, version);

@@ -32,6 +32,7 @@ import { makeStateFolder } from './state-folder.js';
 import { clusterFileOfRun } from './trusted-files.js';
 import { resumeRecovery, rollbackRecovery } from '../engine/recovery/recovery-lifecycle.js';
 import { recoveryOf } from '../planner/recovery/recovery-plan.js';
+import { machinesNow } from '../engine/journal/moves.js';
 
 const requestSchema = z.strictObject({
   ...commonFields,
@@ -110,6 +111,7 @@ async function continueRun(
     );
   try {
     const cluster = await readCluster(clusterFile, context.signal);
+    cluster.moves?.follow(machinesNow(state));
     const choices = await continuedChoices(context, folder, state, request);
     // An operation that finds the run busy changes nothing, not even its recipients.
     if (await isWorkedOn(folder.path)) return { kind: 'busy', run: folder.run };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { edits, planFrom, zookeeperRequest } from '../../test/support/run-model/plan-request.js';
 import type { Change } from '../model/change.js';
-import { disconnectionsIn, handoverOf, lastingConnectionString } from './client-impact.js';
+import { expectedGapMs, disconnectionsIn, handoverOf, lastingConnectionString } from './client-impact.js';
 import { derivePlan } from './derive-plan.js';
 import type { PlanRequest } from './request.js';
 
@@ -29,7 +29,7 @@ test.each([{}, { reconfigure: true }, { down: ['zk1'] }])(
 
 test('no other plan has a handover', () => {
   const changes: readonly Change[] = [
-    edits({ replace: replace(1, 2) }),
+    edits({ replace: replace(1) }),
     edits({ rebuild: ['zk1', 'zk2', 'zk3'] }),
     edits({ replace: replace(1, 2), add: ['zk9'], observers: { add: [], promote: [], demote: ['zk3'] } }),
     { kind: 'restart', members: [], work: {} },
@@ -49,4 +49,41 @@ test('a plan file cannot hide the warning, and its ports are used', () => {
 test('a rolling restart disconnects each client at the election, and at most at each restart', () => {
   const steps = planOf({ kind: 'restart', members: [], work: {} }).stages.flatMap((stage) => stage.steps);
   expect(disconnectionsIn(steps)).toEqual({ least: 1, most: 3 });
+});
+
+test('two of three are replaced: the restart of the third is a warning, and counts for the clients', () => {
+  const plan = {
+    ...planOf(edits({ replace: replace(1, 3) })),
+    size: { nodes: 1_000_000, bytes: 400_000_000, sessions: 100 },
+  };
+  expect(handoverOf(plan)).toMatchObject({
+    isFinal: false,
+    stage: { number: 2 },
+    step: { kind: 'update', host: 'zk2' },
+  });
+  expect(plan.findings[0]).toMatchObject({
+    rule: 'only-known-member',
+    remedy: expect.stringContaining(lastingConnectionString(plan)),
+  });
+  expect(expectedGapMs(plan)).toBeGreaterThan(12_000);
+  expect(handoverOf(planOf(edits({ replace: replace(1, 3) }), { reconfigure: true }))).toBeNull();
+});
+
+test('a member from a recent run is not known to the clients', () => {
+  const plan = planOf(edits({ replace: replace(1) }));
+  expect(handoverOf({ ...plan, recentMembers: ['zk3'] })).toMatchObject({
+    isFinal: false,
+    step: { host: 'zk2' },
+  });
+});
+
+test('four of five are replaced: the fifth restarts while the fourth still serves', () => {
+  const five = [1, 2, 3, 4, 5].map((id) => ({ id, address: `zk${id}` }));
+  const change = edits({ replace: [2, 3, 4, 5].map((id) => ({ old: `zk${id}`, new: `zk${id + 4}` })) });
+  const plan = planOf(change, { current: five, leader: 'zk5' });
+  expect(plan.stages.at(-1)?.steps.find(({ kind }) => kind !== 'seed')).toMatchObject({
+    kind: 'update',
+    host: 'zk1',
+  });
+  expect(handoverOf(plan)).toBeNull();
 });

@@ -27,8 +27,8 @@ const measuredSize = { nodes: 1_000_000, bytes: 410_000_000, sessions: 2000 };
 
 /** What {@link measuredSize} adds, in ms. Our own measurements on ZooKeeper 3.8.0. */
 const measuredMs = {
-  /** A new leader writes a snapshot before it serves (`ZooKeeperServer.loadData`). */
-  election: 7000,
+  /** A server writes a snapshot. */
+  snapshot: 7000,
   /** A server reads its snapshot at each start. */
   start: 12_000,
   /** A new member receives a snapshot from the leader, and writes it to its disk. */
@@ -44,8 +44,20 @@ const reconnectMs = 2000;
 
 /** How much longer this work takes than with a small tree, in ms. */
 export function addedMs(work: keyof typeof measuredMs, size: DataSize = smallSize): number {
+  return rounded(measuredMs[work] * shareOf(size));
+}
+
+/**
+ * How much longer an election takes than with a small tree, in ms. From 3.5 on, a new leader writes a snapshot before it serves
+ * (`ZooKeeperServer.loadData`). Before 3.4.10 its followers do (`Learner.syncWithLeader`). In between, nobody does.
+ */
+export function addedElectionMs(version: string, size: DataSize = smallSize): number {
   const sessions = Math.max(0, size.sessions - smallSize.sessions) / measuredSize.sessions;
-  const ms = measuredMs[work] * shareOf(size) + (work === 'election' ? reconnectMs * sessions : 0);
+  const writesSnapshot = !/^3\.4\.[1-9]\d/.test(version);
+  return rounded((writesSnapshot ? measuredMs.snapshot * shareOf(size) : 0) + reconnectMs * sessions);
+}
+
+function rounded(ms: number): number {
   return Math.round(ms / 100) * 100;
 }
 
@@ -57,6 +69,7 @@ function shareOf({ nodes, bytes }: DataSize): number {
 
 /** Whether the times of a run with one size tell something about a run with the other. Absent: small. */
 export function isSimilarSize(one: DataSize | undefined, other: DataSize | undefined): boolean {
-  const [oneMs, otherMs] = [1000 + addedMs('election', one), 1000 + addedMs('election', other)];
+  // Starts and copies grow with the data in all versions, as the elections of present ones do.
+  const [oneMs, otherMs] = [1000 + addedElectionMs('3.8', one), 1000 + addedElectionMs('3.8', other)];
   return Math.max(oneMs, otherMs) <= 1.5 * Math.min(oneMs, otherMs);
 }

@@ -56,7 +56,10 @@ import { upgradeFindings, upgradeObstacles } from './findings/upgrade-findings.j
 import { membershipChange } from './route/transition.js';
 import { unreachableFindings } from './route/unreachable.js';
 import { addedRestartFindings, hasRepairStage, withAddedRestarts } from './route/add-restarts.js';
-import { restartFactsOf } from './work/stage-work.js';
+import { beginsReconfiguration, movesIn, restartFactsOf } from './work/stage-work.js';
+import { moveStages } from './route/move-stages.js';
+import { avoidableElectionFindings, moveFindings, moveObstacles } from './findings/move-findings.js';
+import { hasOwnClients } from './known-members.js';
 
 /** Default number of faults that each stage must tolerate: one server can always fail. */
 const usualFaults = 1;
@@ -109,7 +112,11 @@ function planFor(request: PlanRequest, change: Change): PlanResult {
   if (isReached && work.length === 0) {
     return { kind: 'nothing-to-do', plan: planOf(request, goal.value, unproved(request), [], [], noted) };
   }
-  const forbidden = [...blockers(request, goal.value), ...reconfigureObstacles(request, goal.value)];
+  const forbidden = [
+    ...blockers(request, goal.value),
+    ...reconfigureObstacles(request, goal.value),
+    ...moveObstacles(request),
+  ];
   if (forbidden.length > 0) {
     const findings = [...forbidden, ...noted];
     return { kind: 'unreachable', plan: planOf(request, goal.value, unproved(request), [], [], findings) };
@@ -130,6 +137,8 @@ function planFor(request: PlanRequest, change: Change): PlanResult {
       ...admissionFindings(stages),
       ...addedRestartFindings(request, stages),
       ...seedFindings(request, stages),
+      ...moveFindings(request, stages),
+      ...avoidableElectionFindings(request, stages),
       ...noted,
     ];
     const plan = planOf(request, goal.value, proof, stages, [], findings);
@@ -183,6 +192,7 @@ function voterStages(request: PlanRequest, goal: Goal, setting: StageOptions): B
   if (request.halfDone !== undefined)
     return halfDoneStages({ from: current, to: goal.target }, request.halfDone, setting);
   if (request.change.kind === 'reboot') return rebootStages(request, request.change, restarts, setting);
+  if (request.change.kind === 'move') return moveStages(request, setting);
   if (restarts.length > 0) return restartStages(request, restarts, setting);
   if (request.reconfigure === true) return reconfigureStages(request, goal, setting);
   const isChange = !sameEnsemble(current, goal.target);
@@ -232,6 +242,7 @@ function settingOf(request: PlanRequest): StageOptions {
     replicated,
     observers,
     acceptsSeeds,
+    hasOwnClients: hasOwnClients(request),
     changesOneByOne,
     serviceGate: request.serviceGate,
     shortcuts: request.shortcuts,
@@ -264,8 +275,8 @@ function alternative(request: PlanRequest, goal: Goal, needs: readonly Consent[]
 }
 
 function expectedFor(request: PlanRequest, stages: readonly Stage[]): Expected {
-  const { platform, measured } = request;
-  return expectedOf(stages, { ...settingOf(request), platform, measured });
+  const { platform, zookeeper, measured } = request;
+  return expectedOf(stages, { ...settingOf(request), platform, zookeeper, measured });
 }
 
 /** A warning for a plan that was not explored completely. Otherwise empty. */
@@ -327,6 +338,7 @@ function schemaFor(
   { halfDone, zookeeper, gone = [] }: PlanRequest,
   stages: readonly Stage[],
 ): Plan['schema'] {
+  if (movesIn(stages).length > 0 || stages.some(beginsReconfiguration)) return 'succession.plan/6';
   if (hasRepairStage({ zookeeper, gone, stages })) return 'succession.plan/5';
   const format = stages
     .map((stage) => restartFactsOf(stage).format)

@@ -5,6 +5,7 @@ import { stepKinds } from '../model/stage.js';
 import { plannedTasksSchema } from './planned-tasks.js';
 import { isPlatform, registeredPlatforms } from './platform-traits.js';
 import { recoverySchema } from './recovery/recovery.js';
+import { moveSchema } from './work/move.js';
 
 const address = z.string().min(1);
 const addresses = z.array(address).readonly();
@@ -60,7 +61,7 @@ export type Step = Readonly<z.infer<typeof stepSchema>>;
 /**
  * Only `renumber` changes the ids of members that stay. `observers` changes no voting member. In `admit`
  * every member restarts with new hosts on its list: with Kerberos between the servers it accepts no others.
- * `restart` changes no list. In `recover` all servers stop, and get the same data.
+ * `restart` and `move` change no list. In `recover` all servers stop, and get the same data.
  */
 export const stageKindSchema = z.enum([
   'admit',
@@ -72,6 +73,7 @@ export const stageKindSchema = z.enum([
   'observers',
   'restart',
   'recover',
+  'move',
 ]);
 export type StageKind = z.infer<typeof stageKindSchema>;
 
@@ -135,10 +137,14 @@ export const stageSchema = z.object({
   newConfiguration: newConfigurationSchema.optional(),
   /** In a rollback, the stamp of the stage whose `settings` or `newConfiguration` it undoes. */
   restores: z.string().optional(),
+  /** With `restores`: the stage that it undoes has turned dynamic reconfiguration on. */
+  endsReconfiguration: z.literal(true).optional(),
   /** How the stage changes the observers. Tasks around the steps make this change. */
   observers: observersSchema.optional(),
   /** The source of the data and the hosts of a `recover` stage. */
   recovery: recoverySchema.optional(),
+  /** The member of a `move` stage, and its two machines. Such a plan has the version 6. */
+  move: moveSchema.optional(),
 });
 /** One change between two ensembles, as plans and journals store it. */
 export type Stage = Readonly<z.infer<typeof stageSchema>>;
@@ -272,6 +278,7 @@ export const planSchema = z.object({
     'succession.plan/3',
     'succession.plan/4',
     'succession.plan/5',
+    'succession.plan/6',
   ]),
   createdBy: z.string(),
   /** The name in the cluster file. Null for a plan without one. */
@@ -320,6 +327,8 @@ export const planSchema = z.object({
    * Absent: the address of the member, and the port 2181.
    */
   clientAddresses: z.record(z.string(), z.string()).optional(),
+  /** Members that recent runs have added. Clients may not know them yet. Absent: none. */
+  recentMembers: z.array(address).readonly().optional(),
   stages: z.array(stageSchema).readonly(),
   /** Absent if the platform has no tasks around the stages, or the plan was made without a cluster file. */
   plannedTasks: plannedTasksSchema.optional(),

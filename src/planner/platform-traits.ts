@@ -42,6 +42,8 @@ export interface Capabilities {
   readonly editableServerList: boolean;
   /** `succession recover` works. It can't where other replicated stores need a recovery of their own, as on DC/OS. */
   readonly recovery: boolean;
+  /** `--move` can give a member a new machine under its name or address. */
+  readonly moves: boolean;
   /** Its clusters can run a plan that was made for another platform, as a test of that plan. */
   readonly foreignPlans: boolean;
   /** A rehearsal on plain servers shows how long the steps take on this platform. */

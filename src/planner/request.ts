@@ -6,6 +6,7 @@ import type { ServerSecurity } from '../model/settings/quorum-security.js';
 import type { MeasuredElections } from './durations.js';
 import type { Finding, HalfDoneServer, Plan, ServiceGate, Shortcut, Stage } from './plan.js';
 import type { GateBasis } from './shortcuts.js';
+import type { Move } from './work/move.js';
 
 /** What the steps mean for the other services of a platform. Pure. */
 export type StageFindings = (stages: readonly Stage[], basis: GateBasis) => readonly Finding[];
@@ -39,6 +40,8 @@ export interface PlanRequest extends Pick<
   readonly empty?: readonly Address[];
   /** Members whose Java keeps the address of a name for longer than a run waits. Absent: none. */
   readonly cachingNames?: readonly Address[];
+  /** What the hosts have shown about each member that moves, and its machines. Absent: no host was asked. */
+  readonly moves?: readonly Move[];
   /** The versions that members and observers report. The others have `zookeeper`. */
   readonly versions?: ReadonlyMap<Address, string>;
   /** The present observers. Absent: none. */

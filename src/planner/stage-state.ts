@@ -6,7 +6,7 @@ import type { ObservedState } from '../proof/zookeeper/script.js';
 import { isGone, type StageEnsembles, topologyOf } from '../proof/zookeeper/topology.js';
 import type { Plan, ServiceGate, Stage } from './plan.js';
 import { factsOf } from './work/rolling.js';
-import { type StageWork, workOf } from './work/stage-work.js';
+import { emptyHostsOf, type StageWork, workOf } from './work/stage-work.js';
 
 /** A stage and its present state. Servers are all addresses of `from` and `to`. */
 export interface StageState extends StageEnsembles, Omit<ObservedState, 'serving'> {
@@ -33,6 +33,8 @@ export interface StageState extends StageEnsembles, Omit<ObservedState, 'serving
   readonly serviceGate?: ServiceGate;
   /** The member that leads the dependent service. It restarts last where the order is free. Absent: not known. */
   readonly dependentLeader?: Address;
+  /** The members that clients know. Where the order is free, one of them always serves. Absent: that does not matter. */
+  readonly known?: readonly Address[];
   /** Members that `servers` has as down, although a step must still make that true. Absent: none. */
   readonly idle?: readonly IdleMember[];
 }
@@ -63,7 +65,10 @@ export function stateAtStart(stage: Omit<StageState, 'servers'>, down: readonly 
 }
 
 /** What changes the rules of a stage. */
-export type StageRules = Pick<StageEnsembles, 'admitted' | 'addsObservers' | 'restarts' | 'nextFamily'> &
+export type StageRules = Pick<
+  StageEnsembles,
+  'admitted' | 'addsObservers' | 'restarts' | 'nextFamily' | 'move'
+> &
   Partial<Pick<StageEnsembles, 'family'>>;
 
 /** The rules of a stage of this plan, besides its ensembles. */
@@ -98,6 +103,8 @@ export function rulesOfWork(
       return admission;
     case 'admit':
       return accepted === 'all' ? {} : { ...admission, addsObservers: true };
+    case 'move':
+      return { move: { member: work.move.member, host: work.move.to.host, phase: 'before' } };
     // A restart brings no new host, so Kerberos does not matter.
     case 'rolling': {
       const { versions } = factsOf(work.how);
@@ -137,7 +144,7 @@ export function goneIn(
 /** Former members that start with an empty disk, in order. */
 export function rebuiltHosts(stages: readonly Stage[]): readonly Address[] {
   return stages.flatMap((stage, index) =>
-    stage.fresh.filter((address) =>
+    emptyHostsOf(stage).filter((address) =>
       stages.slice(0, index + 1).some((earlier) => idOf(earlier.from, address) !== undefined),
     ),
   );

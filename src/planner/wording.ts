@@ -25,6 +25,11 @@ export function stageChange(stage: Stage): string {
       return `give every server the data from ${recoverySourceWords(work.recovery.source)}`;
     case 'rolling':
       return rollingWords(work);
+    case 'move': {
+      const { member, to } = work.move;
+      const where = to.host === member ? 'back to its former machine' : `to ${to.host}`;
+      return `move ${member} ${where}, ${serverIdWords(stage.ensemble, [member])}`;
+    }
   }
 }
 

@@ -21,6 +21,7 @@ import { isReconfigureState, type ObservedState, type Script } from './zookeeper
 import { ensembleEncoding } from './zookeeper/state.js';
 import { topologyOf } from './zookeeper/topology.js';
 import { ensembleTrace } from './zookeeper/trace.js';
+import { coversLateMembers, withBothMachines } from './zookeeper/moved-member.js';
 
 /** Whether another order of the remaining steps is known from an observed state. */
 type Replan = (observed: ObservedState) => boolean;
@@ -39,6 +40,8 @@ export function proveScript(
 ): ScriptProof {
   // DC/OS has sorted ids, so a stage by reconfiguration has no Mesos log.
   if (isReconfigureState(script)) return proveReconfiguration(script, bounds, replan);
+  const ofMachines = withBothMachines(script);
+  if (ofMachines !== script) return proveMove(ofMachines, bounds);
   const families = coveringFamilies(script);
   if (families === null || topologyOf(script).addresses.length > maxServers) return tooLarge;
   let proof: ScriptProof = { ...tooLarge, verdict: 'safe' };
@@ -56,6 +59,13 @@ export function proveScript(
     if (next.verdict !== 'safe') return proof;
   }
   return proof;
+}
+
+/** A move has one order of steps, so no other one can lead on. A lab has no names that move, so it can't repeat a trace. */
+function proveMove(script: Script, bounds: ProofBounds): ScriptProof {
+  if (!coversLateMembers(script)) return tooLarge;
+  const { refutation, ...proof } = proveEnsemble(script, bounds, () => false);
+  return { ...proof, refutation: refutation && { ...refutation, trace: [] } };
 }
 
 function proveEnsemble(script: Script, bounds: ProofBounds, replan: Replan): ScriptProof {

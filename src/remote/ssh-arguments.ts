@@ -8,6 +8,8 @@ export interface SshSettings {
   readonly configFile?: string | undefined;
   readonly user?: string | undefined;
   readonly port?: number | undefined;
+  /** Where to connect instead of the host's name, and the name of its key in `known_hosts`. The rest of its `ssh_config` applies. */
+  readonly fixed?: { readonly address: string; readonly keyName: string } | undefined;
   /** Whether commands run as root through `sudo`, and whether it needs a password. */
   readonly sudo: 'none' | 'passwordless' | 'password';
   /** Reads the password for `sudo: 'password'`, right before a command needs it. A rejection becomes the reported reason. */
@@ -107,11 +109,17 @@ function destinationText({ host, port }: Destination): string {
   return `${host.includes(':') ? `[${host}]` : host}:${port}`;
 }
 
-function settingsArguments({ configFile, user, port }: SshSettings): readonly string[] {
+/** Prints the settings that `ssh` would use for this host. */
+export function configArguments(settings: SshSettings, host: string): readonly string[] {
+  return [...settingsArguments(settings), '-G', '--', host];
+}
+
+function settingsArguments({ configFile, user, port, fixed }: SshSettings): readonly string[] {
   return [
     ...(configFile === undefined ? [] : ['-F', configFile]),
     ...(user === undefined ? [] : ['-l', user]),
     ...(port === undefined ? [] : ['-p', String(port)]),
+    ...(fixed === undefined ? [] : options({ HostName: fixed.address, HostKeyAlias: fixed.keyName })),
     // Forward no agent and no display.
     '-a',
     '-x',

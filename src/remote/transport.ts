@@ -55,8 +55,34 @@ export interface Transport {
   run(host: string, command: string, options: CommandOptions): Promise<CommandResult>;
   /** Absent: the transport can't carry TCP connections. */
   readonly tunnels?: Tunnels | undefined;
+  /** Absent: the transport can't follow a name that moves to another machine. */
+  readonly machines?: Machines | undefined;
   /** Closes all connections. */
   close(): Promise<void>;
+}
+
+/** A machine, and how to reach it when its name can lead elsewhere. */
+export interface KnownMachine {
+  /** The name with which to log in. */
+  readonly host: string;
+  /** Where to connect instead of `host`. */
+  readonly fixedAddress?: string | undefined;
+  /** The name of its host key in `known_hosts`. */
+  readonly keyName: string;
+  /** What `identityLibrary` prints there. */
+  readonly identity: string;
+}
+
+export interface Machines {
+  /** The transport that runs every command on this machine, whatever host the caller names. */
+  at(machine: KnownMachine): Transport;
+  /** From now on, commands and connections for each of these names go to its machine. */
+  follow(machines: ReadonlyMap<string, KnownMachine>): void;
+  /** What `ssh_config` makes of this name. Null: `ssh` does not tell. */
+  describe(
+    host: string,
+    signal: AbortSignal,
+  ): Promise<{ readonly hostName: string; readonly keyName: string } | null>;
 }
 
 /** The same transport with `isSingle` for each command. */

@@ -47,4 +47,6 @@ export interface Tunnels {
   openQuickly(via: string, to: Destination): Promise<TunnelStream | TunnelFailure>;
   /** The latest break of the connection to this host; null: there was none. A stall is noticed from the first `openQuickly` on. */
   lastBreak(via: string): TunnelBreak | null;
+  /** Where a direct connection to this host must go, so that it ends at the same machine as a tunnel. Absent: to its name. */
+  readonly directAddress?: (host: string) => string;
 }

@@ -101,6 +101,7 @@ export function applyCommand(program: Program): Command {
         soak: options.soak,
         allowTaskLoss: options.allowTaskLoss,
         clientsReady: options.clientsReady,
+        askAboutClients: options.yes !== true,
         notifyCommand,
         notifyUrl,
       };

@@ -12,6 +12,7 @@ export interface ChangeOptions {
   readonly ensemble?: string | undefined;
   readonly target?: string | undefined;
   readonly replace: readonly string[];
+  readonly move: readonly string[];
   readonly add: readonly string[];
   readonly remove: readonly string[];
   readonly rebuild: readonly string[];
@@ -85,6 +86,7 @@ export function withEditOptions<C extends Command>(command: C): C {
   return command
     .option('--target <A,B,C>', 'members after the change; 1:A,2:B sets ids', hostsValue)
     .addOption(repeatable('--replace <OLD=NEW>', 'replace a member or an observer by a new host'))
+    .addOption(repeatable('--move <A=NEW>', 'give a member a new machine under its name or address'))
     .addOption(repeatable('--add <A>', 'add a member'))
     .addOption(repeatable('--remove <A>', 'remove a member or an observer'))
     .addOption(repeatable('--rebuild <A>', 'restart a member or an observer with an empty disk'))
@@ -135,7 +137,7 @@ export function withEditOptions<C extends Command>(command: C): C {
  * the plan file.
  */
 export function typesChange(command: Command): boolean {
-  return ['target', 'restart', 'reboot', 'upgradeTo', ...editFields].some(
+  return ['target', 'restart', 'reboot', 'upgradeTo', 'move', ...editFields].some(
     (name) => command.getOptionValueSource(name) === 'cli',
   );
 }
@@ -144,7 +146,7 @@ export function typesChange(command: Command): boolean {
 export function changeFieldsOf(options: Omit<ChangeOptions, 'platform'>): {
   readonly [Field in keyof Required<ChangeFields>]: ChangeFields[Field];
 } {
-  const { target, replace, add, remove, rebuild, addObserver, promote, demote } = options;
+  const { target, replace, move, add, remove, rebuild, addObserver, promote, demote } = options;
   const { upgradeTo, whileStopped, set, down, gone, leader, spare, candidate } = options;
   const { zookeeper, dcos, allowRebuild, allowRenumber, allowOutage, reconfig, faults } = options;
   const restarts = {
@@ -152,7 +154,7 @@ export function changeFieldsOf(options: Omit<ChangeOptions, 'platform'>): {
     reboot: namedOrAll(options.reboot),
     rebootLimit: options.rebootLimit,
   };
-  const edits = { target, replace, add, remove, rebuild, addObserver, promote, demote };
+  const edits = { target, replace, move, add, remove, rebuild, addObserver, promote, demote };
   const assumptions = { down, gone, leader, spare, candidate, zookeeper, dcos, reconfig };
   const limits = { allowRebuild, allowRenumber, allowOutage, shortcuts: options.shortcuts, faults };
   return { ...edits, ...restarts, upgradeTo, whileStopped, set, ...assumptions, ...limits };

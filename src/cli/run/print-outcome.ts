@@ -17,6 +17,7 @@ import { traitsOf } from '../../planner/platform-traits.js';
 import { exitStatus, type ExitStatus } from '../exit-status.js';
 import type { CommandContext } from '../terminal/terminal.js';
 import { printReport } from './print-report.js';
+import { emptyHostsOf } from '../../planner/work/stage-work.js';
 
 /**
  * Prints the report and how the run has ended, and returns the exit status.
@@ -59,7 +60,7 @@ function warnOfAgents({ warn }: CommandContext, state: RunState): void {
 /** New members of an undone stage keep their data. */
 function undoneHint({ plan, undoes }: RunState): string {
   const undone = plan.stages.find((stage) => stage.number === undoes);
-  const hosts = (undone?.fresh ?? []).filter(
+  const hosts = (undone === undefined ? [] : emptyHostsOf(undone)).filter(
     (address) => !plan.to.some((member) => member.address === address),
   );
   if (hosts.length === 0) return 'The ensemble is as before the stage.';

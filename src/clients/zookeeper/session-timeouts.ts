@@ -1,13 +1,15 @@
-// The timeouts of the sessions that are connected to a server.
+// The sessions that are connected to a server.
 
 import * as z from 'zod';
-import { requestJson } from '../http.js';
+import { parseBody, requestText } from '../http.js';
 import { loadAccess, type ServerReach } from './access.js';
 import { type AdminPlace, adminUrl } from './admin-server.js';
 import { sendFourLetterWord } from './four-letter.js';
 
 /** A session, with the address and the port of its client, and the timeout that the server has granted. */
 export interface ConnectedSession {
+  /** In hexadecimal, as the server's log has it. */
+  readonly id: string;
   readonly address: string;
   readonly port: number;
   readonly timeoutMs: number;
@@ -16,18 +18,29 @@ export interface ConnectedSession {
 const timeoutMs = 3000;
 
 /** `ServerCnxn.dumpConnectionInfo`: ` /10.0.1.7:40312[1](queued=0,…,sid=0x1,…,to=6000,…)`. */
-const sessionLine = /^ \S*\/\[?([\w.:%]+?)\]?:(\d+)\[\d+\]\(.*,to=(\d+)[,)]/;
+const sessionLine = /^ \S*\/\[?([\w.:%]+?)\]?:(\d+)\[\d+\]\(.*,sid=(0x[0-9a-f]{1,16}),.*\bto=(\d+)[,)]/;
 
 /** The sessions in an answer to `cons`. A connection without a session, such as that of the question, has no `to`. */
 export function parseSessions(text: string): readonly ConnectedSession[] {
   return text.split('\n').flatMap((line) => {
-    const [, address, port, granted] = sessionLine.exec(line) ?? [];
-    return address === undefined ? [] : [{ address, port: Number(port), timeoutMs: Number(granted) }];
+    const [, address, port, id = '', granted] = sessionLine.exec(line) ?? [];
+    return address === undefined ? [] : [{ id, address, port: Number(port), timeoutMs: Number(granted) }];
   });
 }
 
+const sessionId = z
+  .string()
+  .regex(/^(?:-?\d{1,19}|0x[0-9a-f]{1,16})$/)
+  .transform((text) => `0x${BigInt.asUintN(64, BigInt(text)).toString(16)}`);
+
 const connections = z
-  .array(z.object({ remote_socket_address: z.string(), session_timeout: z.int().default(0) }))
+  .array(
+    z.object({
+      remote_socket_address: z.string(),
+      session_timeout: z.int().default(0),
+      session_id: sessionId.default('0x0'),
+    }),
+  )
   .default([]);
 
 /** `Commands.ConsCommand`. */
@@ -39,7 +52,7 @@ const adminSchema = z
       const granted = connection.session_timeout;
       return address === undefined || granted <= 0
         ? []
-        : [{ address, port: Number(port), timeoutMs: granted }];
+        : [{ id: connection.session_id, address, port: Number(port), timeoutMs: granted }];
     }),
   );
 
@@ -59,6 +72,9 @@ export async function readSessions(
   const loaded = await loadAccess(access).catch(() => null);
   if (admin === null || loaded === null) return null;
   const limits = { timeoutMs, signal, connector: loaded.connector, authority: loaded.tls };
-  const listed = await requestJson(adminUrl(address, admin, 'connections'), adminSchema, limits);
+  const text = await requestText(adminUrl(address, admin, 'connections'), limits);
+  if (text.kind !== 'answered') return null;
+  // An id has 64 bits. As a number of JavaScript, it would lose the bits in which the sessions of one server differ.
+  const listed = parseBody(text.value.replaceAll(/("session_id" ?: ?)(-?\d+)/g, '$1"$2"'), adminSchema);
   return listed.kind === 'answered' ? listed.value : null;
 }

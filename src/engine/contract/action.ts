@@ -8,6 +8,7 @@ import { type Address, addressesIn, type Ensemble, type Member } from '../../mod
 import { invariant } from '../../model/invariant.js';
 import type { Plan, Stage } from '../../planner/plan.js';
 import { type ConfigChange, rollingWorkOf } from '../../planner/work/stage-work.js';
+import type { Move } from '../../planner/work/move.js';
 import type { ListedObserver } from './observer.js';
 
 export type Action =
@@ -19,6 +20,9 @@ export type Action =
   | SeedBesideAction
   | DiscardSeedAction
   | InstallAction
+  | SeedMovingAction
+  | MoveAction
+  | InstallMovedAction
   | JoinAction
   | WriteListAction
   | SwitchListAction
@@ -80,6 +84,27 @@ export interface DiscardSeedAction {
 /** Starts a new or rebuilt member with the server list `ensemble`, which the other members get by restarts. */
 export interface InstallAction extends FirstStart {
   readonly kind: 'install';
+}
+
+/** Starts a seed on the new machine of the member `address`, with that member's files. */
+export interface SeedMovingAction extends Seeding {
+  readonly kind: 'seed-moving';
+  readonly move: Move;
+}
+
+/** Has the name or address of a member moved, and waits until it leads to `move.to` on the hosts of the `others`. */
+export interface MoveAction {
+  readonly kind: 'move';
+  readonly address: Address;
+  readonly move: Move;
+  /** The members that run. */
+  readonly others: readonly Address[];
+}
+
+/** Turns the seed on the new machine into the member. It fails while a server runs on the old machine. */
+export interface InstallMovedAction extends FirstStart {
+  readonly kind: 'install-moved';
+  readonly move: Move;
 }
 
 /** Starts a stopped server whose `ensemble` is the present server list plus itself. It gets its vote from `add-voter`. */

@@ -14,6 +14,9 @@ const shortSessionsSchema = z.object({
 });
 export type ShortSessions = Readonly<z.infer<typeof shortSessionsSchema>>;
 
+const sessionsSchema = z.array(z.object({ id: z.string(), address: z.string() })).readonly();
+export type Sessions = z.infer<typeof sessionsSchema>;
+
 export const clientSessionsSchema = z.object({
   /** The connections to all members and observers, without those of Succession. */
   connections: count,
@@ -23,6 +26,10 @@ export const clientSessionsSchema = z.object({
   missing: count,
   /** Only before the first stage, and only if the servers tell the timeouts. */
   short: shortSessionsSchema.optional(),
+  /** Only before the first stage: the sessions themselves. Absent: the servers do not list them. */
+  listed: sessionsSchema.optional(),
+  /** Only after a stage: those of `listed` that are connected to no server. Absent: that is not known. */
+  ended: sessionsSchema.optional(),
 });
 export type ClientSessions = Readonly<z.infer<typeof clientSessionsSchema>>;
 

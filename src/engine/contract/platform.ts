@@ -34,6 +34,8 @@ export interface ActionContext {
   /** Absent: the action is no step, or the step has no shortcuts. */
   readonly shortcuts?: StepShortcuts | undefined;
   readonly signal: AbortSignal;
+  /** Whether the operator has requested a pause. An action that waits for a person then ends with an unknown outcome. */
+  readonly pauseRequested?: () => boolean;
   /** Shows how far the action is, as one line. */
   readonly say?: (text: string) => void;
 }

@@ -87,6 +87,8 @@ export const taskOutputsSchema = z.object({
   recoveryChoice: recoveryChoiceSchema.optional(),
   /** The sessions of applications at the last count. */
   clientSessions: clientSessionsSchema.optional(),
+  /** The servers at the end of the run, as clients must name them. */
+  connectionString: z.string().optional(),
   /** What a recovery has compared after the start of the servers. */
   dataComparison: dataComparisonSchema.optional(),
 });

@@ -76,6 +76,8 @@ export interface TaskContext {
   readonly allowsTaskLoss: boolean;
   /** `--clients-ready`: the clients know the new members, so the run need not wait for that. */
   readonly areClientsReady: boolean;
+  /** Whether a person has confirmed the plan, and so expects a question that the run could do without. */
+  readonly asksAboutClients?: boolean;
   /** Asks the operators, and waits for their answer. Only `perform` may call it. */
   readonly ask: (question: TaskQuestion) => Promise<TaskAnswer>;
   /** Shows the operator how far the task is. */

@@ -63,6 +63,18 @@ export const taskFailures: Readonly<Record<TaskKind, FailureEntry>> = {
     evidence: 'The output of `pkgpanda fetch` on each master that has failed.',
     remedy: ['Correct what the output names.', 'Resume.'],
   },
+  'write-key': {
+    meaning:
+      'A host did not get `reconfigEnabled=true` before the first restart. Or, after a rollback, the members have different versions of the server list.',
+    cause:
+      'Commands do not reach the host, or `zoo.cfg` can’t be written. Or a member with the key has led during the rollback.',
+    responsible: 'cluster',
+    evidence: 'What the host has answered, or the version on each member.',
+    remedy: [
+      'Correct what the message names, and resume.',
+      'With different versions: abandon the run, and turn reconfiguration on again.',
+    ],
+  },
   observers: {
     meaning:
       'An observer can’t get the new server list, or does not serve with it. Voting members are not affected.',

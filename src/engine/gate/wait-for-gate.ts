@@ -80,6 +80,8 @@ export interface GateWait {
    * election has happened since. The leader is then known to be stable, and this gate needs no hold.
    */
   readonly heldEpoch?: number | null;
+  /** The write probe has not started yet. The gate still writes through each member before it passes. */
+  readonly isBeforeProbe?: boolean;
   /**
    * The epoch in which the previous stage ended without its hold, so that this stage could start its seeds at
    * once. This gate makes up for that hold. The hold only tests the voters, so in this epoch it already
@@ -266,7 +268,9 @@ export function judgeSample(
   // A second server stays connected after its copy. That is no progress, and must not extend the limit.
   const underWay = [...copies.values()].filter((copy) => hasReceived(copy) && !hasCopied(copy, leader));
   const movedAt = Math.max(state.movedAt, ...underWay.map((copy) => copy.movedAt));
-  const conditions = conditionsOf(sample, digests);
+  const conditions = conditionsOf(sample, digests).filter(
+    ({ code }) => code !== 'writes' || wait.isBeforeProbe !== true,
+  );
   const holdMs = holdNeededMs(sample, wait);
   const { state: watched, verdict } = watch(
     state.watch,

@@ -151,7 +151,7 @@ function followingSeeds({ seeds = [], seedsFollow, servers }: StageState): reado
 /** Seeds must have the data before the first member stops. Later gates and rollbacks don't wait for them. */
 function seedsToAwait(
   state: RunState,
-  { servers, to }: StageState,
+  { servers, to, move }: StageState,
 ): Pick<Expectation, 'seeds' | 'secondServers'> {
   const steps = state.stages.findLast((stage) => stage.endedAt === null)?.steps ?? [];
   const seeds = servers
@@ -166,7 +166,8 @@ function seedsToAwait(
   const secondServers = servers
     .filter((server) => seedOf(server) === 'second-server')
     .map((server) => server.address);
-  return isRollback(state) || hasChanged || seeds.length === 0 ? {} : { seeds, secondServers };
+  if (isRollback(state) || hasChanged || seeds.length === 0) return {};
+  return move === undefined ? { seeds, secondServers } : { seeds: [move.host], secondServers: [] };
 }
 
 /**

@@ -60,6 +60,8 @@ const runOptionsSchema = z.object({
   allowTaskLoss: z.literal(true).optional(),
   /** Set after `--clients-ready`. */
   clientsReady: z.literal(true).optional(),
+  /** Set if the run asks before it restarts the only member that the clients know. */
+  askAboutClients: z.literal(true).optional(),
   /** Set after `--soak` of `resume` or `rollback`. It replaces the length in the plan. */
   soakMs: ms.optional(),
   /** The clients of the write probe, and the time between two writes of one client. */
@@ -174,6 +176,7 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
       'succession.journal/3',
       'succession.journal/4',
       'succession.journal/5',
+      'succession.journal/6',
     ]),
     version: z.string(),
     run: z.string(),

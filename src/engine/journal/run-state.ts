@@ -23,6 +23,7 @@ import type { LostMember } from '../contract/lost-member.js';
 import type { KnownObserver } from '../contract/observer.js';
 import type { RecordedTask } from '../contract/task.js';
 import type { TaskPart, TaskPlace } from '../contract/task-data.js';
+import { leavesServerDown } from '../../model/stage.js';
 
 /** The record of one kind of event. */
 export type RecordOf<Kind extends JournalRecord['kind']> = Extract<JournalRecord, { readonly kind: Kind }>;
@@ -184,7 +185,7 @@ export function hostsOfOpenSteps(state: RunState): readonly Address[] {
 
 /** The hosts that the run has stopped and not touched since. A later step can start such a member again. */
 export function stoppedHosts(state: RunState): readonly Address[] {
-  return lastSteps(state).flatMap(({ step }) => (step.kind === 'stop' ? step.host : []));
+  return lastSteps(state).flatMap(({ step }) => (leavesServerDown(step.kind) ? step.host : []));
 }
 
 /** The last step on each host, in the present stage or in the one that a rollback undoes. */

@@ -48,6 +48,8 @@ import { abandonUnbegun, releaseEnded } from './abandon.js';
 import { removeSeeds } from './remove-seeds.js';
 import { rollbackObstacle } from './rollback-obstacle.js';
 import { planRollback } from './undo-stage.js';
+import { emptyMemory } from '../loop/memory.js';
+import { holdDuringFirstTasks } from '../loop/overlap.js';
 
 /** What the caller provides for a run. The lifecycle adds the journal and takes the lock. */
 export interface RunPorts extends Omit<Run, 'log' | 'lock'> {
@@ -133,13 +135,16 @@ export async function startRun(ports: RunPorts, request: NewRun): Promise<Lifecy
       await abandonUnbegun(ports, ports.runsOfCluster?.() ?? [], folder.run);
       const lock = heldLock(ports, holder, true, request.clusterFile);
       const run = { ...ports, log, lock };
-      const tasksEnd = await doTasks(run, beforeRun, ports.runTasks?.beforeRun() ?? []);
+      const memory = emptyMemory();
+      const tasksEnd = await holdDuringFirstTasks(run, memory, () =>
+        doTasks(run, beforeRun, ports.runTasks?.beforeRun() ?? []),
+      );
       if (tasksEnd.kind === 'failed') {
         await lock.release();
         return removeFolder(folder, { kind: 'refused', failure: tasksEnd.failure });
       }
       if (tasksEnd.kind === 'interrupted') return pauseBeforeStages(run);
-      return releaseIfUnchanged(run, folder, await execute(run));
+      return releaseIfUnchanged(run, folder, await execute(run, memory));
     });
   });
 }
@@ -203,6 +208,7 @@ const journalVersions = {
   'succession.plan/3': 'succession.journal/3',
   'succession.plan/4': 'succession.journal/4',
   'succession.plan/5': 'succession.journal/5',
+  'succession.plan/6': 'succession.journal/6',
 } as const;
 
 export function runStartedEvent(ports: RunPorts, request: NewRun): RunEvent {

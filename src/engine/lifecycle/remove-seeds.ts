@@ -4,10 +4,12 @@ import { type Address, idOf } from '../../model/ensemble.js';
 import { conditionOf } from '../../model/member-condition.js';
 import { seedContext, seedState } from '../observe/seed-state.js';
 import type { PauseWatch } from '../../time/pause-watch.js';
+import type { Stage } from '../../planner/plan.js';
 import type { Failure } from '../contract/failure.js';
 import { type Run, recordEnd, type RunEnd } from '../run/run.js';
 import type { Platform } from '../contract/platform.js';
 import { plannedStage, type RunState } from '../journal/run-state.js';
+import { emptyHostsOf, moveOf } from '../../planner/work/stage-work.js';
 
 /**
  * Removes the seeds on the hosts `copies` and the seeds beside members, before a rollback. Returns the end of the run if that
@@ -67,11 +69,8 @@ export async function discardSeeds(
   await removeSecondServers(platform, state, signal);
   const stage = plannedStage(state, state.undoes ?? state.stages.at(-1)?.number);
   if (stage === undefined) return [];
-  const context = { stage, seeds: seedContext(state, stage) };
   const discarded: Address[] = [];
-  for (const address of stage.fresh.filter((host) => idOf(stage.from, host) === undefined)) {
-    const host = await platform.observeHost(address, signal);
-    if (host.kind === 'unknown' || seedState(context, host, conditionOf({})) === null) continue;
+  for (const address of await seedsOn(platform, state, stage, signal)) {
     const outcome = await platform.perform(
       { kind: 'discard-seed', address },
       { id: `${state.run}-copy`, outputs: {}, signal },
@@ -79,6 +78,24 @@ export async function discardSeeds(
     if (outcome.kind === 'done') discarded.push(address);
   }
   return discarded;
+}
+
+/** The new hosts of this stage that show this run's stamp and the id of a seed. */
+export async function seedsOn(
+  platform: Platform,
+  state: RunState,
+  stage: Stage,
+  signal: AbortSignal,
+): Promise<readonly Address[]> {
+  const context = { stage, seeds: seedContext(state, stage) };
+  const added = emptyHostsOf(stage).filter((host) => idOf(stage.from, host) === undefined);
+  const hosts = await Promise.all(added.map((address) => platform.observeHost(address, signal)));
+  return hosts.flatMap((host) => {
+    if (host.kind === 'unknown') return [];
+    // The new machine of a move runs with the member's id after its install.
+    const asMember = { ...host, address: moveOf(stage)?.member ?? host.address };
+    return seedState(context, asMember, conditionOf({})) === null ? [] : [host.address];
+  });
 }
 
 /** The members that the open stage has seeded. */

@@ -7,6 +7,8 @@ import type { ObserverChange, Stage, StageKind } from '../../planner/plan.js';
 import { goneIn } from '../../planner/stage-state.js';
 import { factsOf } from '../../planner/work/rolling.js';
 import {
+  beginsReconfiguration,
+  moveOf,
   hostsAdmittedBy,
   isByReconfiguration,
   observerChangeOf,
@@ -35,9 +37,11 @@ import {
 import { observeServices, type Services, servingOf } from '../observe/cluster-snapshot.js';
 import type { Run } from '../run/run.js';
 import { commandToResume } from './rollback-obstacle.js';
+import { hasNewMachineStarted } from '../journal/moves.js';
+import { seedsOn } from './remove-seeds.js';
 
 export type RollbackPlan =
-  /** `copies`: new members of the following stage that only copy data so far. The rollback removes them first. */
+  /** `copies`: new members of the following stage, or the new machine of a move, that only copy data so far. The rollback removes them first. */
   | { readonly kind: 'stage'; readonly stage: Stage; readonly copies: readonly Address[] }
   /** No stage has open work, and every member serves. */
   | { readonly kind: 'nothing-to-undo' }
@@ -59,7 +63,15 @@ export async function planRollback(ports: RollbackPorts, state: RunState): Promi
   // No new plan can return to an older version, so a rollback undoes an upgrade also while all members serve.
   const wasUpgrade = restartFactsOf(last).versions !== null;
   const stage = undoStage(state, 'under way') ?? (wasUpgrade ? undoStage(state, 'finished') : null);
-  if (stage !== null) return { kind: 'stage', stage, copies: [] };
+  if (stage !== null) {
+    const undone = plannedStage(state, stage.number - 1);
+    const isMove = undone !== undefined && moveOf(undone) !== null;
+    return {
+      kind: 'stage',
+      stage,
+      copies: isMove ? await seedsOn(ports.platform, state, undone, ports.signal) : [],
+    };
+  }
   const gone = last === undefined ? state.plan.gone : goneIn(state.plan, last);
   const members = addressesIn(lastSafeEnsemble(state)).filter((address) => !gone.includes(address));
   const { missing, services } = await membersNotServing(ports, members);
@@ -146,6 +158,7 @@ const oppositeOf: Readonly<Record<StageKind, StageKind>> = {
   observers: 'observers',
   restart: 'restart',
   recover: 'recover',
+  move: 'move',
 };
 
 /** The stage that runs the last one backwards: the outgoing members return with their own disks, and the new ones leave. */
@@ -159,7 +172,7 @@ function undoStage(state: RunState, scope: Scope): Stage | null {
     from: stage.ensemble,
     ensemble: stage.from,
     renumbered: stage.renumbered,
-    fresh: [],
+    fresh: work.kind === 'move' && hasNewMachineStarted(state, stage) ? [work.move.member] : [],
     fullStop: stage.fullStop,
     reason: `undo stage ${stage.number}: return to the last safe ensemble`,
     steps: [],
@@ -173,6 +186,8 @@ function oppositeWork(state: RunState, stage: Stage): StageWork | null {
   switch (work.kind) {
     case 'recovery':
       return null;
+    case 'move':
+      return { kind: 'move', move: { ...work.move, from: work.move.to, to: work.move.from } };
     case 'rolling':
       return oppositeRestarts(state, stage, work);
     case 'membership':
@@ -200,6 +215,9 @@ function oppositeRestarts(state: RunState, stage: Stage, work: RollingWork): Sta
   const { endedAt = null, steps = [] } = begunStage(state, stage) ?? {};
   const begun = endedAt === null ? steps.map(({ step }) => step.host) : work.servers;
   const config = { kind: 'restore', savedBy: stampOf(state.run, stage.number) } as const;
+  // All servers have had the key since before the first step, and any of them can have started with it.
+  if (beginsReconfiguration(stage))
+    return plainRestarts(work.servers, { ...config, endsReconfiguration: true });
   const servers = [...new Set(begun)];
   const { versions } = factsOf(work.how);
   if (versions !== null)

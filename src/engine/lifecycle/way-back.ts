@@ -5,7 +5,7 @@ import { describeEnsemble, sameEnsemble } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
-import { newSettingsOf, upgradesIn } from '../../planner/work/stage-work.js';
+import { movesIn, newSettingsOf, upgradesIn } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
 import { type NextCommand, offer, type OfferedCommand } from '../contract/next-command.js';
 import { outputsOf } from '../contract/task.js';
@@ -34,6 +34,10 @@ export function wayBack(state: RunState): Failure {
       ...(returning.length === 0
         ? []
         : [`before a former member returns, ${clearHost} ${formatList(returning)}`]),
+      ...movesIn(plan.stages).map(
+        ({ member, from }) =>
+          `to return ${member}, ${clearHost} ${from.fixedAddress ?? 'its former machine'}, and move it there with --move`,
+      ),
       ...(isUpgrade ? ['no plan leads to an older version of ZooKeeper'] : []),
     ],
     commands: [

@@ -7,7 +7,8 @@ import type { Stage } from '../../planner/plan.js';
 import { changedList } from '../../planner/predict/reconfigure.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import type { StageState } from '../../planner/stage-state.js';
-import { observerChangeOf, workOf } from '../../planner/work/stage-work.js';
+import { moveOf, observerChangeOf, workOf } from '../../planner/work/stage-work.js';
+import type { Move } from '../../planner/work/move.js';
 import { isReconfigureState } from '../../proof/zookeeper/script.js';
 import {
   type Action,
@@ -18,7 +19,7 @@ import {
   stampOf,
   type SwitchListAction,
 } from '../contract/action.js';
-import { observersBefore, reseedsOf, type RunState } from '../journal/run-state.js';
+import { isRollback, observersBefore, reseedsOf, type RunState } from '../journal/run-state.js';
 import { leaderCopyStamp } from '../observe/seed-state.js';
 import { reseedStamp } from '../observe/stage-reading.js';
 
@@ -33,7 +34,42 @@ interface Target {
 export function actionFor(step: PlannedStep, stage: Stage, state: RunState, stageState: StageState): Action {
   const address = step.host;
   const target: Target = { address, stage, state, stageState };
+  const move = moveOf(stage);
+  return (
+    (move?.member === address ? movingAction(step.kind, move, target) : null) ?? usualAction(step, target)
+  );
+}
+
+/** Null: the action is the same as for a member that stays on its machine. */
+function movingAction(kind: PlannedStep['kind'], move: Move, target: Target): Action | null {
+  const { address, stage, state, stageState } = target;
+  const { ensemble } = stage;
+  const phase = stageState.move?.phase;
+  const disk = {
+    stamp: stampFor(target),
+    leftovers: phase === 'done' && hasDifferentData(target) ? 'wipe' : 'refuse',
+  } as const;
+  if (kind === 'stop' && phase === 'before') return { kind: 'retire', address, isInUse: isRunning(target) };
+  if (kind === 'move') {
+    const others = stageState.servers.flatMap((server) => (server.running ? [server.address] : []));
+    return { kind: 'move', address, move, others };
+  }
+  if (kind === 'seed') {
+    const id = seedIdOf(address, stage, state.plan, state.observers);
+    return { kind: 'seed-moving', address, move, id, ensemble, target: ensemble, ...disk };
+  }
+  if (kind !== 'install') return null;
+  const install = { address, ensemble, observers: 'unchanged', ...disk } as const;
+  // The old machine still has its files, and an older state of the same history.
+  return isRollback(state)
+    ? { kind: 'install', ...install, leftovers: disk.leftovers === 'wipe' ? 'wipe' : 'keep' }
+    : { kind: 'install-moved', move, ...install };
+}
+
+function usualAction(step: PlannedStep, target: Target): Action {
+  const { address, stage, stageState } = target;
   const isOutgoing = idOf(stage.ensemble, address) === undefined;
+  invariant(step.kind !== 'move', `stage ${stage.number} moves ${address}`);
   switch (step.kind) {
     case 'stop':
       return { kind: isOutgoing ? 'retire' : 'stop', address, isInUse: isRunning(target) };
@@ -85,6 +121,7 @@ function observersAfterUpdate({ state, stage }: Target): readonly Member[] | 'un
     case 'observers':
     case 'rolling':
     case 'recovery':
+    case 'move':
       return 'unchanged';
   }
 }
@@ -101,6 +138,7 @@ function restartAction(target: Target, step: PlannedStep): Action {
     case 'observers':
     case 'admit':
     case 'recovery':
+    case 'move':
       // The server restarts with the old server list, so that another member leads or so that this one can join.
       return { kind: 'switch-list', ...server, observers: 'unchanged', replicas: 'keep' };
   }

@@ -222,3 +222,24 @@ test.each([
   expect(Date.parse(intent?.at ?? '') - startMs).toBeGreaterThanOrEqual(expectedMs);
   expect(Date.parse(intent?.at ?? '') - startMs).toBeLessThan(expectedMs + holdMs);
 });
+
+test.each([holdMs / 2, 3 * holdMs])(
+  'the first hold of a restart runs beside tasks of %i ms, and is never cut short',
+  async (tasksMs) => {
+    const request = { ...zookeeperRequest, current: ensemble(3), leader: host(3) };
+    const trial = await trials.of(
+      planFrom({ ...request, change: { kind: 'restart', members: [], work: {} } }),
+      { settings: { holdMs } },
+    );
+    const backup = task('backup', async ({ sleep, signal }) => {
+      await sleep(tasksMs, signal);
+      return { kind: 'done', evidence: [] };
+    });
+    trial.runTasks = { ...noTasks, beforeRun: () => [backup] };
+    expect(await trial.start()).toEqual({ kind: 'finished' });
+    const waitedMs =
+      (timesOf(trial, 'step-intent', 'restart')[0] ?? 0) - (timesOf(trial, 'task-intent')[0] ?? 0);
+    expect(waitedMs).toBeGreaterThanOrEqual(Math.max(holdMs, tasksMs));
+    expect(waitedMs).toBeLessThan(Math.max(holdMs, tasksMs) + holdMs / 4);
+  },
+);

@@ -4,6 +4,7 @@
 // can't disturb the voters runs during that wait, which saves about one such wait in each stage:
 //
 // - `beginsWithCopy`: the next stage starts its seed at once, and the wait after this stage runs while the seed copies.
+// - `holdDuringFirstTasks`: the first gate of a run waits during the checks and the backup.
 // - `prepareDuringFirstGate`: the first gate of a process waits while the tasks before the stage prepare files.
 // - `checkDuringLastGate`: the checks after a stage begin while its last gate waits.
 //
@@ -19,7 +20,7 @@ import { waitForStage } from '../gate/wait-for-stage.js';
 import { hasBegun } from '../journal/run-state.js';
 import { observeStage } from '../observe/observe-stage.js';
 import type { Run } from '../run/run.js';
-import { contextOf } from '../tasks/run-tasks.js';
+import { type TasksEnd, contextOf } from '../tasks/run-tasks.js';
 import type { Memory } from './memory.js';
 
 /**
@@ -66,11 +67,55 @@ export function prepareDuringFirstGate<T>(
   });
 }
 
+/**
+ * Runs gates beside the tasks before a run, if its first step stops a member at once. The last gate that has passed counts, so
+ * the result is at most one hold old. If none has passed when the tasks end, the present one gets one hold to do so.
+ */
+export function holdDuringFirstTasks(
+  run: Run,
+  memory: Memory,
+  runTasks: () => Promise<TasksEnd>,
+): Promise<TasksEnd> {
+  const state = run.log.state();
+  const [stage] = state.plan.stages;
+  const stopsAtOnce = ['stop', 'update', 'restart'].includes(stage?.steps[0]?.kind ?? '');
+  if (stage === undefined || run.runTasks === undefined || !stopsAtOnce || state.approvalScope !== null)
+    return runTasks();
+  if (run.runTasks.beforeRun().length === 0 || run.runTasks.beforeStage(stage).length > 0) return runTasks();
+  return withLimit({ stop: run.signal }, async ({ signal, abort }) => {
+    let haveTasksEnded = false;
+    const onProgress: Run['onProgress'] = (progress) =>
+      haveTasksEnded ? run.onProgress(progress) : undefined;
+    const watch = async (): Promise<void> => {
+      do {
+        const epoch = await awaitStableEpoch({ ...run, signal, onProgress }, stage, true);
+        if (signal.aborted) return;
+        memory.stableEpoch = epoch;
+      } while (memory.stableEpoch !== null && !haveTasksEnded);
+      abort();
+    };
+    const work = async (): Promise<TasksEnd> => {
+      const end = await runTasks();
+      haveTasksEnded = true;
+      if (end.kind === 'done' && memory.stableEpoch === null && !signal.aborted)
+        await run.sleep(run.settings.holdMs, signal);
+      return end;
+    };
+    const [watched, result] = await Promise.allSettled([watch(), work().finally(() => abort())]);
+    if (result.status === 'rejected') throw result.reason;
+    if (watched.status === 'rejected') throw watched.reason;
+    return result.value;
+  });
+}
+
 /** The epoch in which the first gate of the stage has passed, if it has. */
-async function awaitStableEpoch(run: Run, stage: Stage): Promise<number | null> {
+async function awaitStableEpoch(run: Run, stage: Stage, isBeforeProbe = false): Promise<number | null> {
   const reading = await observeStage(run, stage);
   if (reading.kind === 'refused') return null;
-  const gate = await waitForStage(run, stage, reading.stageState, { holdMs: run.settings.holdMs });
+  const gate = await waitForStage(run, stage, reading.stageState, {
+    holdMs: run.settings.holdMs,
+    isBeforeProbe,
+  });
   return gate.kind === 'passed' ? gate.evidence.epoch : null;
 }
 

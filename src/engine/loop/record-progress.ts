@@ -47,7 +47,7 @@ export async function recordProgress(
 /** Whether the host of a step shows the result of that step. */
 function showsResult(
   { kind, host }: StepAction,
-  { servers, restarts, configuration, idle = [] }: StageState,
+  { servers, restarts, configuration, move, idle = [] }: StageState,
 ): boolean {
   const server = servers.find(({ address }) => address === host);
   if (server === undefined) return false;
@@ -60,6 +60,8 @@ function showsResult(
       return server.fenced;
     case 'seed':
       return isSeeded(server);
+    case 'move':
+      return move?.phase === 'done';
     case 'start':
       return server.running;
     case 'restart':

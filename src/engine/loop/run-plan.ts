@@ -35,12 +35,14 @@ const finished: RunEnd = { kind: 'finished' };
  * Executes the rest of a run, from the state that its journal and its hosts show. Throws `JournalUnwritableError` if a
  * record can't be written, and then changes nothing more.
  */
-export function execute(run: Run): Promise<RunEnd> {
-  return watchingDependent(run, runToEnd).catch((error: unknown) => endOfTakeover(run, error));
+export function execute(run: Run, memory: Memory = emptyMemory()): Promise<RunEnd> {
+  return watchingDependent(run, (watched) => runToEnd(watched, memory)).catch((error: unknown) =>
+    endOfTakeover(run, error),
+  );
 }
 
-async function runToEnd(run: Run): Promise<RunEnd> {
-  const afterStages = areWritesVerified(run.log.state()) ? finished : await runAndVerify(run);
+async function runToEnd(run: Run, memory: Memory): Promise<RunEnd> {
+  const afterStages = areWritesVerified(run.log.state()) ? finished : await runAndVerify(run, memory);
   const end = afterStages.kind === 'finished' ? await leaveCluster(run) : afterStages;
   if (end.kind === 'finished' || end.kind === 'lock-lost') return end;
   if (end.kind === 'paused')
@@ -67,10 +69,10 @@ export function areWritesVerified({ verifiedWrites }: RunState): boolean {
   return verifiedWrites !== null && verifiedWrites.members.every((member) => member.lost === 0);
 }
 
-async function runAndVerify(run: Run): Promise<RunEnd> {
+async function runAndVerify(run: Run, memory: Memory): Promise<RunEnd> {
   try {
     await writing(() => run.writeProbe.start(addressesIn(run.log.state().plan.from)));
-    const end = await runStages(run);
+    const end = await runStages(run, memory);
     if (end.kind !== 'finished') return end;
   } finally {
     // This flushes the probe's ledger. Without it, the verification would not know all acknowledged writes.
@@ -81,9 +83,8 @@ async function runAndVerify(run: Run): Promise<RunEnd> {
   return lock.kind === 'finished' ? verifyWrites(run) : lock;
 }
 
-async function runStages(run: Run): Promise<RunEnd> {
+async function runStages(run: Run, memory: Memory): Promise<RunEnd> {
   const { plan, undoes } = run.log.state();
-  const memory = emptyMemory();
   // A stage that a rollback undoes gets no further steps and no tasks.
   const stages = plan.stages.filter(({ number }) => number !== undoes);
   for (const stage of stages) {

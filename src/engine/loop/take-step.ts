@@ -74,6 +74,7 @@ async function performStep(
     ignored: run.ignored,
     shortcuts,
     signal,
+    pauseRequested: run.pauseRequested,
     say: (text) => run.onTaskProgress?.({ kind: 'note', text }),
   });
   const lock = check() ? await run.lock.confirmQuickly() : null;

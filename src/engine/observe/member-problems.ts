@@ -7,7 +7,14 @@ import { type Address, addressesIn, idOf, sameEnsemble } from '../../model/ensem
 import { formatList } from '../../model/wording.js';
 import type { Stage, Step } from '../../planner/plan.js';
 import { stagesOfChange } from '../../planner/work/added-restarts.js';
-import { isByReconfiguration, newSettingsOf, rollingWorkOf } from '../../planner/work/stage-work.js';
+import {
+  emptyHostsOf,
+  moveOf,
+  movesIn,
+  isByReconfiguration,
+  newSettingsOf,
+  rollingWorkOf,
+} from '../../planner/work/stage-work.js';
 import type { CheckCode } from '../contract/check-codes.js';
 import type { ExamRequest, PlannedSteps } from '../contract/examination.js';
 import {
@@ -49,7 +56,7 @@ export async function examineFor(
     ...restartedObservers(plan),
   ]);
   const members = [...present].filter((address) => !gone.includes(address));
-  const added = [...new Set(stages.flatMap(({ fresh }) => fresh))].filter((host) => !members.includes(host));
+  const added = [...new Set(stages.flatMap(emptyHostsOf))].filter((host) => !members.includes(host));
   const [change] = stagesOfChange(stages);
   const settings = change === undefined ? {} : newSettingsOf(change);
   const passingLists =
@@ -190,9 +197,11 @@ const repairedByRebuild: readonly CheckCode[] = [
 function repairOf(stages: readonly Stage[], { code, host }: MemberFinding): Step | null {
   if (host === null || code === 'no-right') return null;
   const stage = stages.find(
-    ({ from, ensemble, fresh }) =>
-      idOf(from, host) !== undefined &&
-      (idOf(ensemble, host) === undefined || (fresh.includes(host) && repairedByRebuild.includes(code))),
+    (one) =>
+      idOf(one.from, host) !== undefined &&
+      (idOf(one.ensemble, host) === undefined ||
+        moveOf(one)?.member === host ||
+        (one.fresh.includes(host) && repairedByRebuild.includes(code))),
   );
   const isRepairStep = (step: Step): boolean =>
     step.host === host && ['stop', 'remove', 'fence', 'install'].includes(step.kind);
@@ -206,10 +215,11 @@ function dependsOn(stages: readonly Stage[], { host, effect }: MemberFinding, re
   const isRestarted =
     steps.some((step) => step.host === host && step.kind !== 'seed') ||
     stages.some((stage) => host !== null && rollingWorkOf(stage)?.servers.includes(host) === true);
-  // The seed of a rebuilt leader deletes its copy.
+  // The seed of a rebuilt leader deletes its copy, but that of a leader that moves keeps it.
+  const moves = movesIn(stages).some(({ member }) => member === host);
   const isCopied =
     effect === 'other-data' &&
-    steps.some((step) => step.kind === 'seed' && step.leader === host && step.host !== host);
+    steps.some((step) => step.kind === 'seed' && step.leader === host && (step.host !== host || moves));
   const needsVote = effect === 'no-election' || effect === 'other-data';
   return (
     isRestarted ||

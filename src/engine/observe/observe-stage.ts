@@ -8,7 +8,7 @@ import type { Stage } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { schedule } from '../../planner/schedule/schedule.js';
 import { gateOfOrder } from '../../planner/shortcuts.js';
-import { goneIn, rulesOf, startedBy } from '../../planner/stage-state.js';
+import { goneIn, rulesOf, type StageRules, startedBy } from '../../planner/stage-state.js';
 import { isByReconfiguration, observerChangeOf, restartFactsOf } from '../../planner/work/stage-work.js';
 import { stampOf } from '../contract/action.js';
 import type { Platform } from '../contract/platform.js';
@@ -31,6 +31,9 @@ import { seedContext } from './seed-state.js';
 import { refusedState, type StageContext, type StateReading } from './stage-reading.js';
 import { hostUnknown } from './state-failures.js';
 import { undoneStep } from './undone-steps.js';
+import { movePhase } from '../journal/moves.js';
+import { seedMachines } from './move-state.js';
+import { sparedMembers } from '../../planner/known-members.js';
 
 export interface ObservePorts {
   readonly platform: Platform;
@@ -55,7 +58,7 @@ export async function observeStage(ports: ObservePorts, stage: Stage): Promise<S
   const context = stageContext(state, stage);
   const toFence = membersToFence(state, stage);
   const unasked = context.gone?.filter((address) => !toFence.includes(address));
-  const addresses = addressesIn(stage.from, stage.ensemble);
+  const addresses = [...addressesIn(stage.from, stage.ensemble), ...seedMachines(context)];
   const startedAtMs = ports.elapsedMs();
   for (;;) {
     const snapshot = await takeSnapshot(ports.platform, addresses, ports.signal, unasked);
@@ -111,8 +114,9 @@ function stageContext(state: RunState, stage: Stage): StageContext {
     gone: goneIn(plan, stage).filter((address) => !stage.fresh.includes(address)),
     down: startedBy(plan).filter((address) => !doneSteps.some(({ step }) => step.host === address)),
     rules: {
-      ...rulesOf(plan, stage),
+      ...rulesNow(state, stage),
       ...gateOfOrder(plan, stage.from, stage.ensemble),
+      ...sparedMembers(plan, stage),
       ...(isNewListFinal(state, stage) ? ({ isNewListFinal: true } as const) : {}),
     },
     // The run starts a failed outgoing member only to avoid an outage. Where the operator has accepted one,
@@ -124,6 +128,13 @@ function stageContext(state: RunState, stage: Stage): StageContext {
     // A rollback and a half-done change start in the middle of a stage.
     begun: hasBegun(state, stage) || isRollback(state) || plan.halfDone !== undefined,
   };
+}
+
+/** A member that the operator has given up does not move any more. */
+function rulesNow(state: RunState, stage: Stage): StageRules {
+  const { move, ...rules } = rulesOf(state.plan, stage);
+  if (move === undefined || goneIn(state.plan, stage).includes(move.member)) return rules;
+  return { ...rules, move: { ...move, phase: movePhase(state, stage) } };
 }
 
 /**

@@ -15,7 +15,7 @@ import { formatList } from '../../model/wording.js';
 import type { Plan, Stage } from '../../planner/plan.js';
 import { rulesOf, startedBy } from '../../planner/stage-state.js';
 import { changesRunningList } from '../../planner/verify/check-plan.js';
-import { observerChangeOf, restartFactsOf } from '../../planner/work/stage-work.js';
+import { emptyHostsOf, movesIn, observerChangeOf, restartFactsOf } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
 import { notReady, type Readiness } from '../contract/host-problem.js';
 import type { HostObservation } from '../contract/observation.js';
@@ -80,6 +80,7 @@ export async function snapshotFor(
   const addresses = [
     ...addressesIn(plan.from, ...plan.stages.map((stage) => stage.ensemble)),
     ...newObservers(plan),
+    ...movesIn(plan.stages).map(({ to }) => to.host),
   ];
   // A new machine can have the address of one that is gone. That host is observed like any other.
   const gone = plan.gone.filter((address) => !plan.stages.some((stage) => stage.fresh.includes(address)));
@@ -122,9 +123,8 @@ function notEmpty(hosts: readonly UsedHost[]): Failure {
 
 /** Hosts that get a server from the plan, and have none in the ensemble now. */
 function addedHosts(plan: Plan): readonly Address[] {
-  return [...new Set([...plan.stages.flatMap(({ fresh }) => fresh), ...newObservers(plan)])].filter(
-    (address) =>
-      [plan.from, plan.observers?.from ?? []].every((servers) => idOf(servers, address) === undefined),
+  return [...new Set([...plan.stages.flatMap(emptyHostsOf), ...newObservers(plan)])].filter((address) =>
+    [plan.from, plan.observers?.from ?? []].every((servers) => idOf(servers, address) === undefined),
   );
 }
 

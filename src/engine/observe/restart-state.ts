@@ -27,6 +27,7 @@ import {
   unexpectedConfiguration,
   unexpectedServer,
 } from './state-failures.js';
+import { readMovingMember } from './move-state.js';
 
 /** Finds the state of the stage, or refuses with the first observation that matches no state. */
 export function readRestartState(context: StageContext, snapshot: ClusterSnapshot): StateReading {
@@ -34,7 +35,10 @@ export function readRestartState(context: StageContext, snapshot: ClusterSnapsho
   const addresses = addressesIn(stage.from, stage.ensemble);
   const servers: ServerState[] = [];
   for (const address of addresses) {
-    const reading = readMember(context, snapshot, address);
+    const move = context.rules?.move;
+    const read = (given: StageContext): ServerReading => readMember(given, snapshot, address);
+    const reading =
+      move?.member === address ? readMovingMember(context, snapshot, move, read) : read(context);
     if (reading.kind === 'refused') return reading;
     servers.push(reading.server);
   }
@@ -206,6 +210,7 @@ function hasHadStep(
     case 'membership':
     case 'observers':
     case 'recovery':
+    case 'move':
       return hasNewList;
     case 'admit': {
       // The list at the start counts: with `reconfigEnabled=true`, the file of a running server changes.

@@ -71,6 +71,7 @@ export function contextOf(run: RunOfTasks, { id }: Task): TaskContext {
     pauseRequested,
     allowsTaskLoss: state.options?.allowTaskLoss === true,
     areClientsReady: state.options?.clientsReady === true,
+    asksAboutClients: state.options?.askAboutClients === true,
     ask: (question) => askOperator(run, id, question),
     progress: () => undefined,
     journal: { tasks: () => run.log.state().tasks, append: (event) => run.log.append(event) },

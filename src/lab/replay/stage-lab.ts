@@ -185,6 +185,7 @@ function actionOf(kind: StepKind, address: Address, { from, ensemble, number }: 
         observers: 'unchanged',
       };
     case 'seed':
+    case 'move':
     case 'join':
     case 'add':
     case 'remove':

@@ -68,7 +68,10 @@ export const actionWords: Readonly<Record<Action['kind'], StepKind>> = {
   seed: 'seed',
   'seed-beside': 'seed',
   'discard-seed': 'fence',
+  'seed-moving': 'seed',
+  move: 'move',
   install: 'install',
+  'install-moved': 'install',
   join: 'join',
   'write-list': 'update',
   'switch-list': 'update',
@@ -230,6 +233,10 @@ export function simulatedScript(servers: SimulatedServers, action: Action): read
       return [stop];
     case 'retire':
       return [block, stop];
+    case 'seed-moving':
+    case 'move':
+    case 'install-moved':
+      return [() => 'a simulated server has only one machine'];
     case 'seed-beside':
       return [always(() => servers.startSecond(address, action.stamp))];
     case 'seed':

@@ -1,7 +1,7 @@
 // Finds servers in a change that do not fit: unknown, named twice, or in another role.
 
 import { nearMiss } from '../address.js';
-import { itemPlace } from '../address-sets/address-list.js';
+import { itemPlace, type Replacement } from '../address-sets/address-list.js';
 import { type Address, idOf, type Member } from '../ensemble.js';
 import type { Fault } from '../fault.js';
 import type { Edits } from './edits.js';
@@ -21,7 +21,27 @@ export function editFaults(
   observers: readonly Member[],
   edits: Edits,
 ): readonly Fault[] {
-  const named = namedIn(edits, observers);
+  return roleFaults(current, observers, namedIn(edits, observers));
+}
+
+/** The faults of `--move`. */
+export function moveFaults(
+  current: readonly Member[],
+  observers: readonly Member[],
+  moves: readonly Replacement[],
+): readonly Fault[] {
+  const named = moves.flatMap((item, index): NamedAddress[] => [
+    { address: item.old, place: `${itemPlace('move', index)}, before the =`, expected: 'member' },
+    { address: item.new, place: `${itemPlace('move', index)}, after the =`, expected: 'new' },
+  ]);
+  return roleFaults(current, observers, named);
+}
+
+function roleFaults(
+  current: readonly Member[],
+  observers: readonly Member[],
+  named: readonly NamedAddress[],
+): readonly Fault[] {
   return named.flatMap(({ address, place, expected }, index): Fault[] => {
     const earlier = named.slice(0, index).find((other) => other.address === address);
     if (earlier) return [namedTwice(address, place, earlier.place)];

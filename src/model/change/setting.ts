@@ -3,7 +3,14 @@ import { isSecretSetting } from '../secrets.js';
 
 /** The plan, or the place of the data, depends on these keys of `zoo.cfg`. */
 const fixed =
-  /^(?:(?:server|group|weight)\..*|dataDir|dataLogDir|(?:c|secureC)lientPort(?:Address)?|dynamicConfigFile|electionAlg|peerType|reconfigEnabled)$/;
+  /^(?:(?:server|group|weight)\..*|dataDir|dataLogDir|(?:c|secureC)lientPort(?:Address)?|dynamicConfigFile|electionAlg|peerType)$/;
+
+export const reconfigKey = 'reconfigEnabled';
+
+/** Whether these lines turn dynamic reconfiguration on. */
+export function enablesReconfiguration(settings: Readonly<Record<string, string>>): boolean {
+  return settings[reconfigKey]?.toLowerCase() === 'true';
+}
 
 /** Parses `KEY=VALUE`, a line for `zoo.cfg`. */
 export function parseSetting(text: string, place: string): Checked<readonly [key: string, value: string]> {
@@ -21,6 +28,13 @@ export function parseSetting(text: string, place: string): Checked<readonly [key
       place,
       message: `A restart can't change ${key}: the plan or the place of the data depends on it.`,
       remedy: 'Change members with --replace, --add or --remove. Change other keys by hand, without a run.',
+    });
+  if (key === reconfigKey && !enablesReconfiguration({ [key]: value.trim() }))
+    return refuse({
+      rule: 'fixed-setting',
+      place,
+      message: `A restart can only turn reconfiguration on, with ${key}=true.`,
+      remedy: `To turn it off, write ${key}=false into each zoo.cfg, keep dynamicConfigFile, and then use --restart.`,
     });
   if (isSecretSetting(key, value.trim()))
     return refuse({

@@ -35,6 +35,7 @@ import { plainPalette } from '../../output/text/palette.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import type { Shortcut } from '../../planner/plan.js';
 import type { StageFindings } from '../../planner/request.js';
+import type { Move } from '../../planner/work/move.js';
 import { pause } from '../../remote/pause.js';
 import { notAsExpected } from '../problem.js';
 import { deadline, within } from './cluster.js';
@@ -63,6 +64,8 @@ export interface PlanningFacts {
   readonly unstartable?: readonly Address[];
   /** Those of `down` that have neither data nor a `myid`. */
   readonly empty?: readonly Address[];
+  /** The members that the request moves, with their machines. */
+  readonly moves?: readonly Move[];
   /** Members that do not answer: neither the server nor its host. */
   readonly silent?: readonly Address[];
   /** Members whose server answers, but not their host. */

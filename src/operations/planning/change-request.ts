@@ -7,6 +7,7 @@ import {
   parseAddressList,
   parseEnsemble,
   parseReplacement,
+  type Replacement,
 } from '../../model/address-sets/address-list.js';
 import { listItems } from '../../model/address-sets/list-items.js';
 import { hostParts } from '../../model/address-sets/typed-host.js';
@@ -35,6 +36,8 @@ export const changeFields = {
   target: hosts,
   /** `OLD=NEW` for each member or observer that a new host replaces. */
   replace: list,
+  /** `MEMBER=NEW` for each member that goes to a new machine, and keeps its name or address. */
+  move: list,
   add: list,
   remove: list,
   /** Members or observers that restart with an empty disk. */
@@ -156,7 +159,13 @@ export function currentEnsemble(request: Pick<ChangeRequest, 'platform' | 'curre
 
 /** Whether a field names a change. */
 export function namesChange(request: Omit<ChangeRequest, 'platform'>): boolean {
-  return request.target !== undefined || namesRestart(request) || namesReboot(request) || namesEdits(request);
+  return (
+    request.target !== undefined ||
+    namesRestart(request) ||
+    namesReboot(request) ||
+    namesEdits(request) ||
+    request.move.length > 0
+  );
 }
 
 function namesReboot({ reboot }: Pick<ChangeRequest, 'reboot'>): boolean {
@@ -188,10 +197,28 @@ export function noChangeError(
 }
 
 export function requestedChange(request: ChangeRequest): Change {
+  if (request.move.length > 0) return requestedMoves(request);
   if (namesReboot(request)) return requestedReboot(request);
   if (request.rebootLimit !== undefined)
     throw badInput('--reboot-limit needs --reboot.', '  Add --reboot for all hosts, or --reboot A.');
   return requestedWithoutReboot(request);
+}
+
+function requestedMoves(request: ChangeRequest): Change {
+  const { move, set, whileStopped, rebootLimit, platform } = request;
+  if (namesChange({ ...request, move: [] }) || set.length > 0 || (whileStopped ?? rebootLimit) !== undefined)
+    throw badInput(
+      '--move can’t be combined with another change, such as --replace, --restart or --set.',
+      '  Make two plans, one after the other.',
+    );
+  return { kind: 'move', moves: replacements(move, platform, '--move') };
+}
+
+function replacements(texts: readonly string[], platform: string, option: string): readonly Replacement[] {
+  const { addressKind } = traitsOf(platform);
+  return valueOf(
+    allOf(texts.map((text, index) => parseReplacement(text, addressKind, `${option}, item ${index + 1}`))),
+  );
 }
 
 function requestedReboot(request: ChangeRequest): Change {
@@ -251,11 +278,7 @@ function requestedWithoutReboot(request: ChangeRequest): Change {
     );
   return {
     kind: 'edits',
-    replace: valueOf(
-      allOf(
-        request.replace.map((text, index) => parseReplacement(text, kind, `--replace, item ${index + 1}`)),
-      ),
-    ),
+    replace: replacements(request.replace, request.platform, '--replace'),
     add: addresses(request.add, kind, '--add'),
     remove: addresses(request.remove, kind, '--remove'),
     rebuild: addresses(request.rebuild, kind, '--rebuild'),

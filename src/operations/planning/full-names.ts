@@ -37,6 +37,7 @@ export function withFullNames(request: ChangeRequest, { servers, spares }: Known
     ...request,
     target: target === undefined ? undefined : (hasFullNames ? fresh : present)(wanted, '--target').join(),
     replace: replacementsWithFullNames(request.replace, { servers, spares }),
+    move: replacementsWithFullNames(request.move, { servers, spares }, '--move'),
     remove: present(request.remove, '--remove'),
     rebuild: present(request.rebuild, '--rebuild'),
     restart: restart === 'all' ? restart : present(restart, '--restart'),
@@ -56,12 +57,13 @@ export function withFullNames(request: ChangeRequest, { servers, spares }: Known
 export function replacementsWithFullNames(
   items: readonly string[],
   { servers, spares }: KnownNames,
+  option = '--replace',
 ): readonly string[] {
   return items.map((item) => {
     const [old = '', added = '', ...rest] = item.split('=');
     // `zk2=zk2` names one host twice, and must not replace zk2.example.net by its own short name.
     if (!item.includes('=') || rest.length > 0 || nameIn(old) === nameIn(added)) return item;
-    return `${withFullName(old, servers, '--replace')}=${withFullName(added, spares, '--replace')}`;
+    return `${withFullName(old, servers, option)}=${withFullName(added, spares, option)}`;
   });
 }
 

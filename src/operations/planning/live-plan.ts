@@ -47,6 +47,9 @@ import { withObservedSize } from './observed-size.js';
 import { checkReadiness } from './check-readiness.js';
 import { type RestartsNeeded, restartsNeeded } from './restarts-needed.js';
 import { isIpAddress } from '../../model/address.js';
+import { movesIn } from '../../planner/work/stage-work.js';
+import { surveyedMoves } from './surveyed-moves.js';
+import { withRecentMembers } from '../cluster/recent-members.js';
 
 /** A cluster file and the cluster that it describes. */
 export interface NamedCluster {
@@ -80,7 +83,8 @@ export async function planLive(
   const live: PlanningFacts =
     named === null ? { current: currentEnsemble(given) } : await liveFacts(context, given, named);
   const request = withFullNames({ ...given, platform: live.platform ?? given.platform }, observedNames(live));
-  return planChecked(context, { request, live, named, purpose, configuration }, null);
+  const moves = named === null ? {} : await surveyedMoves(named.cluster, request, live, context.signal);
+  return planChecked(context, { request, live: { ...live, ...moves }, named, purpose, configuration }, null);
 }
 
 interface LiveRequest {
@@ -137,7 +141,8 @@ async function planChecked(
       '  Add the address and the directory, then try again. With `transport: local`, each host must be on this machine.',
     );
   const cluster = await withPlannedHosts(named.cluster, plan);
-  const configured = await withNewConfiguration(cluster, withClientAddresses(plan, cluster), signal);
+  const withRecent = await withRecentMembers(context.home, named, plan);
+  const configured = await withNewConfiguration(cluster, withClientAddresses(withRecent, cluster), signal);
   const subject = { file: named.file, cluster, plan: configured, observers, snapshot };
   const readiness = await checkReadiness(context, subject, purpose);
   const restarts =
@@ -151,7 +156,7 @@ async function planChecked(
     notes: [
       ...notes,
       ...unusedPartNotes(request, cluster, named.file),
-      ...(await clientNotes(cluster, plan, signal)),
+      ...(await clientNotes(cluster, configured, signal)),
       ...readiness.notes,
     ],
     assumesHealth,
@@ -267,6 +272,7 @@ export function planRequested(
     shortcuts: request.shortcuts || shortcuts === undefined ? shortcuts : [],
     observers: (live.observers ?? []).map(({ id, address }) => ({ id, address })),
     ...(live.versions === undefined ? {} : { versions: live.versions }),
+    ...(live.moves === undefined ? {} : { moves: live.moves }),
     ...(measured === undefined ? {} : { measured }),
     ...(stageFindings === undefined ? {} : { stageFindings }),
     ...(listed === undefined ? {} : { listed }),
@@ -302,10 +308,17 @@ function hostsOf({ from, to, stages, observers = noObservers }: Plan): readonly 
   const newObservers = observers.to.filter(({ address }) => idOf(observers.from, address) === undefined);
   const outgoing = from.filter(({ address }) => idOf(to, address) === undefined);
   const fresh = to.filter(({ address }) => idOf(from, address) === undefined);
-  return addressesIn(from, to, ...stages.map((stage) => stage.ensemble), newObservers).map((address) => ({
-    address,
-    replaces: outgoing[fresh.findIndex((member) => member.address === address)]?.address ?? null,
-  }));
+  return [
+    ...addressesIn(from, to, ...stages.map((stage) => stage.ensemble), newObservers).map((address) => ({
+      address,
+      replaces: outgoing[fresh.findIndex((member) => member.address === address)]?.address ?? null,
+    })),
+    ...movesIn(stages).map((move) => ({
+      address: move.to.host,
+      replaces: move.member,
+      isMove: true as const,
+    })),
+  ];
 }
 
 /** Members that do not answer. Only the operator knows whether a machine is lost. */

@@ -31,6 +31,7 @@ import { journalOptions, recipientsOf, type RunChoices, saveRecipients } from '.
 import { startRecovery } from '../../engine/recovery/recovery-lifecycle.js';
 import { type Address, addressesIn } from '../../model/ensemble.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
+import { machinesNow } from '../../engine/journal/moves.js';
 
 interface LiveServers {
   readonly kind: 'live';
@@ -85,6 +86,8 @@ export async function beginRun(
 ): Promise<LifecycleEnd> {
   const { servers, choices: _, ...about } = run;
   await keepInputs(run);
+  if (servers.kind === 'live')
+    servers.cluster.moves?.follow(machinesNow({ plan: run.plan, stages: [], undoes: null }));
   const subject =
     servers.kind === 'live'
       ? { cluster: servers.cluster.name, observers: servers.observers }
@@ -143,6 +146,7 @@ function driveLive(
       return await withProver((prover) =>
         work({
           ...operatorPorts(context, run, (progress) => {
+            if (progress.kind === 'record') cluster.moves?.follow(machinesNow(progress.state));
             live.update(progress);
             report(progress);
           }),

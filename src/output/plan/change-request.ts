@@ -58,6 +58,7 @@ import { waysSection } from './refusal.js';
 import { shortcutsSection } from './shortcut-wording.js';
 import { sizeSentence } from './size-wording.js';
 import { stagesOfChange } from '../../planner/work/added-restarts.js';
+import { enablesReconfiguration } from '../../model/change/setting.js';
 
 export function changeRequest(plan: Plan, measured: MeasuredTimes | null): Document {
   const { stages } = plan;
@@ -147,6 +148,10 @@ function wayBackSentences(work: StageWork, stages: Plan['stages']): readonly str
         ...(rebuilds.length === 0 ? [] : [`A rebuild cannot be rolled back: ${formatList(rebuilds)}.`]),
       ];
     }
+    case 'move':
+      return [
+        'Until a stage ends, `succession rollback` has the name or address moved back, and the old machine returns with its own disk. To undo a finished stage, plan a new move.',
+      ];
     case 'recovery':
       return [
         'Each survivor keeps its former files. `succession recover --from-backup RUN` brings them back.',
@@ -174,6 +179,8 @@ function rollingWayBack({ how, config }: RollingWork, stages: Plan['stages']): r
 function restartWayBack(config: ConfigChange): string {
   switch (config.kind) {
     case 'set':
+      if (enablesReconfiguration(config.settings))
+        return 'Until the stage ends, `succession rollback` restores the former `zoo.cfg` of each member, and restarts those that have started with the key. Once a member with the key has led, the server list stays in its `dynamicConfigFile`.';
       return 'Until the run ends, `succession rollback` restores the former `zoo.cfg` of each member that has the new one, and restarts it.';
     case 'roll-out':
       return 'Until the last agent has the new configuration, `succession rollback` gives the former one to each host that has the new one.';

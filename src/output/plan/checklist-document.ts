@@ -2,7 +2,7 @@
 
 import { familyOf } from '../../model/family.js';
 import { invariant } from '../../model/invariant.js';
-import { handoverRule } from '../../planner/client-impact.js';
+import { handoverRules } from '../../planner/client-impact.js';
 import type { Plan } from '../../planner/plan.js';
 import { expectedTimes } from '../../planner/timeline/timeline.js';
 import type { Checklist, ChecklistItem, Note } from '../../platforms/contract/checklist.js';
@@ -24,7 +24,7 @@ import { planTitle, proofWords, wipeSentences } from './wording.js';
 export function checklistDocument(plan: Plan, { assumptions, items }: Checklist): Document {
   // The handover to the new members is an item of the checklist.
   const warnings = plan.findings.filter(
-    ({ severity, rule }) => severity === 'warning' && rule !== handoverRule,
+    ({ severity, rule }) => severity === 'warning' && !handoverRules.includes(rule),
   );
   return {
     title: `By hand: ${planTitle(plan)}`,

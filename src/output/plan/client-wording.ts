@@ -7,7 +7,7 @@ import {
   type Disconnections,
   disconnectionsIn,
   handoverOf,
-  handoverRule,
+  handoverRules,
   lastingConnectionString,
 } from '../../planner/client-impact.js';
 import type { Plan } from '../../planner/plan.js';
@@ -47,24 +47,28 @@ export function disconnectionSentences(plan: Plan): readonly string[] {
       ];
 }
 
-/** For a plan in which no present member stays. Empty for other plans. `short` leaves out the connection string. */
+/** For a plan with a handover. Empty for other plans. `short` leaves out the connection string. */
 export function handoverBlocks(plan: Plan, extent: 'short' | 'full' = 'full'): readonly Block[] {
-  const [handover, finding] = [handoverOf(plan), plan.findings.find(({ rule }) => rule === handoverRule)];
+  const [handover, finding] = [
+    handoverOf(plan),
+    plan.findings.find(({ rule }) => handoverRules.includes(rule)),
+  ];
   if (handover === null || finding === undefined) return [];
   if (extent === 'short') {
     const waits = `Before stage ${handover.stage.number}, the run waits for you to update DNS or the clients`;
     return [list([[span('warn', 'Warning'), `: No present member stays. ${waits}.`]])];
   }
+  const action = handover.isFinal ? 'the run waits for you to update DNS, or to give' : 'give';
   return [
     paragraph([
       span('warn', 'Warning'),
-      `: ${finding.message} Before stage ${handover.stage.number}, the run waits for you to update DNS, or to give the clients this string:`,
+      `: ${finding.message} Before stage ${handover.stage.number}, ${action} the clients this string:`,
     ]),
     verbatim([lastingConnectionString(plan)]),
   ];
 }
 
-/** How often clients are disconnected, and the connection string at each point if no present member stays. */
+/** How often clients are disconnected, and the connection string at each point if the plan has a handover. */
 export function clientsSection(plan: Plan): readonly Section[] {
   const count = disconnectionsOf(plan);
   if (count.most === 0) return [];

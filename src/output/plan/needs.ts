@@ -9,6 +9,8 @@ import type { Plan } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { confirmedRiskText } from './confirmed-risk-text.js';
 import { clientWords, onlyRestarts } from './wording.js';
+import { emptyHostsOf } from '../../planner/work/stage-work.js';
+import { moveNeeds } from './move-wording.js';
 
 /** Something that a person must do or decide. */
 export interface Need {
@@ -41,6 +43,7 @@ export function needsOf(plan: Plan): readonly Need[] {
       what: `Keep an operator reachable. The run needs no answers, unless you start it with \`--approve stages\` or \`--approve steps\`${handoverOf(plan) === null ? '' : ', or it waits for the clients'}${agentsQuestion}. When it stops, it changes nothing more and says who must act.`,
     },
     ...handoverNeeds(plan),
+    ...moveNeeds(plan),
     ...(usualTasks?.afterRun.some(({ kind }) => kind === 'dns') === true && !onlyRestarts(stages)
       ? [
           {
@@ -63,7 +66,7 @@ export function needsOf(plan: Plan): readonly Need[] {
 function handoverNeeds(plan: Plan): readonly Need[] {
   const handover = handoverOf(plan);
   if (handover === null) return [];
-  const what = `Give the clients, or their DNS names and load balancers, the addresses of the new members as well. The run waits for your answer or for the hook of the cluster file, unless you start it with \`--clients-ready\`.`;
+  const what = `Give the clients, or their DNS names and load balancers, the addresses of the new members as well. The run waits for your answer or for the hook of the cluster file, unless you start it with \`--clients-ready\`.${handover.isFinal ? '' : ' With `--yes`, it waits only for the hook.'}`;
   return [{ when: `before stage ${handover.stage.number}`, what }];
 }
 
@@ -89,7 +92,7 @@ function confirmation(plan: Plan): string {
 
 /** The run wipes members that it rebuilds, but refuses a new member with data. */
 function hostNeeds({ stages, from }: Plan): readonly Need[] {
-  const fresh = [...new Set(stages.flatMap((stage) => stage.fresh))];
+  const fresh = [...new Set(stages.flatMap(emptyHostsOf))];
   const added = fresh.filter((address) => idOf(from, address) === undefined);
   const rebuilt = fresh.filter((address) => idOf(from, address) !== undefined);
   const when = 'before the run';

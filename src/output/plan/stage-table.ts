@@ -6,7 +6,7 @@ import { formatList } from '../../model/wording.js';
 import type { Plan, Stage } from '../../planner/plan.js';
 import { stageChange } from '../../planner/wording.js';
 import { factsOf } from '../../planner/work/rolling.js';
-import { rollingWorkOf, stageOf } from '../../planner/work/stage-work.js';
+import { emptyHostsOf, rollingWorkOf, stageOf } from '../../planner/work/stage-work.js';
 import { type Block, span, table } from '../text/document.js';
 
 /** One row for each stage, and one for the members that stay. Stages after `maxRows` share one row. */
@@ -56,7 +56,7 @@ function stageWords({ from, stages }: Plan, stage: Stage): string {
     const back = later.find(({ fresh }) => fresh.includes(address));
     return back === undefined ? [] : [`${address} returns in stage ${back.number}`];
   });
-  const wiped = stage.fresh.filter((address) => idOf(from, address) !== undefined);
+  const wiped = emptyHostsOf(stage).filter((address) => idOf(from, address) !== undefined);
   return [
     ...(stage.kind === 'renumber' ? renumberWords(stage) : [stageChange(stage)]),
     ...returns,

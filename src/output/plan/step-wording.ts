@@ -20,6 +20,7 @@ export const stepMeanings: Readonly<Record<StepKind | RestartFacts['verb'], stri
   join: 'start the server; it copies all data, but does not vote yet',
   add: 'the running ensemble adds the server to its server list',
   remove: 'the running ensemble removes the server from its server list',
+  move: 'have the name or address of the member moved to its new machine',
 };
 
 /** The service during the step: `tolerates 1 failure`, `no writes`. */

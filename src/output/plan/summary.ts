@@ -22,6 +22,8 @@ import { changeWords, faultWords, wipeSentences } from './wording.js';
 import { newConfigurationOf } from '../../planner/work/stage-work.js';
 import { shortcutSentences } from './shortcut-wording.js';
 import { sizeNote } from './size-wording.js';
+import { shortTimeSentences } from './move-wording.js';
+import { handoverRules } from '../../planner/client-impact.js';
 
 export interface SummaryContext {
   readonly measured?: MeasuredTimes | null;
@@ -110,7 +112,7 @@ export function plannedBlocks(
           paragraph(`When that is corrected, the plan is: ${change}. ${proofSentence(plan)}`),
         ]),
     ...(hasMesos ? [] : handoverBlocks(plan)),
-    list(serviceSentences(plan)),
+    list([...serviceSentences(plan), ...shortTimeSentences(plan)]),
     settingsTable(plan, rows) ?? stageTable(plan, isSummary ? summaryHeading(plan) : 'change', rows),
     list([
       `Cost: ${countWords(elections, 'election')}, about ${secondsWords(unavailableMs)} without writes in all${isSummary ? '' : refusedNote(plan.expected)}${longestWriteGapNote(plan)}`,
@@ -183,7 +185,7 @@ const saidAbove: readonly string[] = [
   'full-stop',
   'low-failure-tolerance',
   'unproved',
-  'all-members-leave',
+  ...handoverRules,
 ];
 
 function warningsOf(plan: Plan): readonly Inline[] {
@@ -198,6 +200,9 @@ function warningsOf(plan: Plan): readonly Inline[] {
       ...lost.map(confirmedRiskText),
       ...findings.map(({ message }) => message),
     ].map(warning),
+    ...plan.findings
+      .filter(({ rule }) => rule === 'avoidable-election')
+      .map(({ message }) => `Hint: ${message}`),
     ...(inferred > 0
       ? [
           `Relies on ${countWords(inferred, 'unpublished fact')} about DC/OS Enterprise: --details has a check for each.`,

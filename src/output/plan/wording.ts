@@ -9,6 +9,8 @@ import { traitsOf } from '../../planner/platform-traits.js';
 import { newSettingWords, observerWords, refusedNote } from '../../planner/wording.js';
 import { factsOf } from '../../planner/work/rolling.js';
 import {
+  emptyHostsOf,
+  movesIn,
   newConfigurationOf,
   newSettingsOf,
   observerChangeOf,
@@ -56,12 +58,14 @@ function requestedWords({ platform, from, to, stages, observers = noObservers }:
   const added = missingFrom(from, to).length - promoted.length;
   const replaced = Math.min(removed, added);
   const rebuilt = stages.filter((stage) => stage.kind === 'rebuild').length;
+  const moved = movesIn(stages).length;
   const wiped = wipedToRejoin({ from, to, stages }).length;
   const parts = [
     ...stages.flatMap((stage) => restartWords(stage, from, noun)),
     ...(replaced > 0 ? [`replace ${replaced} of ${countWords(from.length, noun)}`] : []),
     ...(added > replaced ? [`add ${countWords(added - replaced, noun)}`] : []),
     ...(removed > replaced ? [`remove ${countWords(removed - replaced, noun)}`] : []),
+    ...(moved > 0 ? [`move ${moved} of ${countWords(from.length, noun)}`] : []),
     ...(rebuilt > 0 ? [`rebuild ${countWords(rebuilt, noun)}`] : []),
     ...(wiped > 0 ? [`wipe ${countWords(wiped, `staying ${noun}`)}`] : []),
     ...(promoted.length > 0 ? [`promote ${formatList(promoted)} to a voting member`] : []),
@@ -77,7 +81,7 @@ function requestedWords({ platform, from, to, stages, observers = noObservers }:
 
 /** Members before and after the change that leave in one stage, and join in a later one with an empty disk. */
 function wipedToRejoin({ from, to, stages }: Pick<Plan, 'from' | 'to' | 'stages'>): readonly Address[] {
-  const joining = stages.flatMap(({ kind, fresh }) => (kind === 'rebuild' ? [] : fresh));
+  const joining = stages.flatMap((stage) => (stage.kind === 'rebuild' ? [] : emptyHostsOf(stage)));
   return [...new Set(joining)].filter((address) => isAmong(from, address) && isAmong(to, address));
 }
 

@@ -28,7 +28,7 @@ import type {
   TaskReport,
   WriteFigures,
 } from './report.js';
-import { isByReconfiguration, reboots, restartFactsOf } from '../../planner/work/stage-work.js';
+import { moveOf, isByReconfiguration, reboots, restartFactsOf } from '../../planner/work/stage-work.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 
 /** Acknowledged writes over time. Times in ms since the epoch. */
@@ -185,6 +185,7 @@ function taskReport({ id, kind, sentence, startedAt, result, done }: TaskState):
 function stageReport(state: RunState, stage: StageProgress, figures: WriteFigures): StageReport {
   const planned = state.plan.stages.find(({ number }) => number === stage.number);
   const upgrade = restartFactsOf(planned).versions ?? undefined;
+  const move = planned && moveOf(planned);
   return {
     stage: stage.number,
     kind: planned?.kind ?? 'replace',
@@ -193,6 +194,7 @@ function stageReport(state: RunState, stage: StageProgress, figures: WriteFigure
     title: planned ? stageChange(planned) : `stage ${stage.number}`,
     reason: planned?.reason ?? '',
     ...(upgrade && { upgrade }),
+    ...(move && { move }),
     from: planned?.from ?? [],
     ensemble: planned?.ensemble ?? [],
     startedAt: timeOf(stage.startedAt),

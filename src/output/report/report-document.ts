@@ -34,6 +34,7 @@ import type { RunReport } from './report.js';
 import { backupSection } from './backup-section.js';
 import { serverListSection } from './server-list-values.js';
 import { recoverySections } from '../recovery/recovery-report.js';
+import { connectionStringSection } from './client-facts.js';
 
 /** Puts the journal, its state and the measured figures together. */
 export function buildReport(sources: ReportSources): RunReport {
@@ -73,6 +74,7 @@ export function reportDocument(
       ),
       ...backupSection(report),
       ...(extent === 'full' ? referenceSections(report, maxSteps) : []),
+      ...connectionStringSection(report),
       ...repairSection(report),
     ],
   };

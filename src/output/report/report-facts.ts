@@ -12,6 +12,7 @@ import type { RunReport } from './report.js';
 import { isCutShort, serviceAnswer } from './service-answer.js';
 import { bootWords } from './boot-words.js';
 import { recoveryFacts } from '../recovery/recovery-report.js';
+import { hostKeySentences } from '../plan/move-wording.js';
 
 /** Four answers. One that needs attention has a tone. */
 export function reportFacts(report: RunReport): readonly Fact[] {
@@ -128,6 +129,11 @@ function toDoAnswer(report: RunReport): Answer {
 
 function toDoAfterChange({ purpose, tasks, hosts, stages, settings, undoes }: RunReport): Answer {
   if (purpose !== 'apply') return { text: 'Nothing', more: `The ${purpose} changed no cluster.` };
+  const keys = hostKeySentences(
+    stages.flatMap(({ move, endedAt }) => (endedAt === null ? [] : (move ?? []))),
+  );
+  if (keys.length > 0)
+    return { text: 'Update known_hosts', more: [...keys, 'Clients connect as before.'].join(' ') };
   const version = stages.at(-1)?.upgrade?.to;
   if (version !== undefined)
     return {

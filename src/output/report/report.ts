@@ -10,6 +10,7 @@ import { taskOutputsSchema } from '../../engine/contract/task-data.js';
 import { lostWritesSchema } from '../../model/write-probe.js';
 import { taskKinds } from '../../engine/contract/task-kinds.js';
 import { recoverySchema } from '../../planner/recovery/recovery.js';
+import { moveSchema } from '../../planner/work/move.js';
 
 const count = z.int().min(0);
 const time = z.iso.datetime();
@@ -57,6 +58,8 @@ const stage = z.object({
   reason: z.string(),
   /** The versions of ZooKeeper before and after it. Absent: it is no stage of an upgrade. */
   upgrade: versionStepSchema.optional(),
+  /** The member that the stage moves, and its machines. Absent: it is no such stage. */
+  move: moveSchema.optional(),
   from: ensemble,
   ensemble,
   startedAt: time,

@@ -53,6 +53,8 @@ function whyNow(transition: Transition, context: ExplainedStage): string {
       return 'Observers have no vote, so no voting member restarts.';
     case 'admit':
       return `With Kerberos between the servers, a member accepts only hosts on the server list that it started with. So each member first restarts with ${formatList(work.hosts.map(({ address }) => address))} on its list as an observer.`;
+    case 'move':
+      return `${work.move.to.host} takes over ${work.move.member} with ${serverIdWords(transition.to, [work.move.member])}. No server list changes.`;
     case 'rolling':
       return whyRolling(work.how);
   }
@@ -165,7 +167,7 @@ function temporaryChanges(transition: Transition, { transitions, index }: Explai
 
 /** A member that is down comes first. */
 function whyFirst({ kind, from, to, fresh }: Transition, { down }: ExplainedStage): readonly string[] {
-  const touched = [...missingFrom(to, from), ...(kind === 'rebuild' ? fresh : [])];
+  const touched = [...missingFrom(to, from), ...(kind === 'rebuild' || kind === 'move' ? fresh : [])];
   const lost = touched.filter((address) => down.includes(address));
   return lost.length === 0
     ? []

@@ -6,7 +6,7 @@ import { formatList } from '../../model/wording.js';
 import type { Finding, Stage } from '../plan.js';
 import { traitsOf } from '../platform-traits.js';
 import type { PlanRequest } from '../request.js';
-import { isByReconfiguration } from '../work/stage-work.js';
+import { moveOf, isByReconfiguration } from '../work/stage-work.js';
 
 /** A stage adds one or two members, and an ensemble has at most 9. */
 const reservedIds = 9;
@@ -32,7 +32,7 @@ const noAction = 'No action needed. The data are copied when the server joins.';
 export function seedFindings(request: PlanRequest, stages: readonly Stage[]): readonly Finding[] {
   if (!traitsOf(request.platform).capabilities.seeds) return [];
   const empty = stages.flatMap((stage) =>
-    (isByReconfiguration(stage) ? [] : stage.fresh).flatMap((host) => {
+    (isByReconfiguration(stage) || moveOf(stage) !== null ? [] : stage.fresh).flatMap((host) => {
       const why = noCopy(request, stage, host);
       return why === null ? [] : [{ host, ...why }];
     }),

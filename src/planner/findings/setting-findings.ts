@@ -12,6 +12,8 @@ import type { PlanRequest } from '../request.js';
 import { upgradeRounds } from '../route/restart-stages.js';
 import { securityRoutes } from '../route/setting-rounds.js';
 import { factsOf } from '../work/rolling.js';
+import { enablesReconfiguration } from '../../model/change/setting.js';
+import { hasRollingChangeBug } from '../../model/family.js';
 
 /** Lines without effect, wrong values, and changes of TLS or SASL that this request can't make. */
 export function* settingObstacles(request: PlanRequest, change: RestartRequest): Iterable<Fault> {
@@ -24,6 +26,7 @@ export function* settingObstacles(request: PlanRequest, change: RestartRequest):
   const faults = Object.entries(settings).flatMap(([key, value]) => settingFault(key, value, version) ?? []);
   yield* faults;
   if (faults.length > 0) return;
+  if (enablesReconfiguration(settings)) yield* reconfigurationObstacles(request, change);
   for (const route of securityRoutes(request, settings)) {
     const { name, keys } = route.protocol;
     const about = { rule: 'setting-rounds', place: '--set' };
@@ -52,6 +55,27 @@ export function* settingObstacles(request: PlanRequest, change: RestartRequest):
         remedy: `First start it with the settings of the others: succession apply --restart ${down.join()}. If its host is lost, replace it.`,
       };
   }
+}
+
+function* reconfigurationObstacles(request: PlanRequest, change: RestartRequest): Iterable<Fault> {
+  const { current, zookeeper, gone = [] } = request;
+  const about = { rule: 'no-reconfiguration', place: '--set' };
+  const without = [...leftOut(request, change), ...gone];
+  if (current.length < 2)
+    yield { ...about, message: "A single server can't be reconfigured.", remedy: 'Add members first.' };
+  else if (change.upgradeTo !== undefined || hasRollingChangeBug(zookeeper))
+    yield {
+      ...about,
+      message:
+        'Reconfiguration needs ZooKeeper 3.5.9, 3.6.2 or later on all servers, before the first one gets the key.',
+      remedy: 'Upgrade in a run of its own, and turn reconfiguration on afterwards.',
+    };
+  else if (without.length > 0)
+    yield {
+      ...about,
+      message: `Without the key, ${formatList(without)} could not join a leader that has it.`,
+      remedy: 'Use --restart without addresses. If a host is lost, replace it first.',
+    };
 }
 
 /** Warnings about the lines. None of them prevents a plan. */

@@ -100,7 +100,7 @@ export function playSteps<Played extends { readonly kind: StepKind; readonly hos
   let moment = momentOf(topology, start);
   for (const step of steps) {
     const { kind, host } = step;
-    if (kind === 'seed') {
+    if (kind === 'seed' || kind === 'move') {
       const tolerance = failureTolerance(topology, moment, 'exact');
       played.push({ ...step, ...describe(topology, moment), failureTolerance: tolerance, elections: 0 });
       continue;
@@ -116,7 +116,9 @@ export function playSteps<Played extends { readonly kind: StepKind; readonly hos
       elections: effect.elections,
     });
   }
-  return { steps: played, end: { ...start, ...stageStateOf(topology, moment) } };
+  const moved = start.move !== undefined &&
+    steps.some(({ kind }) => kind === 'move') && { move: { ...start.move, phase: 'done' as const } };
+  return { steps: played, end: { ...start, ...stageStateOf(topology, moment), ...moved } };
 }
 
 /** Converts an observed state. The serving members are inferred, because the state names only the leader. */

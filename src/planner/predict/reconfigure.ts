@@ -98,6 +98,8 @@ function afterStep(stageState: ReconfigureState, kind: StepKind, host: Address):
           server.address === host ? withSeed(server, 'started') : server,
         ),
       };
+    case 'move':
+      return stageState;
     case 'fence':
       return edited({ fenced: true });
     case 'stop':

@@ -24,6 +24,7 @@ import {
   type StageRules,
   type StageState,
 } from '../stage-state.js';
+import { knownMembers } from '../known-members.js';
 
 /** Settings that apply to all stages of a route. */
 export interface StageOptions extends GateBasis {
@@ -49,6 +50,8 @@ export interface StageOptions extends GateBasis {
    * (`hasRollingChangeBug`).
    */
   readonly changesOneByOne: boolean;
+  /** Whether its clients have connection strings of their own, which a run can't change. */
+  readonly hasOwnClients: boolean;
   readonly onStage: OnStage;
 }
 
@@ -75,7 +78,12 @@ type DraftStage = (transition: Transition, start: StageStart, index: number) => 
 /** Each server restarts with the new list. */
 export function draftByRestart(transitions: readonly Transition[], setting: StageOptions): DraftStage {
   return (transition, start, index) => {
-    const rules = rulesIn(transitions, transition, setting);
+    const rules = {
+      ...rulesIn(transitions, transition, setting),
+      ...(setting.hasOwnClients
+        ? knownMembers(transitions[0]?.from ?? [], transition.from, transition.to)
+        : {}),
+    };
     const { fullStop, found } = bestSchedule(transition, setting, start, rules);
     const reason = explainStage({ transitions, index, fullStop, ...setting });
     return { fullStop, reason, found };

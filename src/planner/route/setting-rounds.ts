@@ -13,6 +13,7 @@ import type { Stage } from '../plan.js';
 import type { PlanRequest } from '../request.js';
 import { newSettingsOf, restartFactsOf } from '../work/stage-work.js';
 import { stagesOfChange } from '../work/added-restarts.js';
+import { enablesReconfiguration } from '../../model/change/setting.js';
 
 /** The route for each protocol that `settings` name. A single server has nobody to talk to, and needs none. */
 export function securityRoutes(
@@ -27,7 +28,7 @@ export function securityRoutes(
 
 export interface SettingRound {
   readonly settings: Settings;
-  /** What each server does after the round, as a sentence. Empty if the round changes neither TLS nor SASL. */
+  /** Sentences about the round. Empty if it changes neither TLS nor SASL, and does not turn reconfiguration on. */
   readonly result: string;
 }
 
@@ -46,9 +47,17 @@ export function settingRounds(request: PlanRequest, settings: Settings): readonl
       })),
     );
     const behaviours = parts.map(({ behaviour }) => behaviour);
+    const results = [
+      ...(index === 0 && enablesReconfiguration(settings)
+        ? [
+            'All servers get reconfigEnabled=true before the first one restarts: without it, none could join a leader that has it.',
+          ]
+        : []),
+      ...(parts.length === 0 ? [] : [`Afterwards, each server ${behaviours.join('. It also ')}.`]),
+    ];
     return {
       settings: Object.fromEntries([...parts.flatMap(({ lines }) => lines), ...(index === 0 ? others : [])]),
-      result: parts.length === 0 ? '' : `Afterwards, each server ${behaviours.join('. It also ')}.`,
+      result: results.join(' '),
     };
   });
 }

@@ -29,6 +29,7 @@ export function changesServerList({ kind, work }: Pick<Transition, 'kind' | 'wor
     case 'recovery':
       return true;
     case 'rolling':
+    case 'move':
       return false;
   }
 }

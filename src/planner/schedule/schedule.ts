@@ -13,6 +13,7 @@ import { type ExcludedSteps, stepKey } from './search.js';
 import type { StageState } from '../stage-state.js';
 import type { PlannedAction, PlannedStep, KeyedSchedule } from './planned-step.js';
 import { isReconfigureState } from '../../proof/zookeeper/script.js';
+import { withMove } from './move.js';
 
 /**
  * The cheapest order of steps that completes a stage from any of its states: its start, after any step, or
@@ -38,6 +39,7 @@ export function keyedSchedule(stageState: StageState, excluded: ExcludedSteps): 
     dependent,
     canGetOldList: stageState.isNewListFinal !== true,
     startable,
+    known: setOf(stageState.known?.map((address) => topology.addresses.indexOf(address)) ?? []),
   };
   const found = fullStop ? fullStopSteps(topology, start) : safestSteps(search, start);
   if (found === null) return null;
@@ -56,7 +58,8 @@ export function keyedSchedule(stageState: StageState, excluded: ExcludedSteps): 
   );
   return {
     // The search uses approximate failure tolerances. The result has exact ones.
-    steps: playSteps(stageState, all).steps,
-    keys: found.map((step, index) => stepKey(at(moments, index), step)),
+    steps: playSteps(stageState, withMove(stageState, all)).steps,
+    // A move has no other order to try.
+    keys: stageState.move === undefined ? found.map((step, index) => stepKey(at(moments, index), step)) : [],
   };
 }

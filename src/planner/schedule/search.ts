@@ -17,6 +17,8 @@ export interface StepSearch {
   readonly topology: Topology;
   readonly excluded: ExcludedSteps;
   readonly dependent: Dependent;
+  /** See `StageState.known`. */
+  readonly known: ServerSet;
 }
 
 export function stepKey(moment: Moment, { kind, server }: ServerStep): string {
@@ -26,7 +28,8 @@ export function stepKey(moment: Moment, { kind, server }: ServerStep): string {
 /**
  * The cheapest allowed steps that complete the stage. Null when there are none. Costs compare in this order:
  * steps without service; time without a quorum of the dependent service; steps that tolerate no failure; elections;
- * lost failure tolerance, summed over the steps; number of steps; how late new members join; failovers of the dependent
+ * lost failure tolerance, summed over the steps; number of steps, in which that of the last member that clients know counts
+ * twice; how late new members join; failovers of the dependent
  * service; distance from ascending ids.
  */
 export function cheapestSteps(
@@ -76,7 +79,7 @@ function combined(cost: Cost): number {
   return limits.reduce((sum, [part, limit]) => sum * limit + (cost[part] ?? 0), 0);
 }
 
-function stepCost({ topology, dependent }: StepSearch, before: Moment, step: AllowedStep): number {
+function stepCost({ topology, dependent, known }: StepSearch, before: Moment, step: AllowedStep): number {
   const { kind, server, effect } = step;
   const { failureTolerance, elections } = effect;
   const bit = 1 << server;
@@ -87,7 +90,7 @@ function stepCost({ topology, dependent }: StepSearch, before: Moment, step: All
     bare: failureTolerance === 0 ? 1 : 0,
     elections,
     lost: fullFailureTolerance(topology) - failureTolerance,
-    steps: 1,
+    steps: (before.serving & known) === bit ? 2 : 1,
     lateness: count(topology.newMembers & ~before.running & ~bit),
     failovers: earlyFailovers(topology, dependent, before, step),
     disorder: count(peersOf(topology, before, kind) & ~leader & (bit - 1)),

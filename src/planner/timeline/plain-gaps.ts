@@ -1,8 +1,7 @@
 // The gaps of each step, where the run starts ZooKeeper itself.
 
-import { familyOf } from '../../model/family.js';
 import { leavesServerDown } from '../../model/stage.js';
-import { addedMs } from '../data-size.js';
+import { addedElectionMs, addedMs } from '../data-size.js';
 import {
   addedStepMs,
   bootMs,
@@ -29,7 +28,7 @@ export function plainGaps(stages: readonly Stage[], basis: TimeBasis): readonly 
 function writeGapMs(stage: Stage, step: Step, previous: Step | undefined, basis: TimeBasis): number {
   const { platform, size } = basis;
   const { stepMs, holdMs = 0 } = traitsOf(platform);
-  const [loadMs, snapshotMs] = [addedMs('start', size), addedMs('election', size)];
+  const [loadMs, snapshotMs] = [addedMs('start', size), addedElectionMs(basis.zookeeper, size)];
   if (stage.fullStop) return step === endOfFullStop(stage) ? fullStopMs + loadMs + snapshotMs : 0;
   if (isByReconfiguration(stage)) return step.elections * (handOverMs + snapshotMs);
   const awayMs = step.failureTolerance < 0 ? bootMs(stage, step) : 0;
@@ -37,9 +36,9 @@ function writeGapMs(stage: Stage, step: Step, previous: Step | undefined, basis:
   if (step.leader === null || previous?.leader === null) {
     // A gate holds where a server has started and no leader is expected.
     const gateMs = leavesServerDown(step.kind) ? 0 : holdMs;
-    return awayMs + stepMs[step.kind] + gateMs + addedStepMs(step, size);
+    return awayMs + stepMs[step.kind] + gateMs + addedStepMs(step, basis);
   }
-  const oneMs = oneElectionMs(basis, familyOf(restartFactsOf(stage).versions?.from ?? ''));
+  const oneMs = oneElectionMs(basis, restartFactsOf(stage).versions?.from);
   if (step.failureTolerance >= 0) return step.elections * oneMs;
   // Without a quorum there is no service until the server is back, and a leader is elected.
   return awayMs + restartMs + loadMs + Math.max(1, step.elections) * oneMs;

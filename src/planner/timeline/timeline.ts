@@ -4,7 +4,7 @@
 import { familyOf } from '../../model/family.js';
 import { leavesServerDown } from '../../model/stage.js';
 import { addedMs } from '../data-size.js';
-import { addedStepMs, bootMs, oneElectionMs, type TimeBasis } from '../durations.js';
+import { addedStepMs, bootMs, nameWaitMs, oneElectionMs, type TimeBasis } from '../durations.js';
 import type { Expected, Plan, Stage, Step } from '../plan.js';
 import { type SupervisedTiming, traitsOf } from '../platform-traits.js';
 import { awaitedMachines } from '../shortcuts.js';
@@ -66,7 +66,7 @@ function gapsUnder(
 
 /** The duration of a step with its gate, in ms. A run can take steps that its plan does not have. */
 export function usualStepMs(
-  basis: Pick<Plan, 'platform' | 'size' | 'serviceGate' | 'shortcuts'>,
+  basis: Pick<Plan, 'platform' | 'size' | 'zookeeper' | 'serviceGate' | 'shortcuts'>,
   stage: Stage,
   step: Pick<Step, 'kind' | 'host'> & Partial<Pick<Step, 'elections' | 'leader'>>,
 ): number {
@@ -76,7 +76,8 @@ export function usualStepMs(
   const isHeld = elections > 0 || (leader === null && !leavesServerDown(kind));
   const isEarly = supervised !== null && kind === 'update' && startsEarly(basis, stage, host);
   const savedMs = isEarly ? savedByEarlyStartMs(supervised) : 0;
-  return stepMs[kind] + addedStepMs(step, basis.size) + bootMs(stage, step) + (isHeld ? holdMs : 0) - savedMs;
+  const waitMs = bootMs(stage, step) + nameWaitMs(stage, step);
+  return stepMs[kind] + addedStepMs(step, basis) + waitMs + (isHeld ? holdMs : 0) - savedMs;
 }
 
 function savedByEarlyStartMs({ asked, dependent }: SupervisedTiming): number {

@@ -26,6 +26,7 @@ import { stagesOfChange } from '../work/added-restarts.js';
 import { hasRepairStage } from '../route/add-restarts.js';
 import { areSecurityRounds } from '../route/setting-rounds.js';
 import type { OptionalField } from '../work/stage-work.js';
+import { beginsReconfiguration } from '../work/stage-work.js';
 
 /** A proof counts faults in 3 bits. */
 const maxFaults = 7;
@@ -180,7 +181,9 @@ const kindsWith: Readonly<Record<OptionalField, readonly StageKind[]>> = {
   newConfiguration: ['restart'],
   // Only the stage that `rollback` writes into a journal has it.
   restores: [],
+  endsReconfiguration: [],
   recovery: ['recover'],
+  move: ['move'],
   // An observer that becomes a voting member stops being an observer in the stage in which it joins.
   observers: ['observers', 'replace', 'grow', 'renumber'],
 };
@@ -209,6 +212,7 @@ const rulesByKind: Readonly<Record<StageKind, KindRules>> = {
   shrink: { canReconfigure: true, canStopAll: true },
   renumber: { canStopAll: true },
   rebuild: {},
+  move: { steps: ['start', 'update', 'seed', 'stop', 'fence', 'move', 'install'] },
   recover: { canStopAll: true, steps: [] },
   admit: { needs: 'admits' },
   restart: { needs: 'restarts', steps: ['restart', 'start'] },
@@ -228,6 +232,8 @@ function* contradictionsIn(plan: Plan): Iterable<string> {
       ...stage.steps.flatMap((step) => stepFault(stage, step) ?? []),
       ...restartFaults(plan, stage),
       ...admissionFaults(plan, stage),
+      ...movingFaults(plan, stage),
+      ...reconfigurationFaults(plan, stage),
     ];
     for (const fault of faults) yield `Stage ${stage.number} has the kind \`${stage.kind}\`, but ${fault}.`;
   }
@@ -253,10 +259,10 @@ function* memberFaults(stage: Stage): Iterable<string> {
       ? 'its server list does not change'
       : `its server list changes from ${describeEnsemble(from)} to ${describeEnsemble(ensemble)}`;
   const wiped = fresh.filter((address) => idOf(from, address) !== undefined);
-  if (kind === 'rebuild' && (wiped.length !== 1 || fresh.length !== 1))
+  const renewsMember = kind === 'rebuild' || kind === 'move';
+  if (renewsMember && (wiped.length !== 1 || fresh.length !== 1))
     yield '`fresh` does not name exactly one member';
-  if (kind !== 'rebuild' && wiped.length > 0)
-    yield `\`fresh\` makes it delete the data of ${formatList(wiped)}`;
+  if (!renewsMember && wiped.length > 0) yield `\`fresh\` makes it delete the data of ${formatList(wiped)}`;
 }
 
 /** Whether the server list changes as the kind says. */
@@ -275,6 +281,7 @@ function listsFit({ kind, from, ensemble }: Stage): boolean {
     case 'renumber':
       return !keepsIds;
     case 'rebuild':
+    case 'move':
     case 'admit':
     case 'restart':
     case 'observers':
@@ -285,6 +292,8 @@ function listsFit({ kind, from, ensemble }: Stage): boolean {
 function stepFault(stage: Stage, { id, kind, host }: Step): string | null {
   const { from, ensemble, fresh, restarts } = stage;
   if (rulesByKind[stage.kind].steps?.includes(kind) === false) return `step ${id} is \`${kind}\``;
+  if (kind === 'move' && stage.move?.member !== host)
+    return `step ${id} moves ${host}, which \`move\` does not name`;
   if (kind === 'install' && !fresh.includes(host))
     return `step ${id} installs ${host}, which is not in \`fresh\``;
   if (kind === 'restart' && restarts?.includes(host) === false)
@@ -333,9 +342,38 @@ function* rebootFaults(schema: Plan['schema'], stage: Stage): Iterable<string> {
     if (stage[field] !== undefined) yield `it has both \`reboot\` and \`${field}\``;
 }
 
-/** Version 5 only adds stages of restarts. */
+/** Versions 5 and 6 only add stages. */
 function hasFormat3(schema: Plan['schema']): boolean {
-  return schema === 'succession.plan/3' || schema === 'succession.plan/5';
+  return ['succession.plan/3', 'succession.plan/5', 'succession.plan/6'].includes(schema);
+}
+
+function* reconfigurationFaults({ schema }: Plan, stage: Stage): Iterable<string> {
+  if (!beginsReconfiguration(stage)) return;
+  if (schema !== 'succession.plan/6') yield 'reconfigEnabled=true needs the schema succession.plan/6';
+  if (stage.from.some(({ address }) => stage.restarts?.includes(address) !== true))
+    yield 'it turns reconfiguration on, and does not restart all members';
+}
+
+function* movingFaults({ schema, platform, stages }: Plan, stage: Stage): Iterable<string> {
+  const { kind, number, from, fresh, steps, move } = stage;
+  if (kind !== 'move') return;
+  if (move === undefined) {
+    yield 'it has no `move`';
+    return;
+  }
+  const { capabilities, title } = traitsOf(platform);
+  if (!capabilities.moves) yield `a member of ${title} can't move`;
+  if (schema !== 'succession.plan/6') yield 'that needs the schema succession.plan/6';
+  if (!fresh.includes(move.member) || move.from.host !== move.member)
+    yield `\`fresh\` and \`move.from.host\` do not both name ${move.member}`;
+  if (idOf(from, move.to.host) !== undefined || move.to.identity === move.from.identity)
+    yield `its new machine ${move.to.host} is that of a member`;
+  const order = steps.filter(({ host }) => host === move.member).map((step) => step.kind);
+  if (!/^(?:seed,)?(?:stop,)?fence,move,install$/.test(order.join()))
+    yield `the steps of ${move.member} are not seed, stop, fence, move and install`;
+  const restarted = stages[number]?.restarts ?? [];
+  if (move.stale.some((address) => !restarted.includes(address)))
+    yield `the next stage does not restart ${formatList(move.stale)}`;
 }
 
 function* admissionFaults(
@@ -383,7 +421,8 @@ function listWords(observers: Stage['from']): string {
 function* wholePlanFaults(plan: Plan): Iterable<string> {
   const { schema, stages, plannedTasks } = plan;
   // The title of a plan names one restart, or one upgrade, and DC/OS chooses its tasks for the whole plan.
-  const canAddRestarts = schema === 'succession.plan/5' || !hasRepairStage(plan);
+  const canAddRestarts =
+    schema === 'succession.plan/5' || schema === 'succession.plan/6' || !hasRepairStage(plan);
   const ofChange = canAddRestarts ? stagesOfChange(stages) : stages;
   const restart = ofChange.find((stage) => stage.kind === 'restart');
   if (canAddRestarts && areSecurityRounds(stages)) {

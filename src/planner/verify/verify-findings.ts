@@ -6,7 +6,7 @@ import { isGone } from '../../proof/zookeeper/topology.js';
 import type { StageState } from '../stage-state.js';
 import { checkPlan, halfDoneFaults } from './check-plan.js';
 import type { Finding, Plan, Stage } from '../plan.js';
-import { isByRestart, type ServerState, type StepKind } from '../../model/stage.js';
+import type { ServerState, StepKind } from '../../model/stage.js';
 import { isByReconfiguration } from '../work/stage-work.js';
 
 /** The errors that prevent every run of this plan. */
@@ -44,7 +44,9 @@ export function startObstacles(plan: Plan): readonly Finding[] {
 const maxSteps = 150;
 
 /** Kinds of steps that a stage by reconfiguration cannot contain. */
-const onlyByRestart: readonly StepKind[] = ['seed', 'install', 'update', 'restart'];
+const onlyByRestart: readonly StepKind[] = ['seed', 'install', 'update', 'restart', 'move'];
+
+const onlyByReconfiguration: readonly StepKind[] = ['join', 'add', 'remove'];
 
 function* obstaclesOf(stage: Stage, leader: Address | null): Iterable<string> {
   const { from, ensemble, fresh, steps } = stage;
@@ -59,7 +61,7 @@ function* obstaclesOf(stage: Stage, leader: Address | null): Iterable<string> {
   }
   for (const { id, kind, host, serving } of steps) {
     if (!isKnown(host)) yield `step ${id} works on ${host}, which is in neither list`;
-    if (method === 'reconfigure' ? onlyByRestart.includes(kind) : kind !== 'seed' && !isByRestart(kind))
+    if (method === 'reconfigure' ? onlyByRestart.includes(kind) : onlyByReconfiguration.includes(kind))
       yield `step ${id} is \`${kind}\`, which a stage with the method ${method} cannot contain`;
     for (const address of serving)
       if (!isKnown(address)) yield `step ${id} expects ${address} to serve, which is in neither list`;

@@ -11,8 +11,10 @@ import type { StepKind } from '../../model/stage.js';
 import type { NewConfiguration, ObserverChange, Stage } from '../plan.js';
 import type { Recovery } from '../recovery/recovery.js';
 import { factsOf, type RestartFacts, type RollingKind } from './rolling.js';
+import type { Move } from './move.js';
+import { enablesReconfiguration } from '../../model/change/setting.js';
 
-export type StageWork = MembershipWork | ObserversWork | AdmitWork | RollingWork | RecoveryWork;
+export type StageWork = MembershipWork | ObserversWork | AdmitWork | RollingWork | RecoveryWork | MoveWork;
 
 /** How a server list changes: each server restarts with the new list, or the running ensemble changes it. */
 export type ListMethod = Stage['method'];
@@ -61,6 +63,12 @@ export interface RecoveryWork {
   readonly recovery: Recovery;
 }
 
+/** A member goes to a new machine. For the ensemble that is a rebuild, so `fresh` names the member. */
+export interface MoveWork {
+  readonly kind: 'move';
+  readonly move: Move;
+}
+
 /** What happens to the configuration of a server that restarts. */
 export type ConfigChange =
   | { readonly kind: 'none' }
@@ -69,7 +77,7 @@ export type ConfigChange =
   /** It gets a configuration that the platform has generated, as DC/OS does from `config.yaml`. */
   | { readonly kind: 'roll-out'; readonly configuration: NewConfiguration }
   /** A rollback brings back the configuration that it had before the stage with the stamp `savedBy`. */
-  | { readonly kind: 'restore'; readonly savedBy: string };
+  | { readonly kind: 'restore'; readonly savedBy: string; readonly endsReconfiguration?: true };
 
 /** The fields of `Stage` that can be absent. */
 export type OptionalField = {
@@ -87,7 +95,8 @@ export type StoredWork = Pick<Stage, 'kind' | 'method' | OptionalField>;
  * fields, those fields decide. `checkPlan` refuses such a plan before a run starts.
  */
 export function workOf(stage: StoredWork): StageWork {
-  const { kind, method, admits, restarts, observers, recovery } = stage;
+  const { kind, method, admits, restarts, observers, recovery, move } = stage;
+  if (move !== undefined) return { kind: 'move', move };
   if (recovery !== undefined) return { kind: 'recovery', recovery };
   if (restarts !== undefined) {
     const [config, whileStopped] = [configOf(stage), stage.whileStopped ?? null];
@@ -103,8 +112,9 @@ function howOf({ upgrade, reboot }: StoredWork): RollingKind {
   return upgrade === undefined ? { kind: 'restart' } : { kind: 'upgrade', versions: upgrade };
 }
 
-function configOf({ restores, settings, newConfiguration }: StoredWork): ConfigChange {
-  if (restores !== undefined) return { kind: 'restore', savedBy: restores };
+function configOf({ restores, endsReconfiguration, settings, newConfiguration }: StoredWork): ConfigChange {
+  if (restores !== undefined)
+    return { kind: 'restore', savedBy: restores, ...(endsReconfiguration && { endsReconfiguration }) };
   if (settings !== undefined) return { kind: 'set', settings };
   if (newConfiguration !== undefined) return { kind: 'roll-out', configuration: newConfiguration };
   return { kind: 'none' };
@@ -135,6 +145,8 @@ function fieldsOf(work: StageWork): Omit<StoredWork, 'kind'> {
       return { method: 'restart', admits: work.hosts };
     case 'recovery':
       return { method: 'restart', recovery: work.recovery };
+    case 'move':
+      return { method: 'restart', move: work.move };
     case 'rolling':
       return { method: 'restart', restarts: work.servers, ...rollingFields(work) };
   }
@@ -164,7 +176,7 @@ function configField({ config }: RollingWork): Pick<Stage, OptionalField> {
     case 'roll-out':
       return { newConfiguration: config.configuration };
     case 'restore':
-      return { restores: config.savedBy };
+      return { restores: config.savedBy, ...(config.endsReconfiguration && { endsReconfiguration: true }) };
   }
 }
 
@@ -180,6 +192,7 @@ export function isByReconfiguration(stage: StoredWork): boolean {
     case 'admit':
     case 'rolling':
     case 'recovery':
+    case 'move':
       return false;
   }
 }
@@ -194,6 +207,7 @@ export function observerChangeOf(stage: StoredWork): ObserverChange | null {
     case 'admit':
     case 'rolling':
     case 'recovery':
+    case 'move':
       return null;
   }
 }
@@ -202,6 +216,28 @@ export function observerChangeOf(stage: StoredWork): ObserverChange | null {
 export function rollingWorkOf(stage: StoredWork): RollingWork | null {
   const work = workOf(stage);
   return work.kind === 'rolling' ? work : null;
+}
+
+/** Whether the stage turns dynamic reconfiguration on. All servers then get the key before the first one restarts. */
+export function beginsReconfiguration(stage: StoredWork): boolean {
+  return enablesReconfiguration(newSettingsOf(stage));
+}
+
+/** The member that the stage moves, and its machines. Null for other stages. */
+export function moveOf(stage: StoredWork): Move | null {
+  const work = workOf(stage);
+  return work.kind === 'move' ? work.move : null;
+}
+
+/** The moves of these stages, in their order. */
+export function movesIn(stages: readonly StoredWork[]): readonly Move[] {
+  return stages.flatMap((stage) => moveOf(stage) ?? []);
+}
+
+/** The hosts that start from an empty disk. For a member that moves, that is its new machine: the old one keeps its data. */
+export function emptyHostsOf(stage: StoredWork & Pick<Stage, 'fresh'>): readonly Address[] {
+  const move = moveOf(stage);
+  return move === null ? stage.fresh : [move.to.host];
 }
 
 /** Whether the stage only stops and starts servers: it changes no file, and runs no command of the operator. */

@@ -12,6 +12,8 @@ import type { RunTasks } from '../../engine/contract/task.js';
 import type { RunSettings } from '../../engine/contract/settings.js';
 import type { Plan, Shortcut } from '../../planner/plan.js';
 import type { StageFindings } from '../../planner/request.js';
+import type { Replacement } from '../../model/address-sets/address-list.js';
+import type { Machine, Move } from '../../planner/work/move.js';
 import type { Checklist } from './checklist.js';
 import type { Transport } from '../../remote/transport.js';
 import type { ServerPlace } from '../../cluster-file/cluster-identity.js';
@@ -25,6 +27,8 @@ export interface PlannedHost {
   readonly address: Address;
   /** The member that it replaces. Null: it is a member itself, or is added. */
   readonly replaces: Address | null;
+  /** Set if it is the new machine of that member, which keeps its name or address. */
+  readonly isMove?: true;
 }
 
 /** A cluster that can be observed and changed. A part that is null is one that its platform does not have. */
@@ -69,6 +73,7 @@ export interface LiveCluster {
   /** Reads the agents. Read-only. */
   readonly agents: ((earlier: EarlierRuns, signal: AbortSignal) => Promise<OrProblem<ClusterAgents>>) | null;
   readonly recovery: SurveyRecovery | null;
+  readonly moves: ClusterMoves | null;
   /** A plan as instructions for a person. */
   readonly checklist: ((plan: Plan) => Checklist) | null;
 }
@@ -93,6 +98,18 @@ export interface ClusterServices {
 export type OrFaults<Value> =
   | { readonly kind: 'ok'; readonly value: Value }
   | { readonly kind: 'faults'; readonly faults: readonly HostProblem[] };
+
+/** Members that go to new machines under their names or addresses. */
+export interface ClusterMoves {
+  /** Reads both machines of each member, and what the other servers know of its name. Read-only. */
+  survey(
+    moves: readonly Replacement[],
+    servers: readonly Address[],
+    signal: AbortSignal,
+  ): Promise<OrFaults<readonly Move[]>>;
+  /** From now on, this operation reaches each of these names at its machine, and at no other one. */
+  follow(machines: ReadonlyMap<Address, Machine>): void;
+}
 
 export interface ClusterClients {
   connected(members: readonly Address[], signal: AbortSignal): Promise<readonly ClientsReading[]>;

@@ -82,6 +82,7 @@ function liveDcos(cluster: DcosCluster, completeFile: string, transport: Transpo
     agents: (earlier, signal) => openAgents({ cluster, transport, signal }, earlier),
     clients: null,
     recovery: null,
+    moves: null,
     settingsFor: (plan) => ({
       ...supervisedSettings(tickMs, plan.expected.unavailableMs),
       settleMs: cluster.settleMs,

@@ -68,6 +68,7 @@ export const dcosTraits: PlatformTraits = {
     configurationRollOut: true,
     revertServerList: false,
     recovery: false,
+    moves: false,
     editableServerList: false,
     foreignPlans: false,
     rehearsalTimes: false,
@@ -85,6 +86,7 @@ export const dcosTraits: PlatformTraits = {
     join: 0,
     add: 0,
     remove: 0,
+    move: 0,
   },
   supervised: timing,
   usualTasks: {

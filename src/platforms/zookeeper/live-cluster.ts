@@ -40,6 +40,9 @@ import type { Transport } from '../../remote/transport.js';
 import type { AddHosts } from './recovery/read-hosts.js';
 import { recoveryTasks } from './recovery/recovery-tasks.js';
 import { surveyEnsemble } from './recovery/survey.js';
+import { moveTasks } from './move/move-tasks.js';
+import { surveyMoves } from './move/survey-moves.js';
+import { reconfigurationTasks } from './reconfiguration/key-tasks.js';
 
 export const parseZookeeperFile: ParseFile = (text, fileName) => {
   const parsed = parseGivenFile(text, fileName);
@@ -91,6 +94,10 @@ export function liveZookeeper(cluster: Cluster, transport: Transport = transport
         ? { ...survey, cluster: liveZookeeper(survey.cluster, transport) }
         : survey;
     },
+    moves: {
+      survey: (moves, servers, signal) => surveyMoves({ cluster, transport, signal }, moves, servers),
+      follow: (machines) => transport.machines?.follow(machines),
+    },
     completeFile: renderClusterFile(cluster),
     checklist: null,
     membersKey: 'ensemble',
@@ -101,16 +108,15 @@ export function liveZookeeper(cluster: Cluster, transport: Transport = transport
       const recovery = recoveryOf(plan);
       if (recovery !== null)
         return recoveryTasks(cluster, transport, plan, recovery, settingsOf(plan).gateLimitMs);
+      const absent = observers.flatMap(({ address, served }) => (served ? [] : [address]));
       return joinTasks([
         clientsTasks(cluster, transport, plan),
         backupTasks(cluster, transport, plan),
         newAddressTasks(cluster, transport, plan),
+        reconfigurationTasks(cluster, transport, absent),
         observerTasks(cluster, transport, plan, observers, settingsOf(plan).gateLimitMs),
-        settingTasks(
-          cluster,
-          transport,
-          observers.flatMap(({ address, served }) => (served ? [] : [address])),
-        ),
+        settingTasks(cluster, transport, absent),
+        moveTasks(cluster, transport, plan, absent),
         serverListTasks(cluster, transport, plan),
         trialTasks(cluster, transport, plan),
         sessionTasks(cluster, transport, plan),
@@ -136,7 +142,9 @@ async function withFurtherHosts(
   transport: Transport,
 ): Promise<Cluster> {
   const further = withHosts(cluster, hosts);
-  const added = further.hosts.slice(cluster.hosts.length).map(({ address }) => address);
+  const added = further.hosts
+    .filter((host) => !cluster.hosts.includes(host) && host.takesOver === undefined)
+    .map(({ address }) => address);
   const { signal } = new AbortController();
   const named = await withContainerNames({ cluster: further, transport, signal }, added);
   return withOwnUnits({ cluster: named, transport, signal }, added);

@@ -16,6 +16,7 @@ import { perform } from './actions/perform.js';
 import { newMembersReached } from './observe/new-members-reached.js';
 import type { Action } from '../../engine/contract/action.js';
 import { namesFor } from './server-list/server-names.js';
+import { watchCaches } from './move/watch-caches.js';
 
 /** The engine's port for a plain ensemble. `observers`: the server lists of new members contain them. */
 export function zookeeperPlatform(
@@ -32,6 +33,7 @@ export function zookeeperPlatform(
   const refused = new Map<Address, Refusals>();
   const reached = new Map<Address, string>();
   const serverRuns = watchStart();
+  const caches = watchCaches();
   /** The settings tell where the admin server is. `readSettings` runs if they are needed, and not known yet. */
   const observe = async (
     address: Address,
@@ -63,15 +65,27 @@ export function zookeeperPlatform(
       if (files !== null) settings.set(address, found);
       return observation;
     },
-    perform: (action: Action, { signal, say }) =>
-      perform({ cluster, transport, signal }, action, observers, say),
+    perform: async (action: Action, context) => {
+      const outcome = await perform(
+        { cluster, transport, signal: context.signal },
+        action,
+        observers,
+        context,
+      );
+      caches.notice(action);
+      return outcome;
+    },
     examine: (request, signal) =>
       examineEnsemble({ cluster, transport, signal }, request, observers, (address) =>
         observe(address, signal, () => platform.observeHost(address, signal)),
       ),
     furtherConditions: async (moment, signal) => {
       const hosts = { cluster, transport, signal };
-      return [...(await newMembersReached(hosts, moment, reached)), ...(await serverRuns(hosts, moment))];
+      return [
+        ...(await newMembersReached(hosts, moment, reached)),
+        ...(await serverRuns(hosts, moment)),
+        ...caches.conditions(moment),
+      ];
     },
     seeds: {
       observe: (address, source, signal) => observeSeed({ cluster, transport, signal }, address, source),

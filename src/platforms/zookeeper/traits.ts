@@ -17,6 +17,7 @@ export const zookeeperTraits: PlatformTraits = {
     configurationRollOut: false,
     revertServerList: true,
     recovery: true,
+    moves: true,
     editableServerList: true,
     foreignPlans: true,
     rehearsalTimes: true,
@@ -34,6 +35,7 @@ export const zookeeperTraits: PlatformTraits = {
     join: 4000,
     add: 1000,
     remove: 1000,
+    move: 2000,
   },
   // Three ticks of the usual length.
   holdMs: 6000,

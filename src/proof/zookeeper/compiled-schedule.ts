@@ -90,7 +90,9 @@ export function compileSchedule(script: Script): CompiledSchedule {
   let { due, revivable, fenced, installed, serving } = start;
   let to = having((server) => server.holds === 'to' || (topology.unchanged && server.holds === 'from'));
   const points: Point[] = [];
-  for (const [step, { kind, host, serving: after }] of script.steps.entries()) {
+  for (const [step, { kind: planned, host, serving: after }] of script.steps.entries()) {
+    // A move stops and starts no server: the old machine stays fenced. Afterwards the members that stay find the new one.
+    const kind = planned === 'move' ? 'fence' : planned;
     invariant(isByRestart(kind), `${kind} ${host} is a step of a stage by restart`);
     const target = setOfHosts([host]);
     const base = { step, kind, target, revivable, fenced, installed, serving };
@@ -103,6 +105,7 @@ export function compileSchedule(script: Script): CompiledSchedule {
     if (kind === 'install') installed |= target;
     if (kind === 'install' || kind === 'update' || (kind === 'restart' && topology.restarts)) to |= target;
     else if (kind === 'restart' && !topology.unchanged) to &= ~target;
+    if (planned === 'move') to |= topology.survivors;
     serving = setOfHosts(after);
   }
   const end = { step: script.steps.length, kind: null, target: 0, to, due, revivable, fenced, installed };

@@ -12,6 +12,7 @@ import {
 } from '../../model/ensemble.js';
 import type { ZooKeeperFamily } from '../../model/family.js';
 import { membersOf, setOf, type ServerSet } from '../../model/bit-set.js';
+import type { MoveState } from '../../model/stage.js';
 import { at, invariant } from '../../model/invariant.js';
 
 /** A value for servers with the old list, and one for servers with the new list. */
@@ -115,6 +116,8 @@ export interface StageEnsembles {
   readonly addsObservers?: true;
   /** Members that must restart although no list changes. Absent: the stage changes lists. */
   readonly restarts?: readonly Address[];
+  /** The member that goes to another machine. Only the proof tells its two machines apart: see moved-member.ts. */
+  readonly move?: MoveState;
 }
 
 /** Throws `InvariantError` for more than 30 servers and for an empty list. */

@@ -35,29 +35,45 @@ export function addressRemedy({ key, settings }: Addressing): string {
 }
 
 /** Done at once if there is no hook. Never throws. */
-export async function runAddressHook(
+export function runAddressHook(
   addressing: Addressing,
   target: AddressTarget,
   signal: AbortSignal,
 ): Promise<Outcome> {
   const { settings, key } = addressing;
-  const { partial = [], hook } = settings;
-  if (hook === undefined) return { kind: 'done', evidence: [] };
   const environment = {
-    ...process.env,
     SUCCESSION_MOMENT: target.moment,
     SUCCESSION_CONNECTION_STRING: target.connectionString,
     SUCCESSION_DNS_NAMES: allNames(settings).join(' '),
-    SUCCESSION_DNS_PARTIAL: partial.join(' '),
+    SUCCESSION_DNS_PARTIAL: (settings.partial ?? []).join(' '),
     SUCCESSION_MASTERS: target.members.join(' '),
     SUCCESSION_LEFT: target.left.join(' '),
   };
-  const args = ['-c', hook];
+  return runHook(
+    { key: `${key}.hook`, command: settings.hook, environment, remedy: addressRemedy(addressing) },
+    signal,
+  );
+}
+
+/** A shell command of the cluster file that runs on this machine. */
+interface Hook {
+  /** Its key in the cluster file. */
+  readonly key: string;
+  readonly command: string | undefined;
+  readonly environment: Readonly<Record<string, string>>;
+  readonly remedy: string;
+}
+
+/** Done at once without a command. Never throws. */
+export async function runHook(
+  { key, command, remedy, ...hook }: Hook,
+  signal: AbortSignal,
+): Promise<Outcome> {
+  if (command === undefined) return { kind: 'done', evidence: [] };
+  const [args, environment] = [['-c', command], { ...process.env, ...hook.environment }];
   const end = await runProgram({ program: '/bin/sh', args, environment, timeoutMs: hookMs, signal });
   const evidence = [`${end.stdout}${end.stderr}`.trim().slice(-500)];
-  const remedy = addressRemedy(addressing);
-  if (end.kind === 'unknown')
-    return { kind: 'unknown', reason: `${key}.hook: ${end.reason}`, evidence, remedy };
-  const reason = `${key}.hook ended with status ${end.status}`;
+  if (end.kind === 'unknown') return { kind: 'unknown', reason: `${key}: ${end.reason}`, evidence, remedy };
+  const reason = `${key} ended with status ${end.status}`;
   return end.status === 0 ? { kind: 'done', evidence: [reason] } : failed(reason, remedy, evidence);
 }

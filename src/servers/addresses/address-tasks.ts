@@ -1,12 +1,15 @@
 // The tasks that keep clients from being left with addresses that no member has any more.
 //
-// The handover comes only in a plan that removes all present members. Before the last of them stops or restarts, the
-// clients must know a new one. The first of these that applies ends the wait:
+// The handover comes before the last member that the clients know stops or restarts. By then they must know a new one. The first
+// of these that applies ends the wait:
 //
 // 1. `--clients-ready`.
 // 2. The hook and the DNS names of the cluster file.
 // 3. No client is connected.
 // 4. The answer of an operator.
+//
+// If that member only restarts, the run goes on without an answer: it asks only the operator who has confirmed the plan, and
+// waits only for names that a hook changes.
 //
 // After the last stage, the hook and the names get the final members, if any address has changed.
 
@@ -16,17 +19,15 @@ import type { RunTasks, Task, TaskContext } from '../../engine/contract/task.js'
 import { type Address, addressesIn, type Ensemble, idOf } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
 import {
+  type AddressChange,
   connectionString,
   type Handover,
   handoverOf,
   lastingConnectionString,
 } from '../../planner/client-impact.js';
-import type { Plan, Stage } from '../../planner/plan.js';
+import type { Stage } from '../../planner/plan.js';
 import type { Addressing } from './address-hook.js';
 import { dnsTask } from './dns-task.js';
-
-/** The part of a plan that tells which addresses come and go. */
-export type AddressChange = Pick<Plan, 'from' | 'to' | 'down' | 'observers' | 'stages' | 'clientAddresses'>;
 
 /** What a platform knows about its clients. */
 export interface ClientKnowledge {
@@ -41,7 +42,8 @@ export function handoverTasks(plan: AddressChange, stage: Stage, clients: Client
   const handover = handoverOf(plan);
   if (handover?.stage.number !== stage.number) return [];
   const { addressing } = clients;
-  const work = addressing === null ? askingTask(plan, handover, clients) : hookTask(plan, stage, addressing);
+  const isAutomatic = addressing !== null && (handover.isFinal || addressing.settings.hook !== undefined);
+  const work = isAutomatic ? hookTask(plan, stage, addressing) : askingTask(plan, handover, clients);
   return [
     {
       ...work,
@@ -78,7 +80,8 @@ function leftFrom(from: Ensemble, stages: readonly Stage[], reached: Ensemble): 
 type HandoverWork = Pick<Task, 'sentence' | 'estimateMs' | 'check' | 'perform'>;
 
 function hookTask(plan: AddressChange, stage: Stage, addressing: Addressing): HandoverWork {
-  const isNew = (address: Address): boolean => idOf(plan.from, address) === undefined;
+  const isNew = (address: Address): boolean =>
+    idOf(plan.from, address) === undefined || plan.recentMembers?.includes(address) === true;
   const serving = addressesIn(stage.from).filter(isNew);
   // If the stage itself brings the first new member, the names must have that member before it serves.
   const hosts = serving.length > 0 ? serving : addressesIn(stage.ensemble).filter(isNew);
@@ -91,7 +94,11 @@ function hookTask(plan: AddressChange, stage: Stage, addressing: Addressing): Ha
   return dnsTask(addressing, target, { kind: 'one-of', hosts });
 }
 
-function askingTask(plan: AddressChange, { stage, step }: Handover, clients: ClientKnowledge): HandoverWork {
+function askingTask(
+  plan: AddressChange,
+  { stage, step, isFinal }: Handover,
+  clients: ClientKnowledge,
+): HandoverWork {
   const lasting = lastingConnectionString(plan);
   const danger = `step ${step.id} ${step.kind === 'stop' || step.kind === 'remove' ? 'stops' : 'restarts'} ${step.host}, the last of the former members`;
   let answer: Awaited<ReturnType<TaskContext['ask']>> | null = null;
@@ -114,7 +121,9 @@ function askingTask(plan: AddressChange, { stage, step }: Handover, clients: Cli
     sentence: 'wait until the clients know the new members',
     // A plan does not count the time that people take.
     estimateMs: 1000,
-    check: async ({ run, signal }) => {
+    check: async ({ run, signal, asksAboutClients }) => {
+      if (!isFinal && (!asksAboutClients || answer?.kind === 'unanswered'))
+        return { kind: 'done', evidence: [`the run has not waited for the clients, although ${danger}`] };
       if (answer?.kind === 'approved')
         return { kind: 'done', evidence: [`${answer.by} says that the clients know the new members`] };
       if (answer !== null)

@@ -57,12 +57,14 @@ interface Request {
 class ConnectorWithTunnels implements ClusterConnector {
   readonly lastBreak: Connector['lastBreak'];
   readonly #attempts: TunnelAttempts;
+  readonly #directAddress: (host: string) => string;
   readonly #paths = new Map<string, Path>();
   /** The kinds of the paths that have reached a port. */
   readonly #inUse = new Set<Path['kind']>();
 
   constructor(tunnels: Tunnels) {
     this.#attempts = new TunnelAttempts(tunnels);
+    this.#directAddress = tunnels.directAddress ?? ((host) => host);
     this.lastBreak = (host, port) =>
       this.#inUse.has('own-tunnel') && this.#paths.get(portKey({ host, port }))?.kind !== 'direct'
         ? tunnels.lastBreak(host)
@@ -102,7 +104,7 @@ class ConnectorWithTunnels implements ClusterConnector {
   async #follow(path: Path, { to, limits, gateways, purpose }: Request): Promise<Link | NoLink> {
     switch (path.kind) {
       case 'direct':
-        return directConnector.connect(to.host, to.port, limits);
+        return directConnector.connect(this.#directAddress(to.host), to.port, limits);
       case 'gateway':
         return linkOf(await this.#attempts.open(gateways.length > 0 ? gateways : [to.host], to, limits));
       case 'own-tunnel': {
@@ -195,7 +197,7 @@ class ConnectorWithTunnels implements ClusterConnector {
   }
 
   async #connectDirectly(to: Destination, limits: ConnectLimits): Promise<Link | NoLink> {
-    const link = await directConnector.connect(to.host, to.port, limits);
+    const link = await directConnector.connect(this.#directAddress(to.host), to.port, limits);
     if (link.kind === 'open') this.#keep(to, { kind: 'direct' });
     return link;
   }

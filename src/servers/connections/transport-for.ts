@@ -1,5 +1,5 @@
 import { localTransport } from '../../remote/local.js';
-import { sshTransport } from '../../remote/ssh.js';
+import { movableTransport } from '../../remote/moving-hosts.js';
 import type { Transport } from '../../remote/transport.js';
 import { sharedTransport } from './connections.js';
 import { readPasswordFile } from '../../cluster-file/secret-file.js';
@@ -24,13 +24,14 @@ export function transportFor({ transport, ssh }: HostAccess): Transport {
   return {
     run: (host, command, options) => shared.run(host, command, options),
     tunnels: shared.tunnels,
+    machines: shared.machines,
     close: () => Promise.resolve(),
   };
 }
 
 function connect(ssh: HostAccess['ssh']): Transport {
   const { sudoPasswordFile, ...settings } = ssh ?? { sudo: 'none' };
-  return sshTransport({
+  return movableTransport({
     ...settings,
     ...(sudoPasswordFile === undefined ? {} : { sudoPassword: () => readPasswordFile(sudoPasswordFile) }),
   });

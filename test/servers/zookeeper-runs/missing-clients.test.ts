@@ -37,7 +37,7 @@ test('a majority of sessions that stays away stops the run, and a rollback bring
   expect(stopped.status, stopped.err).toBe(4);
   expect(reportSchema.parse(JSON.parse(stopped.out)).failure).toMatchObject({
     code: 'checks',
-    message: '2 of 3 client sessions did not come back after stage 1',
+    message: '2 of 3 client connections did not come back after stage 1',
   });
 
   const undone = await run(lab.home, 'rollback');
@@ -76,10 +76,33 @@ test('a minority is a warning in the terminal and in the report, which also name
   await connect(former, 10_000, 10_000);
   const end = await run(lab.home, ...(await lab.plan(...replaceOne)));
   expect(end.status, end.err).toBe(0);
-  for (const text of [end.err, end.out].map((printed) => printed.replaceAll(/\s+/g, ' '))) {
-    expect(text).toContain('1 of 3 client sessions did not come back after stage 1');
-    expect(text).toMatch(/1 session can expire.*1 of 127\.0\.0\.1 with 1\.5 s/);
-  }
+  const [err, out] = [end.err, end.out].map((printed) => printed.replaceAll(/\s+/g, ' '));
+  expect(err).toContain('1 of 3 client connections did not come back after stage 1');
+  expect(out).toContain('1 of 3 client sessions did not survive, from 127.0.0.1');
+  for (const text of [err, out]) expect(text).toMatch(/1 session can expire.*1 of 127\.0\.0\.1 with 1\.5 s/);
+});
+
+test('the report has the sessions that kazoo has lost, although all clients are connected again', async () => {
+  const [follower] = former;
+  const alone = await connect([follower], 1000, 30_000);
+  await connect(former, 30_000);
+  const end = await run(lab.home, ...(await lab.plan('--restart', follower, '--while-stopped', 'sleep 3')));
+  expect(end.status, end.err).toBe(0);
+  await alone.untilWriting();
+  expect((await alone.stop()).map(({ expired }) => expired)).toEqual([true, false]);
+  expect(end.out.replaceAll(/\s+/g, ' ')).toContain('1 of 3 client sessions did not survive');
+});
+
+test('while two of three members are replaced, a client that knows only the old ones always has a server', async () => {
+  const client = await connect(former, 4000);
+  const apply = await lab.plan('--replace', `${former[0]}=${fresh[0]}`, ...replaceOne);
+  const end = await run(lab.home, ...apply);
+  expect(end.status, end.err).toBe(0);
+  expect(await client.stop()).toMatchObject([{ expired: false, lost: 0 }]);
+  expect(end.out.replaceAll(/\s+/g, ' ')).toContain('The one client session from before the run survived.');
+  expect(end.out.trim().split('\n').at(-1)?.trim().split(',').toSorted()).toEqual(
+    connectionStringOf(lab.lab, [fresh[0], former[1], fresh[2]]).split(',').toSorted(),
+  );
 });
 
 test('the hook of the cluster file takes the place of the operator', async () => {

@@ -149,6 +149,7 @@ function transitionsOf(script: Script, step: ScriptStep, bit: Bits, seeded: Bits
       return [end, `${leave}; renewed = renewed & ~${sameLists(script) ? 0 : bit}; ${begin}`];
     case 'update':
       return [end, `${leave}; renewed = renewed | ${bit}; ${begin}`];
+    case 'move':
     case 'join':
     case 'add':
     case 'remove':

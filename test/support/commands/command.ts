@@ -23,7 +23,8 @@ export interface RunningCommand {
 }
 
 const bin = fileURLToPath(new URL('../../../bin/succession', import.meta.url));
-const killedCommand = fileURLToPath(new URL('./killed-command.mjs', import.meta.url));
+/** Its first argument is a {@link KillPoint} as JSON. */
+export const killedCommand = fileURLToPath(new URL('./killed-command.mjs', import.meta.url));
 
 /** Starts `succession` with these arguments and `home` as the state folder. */
 export function begin(home: string, args: readonly string[]): RunningCommand {
@@ -50,15 +51,16 @@ export async function runKilledAtEachRecord(
   home: string,
   args: readonly string[],
   begins = '',
+  launch = beginKilled,
 ): Promise<{ readonly end: CommandEnd; readonly records: readonly string[] }> {
   const records: string[] = [];
   let name: string | undefined;
-  let end = await beginKilled(home, { begins, survived: records }, args).end;
+  let end = await launch(home, { begins, survived: records }, args).end;
   while (end.signal === 'SIGKILL') {
     records.push(end.out.split('\n').at(-1) ?? '');
     // Without a name, `resume` continues an earlier unfinished run as soon as this one is finished.
     name ??= (await listRuns(home)).at(-1) ?? '';
-    end = await beginKilled(home, { begins, survived: records }, ['resume', name, '-o', 'json']).end;
+    end = await launch(home, { begins, survived: records }, ['resume', name, '-o', 'json']).end;
   }
   return { end, records };
 }

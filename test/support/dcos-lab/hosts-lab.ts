@@ -33,6 +33,11 @@ export function startLabCommand(home: string, ...args: readonly string[]): Runni
   return start([program, ...args], home);
 }
 
+/** The words before a command, so that it runs in the network of the lab under `home`. */
+export function inLab(home: string): readonly [string, ...string[]] {
+  return ['env', `SUCCESSION_HOME=${home}`, process.execPath, program, 'run', '--'];
+}
+
 /** Runs `dcos-lab` to its end, on the lab under `home`. */
 export function labCommand(home: string, ...args: readonly string[]): Promise<CommandEnd> {
   return startLabCommand(home, ...args).end;

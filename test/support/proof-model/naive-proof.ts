@@ -218,6 +218,7 @@ function scriptEvents(script: Script, facts: Facts, state: State): readonly Stat
     case 'update':
     case 'restart':
       return [settled(script, { ...state, phase: 'down', up: dead })];
+    case 'move':
     case 'join':
     case 'add':
     case 'remove':

@@ -78,6 +78,9 @@ function forbiddenToRunning(
     case 'seed':
     case 'install':
     case 'seed-beside':
+    case 'seed-moving':
+    case 'move':
+    case 'install-moved':
     case 'write-list':
     case 'switch-list':
     case 'restart':

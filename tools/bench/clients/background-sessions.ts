@@ -12,9 +12,17 @@ export interface BackgroundSessions {
   readonly stop: () => void;
 }
 
-/** `hosts`: IP addresses of servers with the client port 2181. */
-export function startBackgroundSessions(hosts: readonly string[], count: number): BackgroundSessions {
-  const child = fork(new URL('background-program.ts', import.meta.url), [`${count}`, ...hosts]);
+/** `hosts`: IP addresses of servers with the client port 2181. `prefix`: a command that becomes the program, such as `nsenter`. */
+export function startBackgroundSessions(
+  hosts: readonly string[],
+  count: number,
+  prefix: readonly string[] = [],
+): BackgroundSessions {
+  const [execPath = process.execPath, ...execArgv] = [...prefix, process.execPath, ...process.execArgv];
+  const child = fork(new URL('background-program.ts', import.meta.url), [`${count}`, ...hosts], {
+    execPath,
+    execArgv,
+  });
   // Real clients have their own processors, and take none from the servers.
   if (child.pid !== undefined) setPriority(child.pid, 15);
   let counts = { connected: 0, expired: 0 };

@@ -15,7 +15,21 @@ import { signal } from '../measure.js';
 const nodeBytes = 400;
 
 /** A heap for the tree, and Java's usual collector. As in every lab, only the quick compiler runs: the servers share one machine. */
-const serverOptions = '-Xms3g -Xmx3g -XX:-UseSerialGC -XX:+UseG1GC -XX:CompileThresholdScaling=1';
+export const serverOptions = '-Xms3g -Xmx3g -XX:-UseSerialGC -XX:+UseG1GC -XX:CompileThresholdScaling=1';
+
+export const trees = {
+  small: { nodes: 1000, sessions: 0, rounds: 5 },
+  large: { nodes: 1_000_000, sessions: 2000, rounds: 1 },
+};
+
+/** The sessions of each library. 6 s was the default of Kafka, and 18 s is. */
+export const timeoutsMs = [6000, 6000, 6000, 18_000, 18_000, 18_000];
+
+/** Writes the folder `version-2` of a server with so many nodes into `folder`. */
+export async function writeTree(folder: string, classPath: string, nodes: number): Promise<void> {
+  const program = fileURLToPath(new URL('WriteTree.java', import.meta.url));
+  await promisify(execFile)('java', ['-cp', classPath, program, folder, `${nodes}`, `${nodeBytes}`]);
+}
 
 /** The servers still load the tree when it returns. The lab ends with this process. */
 export async function filledLab(
@@ -25,15 +39,7 @@ export async function filledLab(
   reconfig: boolean,
 ): Promise<Lab> {
   const tree = join(folder, 'tree');
-  const program = fileURLToPath(new URL('WriteTree.java', import.meta.url));
-  await promisify(execFile)('java', [
-    '-cp',
-    distribution.classPath,
-    program,
-    tree,
-    `${nodes}`,
-    `${nodeBytes}`,
-  ]);
+  await writeTree(tree, distribution.classPath, nodes);
   const ensemble = ensembleOf([1, 2, 3].map((id) => ({ id, address: `zk${id}` })));
   // The lab's daemon hands its environment to the servers.
   process.env['_JAVA_OPTIONS'] = serverOptions;

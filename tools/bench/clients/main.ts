@@ -21,16 +21,9 @@ import { buildCurator } from '../../clients/curator.js';
 import { kazoo, startSessions } from '../../clients/sessions.js';
 import { signal, sleep } from '../measure.js';
 import { type BackgroundSessions, startBackgroundSessions } from './background-sessions.js';
-import { filledLab } from './filled-lab.js';
+import { filledLab, timeoutsMs, trees } from './filled-lab.js';
 import { type MeasuredRun, tables } from './table.js';
 import { type Change, type Way, ways } from './ways.js';
-
-const trees = {
-  small: { nodes: 1000, sessions: 0, rounds: 5 },
-  large: { nodes: 1_000_000, sessions: 2000, rounds: 1 },
-};
-/** The sessions of each library. 6 s was the default of Kafka, and 18 s is. */
-const timeoutsMs = [6000, 6000, 6000, 18_000, 18_000, 18_000];
 
 const { values } = parseArgs({
   options: {

@@ -38,7 +38,7 @@ export function tables(all: readonly MeasuredRun[]): string {
     const names = [...new Set(all.map(({ way }) => way))];
     const runsBy = (way: string) => all.filter((run) => run.job === job && run.way === way);
     const bestOtherMs = Math.min(
-      ...names.filter((way) => way !== 'succession').map((way) => withoutWritesMs(runsBy(way))),
+      ...names.filter((way) => !way.startsWith('succession')).map((way) => withoutWritesMs(runsBy(way))),
     );
     for (const way of names) {
       const runs = runsBy(way);

@@ -8,7 +8,7 @@ import type { Address } from '../../../src/model/ensemble.js';
 import { liveDaemon, sshConfigPath } from './lab-folder.js';
 
 /** The command that enters the network. Null if the lab is down. */
-async function labPrefix(directory: string): Promise<readonly string[] | null> {
+export async function labPrefix(directory: string): Promise<readonly string[] | null> {
   const card = await liveDaemon(directory);
   return card === null ? null : ['nsenter', `--net=/proc/${card.pid}/ns/net`, '--'];
 }

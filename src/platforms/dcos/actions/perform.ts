@@ -32,6 +32,9 @@ export function performOnMaster(hosts: DcosHosts, action: Action, context: Actio
       return rebootMaster(hosts, action, context);
     case 'seed':
     case 'seed-beside':
+    case 'seed-moving':
+    case 'move':
+    case 'install-moved':
     case 'join':
     case 'write-list':
     case 'add-voter':

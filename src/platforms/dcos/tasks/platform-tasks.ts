@@ -60,7 +60,7 @@ export function dcosTasks(
   const notIn = (ensemble: Ensemble): readonly Address[] =>
     without(addressesIn(plan.from, ...plan.stages.map((stage) => stage.ensemble)), ensemble);
   const reachedBy = (finished: readonly Stage[]): Ensemble => finished.at(-1)?.ensemble ?? last;
-  const addresses = { ...plan, to: last };
+  const addresses = { ...plan, platform: cluster.platform, to: last };
   const addressing =
     cluster.dns === undefined ? null : ({ settings: cluster.dns, key: 'dns', noun: 'master' } as const);
   // People and load balancers reach a master on many ports, so a quiet ZooKeeper shows nothing.

@@ -9,8 +9,13 @@ const fenceFile = shellFile(new URL('../shell/fence.sh', import.meta.url));
 
 /** Makes sure that a stopped server stays down, also after a reboot. */
 export async function fenceServer(target: ActionTarget): Promise<Outcome> {
-  const outcome = await runScript(target, fenceFile({}));
+  const outcome = await fenceStopped(target);
   return outcome.kind === 'done' ? checkPortsClosed(target, outcome.evidence) : outcome;
+}
+
+/** The same without the check of its ports, for a machine whose address has moved. */
+export function fenceStopped(target: Pick<ActionTarget, 'hosts' | 'host'>): Promise<Outcome> {
+  return runScript(target, fenceFile({}));
 }
 
 /** Fails if a port of a fenced server accepts a connection. `commands.running` can overlook a process. */

@@ -11,7 +11,6 @@ import { installServer } from './install.js';
 import { joinServer } from './join.js';
 import { rebootServer } from './reboot.js';
 import { changeList, removeVoter } from './reconfigure.js';
-import { restartServer } from './restart.js';
 import { retireServer } from './retire.js';
 import type { ActionTarget } from './run-script.js';
 import { seedBeside } from './seed-beside.js';
@@ -23,19 +22,22 @@ import { upgradeServer } from './upgrade.js';
 import { writeList } from './write-list.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { type HostView, hostView } from '../observe/host-view.js';
+import { moveName } from '../move/move-name.js';
+import { installMoved, seedMoving } from '../move/move-server.js';
+import { restartFor } from '../reconfiguration/restart-server.js';
 
 /**
  * Performs one action. Each can be killed at any point and repeated. Never throws. The outcome is `unknown`
  * if nothing shows whether the action has ended.
  *
  * @param knownObservers the observers at the start of the run. They can be the target of an action too.
- * @param say shows what a long action waits for.
+ * @param waiting for an action that waits long.
  */
 export function perform(
   hosts: ClusterHosts,
   action: Action,
   knownObservers: readonly ListedObserver[],
-  say?: ActionContext['say'],
+  waiting: Pick<ActionContext, 'say' | 'pauseRequested'> = {},
 ): Promise<Outcome> {
   const onHost = <Variant extends Action>(
     act: (target: ActionTarget, action: Variant) => Promise<Outcome>,
@@ -58,6 +60,12 @@ export function perform(
       return onHost(discardSeed, action);
     case 'install':
       return onHost(installServer, action);
+    case 'seed-moving':
+      return onHost(seedMoving, action);
+    case 'move':
+      return moveName(hosts, action, waiting);
+    case 'install-moved':
+      return onHost(installMoved, action);
     case 'join':
       return onHost(joinServer, action);
     case 'write-list':
@@ -65,11 +73,11 @@ export function perform(
     case 'switch-list':
       return onHost(switchList, action);
     case 'restart':
-      return onHost(restartServer, action);
+      return onHost(restartFor(action), action);
     case 'upgrade':
       return onHost(upgradeServer, action);
     case 'reboot':
-      return onHost((target, reboot) => rebootServer(target, reboot, say), action);
+      return onHost((target, reboot) => rebootServer(target, reboot, waiting.say), action);
     case 'add-voter':
     case 'change-observers':
       return changeList(hosts, action);

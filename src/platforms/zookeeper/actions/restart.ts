@@ -5,7 +5,7 @@ import { settingsOf } from '../../../planner/work/stage-work.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { fillTemplate } from '../observe/host-view.js';
 import { type ChooseSettings, editedFiles, prepareFiles } from './prepare-files.js';
-import { type ActionTarget, runAndCheckList, runScript } from './run-script.js';
+import { type NewFiles, type ActionTarget, runAndCheckList, runScript } from './run-script.js';
 
 const restartFile = shellFile(new URL('../shell/restart.sh', import.meta.url), [
   'is_repeated',
@@ -33,6 +33,17 @@ export function restartServer(target: ActionTarget, action: RestartAction): Prom
     command: fillTemplate(target.host, whileStopped ?? ''),
     isRepeated: false,
   });
+}
+
+/** Restarts a server with exactly these files. */
+export function restartWithFiles(
+  target: ActionTarget,
+  { isInUse, successors }: RestartAction,
+  newFiles: NewFiles,
+): Promise<Outcome> {
+  const nothingElse = { save_as: '', restore_from: '', while_stopped: '', reboot_record: '' };
+  const script = restartFile({ is_repeated: false, needs_snapshot: false, ...nothingElse });
+  return runAndCheckList(target, script, { newFiles, isInUse, successors });
 }
 
 /** The parts in which a restart, an upgrade and the stop before a reboot differ. */
@@ -75,6 +86,6 @@ export async function runRestart(
 }
 
 /** The file in the data folder that keeps `zoo.cfg` as it was before the action with this stamp. */
-function savedFileName(stamp: string): string {
+export function savedFileName(stamp: string): string {
   return `succession.zoo.cfg.${stamp.replaceAll('/', '-')}`;
 }

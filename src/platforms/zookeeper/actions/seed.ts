@@ -27,15 +27,21 @@ const copyHasBegunBytes = 100_000;
 
 /** Starts a new member as an observer that no other server lists, so that it copies the data. */
 export async function startSeed(target: ActionTarget, action: SeedAction): Promise<Outcome> {
-  const { id, ensemble, stamp, leftovers } = action;
   const made = await filesOfSeed(target, action);
-  if (made.kind !== 'files') return made;
+  return made.kind === 'files' ? runSeed(target, action, made.files) : made;
+}
+
+type Seeding = Omit<SeedAction, 'kind'>;
+
+/** Starts a seed with these files. */
+export async function runSeed(target: ActionTarget, action: Seeding, files: ServerFiles): Promise<Outcome> {
+  const { id, ensemble, stamp, leftovers } = action;
   const outcome = await runAndCheckList(target, seedFile({ leftovers }), {
-    newFiles: { files: made.files, id, stamp },
+    newFiles: { files, id, stamp },
     ownership: await ownershipLike(target, ensemble),
   });
   if (outcome.kind !== 'done') return outcome;
-  return (await refuseLackingOptions(target, action, made.files)) ?? outcome;
+  return (await refuseLackingOptions(target, action, files)) ?? outcome;
 }
 
 /**
@@ -87,7 +93,7 @@ async function clearForListCommand(
  */
 async function refuseLackingOptions(
   target: ActionTarget,
-  { address, ensemble }: SeedAction,
+  { address, ensemble }: Seeding,
   { zooCfg }: ServerFiles,
 ): Promise<Outcome | null> {
   const { hosts, host } = target;

@@ -79,6 +79,8 @@ const clusterKeys = z.strictObject({
   commands: commandsSchema,
   /** A shell command on this machine that writes the server list of one host with the operator's own tool. */
   serverListCommand: z.string().min(1).optional(),
+  /** A shell command on this machine that moves the name or address of a member to another machine. */
+  moveHook: z.string().min(1).optional(),
   notify: notifySchema.optional(),
   clients: addressSettingsSchema
     .refine(

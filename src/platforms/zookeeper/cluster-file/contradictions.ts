@@ -115,10 +115,14 @@ export function withHosts<Part extends KnownHosts>(cluster: Part, planned: reado
   if (first === undefined || !acceptsHosts(cluster)) return cluster;
   const known = (address: Address | null): ClusterHost | undefined =>
     cluster.hosts.find((host) => host.address === address);
-  const further = planned.flatMap(({ address, replaces }) =>
-    known(address) === undefined
-      ? [{ ...(known(replaces) ?? first), address, otherAddresses: undefined, aliases: undefined }]
-      : [],
-  );
-  return further.length === 0 ? cluster : { ...cluster, hosts: [...cluster.hosts, ...further] };
+  const further = planned.flatMap(({ address, replaces, isMove }): readonly ClusterHost[] => {
+    if (known(address) !== undefined && isMove !== true) return [];
+    // After a move, the entry of the member describes the new machine. So that machine must fit it from the start.
+    const moved = isMove === true && replaces !== null ? { takesOver: replaces } : {};
+    return [
+      { ...(known(replaces) ?? first), address, otherAddresses: undefined, aliases: undefined, ...moved },
+    ];
+  });
+  const kept = cluster.hosts.filter((host) => !further.some(({ address }) => address === host.address));
+  return further.length === 0 ? cluster : { ...cluster, hosts: [...kept, ...further] };
 }

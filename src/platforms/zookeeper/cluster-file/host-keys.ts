@@ -104,6 +104,8 @@ export const hostKeys = z.strictObject({
   electionPort: port.optional(),
   /** Further addresses for the server line of a new member, where those of the others have several. */
   otherAddresses: z.array(address).readonly().optional(),
+  /** In the file of a run: the member whose new machine this is. */
+  takesOver: address.optional(),
   /** Its other names on the server lines of members. */
   aliases: z.array(z.string().min(1).transform(canonicalHost)).readonly().optional(),
 });

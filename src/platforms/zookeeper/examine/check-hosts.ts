@@ -9,7 +9,7 @@ import { otherUse } from '../../../engine/observe/other-ensemble.js';
 import { missingFrom } from '../../../model/change.js';
 import { type Address, addressesIn, idOf } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
-import { isByReconfiguration } from '../../../planner/work/stage-work.js';
+import { emptyHostsOf, moveOf, movesIn, isByReconfiguration } from '../../../planner/work/stage-work.js';
 import { openPorts } from '../../../servers/host/open-ports.js';
 import { connectorOver } from '../../../servers/connections/cluster-connector.js';
 import { serverRebootFaults } from '../actions/reboot.js';
@@ -40,6 +40,7 @@ import { readNewHost } from './read-member.js';
 import { rightFindings } from './start-checks.js';
 import { repeatsCommandLine } from '../managers/by-hand.js';
 import { stagesOfChange } from '../../../planner/work/added-restarts.js';
+import { filesAsMember } from '../move/moved-files.js';
 
 /** The hosts of a plan, by what the plan does with them. */
 interface PlannedHosts {
@@ -95,7 +96,11 @@ export async function checkPlannedHosts(
   const running = observed.filter((host) => host.running).map((host) => host.address);
   const [{ problems }, network, inUse, ofSettings] = await Promise.all([
     runChecks(checks, subject),
-    networkFaults(hosts, plan.stages, running),
+    networkFaults(
+      hosts,
+      plan.stages.map((stage) => ({ ...stage, fresh: emptyHostsOf(stage) })),
+      running,
+    ),
     inOtherEnsembles(subject, observeService),
     settingProblems(hosts, plan, planned.observers, observed, observeService),
   ]);
@@ -132,15 +137,20 @@ function hostsOf(
   { from, gone, stages }: PlannedSteps,
   observers: readonly KnownObserver[],
 ): PlannedHosts {
-  // A reconfiguration writes no file of an observer. An observer that is down never stops a run.
-  const updated = stagesOfChange(stages).every(isByReconfiguration)
+  // A reconfiguration or a move writes no file of an observer. An observer that is down never stops a run.
+  const updated = stagesOfChange(stages).every(
+    (stage) => isByReconfiguration(stage) || moveOf(stage) !== null,
+  )
     ? []
     : observers.filter(({ address, served }) => served && hostView(cluster, address) !== undefined);
   return {
     members: addressesIn(from).filter((address) => !gone.includes(address)),
-    fresh: stages.flatMap((stage) => stage.fresh),
-    changed: stages.flatMap((stage) => stage.steps.map((step) => step.host)),
-    outgoing: stages.flatMap((stage) => missingFrom(stage.ensemble, stage.from)),
+    fresh: stages.flatMap(emptyHostsOf),
+    changed: stages.flatMap((stage) => [
+      ...stage.steps.map((step) => step.host),
+      ...(moveOf(stage) === null ? [] : emptyHostsOf(stage)),
+    ]),
+    outgoing: stages.flatMap((stage) => moveOf(stage)?.member ?? missingFrom(stage.ensemble, stage.from)),
     observers: updated.map((observer) => observer.address),
   };
 }
@@ -151,7 +161,7 @@ async function inOtherEnsembles(
   observeService: (address: Address) => Promise<ServiceObservation>,
 ): Promise<readonly HostProblem[]> {
   const added = observed.filter(
-    ({ address }) => idOf(from, address) === undefined && stages.some(({ fresh }) => fresh.includes(address)),
+    ({ address }) => idOf(from, address) === undefined && stages.flatMap(emptyHostsOf).includes(address),
   );
   const hints = await Promise.all(
     added.map(async (host) => {
@@ -315,6 +325,10 @@ function newSettings({ hosts: { cluster }, plan, files }: Subject, address: Addr
   const ensemble = plan.stages.find((stage) => stage.fresh.includes(address))?.ensemble ?? [];
   const host = hostView(cluster, address);
   const members = membersWith(cluster, files, [address, ...addressesIn(plan.from)]);
-  const made = host && newMemberFiles(cluster, host, ensemble, members);
+  const move = movesIn(plan.stages).find(({ to }) => to.host === address);
+  const made =
+    move === undefined
+      ? host && newMemberFiles(cluster, host, ensemble, members)
+      : filesAsMember({ cluster, move, ensemble: plan.from, present: members });
   return made?.kind === 'files' ? made.files.zooCfg.text : '';
 }

@@ -2,7 +2,12 @@
 
 import * as z from 'zod';
 import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
-import { printed } from '../../../servers/host/run-script.js';
+import { printed, readServer } from '../../../servers/host/run-script.js';
+import type { Address } from '../../../model/ensemble.js';
+import type { ClusterHosts } from '../cluster-file/cluster-file.js';
+import { hostScript } from '../observe/host-script.js';
+import { hostView } from '../observe/host-view.js';
+import { javaOptions } from '../observe/java-options.js';
 
 export const nameCacheScript: ShellPart = shellFile(new URL('./shell/read-name-cache.sh', import.meta.url))(
   {},
@@ -34,4 +39,16 @@ export function cacheSecondsOf(options: readonly string[], cacheSetting: number 
   );
   const time = cacheSetting ?? Number(ofOption.at(-1) ?? (hasManager ? -1 : 30));
   return time < 0 ? Infinity : time;
+}
+
+/** {@link cacheSecondsOf} the server on this host. If the host does not tell, Java's default. Read-only. */
+export async function cacheSecondsOn(hosts: ClusterHosts, address: Address): Promise<number> {
+  const host = hostView(hosts.cluster, address);
+  if (host === undefined) return 0;
+  const [options, cache] = await Promise.all([
+    javaOptions(hosts, host),
+    readServer(hosts, host, hostScript(host, 'alive', nameCacheScript), nameCacheSchema),
+  ]);
+  const written = [...(options ?? [])].map(([name, value]) => `-D${name}=${value}`);
+  return cacheSecondsOf(written, cache.kind === 'known' ? cache.cacheSetting : undefined);
 }

@@ -50,7 +50,7 @@ export function hostView(cluster: Cluster, address: Address): HostView | undefin
   if (host === undefined) return undefined;
   const { zookeeper } = cluster;
   const { paths = cluster.paths, commands: templates = cluster.commands } = host;
-  const place = { directory: host.directory, dial: dialOf(host) };
+  const place = { directory: host.directory, dial: host.takesOver ?? dialOf(host) };
   const fill = (template: string): string => fillTemplate(place, template, String);
   const commands = mapCommands(templates, (template) => fillTemplate(place, template));
   const settings = Object.entries(zookeeper.settings).map(

@@ -9,7 +9,13 @@ import { printed, readServer } from '../../../servers/host/run-script.js';
 import { type Cluster, type ClusterHosts, syncTimeMs } from '../cluster-file/cluster-file.js';
 import { observersOf } from '../../../servers/zoo-cfg/named-list.js';
 import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
-import { listFileOf, listOf, type ServerFiles, writesItsList } from '../server-list/server-files.js';
+import {
+  versionInName,
+  listFileOf,
+  listOf,
+  type ServerFiles,
+  writesItsList,
+} from '../server-list/server-files.js';
 import { standaloneMember } from '../server-list/standalone.js';
 import { hostScript, removedMark, secondServerLibrary } from './host-script.js';
 import { hostView, type HostView } from './host-view.js';
@@ -102,7 +108,7 @@ function observationOf(cluster: Cluster, host: HostView, answer: Answer): Observ
     serverId: standalone?.id ?? idIn(answer),
     ...list,
     ensemble: standalone === null ? list.ensemble : [standalone],
-    listVersion: listVersionIn(cluster, files),
+    listVersion: files !== null && writesItsList(cluster, files) ? versionInName(files) : null,
     syncTimeMs: syncTimeMs((key) => settings.get(key)),
     ...(acceptsListedHostsOnly(settings) ? { quorumKerberos: true } : {}),
     ...(securityKeys.length > 0 ? { securityKeys } : {}),
@@ -191,13 +197,6 @@ function filesOf(host: HostView, answer: Answer): ServerFiles | null {
     dynamic: isNamed && dynamic !== '' ? { path, text: dynamic } : null,
     serverId: idIn(answer),
   };
-}
-
-/** A server that writes its list names the file by the zxid of that list: `zoo.cfg.dynamic.100000003`. */
-function listVersionIn(cluster: Cluster, files: ServerFiles | null): string | null {
-  if (files?.dynamic == null || !writesItsList(cluster, files)) return null;
-  const version = /\.dynamic\.([0-9a-f]{1,16})$/.exec(files.dynamic.path)?.[1];
-  return version === undefined ? null : `0x${version}`;
 }
 
 /** `dynamicName`: the value of `dynamicConfigFile`, or null if the script must find it in `zoo.cfg`. */

@@ -14,12 +14,18 @@ import {
   type SecurityProtocol,
   securityProtocols,
 } from '../../../model/settings/quorum-security.js';
-import { newSettingsOf, restartFactsOf, rollingWorkOf } from '../../../planner/work/stage-work.js';
+import {
+  beginsReconfiguration,
+  newSettingsOf,
+  restartFactsOf,
+  rollingWorkOf,
+} from '../../../planner/work/stage-work.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { type PlainMember, readMember } from '../examine/read-member.js';
 import type { ObservedServer } from '../observe/observe-host.js';
 import { certificateProblems } from './quorum-certificates.js';
 import { loginProblems } from './quorum-logins.js';
+import { reconfigurationProblems } from '../reconfiguration/check-members.js';
 
 /** All running servers, each with the settings that it has before and after one stage. */
 interface Round {
@@ -68,6 +74,7 @@ export async function settingProblems(
   const found = await Promise.all([
     certificateProblems(hosts, tls.next, tls.former),
     loginProblems(hosts, sasl.next),
+    stages.some(beginsReconfiguration) ? reconfigurationProblems(hosts, members) : [],
   ]);
   return [...found.flat(), ...refusedLines(stages, members)];
 }

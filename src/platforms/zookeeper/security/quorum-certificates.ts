@@ -38,7 +38,13 @@ export async function certificateProblems(
   former: readonly PlainMember[],
 ): Promise<readonly HostProblem[]> {
   const read = await Promise.all(
-    [...members, ...former].map((member) => readIdentity(hosts, member, members)),
+    [...members, ...former].map((member) =>
+      readIdentity(
+        hosts,
+        member,
+        listedName(members.find((other) => other.address !== member.address) ?? member),
+      ),
+    ),
   );
   const identities = read.filter((one) => 'chain' in one);
   const ofPeers = await Promise.all(identities.map(({ member }) => peerProblems(hosts, member, identities)));
@@ -59,10 +65,11 @@ function listedName({ ownName, view }: PlainMember): string {
   return ['', '0.0.0.0', '::'].includes(ownName) ? view.dial : ownName;
 }
 
+/** `peer`: the name of another server. The source address is that of a connection to it. */
 async function readIdentity(
   hosts: HostReach,
   member: PlainMember,
-  all: readonly PlainMember[],
+  peer: string,
 ): Promise<Identity | HostProblem> {
   const { address, settings } = member;
   if (settings.has('ssl.quorum.context.supplier.class')) return notChecked(member, 'a class supplies them');
@@ -86,8 +93,7 @@ async function readIdentity(
   const path = pathIn(member, `${keyStore}.location`);
   const store = storeFields(member, keyStore);
   if (store === null || path === '') return notChecked(member, 'Succession can’t open this key store');
-  const peer = all.find((other) => other.address !== address) ?? member;
-  const answer = await askJava(hosts, member, [['identity', ...store, listedName(peer)]], limitMs);
+  const answer = await askJava(hosts, member, [['identity', ...store, peer]], limitMs);
   if (answer.kind === 'unknown') return notChecked(member, answer.reason);
   const [result] = answer.results;
   if (result?.kind === 'unknown') return notChecked(member, result.text);
@@ -126,9 +132,6 @@ async function peerProblems(
   ]);
   const answer = await askJava(hosts, member, requests, limitMs);
   if (answer.kind === 'unknown') return [notChecked(member, answer.reason)];
-  const isOn = (key: string): boolean => settings.get(`ssl.quorum.${key}`)?.toLowerCase() !== 'false';
-  // `X509Util.createTrustManager`: only the trust manager of ZooKeeper compares names, and FIPS mode does not use it.
-  const checksNames = store[0] !== '' && isOn('hostnameVerification') && !isInFipsMode(member);
   return peers.flatMap((peer, index) => {
     const [trust, ofListed, ofSource] = answer.results.slice(3 * index);
     const path = pathIn(peer.member, `${keyStore}.location`);
@@ -137,9 +140,9 @@ async function peerProblems(
       const remedy = `install a valid certificate for servers and clients, and its authority in ${store[0] || 'a trust store'} on all hosts`;
       return [hostFault(peer.member.address, seen, remedy)];
     }
-    if (!checksNames) return [];
+    if (!checksNames(member)) return [];
     const asServer = namesIn(ofListed);
-    const asClient = checksClients && isOn('clientHostnameVerification') ? namesIn(ofSource) : [];
+    const asClient = checksClients && isOn(member, 'clientHostnameVerification') ? namesIn(ofSource) : [];
     // Behind a container or a router that translates addresses, the other server sees another source address.
     const isSourceSure =
       peer.member.view.container === null && (asServer.includes(peer.source) || isLoopback(peer.source));
@@ -148,6 +151,38 @@ async function peerProblems(
       ...nameProblem(peer, asClient, `it connects to ${address}`, isSourceSure ? hostFault : hostHint),
     ];
   });
+}
+
+function isOn({ settings }: PlainMember, key: string): boolean {
+  return settings.get(`ssl.quorum.${key}`)?.toLowerCase() !== 'false';
+}
+
+/** `X509Util.createTrustManager`: only the trust manager of ZooKeeper compares names, and FIPS mode does not use it. */
+function checksNames(member: PlainMember): boolean {
+  return (
+    member.settings.has(`${trustStore}.location`) &&
+    isOn(member, 'hostnameVerification') &&
+    !isInFipsMode(member)
+  );
+}
+
+/**
+ * Whether the certificate of `server` fits a name that does not lead to it yet. `ip`: the address to which the name `listed` will
+ * lead. Without it, `listed` is an IP address, which keeps its reverse name. Null: it fits. Read-only.
+ */
+export async function futureNameProblem(
+  hosts: HostReach,
+  server: PlainMember,
+  peer: string,
+  { listed, ip }: { readonly listed: string; readonly ip?: string },
+): Promise<HostProblem | null> {
+  if (!checksNames(server)) return null;
+  const identity = await readIdentity(hosts, server, peer);
+  if ('seen' in identity) return identity;
+  const answer = ip === undefined ? await askJava(hosts, server, [['names', listed]], limitMs) : null;
+  const others = answer?.kind === 'unknown' ? [] : (ip ?? namesIn(answer?.results[0]));
+  const names = [...new Set([listed, others].flat())];
+  return nameProblem(identity, names, `${peer} connects to it after the move`, hostFault)[0] ?? null;
 }
 
 function namesIn(result: FileResult | undefined): readonly string[] {

@@ -135,6 +135,12 @@ export function writesItsList(cluster: VersionOf, { zooCfg }: Pick<ServerFiles, 
   return enabled || /^3\.5\.[0-2]\b/.test(cluster.zookeeper.version);
 }
 
+/** A server that writes its list names the file by the zxid of that list: `zoo.cfg.dynamic.100000003`. Null: no such name. */
+export function versionInName({ dynamic }: Pick<ServerFiles, 'dynamic'>): string | null {
+  const version = /\.dynamic\.([0-9a-f]{1,16})$/.exec(dynamic?.path ?? '')?.[1];
+  return version === undefined ? null : `0x${version}`;
+}
+
 function unsupportedAt({ path }: { readonly path: string }, line: number, reason: string): UnsupportedFile {
   return { kind: 'unsupported', reason: `${path}:${line}: ${reason}` };
 }

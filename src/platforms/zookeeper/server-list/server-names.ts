@@ -11,8 +11,9 @@ import { hostListed } from '../observe/host-view.js';
  */
 export function namesFor(cluster: Cluster, self: Address): NameServer {
   return (addresses, isOwn) => {
-    const known = addresses.flatMap((address) => hostListed(cluster, address)?.address ?? [])[0];
-    if (known !== undefined) return known;
+    const known = addresses.flatMap((address) => hostListed(cluster, address) ?? [])[0];
+    // A member that has moved can have the address of its new machine on its own line.
+    if (known !== undefined) return isOwn && known.takesOver === self ? self : known.address;
     if (isOwn) return self;
     const first = addresses[0]?.host ?? '';
     return isWildcard(first) ? null : canonicalHost(first);

@@ -152,3 +152,16 @@ write_configuration() {
   write_new_files
   outdated_process=
 }
+
+# save_configuration_once NAME: keeps zoo.cfg under this name in `data`, for a rollback.
+#
+# Only the first attempt saves zoo.cfg, because a later one finds the changed file. zoo.cfg can contain
+# passwords, so other accounts must not read the saved file.
+save_configuration_once() {
+  [ ! -e "$data/$1" ] || return 0
+  rm -f "$data"/succession.zoo.cfg.*
+  (
+    umask 077
+    write_file "$data/$1" "$(encode <"$configuration")"
+  ) || exit
+}

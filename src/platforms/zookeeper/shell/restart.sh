@@ -15,17 +15,6 @@
 : "${while_stopped?}"  # The command of --while-stopped. Empty: none.
 : "${reboot_record?}"  # If not empty, the server stays stopped, and `reboot_file` gets this text.
 
-# Only the first attempt saves zoo.cfg, because a later one finds the changed file. zoo.cfg can contain
-# passwords, so other accounts must not read the saved file.
-save_configuration_once() {
-  [ ! -e "$data/$save_as" ] || return 0
-  rm -f "$data"/succession.zoo.cfg.*
-  (
-    umask 077
-    write_file "$data/$save_as" "$(base64 <"$configuration" | tr -d '\n')"
-  ) || exit
-}
-
 # Reads a zoo.cfg, and prints the keys that make up its server list.
 list_keys() {
   sed -nE 's/^[[:space:]]*(server\.[0-9]+|dynamicConfigFile)[[:space:]=:].*/\1/p' | sort -u | tr '\n' ' '
@@ -96,7 +85,7 @@ if [ -z "$reboot_record" ] && has_marks && ! alive; then require_marked_disks; f
 # shellcheck disable=SC2031 # `data` is meant to keep its value.
 if ! has_stamp; then
   [ "$needs_snapshot" = no ] || has_file "$data" snapshot || fail no-snapshot "$data/version-2"
-  [ -z "$save_as" ] || save_configuration_once
+  [ -z "$save_as" ] || save_configuration_once "$save_as"
   if [ -n "$restore_from" ] && [ -e "$data/$restore_from" ]; then
     zoo_cfg=$(base64 <"$data/$restore_from" | tr -d '\n')
   fi

@@ -8,17 +8,9 @@ import { resolvesNamesAgain } from '../../../model/family.js';
 import { formatList } from '../../../model/wording.js';
 import type { Plan } from '../../../planner/plan.js';
 import type { Transport } from '../../../remote/transport.js';
-import { readServer } from '../../../servers/host/run-script.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
-import {
-  cacheSecondsOf,
-  nameCacheSchema,
-  nameCacheScript,
-  shortCacheSeconds,
-} from '../examine/name-cache.js';
-import { hostScript } from '../observe/host-script.js';
-import { dialAddress, hostView } from '../observe/host-view.js';
-import { javaOptions } from '../observe/java-options.js';
+import { cacheSecondsOn, shortCacheSeconds } from '../examine/name-cache.js';
+import { dialAddress } from '../observe/host-view.js';
 
 export function nameCacheTasks(cluster: Cluster, transport: Transport, plan: Plan): RunTasks {
   const renewed = plan.gone.filter(
@@ -59,13 +51,6 @@ export function nameCacheTasks(cluster: Cluster, transport: Transport, plan: Pla
 
 /** How long this member can have an old address. One with a longer cache has restarted in the first stage. */
 export async function staleSeconds(hosts: ClusterHosts, address: Address): Promise<number> {
-  const host = hostView(hosts.cluster, address);
-  if (host === undefined) return 0;
-  const [options, cache] = await Promise.all([
-    javaOptions(hosts, host),
-    readServer(hosts, host, hostScript(host, 'alive', nameCacheScript), nameCacheSchema),
-  ]);
-  const written = [...(options ?? [])].map(([name, value]) => `-D${name}=${value}`);
-  const seconds = cacheSecondsOf(written, cache.kind === 'known' ? cache.cacheSetting : undefined);
+  const seconds = await cacheSecondsOn(hosts, address);
   return seconds > shortCacheSeconds ? 0 : seconds;
 }

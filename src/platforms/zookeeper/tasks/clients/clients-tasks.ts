@@ -5,7 +5,7 @@ import {
   readingWords,
 } from '../../../../engine/contract/connected-clients.js';
 import type { RunTasks, Task } from '../../../../engine/contract/task.js';
-import { type Ensemble, idOf, noObservers } from '../../../../model/ensemble.js';
+import { sameEnsemble, type Ensemble, idOf, noObservers } from '../../../../model/ensemble.js';
 import { formatList } from '../../../../model/wording.js';
 import { observersAtEnd } from '../../../../planner/observer-changes.js';
 import type { Plan, Stage } from '../../../../planner/plan.js';
@@ -13,6 +13,8 @@ import { notRebuiltYet } from '../../../../planner/stage-state.js';
 import type { Transport } from '../../../../remote/transport.js';
 import type { Cluster, ClusterHosts } from '../../cluster-file/cluster-file.js';
 import { readClients, readConnections } from './read-clients.js';
+import { hostAndPort } from '../../../../planner/client-impact.js';
+import { clientReach } from '../../observe/host-view.js';
 
 /**
  * Lists the clients of the outgoing members before the run, because their connection strings must change. At the end, looks
@@ -75,7 +77,29 @@ export function clientsTasks(
     beforeRun: () => (outgoing.length === 0 ? [] : [first]),
     beforeStage: () => [],
     afterStage: () => [],
-    afterRun: (stages) => (outgoing.length === 0 ? [] : [last(serversAfter(plan, stages))]),
+    afterRun: (stages) => {
+      const reached = serversAfter(plan, stages);
+      const isSame = sameEnsemble(reached, serversAfter(plan, []));
+      return [
+        ...(outgoing.length === 0 ? [] : [last(reached)]),
+        ...(isSame ? [] : [stringTask(cluster, reached)]),
+      ];
+    },
+  };
+}
+
+function stringTask(cluster: Cluster, reached: Ensemble): Task {
+  const { dial, clientPort } = clientReach(cluster);
+  const connectionString = reached
+    .map(({ address }) => hostAndPort(dial(address), clientPort(address)))
+    .join();
+  return {
+    id: 'end.connection-string',
+    kind: 'server-list',
+    sentence: 'note the new connection string',
+    check: () =>
+      Promise.resolve({ kind: 'done', evidence: [connectionString], outputs: { connectionString } }),
+    perform: nothing,
   };
 }
 

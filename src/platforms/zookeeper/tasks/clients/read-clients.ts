@@ -15,9 +15,9 @@ const listClients = shellFile(new URL('./shell/list-clients.sh', import.meta.url
 
 const answerSchema = z.object({ client: printed.texts, tunnel: printed.texts });
 
-/** The addresses of all connections, one for each, or why they are not known. */
+/** The addresses and the ports of all connections, one for each, or why they are not known. */
 type ConnectionsReading =
-  | { readonly kind: 'known'; readonly clients: readonly string[] }
+  | { readonly kind: 'known'; readonly clients: readonly string[]; readonly ports: readonly number[] }
   | { readonly kind: 'unknown'; readonly address: Address; readonly reason: string };
 
 /** Lists the clients of a member, as {@link readConnections} finds them. Never throws. */
@@ -45,5 +45,9 @@ export async function readConnections(hosts: ClusterHosts, member: Address): Pro
   const remote = answer.client
     .map(parseSocketAddress)
     .filter(({ port }) => !isOwnPort(port, askedAtMs) && !tunnelPorts.has(port));
-  return { kind: 'known', clients: remote.map(({ address }) => address) };
+  return {
+    kind: 'known',
+    clients: remote.map(({ address }) => address),
+    ports: remote.map(({ port }) => port),
+  };
 }

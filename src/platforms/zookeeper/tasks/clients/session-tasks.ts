@@ -1,7 +1,8 @@
-// Counts the connections of applications before the run and after each stage, to see whether they have come back.
+// Looks at the clients before the run and after each stage, to see whether they have come back.
 //
-// The kernel of each host has the count, whatever commands the server allows. It has no session ids, so a client that
-// has ended by itself looks like one that is cut off. Therefore only the loss of a majority stops the run.
+// The kernel of each host has the number of connections, whatever commands the server allows. A client that has ended by itself
+// looks like one that is cut off, so only the loss of a majority stops the run. A client with a new session counts as back. So
+// the report has what followed-sessions.ts finds out.
 
 import type { ClientSessions } from '../../../../engine/contract/client-sessions.js';
 import { offer } from '../../../../engine/contract/next-command.js';
@@ -16,7 +17,8 @@ import type { Transport } from '../../../../remote/transport.js';
 import type { Cluster, ClusterHosts } from '../../cluster-file/cluster-file.js';
 import { hostView } from '../../observe/host-view.js';
 import { readConnections } from './read-clients.js';
-import { readShortSessions } from './short-sessions.js';
+import { shorterThan } from './short-sessions.js';
+import { applicationSessions, endedSessions, followed } from './followed-sessions.js';
 
 /** Client libraries wait up to some seconds between two attempts, and a gate has given them some seconds already. */
 const returnLimitMs = 15_000;
@@ -36,12 +38,21 @@ export function sessionTasks(cluster: Cluster, transport: Transport, plan: Plan)
     const count = await countOn(servers, signal);
     if (count.kind === 'unknown') return notCounted(count.reason);
     if (count.connections === 0) return counted({ connections: 0, missing: 0 }, 'no client is connected');
+    const hosts = { cluster, transport, signal };
+    const earlier = new Set((await applicationSessions(hosts, servers))?.map(({ id }) => id));
     // A monitor that asks `ruok` has a connection for a moment only.
     await sleep(pollMs / 2, signal);
     const again = await countOn(servers, signal);
     const connections = Math.min(count.connections, again.kind === 'known' ? again.connections : Infinity);
-    const short = await readShortSessions({ cluster, transport, signal }, servers, expectedGapMs(plan));
-    const sessions = { connections, missing: 0, ...(short === null ? {} : { short }) };
+    const lasting = (await applicationSessions(hosts, servers))?.filter(
+      ({ id }) => earlier.size === 0 || earlier.has(id),
+    );
+    const sessions = {
+      connections,
+      missing: 0,
+      ...(lasting && { short: shorterThan(expectedGapMs(plan), lasting) }),
+      ...followed(lasting),
+    };
     return counted(sessions, `clients have ${countWords(connections, 'connection')}`);
   });
   const after = (stage: Stage): Task =>
@@ -59,9 +70,15 @@ export function sessionTasks(cluster: Cluster, transport: Transport, plan: Plan)
           (address) => !notRebuiltYet(gone, done).includes(address),
         );
         const count = await awaitConnections(before, () => countOn(servers, context.signal), context);
-        return count.kind === 'known'
-          ? judge(plan, stage, before, count.connections, context)
-          : notCounted(count.reason);
+        if (count.kind === 'unknown') return notCounted(count.reason);
+        const ended = await endedSessions({ cluster, transport, signal: context.signal }, servers, context);
+        return judge(
+          plan,
+          stage,
+          before,
+          { connections: count.connections, ...(ended && { ended }) },
+          context,
+        );
       },
     );
   return {
@@ -109,7 +126,11 @@ async function awaitConnections(
     const now = await count();
     const leftMs = untilMs - elapsedMs();
     if (now.kind === 'unknown' || now.connections >= before || leftMs <= 0 || signal.aborted) return now;
-    progress({ kind: 'waiting', for: [`${now.connections} of ${before} client sessions are back`], leftMs });
+    progress({
+      kind: 'waiting',
+      for: [`${now.connections} of ${before} client connections are back`],
+      leftMs,
+    });
     await sleep(pollMs, signal);
   }
 }
@@ -118,20 +139,21 @@ function judge(
   plan: Plan,
   stage: Stage,
   before: number,
-  connections: number,
+  found: Pick<ClientSessions, 'connections' | 'ended'>,
   { run }: TaskContext,
 ): TaskReading {
+  const { connections } = found;
   const missing = Math.max(0, before - connections);
   if (missing === 0)
     return counted(
-      { connections, stage: stage.number, missing },
+      { ...found, stage: stage.number, missing },
       `clients have ${countWords(connections, 'connection')}`,
     );
-  const message = `${missing} of ${countWords(before, 'client session')} did not come back after stage ${stage.number}`;
+  const message = `${missing} of ${countWords(before, 'client connection')} did not come back after stage ${stage.number}`;
   // The stage of a rollback has no planned steps. It is the remedy for missing clients, so they do not stop it.
   const isRollback = stage.steps.length === 0 && stage.kind !== 'observers';
   if (missing * 2 <= before || isRollback)
-    return counted({ connections, stage: stage.number, missing }, message);
+    return counted({ ...found, stage: stage.number, missing }, message);
   const members = connectionString(plan, addressesIn(stage.ensemble));
   return {
     kind: 'refused',

@@ -1,4 +1,4 @@
-// Finds the connected sessions whose timeout is shorter than the gap that a plan expects.
+// Lists the connected sessions, and finds those whose timeout is shorter than the gap that a plan expects.
 
 import { isOwnPort } from '../../../../clients/connector.js';
 import { serverReach } from '../../../../clients/zookeeper/access.js';
@@ -18,6 +18,15 @@ export async function readShortSessions(
   members: readonly Address[],
   expectedGapMs: number,
 ): Promise<ShortSessions | null> {
+  const sessions = await listSessions(hosts, members);
+  return sessions && shorterThan(expectedGapMs, sessions);
+}
+
+/** The sessions on these members, without those that this process has opened directly. Null if a member does not tell. */
+export async function listSessions(
+  hosts: ClusterHosts,
+  members: readonly Address[],
+): Promise<readonly ConnectedSession[] | null> {
   const reach = clientReach(hosts.cluster);
   const askedAtMs = performance.now();
   const answers = await Promise.all(
@@ -26,10 +35,7 @@ export async function readShortSessions(
     ),
   );
   if (answers.includes(null)) return null;
-  const sessions = answers
-    .flatMap((answer) => answer ?? [])
-    .filter(({ port }) => !isOwnPort(port, askedAtMs));
-  return shorterThan(expectedGapMs, sessions);
+  return answers.flatMap((answer) => answer ?? []).filter(({ port }) => !isOwnPort(port, askedAtMs));
 }
 
 /** Groups the sessions with a shorter timeout by their address and their timeout. */

@@ -4,7 +4,12 @@ import type { Transport } from '../../../../remote/transport.js';
 import type { RunTasks, Task } from '../../../../engine/contract/task.js';
 import type { KnownObserver } from '../../../../engine/contract/observer.js';
 import type { Plan, Stage } from '../../../../planner/plan.js';
-import { observerChangeOf, rollingWorkOf, upgradesIn } from '../../../../planner/work/stage-work.js';
+import {
+  beginsReconfiguration,
+  observerChangeOf,
+  rollingWorkOf,
+  upgradesIn,
+} from '../../../../planner/work/stage-work.js';
 import type { Cluster } from '../../cluster-file/cluster-file.js';
 import { hostView } from '../../observe/host-view.js';
 import { zookeeperPlatform } from '../../platform.js';
@@ -35,12 +40,18 @@ export function observerTasks(
   );
   const upgraded = upgradesIn(plan.stages).flatMap(({ servers }) => servers);
   const work = { platform, plan, known: observers, limitMs };
+  const restarts = (stage: Stage): readonly Task[] =>
+    restartedIn(stage, updated).map((observer) => restartObserverTask(platform, stage, observer, limitMs));
   return {
     beforeRun: () =>
       changes.length + upgraded.length === 0 || observers.length === 0
         ? []
         : [checkObserversTask(cluster, platform, observers, upgraded)],
-    beforeStage: (stage) => tasksBeforeStage(work, stage),
+    // An observer without the key could not follow the leader that the last step brings.
+    beforeStage: (stage) => [
+      ...tasksBeforeStage(work, stage),
+      ...(beginsReconfiguration(stage) ? restarts(stage) : []),
+    ],
     afterStage: (stage) => {
       const stay = updated.filter((observer) => staysObserver(stage, observer));
       const updates = sameEnsemble(stage.from, stage.ensemble)
@@ -50,9 +61,7 @@ export function observerTasks(
           );
       return [
         ...updates,
-        ...restartedIn(stage, updated).map((observer) =>
-          restartObserverTask(platform, stage, observer, limitMs),
-        ),
+        ...(beginsReconfiguration(stage) ? [] : restarts(stage)),
         ...tasksAfterStage(work, stage),
       ];
     },

@@ -36,6 +36,12 @@ import { peerFindings } from '../../../../../src/servers/examine/peer-ports.js';
 import { isUnheard } from '../../../../../src/platforms/zookeeper/observe/hears-nobody.js';
 import { staleSeconds } from '../../../../../src/platforms/zookeeper/tasks/name-cache-task.js';
 import type { GateMoment } from '../../../../../src/engine/contract/platform.js';
+import { readMachine } from '../../../../../src/platforms/zookeeper/move/read-machine.js';
+import { folderProblems } from '../../../../../src/platforms/zookeeper/reconfiguration/check-members.js';
+import {
+  formerFiles,
+  readSaved,
+} from '../../../../../src/platforms/zookeeper/reconfiguration/restart-server.js';
 
 const file = parseClusterFile(
   JSON.stringify({
@@ -336,12 +342,40 @@ export const zookeeperParsers: readonly Parser[] = [
   },
   {
     name: "Java's cache of names",
-    files: inZookeeper('tasks/name-cache-task'),
+    files: inZookeeper('examine/name-cache'),
     seeds: [linesOf('options=sun.net.inetaddr.ttl=60␊', 'cacheSetting=10', 'idAge=9', 'processAge=9')],
     parse: async (text) => {
       const seconds = await staleSeconds(hostsWith(text), 'a');
       if (!(seconds >= 0 && seconds <= 120)) throw new Error(`a run would wait for ${seconds} s`);
       return true;
+    },
+  },
+  {
+    name: 'a machine of a move',
+    files: inZookeeper('move/read-machine'),
+    seeds: [
+      linesOf('identity=0123456789abcdef', 'own=eth0 10.0.0.1', 'nameServer=10.0.0.9', 'leads=b 10.0.0.2'),
+    ],
+    parse: (text) => readMachine(hostsWith(text), 'a', ['b']),
+  },
+  {
+    name: 'the folder of zoo.cfg, for reconfiguration',
+    files: inZookeeper('reconfiguration/check-members'),
+    seeds: [linesOf('obstacle=read-only')],
+    parse: (text) => folderProblems(hostsWith(text), host, 'zk'),
+  },
+  {
+    name: 'the zoo.cfg from before reconfiguration',
+    files: inZookeeper('reconfiguration/restart-server'),
+    seeds: [linesOf(`saved+=${zooCfg}`, 'savedProcess=a/1/2')],
+    parse: async (text) => {
+      const kept = await readSaved(hostsWith(text), host, 'saved');
+      const files = {
+        zooCfg: { path: '/z', text: '' },
+        dynamic: { path: '/z.dynamic.1', text: '' },
+        serverId: 1,
+      };
+      return kept.kind === 'known' && formerFiles(files, kept.saved, []);
     },
   },
   {
