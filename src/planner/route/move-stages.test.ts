@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { edits, planFrom, zookeeperRequest } from '../../../test/support/run-model/plan-request.js';
+import { edits, planFrom, moveRequest } from '../../../test/support/run-model/plan-request.js';
 import { betweenMachines, coversLateMembers } from '../../proof/zookeeper/moved-member.js';
 import { makePlan } from '../plan-change.js';
 import type { Plan } from '../plan.js';
@@ -8,37 +8,9 @@ import type { PlanRequest } from '../request.js';
 import { provedSchedule } from '../schedule/proved-schedule.js';
 import { checkPlan } from '../verify/check-plan.js';
 import { prepareStages, proveStage, type StageTask } from '../verify/verify-plan.js';
-import type { Move } from '../work/move.js';
 
 const members = (size: number) =>
   Array.from({ length: size }, (_, index) => ({ id: index + 1, address: `zk${index + 1}` }));
-
-function request(
-  ids: readonly number[],
-  more: Partial<PlanRequest> = {},
-  facts: Partial<Move> = {},
-): PlanRequest {
-  const machine = (host: string, id: number) => ({
-    host,
-    address: `10.0.0.${id}`,
-    keyName: host,
-    identity: `${id}`.padStart(16, '0'),
-  });
-  const moves = ids.map((id) => ({
-    member: `zk${id}`,
-    from: machine(`zk${id}`, id),
-    to: machine(`new${id}`, id + 10),
-    ttlMs: 5000,
-    cacheMs: 30_000,
-    stale: [],
-    ...facts,
-  }));
-  const change = {
-    kind: 'move',
-    moves: moves.map(({ member, to }) => ({ old: member, new: to.host })),
-  } as const;
-  return { ...zookeeperRequest, current: members(3), leader: 'zk2', change, moves, ...more };
-}
 
 function firstTask(plan: Plan): StageTask {
   const [prepared] = prepareStages(plan);
@@ -52,7 +24,7 @@ const rulesOf = (given: PlanRequest): readonly string[] => {
 
 test.each([3, 5])('all of %i members move with one election, the leader last', (size) => {
   const plan = planFrom(
-    request(
+    moveRequest(
       members(size).map(({ id }) => id),
       { current: members(size) },
     ),
@@ -70,7 +42,7 @@ test.each([3, 5])('all of %i members move with one election, the leader last', (
 });
 
 test.each([1, 2, 3])('the rest of the move of zk%i is proved after each of its steps', (id) => {
-  const { stageState, stage } = firstTask(planFrom(request([id])));
+  const { stageState, stage } = firstTask(planFrom(moveRequest([id])));
   for (const index of [2, 3]) {
     const { end } = playSteps(stageState, stage.steps.slice(0, index));
     const rest = provedSchedule({ ...end, seeds: [] }, 1);
@@ -82,7 +54,7 @@ test.each([1, 2, 3])('the rest of the move of zk%i is proved after each of its s
 });
 
 test('the proof refutes a move that leaves the old machine able to start', () => {
-  const task = firstTask(planFrom(request([1])));
+  const task = firstTask(planFrom(moveRequest([1])));
   const steps = task.stage.steps.filter(({ kind }) => kind !== 'fence' && kind !== 'move');
   expect(proveStage({ ...task, stage: { ...task.stage, steps } }, { faults: 1 }).verdict).toBe('unsafe');
 });
@@ -99,7 +71,7 @@ test.each(['3.4.13', '3.5.4'] as const)(
 );
 
 test('members that keep the old address restart before the next member moves', () => {
-  const plan = planFrom(request([1], {}, { stale: ['zk3'] }));
+  const plan = planFrom(moveRequest([1], {}, { stale: ['zk3'] }));
   expect(plan.stages.map(({ kind, restarts }) => [kind, restarts])).toEqual([
     ['move', undefined],
     ['restart', ['zk3']],
@@ -108,7 +80,7 @@ test('members that keep the old address restart before the next member moves', (
 });
 
 test('a plan file can’t leave out the fence, or hide its version', () => {
-  const plan = planFrom(request([1]));
+  const plan = planFrom(moveRequest([1]));
   const stages = plan.stages.map((stage) => ({
     ...stage,
     steps: stage.steps.filter(({ kind }) => kind !== 'fence'),
@@ -118,13 +90,13 @@ test('a plan file can’t leave out the fence, or hide its version', () => {
 });
 
 test.each([
-  ['reconfiguration', request([1], { reconfigure: true })],
-  ['Kerberos between the servers', request([1], { quorumKerberos: true })],
-  ['two members', request([1], { current: members(2) })],
-  ['a lost machine', request([1], { down: ['zk1'], gone: ['zk1'] })],
+  ['reconfiguration', moveRequest([1], { reconfigure: true })],
+  ['Kerberos between the servers', moveRequest([1], { quorumKerberos: true })],
+  ['two members', moveRequest([1], { current: members(2) })],
+  ['a lost machine', moveRequest([1], { down: ['zk1'], gone: ['zk1'] })],
   [
     'a higher id on 3.4 that never resolves again',
-    request([1], { zookeeper: '3.4.6' }, { stale: ['zk2', 'zk3'] }),
+    moveRequest([1], { zookeeper: '3.4.6' }, { stale: ['zk2', 'zk3'] }),
   ],
 ])('no member moves with %s', (_, given) => {
   expect(makePlan(given).kind).toBe('unreachable');
@@ -133,13 +105,13 @@ test.each([
 
 test('a long or unknown time to live is a warning', () => {
   expect(
-    [5000, 300_000, null].map((ttlMs) => rulesOf(request([1], {}, { ttlMs })).includes('name-ttl')),
+    [5000, 300_000, null].map((ttlMs) => rulesOf(moveRequest([1], {}, { ttlMs })).includes('name-ttl')),
   ).toEqual([false, true, true]);
 });
 
 test('only a replacement with an election that could be avoided has the hint', () => {
   const hasHint = (old: string, more: Partial<PlanRequest> = {}): boolean =>
-    rulesOf({ ...request([]), change: edits({ replace: [{ old, new: 'zk4' }] }), ...more }).includes(
+    rulesOf({ ...moveRequest([]), change: edits({ replace: [{ old, new: 'zk4' }] }), ...more }).includes(
       'avoidable-election',
     );
   expect([

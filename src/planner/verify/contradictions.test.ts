@@ -4,6 +4,7 @@ import { anyPlan } from '../../../test/support/run-model/any-plan.js';
 import {
   dcosRequest,
   edits,
+  moveRequest,
   planFrom,
   upgradeRequest,
   zookeeperRequest,
@@ -64,6 +65,7 @@ test('each plan of the planner passes, and no stage of it passes as another kind
     }
   };
   fc.assert(fc.property(anyPlan, check), { numRuns: 120, seed: 33 });
+  check(planFrom(moveRequest([1, 2])));
   // Only `succession recover` plans a recovery.
   expect(seen).toEqual(new Set(stageKindSchema.exclude(['recover']).options));
 });

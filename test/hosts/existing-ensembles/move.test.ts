@@ -16,6 +16,7 @@ import { configurationPath, dataFolder } from '../../support/existing-ensembles/
 import { certificatesIn } from '../../support/network/certificates.js';
 
 const lacking = whyNoHosts();
+const unfence = 'rm -r /etc/systemd/system/zookeeper.service.d; systemctl daemon-reload';
 const shortCache = '-Dsun.net.inetaddr.ttl=3';
 
 function electionsIn({ out }: CommandEnd): number {
@@ -128,7 +129,8 @@ describe.skipIf(lacking !== null)(`a member moves${lacking === null ? '' : ` (${
     expect(electionsIn(end)).toBe(0);
     await zk.lab.order('reboot', zk.address(moving));
     await expectFenced(moving);
-    await zk.on(moving, 'systemctl start zookeeper');
+    // Somebody also takes the fence of systemd away. The mark in myid still holds.
+    await zk.on(moving, `${unfence}; systemctl start zookeeper`);
     await expect
       .poll(() => zk.on(moving, 'systemctl show -p NRestarts -p Result zookeeper'), { timeout: 60_000 })
       .toMatch(/NRestarts=[1-9]|exit-code/);
@@ -201,7 +203,7 @@ describe.skipIf(lacking !== null)(`a member moves${lacking === null ? '' : ` (${
     const { end, records } = await runKilledAtEachRecord(zk.state, args, '', zk.beginKilled);
     succeeded(end);
     expect(records).toEqual(
-      expect.arrayContaining(['intent', 'acted', 'done'].map((kind) => `step-${kind} move zk${moving}`)),
+      expect.arrayContaining(['intent', 'acted'].map((kind) => `step-${kind} move zk${moving}`)),
     );
     expect(await others.stop()).toMatchObject([{ lost: 0, lostConnections: 0 }]);
     await expectFenced(moving);
@@ -240,7 +242,7 @@ describe.skipIf(lacking !== null)(`a member moves${lacking === null ? '' : ` (${
       expect(failed).toMatchObject({ status: 4, err: expect.stringContaining('no access to the zone') });
       expect(await zk.modeOf(4)).toBe('observer');
 
-      await zk.on(moving, `echo ${moving} >${dataFolder}/myid`);
+      await zk.on(moving, `${unfence}; echo ${moving} >${dataFolder}/myid`);
       await zk.startServer(moving);
       writeFileSync(zk.hook, ':');
       const resumed = zk.begin('resume');

@@ -56,7 +56,8 @@ export async function runKilledAtEachRecord(
   const records: string[] = [];
   let name: string | undefined;
   let end = await launch(home, { begins, survived: records }, args).end;
-  while (end.signal === 'SIGKILL') {
+  // In a lab, the command that enters its network reports the signal as a status.
+  while (end.signal === 'SIGKILL' || end.status === 137) {
     records.push(end.out.split('\n').at(-1) ?? '');
     // Without a name, `resume` continues an earlier unfinished run as soon as this one is finished.
     name ??= (await listRuns(home)).at(-1) ?? '';
