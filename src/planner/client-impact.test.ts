@@ -31,13 +31,20 @@ test('no other plan has a handover', () => {
   const changes: readonly Change[] = [
     edits({ replace: replace(1) }),
     edits({ rebuild: ['zk1', 'zk2', 'zk3'] }),
-    edits({ replace: replace(1, 2), add: ['zk9'], observers: { add: [], promote: [], demote: ['zk3'] } }),
     { kind: 'restart', members: [], work: {} },
   ];
   for (const plan of changes.map((change) => planOf(change))) {
     expect(handoverOf(plan)).toBeNull();
     expect(plan.findings.map(({ rule }) => rule)).not.toContain('all-members-leave');
   }
+});
+
+test('a member that stays as an observer is away only for a while', () => {
+  const plan = planOf(
+    edits({ replace: replace(1, 2), add: ['zk9'], observers: { add: [], promote: [], demote: ['zk3'] } }),
+  );
+  expect(handoverOf(plan)?.isFinal).toBe(false);
+  expect(plan.findings.map(({ rule }) => rule)).not.toContain('all-members-leave');
 });
 
 test('a plan file cannot hide the warning, and its ports are used', () => {

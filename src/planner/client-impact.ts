@@ -102,7 +102,7 @@ function onlyKnownFinding(plan: Plan, { stage, step }: Handover): Finding {
       ? ['takes away', 'are cut off']
       : [
           'restarts',
-          `are without a server for about ${secondsWords(awayMs(plan))}, and their sessions can expire`,
+          `have no server for about ${secondsWords(awayMs(plan))}; if it takes longer than their timeout, their sessions expire`,
         ];
   return {
     rule: 'only-known-member',

@@ -43,7 +43,15 @@ export interface ChangeOptions {
 }
 
 /** The options that name a change, for the short help of a command. */
-export const commonChangeOptions = ['--target', '--replace', '--add', '--remove', '--rebuild', '--restart'];
+export const commonChangeOptions = [
+  '--target',
+  '--replace',
+  '--move',
+  '--add',
+  '--remove',
+  '--rebuild',
+  '--restart',
+];
 
 /** An option that can be repeated, or take a list in any form of `listItems`. */
 export function repeatable(flags: string, description: string): Option {

@@ -50,6 +50,8 @@ export interface RetireAction extends StopsServer {
 export interface FenceAction {
   readonly kind: 'fence';
   readonly address: Address;
+  /** The member moves. Its name can lead to the new machine already, so the ports under that name say nothing. */
+  readonly isMoving?: true;
 }
 
 /** Enables and starts a server with the server list that is on its disk. */

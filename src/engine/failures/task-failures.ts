@@ -65,7 +65,7 @@ export const taskFailures: Readonly<Record<TaskKind, FailureEntry>> = {
   },
   'write-key': {
     meaning:
-      'A host did not get `reconfigEnabled=true` before the first restart. Or, after a rollback, the members have different versions of the server list.',
+      'A host did not get `reconfigEnabled=true` before the first restart. Or, after the stage or its rollback, the members do not have one version of the server list.',
     cause:
       'Commands do not reach the host, or `zoo.cfg` can’t be written. Or a member with the key has led during the rollback.',
     responsible: 'cluster',

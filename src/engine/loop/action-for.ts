@@ -50,6 +50,7 @@ function movingAction(kind: PlannedStep['kind'], move: Move, target: Target): Ac
     leftovers: phase === 'done' && hasDifferentData(target) ? 'wipe' : 'refuse',
   } as const;
   if (kind === 'stop' && phase === 'before') return { kind: 'retire', address, isInUse: isRunning(target) };
+  if (kind === 'fence') return { kind, address, isMoving: true };
   if (kind === 'move') {
     const others = stageState.servers.flatMap((server) => (server.running ? [server.address] : []));
     return { kind: 'move', address, move, others };

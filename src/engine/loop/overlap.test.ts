@@ -223,23 +223,18 @@ test.each([
   expect(Date.parse(intent?.at ?? '') - startMs).toBeLessThan(expectedMs + holdMs);
 });
 
-test.each([holdMs / 2, 3 * holdMs])(
-  'the first hold of a restart runs beside tasks of %i ms, and is never cut short',
-  async (tasksMs) => {
-    const request = { ...zookeeperRequest, current: ensemble(3), leader: host(3) };
-    const trial = await trials.of(
-      planFrom({ ...request, change: { kind: 'restart', members: [], work: {} } }),
-      { settings: { holdMs } },
-    );
-    const backup = task('backup', async ({ sleep, signal }) => {
-      await sleep(tasksMs, signal);
-      return { kind: 'done', evidence: [] };
-    });
-    trial.runTasks = { ...noTasks, beforeRun: () => [backup] };
-    expect(await trial.start()).toEqual({ kind: 'finished' });
-    const waitedMs =
-      (timesOf(trial, 'step-intent', 'restart')[0] ?? 0) - (timesOf(trial, 'task-intent')[0] ?? 0);
-    expect(waitedMs).toBeGreaterThanOrEqual(Math.max(holdMs, tasksMs));
-    expect(waitedMs).toBeLessThan(Math.max(holdMs, tasksMs) + holdMs / 4);
-  },
-);
+test('the first hold of a restart runs beside the backup, and is complete before the first stop', async () => {
+  const request = { ...zookeeperRequest, current: ensemble(3), leader: host(3) };
+  const plan = planFrom({ ...request, change: { kind: 'restart', members: [], work: {} } });
+  const trial = await trials.of(plan, { settings: { holdMs } });
+  trial.runTasks = {
+    ...noTasks,
+    beforeRun: () => [task('backup', async () => ({ kind: 'done', evidence: [] }))],
+  };
+  expect(await trial.start()).toEqual({ kind: 'finished' });
+  const [startMs = 0, taskMs = 0, stepMs = 0] = ['run-started', 'task-done', 'step-intent'].map(
+    (one) => timesOf(trial, one, 'restart')[0],
+  );
+  expect(stepMs - startMs).toBeGreaterThanOrEqual(holdMs);
+  expect(stepMs - taskMs).toBeLessThan(holdMs);
+});

@@ -68,8 +68,8 @@ export function prepareDuringFirstGate<T>(
 }
 
 /**
- * Runs gates beside the tasks before a run, if its first step stops a member at once. The last gate that has passed counts, so
- * the result is at most one hold old. If none has passed when the tasks end, the present one gets one hold to do so.
+ * Runs the first gate beside the tasks before a run, if its first step stops a member at once. If the tasks end first, the gate
+ * gets one more hold to pass.
  */
 export function holdDuringFirstTasks(
   run: Run,
@@ -87,18 +87,13 @@ export function holdDuringFirstTasks(
     const onProgress: Run['onProgress'] = (progress) =>
       haveTasksEnded ? run.onProgress(progress) : undefined;
     const watch = async (): Promise<void> => {
-      do {
-        const epoch = await awaitStableEpoch({ ...run, signal, onProgress }, stage, true);
-        if (signal.aborted) return;
-        memory.stableEpoch = epoch;
-      } while (memory.stableEpoch !== null && !haveTasksEnded);
+      memory.stableEpoch = await awaitStableEpoch({ ...run, signal, onProgress }, stage, true);
       abort();
     };
     const work = async (): Promise<TasksEnd> => {
       const end = await runTasks();
       haveTasksEnded = true;
-      if (end.kind === 'done' && memory.stableEpoch === null && !signal.aborted)
-        await run.sleep(run.settings.holdMs, signal);
+      if (end.kind === 'done' && !signal.aborted) await run.sleep(run.settings.holdMs, signal);
       return end;
     };
     const [watched, result] = await Promise.allSettled([watch(), work().finally(() => abort())]);

@@ -28,6 +28,7 @@ import { beginsWithCopy, checkDuringLastGate, prepareDuringFirstGate } from './o
 import { runStage } from './run-stage.js';
 import { watchingDependent } from './watch-dependent.js';
 import { withWaysOn } from './ways-on.js';
+import { withFormerMachine } from '../observe/move-state.js';
 
 const finished: RunEnd = { kind: 'finished' };
 
@@ -158,7 +159,10 @@ async function explained({ log, platform, signal }: Run, stage: Stage, end: RunE
     ...goneIn(state.plan, stage).filter((host) => !stage.fresh.includes(host)),
   ];
   const expected = addressesIn(stage.ensemble).filter((host) => hasStarted(host) && !absent.includes(host));
-  return { ...end, failure: await withCauses(platform, end.failure, expected, signal) };
+  return {
+    ...end,
+    failure: await withCauses(platform, withFormerMachine(stage, end.failure), expected, signal),
+  };
 }
 
 /** Does the tasks, and shows the servers of `stage` meanwhile. */

@@ -6,6 +6,9 @@ import { type ClusterSnapshot, conditionIn } from './cluster-snapshot.js';
 import { seedState } from './seed-state.js';
 import { refusedState, type ServerReading, type StageContext } from './stage-reading.js';
 import { hostUnknown, memberDown } from './state-failures.js';
+import { moveOf } from '../../planner/work/stage-work.js';
+import { type Stage } from '../../planner/plan.js';
+import { type Failure } from '../contract/failure.js';
 
 /** The new machine, while the run needs its seed and the member's name does not mean it yet. */
 export function seedMachines({ rules, seeds }: Pick<StageContext, 'rules' | 'seeds'>): readonly Address[] {
@@ -56,4 +59,18 @@ function readReturning(
   if (host?.kind === 'observed' && !host.running && !host.hasData)
     return refusedState(memberDown(host, snapshot));
   return readMachine({ ...context, stopped: [...(context.stopped ?? []), member] });
+}
+
+/** No gate asks the machine that a member has left. A server there shows only as a further follower of the leader. */
+export function withFormerMachine(stage: Stage, failure: Failure): Failure {
+  const move = moveOf(stage);
+  if (move === null || failure.code !== 'unexpected-server') return failure;
+  const machine = move.from.fixedAddress ?? move.from.host;
+  return {
+    ...failure,
+    next: [
+      `look whether a server runs again on ${machine}, which ${move.member} has left, and stop it`,
+      ...failure.next,
+    ],
+  };
 }

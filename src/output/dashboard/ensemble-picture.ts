@@ -10,6 +10,7 @@ import type { ServerReport } from '../../model/server-report.js';
 import type { RunState, StageProgress } from '../../engine/journal/run-state.js';
 import { isSameStep } from '../../engine/journal/unneeded-steps.js';
 import { isByReconfiguration } from '../../planner/work/stage-work.js';
+import { leavesServerDown } from '../../model/stage.js';
 
 /** `silent`: it does not serve. `unknown`: not observed yet. */
 export type PictureRole = 'leader' | 'follower' | 'observer' | 'silent' | 'unknown';
@@ -25,7 +26,7 @@ export interface PictureServer {
   readonly epoch: number | null;
   /** Which server list of the stage it has; null: neither, or unknown. */
   readonly list: 'old' | 'new' | null;
-  readonly change: 'stays' | 'new member' | 'outgoing' | 'rebuilt';
+  readonly change: 'stays' | 'new member' | 'outgoing' | 'rebuilt' | 'moves';
   /** Whether a step works on it. */
   readonly busy: boolean;
   /** Whether it should serve and does not. */
@@ -140,7 +141,7 @@ function markMissing(
 ): readonly PictureServer[] {
   return servers.map((server) => {
     const last = taken.findLast(({ host }) => host === server.address)?.kind;
-    const away = server.change === 'outgoing' || last === 'stop' || last === 'fence';
+    const away = server.change === 'outgoing' || (last !== undefined && leavesServerDown(last));
     const there = server.change === 'stays' || server.list === 'new';
     return { ...server, missing: server.role === 'silent' && !server.busy && !away && there };
   });
@@ -152,6 +153,7 @@ function serversOf(
   over: boolean,
   appearanceOf: (address: Address) => Appearance,
 ): readonly PictureServer[] {
+  const renewal = stage.kind === 'move' ? 'moves' : 'rebuilt';
   const after = stage.ensemble.map(({ id, address }): PictureServer => {
     const before = idOf(stage.from, address);
     const renewed = before !== undefined && stage.fresh.includes(address);
@@ -160,7 +162,7 @@ function serversOf(
       id,
       idBefore: before === undefined || before === id ? null : before,
       missing: false,
-      change: over ? 'stays' : before === undefined ? 'new member' : renewed ? 'rebuilt' : 'stays',
+      change: over ? 'stays' : before === undefined ? 'new member' : renewed ? renewal : 'stays',
       ...appearanceOf(address),
     };
   });

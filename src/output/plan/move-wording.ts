@@ -20,7 +20,7 @@ export function shortTimeSentences(plan: Plan): readonly string[] {
   if (first === undefined) return [];
   const what = isIpAddress(first.member) ? 'address' : 'name';
   return [
-    `One member short: ${aboutTime(Math.max(...times))}${others.length > 0 ? ' for each move' : ''}, and as long as you or moveHook take to move the ${what}`,
+    `One member short: ${aboutTime(Math.max(...times))}${others.length > 0 ? ' for each move' : ''}, and as long as you or moveHook take to move the ${what}. The run says when`,
   ];
 }
 
@@ -32,7 +32,7 @@ export function moveNeeds({ stages }: Plan): readonly Need[] {
     const { member, to } = move;
     const what = isIpAddress(member)
       ? `Give the address ${member} to ${to.host}`
-      : `Let ${member} lead to ${to.address}`;
+      : `Point the name ${member} at ${to.address}`;
     return [
       {
         when: `in step ${step.id}`,
@@ -49,6 +49,14 @@ export function hostKeySentences(moves: readonly Move[]): readonly string[] {
   return [...last.values()].filter(({ member, to }) => to.host !== member).map(hostKeySentence);
 }
 
+/** What is left on the machines that these moves have left. */
+export function formerMachineSentences(moves: readonly Move[]): readonly string[] {
+  return moves.map(
+    ({ member, from }) =>
+      `The former machine of ${member}${from.fixedAddress === undefined ? '' : `, ${from.fixedAddress},`} is fenced, and keeps its data.`,
+  );
+}
+
 function hostKeySentence({ member, from, to }: Move): string {
-  return `${member} has the SSH host key of ${to.host} now. Remove the old key with \`ssh-keygen -R '${from.keyName}'\`. Then copy the line that \`ssh-keygen -F '${to.keyName}'\` prints into known_hosts, with ${from.keyName} as its first word.`;
+  return `${member} has the SSH host key of ${to.host} now. Remove the old key with \`ssh-keygen -R '${from.keyName}'\`. Then copy the line that \`ssh-keygen -F '${to.keyName}'\` prints into known_hosts, with ${from.keyName} as its first word. If ssh_config names a UserKnownHostsFile, add \`-f FILE\` to both.`;
 }

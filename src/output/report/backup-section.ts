@@ -17,7 +17,7 @@ export function backupSection(report: RunReport): readonly Section[] {
   // The servers of a rehearsal are deleted with their backups.
   if (backups.length === 0 || purpose !== 'apply') return [];
   const places = [...new Set(backups.map(({ folder }) => folder))].map((path) => {
-    const hosts = backups.filter(({ folder }) => folder === path).map(({ host }) => host);
+    const hosts = backups.filter(({ folder }) => folder === path).map(({ host }) => machineOf(report, host));
     return `${path} on ${formatList(hosts)}`;
   });
   if (recovery !== undefined) return keptDisksSection(restore, backups, places);
@@ -31,6 +31,15 @@ export function backupSection(report: RunReport): readonly Section[] {
     ),
     verbatim([restore]),
   );
+}
+
+/** A backup stays on the machine that a member has left. */
+function machineOf({ stages, undoes }: RunReport, host: string): string {
+  const move = stages.find(
+    ({ stage, move: one, endedAt }) =>
+      one?.member === host && endedAt !== null && stage < (undoes ?? Infinity),
+  )?.move;
+  return move === undefined ? host : `the former machine of ${host}`;
 }
 
 function keptDisksSection(

@@ -12,7 +12,7 @@ import type { RunReport } from './report.js';
 import { isCutShort, serviceAnswer } from './service-answer.js';
 import { bootWords } from './boot-words.js';
 import { recoveryFacts } from '../recovery/recovery-report.js';
-import { hostKeySentences } from '../plan/move-wording.js';
+import { formerMachineSentences, hostKeySentences } from '../plan/move-wording.js';
 
 /** Four answers. One that needs attention has a tone. */
 export function reportFacts(report: RunReport): readonly Fact[] {
@@ -129,16 +129,23 @@ function toDoAnswer(report: RunReport): Answer {
 
 function toDoAfterChange({ purpose, tasks, hosts, stages, settings, undoes }: RunReport): Answer {
   if (purpose !== 'apply') return { text: 'Nothing', more: `The ${purpose} changed no cluster.` };
-  const keys = hostKeySentences(
-    stages.flatMap(({ move, endedAt }) => (endedAt === null ? [] : (move ?? []))),
-  );
+  const moves = stages.flatMap(({ move, endedAt }) => (endedAt === null ? [] : (move ?? [])));
+  const keys = hostKeySentences(moves);
   if (keys.length > 0)
-    return { text: 'Update known_hosts', more: [...keys, 'Clients connect as before.'].join(' ') };
+    return {
+      text: 'Update known_hosts',
+      more: [...keys, ...formerMachineSentences(moves), 'Clients connect as before.'].join(' '),
+    };
   const version = stages.at(-1)?.upgrade?.to;
   if (version !== undefined)
     return {
       text: 'Update your configuration management',
       more: `If a tool manages the hosts, give it ZooKeeper ${version} and the present zoo.cfg. Clients connect as before.`,
+    };
+  if (undoes === undefined && settings?.some((line) => /^reconfigEnabled=true$/i.test(line)) === true)
+    return {
+      text: 'Leave zoo.cfg to the servers',
+      more: 'They write it now, and keep their list in dynamicConfigFile. Your configuration management must not write it again. Clients connect as before.',
     };
   if (settings !== undefined && undoes === undefined)
     return {

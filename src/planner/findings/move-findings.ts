@@ -65,7 +65,7 @@ function memberObstacle(
   if (lost !== undefined)
     return {
       message: `The machine of ${lost.old} is gone, so the run has nothing to stop.`,
-      remedy: `Let ${lost.old} lead to ${lost.new}, and then use --rebuild ${lost.old} --gone ${lost.old}.`,
+      remedy: `Point ${lost.old} at ${lost.new}, and then use --rebuild ${lost.old} --gone ${lost.old}.`,
     };
   // From 3.5 on, a server with a higher id calls back at the address that the new machine tells it (M.1).
   if (familyOf(zookeeper) === '3.5.4') return null;

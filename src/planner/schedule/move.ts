@@ -32,7 +32,7 @@ function reasonsOf({ member, host, phase }: MoveState): Partial<Record<StepKind,
     seed: `its new machine ${host} copies all data as an observer`,
     ...(phase === 'before' ? { stop: 'the machine that it leaves must not vote any more' } : {}),
     fence: 'two machines must never run with its id',
-    move: `${member} must lead to ${machine(host)} now`,
+    move: `${member} must point at ${machine(host)} now`,
     install: `it votes again on ${machine(host)}, with the same id and the same server list`,
   };
 }

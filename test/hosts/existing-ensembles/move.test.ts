@@ -229,6 +229,19 @@ describe.skipIf(lacking !== null)(`a member moves${lacking === null ? '' : ` (${
     succeeded(await zk.cli('status'));
   });
 
+  test('the name moves too early, and the run still ends', long, async () => {
+    await zk.start({ javaOptions: shortCache });
+    const { moving, staying } = await lowFollower();
+    const others = await zk.sessions(staying.map(zk.address));
+    const apply = zk.begin('apply', '--cluster', zk.file, '--move', `zk${moving}=m4`, '--yes');
+    await apply.says(' 1.1 ');
+    succeeded(await zk.shell(`sh ${zk.hook} zk${moving} - ${zk.address(4)}`));
+    const { out } = succeeded(await apply.end);
+    expect(out.replaceAll(/\\s+/g, ' ')).toContain(`the former machine of zk${moving}`);
+    expect(await others.stop()).toMatchObject([{ lost: 0, lostConnections: 0 }]);
+    await expectFenced(moving);
+  });
+
   test(
     'a hook fails, the old machine starts again meanwhile, and the operator moves the name',
     long,
@@ -244,19 +257,24 @@ describe.skipIf(lacking !== null)(`a member moves${lacking === null ? '' : ` (${
 
       await zk.on(moving, `${unfence}; echo ${moving} >${dataFolder}/myid`);
       await zk.startServer(moving);
+      const refused = await zk.cli('resume');
+      expect(refused).toMatchObject({
+        status: 4,
+        err: expect.stringContaining(`runs again on ${zk.address(moving)}`),
+      });
+      expect(await zk.modeOf(4)).toBe('observer');
+
+      await zk.on(moving, 'systemctl stop zookeeper');
       writeFileSync(zk.hook, ':');
       const resumed = zk.begin('resume');
       await resumed.says(`zk${moving} leads to ${zk.address(moving)}`);
       writeFileSync(`${zk.hook}.by-hand`, working);
       succeeded(await zk.shell(`sh ${zk.hook}.by-hand zk${moving} - ${zk.address(4)}`));
-      const refused = await resumed.end;
-      expect(refused).toMatchObject({ status: 4, err: expect.stringContaining('runs again') });
-      expect(await zk.modeOf(4)).toBe('observer');
-
-      await zk.on(moving, 'systemctl stop zookeeper');
-      succeeded(await zk.cli('resume'));
+      succeeded(await resumed.end);
       expect(await others.stop()).toMatchObject([{ lost: 0, lostConnections: 0 }]);
-      expect(await zk.on(moving, `cat ${dataFolder}/myid`)).toContain('removed');
+      await expectFenced(moving);
+      await zk.on(moving, 'systemctl start zookeeper');
+      await expectFenced(moving);
     },
   );
 });

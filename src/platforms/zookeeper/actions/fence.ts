@@ -13,7 +13,7 @@ export async function fenceServer(target: ActionTarget): Promise<Outcome> {
   return outcome.kind === 'done' ? checkPortsClosed(target, outcome.evidence) : outcome;
 }
 
-/** The same without the check of its ports, for a machine whose address has moved. */
+/** The same without the check of its ports, for a machine whose name or address moves. */
 export function fenceStopped(target: Pick<ActionTarget, 'hosts' | 'host'>): Promise<Outcome> {
   return runScript(target, fenceFile({}));
 }

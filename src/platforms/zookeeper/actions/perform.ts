@@ -6,7 +6,7 @@ import type { ActionContext, Outcome } from '../../../engine/contract/platform.j
 import { addressesIn } from '../../../model/ensemble.js';
 import { failed } from '../../../engine/contract/outcome.js';
 import { discardSeed } from './discard-seed.js';
-import { fenceServer } from './fence.js';
+import { fenceStopped, fenceServer } from './fence.js';
 import { installServer } from './install.js';
 import { joinServer } from './join.js';
 import { rebootServer } from './reboot.js';
@@ -49,7 +49,7 @@ export function perform(
     case 'retire':
       return onHost(retireServer, action);
     case 'fence':
-      return onHost(fenceServer, action);
+      return onHost(action.isMoving ? fenceStopped : fenceServer, action);
     case 'start':
       return onHost(startServer, action);
     case 'seed':

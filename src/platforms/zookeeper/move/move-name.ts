@@ -31,7 +31,7 @@ export async function moveName(
   const goal =
     isIP(member) > 0
       ? `give ${member} to ${to.host === member ? 'its former machine' : to.host}`
-      : `let ${member} lead to ${to.address}`;
+      : `point the name ${member} at ${to.address}`;
   const remedy = cluster.moveHook === undefined ? goal : `${goal}, or correct moveHook in the cluster file`;
   const environment = {
     SUCCESSION_MOVE_MEMBER: member,

@@ -58,7 +58,7 @@ function followTask(hostsFor: HostsFor, { number }: Stage, move: Move, others: r
       return refused(
         `not every server could follow ${member}`,
         faults,
-        `let ${member} lead to ${move.to.address} on every host`,
+        `point ${member} at ${move.to.address} on every host`,
       );
     if (!hasWaited) return { kind: 'to-do', evidence: [] };
     const ofCaches =

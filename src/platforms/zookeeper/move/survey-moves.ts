@@ -112,7 +112,7 @@ function* machineFaults({ hosts, known }: Survey, { old, added, other }: Sides):
     );
   const twin = known.find((reading) => reading !== added && reading.identity === added.identity);
   if (twin !== undefined) {
-    const seen = `it has the machine-id and the hardware of ${twin.address}, so the run can't tell them apart`;
+    const seen = `it is the machine of ${twin.address}, by its machine-id and its hardware`;
     yield hostFault(
       host,
       seen,
@@ -124,11 +124,7 @@ function* machineFaults({ hosts, known }: Survey, { old, added, other }: Sides):
   const moved = addresses.find((ip) => added.own.some((own) => own.ip === ip));
   if (moved !== undefined || addresses.length === 0) {
     const seen = `on ${other.address}, it leads to ${moved === undefined ? 'no address' : `${host} already`}`;
-    yield hostFault(
-      member,
-      seen,
-      `let ${member} lead to its present machine until the run asks for the move`,
-    );
+    yield hostFault(member, seen, `point ${member} at its present machine until the run asks for the move`);
   }
   if (addressesOf(other, host).length === 0)
     yield ofNewMember(

@@ -135,7 +135,7 @@ export async function folderProblems(
 
 const digestKey = 'DigestAuthenticationProvider.superDigest';
 
-const makeCredentials = `make one: \`(umask 077; printf 'super:%s' "$(openssl rand -hex 16)" >super)\`. Add the line that \`echo "${digestKey}=super:$(openssl sha1 -binary super | base64)"\` prints to each zoo.cfg, without a restart. Then name the file \`super\` as zookeeper.credentialsFile in the cluster file`;
+const makeCredentials = `make one: \`(umask 077; printf 'super:%s' "$(openssl rand -hex 16)" >super)\`. Add the line that \`echo "${digestKey}=super:$(openssl sha1 -binary super | base64)"\` prints to each zoo.cfg, without a restart. Then write the absolute path of the file \`super\` as zookeeper.credentialsFile in the cluster file`;
 
 /** Only a super user can write `/zookeeper/config`. Without one, no plan could change the members any more. */
 export function superUserProblems(

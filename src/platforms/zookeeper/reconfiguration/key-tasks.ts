@@ -37,6 +37,7 @@ export function reconfigurationTasks(
     beforeRun: () => [],
     beforeStage: (stage) => (beginsReconfiguration(stage) ? [writeKeyTask(hostsFor, stage, idle)] : []),
     afterStage: (stage) => {
+      if (beginsReconfiguration(stage)) return [versionedTask(hostsFor, stage)];
       const config = rollingWorkOf(stage)?.config;
       return config?.kind === 'restore' && config.endsReconfiguration
         ? [sameVersionTask(hostsFor, stage)]
@@ -89,6 +90,35 @@ function writeKey(hosts: ClusterHosts, { host, files }: MemberFiles, stamp: stri
   const zooCfg = { ...files.zooCfg, text: withSettings(files.zooCfg.text, { [reconfigKey]: 'true' }) };
   const newFiles = { files: { ...files, zooCfg }, id: files.serverId ?? 0, stamp };
   return runScript({ hosts, host }, writeKeyFile({ save_as: savedFileName(stamp) }), { newFiles });
+}
+
+function versionedTask(hostsFor: HostsFor, { number, ensemble }: Stage): Task {
+  return {
+    id: `${number}.reconfiguration`,
+    kind: 'write-key',
+    sentence: 'check that the members manage their server list',
+    check: async ({ signal }) => {
+      const members = await readMemberFiles(hostsFor(signal), addressesIn(ensemble));
+      const versioned = members.filter(({ files }) => versionInName(files) !== null);
+      const lacking = addressesIn(ensemble).filter(
+        (address) => !versioned.some(({ host }) => host.address === address),
+      );
+      if (lacking.length === 0)
+        return { kind: 'done', evidence: ['each member has written the list into its dynamicConfigFile'] };
+      const failure = {
+        code: 'write-key',
+        responsible: 'operator',
+        message: `${formatList(lacking)} did not show a server list with a version`,
+        seen: [],
+        expected: 'a dynamicConfigFile that the server has written',
+        next: [
+          'check that the host answers, that the server can write the folder of zoo.cfg, and that nothing else writes that file',
+        ],
+      } as const;
+      return { kind: 'refused', failure };
+    },
+    perform: () => Promise.resolve({ kind: 'done', evidence: [] }),
+  };
 }
 
 /** A member with the key can win an election in the middle of a rollback. The members before it then lack the list's version. */

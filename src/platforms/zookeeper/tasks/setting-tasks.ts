@@ -13,6 +13,7 @@ import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
 import { clientReach } from '../observe/host-view.js';
 import { observeHost } from '../observe/observe-host.js';
 import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
+import { reconfigKey } from '../../../model/change/setting.js';
 
 /** `idle`: servers that the run does not restart although a stage names them. Read-only. */
 export function settingTasks(cluster: Cluster, transport: Transport, idle: readonly Address[]): RunTasks {
@@ -77,7 +78,10 @@ async function compareServer(
     if (host.kind === 'unknown' || host.settings.get(key) === value) return [];
     return [`zoo.cfg on ${address} no longer has ${key}=${value}`];
   });
-  const unreported = lines.filter((line) => !comparable.includes(line)).map(([key]) => key);
+  // key-tasks.ts checks the effect of `reconfigEnabled`.
+  const unreported = lines
+    .filter((line) => !comparable.includes(line) && line[0] !== reconfigKey)
+    .map(([key]) => key);
   const parts = [
     host.kind === 'unknown' ? `zoo.cfg was not read (${host.reason})` : 'zoo.cfg has the new lines',
     ...comparable.map(([key]) => `the server reports ${key}=${reported.get(key)}`),
