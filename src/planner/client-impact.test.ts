@@ -68,10 +68,8 @@ test('two of three are replaced: the restart of the third is a warning, and coun
     stage: { number: 2 },
     step: { kind: 'update', host: 'zk2' },
   });
-  expect(plan.findings[0]).toMatchObject({
-    rule: 'only-known-member',
-    remedy: expect.stringContaining(lastingConnectionString(plan)),
-  });
+  expect(plan.findings[0]?.rule).toBe('only-known-member');
+  expect(plan.findings[0]?.remedy).toContain(lastingConnectionString(plan));
   expect(expectedGapMs(plan)).toBeGreaterThan(12_000);
   expect(handoverOf(planOf(edits({ replace: replace(1, 3) }), { reconfigure: true }))).toBeNull();
 });

@@ -35,10 +35,7 @@ export function readRestartState(context: StageContext, snapshot: ClusterSnapsho
   const addresses = addressesIn(stage.from, stage.ensemble);
   const servers: ServerState[] = [];
   for (const address of addresses) {
-    const move = context.rules?.move;
-    const read = (given: StageContext): ServerReading => readMember(given, snapshot, address);
-    const reading =
-      move?.member === address ? readMovingMember(context, snapshot, move, read) : read(context);
+    const reading = readServer(context, snapshot, address);
     if (reading.kind === 'refused') return reading;
     servers.push(reading.server);
   }
@@ -66,6 +63,12 @@ export function readRestartState(context: StageContext, snapshot: ClusterSnapsho
       ...(seeds.length > 0 && reconfigurableHost(snapshot) !== null ? { seedsFollow: true } : {}),
     },
   };
+}
+
+function readServer(context: StageContext, snapshot: ClusterSnapshot, address: Address): ServerReading {
+  const move = context.rules?.move;
+  const read = (given: StageContext): ServerReading => readMember(given, snapshot, address);
+  return move?.member === address ? readMovingMember(context, snapshot, move, read) : read(context);
 }
 
 function readMember(context: StageContext, snapshot: ClusterSnapshot, address: Address): ServerReading {

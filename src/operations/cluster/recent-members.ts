@@ -3,8 +3,8 @@
 import { type Address, addressesIn, idOf } from '../../model/ensemble.js';
 import { handoverOf } from '../../planner/client-impact.js';
 import type { Plan } from '../../planner/plan.js';
-import type { NamedCluster } from '../planning/live-plan.js';
 import { identityOf, runsOfCluster } from './cluster-runs.js';
+import { type LiveCluster } from '../../platforms/contract/live-cluster.js';
 
 /** People change connection strings after the last one of a series of runs. A day later, they have probably done it. */
 const recentMs = 86_400_000;
@@ -12,7 +12,7 @@ const recentMs = 86_400_000;
 /** The plan with `recentMembers`, if they change what it says. Reads only the state folder. */
 export async function withRecentMembers(
   home: string,
-  { cluster, file }: NamedCluster,
+  { cluster, file }: { readonly cluster: LiveCluster; readonly file: string },
   plan: Plan,
 ): Promise<Plan> {
   const added = new Set<Address>();

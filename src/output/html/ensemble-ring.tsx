@@ -107,7 +107,7 @@ function place(index: number, count: number): Place {
 }
 
 /** A missing server has `!` instead. */
-const badges = { 'new member': '+', outgoing: '−', rebuilt: '↻', stays: '' } as const;
+const badges = { 'new member': '+', outgoing: '−', rebuilt: '↻', moves: '→', stays: '' } as const;
 
 function ServerMark({ server, at }: { readonly server: RingServer; readonly at: Place }): JSX.Element {
   const badge = server.missing ? '!' : badges[server.change];

@@ -5,7 +5,6 @@ import type { Plan } from '../../planner/plan.js';
 import { planTimeline } from '../../planner/timeline/timeline.js';
 import type { Move } from '../../planner/work/move.js';
 import { moveOf, movesIn } from '../../planner/work/stage-work.js';
-import type { Need } from './needs.js';
 import { aboutTime } from './timetable.js';
 
 /** An item of the summary: the longest time from the stop of a member until it serves again. Empty if no member moves. */
@@ -24,7 +23,7 @@ export function shortTimeSentences(plan: Plan): readonly string[] {
   ];
 }
 
-export function moveNeeds({ stages }: Plan): readonly Need[] {
+export function moveNeeds({ stages }: Plan): readonly Readonly<Record<'when' | 'what', string>>[] {
   return stages.flatMap((stage) => {
     const move = moveOf(stage);
     const step = stage.steps.find(({ kind }) => kind === 'move');

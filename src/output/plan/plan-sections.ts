@@ -46,7 +46,7 @@ export function memberTable(plan: Plan): Block {
 
 /** Why the stages and their steps have this order. */
 export function orderSection({ idPolicy, zookeeper, stages }: Plan): readonly Section[] {
-  if (stages.length === 0 || onlyRestarts(stages)) return [];
+  if (stages.length === 0 || onlyRestarts(stages) || stages.some(({ kind }) => kind === 'move')) return [];
   const rule =
     idPolicy === 'sorted'
       ? 'Server ids follow the sorted addresses. A stage replaces a server only by one that sorts to the same place, so that every server that stays keeps its id.'

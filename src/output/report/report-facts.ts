@@ -142,7 +142,7 @@ function toDoAfterChange({ purpose, tasks, hosts, stages, settings, undoes }: Ru
       text: 'Update your configuration management',
       more: `If a tool manages the hosts, give it ZooKeeper ${version} and the present zoo.cfg. Clients connect as before.`,
     };
-  if (undoes === undefined && settings?.some((line) => /^reconfigEnabled=true$/i.test(line)) === true)
+  if (undoes === undefined && tasks.some(({ kind }) => kind === 'write-key'))
     return {
       text: 'Leave zoo.cfg to the servers',
       more: 'They write it now, and keep their list in dynamicConfigFile. Your configuration management must not write it again. Clients connect as before.',

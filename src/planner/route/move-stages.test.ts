@@ -109,11 +109,12 @@ test('a long or unknown time to live is a warning', () => {
   ).toEqual([false, true, true]);
 });
 
+const hasHint = (old: string, more: Partial<PlanRequest> = {}): boolean =>
+  rulesOf({ ...moveRequest([]), change: edits({ replace: [{ old, new: 'zk4' }] }), ...more }).includes(
+    'avoidable-election',
+  );
+
 test('only a replacement with an election that could be avoided has the hint', () => {
-  const hasHint = (old: string, more: Partial<PlanRequest> = {}): boolean =>
-    rulesOf({ ...moveRequest([]), change: edits({ replace: [{ old, new: 'zk4' }] }), ...more }).includes(
-      'avoidable-election',
-    );
   expect([
     hasHint('zk1'),
     hasHint('zk1', { reconfigure: true }),

@@ -137,6 +137,7 @@ function take(now: Reality, { kind, host }: PlannedStep, to: Ensemble, from: Ens
       fenced.add(host);
       break;
     case 'seed':
+    case 'move':
     case 'install':
     case 'update':
     case 'start':

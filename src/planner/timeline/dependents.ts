@@ -78,6 +78,7 @@ function applyStep(step: Step, stage: Stage, lists: Map<Address, Ensemble>, up: 
       up.delete(step.host);
       break;
     case 'seed':
+    case 'move':
       // A seed is no member.
       break;
   }

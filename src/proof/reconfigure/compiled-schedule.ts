@@ -128,6 +128,7 @@ export function compileReconfiguration(script: Script): CompiledReconfiguration 
         if (!sameEnsemble(changed, members)) lists.push(counted(changed));
         break;
       }
+      case 'move':
       case 'install':
       case 'update':
       case 'restart':

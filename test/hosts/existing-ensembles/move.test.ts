@@ -252,16 +252,15 @@ describe.skipIf(lacking !== null)(`a member moves${lacking === null ? '' : ` (${
       const working = readFileSync(zk.hook, 'utf8');
       writeFileSync(zk.hook, 'echo no access to the zone >&2; exit 3');
       const failed = await zk.cli('apply', '--move', `zk${moving}=m4`, '--yes');
-      expect(failed).toMatchObject({ status: 4, err: expect.stringContaining('no access to the zone') });
+      expect(failed.status).toBe(4);
+      expect(failed.err).toContain('no access to the zone');
       expect(await zk.modeOf(4)).toBe('observer');
 
       await zk.on(moving, `${unfence}; echo ${moving} >${dataFolder}/myid`);
       await zk.startServer(moving);
       const refused = await zk.cli('resume');
-      expect(refused).toMatchObject({
-        status: 4,
-        err: expect.stringContaining(`runs again on ${zk.address(moving)}`),
-      });
+      expect(refused.status).toBe(4);
+      expect(refused.err).toContain(`runs again on ${zk.address(moving)}`);
       expect(await zk.modeOf(4)).toBe('observer');
 
       await zk.on(moving, 'systemctl stop zookeeper');

@@ -84,25 +84,44 @@ test('a minority is a warning in the terminal and in the report, which also name
 
 test('the report has the sessions that kazoo has lost, although all clients are connected again', async () => {
   const [follower] = former;
-  const alone = await connect([follower], 1000, 30_000);
-  await connect(former, 30_000);
+  const alone = await connect([follower], 1000);
+  const others = await connect(former, 10_000, 10_000);
   const end = await run(lab.home, ...(await lab.plan('--restart', follower, '--while-stopped', 'sleep 3')));
   expect(end.status, end.err).toBe(0);
   await alone.untilWriting();
-  expect((await alone.stop()).map(({ expired }) => expired)).toEqual([true, false]);
+  expect([...(await alone.stop()), ...(await others.stop())].map(({ expired }) => expired)).toEqual([
+    true,
+    false,
+    false,
+  ]);
   expect(end.out.replaceAll(/\s+/g, ' ')).toContain('1 of 3 client sessions did not survive');
 });
 
-test('while two of three members are replaced, a client that knows only the old ones always has a server', async () => {
-  const client = await connect(former, 4000);
+test('before the only known member restarts, a script is warned and runs on', async () => {
+  const client = await connect(former, 10_000);
   const apply = await lab.plan('--replace', `${former[0]}=${fresh[0]}`, ...replaceOne);
   const end = await run(lab.home, ...apply);
   expect(end.status, end.err).toBe(0);
+  expect(end.err).toMatch(/Warning: Step \S+ restarts 10\.0\.0\.2, the only member/);
   expect(await client.stop()).toMatchObject([{ expired: false, lost: 0 }]);
   expect(end.out.replaceAll(/\s+/g, ' ')).toContain('The one client session from before the run survived.');
   expect(end.out.trim().split('\n').at(-1)?.trim().split(',').toSorted()).toEqual(
     connectionStringOf(lab.lab, [fresh[0], former[1], fresh[2]]).split(',').toSorted(),
   );
+});
+
+test('before the only known member restarts, a hook gets the string that lasts', async () => {
+  const said = join(lab.home, 'said');
+  appendFileSync(
+    lab.lab.clusterFile,
+    `clients:\n  hook: echo "$SUCCESSION_MOMENT $SUCCESSION_CONNECTION_STRING" >>${said}\n`,
+  );
+  const end = await run(
+    lab.home,
+    ...(await lab.plan('--replace', `${former[0]}=${fresh[0]}`, ...replaceOne)),
+  );
+  expect(end.status, end.err).toBe(0);
+  expect(readFileSync(said, 'utf8')).toMatch(/^handover (\S+?,){4}\S+\nend (\S+?,){2}\S+\n$/);
 });
 
 test('the hook of the cluster file takes the place of the operator', async () => {

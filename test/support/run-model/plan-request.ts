@@ -50,18 +50,19 @@ export function upgradeRequest(from: string, to: string): PlanRequest {
   };
 }
 
+const machine = (host: string, id: number) => ({
+  host,
+  address: `10.0.0.${id}`,
+  keyName: host,
+  identity: `${id}`.padStart(16, '0'),
+});
+
 /** A move of these ones of zk1, zk2 and zk3. zk2 leads. */
 export function moveRequest(
   ids: readonly number[],
   more: Partial<PlanRequest> = {},
   facts: Partial<Move> = {},
 ): PlanRequest {
-  const machine = (host: string, id: number) => ({
-    host,
-    address: `10.0.0.${id}`,
-    keyName: host,
-    identity: `${id}`.padStart(16, '0'),
-  });
   const moves = ids.map((id) => ({
     member: `zk${id}`,
     from: machine(`zk${id}`, id),

@@ -56,7 +56,10 @@ export async function newMembersReached(
   // One at a time: a member can't tell whose connections it has refused.
   for (const address of unchecked) {
     const others = added.filter((other) => other !== address);
-    faults.push(...(await checkPorts(hosts, address, { members, others }, checked)));
+    // The two machines of a member that moves never talk to each other, and its name can lead to either.
+    const moving = hosts.cluster.hosts.find((host) => host.address === address)?.takesOver;
+    const staying = members.filter((member) => member !== moving);
+    faults.push(...(await checkPorts(hosts, address, { members: staying, others }, checked)));
   }
   const blocked = faults.join('; ');
   const about = { code: 'new-member-reached', label: 'new member reached', about: unchecked };

@@ -23,9 +23,9 @@ test.each([
   ['a client port', list.replace('=c:2888:3888', '=c:2888:3888;2181'), 'server.3=c:2888:3888'],
   ['another port', list.replace('=a:2888', '=a:2889'), 'server.1=a:2888:3888'],
 ])('%s in one list is a fault of that host', (_, text, right) => {
-  expect(differingLines(cluster, membersWith(list, list, text))).toMatchObject([
-    { host: 'c', remedy: expect.stringContaining(right) },
-  ]);
+  const faults = differingLines(cluster, membersWith(list, list, text));
+  expect(faults.map(({ host }) => host)).toEqual(['c']);
+  expect(faults[0]?.remedy).toContain(right);
 });
 
 test('lines that only look different are no fault', () => {

@@ -90,7 +90,6 @@ async function restartWithoutKey(
  * can't join. So the files keep that list, as a `dynamicConfigFile`: the version is in its name.
  */
 export function formerFiles(own: ServerFiles, former: string, members: readonly ServerFiles[]): ServerFiles {
-  const numberOf = (files: ServerFiles): bigint => BigInt(versionInName(files) ?? 0);
   const newest = members.reduce((best, files) => (numberOf(files) > numberOf(best) ? files : best), own);
   if (newest.dynamic === null || numberOf(newest) === 0n)
     return { ...own, zooCfg: { ...own.zooCfg, text: former } };
@@ -99,4 +98,8 @@ export function formerFiles(own: ServerFiles, former: string, members: readonly 
   const others = propertyLines(former).filter((line) => !isListLine(line));
   const text = withSettings(others.map((line) => line.text).join(''), { dynamicConfigFile: path });
   return { ...own, zooCfg: { ...own.zooCfg, text }, dynamic: { path, text: newest.dynamic.text } };
+}
+
+function numberOf(files: ServerFiles): bigint {
+  return BigInt(versionInName(files) ?? 0);
 }
