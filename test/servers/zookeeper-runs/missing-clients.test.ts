@@ -13,6 +13,8 @@ import { begin, run } from '../../support/commands/command.js';
 import { typeOffered } from '../../support/commands/offered.js';
 import { connectionStringOf } from '../../support/zookeeper/connection-string.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
+import { apply as applyChange } from '../../../src/operations/apply.js';
+import { type Operator } from '../../../src/operations/operator.js';
 
 const former = ['10.0.0.1', '10.0.0.2', '10.0.0.3'] as const;
 const fresh = ['10.0.0.11', '10.0.0.22', '10.0.0.33'] as const;
@@ -122,6 +124,25 @@ test('before the only known member restarts, a hook gets the string that lasts',
   );
   expect(end.status, end.err).toBe(0);
   expect(readFileSync(said, 'utf8')).toMatch(/^handover (\S+?,){4}\S+\nend (\S+?,){2}\S+\n$/);
+});
+
+test('in the second of two runs, an operator who attends it is asked before the only known member restarts', async () => {
+  await connect(former, 10_000);
+  const options = { home: lab.home, cluster: lab.lab.clusterFile, askAboutClients: true };
+  const questions: string[] = [];
+  const operator: Operator = {
+    confirm: () => true,
+    approve: ({ about }) => questions.push(about.join(' ')) > 0,
+  };
+  expect((await applyChange({ ...options, replace: [`${former[0]}=${fresh[0]}`] }, operator)).kind).toBe(
+    'finished',
+  );
+  expect(questions).toEqual([]);
+  expect((await applyChange({ ...options, replace: [`${former[2]}=${fresh[2]}`] }, operator)).kind).toBe(
+    'finished',
+  );
+  expect(questions).toHaveLength(1);
+  expect(questions[0]).toContain(`restarts ${former[1]}`);
 });
 
 test('the hook of the cluster file takes the place of the operator', async () => {
