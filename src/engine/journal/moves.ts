@@ -3,7 +3,7 @@
 import type { Address } from '../../model/ensemble.js';
 import type { MovePhase } from '../../model/stage.js';
 import type { Stage } from '../../planner/plan.js';
-import type { Machine } from '../../planner/work/move.js';
+import type { MoveMachine } from '../../planner/work/move.js';
 import { moveOf } from '../../planner/work/stage-work.js';
 import type { RunState, StepState } from './run-state.js';
 
@@ -36,8 +36,8 @@ export function hasNewMachineStarted(state: MoveProgress, { number }: Pick<Stage
  * The machine that each name of a move means now. A member is on its new machine from the start of the step `move` on: the old
  * one is fenced by then, and can lose its address at any moment.
  */
-export function machinesNow(state: MoveProgress): ReadonlyMap<Address, Machine> {
-  const machines = new Map<Address, Machine>();
+export function machinesNow(state: MoveProgress): ReadonlyMap<Address, MoveMachine> {
+  const machines = new Map<Address, MoveMachine>();
   for (const stage of state.plan.stages) {
     const move = moveOf(stage);
     if (move === null) continue;

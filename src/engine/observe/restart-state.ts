@@ -35,7 +35,7 @@ export function readRestartState(context: StageContext, snapshot: ClusterSnapsho
   const addresses = addressesIn(stage.from, stage.ensemble);
   const servers: ServerState[] = [];
   for (const address of addresses) {
-    const reading = readServer(context, snapshot, address);
+    const reading = readAnyMember(context, snapshot, address);
     if (reading.kind === 'refused') return reading;
     servers.push(reading.server);
   }
@@ -65,7 +65,7 @@ export function readRestartState(context: StageContext, snapshot: ClusterSnapsho
   };
 }
 
-function readServer(context: StageContext, snapshot: ClusterSnapshot, address: Address): ServerReading {
+function readAnyMember(context: StageContext, snapshot: ClusterSnapshot, address: Address): ServerReading {
   const move = context.rules?.move;
   const read = (given: StageContext): ServerReading => readMember(given, snapshot, address);
   return move?.member === address ? readMovingMember(context, snapshot, move, read) : read(context);

@@ -39,7 +39,7 @@ function machineOf({ stages, undoes }: RunReport, host: string): string {
     ({ stage, move: one, endedAt }) =>
       one?.member === host && endedAt !== null && stage < (undoes ?? Infinity),
   )?.move;
-  return move === undefined ? host : `the former machine of ${host}`;
+  return move === undefined ? host : `${host} (former machine)`;
 }
 
 function keptDisksSection(

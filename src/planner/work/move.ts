@@ -17,7 +17,7 @@ const machineSchema = z.object({
   /** A digest of its `machine-id` and the UUID of its hardware. No command runs on a machine that has another one. */
   identity: z.string().regex(/^[0-9a-f]{16}$/),
 });
-export type Machine = Readonly<z.infer<typeof machineSchema>>;
+export type MoveMachine = Readonly<z.infer<typeof machineSchema>>;
 
 export const moveSchema = z.object({
   member: hostName,

@@ -13,7 +13,7 @@ import type { RunSettings } from '../../engine/contract/settings.js';
 import type { Plan, Shortcut } from '../../planner/plan.js';
 import type { StageFindings } from '../../planner/request.js';
 import type { Replacement } from '../../model/address-sets/address-list.js';
-import type { Machine, Move } from '../../planner/work/move.js';
+import type { MoveMachine, Move } from '../../planner/work/move.js';
 import type { Checklist } from './checklist.js';
 import type { Transport } from '../../remote/transport.js';
 import type { ServerPlace } from '../../cluster-file/cluster-identity.js';
@@ -108,7 +108,7 @@ export interface ClusterMoves {
     signal: AbortSignal,
   ): Promise<OrFaults<readonly Move[]>>;
   /** From now on, this operation reaches each of these names at its machine, and at no other one. */
-  follow(machines: ReadonlyMap<Address, Machine>): void;
+  follow(machines: ReadonlyMap<Address, MoveMachine>): void;
 }
 
 export interface ClusterClients {

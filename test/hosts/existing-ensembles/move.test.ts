@@ -237,7 +237,7 @@ describe.skipIf(lacking !== null)(`a member moves${lacking === null ? '' : ` (${
     await apply.says(' 1.1 ');
     succeeded(await zk.shell(`sh ${zk.hook} zk${moving} - ${zk.address(4)}`));
     const { out } = succeeded(await apply.end);
-    expect(out.replaceAll(/\\s+/g, ' ')).toContain(`the former machine of zk${moving}`);
+    expect(out.replaceAll(/\s+/g, ' ')).toContain(`zk${moving} (former machine)`);
     expect(await others.stop()).toMatchObject([{ lost: 0, lostConnections: 0 }]);
     await expectFenced(moving);
   });

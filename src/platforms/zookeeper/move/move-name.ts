@@ -15,7 +15,7 @@ import { durationText } from '../../../servers/host/wait-until-ready.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { pathBetween } from '../examine/check-network.js';
 import { portsAt } from '../observe/host-view.js';
-import { addressesOf, hasAddress, machineName, type MachineReading, readMachine } from './read-machine.js';
+import { resolvedOn, hasAddress, machineName, type MachineReading, readMachine } from './read-machine.js';
 
 /** Beyond the time to live of the record. An operator who needs longer resumes the run. */
 const limitMs = 600_000;
@@ -82,7 +82,7 @@ export async function notArrived(
     where: string,
     fits: (ip: string) => boolean,
   ): readonly string[] => {
-    const addresses = addressesOf(reading, member);
+    const addresses = resolvedOn(reading, member);
     return addresses.length > 0 && addresses.every(fits)
       ? []
       : [`on ${where}, ${member} leads to ${addresses.join(', ') || 'no address'}`];

@@ -6,7 +6,7 @@ import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
 import type { Address } from '../../../model/ensemble.js';
 import { invariant } from '../../../model/invariant.js';
-import type { Machine } from '../../../planner/work/move.js';
+import type { MoveMachine } from '../../../planner/work/move.js';
 import { identityLibrary } from '../../../remote/moving-hosts.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import type { KnownMachine } from '../../../remote/transport.js';
@@ -59,7 +59,7 @@ export function readMachine(
 }
 
 /** Where a name or an IP address leads on this machine. */
-export function addressesOf({ leads }: MachineReading, name: string): readonly string[] {
+export function resolvedOn({ leads }: MachineReading, name: string): readonly string[] {
   return isIP(name) > 0 ? [name] : leads.flatMap(({ label, ip }) => (label === name ? [ip] : []));
 }
 
@@ -75,6 +75,6 @@ export function onMachine(hosts: ClusterHosts, machine: KnownMachine): ClusterHo
 }
 
 /** What people call a machine. The name of the old one will mean another machine. */
-export function machineName({ host, fixedAddress }: Machine): string {
+export function machineName({ host, fixedAddress }: MoveMachine): string {
   return fixedAddress ?? host;
 }

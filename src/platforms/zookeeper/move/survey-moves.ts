@@ -7,13 +7,13 @@ import type { Replacement } from '../../../model/address-sets/address-list.js';
 import type { Address } from '../../../model/ensemble.js';
 import { resolvesNamesAgain } from '../../../model/family.js';
 import { formatList } from '../../../model/wording.js';
-import type { Machine, Move } from '../../../planner/work/move.js';
+import type { MoveMachine, Move } from '../../../planner/work/move.js';
 import type { Machines } from '../../../remote/transport.js';
 import type { OrFaults } from '../../contract/live-cluster.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { acceptsHosts, withHosts } from '../cluster-file/contradictions.js';
 import { cacheSecondsOn, shortCacheSeconds } from '../examine/name-cache.js';
-import { addressesOf, type MachineReading, onMachine, readMachine } from './read-machine.js';
+import { resolvedOn, type MachineReading, onMachine, readMachine } from './read-machine.js';
 
 /** `servers`: the members and observers whose hosts can be asked. */
 export async function surveyMoves(
@@ -79,7 +79,7 @@ async function surveyMove(survey: Survey, { old: member, new: host }: Replacemen
     ]);
   const problems = [...machineFaults(survey, { old, added, other })];
   if (problems.length > 0) return faults(problems);
-  const [address = member] = addressesOf(other, member);
+  const [address = member] = resolvedOn(other, member);
   const from = { host: member, address, keyName: login.keyName, identity: old.identity };
   const [fixedAddress, ttlMs] = await Promise.all([
     fixedAddressOf(hosts, from, login.hostName, old),
@@ -87,7 +87,7 @@ async function surveyMove(survey: Survey, { old: member, new: host }: Replacemen
   ]);
   const to = {
     host,
-    address: addressesOf(other, host)[0] ?? host,
+    address: resolvedOn(other, host)[0] ?? host,
     keyName: newLogin.keyName,
     identity: added.identity,
   };
@@ -120,13 +120,13 @@ function* machineFaults({ hosts, known }: Survey, { old, added, other }: Sides):
     );
     return;
   }
-  const addresses = addressesOf(other, member);
+  const addresses = resolvedOn(other, member);
   const moved = addresses.find((ip) => added.own.some((own) => own.ip === ip));
   if (moved !== undefined || addresses.length === 0) {
     const seen = `on ${other.address}, it leads to ${moved === undefined ? 'no address' : `${host} already`}`;
     yield hostFault(member, seen, `point ${member} at its present machine until the run asks for the move`);
   }
-  if (addressesOf(other, host).length === 0)
+  if (resolvedOn(other, host).length === 0)
     yield ofNewMember(
       hostFault(
         host,
@@ -134,8 +134,8 @@ function* machineFaults({ hosts, known }: Survey, { old, added, other }: Sides):
         'name the new machine as the members know it, or by its IP address',
       ),
     );
-  const [own] = addressesOf(added, member);
-  if (own === undefined || (isLoopback(own) && !addressesOf(old, member).some(isLoopback)))
+  const [own] = resolvedOn(added, member);
+  if (own === undefined || (isLoopback(own) && !resolvedOn(old, member).some(isLoopback)))
     yield ofNewMember(
       hostFault(
         host,
@@ -151,7 +151,7 @@ function* machineFaults({ hosts, known }: Survey, { old, added, other }: Sides):
  */
 async function fixedAddressOf(
   hosts: ClusterHosts,
-  machine: Machine,
+  machine: MoveMachine,
   hostName: string,
   { own }: MachineReading,
 ): Promise<string | undefined> {
