@@ -27,7 +27,7 @@ export async function surveyMoves(
       hostFault(
         'this machine',
         'it runs all servers, so no name can lead to another machine',
-        'use --replace',
+        'replace the member instead of moving it',
       ),
     ]);
   const added = moves.map((move) => ({ address: move.new, replaces: move.old, isMove: true as const }));
