@@ -47,9 +47,14 @@ function jsonSchemaOf(schema: z.ZodType): string {
   });
   // With two blanks for each level, more than half of these files would be indentation.
   const text = JSON.stringify(document, null, '\t');
-  // An object or a list that contains no other one gets a single line.
   const innermost = /[[{]\n(?:\t+[^\t\n].*[^[{\n]\n)+?\t+[\]}]/g;
-  return `${text.replaceAll(innermost, (lines) => lines.replaceAll(/\n\t+/g, ' '))}\n`;
+  const joined = (part: string, longest: number): string =>
+    part.replaceAll(innermost, (lines) => {
+      const line = lines.replaceAll(/\n\t+/g, ' ');
+      return line.length > longest ? lines : line;
+    });
+  // The next two levels get one line too, if that is short.
+  return `${joined(joined(joined(text, Infinity), 300), 300)}\n`;
 }
 
 describe('schemas/', () => {
