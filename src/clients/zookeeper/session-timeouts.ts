@@ -38,7 +38,7 @@ const connections = z
     z.object({
       remote_socket_address: z.string(),
       session_timeout: z.int().default(0),
-      session_id: sessionId.default('0x0'),
+      session_id: sessionId,
     }),
   )
   .default([]);

@@ -28,9 +28,8 @@ export function stepKey(moment: Moment, { kind, server }: ServerStep): string {
 /**
  * The cheapest allowed steps that complete the stage. Null when there are none. Costs compare in this order:
  * steps without service; time without a quorum of the dependent service; steps that tolerate no failure; elections;
- * lost failure tolerance, summed over the steps; number of steps, in which that of the last member that clients know counts
- * twice; how late new members join; failovers of the dependent
- * service; distance from ascending ids.
+ * lost failure tolerance, summed over the steps; number of steps; how late new members join; failovers of the dependent
+ * service; distance from ascending ids. A step counts twice if it interrupts the last serving member that clients know.
  */
 export function cheapestSteps(
   search: StepSearch,

@@ -192,7 +192,7 @@ describe.skipIf(lacking !== null)(`a member moves${lacking === null ? '' : ` (${
     await expectFollowed([...staying, 4], 4);
   });
 
-  test('kill -9 at each record, although both machines have one host key', long, async () => {
+  test('kill -9 at each record, although known_hosts accepts both machines', long, async () => {
     await zk.start({ javaOptions: shortCache });
     const { moving, staying } = await lowFollower();
     const keys = `${zk.home}/known_hosts`;
