@@ -60,6 +60,7 @@ import { beginsReconfiguration, movesIn, restartFactsOf } from './work/stage-wor
 import { moveStages } from './route/move-stages.js';
 import { avoidableElectionFindings, moveFindings, moveObstacles } from './findings/move-findings.js';
 import { hasOwnClients } from './known-members.js';
+import { refusalOfChange } from './refused-work.js';
 
 /** Default number of faults that each stage must tolerate: one server can always fail. */
 const usualFaults = 1;
@@ -92,6 +93,8 @@ function servesAlways({ stages }: Plan): boolean {
 
 function planFor(request: PlanRequest, change: Change): PlanResult {
   const { current, idPolicy, observers = [] } = request;
+  const refusal = refusalOfChange(request.platform, change);
+  if (refusal !== null) return { kind: 'invalid', findings: [faultFinding(refusal)] };
   const goal = resolveChange(current, idPolicy, change, observers);
   if (!goal.ok) return { kind: 'invalid', findings: goal.faults.map(faultFinding) };
   const blocks = allOf(
@@ -335,9 +338,11 @@ function unscheduledFinding(request: PlanRequest, { transition, number, refuted 
 
 /** The oldest version of the format in which no earlier release can misread the plan. */
 function schemaFor(
-  { halfDone, zookeeper, gone = [] }: PlanRequest,
+  { halfDone, zookeeper, platform, gone = [] }: PlanRequest,
   stages: readonly Stage[],
 ): Plan['schema'] {
+  const { planSchema } = traitsOf(platform);
+  if (planSchema !== undefined) return planSchema;
   if (movesIn(stages).length > 0 || stages.some(beginsReconfiguration)) return 'succession.plan/6';
   if (hasRepairStage({ zookeeper, gone, stages })) return 'succession.plan/5';
   const format = stages

@@ -279,6 +279,7 @@ export const planSchema = z.object({
     'succession.plan/4',
     'succession.plan/5',
     'succession.plan/6',
+    'succession.plan/7',
   ]),
   createdBy: z.string(),
   /** The name in the cluster file. Null for a plan without one. */

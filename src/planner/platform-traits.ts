@@ -54,6 +54,14 @@ export interface Capabilities {
   readonly limits: 'standard' | 'extended';
 }
 
+/**
+ * - `replace`: a member goes to another host.
+ * - `members`: the number of voters or observers changes.
+ * - `settings`: `--set`.
+ * - `command`: `--while-stopped`.
+ */
+export type RefusableWork = 'replace' | 'members' | 'settings' | 'command' | 'upgrade' | 'reboot';
+
 /** How long a restart of a member takes. Both times count from the stop of its ZooKeeper, in ms. */
 export interface StartTimes {
   /** Until ZooKeeper runs again, and can take part in an election. */
@@ -120,6 +128,12 @@ export interface PlatformTraits {
   /** The ZooKeeper version to assume when none is known. */
   readonly zookeeper: string;
   readonly capabilities: Capabilities;
+  /** The work that the platform never does: why, and what to do instead. */
+  readonly refusals?: Partial<Readonly<Record<RefusableWork, Pick<Fault, 'message' | 'remedy'>>>>;
+  /** Without the capability `recovery`: why, and the page that says what to do after a lost quorum. */
+  readonly lostQuorum?: { readonly reason: string; readonly page: string };
+  /** Set if no release that reads only older formats knows the platform. */
+  readonly planSchema?: 'succession.plan/7';
   /** How long a step takes with its gate, in ms, if no earlier run measured it. */
   readonly stepMs: Readonly<Record<StepKind, number>>;
   /** How much longer a gate takes after an election, in ms. Absent: it is small beside `stepMs`. */

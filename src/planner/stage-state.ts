@@ -42,7 +42,8 @@ export interface StageState extends StageEnsembles, Omit<ObservedState, 'serving
 /** A member that does not serve, and the step that it needs before all others. */
 export interface IdleMember {
   readonly address: Address;
-  readonly step: 'stop' | 'fence';
+  /** `none`: its own step replaces the host as a whole, and that stops the process. */
+  readonly step: 'stop' | 'fence' | 'none';
 }
 
 /**

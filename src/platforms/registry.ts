@@ -5,6 +5,7 @@ import { type PlatformTraits, registerPlatforms } from '../planner/platform-trai
 import { dcosTraits } from './dcos/traits.js';
 import type { ParseFile } from './contract/live-cluster.js';
 import { zookeeperTraits } from './zookeeper/traits.js';
+import { kubernetesTraits } from './kubernetes/traits.js';
 
 const loadZookeeper = async (): Promise<ParseFile> =>
   (await import('./zookeeper/live-cluster.js')).parseZookeeperFile;
@@ -12,6 +13,10 @@ const loadZookeeper = async (): Promise<ParseFile> =>
 const platforms: readonly { readonly traits: PlatformTraits; load(): Promise<ParseFile> }[] = [
   { traits: dcosTraits, load: async () => (await import('./dcos/live-cluster.js')).parseDcosFile },
   { traits: zookeeperTraits, load: loadZookeeper },
+  {
+    traits: kubernetesTraits,
+    load: async () => (await import('./kubernetes/live-cluster.js')).parseKubernetesFile,
+  },
 ];
 
 registerPlatforms(platforms.map(({ traits }) => traits));

@@ -12,24 +12,30 @@ import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { usualClusterFile } from '../../operations/cluster/cluster-file.js';
 import { exitStatus, type ExitStatus } from '../exit-status.js';
 import { type DcosOptions, dcosStarter } from '../init/dcos-starter.js';
+import { type KubernetesOptions, kubernetesStarter } from '../init/kubernetes-starter.js';
 import { plainStarter, type PlainOptions } from '../init/plain-starter.js';
 import { EnvironmentCommand } from '../options/environment-command.js';
 import { printResult, viewsOf } from '../terminal/print-result.js';
 import { withCommandConnections } from '../terminal/terminal-operator.js';
 import type { CommandContext, Program } from '../terminal/terminal.js';
 
-interface InitOptions extends DcosOptions, PlainOptions {
+interface InitOptions extends DcosOptions, PlainOptions, KubernetesOptions {
   readonly outputFile: string;
 }
 
 export function initCommand(program: Program): Command {
   return new EnvironmentCommand('init')
     .description(
-      'Write a cluster file. For ZooKeeper, read everything from the members. For DC/OS, read the genconf folder.',
+      'Write a cluster file. For ZooKeeper, read everything from the members or from a StatefulSet. For DC/OS, read the genconf folder.',
     )
     .argument('[hosts...]', 'one or more members of a ZooKeeper ensemble, as HOST or USER@HOST')
     .option('--name <name>', 'name of the ensemble; default: from its members, such as zk-staging-3f9a')
     .option('--zoo-cfg <file>', 'zoo.cfg of the member, if several servers run on its host')
+    .option('--statefulset <name>', 'StatefulSet of an ensemble on Kubernetes')
+    .option('--namespace <name>', 'namespace of the StatefulSet; default: that of the context')
+    .option('--context <name>', 'context of kubectl; default: the current one')
+    .option('--kubeconfig <file>', 'configuration of kubectl; default: KUBECONFIG, or ~/.kube/config')
+    .option('--container <name>', 'container of the server; default: the one in which it is found')
     .option('--genconf <folder>', 'genconf folder of DC/OS on this machine')
     .option('--bootstrap <address>', 'bootstrap node of DC/OS, to read the folder over SSH')
     .option('--directory <folder>', 'folder of genconf/ on the bootstrap node')
@@ -41,6 +47,7 @@ export function initCommand(program: Program): Command {
     )
     .option('--sudo-password-file <file>', 'file with the password, for --sudo password')
     .example('Describe the ensemble of zk1', 'succession init zk1')
+    .example('Describe an ensemble on Kubernetes', 'succession init --statefulset zk --namespace kafka')
     .example('Describe a DC/OS cluster, on its bootstrap node', 'succession init --genconf genconf')
     .example(
       'Describe a DC/OS cluster from another machine',
@@ -50,9 +57,11 @@ export function initCommand(program: Program): Command {
       const context = program.context(command);
       const { genconf, bootstrap, directory } = options;
       const isDcos = [genconf, bootstrap, directory].some((option) => option !== undefined);
-      if (isDcos === hosts.length > 0)
+      const { statefulset } = options;
+      if ([isDcos, hosts.length > 0, statefulset !== undefined].filter(Boolean).length !== 1)
         throw badInput(
           'For ZooKeeper, name a member: succession init HOST',
+          'For ZooKeeper on Kubernetes, name the StatefulSet: succession init --statefulset NAME',
           'For DC/OS, name the genconf folder: succession init --genconf FOLDER, or --bootstrap ADDRESS --directory FOLDER',
         );
       const configuration = hosts.find((word) => /(?:^|\/)(?:config\.yaml|genconf\/?)$/.test(word));
@@ -64,7 +73,11 @@ export function initCommand(program: Program): Command {
       await withCommandConnections(context, async () =>
         isDcos
           ? describeDcos(context, options)
-          : program.end(await describeEnsemble(context, hosts, options)),
+          : program.end(
+              await (statefulset === undefined
+                ? describeEnsemble(context, hosts, options)
+                : describeStatefulSet(context, statefulset, options)),
+            ),
       );
     });
 }
@@ -90,6 +103,23 @@ async function describeEnsemble(
       : `Replace a member: ${spell({ kind: 'exchange', leaving: ['OLD'], joining: ['NEW'] }, file)}`,
   );
   return isHealthy(status) ? exitStatus.done : exitStatus.notAsExpected;
+}
+
+/** Writes the cluster file of a StatefulSet, and shows its status. */
+async function describeStatefulSet(
+  context: CommandContext,
+  name: string,
+  options: InitOptions,
+): Promise<ExitStatus> {
+  const { text, summary, cluster } = await kubernetesStarter(name, options);
+  await writeNew(options.outputFile, text);
+  context.say(`${options.outputFile}: ${summary}`);
+  const file = options.outputFile === usualClusterFile ? '' : options.outputFile;
+  const status = await readStatus(cluster, { clusterFile: file });
+  printResult(context, status, viewsOf(statusDocument(status)));
+  if (!isHealthy(status)) return exitStatus.notAsExpected;
+  context.say(`Restart the pods, the leader last: ${spell({ kind: 'restart' }, file)}`);
+  return exitStatus.done;
 }
 
 /** The cluster file is written, so a state folder that can't be written is no reason to fail. */

@@ -28,6 +28,8 @@ export interface Expectation {
   readonly unlistedObservers?: readonly Address[];
   /** Members that this run has started from an empty disk. They copy all data before they serve. */
   readonly startedEmpty?: readonly Address[];
+  /** Set if the step after this gate causes an election. */
+  readonly elects?: true;
   /** The host of the present step, or null between steps. Its server may be silent while it starts. */
   readonly host: Address | null;
 }

@@ -67,8 +67,21 @@ export interface HostObservation {
    * that server beside a member that the stage will rebuild.
    */
   readonly secondServer?: { readonly stamp: string; readonly running: boolean; readonly isComplete: boolean };
+  /** Set where a restart replaces the host as a whole. */
+  readonly instance?: HostInstance;
   /** Further facts for people, one line each. */
   readonly remarks?: readonly string[];
+}
+
+/**
+ * A host that a restart replaces by a new one with the same name and disk, such as a pod. Nothing can write a stamp in between,
+ * so the step records `id`, and another one proves the restart.
+ */
+export interface HostInstance {
+  /** Empty while there is none. */
+  readonly id: string;
+  /** Whether a new one would be set up differently. */
+  readonly isOutdated: boolean;
 }
 
 /** What `observeHost` reads only on request, because it takes long. */
@@ -77,8 +90,19 @@ export interface HostQuestions {
   readonly boot: boolean;
 }
 
+/** A host whose files are not known. Unreadable never means empty. */
+export type HostUnknown = UnobservedHost | StoppedHost;
+
+/** The server is known not to run, but its files can be read only while it does, as in a pod. */
+export interface StoppedHost extends Omit<UnobservedHost, 'obstacle'> {
+  readonly obstacle: 'stopped';
+  readonly instance: HostInstance;
+  /** Whether nothing can start the server until an action allows that. */
+  readonly isHeld: boolean;
+}
+
 /** A host that has not reported the state of its server. */
-export interface HostUnknown {
+interface UnobservedHost {
   readonly kind: 'unknown';
   readonly address: Address;
   /**
@@ -90,6 +114,17 @@ export interface HostUnknown {
   readonly reason: string;
   /** A code that is equal for all hosts that fail in the same way, such as `unreachable`. */
   readonly cause?: string;
+}
+
+/** Whether the host has a process of the server. Null: that is not known. */
+export function isServerRunning(host: HostObservation | HostUnknown | undefined): boolean | null {
+  if (host?.kind === 'observed') return host.running;
+  return host?.obstacle === 'stopped' ? false : null;
+}
+
+/** Undefined on a host that outlasts its restarts, and on one whose state is not known. */
+export function instanceOf(host: HostObservation | HostUnknown | undefined): HostInstance | undefined {
+  return host?.kind === 'observed' || host?.obstacle === 'stopped' ? host.instance : undefined;
 }
 
 /** The connection from a seed to the quorum port of the leader. */

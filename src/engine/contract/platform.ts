@@ -27,12 +27,16 @@ export type Outcome =
 export interface ActionContext {
   /** `<run>-<step>`. A script that outlives the connection gets this name, so that a repetition waits for it. */
   readonly id: string;
+  /** The name of the run. Absent: the action is no step. */
+  readonly run?: string;
   /** Outputs of the run's tasks that are done. */
   readonly outputs: TaskOutputs;
   /** The checks that the operator ignores with `--ignore`. */
   readonly ignored?: readonly IgnoredName[] | undefined;
   /** Absent: the action is no step, or the step has no shortcuts. */
   readonly shortcuts?: StepShortcuts | undefined;
+  /** The instance that the step has journalled. The action must stop no other one. */
+  readonly instance?: string | undefined;
   readonly signal: AbortSignal;
   /** Whether the operator has requested a pause. An action that waits for a person then ends with an unknown outcome. */
   readonly pauseRequested?: () => boolean;

@@ -286,6 +286,83 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
       'Make the members alike. A server that was started by hand as root needs `chown` before its unit can start it.',
     ],
   },
+  'operator-owned': {
+    meaning:
+      'On Kubernetes: an operator owns the StatefulSet. It can stop pods at any time, so no run begins.',
+    cause: 'The ensemble was created from a custom resource.',
+    evidence: 'The `ownerReferences` of the StatefulSet.',
+    remedy: ['Make the change in that resource. `succession status` works as usual.'],
+  },
+  'no-claim': {
+    meaning:
+      'On Kubernetes: a data folder is on no claim of its pod, so the next pod would start empty. No run begins.',
+    cause:
+      'The chart has persistence turned off, or `dataDir` or `dataLogDir` is outside the mounted volume.',
+    evidence: 'The folders in `zoo.cfg`, and the volumes of the running pod.',
+    remedy: [
+      'Turn persistence on in the chart. That usually needs a new StatefulSet, and a copy of the data.',
+    ],
+  },
+  'no-shell': {
+    meaning:
+      'On Kubernetes: Succession has read the files of no server. `status` shows only what the ports and the API tell, and no run begins.',
+    cause:
+      'The image has no `/bin/sh`, your account may not use `pods/exec`, or the server runs in another container.',
+    evidence: 'The answer of `kubectl exec`.',
+    remedy: ['Use an image with a shell, get the right, or name the container in `kubernetes.container`.'],
+  },
+  'other-list': {
+    meaning:
+      'On Kubernetes: the voters are not exactly the pods of the StatefulSet, or a new pod would get other ones. No run begins, because a restart would change the members.',
+    cause: 'A change of the size is half done, or the ensemble has observers or members elsewhere.',
+    evidence: 'The server list of each running pod, `replicas`, and the names of pods in the template.',
+    remedy: [
+      'If no pod has restarted since the size was changed, undo that change in the chart.',
+      'Otherwise read `docs/how-to/kubernetes.md` before you delete a pod.',
+    ],
+  },
+  rollout: {
+    meaning:
+      'On Kubernetes: the StatefulSet replaces pods by itself. No run begins, because two members could be down at once.',
+    cause: 'The template has changed under the strategy `RollingUpdate`.',
+    evidence: 'The label `controller-revision-hash` of a pod differs from `status.updateRevision`.',
+    remedy: ['Wait for the end of the rollout, or set the strategy `OnDelete` in the chart.'],
+  },
+  'pod-down': {
+    meaning:
+      'On Kubernetes: the pod of a member does not exist, or its container ends for a reason that Succession does not know.',
+    cause: 'Under `OrderedReady`, a lower pod is not Ready. Or the start script of the image fails.',
+    evidence: 'The status of the pod, and the log of its last container.',
+    remedy: ['Read `kubectl describe pod` and `kubectl logs --previous`.'],
+  },
+  'pod-held': {
+    meaning:
+      'On Kubernetes: a run keeps this pod stopped with a finalizer. `kubectl get pods` shows it as Error or Terminating.',
+    cause: 'A rebuild is under way, or its process has ended.',
+    evidence: 'The finalizer `succession.local/hold`, and an annotation with the name of the run.',
+    remedy: ['Resume that run. If it has ended, rebuild the member.'],
+  },
+  'ready-not-serving': {
+    meaning:
+      'On Kubernetes: the pod is Ready, but its server does not serve. Rollouts and disruption budgets count it as healthy, and can stop another member.',
+    cause: 'The readiness probe sends `ruok`, which a server also answers without a quorum.',
+    evidence: 'The condition `Ready`, and the answer to `srvr`.',
+    remedy: ['Do not upgrade the chart or drain a node until this member serves.'],
+  },
+  'new-template': {
+    meaning:
+      'On Kubernetes: under `OnDelete`, a pod still has an earlier template. Any eviction gives it the new one.',
+    cause: 'The chart was upgraded.',
+    evidence: 'The label `controller-revision-hash` of the pod differs from `status.updateRevision`.',
+    remedy: ['Roll it out: `succession apply --restart`.'],
+  },
+  'leftover-claim': {
+    meaning:
+      'On Kubernetes: a claim of the StatefulSet belongs to no present pod. If the ensemble grows, a new member starts with those old data.',
+    cause: 'The ensemble was larger once.',
+    evidence: 'The names of the claims in the namespace.',
+    remedy: ['If you do not need its data, delete the claim. Succession never does that.'],
+  },
   'even-voters': {
     meaning: 'Four voters tolerate one failure, as three do. Two tolerate none.',
     cause: 'An unfinished change of the size.',

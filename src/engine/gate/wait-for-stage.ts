@@ -117,6 +117,7 @@ export function waitForStage(
       ...expectationOf(stageState, serving, inFlight, others),
       ...seeds,
       startedEmpty,
+      ...(wait.elects === true ? { elects: true } : {}),
       unlistedObservers: [...unlistedObservers, ...followingSeeds(stageState), ...idle],
     };
   };

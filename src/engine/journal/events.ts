@@ -177,6 +177,7 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
       'succession.journal/4',
       'succession.journal/5',
       'succession.journal/6',
+      'succession.journal/7',
     ]),
     version: z.string(),
     run: z.string(),
@@ -201,6 +202,8 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
     proof: stepProofSchema.optional(),
     /** The shortcuts that the platform may take beside this step. The evidence of `step-acted` says what it has done. */
     shortcuts: shortcutsSchema.optional(),
+    /** The only instance of the host that the step may stop, such as the UID of a pod. Empty: there was none. */
+    instance: z.string().optional(),
     loaded,
   }),
   event('step-acted', { id: z.string(), result, evidence: strings }),

@@ -318,9 +318,14 @@ function beginStage(record: RecordOf<'stage-started'>, startedAt: number): Stage
   return { number: stage, startedAt, epochBefore: epoch, gate, ...open };
 }
 
-function beginStep({ step, proof }: RecordOf<'step-intent'>, resumes: number, startedAt: number): StepState {
+function beginStep(
+  { step, proof, instance }: RecordOf<'step-intent'>,
+  resumes: number,
+  startedAt: number,
+): StepState {
   const open = { result: null, actedMs: null, evidence: [], interruptedAt: null, done: null };
-  return { step, session: resumes, startedAt, proof: proof ?? null, ...open };
+  const found = instance === undefined ? {} : { instance };
+  return { step, session: resumes, startedAt, proof: proof ?? null, ...found, ...open };
 }
 
 /** Marks the step that is under way as interrupted. Only the last step can be: each step interrupts it. */

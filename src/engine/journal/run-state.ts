@@ -42,6 +42,8 @@ export interface StepState {
   readonly startedAt: number;
   /** The proof of this step and the rest of its stage, or null if the journal has none. */
   readonly proof: StepProof | null;
+  /** The instance that the step has found on its host, if that has instances. */
+  readonly instance?: string;
   /** How the action ended, or null if it has not ended or the process died during it. */
   readonly result: RecordOf<'step-acted'>['result'] | null;
   /** The duration of the action, without the gate after it. It is null whenever `result` is. */

@@ -209,6 +209,7 @@ const journalVersions = {
   'succession.plan/4': 'succession.journal/4',
   'succession.plan/5': 'succession.journal/5',
   'succession.plan/6': 'succession.journal/6',
+  'succession.plan/7': 'succession.journal/7',
 } as const;
 
 export function runStartedEvent(ports: RunPorts, request: NewRun): RunEvent {

@@ -71,6 +71,8 @@ export interface ProvedRound {
   readonly gate: PassedGate;
   /** The server lists of processes that this observation has seen for the first time. */
   readonly loaded: readonly LoadedList[];
+  /** The instance that this observation has found on each host that has one. */
+  readonly instances?: ReadonlyMap<Address, string> | undefined;
   /** The proved order of the remaining steps. */
   readonly remaining: readonly PlannedStep[];
   /** The first remaining step, or the repair of a file after them. Null if the stage is complete. */
@@ -95,7 +97,7 @@ export async function observeAndProve(run: Run, loop: StageLoop): Promise<Round>
 
   const [next] = [...idleSteps(stageState), ...likelySteps];
   const isDeferred = loop.defersStability && next === undefined && reading.unwritten.length === 0;
-  const stableForMs = isDeferred || stageState.idle !== undefined ? 0 : holdBefore(run, stageState, next);
+  const stableForMs = isDeferred || idleSteps(stageState).length > 0 ? 0 : holdBefore(run, stageState, next);
   const gate = await waitAtGate(run, loop, stageState, next, stableForMs);
   if (gate.kind === 'interrupted') return { kind: 'aborted' };
   if (gate.kind === 'failed') return explainFailedGate(run, stage, stageState, gate);
@@ -121,12 +123,13 @@ export function proofRules(
 
 /** The next step of each member that counts as down, and is not yet. They come before all others, and change no service. */
 export function idleSteps(stageState: StageState): readonly PlannedStep[] {
-  return (stageState.idle ?? []).map(({ address: host, step: kind }) => {
+  return (stageState.idle ?? []).flatMap(({ address: host, step: kind }) => {
+    if (kind === 'none') return [];
     const reason =
       kind === 'stop'
         ? 'it runs, but does not serve'
         : 'the run goes on without it, so it must not start again';
-    return { kind, host, reason, ...predict(stageState), elections: 0 };
+    return [{ kind, host, reason, ...predict(stageState), elections: 0 }];
   });
 }
 
@@ -172,6 +175,7 @@ async function proveAfterGate(
     stageState,
     gate,
     loaded: reading.loaded,
+    instances: reading.instances,
     remaining,
     step: remaining[0] ?? rewriteStep(stageState, reading.unwritten),
     proof: { faults: rest.faults, states: rest.states },

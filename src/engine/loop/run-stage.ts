@@ -11,7 +11,7 @@ import { awaitStepApproval, stopped, type WaitEnd } from '../tasks/wait-for-appr
 import { waitQuietTime } from '../tasks/quiet-time.js';
 import { defectBeforeStep } from './check-again.js';
 import { decide, type Decision } from './decide.js';
-import { observeAndProve, type ProvedRound, type StageLoop } from './observe-and-prove.js';
+import { idleSteps, observeAndProve, type ProvedRound, type StageLoop } from './observe-and-prove.js';
 import { takeStep } from './take-step.js';
 
 const goOn: WaitEnd = { kind: 'continue' };
@@ -88,7 +88,7 @@ async function takeNextStep(
   const result = await takeStep(run, stage, step, round);
   if (result.kind === 'failed') return stopped(result.failure);
   if (result.kind === 'acted')
-    memory.expectedSteps = round.remaining.slice(round.stageState.idle?.length ?? 1);
+    memory.expectedSteps = round.remaining.slice(Math.max(1, idleSteps(round.stageState).length));
   return goOn;
 }
 

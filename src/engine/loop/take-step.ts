@@ -63,16 +63,20 @@ async function performStep(
   const state = run.log.state();
   const id = nextStepId(state, stage);
   const shortcuts = stepShortcuts(state.plan, stage, round.stageState, step);
+  const instance = round.instances?.get(step.host);
   await run.log.append({
     ...intentOf(state, id, step, round),
+    ...(instance === undefined ? {} : { instance }),
     ...(shortcuts && { shortcuts: shortcuts.kinds }),
   });
   check();
   const outcome = await run.platform.perform(actionFor(step, stage, state, round.stageState), {
     id: `${state.run}-${id}`,
+    run: state.run,
     outputs: outputsOf(state),
     ignored: run.ignored,
     shortcuts,
+    instance,
     signal,
     pauseRequested: run.pauseRequested,
     say: (text) => run.onTaskProgress?.({ kind: 'note', text }),

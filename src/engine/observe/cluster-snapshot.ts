@@ -3,7 +3,12 @@
 import type { Address } from '../../model/ensemble.js';
 import { acceptsConnections, conditionOf, type MemberCondition } from '../../model/member-condition.js';
 import type { ServiceObservation } from '../../model/server-report.js';
-import type { HostObservation, HostQuestions, HostUnknown } from '../contract/observation.js';
+import {
+  type HostObservation,
+  type HostQuestions,
+  type HostUnknown,
+  isServerRunning,
+} from '../contract/observation.js';
 import type { Platform } from '../contract/platform.js';
 
 /** What the servers answer on their client ports. */
@@ -55,10 +60,10 @@ export function conditionIn(
   address: Address,
   gone: readonly Address[] = [],
 ): MemberCondition {
-  const host = hosts.get(address);
+  const isRunning = isServerRunning(hosts.get(address));
   return conditionOf({
     report: services.get(address),
-    process: host?.kind !== 'observed' ? 'unknown' : host.running ? 'runs' : 'none',
+    process: isRunning === null ? 'unknown' : isRunning ? 'runs' : 'none',
     isGone: gone.includes(address),
   });
 }

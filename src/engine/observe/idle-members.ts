@@ -13,6 +13,7 @@ import { isRollback, type RunState } from '../journal/run-state.js';
 import { type ClusterSnapshot, conditionIn, leadersOf, servingOf } from './cluster-snapshot.js';
 import { isSeedOfAnyRun } from './seed-state.js';
 import { isFenced, type StageContext, type StateReading } from './stage-reading.js';
+import { instanceOf } from '../contract/observation.js';
 
 /** Finds the state of a stage in a snapshot. */
 type ReadState = (context: StageContext, snapshot: ClusterSnapshot) => StateReading;
@@ -34,7 +35,8 @@ export function membersToFence({ lost, stages }: RunState, { from, ensemble }: S
  * 1. Members that the operator has given up with `--down` during the run. They are also fenced, because they could return
  *    with an old server list.
  * 2. Members that were down or did not serve when the plan was made, and that still do not serve under a leader.
- * 3. In a rollback, members that the undone stage has changed and that do not serve. They can be the reason of the rollback.
+ * 3. Members that a step has replaced and that do not serve, if the operator has changed what the next instance gets.
+ * 4. In a rollback, members that the undone stage has changed and that do not serve. They can be the reason of the rollback.
  */
 export function readWithIdleMembers(
   state: RunState,
@@ -52,7 +54,15 @@ export function readWithIdleMembers(
       ? { ...reading, stageState: { ...reading.stageState, idle } }
       : reading;
   };
-  const known = [...givenUp(state, context.stage, snapshot), ...downByPlan(state, snapshot)];
+  const known = [
+    ...givenUp(state, context.stage, snapshot),
+    ...[...downByPlan(state, snapshot), ...correctedSinceStep(context, snapshot)].map(
+      (address): IdleMember => ({
+        address,
+        step: isStoppedByStep(context, snapshot, address) ? 'none' : 'stop',
+      }),
+    ),
+  ];
   const reading = read(known);
   if (reading.kind === 'refused' || !isRollback(state)) return reading;
   const broken = brokenByUndoneStage(state, context, snapshot, reading.stageState);
@@ -69,15 +79,35 @@ function givenUp(state: RunState, stage: Stage, { hosts }: ClusterSnapshot): rea
   });
 }
 
-function downByPlan({ plan, stages }: RunState, snapshot: ClusterSnapshot): readonly IdleMember[] {
+function downByPlan({ plan, stages }: RunState, snapshot: ClusterSnapshot): readonly Address[] {
   // Without a leader nobody serves, and the election can need this member.
   if (leadersOf(snapshot.services).length === 0) return [];
   const started = startedHosts(stages);
-  return plan.down
-    .filter(
-      (address) => !plan.gone.includes(address) && !started.includes(address) && isIdle(snapshot, address),
-    )
-    .map((address) => ({ address, step: 'stop' }));
+  return plan.down.filter(
+    (address) => !plan.gone.includes(address) && !started.includes(address) && isIdle(snapshot, address),
+  );
+}
+
+function correctedSinceStep(
+  { openHosts, replaced }: StageContext,
+  snapshot: ClusterSnapshot,
+): readonly Address[] {
+  if (leadersOf(snapshot.services).length === 0) return [];
+  return openHosts.filter(
+    (address) =>
+      replaced?.has(address) === true &&
+      instanceOf(snapshot.hosts.get(address))?.isOutdated === true &&
+      isIdle(snapshot, address),
+  );
+}
+
+/** Whether the member keeps its disk, and the step that starts it replaces its instance. */
+function isStoppedByStep(
+  { stage, reseeds }: StageContext,
+  { hosts }: ClusterSnapshot,
+  address: Address,
+): boolean {
+  return instanceOf(hosts.get(address)) !== undefined && ![...stage.fresh, ...reseeds].includes(address);
 }
 
 function brokenByUndoneStage(

@@ -21,6 +21,7 @@ import {
   isRollback,
   reseedsOf,
   type RunState,
+  stepsTakenIn,
   stoppedHosts,
 } from '../journal/run-state.js';
 import { type ClusterSnapshot, takeSnapshot } from './cluster-snapshot.js';
@@ -125,6 +126,11 @@ function stageContext(state: RunState, stage: Stage): StageContext {
       ? []
       : missingFrom(stage.ensemble, stage.from).filter((address) => !plan.down.includes(address)),
     loaded: state.loaded,
+    replaced: new Map(
+      stepsTakenIn(state, stage)
+        .toReversed()
+        .flatMap(({ step, instance }) => (instance === undefined ? [] : [[step.host, instance] as const])),
+    ),
     // A rollback and a half-done change start in the middle of a stage.
     begun: hasBegun(state, stage) || isRollback(state) || plan.halfDone !== undefined,
   };

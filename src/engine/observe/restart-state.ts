@@ -5,7 +5,7 @@ import { type Address, addressesIn, describeEnsemble, idOf, sameEnsemble } from 
 import { type StageSide, type ServerState, withSeed } from '../../model/stage.js';
 import { factsOf } from '../../planner/work/rolling.js';
 import { rollingWorkOf, workOf } from '../../planner/work/stage-work.js';
-import type { HostObservation } from '../contract/observation.js';
+import { type HostObservation, instanceOf, type StoppedHost } from '../contract/observation.js';
 import type { LoadedList } from '../journal/events.js';
 import { type ClusterSnapshot, conditionIn, leadersOf, reconfigurableHost } from './cluster-snapshot.js';
 import { hasSecondServer, seedState } from './seed-state.js';
@@ -23,6 +23,7 @@ import {
 import {
   hostUnknown,
   memberDown,
+  memberStopped,
   twoLeaders,
   unexpectedConfiguration,
   unexpectedServer,
@@ -43,8 +44,15 @@ export function readRestartState(context: StageContext, snapshot: ClusterSnapsho
   if (leaders.length > 1) return refusedState(twoLeaders(leaders, snapshot));
   const seeds = context.seeds?.planned ?? [];
   const startable = (context.startable ?? []).filter((address) => canStartAgain(context, snapshot, address));
+  const instances = new Map(
+    [...snapshot.hosts].flatMap(([address, host]) => {
+      const instance = instanceOf(host);
+      return instance === undefined ? [] : [[address, instance.id] as const];
+    }),
+  );
   return {
     kind: 'state',
+    ...(instances.size > 0 ? { instances } : {}),
     unwritten: context.openHosts.filter((address) => isUnwritten(context, snapshot, address)),
     loaded: newlyLoaded(context, snapshot),
     stageState: {
@@ -80,6 +88,8 @@ function readMember(context: StageContext, snapshot: ClusterSnapshot, address: A
     return found({ address, running: false, fenced: true, installed: true, holds });
   }
   const host = snapshot.hosts.get(address);
+  if (host?.kind === 'unknown' && host.obstacle === 'stopped')
+    return readWithoutFiles(context, snapshot, host);
   if (host?.kind !== 'observed')
     return refusedState(hostUnknown(address, host?.reason ?? 'it was not asked'));
   const seed = seedState(context, host, condition);
@@ -87,6 +97,25 @@ function readMember(context: StageContext, snapshot: ClusterSnapshot, address: A
   const isOutgoing = idOf(stage.ensemble, address) === undefined;
   if (isOutgoing) return found(serverOf(context, host, 'from'));
   return (isInstalled(context, host) ? readInstalled : readBeforeInstall)(context, snapshot, host);
+}
+
+/**
+ * Reads a stopped member whose files are not known. Nothing shows that it has had its step, so it still needs it. Without its
+ * files, only a stage that keeps the server list has a state for it.
+ */
+function readWithoutFiles(
+  context: StageContext,
+  snapshot: ClusterSnapshot,
+  host: StoppedHost,
+): ServerReading {
+  const { stage, reseeds, down = [] } = context;
+  const { address } = host;
+  if (!sameEnsemble(stage.from, stage.ensemble)) return refusedState(hostUnknown(address, host.reason));
+  const installed = ![...stage.fresh, ...reseeds].includes(address);
+  if (installed && !mayBeDown(context, address) && !down.includes(address))
+    return refusedState(memberStopped(host, snapshot));
+  const needsStep = !installed || rollingWorkOf(stage)?.servers.includes(address) === true;
+  return found({ address, running: false, fenced: host.isHeld, installed, holds: needsStep ? 'from' : 'to' });
 }
 
 /** Reads a member that keeps its disk for the rest of the stage. */
@@ -208,7 +237,8 @@ function hasHadStep(
 ): boolean {
   const work = workOf(context.stage);
   // The step writes the stamp while the server is stopped, so the stamp proves a restart.
-  const isRestarted = host.stamp === context.stamp || host.stamp === reseedStamp(context.stamp);
+  const isStamped = host.stamp === context.stamp || host.stamp === reseedStamp(context.stamp);
+  const isRestarted = isStamped || isReplaced(context, host);
   switch (work.kind) {
     case 'membership':
     case 'observers':
@@ -227,6 +257,12 @@ function hasHadStep(
       return (isRestarted && hasVersion) || !work.servers.includes(host.address);
     }
   }
+}
+
+/** Whether a step has found another instance on this host, and the present one is as a new one would be. */
+function isReplaced({ replaced }: StageContext, { address, instance }: HostObservation): boolean {
+  const former = replaced?.get(address);
+  return instance !== undefined && former !== undefined && instance.id !== former && !instance.isOutdated;
 }
 
 /**

@@ -32,6 +32,8 @@ export interface StageContext {
   readonly rules?: StageRules & Pick<StageState, 'isNewListFinal' | 'serviceGate'>;
   /** For each process that the run has observed before, the server list that it started with. */
   readonly loaded: readonly LoadedList[];
+  /** The instance that each host had at its first step in this stage. */
+  readonly replaced?: ReadonlyMap<Address, string>;
   readonly seeds?: SeedContext;
   /** Members that were down when the plan was made, and that the run must still start with their data. */
   readonly down?: readonly Address[];
@@ -58,6 +60,8 @@ export type StateReading =
       readonly unwritten: readonly Address[];
       /** The server lists of the processes that the run observes for the first time. */
       readonly loaded: readonly LoadedList[];
+      /** The present instance of each host that has one. */
+      readonly instances?: ReadonlyMap<Address, string>;
     }
   | RefusedState;
 

@@ -5,7 +5,7 @@ import { type Address, describeEnsemble, type Ensemble } from '../../model/ensem
 import { serverReports } from '../../model/server-report.js';
 import type { Stage } from '../../planner/plan.js';
 import type { Failure } from '../contract/failure.js';
-import type { HostObservation } from '../contract/observation.js';
+import type { StoppedHost, HostObservation } from '../contract/observation.js';
 import type { ClusterSnapshot } from './cluster-snapshot.js';
 import { otherUse } from './other-ensemble.js';
 
@@ -72,6 +72,19 @@ export function memberDown(host: HostObservation, snapshot: ClusterSnapshot): Fa
           `do not start ${host.address} by hand, because it has no data: ${emptyQuorumDanger}`,
           'if its disk is not mounted, mount it and start the server. Otherwise it needs a rebuild: a new copy of the data from the other members',
         ],
+  };
+}
+
+/** Like {@link memberDown}, where the platform knows why the server is stopped. */
+export function memberStopped({ address, reason }: StoppedHost, snapshot: ClusterSnapshot): Failure {
+  return {
+    code: 'member-down',
+    responsible: 'cluster',
+    message: `${address} is down, but this run did not stop it`,
+    servers: serverReports(snapshot.services),
+    seen: [`${address}: ${reason}`],
+    expected: 'every member that no step works on runs',
+    next: [`correct the cause, and wait until ${address} serves`],
   };
 }
 

@@ -1,6 +1,6 @@
 // Observes a live cluster: members, leader and versions.
 
-import type { HostObservation } from '../../engine/contract/observation.js';
+import { isServerRunning } from '../../engine/contract/observation.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
 import {
   type Address,
@@ -219,18 +219,16 @@ export function planningFacts(
   );
   const unobserved = addressesIn(cluster.ensemble).flatMap((address) => {
     const host = snapshot.hosts.get(address);
-    if (host?.kind !== 'unknown') return [];
+    if (host?.kind !== 'unknown' || host.obstacle === 'stopped') return [];
     const answers =
       host.obstacle === 'script-failed' || conditionByPort(snapshot.services, address).kind === 'serves';
     return [{ address, reason: host.reason, cause: host.cause, answers }];
   });
   const observers = observersIn(snapshot, cluster.ensemble);
   const idle = runningWithoutService(snapshot, addressesIn(cluster.ensemble));
-  const stoppedWhere = (holds: (host: HostObservation) => boolean): readonly Address[] =>
-    addressesIn(cluster.ensemble).filter((address) => {
-      const host = snapshot.hosts.get(address);
-      return host?.kind === 'observed' && !host.running && holds(host);
-    });
+  const down = addressesIn(cluster.ensemble).filter(
+    (address) => isServerRunning(snapshot.hosts.get(address)) === false,
+  );
   return {
     snapshot,
     platform: cluster.platform,
@@ -260,8 +258,11 @@ export function planningFacts(
     }),
     unchecked: unmonitoredWords([...snapshot.services.values()]),
     unstartable: unstartableMembers(snapshot, current),
-    empty: stoppedWhere(({ hasData, serverId }) => !hasData && serverId === null),
-    down: stoppedWhere(() => true),
+    empty: down.filter((address) => {
+      const host = snapshot.hosts.get(address);
+      return host?.kind === 'observed' && !host.hasData && host.serverId === null;
+    }),
+    down,
   };
 }
 

@@ -50,6 +50,8 @@ import { isIpAddress } from '../../model/address.js';
 import { movesIn } from '../../planner/work/stage-work.js';
 import { surveyedMoves } from './surveyed-moves.js';
 import { withRecentMembers } from '../cluster/recent-members.js';
+import { refusalOfChange } from '../../planner/refused-work.js';
+import { faultFinding } from '../../planner/findings/request-findings.js';
 
 /** A cluster file and the cluster that it describes. */
 export interface NamedCluster {
@@ -174,6 +176,8 @@ async function liveFacts(
   const { cluster, file } = named;
   const { signal: stop } = context;
   const change = requestedChange({ ...given, platform: cluster.platform });
+  const refusal = refusalOfChange(cluster.platform, change);
+  if (refusal !== null) throw new ProblemError({ kind: 'invalid-change', findings: [faultFinding(refusal)] });
   const former = (): Promise<Ensemble> =>
     membersOfAbandonedRun(localRuns(context, identityOf(cluster, file)));
   const start = await planStart(named, change, await firstSnapshot(cluster, stop), { former, stop });

@@ -24,10 +24,12 @@ const surveyLimitMs = 24 * 3_600_000;
 /** Throws if the platform has no recovery. */
 function requireRecoverable({ name, platform, recovery }: LiveCluster): SurveyRecovery {
   if (recovery !== null) return recovery;
+  const { title, memberNoun, lostQuorum } = traitsOf(platform);
   throw notAsExpected(
-    `\`succession recover\` is for plain ZooKeeper ensembles, and ${name} is a cluster of ${traitsOf(platform).title}. Nothing was changed.`,
-    "  Mesos' replicated log and the databases on the masters have quorums of their own, which need their own recovery.",
-    '  Read docs/how-to/lost-quorum-on-dcos.md before you start or wipe a master.',
+    `\`succession recover\` is for plain ZooKeeper ensembles, and ${name} is a cluster of ${title}. Nothing was changed.`,
+    ...(lostQuorum === undefined
+      ? []
+      : [`  ${lostQuorum.reason}`, `  Read ${lostQuorum.page} before you start or wipe a ${memberNoun}.`]),
   );
 }
 

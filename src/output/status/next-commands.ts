@@ -25,7 +25,9 @@ export function commandsAfterStatus(
     ({ id, address, mode, idle }) =>
       (mode === null || idle === true) && (id !== null || listed.includes(address)),
   );
-  const silent = missing.filter(isSilent).map(({ address }) => address);
+  const { capabilities, refusals } = traitsOf(platform);
+  const silent =
+    refusals?.replace === undefined ? missing.filter(isSilent).map(({ address }) => address) : [];
   const gone = silent.map((address): LostMember => ({ address, condition: 'gone' }));
   const run = status.run ?? status.change?.run ?? null;
   const findings = checks?.findings ?? [];
@@ -33,7 +35,7 @@ export function commandsAfterStatus(
   const ofRun = runCommands(status, isBroken, clusterFile);
   // A run can stop members on purpose, and nothing else must change them meanwhile.
   if (openRun !== undefined && hasRunProcess(openRun)) return ofRun;
-  const about = { findings, canRecover: traitsOf(platform).capabilities.recovery, clusterFile };
+  const about = { findings, canRecover: capabilities.recovery, clusterFile };
   if (seesNoQuorum(status)) {
     const isDataLost = lacksDataForQuorum(status);
     const quorum = isDataLost ? 'without-data' : 'lost';
@@ -54,7 +56,8 @@ export function commandsAfterStatus(
     ({ code, effect }) => code === 'newer-data' && effect !== 'unchecked',
   );
   if (run !== null || writes !== 'yes' || hasNewerData === true) return ofRun;
-  if (lists.length > 0) return targetCommands(lists, silent, clusterFile);
+  if (lists.length > 0)
+    return refusals?.members === undefined ? targetCommands(lists, silent, clusterFile) : [];
   const down = missing
     .filter(({ running, idle }) => running === false || idle === true)
     .map(({ address }): LostMember => ({ address, condition: 'down' }));

@@ -25,6 +25,7 @@ import { seesNoQuorum, unseenQuorumWords, votingMembersOf } from './lost-quorum.
 import type { MemberChecks } from '../../engine/contract/member-checks.js';
 import { findingBlocks, weakMembers, weaknessNotes } from './check-findings.js';
 import type { ClusterStatus, MemberStatus } from './status-schema.js';
+import { isServerRunning } from '../../engine/contract/observation.js';
 
 /** The status of a cluster. During a change, the server list of the leader counts, not that of the file. */
 export function clusterStatus(
@@ -185,7 +186,7 @@ function memberStatus(
     epoch: hasOlderZxid(service, snapshot) ? null : service.epoch,
     zxid: service.zxid,
     version: service.version,
-    running: observed?.running ?? null,
+    running: isServerRunning(host),
     ...(id !== null && observed?.running === false && !observed.hasData ? { empty: true } : {}),
     enabled: observed?.enabled ?? null,
     ...silenceOf(service, snapshot),
@@ -197,6 +198,7 @@ function silenceOf(
   snapshot: ClusterSnapshot,
 ): Pick<MemberStatus, 'noAnswer' | 'noAnswerCause'> {
   const host = snapshot.hosts.get(service.address);
+  if (host?.kind === 'unknown' && host.obstacle === 'stopped') return { noAnswer: null };
   if (host?.kind === 'unknown')
     return { noAnswer: host.reason, noAnswerCause: host.obstacle === 'busy' ? 'busy' : host.cause };
   const closed = closedPort(service, snapshot);

@@ -156,9 +156,11 @@ function lostQuorumRemedy({ down = [], gone = [], change, platform }: PlanReques
     ...gone.map((address) => `--gone ${address}`),
     ...replaced.map((item) => `--replace ${item.old}=${item.new}`),
   ];
-  const recovery = traitsOf(platform).capabilities.recovery
-    ? `start anew from the best disk: \`${['succession recover', ...options].join(' ')}\``
-    : 'read docs/how-to/lost-quorum-on-dcos.md';
+  const { lostQuorum } = traitsOf(platform);
+  const recovery =
+    lostQuorum === undefined
+      ? `start anew from the best disk: \`${['succession recover', ...options].join(' ')}\``
+      : `read ${lostQuorum.page}`;
   return canStart
     ? `Start at least ${missing} of them with their data, then plan again. ${emptyQuorumWarning} If that is impossible, ${recovery}.`
     : `${capital(recovery)}. ${emptyQuorumWarning}`;

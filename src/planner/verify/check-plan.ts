@@ -27,6 +27,7 @@ import { hasRepairStage } from '../route/add-restarts.js';
 import { areSecurityRounds } from '../route/setting-rounds.js';
 import type { OptionalField } from '../work/stage-work.js';
 import { beginsReconfiguration } from '../work/stage-work.js';
+import { refusalOfStage } from '../refused-work.js';
 
 /** A proof counts faults in 3 bits. */
 const maxFaults = 7;
@@ -99,6 +100,7 @@ function* unsupportedParts(plan: Plan): Iterable<string> {
   if (wiped.length > 0 && !consents.allowRebuild)
     yield `The stages remove and reinstall ${wiped.join(', ')} without the consent --allow-rebuild.`;
   yield* versionFaults(plan);
+  yield* new Set(plan.stages.flatMap((stage) => refusalOfStage(plan.platform, stage)?.message ?? []));
   let reached = plan.from;
   for (const stage of plan.stages) {
     if (!sameEnsemble(stage.from, reached))
@@ -335,7 +337,7 @@ function* capabilityFaults(platform: string, stage: Stage): Iterable<string> {
       yield `it has \`${field}\`, which a run on ${title} can't carry out`;
 }
 
-/** Every platform can reboot, and can run the operator's command before it. */
+/** A platform that reboots can also run the operator's command before it. */
 function* rebootFaults(schema: Plan['schema'], stage: Stage): Iterable<string> {
   if (!hasFormat3(schema)) yield 'it has `reboot`, which needs the schema succession.plan/3';
   for (const field of ['settings', 'upgrade', 'newConfiguration'] as const)

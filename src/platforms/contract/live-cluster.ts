@@ -52,8 +52,11 @@ export interface LiveCluster {
    * list. The platform then reads from that host what differs there, such as the paths of its files.
    */
   withHosts(hosts: readonly PlannedHost[]): Promise<LiveCluster>;
-  /** The same cluster, whose commands for hosts go through `wrap`. */
-  through(wrap: (transport: Transport) => Transport): LiveCluster;
+  /**
+   * The same cluster, whose commands for hosts go through `wrap`. Null: the address of a member has a meaning only inside
+   * the cluster, so this machine must never connect to it.
+   */
+  readonly through: ((wrap: (transport: Transport) => Transport) => LiveCluster) | null;
   /**
    * The text of a complete cluster file. A run keeps it: later, members that tell something now can be down.
    */

@@ -32,15 +32,14 @@ export function skippingTransport(
 
 /** The cluster for observations that end as soon as the monitor has given up the hosts that are left. */
 export function skippingCluster(cluster: LiveCluster, monitor: ReachabilityMonitor): LiveCluster {
-  const { reach } = cluster;
+  const { reach, through } = cluster;
+  if (through === null) return cluster;
   const ports = new Map(
     cluster.hosts.listed.map((address) => [reach.dial(address), reach.clientPort(address)]),
   );
   const signalFor = (address: string): AbortSignal =>
     monitor.signalFor(reach.dial(address), reach.clientPort(address));
-  const skipping = cluster.through((transport) =>
-    skippingTransport(transport, monitor, (host) => ports.get(host)),
-  );
+  const skipping = through((transport) => skippingTransport(transport, monitor, (host) => ports.get(host)));
   const { services } = skipping;
   return {
     ...skipping,

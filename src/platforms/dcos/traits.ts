@@ -60,6 +60,11 @@ export const dcosTraits: PlatformTraits = {
   // DC/OS 1.9.
   zookeeper: '3.4.8',
   // Exhibitor configures ZooKeeper and restarts it.
+  lostQuorum: {
+    reason:
+      "Mesos' replicated log and the databases on the masters have quorums of their own, which need their own recovery.",
+    page: 'docs/how-to/lost-quorum-on-dcos.md',
+  },
   capabilities: {
     seeds: false,
     observers: false,

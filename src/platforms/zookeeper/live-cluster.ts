@@ -9,6 +9,7 @@ import {
   parseClusterFile,
   renderClusterFile,
   syncTimeMs,
+  tickOf,
 } from './cluster-file/cluster-file.js';
 import { acceptsHosts, withHosts } from './cluster-file/contradictions.js';
 import { completeCluster } from './discover/complete-cluster.js';
@@ -148,10 +149,4 @@ async function withFurtherHosts(
   const { signal } = new AbortController();
   const named = await withContainerNames({ cluster: further, transport, signal }, added);
   return withOwnUnits({ cluster: named, transport, signal }, added);
-}
-
-/** `tickTime` in ms; by default 2000, as in ZooKeeper's `zoo_sample.cfg`. */
-function tickOf(cluster: Cluster): number {
-  const tick = Number(cluster.zookeeper.settings['tickTime'] ?? 2000);
-  return Number.isFinite(tick) && tick > 0 ? tick : 2000;
 }

@@ -1,4 +1,5 @@
 import type { Address } from '../../model/ensemble.js';
+import type { ClientReach } from '../../clients/zookeeper/access.js';
 import { observeService, type Refusals } from '../../clients/zookeeper/observe-service.js';
 import { roundTrip } from '../../clients/write-probe/round-trip.js';
 import type { ServiceObservation } from '../../model/server-report.js';
@@ -23,8 +24,8 @@ export function zookeeperPlatform(
   cluster: Cluster,
   transport: Transport,
   observers: readonly KnownObserver[] = [],
+  reach: ClientReach = clientReach(cluster),
 ): Platform {
-  const reach = clientReach(cluster);
   const usualSettings: ReadonlyMap<string, string> = new Map(
     Object.entries(cluster.zookeeper.settings).map(([key, value]) => [key, `${value}`]),
   );

@@ -1,4 +1,4 @@
-// The SSH connections of one operation, such as one `apply`. All parts of the operation share them, so each
+// The connections of one operation, such as one `apply`. All parts of the operation share them, so each
 // host sees one login. Two operations in one process share nothing: the end of a `status` must not close the
 // connections of a run.
 
@@ -11,9 +11,13 @@ export interface TunnelNotice {
   readonly port: number;
 }
 
+type Closable = Pick<Transport, 'close'>;
+
 interface Connections {
   /** By their SSH settings. */
   readonly transports: Map<string, Transport>;
+  /** Other connections, by their settings. */
+  readonly others: Map<string, Closable>;
   /** Null after the first tunnel. */
   onFirstTunnel: ((notice: TunnelNotice) => void) | null;
 }
@@ -22,18 +26,20 @@ interface Connections {
 const current = new AsyncLocalStorage<Connections>();
 
 /** For tests and tools that call a platform outside of any operation. They last as long as the process. */
-const processWide: Connections = { transports: new Map(), onFirstTunnel: null };
+const processWide: Connections = { transports: new Map(), others: new Map(), onFirstTunnel: null };
 
 /** Does `work` with its own connections, and closes them after it. `onFirstTunnel` is called once at most. */
 export async function withConnections<T>(
   work: () => Promise<T>,
   onFirstTunnel: Connections['onFirstTunnel'] = null,
 ): Promise<T> {
-  const connections: Connections = { transports: new Map(), onFirstTunnel };
+  const connections: Connections = { transports: new Map(), others: new Map(), onFirstTunnel };
   try {
     return await current.run(connections, work);
   } finally {
-    await Promise.all([...connections.transports.values()].map((transport) => transport.close()));
+    await Promise.all(
+      [...connections.transports.values(), ...connections.others.values()].map((one) => one.close()),
+    );
   }
 }
 
@@ -43,6 +49,19 @@ export function sharedTransport(settings: string, connect: () => Transport): Tra
   const transport = transports.get(settings) ?? connect();
   transports.set(settings, transport);
   return transport;
+}
+
+/** Like {@link sharedTransport}, for connections of the class `kind`. */
+export function sharedByOperation<Shared extends Closable>(
+  kind: abstract new (...args: never) => Shared,
+  settings: string,
+  connect: () => Shared,
+): Shared {
+  const { others } = current.getStore() ?? processWide;
+  const known = others.get(settings);
+  const shared = known instanceof kind ? known : connect();
+  others.set(settings, shared);
+  return shared;
 }
 
 /** Tells the operation about a tunnel, unless it has heard of one before. */

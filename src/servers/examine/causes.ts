@@ -6,11 +6,12 @@ import {
   needsRebuild,
   type Remedy,
 } from '../../engine/contract/member-checks.js';
+import type { Address } from '../../model/ensemble.js';
 import { isLoopback } from '../../model/address.js';
 import { emptyQuorumDanger } from '../../model/empty-servers.js';
 import { conditionOf } from '../../model/member-condition.js';
 import { formatList } from '../../model/wording.js';
-import { knownMessages } from './known-messages.js';
+import { type KnownMessage, knownMessages } from './known-messages.js';
 import { type CheckedMember, listensAt, rebuildRemedy, restartRemedy } from './read-server.js';
 
 /** Null if the member serves, or if only this machine fails to reach it. */
@@ -66,26 +67,43 @@ function withPresentErrors(member: CheckedMember): CheckedMember {
 }
 
 function knownCause(member: CheckedMember): MemberFinding | null {
-  const { address, host } = member;
-  const unfit = hasStarted(member) ? 'end' : host.account === undefined ? 'wait' : 'none';
-  for (const { pattern, cause, remedy, explains, isHint, isSecret } of knownMessages) {
-    const lines = explains === unfit ? [] : host.error.filter((error) => pattern.test(error));
+  const known = knownErrorOf(member);
+  return known && knownErrorFinding(member.address, known, known.message.remedy(member));
+}
+
+/** An error in a log that explains why its server does not serve. */
+export interface KnownError {
+  readonly message: KnownMessage;
+  readonly line: string;
+}
+
+export function knownErrorOf(member: CheckedMember): KnownError | null {
+  const { host } = withPresentErrors(member);
+  return knownErrorIn(host.error, hasStarted(member) ? 'end' : host.account === undefined ? 'wait' : 'none');
+}
+
+/** `unfit`: what the state of the server rules out, as in `KnownMessage.explains`. */
+export function knownErrorIn(errors: readonly string[], unfit: 'end' | 'wait' | 'none'): KnownError | null {
+  for (const message of knownMessages) {
+    const lines = message.explains === unfit ? [] : errors.filter((error) => message.pattern.test(error));
     // ZooKeeper also prints some errors without their exceptions.
     const line = lines.findLast((error) => error.includes(' | ')) ?? lines.at(0);
-    if (line === undefined) continue;
-    const [code, seen] =
-      isHint === true
-        ? (['cause-unknown', `the cause is not known. Its log has a hint that ${cause}`] as const)
-        : (['not-serving', cause] as const);
-    return memberFinding(
-      code,
-      address,
-      seen,
-      remedy(member),
-      isSecret === true ? [] : partsWith(line, pattern),
-    );
+    if (line !== undefined) return { message, line };
   }
   return null;
+}
+
+export function knownErrorFinding(
+  address: Address,
+  { message, line }: KnownError,
+  remedy: Remedy,
+): MemberFinding {
+  const { pattern, cause, isHint, isSecret } = message;
+  const [code, seen] =
+    isHint === true
+      ? (['cause-unknown', `the cause is not known. Its log has a hint that ${cause}`] as const)
+      : (['not-serving', cause] as const);
+  return memberFinding(code, address, seen, remedy, isSecret === true ? [] : partsWith(line, pattern));
 }
 
 /** An error has its exceptions after ` | `. The part with the known message and the last cause say most. */

@@ -7,7 +7,10 @@ import type { Remedy } from '../../engine/contract/member-checks.js';
 import { quote } from '../../remote/quote.js';
 import { type CheckedMember, rebuildRemedy } from './read-server.js';
 
-interface KnownMessage {
+/** What needs the correction. `history`: the operator must decide which data are right. */
+export type FaultSubject = 'disk' | 'owner' | 'memory' | 'data' | 'history' | 'own-name';
+
+export interface KnownMessage {
   /** Matches one error together with its exceptions. */
   readonly pattern: RegExp;
   readonly cause: string;
@@ -20,6 +23,8 @@ interface KnownMessage {
   readonly isHint?: true;
   /** The line can have a part of a password, so no finding quotes it. */
   readonly isSecret?: true;
+  /** For a platform on which `remedy` does not work. Absent: the program or its settings. */
+  readonly subject?: FaultSubject;
   readonly remedy: (member: CheckedMember) => Remedy;
 }
 
@@ -90,12 +95,14 @@ const ofProgram: readonly ManualMessage[] = [
   {
     pattern: /Could not reserve enough space|insufficient memory for the Java|killed by the OOM killer/,
     cause: 'its host has too little memory',
+    subject: 'memory',
     explains: 'end',
     remedy: () => 'give the host more memory, or lower -Xmx',
   },
   {
     pattern: /java\.lang\.OutOfMemoryError/,
     cause: 'it has run out of memory',
+    subject: 'memory',
     remedy: () => 'raise its option -Xmx in the service or in java.env, and restart it',
   },
 ];
@@ -122,12 +129,14 @@ export const knownMessages: readonly KnownMessage[] = [
   {
     pattern: /No space left on device|Disk quota exceeded/,
     cause: 'its disk is full',
+    subject: 'disk',
     remedy: ({ paths }) =>
       `free space on the disk of ${paths.log}, but keep the newest snapshot and the logs after it`,
   },
   {
     pattern: /Read-only file system/,
     cause: 'its disk is read-only',
+    subject: 'disk',
     remedy: ({ paths }) => `read dmesg, and mount the disk of ${paths.data} for writing`,
   },
   {
@@ -140,6 +149,7 @@ export const knownMessages: readonly KnownMessage[] = [
     pattern:
       /(?:Cannot write to|Unable to create) (?:data|snap) directory|(?:version-2\S*|myid) \(Permission denied/,
     cause: "its account can't use its data folder",
+    subject: 'owner',
     remedy: chown,
   },
   {
@@ -159,6 +169,7 @@ export const knownMessages: readonly KnownMessage[] = [
   {
     pattern: /myid file is missing/,
     cause: 'it has no myid',
+    subject: 'data',
     explains: 'end',
     remedy: ({ paths }) =>
       `check that dataDir=${paths.data} in ${paths.configuration} is right, and that its disk is mounted. If so, write the server id into ${paths.data}/myid`,
@@ -186,6 +197,7 @@ export const knownMessages: readonly KnownMessage[] = [
     pattern:
       /Leaders epoch, \d+ is less than accepted epoch|Proposed leader epoch \w+ is less than our accepted/,
     cause: 'it has seen a later epoch than the leader',
+    subject: 'history',
     remedy: () =>
       'if newer-data is reported too, keep its disk. Otherwise check that the ensemble serves the data that you expect, and only then rebuild this member, which erases its disk',
   },
@@ -194,11 +206,13 @@ export const knownMessages: readonly KnownMessage[] = [
     pattern:
       /CRC check failed|invalid magic number|FileHeader\.deserialize|Committed proposal cached out of order/,
     cause: 'a transaction log is damaged',
+    subject: 'data',
     remedy: rebuild,
   },
   {
     pattern: /Not able to find valid snapshots|No snapshot found, but there are log entries\. Something/,
     cause: 'it has no usable snapshot',
+    subject: 'data',
     explains: 'end',
     remedy: rebuild,
   },
@@ -206,10 +220,16 @@ export const knownMessages: readonly KnownMessage[] = [
     pattern:
       /is older than the last zxid|epoch, \w+ is less than the (?:current|accepted) epoch|Found \S* in \S+Epoch/,
     cause: 'its epoch files do not fit its data',
+    subject: 'data',
     remedy: rebuild,
   },
   largeTransaction,
-  { pattern: /Unable to load database on disk/, cause: "it can't load its data", remedy: rebuild },
+  {
+    pattern: /Unable to load database on disk/,
+    cause: "it can't load its data",
+    subject: 'data',
+    remedy: rebuild,
+  },
   // ServerCnxnFactory, QuorumCnxManager and Leader. A member serves without its admin server.
   {
     pattern: /^(?!.*Problem starting AdminServer).*Address already in use/,
@@ -219,6 +239,7 @@ export const knownMessages: readonly KnownMessage[] = [
   {
     pattern: /Cannot assign requested address|Unresolved address/,
     cause: 'its own address is none of this host',
+    subject: 'own-name',
     remedy: inZooCfg('correct the name in DNS or /etc/hosts, or its server line or clientPortAddress'),
   },
   {

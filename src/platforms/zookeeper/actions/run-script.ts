@@ -11,6 +11,7 @@ import { actionReport, attributesLibrary } from '../../../servers/host/shell-rep
 import { diskMarksLibrary } from '../../../servers/reboot/boot-id.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import {
+  removeDataLibrary,
   connectionsLibrary,
   hostScript,
   secondServerLibrary,
@@ -169,6 +170,7 @@ function librariesFor(
       quorum_port: ports.quorumPort,
       client_port: ports.clientPort,
     }),
+    removeDataLibrary,
     dataFile({}),
     diskMarksLibrary,
   ];

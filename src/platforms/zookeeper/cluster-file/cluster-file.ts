@@ -179,3 +179,9 @@ export function syncTimeMs(setting: (key: string) => SettingValue | undefined): 
   const ms = Number(setting('initLimit') ?? Number.NaN) * Number(setting('tickTime') ?? Number.NaN);
   return Number.isFinite(ms) && ms > 0 ? ms : null;
 }
+
+/** `tickTime` in ms; by default 2000, as in ZooKeeper's `zoo_sample.cfg`. */
+export function tickOf(cluster: Cluster): number {
+  const tick = Number(cluster.zookeeper.settings['tickTime'] ?? 2000);
+  return Number.isFinite(tick) && tick > 0 ? tick : 2000;
+}

@@ -5,6 +5,7 @@ import { isLoopback } from '../../../model/address.js';
 import { invariant } from '../../../model/invariant.js';
 import { type Address, type Ensemble, ensembleOf } from '../../../model/ensemble.js';
 import { quote } from '../../../remote/quote.js';
+import type { Connector } from '../../../clients/connector.js';
 import type { ClientReach } from '../../../clients/zookeeper/access.js';
 import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
 import type { ServerAddress } from '../../../clients/zookeeper/server-value.js';
@@ -124,12 +125,12 @@ function clusterHost(cluster: Cluster, address: Address): ClusterHost {
   return host;
 }
 
-/** How clients reach the members of a plain ensemble. */
-export function clientReach(cluster: Cluster): ClientReach {
+/** How clients reach the members of a plain ensemble. Without `connector`, they connect directly or over SSH. */
+export function clientReach(cluster: Cluster, connector?: Connector): ClientReach {
   return {
     clientPort: (address) => portsAt(cluster, address).clientPort,
     dial: (address) => dialAddress(cluster, address),
-    access: clientAccess(cluster),
+    access: clientAccess(cluster, connector),
     node: cluster.security?.node,
   };
 }

@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
 import type { ClientAccess, LoadAccess } from '../../../clients/zookeeper/access.js';
 import { digestLogin } from '../../../clients/zookeeper/digest-md5.js';
+import type { Connector } from '../../../clients/connector.js';
 import type { SecureClient } from '../../../clients/socket.js';
 import { quote } from '../../../remote/quote.js';
 import { readPasswordFile, readSecretFile } from '../../../cluster-file/secret-file.js';
@@ -15,10 +16,10 @@ import { connectorOver } from '../../../servers/connections/cluster-connector.js
 import { transportFor } from '../../../servers/connections/transport-for.js';
 
 /** Reads the files once, at the first connection. After a failure the next connection reads them again. */
-export function clientAccess(cluster: Cluster): LoadAccess {
+export function clientAccess(cluster: Cluster, connector?: Connector): LoadAccess {
   let loading: Promise<ClientAccess> | null = null;
   return () => {
-    loading ??= load(cluster).catch((error: unknown) => {
+    loading ??= load(cluster, connector).catch((error: unknown) => {
       loading = null;
       throw error;
     });
@@ -26,11 +27,11 @@ export function clientAccess(cluster: Cluster): LoadAccess {
   };
 }
 
-async function load(cluster: Cluster): Promise<ClientAccess> {
+async function load(cluster: Cluster, connector?: Connector): Promise<ClientAccess> {
   const credentials = await credentialsFor(cluster);
   if (credentials.kind === 'unreadable') throw new Error(credentials.reason);
   return {
-    connector: connectorOver(transportFor(cluster)),
+    connector: connector ?? connectorOver(transportFor(cluster)),
     tls: await secureClient(cluster.security ?? {}),
     digest: credentials.kind === 'given' ? credentials.text : null,
     sasl: await saslLogin(cluster.security ?? {}),

@@ -1,26 +1,10 @@
-# Functions that delete or move snapshots and transaction logs. No other file that changes a member does so.
+# Functions that wipe the disk of a member, or move snapshots and transaction logs onto it.
 
 . ./host.sh
 . ./second-server.sh
 . ./files.sh
+. ./remove-data.sh
 . ./service.sh
-
-# Deletes all snapshots and transaction logs. If version-2 is a link to another disk, the link stays.
-remove_data() {
-  for folder in "$data/version-2" "$log/version-2"; do
-    rm -rf "${folder:?}"/* || return 1
-    [ -L "$folder" ] || rm -rf "$folder" || return 1
-  done
-  rm -f "$data/initialize"
-}
-
-# Deletes the same files, but keeps the version-2 folders with their owners and modes. Of a link to a file, only the link goes.
-remove_data_files() {
-  for folder in "$data/version-2" "$log/version-2"; do
-    [ ! -d "$folder" ] || { find "$folder/" -maxdepth 1 ! -type d -exec rm -f {} + && sync "$folder/"; } || return 1
-  done
-  rm -f "$data/initialize"
-}
 
 # Deletes the dynamic files that the server wrote itself at earlier reconfigurations.
 remove_former_lists() {

@@ -1,0 +1,72 @@
+// The kinds of work that a platform refuses as a whole, whatever the state of its cluster.
+
+import type { Change } from '../model/change.js';
+import { compact } from '../model/compact.js';
+import { sameEnsemble } from '../model/ensemble.js';
+import type { Fault } from '../model/fault.js';
+import type { Stage } from './plan.js';
+import { type RefusableWork, traitsOf } from './platform-traits.js';
+import { workOf } from './work/stage-work.js';
+
+/** Why the platform does not make this change, and what to do instead. Null: it has no such objection. */
+export function refusalOfChange(platform: string, change: Change): Fault | null {
+  return refusalOf(platform, workInChange(change));
+}
+
+/** The same for the stage of a plan file. */
+export function refusalOfStage(platform: string, stage: Stage): Fault | null {
+  return refusalOf(platform, workInStage(stage));
+}
+
+function refusalOf(platform: string, kinds: readonly RefusableWork[]): Fault | null {
+  const { refusals } = traitsOf(platform);
+  const [fault = null] = kinds.flatMap((kind) => {
+    const refusal = refusals?.[kind];
+    return refusal === undefined ? [] : [{ rule: 'refused-work', place: kind, ...refusal }];
+  });
+  return fault;
+}
+
+function workInChange(change: Change): readonly RefusableWork[] {
+  switch (change.kind) {
+    case 'target':
+    case 'target-with-ids':
+      return ['members'];
+    case 'move':
+      return ['replace'];
+    case 'reboot':
+      return ['reboot'];
+    case 'restart':
+      return compact([
+        change.upgradeTo !== undefined && 'upgrade',
+        change.work.settings !== undefined && 'settings',
+        change.work.whileStopped !== undefined && 'command',
+      ]);
+    case 'edits':
+      return compact([
+        change.replace.length > 0 && 'replace',
+        [change.add, change.remove, ...Object.values(change.observers ?? {})].flat().length > 0 && 'members',
+      ]);
+  }
+}
+
+function workInStage(stage: Stage): readonly RefusableWork[] {
+  const work = workOf(stage);
+  switch (work.kind) {
+    case 'membership':
+      return sameEnsemble(stage.from, stage.ensemble) && work.observers === null ? [] : ['members'];
+    case 'observers':
+    case 'admit':
+      return ['members'];
+    case 'move':
+      return ['replace'];
+    case 'recovery':
+      return [];
+    case 'rolling':
+      return compact([
+        work.how.kind !== 'restart' && work.how.kind,
+        stage.settings !== undefined && 'settings',
+        work.whileStopped !== null && 'command',
+      ]);
+  }
+}

@@ -1,0 +1,77 @@
+// The requests that end a pod, hold it, and let the next one start. Each names the UID of the pod, so none can reach its successor.
+
+import * as z from 'zod';
+import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
+import type { Address } from '../../../model/ensemble.js';
+import { formatList } from '../../../model/wording.js';
+import {
+  type ApiAnswer,
+  type ApiFailure,
+  apiPath,
+  type ApiReach,
+  kubectlLine,
+  placeOptions,
+  request,
+  runKubectl,
+} from '../api/kubectl.js';
+import type { Pod } from '../api/objects.js';
+import type { SetView } from '../api/read-set.js';
+import type { SetPlace } from '../cluster-file.js';
+import { awaitedBefore, holdKey, isReady } from '../observe/pod-state.js';
+
+/** Unlike a deletion, it respects disruption budgets. */
+export function evictPod(
+  api: ApiReach,
+  { metadata: { name, uid } }: Pod,
+  how: 'really' | 'dry-run',
+): Promise<ApiAnswer<unknown>> {
+  const deleteOptions = { preconditions: { uid }, ...(how === 'dry-run' ? { dryRun: ['All'] } : {}) };
+  const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name }, deleteOptions };
+  return request(api, 'create', apiPath(api.place, `pods/${name}/eviction`), z.unknown(), eviction);
+}
+
+export function deletePod(api: ApiReach, { metadata: { name, uid } }: Pod): Promise<ApiAnswer<unknown>> {
+  const options = { apiVersion: 'v1', kind: 'DeleteOptions', preconditions: { uid } };
+  return request(api, 'delete', apiPath(api.place, `pods/${name}`), z.unknown(), options);
+}
+
+/** When the pod ends, its object stays, and the StatefulSet can't create another one with that name. */
+export function addHold(api: ApiReach, pod: Pod, run: string): Promise<ApiAnswer<unknown>> {
+  return patchPod(api, pod, { finalizers: [holdKey], annotations: { [holdKey]: run } });
+}
+
+export function removeHold(api: ApiReach, pod: Pod): Promise<ApiAnswer<unknown>> {
+  return patchPod(api, pod, {
+    '$deleteFromPrimitiveList/finalizers': [holdKey],
+    annotations: { [holdKey]: null },
+  });
+}
+
+/** A strategic merge keeps the finalizers of others. A patch can't change a UID, so it fails on another pod. */
+function patchPod(
+  { place, signal }: ApiReach,
+  { metadata: { name, uid } }: Pod,
+  metadata: object,
+): Promise<ApiAnswer<unknown>> {
+  const patch = JSON.stringify({ metadata: { uid, ...metadata } });
+  return runKubectl(
+    [...placeOptions(place), 'patch', `pod/${name}`, '--type=strategic', `--patch=${patch}`],
+    signal,
+  );
+}
+
+export function evictionRemedy(place: SetPlace, pod: Pod, { cause }: ApiFailure): string {
+  if (cause === 'forbidden') return 'ask for the right to create pods/eviction';
+  if (cause !== 'too-many-requests') return 'correct what kubectl reports';
+  return isReady(pod)
+    ? `find out why the disruption budget allows none: ${kubectlLine(place, 'get', 'pdb,pods')}`
+    : `it is not Ready, so you can delete it without the budget: ${kubectlLine(place, 'delete', 'pod', pod.metadata.name)}`;
+}
+
+/** Null if the StatefulSet would create this pod again at once. */
+export function orderedReadyFault(view: SetView, address: Address): HostProblem | null {
+  const lower = awaitedBefore(view, address);
+  if (lower.length === 0) return null;
+  const seen = `under OrderedReady, no new pod would follow it while ${formatList(lower)} ${lower.length === 1 ? 'is' : 'are'} not Ready`;
+  return hostFault(address, seen, `first repair ${lower[0] ?? ''}`);
+}

@@ -1,0 +1,134 @@
+// Keeps the pod of a member stopped, erases its data through a second pod, and lets it start again.
+
+import type { InstallAction } from '../../../engine/contract/action.js';
+import { idOf } from '../../../model/ensemble.js';
+import { invariant } from '../../../model/invariant.js';
+import { shellFile, shellScript } from '../../../remote/shell-file.js';
+import { runHostScript } from '../../../servers/host/run-script.js';
+import { serverLibrary } from '../../../servers/host/shell-report.js';
+import { removeDataLibrary } from '../../zookeeper/observe/host-script.js';
+import { kubectlLine } from '../api/kubectl.js';
+import type { Pod } from '../api/objects.js';
+import { isReady, podState } from '../observe/pod-state.js';
+import { addHold, deletePod, removeHold } from './end-pod.js';
+import { afterFailure, awaitPod, podLimitMs, type PodWork, type Unfinished, unfinished } from './pod-work.js';
+import { evict } from './replace-pod.js';
+import { createSecondPod, isSecondPodOf, readSecondPod, secondPodName } from './second-pod.js';
+
+const emptyDiskFile = shellFile(new URL('./shell/empty-disk.sh', import.meta.url), [
+  'data',
+  'log',
+  'server_id',
+  'stamp',
+  'leftovers',
+]);
+
+/** Returns when the node has reported that all containers have ended. A pod that is not Ready needs no leave of a budget. */
+export async function holdPod(work: PodWork, pod: Pod): Promise<Unfinished | null> {
+  const { api, address, context } = work;
+  const held = await addHold(api, pod, context.run ?? context.id);
+  if (held.kind === 'failed') return afterFailure(held);
+  const refusal = isReady(pod) ? await evict(work, pod) : await deleted(work, pod);
+  // The pod still runs, and a later eviction must not find the finalizer.
+  if (refusal?.kind === 'failed') await removeHold(api, pod);
+  return (
+    refusal ??
+    awaitPod(work, `check its node: ${kubectlLine(api.place, 'describe', 'pod', address)}`, () =>
+      whyNotHeld(work),
+    )
+  );
+}
+
+async function deleted({ api }: PodWork, pod: Pod): Promise<Unfinished | null> {
+  const answer = await deletePod(api, pod);
+  return answer.kind === 'failed' ? afterFailure(answer) : null;
+}
+
+async function whyNotHeld({ hosts, address, context }: PodWork): Promise<string | Unfinished | null> {
+  const answer = await hosts.view(context.signal, 0);
+  if (answer.kind === 'failed') return answer.reason;
+  if (answer.value.pods.get(address)?.metadata.uid !== context.instance)
+    return unfinished(
+      'failed',
+      'somebody has removed the finalizer of the pod',
+      'leave the pod to the run, then resume',
+    );
+  const state = podState(answer.value, address, hosts.found.container);
+  return state.kind === 'held' ? null : state.kind === 'runs' ? 'the pod still runs' : state.reason;
+}
+
+/** The second pod ends first: a script that an earlier process has left in it must not run beside the server. */
+export async function releasePod(work: PodWork, pod: Pod): Promise<Unfinished | null> {
+  const obstacle = pod.metadata.deletionTimestamp === undefined ? null : await removeSecondPod(work);
+  if (obstacle !== null) return obstacle;
+  const answer = await removeHold(work.api, pod);
+  return answer.kind === 'failed' ? afterFailure(answer) : null;
+}
+
+function removeSecondPod(work: PodWork): Promise<Unfinished | null> {
+  const { api, address } = work;
+  const name = secondPodName(address);
+  return awaitPod(work, `check its node: ${kubectlLine(api.place, 'describe', 'pod', name)}`, async () => {
+    const second = await readSecondPod(api, address);
+    if (second.kind === 'failed') return second.cause === 'not-found' ? null : second.reason;
+    if (!isSecondPodOf(second.value, address))
+      return unfinished(
+        'failed',
+        `the pod ${name} exists, and Succession has not created it`,
+        'delete it, if you do not need it',
+      );
+    const refusal =
+      second.value.metadata.deletionTimestamp === undefined ? await deleted(work, second.value) : null;
+    return refusal?.kind === 'failed' ? refusal : `the pod ${name} has not ended yet`;
+  });
+}
+
+/** Erases the data on the claims of a held pod, unless this stage has done so. */
+export async function emptyDisk(
+  work: PodWork,
+  pod: Pod,
+  { ensemble, stamp, leftovers }: InstallAction,
+): Promise<Unfinished | null> {
+  const { hosts, address, context } = work;
+  const [{ servers }, id] = [hosts.found, idOf(ensemble, address)];
+  invariant(servers !== null && id !== undefined, `the folders and the id of ${address} are known`);
+  const obstacle =
+    (await removeSecondPod(work)) ??
+    (await startSecondPod(work, pod)) ??
+    // The second pod can have taken minutes.
+    (await awaitPod(work, 'resume the run', () => whyNotHeld(work), 0));
+  if (obstacle !== null) return obstacle;
+  const values = {
+    data: servers.dataDirectory,
+    log: servers.dataLogDirectory,
+    server_id: String(id),
+    stamp,
+    leftovers,
+  };
+  const script = shellScript(serverLibrary, removeDataLibrary, emptyDiskFile(values));
+  const reach = { transport: hosts.transport, signal: context.signal };
+  const answer = await runHostScript(reach, secondPodName(address), script, { timeoutMs: podLimitMs });
+  if (answer.kind === 'answered') return null;
+  return unfinished(
+    answer.ran ? 'failed' : 'unknown',
+    `its data were not erased: ${answer.reason}`,
+    'check its volume',
+  );
+}
+
+async function startSecondPod(work: PodWork, pod: Pod): Promise<Unfinished | null> {
+  const { hosts, api, address } = work;
+  const created = await createSecondPod(hosts, pod, api);
+  if (created.kind === 'failed') return afterFailure(created);
+  const name = secondPodName(address);
+  const remedy = `find the cause: ${kubectlLine(api.place, 'describe', 'pod', name)}`;
+  return awaitPod(work, remedy, async () => {
+    const second = await readSecondPod(api, address);
+    if (second.kind === 'failed') return second.reason;
+    const { phase } = second.value.status;
+    if (phase === 'Running') return null;
+    return phase === 'Pending'
+      ? `the pod ${name} has not started yet`
+      : unfinished('failed', `the pod ${name} has ended`, remedy);
+  });
+}

@@ -1,0 +1,63 @@
+// What all actions on a pod share: how they wait, and how they end early.
+
+import type { ActionContext, Outcome } from '../../../engine/contract/platform.js';
+import type { Address } from '../../../model/ensemble.js';
+import { pause } from '../../../remote/pause.js';
+import type { ApiFailure, ApiReach } from '../api/kubectl.js';
+import type { SetHosts } from '../observe/set-hosts.js';
+
+/** One action on the pod `address`. */
+export interface PodWork {
+  readonly hosts: SetHosts;
+  readonly api: ApiReach;
+  readonly address: Address;
+  readonly context: ActionContext;
+}
+
+/** Ends an action. A part of an action that has succeeded returns null instead. */
+export type Unfinished = Exclude<Outcome, { kind: 'done' }>;
+
+export function unfinished(
+  kind: Unfinished['kind'],
+  reason: string,
+  remedy: string,
+  evidence: readonly string[] = [],
+): Unfinished {
+  return { kind, reason, remedy, evidence };
+}
+
+/** A request can have had its effect without an answer. After a conflict, the pod is another one. The run then observes again. */
+export function afterFailure(
+  { cause, reason }: ApiFailure,
+  remedy = 'correct what kubectl reports',
+): Unfinished {
+  return unfinished(
+    ['no-answer', 'conflict', 'not-found'].includes(cause) ? 'unknown' : 'failed',
+    reason,
+    remedy,
+  );
+}
+
+/** For a pod to end, or to get its node, volume and image. */
+export const podLimitMs = 300_000;
+
+const pollMs = 500;
+
+/** Asks `look` until it returns no text. The text says what is awaited, and is the reason if the time ends. */
+export async function awaitPod(
+  { context: { signal, say } }: PodWork,
+  remedy: string,
+  look: () => Promise<string | Unfinished | null>,
+  limitMs: number = podLimitMs,
+): Promise<Unfinished | null> {
+  const untilMs = performance.now() + limitMs;
+  for (;;) {
+    const found = await look();
+    if (typeof found !== 'string') return found;
+    if (signal.aborted) return unfinished('unknown', 'stopped while it waited', remedy);
+    if (performance.now() > untilMs)
+      return unfinished('failed', `after ${Math.round(limitMs / 1000)} s, ${found}`, remedy);
+    say?.(found);
+    await pause(pollMs, signal);
+  }
+}

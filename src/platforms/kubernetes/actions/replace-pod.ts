@@ -1,0 +1,82 @@
+// Ends the pod of a member, and waits for the next one.
+
+import type { MemberFinding } from '../../../engine/contract/member-checks.js';
+import { sendFourLetterWord } from '../../../clients/zookeeper/four-letter.js';
+import { kubectlLine } from '../api/kubectl.js';
+import type { Pod } from '../api/objects.js';
+import { whyPodIsDown } from '../examine/pod-findings.js';
+import { setObstacles } from '../examine/set-obstacles.js';
+import { crashLoopRestarts } from '../observe/pod-conditions.js';
+import { podState } from '../observe/pod-state.js';
+import { evictionRemedy, evictPod, orderedReadyFault } from './end-pod.js';
+import { afterFailure, awaitPod, type PodWork, type Unfinished, unfinished } from './pod-work.js';
+
+/**
+ * The pod that the step has journalled, if it may end now. Null: it is gone already, or there was none. A chart can have been
+ * upgraded since the gate, so this reads the StatefulSet again.
+ */
+export async function journalledPod({ hosts, address, context }: PodWork): Promise<Pod | Unfinished | null> {
+  const answer = await hosts.view(context.signal, 0);
+  if (answer.kind === 'failed') return unfinished('failed', answer.reason, 'correct that');
+  const view = answer.value;
+  const pod = view.pods.get(address);
+  if (pod === undefined || pod.metadata.uid !== context.instance) return null;
+  if (pod.metadata.deletionTimestamp !== undefined) return pod;
+  const fault = setObstacles(hosts, view)[0] ?? orderedReadyFault(view, address);
+  if (fault !== null) return unfinished('failed', fault.seen, fault.remedy);
+  // Its `updateRevision` is still that of the former template.
+  if (view.set.status.observedGeneration < view.set.metadata.generation)
+    return unfinished('unknown', 'the StatefulSet has just been changed', 'wait for its controller');
+  return pod;
+}
+
+/** A budget learns a moment after the pod that the last member is Ready. To wait longer would outdate the gate. */
+const budgetLagMs = 2000;
+
+export function evict(work: PodWork, pod: Pod): Promise<Unfinished | null> {
+  const { api } = work;
+  const remedy = evictionRemedy(api.place, pod, { kind: 'failed', cause: 'too-many-requests', reason: '' });
+  const attempt = async (): Promise<string | Unfinished | null> => {
+    const answer = await evictPod(api, pod, 'really');
+    if (answer.kind === 'answered') return null;
+    return answer.cause === 'too-many-requests'
+      ? answer.reason
+      : afterFailure(answer, evictionRemedy(api.place, pod, answer));
+  };
+  return awaitPod(work, remedy, attempt, budgetLagMs);
+}
+
+/** The scheduler and a registry can fail for a moment, as while a volume leaves its former node. */
+const stuckLimitMs = 60_000;
+
+/** Waits until another pod than the journalled one has a server that listens. The gate then waits until it serves. */
+export function awaitNewPod(work: PodWork): Promise<Unfinished | null> {
+  const { hosts, address, context, api } = work;
+  const { signal } = context;
+  const { dial, clientPort, access } = hosts.reach;
+  let stuckSinceMs = Infinity;
+  return awaitPod(work, `find the cause: ${kubectlLine(api.place, 'describe', 'pod', address)}`, async () => {
+    const answer = await hosts.view(signal, 0);
+    if (answer.kind === 'failed') return answer.reason;
+    const view = answer.value;
+    if (view.pods.get(address)?.metadata.uid === context.instance) return 'the former pod has not ended yet';
+    const state = podState(view, address, hosts.found.container);
+    stuckSinceMs = state.kind === 'stuck' ? Math.min(stuckSinceMs, performance.now()) : Infinity;
+    const isLost =
+      performance.now() - stuckSinceMs > stuckLimitMs ||
+      (state.kind === 'crashed' && state.restarts >= crashLoopRestarts);
+    const cause = isLost ? await whyPodIsDown(hosts, view, address, signal) : null;
+    if (cause !== null) return notReturned(cause);
+    if (state.kind !== 'runs') return state.reason;
+    const srvr = await sendFourLetterWord(dial(address), clientPort(address), 'srvr', {
+      timeoutMs: 2000,
+      signal,
+      access,
+    });
+    return srvr.kind === 'answered' && srvr.text !== '' ? null : 'its server does not listen yet';
+  });
+}
+
+function notReturned({ seen, remedy, log }: MemberFinding): Unfinished {
+  return unfinished('failed', `the new pod does not run: ${seen}`, remedy, log);
+}

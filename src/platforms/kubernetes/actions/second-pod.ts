@@ -1,0 +1,116 @@
+// A second pod on the claims of a held one. It has the image and the user of the server, and only sleeps. It has no label, so
+// no Service, budget or StatefulSet counts it.
+
+import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
+import type { Address } from '../../../model/ensemble.js';
+import { type ApiAnswer, apiPath, type ApiReach, request } from '../api/kubectl.js';
+import { type Pod, podSchema } from '../api/objects.js';
+import type { SetCluster } from '../cluster-file.js';
+import { mountOf } from '../examine/set-obstacles.js';
+
+/** If this process dies, the pod ends by itself after this time. */
+const lifeSeconds = 3600;
+
+export function secondPodName(address: Address): string {
+  return `${address}-succession`;
+}
+
+/** Why no second pod can start for this member. Null: the API server would accept one. Changes nothing. */
+export async function trySecondPod(
+  cluster: SetCluster,
+  pod: Pod,
+  api: ApiReach,
+): Promise<HostProblem | null> {
+  const { name } = pod.metadata;
+  if (dataMounts(cluster, pod).some(({ subPathExpr }) => subPathExpr !== undefined))
+    return hostFault(
+      name,
+      'its data are mounted with subPathExpr, so a second pod could get another folder',
+      'mount them with subPath',
+    );
+  const answer = await request(
+    api,
+    'create',
+    apiPath(api.place, 'pods?dryRun=All'),
+    podSchema,
+    secondPodFor(cluster, pod),
+  );
+  // An interrupted rebuild has left one, which the next one deletes.
+  if (answer.kind === 'answered' || answer.cause === 'conflict') return null;
+  return hostFault(
+    name,
+    `a second pod on its claim would be refused: ${answer.reason}`,
+    'ask for the right or the quota to create that pod',
+  );
+}
+
+export function createSecondPod(cluster: SetCluster, pod: Pod, api: ApiReach): Promise<ApiAnswer<Pod>> {
+  return request(api, 'create', apiPath(api.place, 'pods'), podSchema, secondPodFor(cluster, pod));
+}
+
+export function readSecondPod(api: ApiReach, address: Address): Promise<ApiAnswer<Pod>> {
+  return request(api, 'get', apiPath(api.place, `pods/${secondPodName(address)}`), podSchema);
+}
+
+/** Whether Succession has created `second` for a pod with this name. Another pod can have that name by chance. */
+export function isSecondPodOf({ metadata }: Pod, address: Address): boolean {
+  return metadata.ownerReferences.some(({ kind, name }) => kind === 'Pod' && name === address);
+}
+
+function dataMounts(
+  { found: { container, servers } }: SetCluster,
+  { spec }: Pod,
+): Pod['spec']['containers'][number]['volumeMounts'] {
+  const own = spec.containers.find(({ name }) => name === container);
+  const folders = servers === null ? [] : [servers.dataDirectory, servers.dataLogDirectory];
+  return [
+    ...new Set(
+      folders
+        .flatMap((folder) => [folder, `${folder}/version-2`])
+        .flatMap((path) => mountOf(own, path) ?? []),
+    ),
+  ];
+}
+
+/** The held pod owns it, so Kubernetes deletes it if somebody removes the finalizer by hand. */
+function secondPodFor(cluster: SetCluster, pod: Pod): object {
+  const { name, uid } = pod.metadata;
+  const {
+    containers,
+    volumes,
+    serviceAccountName,
+    imagePullSecrets,
+    nodeSelector,
+    securityContext,
+    tolerations,
+  } = pod.spec;
+  const own = containers.find((container) => container.name === cluster.found.container);
+  const volumeMounts = dataMounts(cluster, pod);
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: secondPodName(name), ownerReferences: [{ apiVersion: 'v1', kind: 'Pod', name, uid }] },
+    spec: {
+      restartPolicy: 'Never',
+      terminationGracePeriodSeconds: 1,
+      automountServiceAccountToken: false,
+      serviceAccountName,
+      imagePullSecrets,
+      nodeSelector,
+      securityContext,
+      tolerations,
+      volumes: volumes.filter((volume) => volumeMounts.some((mount) => mount.name === volume.name)),
+      containers: [
+        {
+          name: own?.name,
+          image: own?.image,
+          imagePullPolicy: own?.imagePullPolicy,
+          resources: own?.resources,
+          securityContext: own?.securityContext,
+          command: ['sleep', String(lifeSeconds)],
+          volumeMounts,
+        },
+      ],
+    },
+  };
+}

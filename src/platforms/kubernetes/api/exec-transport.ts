@@ -1,0 +1,44 @@
+// Runs commands in the container of a server, by `kubectl exec`.
+
+import { randomBytes } from 'node:crypto';
+import { runProgram } from '../../../remote/run-program.js';
+import { unwrapOutputs, wrapCommand } from '../../../remote/ssh-command.js';
+import type { CommandResult, Transport } from '../../../remote/transport.js';
+import type { SetPlace } from '../cluster-file.js';
+import { explainKubectl, placeOptions } from './kubectl.js';
+
+/**
+ * A host is a pod, or a name that begins with it. The command travels on the standard input, as over SSH, so the audit log of
+ * the API server does not get it. It has no streams.
+ */
+export function execTransport(place: SetPlace, container: string): Transport {
+  return {
+    run: async (host, command, options): Promise<CommandResult> => {
+      const [pod = ''] = host.split('.');
+      const mark = `succession-${randomBytes(8).toString('hex')}`;
+      const wrapped = wrapCommand('none', mark, command, options.stdin ?? '');
+      const target = [`pod/${pod}`, `--container=${container}`];
+      const end = await runProgram({
+        ...options,
+        program: 'kubectl',
+        args: [...placeOptions(place), 'exec', '--stdin', ...target, '--', '/bin/sh', '-c', wrapped.command],
+        heldBack: { first: '', until: mark },
+        stdin: wrapped.payload,
+      });
+      const opened = unwrapOutputs(mark, end.stdout, end.stderr);
+      if (opened.kind === 'exited') return opened;
+      if (end.kind === 'unknown') return end;
+      if (opened.kind === 'broken')
+        return {
+          kind: 'unknown',
+          cause: 'lost',
+          reason: `the connection to ${pod} broke while the command ran`,
+        };
+      if (/\/bin\/sh.*no such file/i.test(end.stderr))
+        return { kind: 'unknown', reason: `the container ${container} has no /bin/sh` };
+      const { cause, reason } = explainKubectl(end.stderr);
+      return { kind: 'unknown', cause: cause === 'forbidden' ? 'authentication' : 'unreachable', reason };
+    },
+    close: () => Promise.resolve(),
+  };
+}

@@ -1,0 +1,108 @@
+// Calls the installed `kubectl`, so the operator's kubeconfig, login plugins and proxy apply. Each call names the context and
+// the namespace: a change of the current context has no effect.
+
+import type * as z from 'zod';
+import { jsonIn } from '../../../model/json-text.js';
+import { faultSummary } from '../../../model/schema-faults.js';
+import { typedCommand } from '../../../model/shell-word.js';
+import { runProgram } from '../../../remote/run-program.js';
+import { lastLines } from '../../../remote/ssh-outcome.js';
+import type { SetPlace } from '../cluster-file.js';
+
+/** The StatefulSet of some work, until `signal` stops that. */
+export interface ApiReach {
+  readonly place: SetPlace;
+  readonly signal: AbortSignal;
+}
+
+/** `no-answer`: nothing shows whether the request has had an effect. In all other cases it has had none. */
+export interface ApiFailure {
+  readonly kind: 'failed';
+  readonly cause: 'not-found' | 'forbidden' | 'conflict' | 'too-many-requests' | 'refused' | 'no-answer';
+  readonly reason: string;
+}
+
+export type ApiAnswer<Value> = { readonly kind: 'answered'; readonly value: Value } | ApiFailure;
+
+/** A login plugin can take seconds. */
+const requestLimitMs = 20_000;
+
+export function placeOptions({ kubeconfig, context, namespace }: SetPlace): readonly string[] {
+  const file = kubeconfig === undefined ? [] : [`--kubeconfig=${kubeconfig}`];
+  return [...file, `--context=${context}`, `--namespace=${namespace}`];
+}
+
+/** A command for the operator to type. */
+export function kubectlLine(place: SetPlace, ...words: readonly string[]): string {
+  return typedCommand(['kubectl', ...placeOptions(place), ...words]);
+}
+
+/** The standard output of `kubectl`. Never throws. */
+export async function runKubectl(
+  args: readonly string[],
+  signal: AbortSignal,
+  stdin = '',
+): Promise<ApiAnswer<string>> {
+  const end = await runProgram({ program: 'kubectl', args, stdin, timeoutMs: requestLimitMs, signal });
+  if (end.kind === 'unknown') return { kind: 'failed', cause: 'no-answer', reason: withKubectl(end.reason) };
+  return end.status === 0 ? { kind: 'answered', value: end.stdout } : explainKubectl(end.stderr);
+}
+
+function withKubectl(reason: string): string {
+  return reason.includes('ENOENT') ? 'kubectl is not installed, or not in PATH' : `kubectl: ${reason}`;
+}
+
+/** The reasons of the API, which `kubectl` prints as `Error from server (Forbidden): …`. */
+const causes: Readonly<Record<string, ApiFailure['cause']>> = {
+  NotFound: 'not-found',
+  Forbidden: 'forbidden',
+  Conflict: 'conflict',
+  AlreadyExists: 'conflict',
+  TooManyRequests: 'too-many-requests',
+  Invalid: 'refused',
+  BadRequest: 'refused',
+};
+
+/** Explains the standard error of a `kubectl` that has failed. */
+export function explainKubectl(stderr: string): ApiFailure {
+  // Lines of its own log, such as `E1230 03:38:14.1 …`, repeat the error.
+  const said = lastLines(stderr.replaceAll(/^[EWI]\d{4} .*$/gm, '')) || lastLines(stderr);
+  const name = /Error from server \((\w+)\)/.exec(said)?.[1] ?? '';
+  const isForbidden = / is forbidden: |must be logged in/.test(said);
+  const cause = isForbidden
+    ? 'forbidden'
+    : ((Object.hasOwn(causes, name) ? causes[name] : null) ?? 'no-answer');
+  const text = said.replace(/^(?:Error from server(?: \(\w+\))?|error): /, '');
+  return { kind: 'failed', cause, reason: `kubectl: ${text || 'it has failed without a message'}` };
+}
+
+/** The path of the API for objects in the namespace, such as `pods/zk-0`. */
+export function apiPath({ namespace }: SetPlace, resource: string, group = 'api/v1'): string {
+  return `/${group}/namespaces/${namespace}/${resource}`;
+}
+
+/** Sends one request. A body goes through the standard input. */
+export async function request<Value>(
+  { place, signal }: ApiReach,
+  verb: 'get' | 'create' | 'delete',
+  path: string,
+  schema: z.ZodType<Value>,
+  body?: object,
+): Promise<ApiAnswer<Value>> {
+  const args = [
+    ...placeOptions(place),
+    verb,
+    `--raw=${path}`,
+    ...(body === undefined ? [] : ['--filename=-']),
+  ];
+  const answer = await runKubectl(args, signal, body === undefined ? '' : JSON.stringify(body));
+  return answer.kind === 'failed' ? answer : parseApiAnswer(answer.value, schema);
+}
+
+export function parseApiAnswer<Value>(text: string, schema: z.ZodType<Value>): ApiAnswer<Value> {
+  const content = jsonIn(text);
+  const parsed = schema.safeParse(content, { jitless: true });
+  if (parsed.success) return { kind: 'answered', value: parsed.data };
+  const fault = content === undefined ? 'it is no JSON' : faultSummary(schema, content, 'it');
+  return { kind: 'failed', cause: 'no-answer', reason: `unreadable answer of the API server: ${fault}` };
+}

@@ -1,0 +1,110 @@
+// The parts of Kubernetes' objects that Succession reads. Variables and commands of a container can hold passwords, so they
+// never reach a message.
+
+import * as z from 'zod';
+import { objectName } from '../cluster-file.js';
+
+const texts = z.record(z.string(), z.string()).default({});
+const listOf = <Item extends z.ZodType>(item: Item): z.ZodDefault<z.ZodArray<Item>> =>
+  z.array(item).default([]);
+
+const metadata = z.object({
+  name: z.string(),
+  uid: z.string(),
+  creationTimestamp: z.string().default(''),
+  /** The end of the grace period. */
+  deletionTimestamp: z.string().optional(),
+  labels: texts,
+  annotations: texts,
+  finalizers: listOf(z.string()),
+  ownerReferences: listOf(
+    z.object({ kind: z.string(), name: z.string(), uid: z.string(), controller: z.boolean().default(false) }),
+  ),
+});
+
+const container = z.object({
+  name: objectName,
+  image: z.string().default(''),
+  imagePullPolicy: z.string().optional(),
+  command: listOf(z.string()),
+  args: listOf(z.string()),
+  env: listOf(z.object({ name: z.string(), value: z.string().default('') })),
+  ports: listOf(z.object({ containerPort: z.int(), name: z.string().default('') })),
+  volumeMounts: listOf(
+    z.object({
+      name: z.string(),
+      mountPath: z.string(),
+      subPath: z.string().optional(),
+      subPathExpr: z.string().optional(),
+    }),
+  ),
+  resources: z.unknown().optional(),
+  securityContext: z.unknown().optional(),
+});
+
+const podSpec = z.object({
+  containers: z.array(container).min(1),
+  initContainers: listOf(container),
+  volumes: listOf(
+    z.object({ name: z.string(), persistentVolumeClaim: z.object({ claimName: z.string() }).optional() }),
+  ),
+  nodeName: z.string().optional(),
+  serviceAccountName: z.string().optional(),
+  imagePullSecrets: z.unknown().optional(),
+  nodeSelector: z.unknown().optional(),
+  securityContext: z.unknown().optional(),
+  tolerations: z.unknown().optional(),
+  readinessGates: listOf(z.unknown()),
+});
+
+const said = { reason: z.string().default(''), message: z.string().default('') };
+
+const containerState = z
+  .object({
+    running: z.object({ startedAt: z.string().default('') }).optional(),
+    waiting: z.object(said).optional(),
+    terminated: z.object({ reason: said.reason, exitCode: z.int() }).optional(),
+  })
+  .default({});
+
+const containerStatuses = listOf(
+  z.object({ name: z.string(), restartCount: z.int(), state: containerState, lastState: containerState }),
+);
+
+export const podSchema = z.object({
+  metadata,
+  spec: podSpec,
+  status: z.object({
+    phase: z.string().default('Pending'),
+    ...said,
+    conditions: listOf(z.object({ type: z.string(), status: z.string(), ...said })),
+    containerStatuses,
+    initContainerStatuses: containerStatuses,
+  }),
+});
+
+export const podListSchema = z.object({ items: z.array(podSchema) });
+
+export const statefulSetSchema = z.object({
+  metadata: metadata.extend({ generation: z.int().default(0) }),
+  spec: z.object({
+    replicas: z.int().min(0).max(255),
+    ordinals: z.object({ start: z.int().min(0).default(0) }).default({ start: 0 }),
+    podManagementPolicy: z.enum(['OrderedReady', 'Parallel']),
+    updateStrategy: z.object({
+      type: z.string(),
+      rollingUpdate: z.object({ partition: z.int().default(0) }).default({ partition: 0 }),
+    }),
+    selector: z.object({ matchLabels: texts }),
+    template: z.object({ spec: podSpec }),
+    volumeClaimTemplates: listOf(z.object({ metadata: z.object({ name: z.string() }) })),
+  }),
+  status: z.object({ observedGeneration: z.int().default(0), updateRevision: z.string().default('') }),
+});
+
+export const claimListSchema = z.object({ items: z.array(z.object({ metadata })) });
+
+export type Pod = Readonly<z.infer<typeof podSchema>>;
+export type PodSpec = Pod['spec'];
+export type PodContainer = PodSpec['containers'][number];
+export type StatefulSet = Readonly<z.infer<typeof statefulSetSchema>>;

@@ -1,0 +1,147 @@
+// Connects to the ports of pods through the API server, by `kubectl port-forward`.
+//
+// That program accepts each connection, also to a closed port, and exits after the first one that fails. So each port of each
+// pod has a process of its own, and only what that process prints tells a stopped server from a broken path.
+
+import { spawn } from 'node:child_process';
+import { Socket } from 'node:net';
+import { type Connector, directConnector, type Link, type NoLink } from '../../../clients/connector.js';
+import { withoutSecrets } from '../../../remote/run-program.js';
+import { shellFile, shellScript } from '../../../remote/shell-file.js';
+import { sharedByOperation } from '../../../servers/connections/connections.js';
+import { inTime } from '../../../time/limit.js';
+import type { SetPlace } from '../cluster-file.js';
+import { explainKubectl, placeOptions } from './kubectl.js';
+
+const untilInputEnds = shellFile(new URL('./shell/until-input-ends.sh', import.meta.url));
+
+/** For the start of `kubectl`, which does not count against the limit of a connection. */
+const startLimitMs = 15_000;
+/** A gate asks several times a second. A failure counts for this long before another process starts. */
+const retryMs = 1000;
+/** `kubectl` prints its error before it closes the connection, but the two can arrive in either order. */
+const errorWaitMs = 200;
+
+/** The connections of the present operation to the pods of this namespace. A host is a pod, or a name that begins with it. */
+export function podConnector(place: SetPlace): Connector {
+  const { of } = sharedByOperation(Forwards, JSON.stringify(place), () => new Forwards(place));
+  const connect: Connector['connect'] = async (host, port, limits) => {
+    const forward = of(host, port);
+    const local = await inTime(
+      forward.port,
+      { limitMs: startLimitMs, stop: limits.signal },
+      (cause): NoLink => {
+        if (cause !== 'stopped') forward.end();
+        return { kind: 'no-path', reason: 'kubectl port-forward has not started in time' };
+      },
+    );
+    if (typeof local !== 'number') return local;
+    // Another program can have the port of a process that has ended.
+    if (forward.ended !== null) return forward.ended.why;
+    const link = await directConnector.connect('127.0.0.1', local, limits);
+    if (link.kind !== 'open') return (await forward.failure()) ?? { kind: 'no-path', reason: link.reason };
+    endAfterFourLetters(link);
+    return { ...link, failure: () => forward.failure() };
+  };
+  return {
+    connect,
+    accepts: async (host, port, limits) => {
+      const link = await connect(host, port, limits);
+      if (link.kind !== 'open') return false;
+      const failure = await link.failure();
+      link.stream.destroy();
+      return failure === null;
+    },
+    lastBreak: () => null,
+  };
+}
+
+/** containerd passes on the end of a connection a second late, unless the other side has ended too. */
+function endAfterFourLetters({ stream }: Link): void {
+  if (stream instanceof Socket) stream.once('data', () => stream.bytesWritten === 4 && stream.end());
+}
+
+class Forwards {
+  readonly #place: SetPlace;
+  readonly #all = new Map<string, Forward>();
+
+  constructor(place: SetPlace) {
+    this.#place = place;
+  }
+
+  readonly of = (host: string, port: number): Forward => {
+    const [pod = ''] = host.split('.');
+    const known = this.#all.get(`${pod}:${port}`);
+    if (known !== undefined && performance.now() - (known.ended?.atMs ?? Infinity) < retryMs) return known;
+    const forward = new Forward(this.#place, pod, port);
+    this.#all.set(`${pod}:${port}`, forward);
+    return forward;
+  };
+
+  close(): Promise<void> {
+    for (const forward of this.#all.values()) forward.end();
+    return Promise.resolve();
+  }
+}
+
+/** One `kubectl port-forward`. */
+class Forward {
+  /** The port on this machine. */
+  readonly port: Promise<number | NoLink>;
+  ended: { readonly atMs: number; readonly why: NoLink } | null = null;
+  /** The shell around `kubectl` ends it when its input closes. */
+  readonly end: () => void;
+  readonly #end: Promise<NoLink>;
+
+  constructor(place: SetPlace, pod: string, port: number) {
+    const command = [
+      'kubectl',
+      ...placeOptions(place),
+      'port-forward',
+      '--address=127.0.0.1',
+      `pod/${pod}`,
+      `:${port}`,
+    ];
+    const child = spawn('/bin/sh', ['-c', shellScript(untilInputEnds({})), 'sh', ...command], {
+      detached: true,
+      env: withoutSecrets(process.env),
+    });
+    this.end = () => void child.stdin.destroy();
+    child.stdin.on('error', () => undefined);
+    let [stdout, stderr] = ['', ''];
+    child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr = (stderr + text).slice(-4000)));
+    this.#end = new Promise((resolve) => {
+      const settle = (): void => {
+        this.end();
+        this.ended ??= { atMs: performance.now(), why: whyForwardEnded(stderr) };
+        resolve(this.ended.why);
+      };
+      child.on('error', settle).on('close', settle);
+    });
+    const listening = new Promise<number>((resolve) => {
+      child.stdout.setEncoding('utf8').on('data', (text: string) => {
+        stdout = (stdout + text).slice(-1000);
+        const local = /Forwarding from 127\.0\.0\.1:(\d+) /.exec(stdout)?.[1];
+        if (local !== undefined) resolve(Number(local));
+      });
+    });
+    this.port = Promise.race([listening, this.#end]);
+    // It must not keep this process alive. While somebody waits for it, the timer of that limit does.
+    child.unref();
+    for (const pipe of child.stdio) if (pipe instanceof Socket) pipe.unref();
+  }
+
+  /** Null: the process still runs, so the path works. */
+  failure(): Promise<NoLink | null> {
+    return inTime(this.#end, { limitMs: errorWaitMs }, () => null);
+  }
+}
+
+/** Explains the standard error of a `kubectl port-forward` that has ended. A refusal by the API server says nothing about the pod. */
+export function whyForwardEnded(stderr: string): NoLink {
+  if (/error forwarding port .*connection refused/i.test(stderr))
+    return { kind: 'refused', reason: 'no program listens in the pod' };
+  const { cause, reason } = explainKubectl(stderr);
+  const hasNoPod = cause === 'not-found' || stderr.includes('pod is not running');
+  return { kind: hasNoPod ? 'refused' : 'no-path', reason };
+}

@@ -1,0 +1,180 @@
+// Finds the members of a StatefulSet, and how their servers are set up. It reads the running pods, and assumes no chart.
+
+import { join } from 'node:path/posix';
+import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
+import type { Address } from '../../../model/ensemble.js';
+import { type Checked, refuse } from '../../../model/fault.js';
+import { formatList } from '../../../model/wording.js';
+import { isWildcard } from '../../../servers/zoo-cfg/named-list.js';
+import {
+  type FoundMember,
+  memberOn,
+  type MemberReading,
+  membersIn,
+  plainPort,
+} from '../../zookeeper/discover/found-member.js';
+import { readServers } from '../../zookeeper/discover/read-servers.js';
+import { cacheSecondsOn } from '../../zookeeper/examine/name-cache.js';
+import { execTransport } from '../api/exec-transport.js';
+import { type ApiFailure, kubectlLine } from '../api/kubectl.js';
+import type { PodContainer } from '../api/objects.js';
+import { ordinalOf, podInName, readSet, type SetView, wantedPods } from '../api/read-set.js';
+import type { FoundSet, PodServers, SetCluster, SetFile } from '../cluster-file.js';
+import { podState } from '../observe/pod-state.js';
+import { asPlainCluster } from '../observe/set-hosts.js';
+
+/** Faults have the name of the file. Read-only. */
+export async function findSet(
+  file: SetFile,
+  fileName: string,
+  signal: AbortSignal,
+): Promise<Checked<SetCluster>> {
+  const { kubernetes: place } = file;
+  const fault = (message: string, remedy: string): Checked<never> =>
+    refuse({ rule: 'statefulset', place: fileName, message, remedy });
+  const answer = await readSet({ place, signal });
+  if (answer.kind === 'failed')
+    return fault(
+      `The StatefulSet ${place.statefulSet} in the namespace ${place.namespace} can't be read: ${answer.reason}.`,
+      apiRemedy(file, answer),
+    );
+  const view = answer.value;
+  const { containers } = view.set.spec.template.spec;
+  const candidates = likelyFirst(containers).filter((name) => name === (place.container ?? name));
+  const [likely] = candidates;
+  if (likely === undefined)
+    return fault(
+      `The pods have no container ${place.container}.`,
+      `Name one of ${formatList(containers.map(({ name }) => name))}.`,
+    );
+  if (view.set.spec.replicas === 0)
+    return fault(
+      `The StatefulSet ${place.statefulSet} has replicas: 0, so it has no members.`,
+      'Start its pods with the chart.',
+    );
+  let unread: string | undefined;
+  for (const container of candidates) {
+    const readings = await readContainers(file, view, container, signal);
+    const members = membersIn(readings).filter(({ server }) => server.pid !== 0);
+    const [model] = members;
+    if (model !== undefined)
+      return { ok: true, value: await withServers(file, view, container, { model, members }, signal) };
+    unread ??= readings.find((reading) => reading.kind === 'none')?.reason;
+  }
+  const found = {
+    uid: view.set.metadata.uid,
+    container: likely,
+    pods: podsOf(view, []),
+    servers: null,
+    unread,
+  };
+  return { ok: true, value: { ...file, found } };
+}
+
+function apiRemedy({ kubernetes: place }: SetFile, { cause }: ApiFailure): string {
+  if (cause === 'not-found')
+    return `Check the name and the namespace: ${kubectlLine(place, 'get', 'statefulsets')}`;
+  if (cause === 'forbidden') return 'Log in, or ask for the Role that docs/how-to/kubernetes.md lists.';
+  return `Make this command work: ${kubectlLine(place, 'get', 'statefulset', place.statefulSet)}`;
+}
+
+/** The first container can be an exporter of metrics, whose image has the word zookeeper too. */
+function likelyFirst(containers: readonly PodContainer[]): readonly string[] {
+  const rank = ({ name, ports }: PodContainer): number =>
+    2 * Number(ports.some((port) => port.containerPort === 2181 || port.name === 'client')) +
+    Number(/zookeeper|^zk$/.test(name) && !/exporter|metrics/.test(name));
+  return containers.toSorted((a, b) => rank(b) - rank(a)).map(({ name }) => name);
+}
+
+function readContainers(
+  { kubernetes: place }: SetFile,
+  view: SetView,
+  container: string,
+  signal: AbortSignal,
+): Promise<readonly MemberReading[]> {
+  const transport = execTransport(place, container);
+  const running = [...view.pods.keys()].filter((pod) => podState(view, pod, container).kind === 'runs');
+  return Promise.all(running.map(async (pod) => memberOn(await readServers({ transport, signal }, pod))));
+}
+
+async function withServers(
+  file: SetFile,
+  view: SetView,
+  container: string,
+  { model, members }: { readonly model: FoundMember; readonly members: readonly FoundMember[] },
+  signal: AbortSignal,
+): Promise<SetCluster> {
+  const servers = serversLike(file, model);
+  const found = { uid: view.set.metadata.uid, container, pods: podsOf(view, members), servers };
+  const hosts = {
+    cluster: asPlainCluster({ ...file, found }),
+    transport: execTransport(file.kubernetes, container),
+    signal,
+  };
+  const seconds = await cacheSecondsOn(hosts, model.asked);
+  return {
+    ...file,
+    found: { ...found, servers: { ...servers, cacheSeconds: seconds === Infinity ? -1 : seconds } },
+  };
+}
+
+/** None of them is a secret. */
+const keptSettings = /^(?:tickTime|initLimit|reconfigEnabled|admin\.(?:enableServer|serverPort|commandURL))$/;
+
+function serversLike(
+  { security }: SetFile,
+  { asked, server, settings, servers, id }: FoundMember,
+): PodServers {
+  const own = servers.find((line) => line.id === id);
+  const [plain, secure] = [plainPort(asked, settings, own?.client ?? null), settings.get('secureClientPort')];
+  const absolute = (path: string): string => (path.startsWith('/') ? path : join('/', server.folder, path));
+  const client = Number(security?.authorityFile === undefined ? (plain ?? secure) : (secure ?? plain));
+  return {
+    version: server.version,
+    clientPort: client || 2181,
+    quorumPort: own?.addresses[0].quorumPort ?? 2888,
+    electionPort: own?.addresses[0].electionPort ?? 3888,
+    configuration: absolute(server.configuration),
+    dataDirectory: absolute(server.data),
+    dataLogDirectory: absolute(settings.get('dataLogDir') ?? server.data),
+    workingDirectory: absolute(server.folder),
+    settings: Object.fromEntries([...settings].filter(([key]) => keptSettings.test(key))),
+    cacheSeconds: 0,
+  };
+}
+
+/**
+ * A server line belongs to the pod that its name begins with, or else to the pod that has its id. A pod on no line gets the
+ * id that the others suggest: charts add a fixed number to the ordinal, usually 1.
+ */
+export function podsOf(
+  { set, pods }: Pick<SetView, 'set' | 'pods'>,
+  members: readonly FoundMember[],
+): FoundSet['pods'] {
+  const [first] = members;
+  const offset = first === undefined || first.id === null ? 1 : first.id - ordinalOf(first.asked);
+  const wanted = wantedPods(set);
+  const lines = members.flatMap(({ servers }) =>
+    servers.map(({ id, role, addresses }) => {
+      const names = addresses.map(({ host }) => canonicalHost(host)).filter((name) => !isWildcard(name));
+      const [named] = names.flatMap((name) => podInName(set.metadata.name, name) ?? []);
+      return { id, role, names, pod: named ?? members.find((member) => member.id === id)?.asked };
+    }),
+  );
+  const all = new Set<Address>([...wanted, ...pods.keys(), ...lines.flatMap(({ pod }) => pod ?? [])]);
+  const ordered = [...all].toSorted((a, b) => ordinalOf(a) - ordinalOf(b));
+  const found = ordered.map((address) => {
+    const own = lines.filter(({ pod }) => pod === address);
+    return {
+      address,
+      id: own[0]?.id ?? Math.max(0, ordinalOf(address) + offset),
+      isVoter: wanted.includes(address) && own[0]?.role !== 'observer',
+      names: [...new Set(own.flatMap(({ names }) => names))],
+    };
+  });
+  // Contradicting lists can give two pods one id. The comparison of the lists reports that.
+  return found.map((pod) => ({
+    ...pod,
+    isVoter: found.find(({ id, isVoter }) => isVoter && id === pod.id) === pod,
+  }));
+}

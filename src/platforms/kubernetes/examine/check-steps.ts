@@ -1,0 +1,155 @@
+// Finds out before a run whether Kubernetes would allow its steps. The API server tries each request as a dry run.
+
+import * as z from 'zod';
+import type { PlannedSteps } from '../../../engine/contract/examination.js';
+import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
+import type { Address } from '../../../model/ensemble.js';
+import { formatList } from '../../../model/wording.js';
+import { evictPod, evictionRemedy, orderedReadyFault } from '../actions/end-pod.js';
+import { secondPodName, trySecondPod } from '../actions/second-pod.js';
+import { type ApiReach, request } from '../api/kubectl.js';
+import type { SetView } from '../api/read-set.js';
+import type { SetCluster } from '../cluster-file.js';
+import { hasOldTemplate, isReady, podState } from '../observe/pod-state.js';
+
+/** Changes nothing. */
+export async function checkPodSteps(
+  cluster: SetCluster,
+  view: SetView,
+  { stages }: PlannedSteps,
+  signal: AbortSignal,
+): Promise<readonly HostProblem[]> {
+  const api = { place: cluster.kubernetes, signal };
+  const steps = stages.flatMap((stage) => stage.steps);
+  const other = steps.find(({ kind }) => !['stop', 'fence', 'install', 'start', 'restart'].includes(kind));
+  if (other !== undefined)
+    return [
+      hostFault(
+        other.host,
+        `the plan has the step ${other.kind}, which no pod can take`,
+        'use --restart or --rebuild',
+      ),
+    ];
+  const pods = [...new Set(steps.map(({ host }) => host))];
+  const rebuilt = stages.flatMap(({ fresh }) => fresh);
+  const problems = await Promise.all([
+    ...pods.map((address, index) =>
+      checkStop(cluster, view, address, { isFirst: index === 0, isRebuilt: rebuilt.includes(address) }, api),
+    ),
+    ...rebuilt.map((address) => checkRebuild(cluster, view, address, api)),
+  ]);
+  return [...problems.flat(), ...imageHints(cluster, view, pods)];
+}
+
+/** Only the first step meets the present state. A later one comes when the pods before it are Ready. */
+async function checkStop(
+  { found }: SetCluster,
+  view: SetView,
+  address: Address,
+  { isFirst, isRebuilt }: { readonly isFirst: boolean; readonly isRebuilt: boolean },
+  api: ApiReach,
+): Promise<readonly HostProblem[]> {
+  const state = podState(view, address, found.container);
+  if (state.kind === 'unreported') return [hostFault(address, state.reason, 'bring the node back first')];
+  if (state.kind === 'held' && !isRebuilt)
+    return [
+      hostFault(
+        address,
+        `${state.reason}, and can have erased a part of its data`,
+        `use --rebuild ${address}`,
+      ),
+    ];
+  const order = isFirst ? orderedReadyFault(view, address) : null;
+  if (order !== null) return [order];
+  const pod = view.pods.get(address);
+  if (pod === undefined || (isRebuilt && !isReady(pod))) return [];
+  const tried = await evictPod(api, pod, 'dry-run');
+  if (tried.kind === 'answered' || (tried.cause === 'too-many-requests' && !isFirst)) return [];
+  return [
+    hostFault(address, `its eviction would fail: ${tried.reason}`, evictionRemedy(api.place, pod, tried)),
+  ];
+}
+
+async function checkRebuild(
+  cluster: SetCluster,
+  view: SetView,
+  address: Address,
+  api: ApiReach,
+): Promise<readonly HostProblem[]> {
+  const pod = view.pods.get(address);
+  if (pod === undefined)
+    return [
+      hostFault(
+        address,
+        'the pod does not exist, so it can’t be held',
+        'wait until the StatefulSet has created it',
+      ),
+    ];
+  const second = secondPodName(address);
+  const rights: readonly Right[] = [
+    { verb: 'patch', name: address },
+    { verb: 'delete', name: address },
+    { verb: 'delete', name: second },
+    { verb: 'create', name: second, subresource: 'exec' },
+  ];
+  const [fault, ...allowed] = await Promise.all([
+    trySecondPod(cluster, pod, api),
+    ...rights.map((right) => isAllowed(api, right)),
+  ]);
+  const denied = rights
+    .filter((_, index) => allowed[index] !== true)
+    .map(({ verb, name, subresource }) => `${subresource ?? verb} ${name}`);
+  if (denied.length > 0)
+    return [
+      hostFault(
+        address,
+        `your account may not ${formatList(denied)}`,
+        'ask for the rights of a rebuild in docs/how-to/kubernetes.md',
+      ),
+    ];
+  return fault === null ? [] : [fault];
+}
+
+interface Right {
+  readonly verb: string;
+  readonly name: string;
+  readonly subresource?: string;
+}
+
+export const accessReviewSchema = z.object({ status: z.object({ allowed: z.boolean() }) });
+
+/** Every account may ask this about itself. */
+async function isAllowed(api: ApiReach, right: Right): Promise<boolean> {
+  const resourceAttributes = { namespace: api.place.namespace, resource: 'pods', ...right };
+  const review = {
+    apiVersion: 'authorization.k8s.io/v1',
+    kind: 'SelfSubjectAccessReview',
+    spec: { resourceAttributes },
+  };
+  const answer = await request(
+    api,
+    'create',
+    '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',
+    accessReviewSchema,
+    review,
+  );
+  return answer.kind === 'answered' && answer.value.status.allowed;
+}
+
+function imageHints({ found }: SetCluster, view: SetView, pods: readonly Address[]): readonly HostProblem[] {
+  const imageIn = (spec: SetView['set']['spec']['template']['spec'] | undefined): string | undefined =>
+    spec?.containers.find(({ name }) => name === found.container)?.image;
+  const next = imageIn(view.set.spec.template.spec);
+  const old = pods.filter((address) => hasOldTemplate(view, address));
+  if (old.length === 0) return [];
+  const hasNewImage = old.some((address) => imageIn(view.pods.get(address)?.spec) !== next);
+  return [
+    hostHint(
+      formatList(old),
+      `will get the new template of the StatefulSet${hasNewImage ? `, with the image ${next ?? ''}` : ''}`,
+      hasNewImage
+        ? 'Succession has not checked whether its ZooKeeper can join the present one'
+        : 'the run stops at the first pod that does not return',
+    ),
+  ];
+}

@@ -1,0 +1,145 @@
+// The examination of a StatefulSet: the shared checks in each running container, and what only Kubernetes knows.
+
+import { type Examination, type ExamRequest, nothingFound } from '../../../engine/contract/examination.js';
+import { checkEffects } from '../../../engine/contract/check-codes.js';
+import { hostFault } from '../../../engine/contract/host-problem.js';
+import {
+  memberFinding,
+  type MemberChecks,
+  type MemberFinding,
+  withClusterFile,
+} from '../../../engine/contract/member-checks.js';
+import type { HostUnknown } from '../../../engine/contract/observation.js';
+import { defectFault } from '../../../engine/observe/member-problems.js';
+import { type Address, describeEnsemble, sameEnsemble } from '../../../model/ensemble.js';
+import type { ServiceObservation } from '../../../model/server-report.js';
+import { knownErrorFinding, knownErrorOf } from '../../../servers/examine/causes.js';
+import { checkMembers } from '../../../servers/examine/check-members.js';
+import type { KnownHost } from '../../../servers/host/run-script.js';
+import { fileMismatches } from '../../zookeeper/examine/file-checks.js';
+import { type PlainMember, readMember } from '../../zookeeper/examine/read-member.js';
+import { settingFindings } from '../../zookeeper/examine/setting-checks.js';
+import { observeHost } from '../../zookeeper/observe/observe-host.js';
+import { observePod, sameMomentMs } from '../observe/observe-pod.js';
+import type { SetHosts } from '../observe/set-hosts.js';
+import { checkPodSteps } from './check-steps.js';
+import { leftoverClaims, readyWithoutService, templateFindings, whyPodIsDown } from './pod-findings.js';
+import { errorsInLog } from './pod-log.js';
+import { remedyInPod, withPodRemedy } from './pod-remedies.js';
+import { setObstacles, sizeRemedy } from './set-obstacles.js';
+
+type ObserveService = (address: Address) => Promise<ServiceObservation>;
+
+/** Changes nothing. */
+export async function examinePods(
+  hosts: SetHosts,
+  request: ExamRequest,
+  observeService: ObserveService,
+  signal: AbortSignal,
+): Promise<Examination> {
+  const { plan, depth, members, clusterFile = '' } = request;
+  const { checks, services, otherLists } = await checkServers(hosts, request, observeService, signal);
+  const answer = await hosts.view(signal, sameMomentMs);
+  if (answer.kind === 'failed')
+    return {
+      ...nothingFound,
+      checks,
+      problems: [hostFault('the StatefulSet', answer.reason, 'make kubectl work')],
+    };
+  const view = answer.value;
+  const causes = await Promise.all(members.map((address) => whyPodIsDown(hosts, view, address, signal)));
+  const [obstacle] = [...setObstacles(hosts, view), ...otherLists];
+  const isStatus = plan === undefined && depth !== 'causes' && depth !== 'hosts';
+  const ofSet = isStatus
+    ? [
+        ...(obstacle === undefined ? templateFindings(view) : [obstacle]),
+        ...readyWithoutService(view, services.values()),
+        ...(await leftoverClaims(hosts, view, signal)),
+      ]
+    : [];
+  const own = [...causes.filter((cause) => cause !== null), ...ofSet].map((finding) =>
+    withClusterFile(finding, clusterFile),
+  );
+  const findings = [...own, ...checks.findings].toSorted(
+    (a, b) => checkEffects.indexOf(a.effect) - checkEffects.indexOf(b.effect),
+  );
+  const examined = { ...nothingFound, checks: { ...checks, findings } };
+  if (plan === undefined) return examined;
+  // A finding without a host does not block a repair, but these must.
+  return {
+    ...examined,
+    problems:
+      obstacle === undefined ? await checkPodSteps(hosts, view, plan, signal) : [defectFault(obstacle)],
+  };
+}
+
+interface CheckedServers {
+  readonly checks: MemberChecks;
+  readonly services: ReadonlyMap<Address, ServiceObservation>;
+  readonly otherLists: readonly MemberFinding[];
+}
+
+async function checkServers(
+  hosts: SetHosts,
+  request: ExamRequest,
+  observeService: ObserveService,
+  signal: AbortSignal,
+): Promise<CheckedServers> {
+  const { kubernetes: place, found, transport, reach, cluster } = hosts;
+  const services = new Map<Address, ServiceObservation>();
+  const members = new Map<Address, PlainMember>();
+  const checks = await checkMembers<PlainMember>(
+    {
+      transport,
+      signal,
+      reach,
+      observeService,
+      newerDataRemedy: (member) => `do not delete ${member} or its claim, and read docs/how-to/kubernetes.md`,
+      readMember: async (service) => {
+        const member = await readPodMember(hosts, service, signal);
+        services.set(service.address, service);
+        if (member.kind === 'known') members.set(service.address, member);
+        return member;
+      },
+      peersOf: ({ peers }) => peers,
+      rules: [(all) => fileMismatches(all, []), settingFindings],
+    },
+    request,
+  );
+  const findings = checks.findings.map((finding) => {
+    const member = finding.code === 'not-serving' ? members.get(finding.host ?? '') : undefined;
+    const known = member === undefined ? null : knownErrorOf(member);
+    return member === undefined || known === null
+      ? withPodRemedy(place, found.container, finding)
+      : withClusterFile(
+          knownErrorFinding(member.address, known, remedyInPod(member.address, known.message)),
+          request.clusterFile ?? '',
+        );
+  });
+  const otherLists = [...members.values()].flatMap(({ address, observed: { ensemble, observers = [] } }) => {
+    if (ensemble === null || (sameEnsemble(ensemble, cluster.ensemble) && observers.length === 0)) return [];
+    const seen = `its server list has ${describeEnsemble([...ensemble, ...observers])}, but the pods of the StatefulSet are ${describeEnsemble(cluster.ensemble)}`;
+    return [memberFinding('other-list', address, seen, sizeRemedy)];
+  });
+  return { checks: { ...checks, findings }, services, otherLists };
+}
+
+/** Most images log to the standard output, which only the API can read. */
+async function readPodMember(
+  hosts: SetHosts,
+  service: ServiceObservation,
+  signal: AbortSignal,
+): Promise<KnownHost<PlainMember> | HostUnknown> {
+  const { address } = service;
+  const { kubernetes: place, found } = hosts;
+  const observed = await observePod(hosts, address, signal, () => observeHost({ ...hosts, signal }, address));
+  // One finding says why no server was read.
+  if (observed.kind === 'unknown')
+    return found.servers === null ? { ...observed, obstacle: 'no-answer' } : observed;
+  const member = await readMember({ ...hosts, signal }, service, observed, {});
+  if (member.kind === 'unknown' || service.mode !== null || member.host.error.length > 0) return member;
+  const errors = await errorsInLog({ place, signal }, address, found.container);
+  return errors === null
+    ? member
+    : { ...member, host: { ...member.host, error: [...errors], logSource: 'the log of its container' } };
+}

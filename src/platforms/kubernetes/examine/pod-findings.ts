@@ -1,0 +1,153 @@
+// What only Kubernetes knows about the members: why a pod does not run, and what it hides from the operator.
+
+import { memberFinding, type MemberFinding, unchecked } from '../../../engine/contract/member-checks.js';
+import { offer, rebuildOf, spell } from '../../../engine/contract/next-command.js';
+import type { Address } from '../../../model/ensemble.js';
+import { conditionOf } from '../../../model/member-condition.js';
+import type { ServiceObservation } from '../../../model/server-report.js';
+import { formatList } from '../../../model/wording.js';
+import { knownErrorFinding, knownErrorIn } from '../../../servers/examine/causes.js';
+import { apiPath, kubectlLine, request } from '../api/kubectl.js';
+import { claimListSchema, type Pod } from '../api/objects.js';
+import { podInName, type SetView, wantedPods } from '../api/read-set.js';
+import type { SetCluster } from '../cluster-file.js';
+import { hasHold, hasOldTemplate, holderOf, isReady, type PodState, podState } from '../observe/pod-state.js';
+import { errorsInLog } from './pod-log.js';
+import { remedyInPod } from './pod-remedies.js';
+
+/** Why the container of this member does not run. Null: it runs, or that is not known. Read-only. */
+export async function whyPodIsDown(
+  cluster: SetCluster,
+  view: SetView,
+  address: Address,
+  signal: AbortSignal,
+): Promise<MemberFinding | null> {
+  const { kubernetes: place, found } = cluster;
+  const state = podState(view, address, found.container);
+  const pod = view.pods.get(address);
+  if (pod !== undefined && hasHold(pod)) return heldFinding(pod, state);
+  switch (state.kind) {
+    case 'runs':
+    case 'changes':
+    case 'unreported':
+    case 'held':
+      return null;
+    case 'absent':
+      return memberFinding(
+        'pod-down',
+        address,
+        state.reason,
+        `read the events: ${kubectlLine(place, 'describe', 'statefulset', place.statefulSet)}`,
+      );
+    case 'stuck':
+      return memberFinding(
+        'not-serving',
+        address,
+        state.reason,
+        `correct what this shows: ${kubectlLine(place, 'describe', 'pod', address)}`,
+      );
+    case 'crashed':
+      return crashFinding(cluster, address, state, signal);
+  }
+}
+
+function heldFinding(pod: Pod, state: PodState): MemberFinding {
+  const [address, run] = [pod.metadata.name, holderOf(pod)];
+  const seen =
+    state.kind === 'held'
+      ? `${state.reason}, with a finalizer`
+      : `run ${run} has given the pod a finalizer, so no new pod follows it`;
+  const remedy = `if no process works on that run, continue it: ${spell({ kind: 'resume', run })}. If the run has ended: ${spell(rebuildOf([address]))}`;
+  return memberFinding('pod-held', address, seen, remedy);
+}
+
+async function crashFinding(
+  { kubernetes: place }: SetCluster,
+  address: Address,
+  { container, reason, isOutOfMemory }: Extract<PodState, { kind: 'crashed' }>,
+  signal: AbortSignal,
+): Promise<MemberFinding> {
+  if (isOutOfMemory)
+    return memberFinding(
+      'not-serving',
+      address,
+      reason,
+      'raise the limit of memory, or lower the heap, in the chart or the manifest',
+    );
+  const errors = await errorsInLog({ place, signal }, address, container);
+  const known = knownErrorIn(errors ?? [], 'wait');
+  if (known !== null) {
+    const finding = knownErrorFinding(address, known, remedyInPod(address, known.message));
+    return { ...finding, seen: `${finding.seen}, and ${reason}` };
+  }
+  const evidence = errors === null ? "Its log can't be read" : 'Its log has no error that Succession knows';
+  const remedy = `read the whole log: ${kubectlLine(place, 'logs', address, '-c', container)}`;
+  return memberFinding('pod-down', address, `${reason}. ${evidence}`, remedy, errors?.slice(-3));
+}
+
+/** A port that gives this machine no answer says nothing about the server. */
+export function readyWithoutService(
+  { pods }: SetView,
+  services: Iterable<ServiceObservation>,
+): readonly MemberFinding[] {
+  return [...services]
+    .filter(
+      (report) =>
+        isReady(pods.get(report.address)) && conditionOf({ report }).kind === 'runs-without-serving',
+    )
+    .map(({ address }) =>
+      memberFinding(
+        'ready-not-serving',
+        address,
+        'the pod is Ready, but its server does not serve. A rollout or a drain would stop another member',
+        'do not upgrade the chart or drain a node until it serves',
+      ),
+    );
+}
+
+export function templateFindings(view: SetView): readonly MemberFinding[] {
+  const old = wantedPods(view.set).filter((address) => hasOldTemplate(view, address));
+  if (view.set.spec.updateStrategy.type !== 'OnDelete' || old.length === 0) return [];
+  const seen = `the StatefulSet has a newer template than ${formatList(old)}`;
+  const commands = [offer({ kind: 'restart' }, 'roll it out, the leader last')];
+  return [memberFinding('new-template', null, seen, { repair: 'other', commands })];
+}
+
+/** A claim has the name `TEMPLATE-POD`. Read-only. */
+export async function leftoverClaims(
+  { kubernetes: place }: SetCluster,
+  { set, pods }: SetView,
+  signal: AbortSignal,
+): Promise<readonly MemberFinding[]> {
+  const answer = await request(
+    { place, signal },
+    'get',
+    apiPath(place, 'persistentvolumeclaims'),
+    claimListSchema,
+  );
+  if (answer.kind === 'failed')
+    return [
+      unchecked('leftover-claim', null, answer.reason, 'ask for the right to list persistentvolumeclaims'),
+    ];
+  const used = [...wantedPods(set), ...pods.keys()];
+  const left = answer.value.items
+    .map(({ metadata }) => metadata.name)
+    .filter((claim) =>
+      set.spec.volumeClaimTemplates.some(({ metadata: { name } }) => {
+        const pod = claim.startsWith(`${name}-`)
+          ? podInName(set.metadata.name, claim.slice(name.length + 1))
+          : null;
+        return pod !== null && claim === `${name}-${pod}` && !used.includes(pod);
+      }),
+    );
+  if (left.length === 0) return [];
+  const seen = `no pod uses ${formatList(left)}. If the ensemble grows, new members start with those old data`;
+  return [
+    memberFinding(
+      'leftover-claim',
+      null,
+      seen,
+      `if you do not need these data: ${kubectlLine(place, 'delete', 'pvc', ...left)}`,
+    ),
+  ];
+}

@@ -1,0 +1,137 @@
+// What keeps every run on a StatefulSet from stopping a pod. Pure. `status`, a plan, each gate and each action ask this.
+
+import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
+import { type Address, addressesIn } from '../../../model/ensemble.js';
+import { resolvesNamesAgain } from '../../../model/family.js';
+import { formatList } from '../../../model/wording.js';
+import { shortCacheSeconds } from '../../zookeeper/examine/name-cache.js';
+import type { PodContainer, PodSpec } from '../api/objects.js';
+import { podInName, type SetView, wantedPods } from '../api/read-set.js';
+import type { SetCluster } from '../cluster-file.js';
+import { hasOldTemplate } from '../observe/pod-state.js';
+import { votersOf } from '../observe/set-hosts.js';
+
+type SetRule = (cluster: SetCluster, view: SetView) => MemberFinding | null;
+
+export function setObstacles(cluster: SetCluster, view: SetView): readonly MemberFinding[] {
+  const rules: readonly SetRule[] = [
+    operatorOwned,
+    unreadServers,
+    otherSize,
+    otherNames,
+    ownRollout,
+    noClaim,
+    endlessCache,
+  ];
+  return rules.flatMap((rule) => rule(cluster, view) ?? []);
+}
+
+const operatorOwned: SetRule = (_, { set }) => {
+  const owner = set.metadata.ownerReferences.find(({ controller }) => controller);
+  if (owner === undefined) return null;
+  const seen = `the StatefulSet belongs to the ${owner.kind} ${owner.name}, whose operator stops pods by itself`;
+  return memberFinding('operator-owned', null, seen, `make changes through the ${owner.kind} ${owner.name}`);
+};
+
+const unreadServers: SetRule = ({ found: { unread, container } }) =>
+  unread === undefined
+    ? null
+    : memberFinding(
+        'no-shell',
+        null,
+        `no server was read in the container ${container}: ${unread}`,
+        'a change needs an image with /bin/sh, and the right to use pods/exec. If the server runs in another container, name that in kubernetes.container',
+      );
+
+/** The remedy for pods and server lists that do not fit. */
+export const sizeRemedy =
+  'if no pod has restarted since the size was changed, undo that change in the chart. Otherwise delete no pod, and read docs/how-to/kubernetes.md';
+
+const otherSize: SetRule = (cluster, { set, pods }) => {
+  const [voters, wanted] = [addressesIn(votersOf(cluster)), wantedPods(set)];
+  const all = [...new Set([...wanted, ...pods.keys()])];
+  if (all.length === voters.length && voters.every((voter) => wanted.includes(voter))) return null;
+  const seen = `the StatefulSet has replicas: ${wanted.length} and ${pods.size} pods, but the voters are ${formatList(voters)}`;
+  return memberFinding('other-list', null, seen, sizeRemedy);
+};
+
+/** Charts write the server list into a variable or a script of the template. A list in a ConfigMap does not show here. */
+const otherNames: SetRule = (_, view) => {
+  const { set, pods } = view;
+  const next = podsNamedIn(set.metadata.name, set.spec.template.spec);
+  const [odd] = [...pods].filter(
+    ([address, { spec }]) =>
+      hasOldTemplate(view, address) && podsNamedIn(set.metadata.name, spec).join() !== next.join(),
+  );
+  if (odd === undefined) return null;
+  const seen = `the new template names ${formatList(next) || 'no pod'}, and that of ${odd[0]} names other pods, so a restart would change the server list`;
+  return memberFinding('other-list', null, seen, sizeRemedy);
+};
+
+/** Injected sidecars add variables too, but none with the name of a pod in the DNS. */
+function podsNamedIn(set: string, { containers, initContainers }: PodSpec): readonly Address[] {
+  const words = [...containers, ...initContainers]
+    .flatMap(({ command, args, env }) => [...command, ...args, ...env.map(({ value }) => value)])
+    .flatMap((text) => text.split(/[^a-z0-9.-]+/));
+  return [...new Set(words.flatMap((word) => podInName(set, word) ?? []))].toSorted();
+}
+
+const ownRollout: SetRule = (_, view) => {
+  const old = wantedPods(view.set).filter((address) => hasOldTemplate(view, address));
+  if (view.set.spec.updateStrategy.type === 'OnDelete' || old.length === 0) return null;
+  return memberFinding(
+    'rollout',
+    null,
+    `the StatefulSet rolls out a new template by itself, and will still stop ${formatList(old)}`,
+    'wait for the end of that rollout. If it is stuck, set the update strategy OnDelete in the chart',
+  );
+};
+
+const noClaim: SetRule = ({ found: { container, servers } }, { set, pods }) => {
+  if (servers === null) return null;
+  const templated = set.spec.volumeClaimTemplates.map(({ metadata }) => metadata.name);
+  const specs = [set.spec.template.spec, ...[...pods.values()].map(({ spec }) => spec)];
+  const lost = [servers.dataDirectory, servers.dataLogDirectory].find((folder) =>
+    specs.some(({ containers }) => {
+      const mount = mountOf(
+        containers.find(({ name }) => name === container),
+        `${folder}/version-2`,
+      );
+      return !templated.includes(mount?.name ?? '');
+    }),
+  );
+  if (lost === undefined) return null;
+  const seen = `${lost} is on no claim of the StatefulSet, so each new pod starts without its data`;
+  return memberFinding('no-claim', null, seen, 'turn persistence on in the chart');
+};
+
+/** The mount with the longest path that contains `path`. */
+export function mountOf(
+  container: PodContainer | undefined,
+  path: string,
+): PodContainer['volumeMounts'][number] | undefined {
+  return container?.volumeMounts
+    .filter(({ mountPath }) => `${path}/`.startsWith(`${mountPath.replace(/\/+$/, '')}/`))
+    .toSorted((a, b) => b.mountPath.length - a.mountPath.length)[0];
+}
+
+/** Each new pod has a new address, which the others would never learn. */
+const endlessCache: SetRule = ({ found: { servers } }) => {
+  if (servers === null) return null;
+  const { version, cacheSeconds } = servers;
+  if (version !== '' && !resolvesNamesAgain(version))
+    return memberFinding(
+      'unsupported-setting',
+      null,
+      `ZooKeeper ${version} never learns the address of a new pod`,
+      'use a newer image',
+    );
+  if (cacheSeconds >= 0 && cacheSeconds <= shortCacheSeconds) return null;
+  const time = cacheSeconds < 0 ? 'for ever' : `for ${cacheSeconds} s`;
+  return memberFinding(
+    'unsupported-setting',
+    null,
+    `Java keeps the address of a name ${time}, so the members would not find a new pod`,
+    'set networkaddress.cache.ttl to 30 or less in the image',
+  );
+};

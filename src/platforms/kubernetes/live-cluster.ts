@@ -1,0 +1,106 @@
+import type { Platform } from '../../engine/contract/platform.js';
+import { settingsFor, withSyncTime } from '../../engine/contract/settings.js';
+import type { RunTasks } from '../../engine/contract/task.js';
+import { addressesIn } from '../../model/ensemble.js';
+import type { LiveCluster, ParseFile } from '../contract/live-cluster.js';
+import { syncTimeMs, tickOf } from '../zookeeper/cluster-file/cluster-file.js';
+import { zookeeperPlatform } from '../zookeeper/platform.js';
+import { actOnPod } from './actions/act-on-pod.js';
+import { podLimitMs } from './actions/pod-work.js';
+import { parseSetFile, placeOfPod, renderSetFile, type SetCluster } from './cluster-file.js';
+import { findSet } from './discover/find-set.js';
+import { examinePods } from './examine/examine-pods.js';
+import { observePod } from './observe/observe-pod.js';
+import { podConditions } from './observe/pod-conditions.js';
+import { type SetHosts, setHosts } from './observe/set-hosts.js';
+
+export const parseKubernetesFile: ParseFile = (text, fileName) => {
+  const parsed = parseSetFile(text, fileName);
+  if (!parsed.ok) return parsed;
+  const file = parsed.value;
+  const { found } = file;
+  return {
+    ok: true,
+    value: {
+      members: found?.pods.map(({ address }) => address) ?? [],
+      placeOf: (address) => placeOfPod(file.kubernetes, address),
+      // The StatefulSet has the members, and the file has nothing to update.
+      hasMembers: () => false,
+      updateMembers: () => Promise.resolve({ ok: true, value: text }),
+      updateVersion: null,
+      open: async (signal) => {
+        if (found !== undefined) return { ok: true, value: liveSet({ ...file, found }) };
+        const cluster = await findSet(file, fileName, signal);
+        return cluster.ok ? { ok: true, value: liveSet(cluster.value) } : cluster;
+      },
+    },
+  };
+};
+
+/** A backup would stay on the claim, and no address changes for clients. */
+const noTasks: RunTasks = {
+  beforeRun: () => [],
+  beforeStage: () => [],
+  afterStage: () => [],
+  afterRun: () => [],
+};
+
+/** Kubernetes starts a crashed container again after 10, 20 and 40 s. */
+const podDownMs = 60_000;
+
+export function liveSet(described: SetCluster): LiveCluster {
+  const hosts = setHosts(described);
+  const { cluster, reach } = hosts;
+  const live: LiveCluster = {
+    name: described.name,
+    platform: 'kubernetes',
+    platformVersion: null,
+    idPolicy: 'explicit',
+    ensemble: cluster.ensemble,
+    placeOf: (address) => placeOfPod(described.kubernetes, address),
+    zookeeperVersion: cluster.zookeeper.version,
+    hosts: { listed: addressesIn(described.found.pods), others: 'unknown' },
+    withHosts: () => Promise.resolve(live),
+    through: null,
+    completeFile: renderSetFile(described),
+    membersKey: 'kubernetes.statefulSet',
+    notify: described.notify ?? null,
+    reach,
+    platformFor: () => podPlatform(hosts),
+    runTasks: () => noTasks,
+    settingsFor: (plan) => {
+      const usual = {
+        ...settingsFor(tickOf(cluster), plan.expected.unavailableMs),
+        gateLimitMs: podLimitMs,
+        downMs: podDownMs,
+      };
+      return withSyncTime(
+        usual,
+        syncTimeMs((key) => cluster.zookeeper.settings[key]),
+      );
+    },
+    services: null,
+    clients: null,
+    agents: null,
+    recovery: null,
+    moves: null,
+    checklist: null,
+  };
+  return live;
+}
+
+function podPlatform(hosts: SetHosts): Platform {
+  const plain = zookeeperPlatform(hosts.cluster, hosts.transport, [], hosts.reach);
+  return {
+    observeService: (address, signal) => plain.observeService(address, signal),
+    observeHost: (address, signal, questions) =>
+      observePod(hosts, address, signal, () => plain.observeHost(address, signal, questions)),
+    perform: (action, context) => actOnPod(hosts, action, context),
+    examine: (request, signal) =>
+      examinePods(hosts, request, (address) => plain.observeService(address, signal), signal),
+    furtherConditions: podConditions(hosts),
+    seeds: null,
+    dependent: null,
+    roundTrip: (addresses, signal) => plain.roundTrip(addresses, signal),
+  };
+}

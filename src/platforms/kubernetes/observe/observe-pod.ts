@@ -1,0 +1,64 @@
+// The state of a member, from its pod and, while its container runs, from its files.
+
+import type { HostObservation, HostUnknown } from '../../../engine/contract/observation.js';
+import type { Address } from '../../../model/ensemble.js';
+import { hasOldTemplate, podState } from './pod-state.js';
+import type { SetHosts } from './set-hosts.js';
+
+/** The observations of one snapshot begin within this time. */
+export const sameMomentMs = 50;
+
+/** `readFiles` asks the running container. Read-only. */
+export async function observePod<Observed extends HostObservation>(
+  hosts: SetHosts,
+  address: Address,
+  signal: AbortSignal,
+  readFiles: () => Promise<Observed | HostUnknown>,
+): Promise<Observed | HostUnknown> {
+  const first = await observeOnce(hosts, address, signal, readFiles);
+  // A container in a crash loop can end between the answer of the API and the command.
+  const hasBroken = first.kind === 'unknown' && (first.cause === 'lost' || first.cause === 'unreachable');
+  return hasBroken ? observeOnce(hosts, address, signal, readFiles) : first;
+}
+
+async function observeOnce<Observed extends HostObservation>(
+  { view, found }: SetHosts,
+  address: Address,
+  signal: AbortSignal,
+  readFiles: () => Promise<Observed | HostUnknown>,
+): Promise<Observed | HostUnknown> {
+  const unknown = { kind: 'unknown', address } as const;
+  const answer = await view(signal, sameMomentMs);
+  if (answer.kind === 'failed')
+    return { ...unknown, obstacle: 'no-answer', cause: 'api', reason: answer.reason };
+  const state = podState(answer.value, address, found.container);
+  const id = answer.value.pods.get(address)?.metadata.uid ?? '';
+  const instance = { id, isOutdated: hasOldTemplate(answer.value, address) };
+  switch (state.kind) {
+    case 'changes':
+      return { ...unknown, obstacle: 'busy', reason: state.reason };
+    case 'unreported':
+      return { ...unknown, obstacle: 'no-answer', reason: state.reason };
+    case 'held':
+    case 'absent':
+    case 'stuck':
+    case 'crashed':
+      return {
+        ...unknown,
+        obstacle: 'stopped',
+        reason: state.reason,
+        instance,
+        isHeld: state.kind === 'held',
+      };
+    case 'runs': {
+      if (found.servers === null)
+        return {
+          ...unknown,
+          obstacle: 'script-failed',
+          reason: found.unread ?? 'its server has only just started',
+        };
+      const files = await readFiles();
+      return files.kind === 'unknown' ? files : { ...files, instance };
+    }
+  }
+}

@@ -1,0 +1,82 @@
+import type { PlatformTraits } from '../../planner/platform-traits.js';
+
+/** Succession never writes the StatefulSet: the next upgrade of the chart would undo that, or fail. */
+const thenRollOut =
+  'with the update strategy OnDelete. Then `succession apply --restart` gives it to one pod after the other';
+
+export const kubernetesTraits: PlatformTraits = {
+  name: 'kubernetes',
+  title: 'ZooKeeper on Kubernetes',
+  memberNoun: 'pod',
+  idPolicy: 'explicit',
+  addressKind: 'ip-or-host-name',
+  sizes: [1, 2, 3, 4, 5, 6, 7, 8, 9],
+  replicated: ['zookeeper'],
+  zookeeper: '3.9',
+  planSchema: 'succession.plan/7',
+  capabilities: {
+    seeds: false,
+    observers: false,
+    upgrade: false,
+    restartOptions: false,
+    configurationRollOut: false,
+    revertServerList: false,
+    recovery: false,
+    moves: false,
+    editableServerList: false,
+    foreignPlans: false,
+    rehearsalTimes: false,
+    limits: 'standard',
+  },
+  refusals: {
+    replace: {
+      message:
+        'The StatefulSet names its pods, and Kubernetes chooses their nodes. So no other host can take the place of a pod.',
+      remedy: 'To give a member an empty disk, use --rebuild POD.',
+    },
+    members: {
+      message: 'Succession does not change the number of members of a StatefulSet.',
+      remedy: 'A plain change of `replicas` can lose data: first read docs/how-to/kubernetes.md.',
+    },
+    settings: {
+      message: 'The chart writes zoo.cfg for each new pod, so a line from --set would not last.',
+      remedy: `Change the setting in the chart, ${thenRollOut}.`,
+    },
+    command: {
+      message: 'A stopped pod runs no command, and the next pod starts from its image again.',
+      remedy: `Change the image or the chart, ${thenRollOut}.`,
+    },
+    upgrade: {
+      message: 'The image of the chart decides the version of ZooKeeper.',
+      remedy: `Change the image in the chart, ${thenRollOut}.`,
+    },
+    reboot: {
+      message: 'A node has other pods too, so Succession does not reboot it.',
+      remedy:
+        'Use `kubectl drain` for one node at a time. Before the next one, wait until `succession status` shows that all members serve.',
+    },
+  },
+  lostQuorum: {
+    reason: 'Kubernetes starts each stopped pod again, also one with an empty disk.',
+    page: 'docs/how-to/kubernetes.md',
+  },
+  // A new pod, the start of Java, and the time in which the other members still try its former address.
+  stepMs: {
+    seed: 0,
+    stop: 5000,
+    fence: 5000,
+    install: 25_000,
+    update: 0,
+    start: 20_000,
+    restart: 20_000,
+    join: 0,
+    add: 0,
+    remove: 0,
+    move: 0,
+  },
+  holdMs: 6000,
+  supervised: null,
+  usualTasks: null,
+  newAddresses: null,
+  clearHost: 'clear the data directory on the claim of',
+};
