@@ -103,6 +103,7 @@ function bundlePrograms(commit) {
     splitting: true,
     // Comments and indentation would be a quarter of the files.
     minifyWhitespace: true,
+    minifySyntax: true,
     lineLimit: 200,
     plugins: [sharing, inlineShell],
     chunkNames: '[name]-[hash]',

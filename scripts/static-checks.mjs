@@ -8,9 +8,11 @@ import { root } from './checkout.mjs';
 
 /** @typedef {readonly [name: string, command: readonly string[]]} Check */
 
-const shellFiles = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
-  .filter((file) => file.endsWith('.sh'))
-  .map((file) => `src/${file}`);
+const shellFiles = ['src', 'tools/kubernetes-lab'].flatMap((folder) =>
+  readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.sh'))
+    .map((file) => `${folder}/${file}`),
+);
 
 /** Lint and the search for unused code need its output. @type {Check} */
 export const types = ['types', ['tsc', '-b']];

@@ -62,5 +62,5 @@ test('an unknown platform in a plan file is bad input that lists the known ones'
   await writeFile(file, planned.out.replace('"brokers"', '"mesh"'));
   const refused = await command('verify', file);
   expect(refused.status).toBe(2);
-  expect(refused.err).toContain('dcos, zookeeper, brokers');
+  expect(refused.err).toContain('dcos, zookeeper, kubernetes, brokers');
 });

@@ -55,12 +55,12 @@ export interface Capabilities {
 }
 
 /**
- * - `replace`: a member goes to another host.
+ * - `replacement`: a member goes to another host.
  * - `members`: the number of voters or observers changes.
  * - `settings`: `--set`.
  * - `command`: `--while-stopped`.
  */
-export type RefusableWork = 'replace' | 'members' | 'settings' | 'command' | 'upgrade' | 'reboot';
+export type RefusableWork = 'replacement' | 'members' | 'settings' | 'command' | 'upgrade' | 'reboot';
 
 /** How long a restart of a member takes. Both times count from the stop of its ZooKeeper, in ms. */
 export interface StartTimes {

@@ -33,7 +33,7 @@ function workInChange(change: Change): readonly RefusableWork[] {
     case 'target-with-ids':
       return ['members'];
     case 'move':
-      return ['replace'];
+      return ['replacement'];
     case 'reboot':
       return ['reboot'];
     case 'restart':
@@ -44,7 +44,7 @@ function workInChange(change: Change): readonly RefusableWork[] {
       ]);
     case 'edits':
       return compact([
-        change.replace.length > 0 && 'replace',
+        change.replace.length > 0 && 'replacement',
         [change.add, change.remove, ...Object.values(change.observers ?? {})].flat().length > 0 && 'members',
       ]);
   }
@@ -59,7 +59,7 @@ function workInStage(stage: Stage): readonly RefusableWork[] {
     case 'admit':
       return ['members'];
     case 'move':
-      return ['replace'];
+      return ['replacement'];
     case 'recovery':
       return [];
     case 'rolling':

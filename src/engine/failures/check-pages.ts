@@ -13,11 +13,11 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     cause:
       'Members with empty or restored disks have elected a leader without it, or it has returned from another ensemble.',
     evidence:
-      "Its `currentEpoch` or its last zxid is above the leader's. The zxid comes from its newest log or snapshot. A higher `acceptedEpoch` alone does not count.",
+      "Its `currentEpoch` or its last zxid is above the leader's. The zxid comes from its newest log or snapshot. A higher `acceptedEpoch` alone does not count. Or the leader's oldest log begins with a lower zxid than its last one, but at a later time.",
     remedy: [
       'Do not restart any member: after some elections, this member would join and take the data of the others.',
       'Decide which data are right. `succession recover --from-disk HOST` gives the data of that host to all members, and keeps a copy of each disk.',
-      'On DC/OS, read `docs/how-to/lost-quorum-on-dcos.md`.',
+      'On DC/OS, read `docs/how-to/lost-quorum-on-dcos.md`. On Kubernetes, read `docs/how-to/kubernetes.md`.',
     ],
   },
   'data-differ': {

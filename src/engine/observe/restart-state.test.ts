@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { type Ensemble, sortedEnsemble } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
-import type { HostObservation } from '../contract/observation.js';
+import type { HostObservation, HostUnknown } from '../contract/observation.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { readRestartState } from './restart-state.js';
 import type { StageContext } from './stage-reading.js';
@@ -208,5 +208,46 @@ describe('readRestartState', () => {
 
   test('two leaders are refused', () => {
     expect(read({}, { '10.0.0.1': { mode: 'leader' } })).toBe('two-leaders');
+  });
+});
+
+describe('where a restart replaces the host', () => {
+  const [first = '', second = '', third = ''] = from.map(({ address }) => address);
+  const restart: Stage = { ...stage, kind: 'restart', ensemble: from, fresh: [], restarts: [first] };
+  const stopped = {
+    kind: 'unknown',
+    address: first,
+    obstacle: 'stopped',
+    reason: '',
+    isHeld: false,
+  } as const;
+  const stateWith = (found: HostObservation | HostUnknown, changes: Partial<StageContext> = {}) => {
+    const hosts = new Map(
+      [first, second, third].map((address) => [address, address === first ? found : host(address)]),
+    );
+    const services = new Map([second, third].map((address) => [address, service(address)]));
+    const reading = readRestartState({ ...context, stage: restart, ...changes }, { hosts, services });
+    return reading.kind === 'refused' ? reading.failure.code : reading.stageState.servers[0];
+  };
+  const afterStep = { openHosts: [first], replaced: new Map([[first, 'a']]) };
+
+  test.each([
+    ['from', 'a', false],
+    ['to', 'b', false],
+    ['from', 'b', true],
+  ])('it holds %s with the instance %s, outdated: %s', (holds, id, isOutdated) => {
+    expect(stateWith(host(first, { instance: { id, isOutdated } }), afterStep)).toMatchObject({ holds });
+  });
+
+  test('a stopped one with unknown files still needs its step, and stops the run if no step explains it', () => {
+    const found = { ...stopped, instance: { id: 'b', isOutdated: false } };
+    expect(stateWith(found, afterStep)).toMatchObject({
+      running: false,
+      fenced: false,
+      installed: true,
+      holds: 'from',
+    });
+    expect(stateWith(found)).toBe('member-down');
+    expect(stateWith(found, { ...afterStep, stage })).toBe('host-unknown');
   });
 });

@@ -44,15 +44,9 @@ export function readRestartState(context: StageContext, snapshot: ClusterSnapsho
   if (leaders.length > 1) return refusedState(twoLeaders(leaders, snapshot));
   const seeds = context.seeds?.planned ?? [];
   const startable = (context.startable ?? []).filter((address) => canStartAgain(context, snapshot, address));
-  const instances = new Map(
-    [...snapshot.hosts].flatMap(([address, host]) => {
-      const instance = instanceOf(host);
-      return instance === undefined ? [] : [[address, instance.id] as const];
-    }),
-  );
   return {
     kind: 'state',
-    ...(instances.size > 0 ? { instances } : {}),
+    ...instancesIn(snapshot),
     unwritten: context.openHosts.filter((address) => isUnwritten(context, snapshot, address)),
     loaded: newlyLoaded(context, snapshot),
     stageState: {
@@ -71,6 +65,14 @@ export function readRestartState(context: StageContext, snapshot: ClusterSnapsho
       ...(seeds.length > 0 && reconfigurableHost(snapshot) !== null ? { seedsFollow: true } : {}),
     },
   };
+}
+
+function instancesIn({ hosts }: ClusterSnapshot): { readonly instances?: ReadonlyMap<Address, string> } {
+  const found = [...hosts].flatMap(([address, host]) => {
+    const instance = instanceOf(host);
+    return instance === undefined ? [] : [[address, instance.id] as const];
+  });
+  return found.length === 0 ? {} : { instances: new Map(found) };
 }
 
 function readAnyMember(context: StageContext, snapshot: ClusterSnapshot, address: Address): ServerReading {

@@ -27,7 +27,7 @@ export function commandsAfterStatus(
   );
   const { capabilities, refusals } = traitsOf(platform);
   const silent =
-    refusals?.replace === undefined ? missing.filter(isSilent).map(({ address }) => address) : [];
+    refusals?.replacement === undefined ? missing.filter(isSilent).map(({ address }) => address) : [];
   const gone = silent.map((address): LostMember => ({ address, condition: 'gone' }));
   const run = status.run ?? status.change?.run ?? null;
   const findings = checks?.findings ?? [];

@@ -29,7 +29,7 @@ export const kubernetesTraits: PlatformTraits = {
     limits: 'standard',
   },
   refusals: {
-    replace: {
+    replacement: {
       message:
         'The StatefulSet names its pods, and Kubernetes chooses their nodes. So no other host can take the place of a pod.',
       remedy: 'To give a member an empty disk, use --rebuild POD.',

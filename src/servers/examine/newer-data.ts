@@ -1,5 +1,6 @@
 // Finds a member that does not serve, and whose disk is ahead of the leader. It can have the only good data: if two
-// empty members elect each other, they serve an empty tree, and the member with the data can't join them.
+// empty members elect each other, they serve an empty tree, and the member with the data can't join them. Their zxids
+// then grow, and can pass those of that member within seconds.
 
 import {
   type MemberFinding,
@@ -14,9 +15,11 @@ import type { DiskWithData } from '../../planner/recovery/recovery.js';
 import { transactionWords } from '../../planner/recovery/recovery-wording.js';
 import type { HostReach } from '../host/run-script.js';
 import { hostDisk } from '../disk/host-disk.js';
-import { newestTransaction } from '../disk/log-ends.js';
+import { firstRunAfter, newestTransaction } from '../disk/log-ends.js';
 import { type DiskUnknown, unknownBecause } from '../disk/read-disk.js';
 import type { CheckedMember } from './read-server.js';
+import { type DiskFiles, zxidText } from '../disk/disk-files.js';
+import { type TransactionMark } from '../disk/formats/log-format.js';
 
 export interface NewerDataPorts extends HostReach {
   readonly observeService: (address: Address) => Promise<ServiceObservation>;
@@ -41,6 +44,8 @@ export async function newerDataFindings(
   const readings = await Promise.all(
     absent.map(async (member) => ({ address: member.address, reading: await newestOn(ports, member) })),
   );
+  const leading = members.find(({ address }) => address === leader);
+  const ofLeader = leading === undefined ? null : await oldestOn(ports, leading);
   const now = await ports.observeService(leader);
   return readings.flatMap(({ address, reading }) => {
     if (reading?.kind === 'unknown')
@@ -52,7 +57,8 @@ export async function newerDataFindings(
           `check the disk of ${address}`,
         ),
       ];
-    const seen = reading === null ? null : aheadWords(reading, now);
+    const seen =
+      reading === null ? null : (aheadWords(reading, now) ?? otherHistoryWords(reading, leader, ofLeader));
     return seen === null
       ? []
       : [memberFinding('newer-data', address, seen, ports.newerDataRemedy(address, leader))];
@@ -61,16 +67,46 @@ export async function newerDataFindings(
 
 type Newest = Pick<DiskWithData, 'epoch' | 'last'>;
 
+/** The first transaction of the oldest log. Null: it is not known. */
+type Oldest = TransactionMark | null;
+
 /** It reads only the end of the logs, because each `status` asks this. Null: the disk has no transaction. */
 async function newestOn(
   hosts: HostReach,
   { address, paths, shell }: CheckedMember,
-): Promise<(Newest & { readonly kind: 'found' }) | DiskUnknown | null> {
+): Promise<(Newest & { readonly kind: 'found'; readonly oldest: Oldest }) | DiskUnknown | null> {
   const disk = await hostDisk(hosts, { address, paths, ...shell });
   if (disk.kind === 'unknown') return disk;
   const last = await newestTransaction(disk).catch(unknownBecause);
   if (last === null || 'kind' in last) return last;
-  return { kind: 'found', last, epoch: Math.max(disk.listing.currentEpoch, epochOfZxid(last.zxid)) };
+  const epoch = Math.max(disk.listing.currentEpoch, epochOfZxid(last.zxid));
+  return { kind: 'found', last, epoch, oldest: await oldestIn(disk) };
+}
+
+async function oldestOn(hosts: HostReach, { address, paths, shell }: CheckedMember): Promise<Oldest> {
+  const disk = await hostDisk(hosts, { address, paths, ...shell });
+  return disk.kind === 'unknown' ? null : oldestIn(disk);
+}
+
+async function oldestIn(disk: DiskFiles): Promise<Oldest> {
+  return (await firstRunAfter(disk, 0n).catch(() => null))?.first ?? null;
+}
+
+/**
+ * In one history, a higher zxid has a later time. So if the leader's oldest transaction has a lower zxid and a later time than
+ * the last one of this disk, the leader has begun anew. A clock that was set back looks the same, unless both disks still have
+ * that transaction. Pure.
+ */
+export function otherHistoryWords(
+  { last, oldest }: Pick<Newest, 'last'> & { readonly oldest: Oldest },
+  leader: Address,
+  first: Oldest,
+): string | null {
+  if (first === null || last.foundIn !== 'log' || (oldest?.zxid === first.zxid && oldest.at === first.at))
+    return null;
+  if (first.zxid > BigInt(last.zxid) || first.at <= last.at) return null;
+  const begin = transactionWords({ zxid: zxidText(first.zxid), foundIn: 'log', at: first.at });
+  return `its disk ends with the transaction ${transactionWords(last)}, but the logs of the leader ${leader} begin later, with ${begin}. It can have data that the serving members lack`;
 }
 
 /** How the disk is ahead of the leader; null if it is not, or if that server no longer leads. Pure. */

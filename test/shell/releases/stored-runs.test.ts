@@ -21,6 +21,7 @@ describe.each([
   { name: 'restart-first', version: 5, titles: ['restart 10.0.0.3', 'restart 10.0.0.2'] },
   { name: 'move', version: 6, titles: ['move zk1 to m4, id 1'] },
   { name: 'turn-reconfig-on', version: 6, titles: ['restart zk1, zk2 and zk3 with reconfigEnabled=true'] },
+  { name: 'kubernetes', version: 7, titles: ['restart zk-0, zk-1 and zk-2'] },
 ])('$name', ({ name, version, titles }) => {
   const folder = join(checkout, 'test/fixtures', name);
   const planFile = join(folder, 'plan.json');

@@ -11,7 +11,7 @@ import {
   type ApiReach,
   kubectlLine,
   placeOptions,
-  request,
+  askApi,
   runKubectl,
 } from '../api/kubectl.js';
 import type { Pod } from '../api/objects.js';
@@ -27,12 +27,12 @@ export function evictPod(
 ): Promise<ApiAnswer<unknown>> {
   const deleteOptions = { preconditions: { uid }, ...(how === 'dry-run' ? { dryRun: ['All'] } : {}) };
   const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name }, deleteOptions };
-  return request(api, 'create', apiPath(api.place, `pods/${name}/eviction`), z.unknown(), eviction);
+  return askApi(api, 'create', apiPath(api.place, `pods/${name}/eviction`), z.unknown(), eviction);
 }
 
 export function deletePod(api: ApiReach, { metadata: { name, uid } }: Pod): Promise<ApiAnswer<unknown>> {
   const options = { apiVersion: 'v1', kind: 'DeleteOptions', preconditions: { uid } };
-  return request(api, 'delete', apiPath(api.place, `pods/${name}`), z.unknown(), options);
+  return askApi(api, 'delete', apiPath(api.place, `pods/${name}`), z.unknown(), options);
 }
 
 /** When the pod ends, its object stays, and the StatefulSet can't create another one with that name. */

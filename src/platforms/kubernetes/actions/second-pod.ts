@@ -3,7 +3,7 @@
 
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import type { Address } from '../../../model/ensemble.js';
-import { type ApiAnswer, apiPath, type ApiReach, request } from '../api/kubectl.js';
+import { type ApiAnswer, apiPath, type ApiReach, askApi } from '../api/kubectl.js';
 import { type Pod, podSchema } from '../api/objects.js';
 import type { SetCluster } from '../cluster-file.js';
 import { mountOf } from '../examine/set-obstacles.js';
@@ -28,7 +28,7 @@ export async function trySecondPod(
       'its data are mounted with subPathExpr, so a second pod could get another folder',
       'mount them with subPath',
     );
-  const answer = await request(
+  const answer = await askApi(
     api,
     'create',
     apiPath(api.place, 'pods?dryRun=All'),
@@ -45,11 +45,11 @@ export async function trySecondPod(
 }
 
 export function createSecondPod(cluster: SetCluster, pod: Pod, api: ApiReach): Promise<ApiAnswer<Pod>> {
-  return request(api, 'create', apiPath(api.place, 'pods'), podSchema, secondPodFor(cluster, pod));
+  return askApi(api, 'create', apiPath(api.place, 'pods'), podSchema, secondPodFor(cluster, pod));
 }
 
 export function readSecondPod(api: ApiReach, address: Address): Promise<ApiAnswer<Pod>> {
-  return request(api, 'get', apiPath(api.place, `pods/${secondPodName(address)}`), podSchema);
+  return askApi(api, 'get', apiPath(api.place, `pods/${secondPodName(address)}`), podSchema);
 }
 
 /** Whether Succession has created `second` for a pod with this name. Another pod can have that name by chance. */

@@ -82,7 +82,7 @@ export function apiPath({ namespace }: SetPlace, resource: string, group = 'api/
 }
 
 /** Sends one request. A body goes through the standard input. */
-export async function request<Value>(
+export async function askApi<Value>(
   { place, signal }: ApiReach,
   verb: 'get' | 'create' | 'delete',
   path: string,

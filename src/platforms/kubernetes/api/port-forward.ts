@@ -19,6 +19,8 @@ const untilInputEnds = shellFile(new URL('./shell/until-input-ends.sh', import.m
 const startLimitMs = 15_000;
 /** A gate asks several times a second. A failure counts for this long before another process starts. */
 const retryMs = 1000;
+/** While that process starts, the failure counts for this long. A client then tries another member, and does not wait. */
+const staleMs = 3000;
 /** `kubectl` prints its error before it closes the connection, but the two can arrive in either order. */
 const errorWaitMs = 200;
 
@@ -27,6 +29,8 @@ export function podConnector(place: SetPlace): Connector {
   const { of } = sharedByOperation(Forwards, JSON.stringify(place), () => new Forwards(place));
   const connect: Connector['connect'] = async (host, port, limits) => {
     const forward = of(host, port);
+    const { earlier } = forward;
+    if (earlier !== null && performance.now() - earlier.atMs < staleMs) return earlier.why;
     const local = await inTime(
       forward.port,
       { limitMs: startLimitMs, stop: limits.signal },
@@ -73,7 +77,7 @@ class Forwards {
     const [pod = ''] = host.split('.');
     const known = this.#all.get(`${pod}:${port}`);
     if (known !== undefined && performance.now() - (known.ended?.atMs ?? Infinity) < retryMs) return known;
-    const forward = new Forward(this.#place, pod, port);
+    const forward = new Forward(this.#place, pod, port, known?.ended ?? null);
     this.#all.set(`${pod}:${port}`, forward);
     return forward;
   };
@@ -84,16 +88,24 @@ class Forwards {
   }
 }
 
+interface ForwardEnd {
+  readonly atMs: number;
+  readonly why: NoLink;
+}
+
 /** One `kubectl port-forward`. */
 class Forward {
   /** The port on this machine. */
   readonly port: Promise<number | NoLink>;
-  ended: { readonly atMs: number; readonly why: NoLink } | null = null;
+  ended: ForwardEnd | null = null;
+  /** The end of the process before it, until this one listens or ends. */
+  earlier: ForwardEnd | null;
   /** The shell around `kubectl` ends it when its input closes. */
   readonly end: () => void;
   readonly #end: Promise<NoLink>;
 
-  constructor(place: SetPlace, pod: string, port: number) {
+  constructor(place: SetPlace, pod: string, port: number, earlier: ForwardEnd | null) {
+    this.earlier = earlier;
     const command = [
       'kubectl',
       ...placeOptions(place),
@@ -125,7 +137,7 @@ class Forward {
         if (local !== undefined) resolve(Number(local));
       });
     });
-    this.port = Promise.race([listening, this.#end]);
+    this.port = Promise.race([listening, this.#end]).finally(() => (this.earlier = null));
     // It must not keep this process alive. While somebody waits for it, the timer of that limit does.
     child.unref();
     for (const pipe of child.stdio) if (pipe instanceof Socket) pipe.unref();

@@ -1,7 +1,7 @@
 // Reads the StatefulSet and its pods.
 
 import type { Address } from '../../../model/ensemble.js';
-import { type ApiAnswer, apiPath, type ApiReach, request } from './kubectl.js';
+import { type ApiAnswer, apiPath, type ApiReach, askApi } from './kubectl.js';
 import { type Pod, podListSchema, type StatefulSet, statefulSetSchema } from './objects.js';
 
 /** The StatefulSet and the pods that it owns, at one moment. */
@@ -16,7 +16,7 @@ export interface SetView {
 export async function readSet(api: ApiReach, uid?: string): Promise<ApiAnswer<SetView>> {
   const { place } = api;
   const path = apiPath(place, `statefulsets/${place.statefulSet}`, 'apis/apps/v1');
-  const answer = await request(api, 'get', path, statefulSetSchema);
+  const answer = await askApi(api, 'get', path, statefulSetSchema);
   if (answer.kind === 'failed') return answer;
   const set = answer.value;
   if (uid !== undefined && set.metadata.uid !== uid) {
@@ -25,7 +25,7 @@ export async function readSet(api: ApiReach, uid?: string): Promise<ApiAnswer<Se
   }
   const labels = Object.entries(set.spec.selector.matchLabels).map(([key, value]) => `${key}=${value}`);
   const query = `pods?labelSelector=${encodeURIComponent(labels.join())}`;
-  const list = await request(api, 'get', apiPath(place, query), podListSchema);
+  const list = await askApi(api, 'get', apiPath(place, query), podListSchema);
   if (list.kind === 'failed') return list;
   const own = list.value.items.filter(({ metadata }) =>
     metadata.ownerReferences.some((owner) => owner.uid === set.metadata.uid),

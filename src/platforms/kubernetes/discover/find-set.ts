@@ -78,12 +78,14 @@ function apiRemedy({ kubernetes: place }: SetFile, { cause }: ApiFailure): strin
   return `Make this command work: ${kubectlLine(place, 'get', 'statefulset', place.statefulSet)}`;
 }
 
-/** The first container can be an exporter of metrics, whose image has the word zookeeper too. */
 function likelyFirst(containers: readonly PodContainer[]): readonly string[] {
-  const rank = ({ name, ports }: PodContainer): number =>
-    2 * Number(ports.some((port) => port.containerPort === 2181 || port.name === 'client')) +
-    Number(/zookeeper|^zk$/.test(name) && !/exporter|metrics/.test(name));
-  return containers.toSorted((a, b) => rank(b) - rank(a)).map(({ name }) => name);
+  return containers.toSorted((a, b) => likelihoodOf(b) - likelihoodOf(a)).map(({ name }) => name);
+}
+
+/** The first container can be an exporter of metrics, whose name has the word zookeeper too. */
+function likelihoodOf({ name, ports }: PodContainer): number {
+  const hasPort = ports.some((port) => port.containerPort === 2181 || port.name === 'client');
+  return 2 * Number(hasPort) + Number(/zookeeper|^zk$/.test(name) && !/exporter|metrics/.test(name));
 }
 
 function readContainers(

@@ -7,7 +7,7 @@ import type { Address } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import { evictPod, evictionRemedy, orderedReadyFault } from '../actions/end-pod.js';
 import { secondPodName, trySecondPod } from '../actions/second-pod.js';
-import { type ApiReach, request } from '../api/kubectl.js';
+import { type ApiReach, askApi } from '../api/kubectl.js';
 import type { SetView } from '../api/read-set.js';
 import type { SetCluster } from '../cluster-file.js';
 import { hasOldTemplate, isReady, podState } from '../observe/pod-state.js';
@@ -126,7 +126,7 @@ async function isAllowed(api: ApiReach, right: Right): Promise<boolean> {
     kind: 'SelfSubjectAccessReview',
     spec: { resourceAttributes },
   };
-  const answer = await request(
+  const answer = await askApi(
     api,
     'create',
     '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',

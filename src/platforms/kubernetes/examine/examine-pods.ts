@@ -4,6 +4,7 @@ import { type Examination, type ExamRequest, nothingFound } from '../../../engin
 import { checkEffects } from '../../../engine/contract/check-codes.js';
 import { hostFault } from '../../../engine/contract/host-problem.js';
 import {
+  unchecked,
   memberFinding,
   type MemberChecks,
   type MemberFinding,
@@ -121,7 +122,15 @@ async function checkServers(
     const seen = `its server list has ${describeEnsemble([...ensemble, ...observers])}, but the pods of the StatefulSet are ${describeEnsemble(cluster.ensemble)}`;
     return [memberFinding('other-list', address, seen, sizeRemedy)];
   });
-  return { checks: { ...checks, findings }, services, otherLists };
+  return { checks: { ...checks, findings: withOneNoteOfPorts(findings) }, services, otherLists };
+}
+
+/** Few images have curl, and the operator can't install it. A note without a host stays out of the warnings of a plan. */
+function withOneNoteOfPorts(findings: readonly MemberFinding[]): readonly MemberFinding[] {
+  const others = findings.filter(({ code, effect }) => code !== 'peer-unreachable' || effect !== 'unchecked');
+  const seen = 'the connections between the members could not be tried';
+  const note = unchecked('peer-unreachable', null, seen, 'only an image with curl allows that');
+  return others.length === findings.length ? findings : [...others, note];
 }
 
 /** Most images log to the standard output, which only the API can read. */

@@ -7,11 +7,18 @@ import { conditionOf } from '../../../model/member-condition.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { formatList } from '../../../model/wording.js';
 import { knownErrorFinding, knownErrorIn } from '../../../servers/examine/causes.js';
-import { apiPath, kubectlLine, request } from '../api/kubectl.js';
+import { apiPath, kubectlLine, askApi } from '../api/kubectl.js';
 import { claimListSchema, type Pod } from '../api/objects.js';
 import { podInName, type SetView, wantedPods } from '../api/read-set.js';
 import type { SetCluster } from '../cluster-file.js';
-import { hasHold, hasOldTemplate, holderOf, isReady, type PodState, podState } from '../observe/pod-state.js';
+import {
+  hasHold,
+  hasOldTemplate,
+  holdingRun,
+  isReady,
+  type PodState,
+  podState,
+} from '../observe/pod-state.js';
 import { errorsInLog } from './pod-log.js';
 import { remedyInPod } from './pod-remedies.js';
 
@@ -52,7 +59,7 @@ export async function whyPodIsDown(
 }
 
 function heldFinding(pod: Pod, state: PodState): MemberFinding {
-  const [address, run] = [pod.metadata.name, holderOf(pod)];
+  const [address, run] = [pod.metadata.name, holdingRun(pod)];
   const seen =
     state.kind === 'held'
       ? `${state.reason}, with a finalizer`
@@ -119,7 +126,7 @@ export async function leftoverClaims(
   { set, pods }: SetView,
   signal: AbortSignal,
 ): Promise<readonly MemberFinding[]> {
-  const answer = await request(
+  const answer = await askApi(
     { place, signal },
     'get',
     apiPath(place, 'persistentvolumeclaims'),

@@ -9,7 +9,7 @@ import type { PodContainer, PodSpec } from '../api/objects.js';
 import { podInName, type SetView, wantedPods } from '../api/read-set.js';
 import type { SetCluster } from '../cluster-file.js';
 import { hasOldTemplate } from '../observe/pod-state.js';
-import { votersOf } from '../observe/set-hosts.js';
+import { votingPods } from '../observe/set-hosts.js';
 
 type SetRule = (cluster: SetCluster, view: SetView) => MemberFinding | null;
 
@@ -48,7 +48,7 @@ export const sizeRemedy =
   'if no pod has restarted since the size was changed, undo that change in the chart. Otherwise delete no pod, and read docs/how-to/kubernetes.md';
 
 const otherSize: SetRule = (cluster, { set, pods }) => {
-  const [voters, wanted] = [addressesIn(votersOf(cluster)), wantedPods(set)];
+  const [voters, wanted] = [addressesIn(votingPods(cluster)), wantedPods(set)];
   const all = [...new Set([...wanted, ...pods.keys()])];
   if (all.length === voters.length && voters.every((voter) => wanted.includes(voter))) return null;
   const seen = `the StatefulSet has replicas: ${wanted.length} and ${pods.size} pods, but the voters are ${formatList(voters)}`;

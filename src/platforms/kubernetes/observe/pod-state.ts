@@ -42,7 +42,7 @@ export function podState(view: SetView, address: Address, container: string): Po
   if (isUnreported(pod, isOver))
     return { kind: 'unreported', reason: `${node} is not Ready, so its server can still run` };
   if (metadata.deletionTimestamp !== undefined && isOver && hasHold(pod))
-    return { kind: 'held', reason: `run ${holderOf(pod)} keeps the pod stopped` };
+    return { kind: 'held', reason: `run ${holdingRun(pod)} keeps the pod stopped` };
   if (metadata.deletionTimestamp !== undefined)
     return view.nowMs - Date.parse(metadata.deletionTimestamp) < changeLimitMs
       ? { kind: 'changes', reason: 'the pod ends' }
@@ -63,7 +63,7 @@ function isUnreported(pod: Pod, isOver: boolean): boolean {
   const { spec, status } = pod;
   if (status.phase === 'Unknown' || status.reason === 'NodeLost') return true;
   if (isOver) return status.containerStatuses.some(({ state }) => state.running !== undefined);
-  const isMarked = hasCondition(pod, 'ContainersReady') && !isReady(pod);
+  const isMarked = hasCondition(pod, 'ContainersReady') && !hasCondition(pod, 'Ready');
   return isMarked && spec.readinessGates.length === 0;
 }
 
@@ -131,7 +131,7 @@ export function hasHold({ metadata }: Pod): boolean {
   return metadata.finalizers.includes(holdKey);
 }
 
-export function holderOf({ metadata }: Pod): string {
+export function holdingRun({ metadata }: Pod): string {
   return oneLine(metadata.annotations[holdKey] ?? 'of an unknown name').slice(0, 100);
 }
 

@@ -33,7 +33,7 @@ export function setHosts(described: SetCluster): SetHosts {
   };
 }
 
-export function votersOf({ found }: SetCluster): Ensemble {
+export function votingPods({ found }: SetCluster): Ensemble {
   return ensembleOf(found.pods.flatMap(({ id, address, isVoter }) => (isVoter ? [{ id, address }] : [])));
 }
 
@@ -67,7 +67,7 @@ export function asPlainCluster(described: SetCluster): Cluster {
     transport: 'local',
     zookeeper: { ...zookeeper, version, clientPort, quorumPort, electionPort, settings },
     security,
-    ensemble: votersOf(described),
+    ensemble: votingPods(described),
     // A certificate has the full name of its pod.
     hosts: found.pods.map(({ address, names }) => ({
       address,

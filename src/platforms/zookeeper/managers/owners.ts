@@ -49,7 +49,8 @@ const ownerKinds: readonly OwnerKind[] = [
     name: 'Kubernetes',
     agent: 'pod',
     undoes: 'at-once',
-    remedy: 'change the chart or the manifest. Succession does not change servers in pods',
+    remedy:
+      'change the chart or the manifest, or describe the ensemble with `succession init --statefulset NAME`',
   },
   // `MonitorRunningInstance` writes zoo.cfg and myid, and starts the server, within `check-ms`: by default 30 s.
   {

@@ -20,6 +20,7 @@ const callers = new Set([
   'platforms/dcos/actions/shortcuts/early-start',
   'platforms/dcos/actions/shortcuts/leader-node',
   'platforms/dcos/actions/shortcuts/unreachable-route',
+  'platforms/kubernetes/actions/hold-pod',
   // It checks the arguments of a program, which are no text.
   'operations/operate',
   'compat/library',

@@ -208,7 +208,8 @@ async function planFor(address: string) {
   const parsed = parseDcosFile(JSON.stringify(testCluster), 'succession.yaml');
   const opened = parsed.ok ? await parsed.value.open(signal) : parsed;
   if (!opened.ok) return expect.fail(JSON.stringify(opened));
-  const real = opened.value.through!(() => transport);
+  const real = opened.value.through?.(() => transport);
+  if (real === undefined) throw new Error('DC/OS has a transport');
   const cluster: LiveCluster = {
     ...real,
     // No server listens there, so the lock is unknown.

@@ -7,6 +7,7 @@ import { networkParsers } from './network.js';
 import { operatorParsers } from './operator.js';
 import { recoveryParsers } from './recovery.js';
 import { zookeeperParsers } from './zookeeper-hosts.js';
+import { kubernetesParsers } from './kubernetes.js';
 
 /** Every parser of external input. coverage.test.ts compares them with the files of `src/`. */
 export const parsers: readonly Parser[] = [
@@ -18,4 +19,5 @@ export const parsers: readonly Parser[] = [
   ...fileParsers,
   ...operatorParsers,
   ...earlierReleaseParsers,
+  ...kubernetesParsers,
 ];

@@ -1,0 +1,59 @@
+// Answers of kubectl, and the cluster file of a StatefulSet.
+
+import { explainKubectl, parseApiAnswer } from '../../../../../src/platforms/kubernetes/api/kubectl.js';
+import { podSchema, statefulSetSchema } from '../../../../../src/platforms/kubernetes/api/objects.js';
+import { whyForwardEnded } from '../../../../../src/platforms/kubernetes/api/port-forward.js';
+import { parseSetFile } from '../../../../../src/platforms/kubernetes/cluster-file.js';
+import { podsOf } from '../../../../../src/platforms/kubernetes/discover/find-set.js';
+import { setObstacles } from '../../../../../src/platforms/kubernetes/examine/set-obstacles.js';
+import { podState } from '../../../../../src/platforms/kubernetes/observe/pod-state.js';
+import {
+  podObject,
+  setFileText,
+  setObject,
+  storedSet,
+  viewOf,
+} from '../../../../support/kubernetes-objects.js';
+import type { Parser } from '../parser.js';
+
+const [cluster, view] = [storedSet(), viewOf()];
+
+export const kubernetesParsers: readonly Parser[] = [
+  {
+    name: 'a StatefulSet',
+    files: ['platforms/kubernetes/api/kubectl'],
+    seeds: [JSON.stringify(setObject({}, 'r2'))],
+    parse: (text) => {
+      const answer = parseApiAnswer(text, statefulSetSchema);
+      if (answer.kind === 'failed') return answer;
+      const changed = { ...view, set: answer.value };
+      return [setObstacles(cluster, changed), podsOf(changed, [])];
+    },
+  },
+  {
+    name: 'a pod',
+    files: [],
+    seeds: [JSON.stringify(podObject('zk-0'))],
+    parse: (text) => {
+      const answer = parseApiAnswer(text, podSchema);
+      return answer.kind === 'failed'
+        ? answer
+        : podState({ ...view, pods: new Map([['zk-0', answer.value]]) }, 'zk-0', 'zookeeper');
+    },
+  },
+  {
+    name: 'errors of kubectl',
+    files: [],
+    seeds: [
+      'Error from server (NotFound): pods "zk-1" not found\n',
+      'E1230 03:50:41.1 error forwarding port 2181: connection refused\n',
+    ],
+    parse: (text) => [explainKubectl(text), whyForwardEnded(text)],
+  },
+  {
+    name: 'cluster file of Kubernetes',
+    files: ['platforms/kubernetes/cluster-file'],
+    seeds: [setFileText.slice(0, setFileText.indexOf('found:'))],
+    parse: (text) => parseSetFile(text, 'succession.yaml'),
+  },
+];

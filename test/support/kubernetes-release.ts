@@ -1,0 +1,131 @@
+// One Helm release in the Kubernetes lab, and an operator who has only a Role of the manual and no route to the pods.
+
+import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect } from 'vitest';
+import { type ClusterStatus, statusSchema } from '../../src/output/status/status-schema.js';
+import { KubernetesLab, type Rights } from '../../tools/kubernetes-lab/lab.js';
+import { type CommandEnd, follow, killedCommand, type RunningCommand } from './commands/command.js';
+
+const bin = join(import.meta.dirname, '../../bin/succession');
+
+/** Starts a lab before the tests of a file. */
+export function labOfFile(): () => KubernetesLab {
+  let lab: KubernetesLab;
+  beforeAll(async () => void (lab = await KubernetesLab.start()));
+  afterAll(() => lab?.end());
+  return () => lab;
+}
+
+/** With Java's usual cache of 30 s, each restart would wait that long. */
+export const shortCache = '-Dsun.net.inetaddr.ttl=1';
+
+export const soon = { timeout: 240_000, interval: 1000 };
+
+export type Release = Awaited<ReturnType<typeof installRelease>>;
+
+/** Returns when all members serve, and `init` has written the cluster file. */
+export async function installRelease(
+  lab: KubernetesLab,
+  namespace: string,
+  rights: Rights,
+  values: object = {},
+) {
+  await lab.helm(namespace, { javaOptions: shortCache, ...values }, '--wait');
+  const kubeconfig = await lab.account(namespace, rights);
+  const folder = join(lab.folder, namespace);
+  const home = join(folder, 'home');
+  mkdirSync(folder);
+  const node = (argv: readonly string[]): RunningCommand => {
+    const environment = [`KUBECONFIG=${kubeconfig}`, `SUCCESSION_HOME=${home}`, 'NO_COLOR=1'];
+    return follow(lab.spawn('laptop.sh', ['env', ...environment, process.execPath, ...argv], folder));
+  };
+  const run = (...args: string[]): Promise<CommandEnd> => node([bin, ...args]).end;
+  const kubectl = (...args: string[]): Promise<string> => lab.admin(['kubectl', '-n', namespace, ...args]);
+  const status = async (...options: string[]): Promise<ClusterStatus> => {
+    const end = await run('status', '-o', 'json', ...options);
+    expect(end.out, end.err).not.toBe('');
+    return statusSchema.parse(JSON.parse(end.out));
+  };
+  const release = {
+    home,
+    kubeconfig,
+    run,
+    kubectl,
+    status,
+    begin: (...args: string[]) => node([bin, ...args]),
+    /** For `runKilledAtEachRecord`. The end of `nsenter` is that of the command. */
+    killed: (_: string, point: object, args: readonly string[]) =>
+      node([killedCommand, JSON.stringify(point), ...args]),
+    helm: (changed: object, ...options: string[]) => lab.helm(namespace, changed, ...options),
+    writer: (members = 3) => lab.writer(namespace, members),
+    inPod: (pod: string, script: string) => kubectl('exec', pod, '-c', 'zookeeper', '--', 'sh', '-c', script),
+    findings: async () => (await status()).checks?.findings ?? [],
+    /** By the name of each pod. */
+    uids: async (): Promise<Record<string, string>> => {
+      const lines = await kubectl(
+        'get',
+        'pods',
+        '-o',
+        'jsonpath={range .items[*]}{.metadata.name} {.metadata.uid},{end}',
+      );
+      return Object.fromEntries(
+        [...lines.matchAll(/([\w-]+) ([\w-]+),/g)].map(([, name = '', uid = '']) => [name, uid] as const),
+      );
+    },
+    /** By the servers' own word. */
+    modes: (pods = ['zk-0', 'zk-1', 'zk-2']) =>
+      Promise.all(
+        pods.map(async (pod) => {
+          const answer = await release.inPod(pod, 'echo srvr | nc -w 2 127.0.0.1 2181').catch(() => '');
+          return /Mode: (\w+)/.exec(answer)?.[1] ?? 'none';
+        }),
+      ),
+    whenWhole: async (pods?: string[]) => {
+      await expect.poll(() => release.modes(pods), soon).not.toContain('none');
+      await kubectl('wait', '--for=condition=Ready', 'pod', '--selector=app=zk', '--timeout=120s');
+    },
+    /** The lowest or the highest one. */
+    follower: async (which: 'lowest' | 'highest' = 'lowest') => {
+      const modes = await release.modes();
+      return `zk-${which === 'lowest' ? modes.indexOf('follower') : modes.lastIndexOf('follower')}`;
+    },
+    /** Nothing differs from Helm's manifest, and nothing of a run is left. */
+    expectAsInstalled: async () => {
+      const manifest = await lab.admin(['helm', 'get', 'manifest', 'zk', '-n', namespace]);
+      await lab.admin(['kubectl', '-n', namespace, 'diff', '-f', '-'], manifest);
+      const writers = await kubectl(
+        'get',
+        'statefulset',
+        'zk',
+        '-o',
+        'jsonpath={.metadata.managedFields[*].manager}',
+      );
+      expect(writers).toBe('helm kube-controller-manager');
+      expect(await kubectl('get', 'statefulsets,pods', '-o', 'yaml')).not.toContain('succession');
+    },
+    /** Frees the processor for the next release. */
+    remove: () => lab.admin(['helm', 'uninstall', 'zk', '-n', namespace]),
+  };
+  await release.whenWhole(Object.keys(await release.uids()));
+  const init = await run('init', '--statefulset', 'zk', '--namespace', namespace);
+  expect(init.status, init.out + init.err).toBe(0);
+  // As the DNS of the lab.
+  appendFileSync(join(folder, 'succession.yaml'), '  dnsSeconds: 5\n');
+  return release;
+}
+
+/** Makes a context without a cluster the current one. */
+export function switchContext({ kubeconfig }: Release): void {
+  const text = readFileSync(kubeconfig, 'utf8');
+  const other = 'contexts: [{name: other, context: {cluster: none, user: admin}}, ';
+  writeFileSync(
+    kubeconfig,
+    text.replace('contexts: [', other).replace('current-context: test', 'current-context: other'),
+  );
+}
+
+export function expectStatus(end: CommandEnd, status: number): string {
+  expect(end.status, end.out + end.err).toBe(status);
+  return (end.out + end.err).replaceAll(/\s+/g, ' ');
+}

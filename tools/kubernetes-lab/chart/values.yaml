@@ -1,0 +1,10 @@
+replicas: 3
+listed: 0 # members in the server list; 0: as many as replicas
+updateStrategy: RollingUpdate
+podManagementPolicy: Parallel
+publishNotReadyAddresses: true
+whitelist: srvr,mntr,ruok
+readiness: echo ruok | nc -w 2 127.0.0.1 2181 | grep -q imok
+javaOptions: '' # -Dsun.net.inetaddr.ttl=1 shortens the cache of addresses
+exporter: false # a first container without a shell
+persistence: true # false: the data are on an emptyDir

@@ -1,0 +1,58 @@
+"""A client that Succession has not written: kazoo_writer.py HOST...
+
+It writes 20 znodes a second until its input ends. Then it looks for each acknowledged write on each HOST alone, and prints
+one line of JSON. The epochs of the writes show the elections.
+"""
+
+import json
+import sys
+import threading
+import time
+
+from kazoo.client import KazooClient
+
+hosts = sys.argv[1:]
+retry = {"max_tries": -1, "delay": 0.1, "backoff": 1}
+client = KazooClient(",".join(hosts), timeout=10, connection_retry=retry)
+client.start(timeout=120)
+root = client.create("/kazoo-", sequence=True)
+first_session = client.client_id[0]
+ended = threading.Event()
+threading.Thread(target=lambda: (sys.stdin.read(), ended.set()), daemon=True).start()
+print("writing", file=sys.stderr, flush=True)
+
+acknowledged, epochs, gaps = set(), set(), []
+number, last = 0, time.monotonic()
+# After the end of the input, one more write shows the last epoch.
+is_last = False
+while not is_last:
+    is_last = ended.wait(0.05)
+    number += 1
+    try:
+        _, stat = client.create_async(f"{root}/{number}", include_data=True).get(timeout=2)
+    except Exception:
+        is_last = is_last and time.monotonic() - last > 60
+        continue
+    acknowledged.add(str(number))
+    epochs.add(stat.czxid >> 32)
+    gaps.append(time.monotonic() - last)
+    last = time.monotonic()
+
+
+def lost_on(host):
+    reader = KazooClient(host, connection_retry=retry)
+    reader.start(timeout=120)
+    reader.sync("/")
+    found = reader.get_children(root) if reader.exists(root) else []
+    reader.stop()
+    return len(acknowledged - set(found))
+
+
+print(json.dumps({
+    "acknowledged": len(acknowledged),
+    "lost": [lost_on(host) for host in hosts],
+    "elections": max(epochs) - min(epochs),
+    "secondsWithoutWrites": round(sum(gap for gap in gaps if gap > 0.5), 1),
+    "keptSession": (client.client_id or [None])[0] == first_session,
+}))
+client.stop()

@@ -1,0 +1,144 @@
+// A real Kubernetes cluster with real Helm, for tests and the benchmark. README.md has its limits.
+
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import * as z from 'zod';
+
+const here = import.meta.dirname;
+
+/** Null if this machine lacks nothing. */
+export function whyNoKubernetes(): string | null {
+  if (process.platform !== 'linux' || process.getuid?.() !== 0)
+    return 'only root on Linux can start the cluster';
+  const folders = [...(process.env['PATH'] ?? '').split(':'), '/usr/sbin', '/sbin'];
+  const missing = ['micromamba', 'apt-get', 'mvn', 'jlink', 'openssl', 'ip', 'pgrep'].filter(
+    (program) => !folders.some((folder) => existsSync(join(folder, program))),
+  );
+  return missing.length === 0 ? null : `not installed: ${missing.join(', ')}`;
+}
+
+/** The last job that a Role allows. */
+export type Rights = 'status' | 'restart' | 'rebuild';
+
+const verdictSchema = z.object({
+  acknowledged: z.int(),
+  /** For each member. */
+  lost: z.array(z.int()),
+  elections: z.int(),
+  secondsWithoutWrites: z.number(),
+  keptSession: z.boolean(),
+});
+
+/** What kazoo has seen. */
+export type KazooVerdict = z.infer<typeof verdictSchema>;
+
+export class KubernetesLab {
+  readonly folder: string;
+  readonly #environment: NodeJS.ProcessEnv;
+
+  private constructor(folder: string) {
+    this.folder = folder;
+    this.#environment = {
+      ...process.env,
+      KUBE_STATE: join(folder, 'state'),
+      KUBE_OWNER: String(process.pid),
+    };
+  }
+
+  /** The cluster ends with this process at the latest. */
+  static async start(): Promise<KubernetesLab> {
+    const lab = new KubernetesLab(await mkdtemp(join(tmpdir(), 'succession-kube-')));
+    await output(lab.spawn('prepare.sh', []));
+    await output(lab.spawn('up.sh', []));
+    return lab;
+  }
+
+  async end(): Promise<void> {
+    await output(this.spawn('down.sh', []));
+    await rm(this.folder, { recursive: true, force: true });
+  }
+
+  /** Starts a script of this folder. */
+  spawn(script: string, args: readonly string[], cwd: string = this.folder): ChildProcess {
+    return spawn(join(here, script), args, { cwd, env: this.#environment });
+  }
+
+  /** As the administrator of the cluster. Rejects if the command fails. */
+  admin(command: readonly string[], stdin = ''): Promise<string> {
+    return output(this.spawn('in.sh', command), stdin);
+  }
+
+  /** Installs or upgrades the release `zk`. An upgrade keeps the values that it does not name. */
+  async helm(namespace: string, values: object, ...options: readonly string[]): Promise<void> {
+    const release = ['upgrade', '--install', 'zk', join(here, 'chart'), '--reuse-values', '--values=-'];
+    await this.admin(
+      ['helm', ...release, `--namespace=${namespace}`, '--create-namespace', ...options],
+      JSON.stringify(values),
+    );
+  }
+
+  /** Writes a kubeconfig for an account that has only the Role in the manual, up to these rights. Returns its path. */
+  async account(namespace: string, rights: Rights): Promise<string> {
+    const kubectl = (args: readonly string[], stdin = ''): Promise<string> =>
+      this.admin(['kubectl', `--namespace=${namespace}`, ...args], stdin);
+    await kubectl(['create', '--filename=-'], await roleInManual(rights));
+    await kubectl(['create', 'serviceaccount', rights]);
+    await kubectl([
+      'create',
+      'rolebinding',
+      rights,
+      `--role=${rights}`,
+      `--serviceaccount=${namespace}:${rights}`,
+    ]);
+    const token = (await kubectl(['create', 'token', rights, '--duration=3h'])).trim();
+    const ofAdmin = await readFile(join(this.folder, 'state', 'kubeconfig'), 'utf8');
+    const path = join(this.folder, `${namespace}-${rights}.kubeconfig`);
+    await writeFile(path, ofAdmin.replace(/token: "\w+"/, `token: "${token}"`), { mode: 0o600 });
+    return path;
+  }
+
+  /** Resolves when kazoo writes. The result ends that, and looks for each write on each of the members. */
+  async writer(namespace: string, members: number): Promise<() => Promise<KazooVerdict>> {
+    const hosts = Array.from(
+      { length: members },
+      (_, n) => `zk-${n}.zk-headless.${namespace}.svc.cluster.local`,
+    );
+    const child = this.spawn('client.sh', ['/usr/bin/python3', join(here, 'kazoo_writer.py'), ...hosts]);
+    let log = '';
+    await new Promise<void>((resolve, reject) => {
+      child.stderr?.on('data', (chunk: Buffer) => {
+        log = (log + chunk.toString()).slice(-4000);
+        if (log.includes('writing\n')) resolve();
+      });
+      child.once('close', () => reject(new Error(`kazoo has ended: ${log}`)));
+    });
+    return async () => {
+      child.stdin?.end();
+      const printed = child.stdout === null ? '' : await text(child.stdout);
+      if (printed === '') throw new Error(`kazoo has failed: ${log}`);
+      return verdictSchema.parse(JSON.parse(printed));
+    };
+  }
+}
+
+/** The Role has a comment `# For JOB` above the rules of each further job. */
+async function roleInManual(rights: Rights): Promise<string> {
+  const page = await readFile(join(here, '../../docs/how-to/kubernetes.md'), 'utf8');
+  const [, role = ''] = /```yaml\n(apiVersion: rbac[^`]*)```/.exec(page) ?? [];
+  const parts = role.split(/^ *# For --.*\n/m).slice(0, { status: 1, restart: 2, rebuild: 3 }[rights]);
+  return parts.join('').replace('name: succession', `name: ${rights}`);
+}
+
+async function output(child: ChildProcess, stdin = ''): Promise<string> {
+  const [out, err] = [child.stdout, child.stderr].map((stream) => (stream === null ? '' : text(stream)));
+  child.stdin?.on('error', () => undefined).end(stdin);
+  await once(child, 'close');
+  if (child.exitCode !== 0)
+    throw new Error(`${child.spawnargs.join(' ')} has failed:\n${await err}${await out}`);
+  return (await out) ?? '';
+}
