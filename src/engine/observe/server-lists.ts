@@ -64,7 +64,9 @@ export function unstartableMembers(snapshot: ClusterSnapshot, current: Ensemble)
   const learnsList = reconfigurableHost(snapshot) !== null;
   return addressesIn(current).filter((address) => {
     const host = snapshot.hosts.get(address);
-    if (host?.kind !== 'observed' || host.running) return false;
+    // Its platform has tried to start it, and nothing shows that it has data.
+    if (host?.kind === 'unknown') return host.obstacle === 'stopped';
+    if (host === undefined || host.running) return false;
     return !host.hasData || (!learnsList && !sameEnsemble(host.ensemble ?? [], current));
   });
 }

@@ -88,7 +88,7 @@ describe.skipIf(lacking !== null)(`a pod is rebuilt${lacking === null ? '' : ` (
     await zk.expectAsInstalled();
   });
 
-  test('under OrderedReady, no pod ends while a lower one is not Ready', async () => {
+  test('under OrderedReady, two of five pods in a crash loop are rebuilt, the lower one first', async () => {
     const zk = await install('ordered', { podManagementPolicy: 'OrderedReady', replicas: 5 });
     await zk.inPod('zk-0', 'echo rubbish >/data/zookeeper/version-2/currentEpoch; kill 1');
     await zk.inPod('zk-3', 'echo rubbish >/data/zookeeper/version-2/currentEpoch; kill 1');
@@ -98,7 +98,7 @@ describe.skipIf(lacking !== null)(`a pod is rebuilt${lacking === null ? '' : ` (
     const uids = await zk.uids();
 
     expect(expectStatus(await zk.run('apply', '--rebuild', 'zk-3', '--yes'), 5)).toContain(
-      'first repair zk-0',
+      'use --rebuild zk-0',
     );
     expect(await zk.uids()).toEqual(uids);
 

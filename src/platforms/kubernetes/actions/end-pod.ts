@@ -65,7 +65,7 @@ export function evictionRemedy(place: SetPlace, pod: Pod, { cause }: ApiFailure)
   if (cause !== 'too-many-requests') return 'correct what kubectl reports';
   return isReady(pod)
     ? `find out why the disruption budget allows none: ${kubectlLine(place, 'get', 'pdb,pods')}`
-    : `it is not Ready, so you can delete it without the budget: ${kubectlLine(place, 'delete', 'pod', pod.metadata.name)}`;
+    : `it is not Ready. If its data are damaged, use --rebuild ${pod.metadata.name}. Otherwise delete it without the budget: ${kubectlLine(place, 'delete', 'pod', pod.metadata.name)}`;
 }
 
 /** Null if the StatefulSet would create this pod again at once. */
