@@ -9,7 +9,7 @@ import { hasApt, missingDebianPackages, setUp } from './setup.mjs';
 import { workedExample } from './worked-example.mjs';
 
 const usage = `Usage: npm start [-- OPTION...]
-Replaces one of three real ZooKeeper servers on this machine, while three clients write.
+Replaces one of three real ZooKeeper servers on this machine, while it makes test writes.
 It installs npm packages into this checkout, and Java and ZooKeeper with apt-get if they are missing.
   --no-system-packages  install nothing with apt-get; without Java and ZooKeeper, simulate the servers
   --simulate            simulate the servers; this needs no system packages
@@ -25,12 +25,12 @@ if (args.includes('--help') || args.includes('-h')) {
 const { current, target } = workedExample;
 const shows = {
   one: {
-    title: 'three ZooKeeper servers, three clients, one member replaced',
+    title: 'three ZooKeeper servers, test writes, one member replaced',
     duration: '30 s',
     change: ['--platform', 'zookeeper', '--ensemble', '1:zk1,2:zk2,3:zk3', '--replace', 'zk2=zk4'],
   },
   five: {
-    title: 'five ZooKeeper servers, three clients, all members replaced, one after the other',
+    title: 'five ZooKeeper servers, test writes, all members replaced, one after the other',
     duration: '2 minutes',
     change: ['--current', current.join(), '--target', target.join()],
   },

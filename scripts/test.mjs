@@ -76,7 +76,7 @@ async function check(...groups) {
     failed.push(...(await runChecks(group)));
   }
   if (failed.length === 0) return;
-  say(`failed: ${failed.join(', ')}`);
+  say(`failed: ${failed.join(', ')}. No test has run`);
   process.stdout.write(`0 passed, ${failed.length} failed, 0 skipped\n`);
   process.exit(1);
 }

@@ -68,11 +68,11 @@ export function readRestartState(context: StageContext, snapshot: ClusterSnapsho
 }
 
 function instancesIn({ hosts }: ClusterSnapshot): { readonly instances?: ReadonlyMap<Address, string> } {
-  const found = [...hosts].flatMap(([address, host]) => {
+  const ids = [...hosts].flatMap(([address, host]) => {
     const instance = instanceOf(host);
     return instance === undefined ? [] : [[address, instance.id] as const];
   });
-  return found.length === 0 ? {} : { instances: new Map(found) };
+  return ids.length === 0 ? {} : { instances: new Map(ids) };
 }
 
 function readAnyMember(context: StageContext, snapshot: ClusterSnapshot, address: Address): ServerReading {
