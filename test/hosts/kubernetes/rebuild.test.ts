@@ -81,7 +81,7 @@ describe.skipIf(lacking !== null)(`a pod is rebuilt${lacking === null ? '' : ` (
     expect(expectStatus(await zk.run('rollback', '--yes'), 5)).toContain(`succession resume ${run}`);
     expectStatus(await zk.run('runs', '--abandon', run), 0);
     expect(expectStatus(await zk.run('apply', '--restart', pod, '--yes'), 5)).toContain(
-      `use --rebuild ${pod}`,
+      `succession apply --rebuild ${pod}`,
     );
     expectStatus(await zk.run('apply', '--rebuild', pod, '--yes'), 0);
     expect(await verdict()).toMatchObject({ lost: [0, 0, 0], elections: 1 });
@@ -102,7 +102,8 @@ describe.skipIf(lacking !== null)(`a pod is rebuilt${lacking === null ? '' : ` (
     );
     expect(await zk.uids()).toEqual(uids);
 
-    expectStatus(await zk.run('apply', '--rebuild', 'zk-0,zk-3', '--yes'), 0);
+    const { cluster } = await zk.status();
+    expectStatus(await zk.run('apply', '--rebuild', 'zk-0,zk-3', '--yes', '--confirm', cluster), 0);
     expect(await zk.modes(Object.keys(uids))).not.toContain('none');
   });
 });

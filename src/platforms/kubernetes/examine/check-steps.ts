@@ -11,6 +11,7 @@ import { type ApiReach, askApi } from '../api/kubectl.js';
 import type { SetView } from '../api/read-set.js';
 import type { SetCluster } from '../cluster-file.js';
 import { hasOldTemplate, isReady, podState } from '../observe/pod-state.js';
+import { rebuildOf, spell } from '../../../engine/contract/next-command.js';
 
 /** Changes nothing. */
 export async function checkPodSteps(
@@ -27,7 +28,7 @@ export async function checkPodSteps(
       hostFault(
         other.host,
         `the plan has the step ${other.kind}, which no pod can take`,
-        'use --restart or --rebuild',
+        'plan a restart or a rebuild instead',
       ),
     ];
   const pods = [...new Set(steps.map(({ host }) => host))];
@@ -56,7 +57,7 @@ async function checkStop(
       hostFault(
         address,
         `${state.reason}, and can have erased a part of its data`,
-        `use --rebuild ${address}`,
+        `finish its rebuild: ${spell(rebuildOf([address]))}`,
       ),
     ];
   const order = isFirst ? orderedReadyFault(view, address) : null;
