@@ -108,7 +108,16 @@ async function checkRebuild(
         'ask for the rights of a rebuild in docs/how-to/kubernetes.md',
       ),
     ];
-  return fault === null ? [] : [fault];
+  if (fault !== null) return [fault];
+  if (podState(view, address, cluster.found.container).kind === 'runs') return [];
+  const seen = 'is stopped, so its data were not compared with those of the leader';
+  return [
+    hostHint(
+      address,
+      seen,
+      'check that the ensemble serves the data that you expect: the rebuild keeps no copy',
+    ),
+  ];
 }
 
 interface Right {
