@@ -65,7 +65,7 @@ function workInStage(stage: Stage): readonly RefusableWork[] {
     case 'rolling':
       return compact([
         work.how.kind !== 'restart' && work.how.kind,
-        stage.settings !== undefined && 'settings',
+        work.config.kind === 'set' && 'settings',
         work.whileStopped !== null && 'command',
       ]);
   }

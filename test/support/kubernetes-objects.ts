@@ -5,14 +5,10 @@ import { podSchema, statefulSetSchema } from '../../src/platforms/kubernetes/api
 import type { SetView } from '../../src/platforms/kubernetes/api/read-set.js';
 import { parseSetFile, type SetCluster } from '../../src/platforms/kubernetes/cluster-file.js';
 
-/** The copy that a real run has kept. */
-export const setFileText = readFileSync(
-  new URL('../fixtures/kubernetes/cluster.yaml', import.meta.url),
-  'utf8',
-);
-
+/** The copy of the cluster file that a real run has kept. */
 export function storedSet(): SetCluster {
-  const file = parseSetFile(setFileText, 'cluster.yaml');
+  const text = readFileSync(new URL('../fixtures/kubernetes/cluster.yaml', import.meta.url), 'utf8');
+  const file = parseSetFile(text, 'cluster.yaml');
   if (!file.ok || file.value.found === undefined) throw new Error('the stored cluster file does not open');
   return { ...file.value, found: file.value.found };
 }

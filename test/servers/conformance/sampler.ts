@@ -1,13 +1,24 @@
 // Continuous observation of all servers.
 
+import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { sendFourLetterWord } from '../../../src/clients/zookeeper/four-letter.js';
 import { parseServerAnswer } from '../../../src/clients/zookeeper/four-letter-answers.js';
 import type { RealServers } from './real-servers.js';
 import type { Letter } from '../../model/conformance/scenarios/scenario.js';
+import { parseSocketAddress } from '../../../src/servers/host/socket-address.js';
 
 const everyMs = 50;
 const answerLimitMs = 500;
+
+/**
+ * A cold Java needs time for each part of a start. On a busy machine, 3.9 took 1 to 6 s from its client port to its election
+ * port, and mostly up to twice as long again until it served. So the first time tells how long to wait for the second.
+ */
+type Start =
+  | { readonly awaits: 'client-port' }
+  | { readonly awaits: 'election-port'; readonly since: number }
+  | { readonly awaits: 'time'; readonly until: number };
 
 type Mode = 'leader' | 'follower' | 'observer';
 
@@ -15,8 +26,8 @@ type Mode = 'leader' | 'follower' | 'observer';
 export class Sampler {
   readonly #servers: RealServers;
   readonly #modes = new Map<Letter, Mode>();
-  /** Running servers without an open port. */
-  readonly #starting = new Set<Letter>();
+  /** Running servers whose Java still starts. */
+  readonly #starting = new Map<Letter, Start>();
   /** Since when a running server has not served. */
   readonly #idleSince = new Map<Letter, number>();
   readonly #running: Promise<unknown>;
@@ -44,7 +55,7 @@ export class Sampler {
     return this.#inModes('observer');
   }
 
-  /** Whether a process has not opened its port. */
+  /** Whether a process still starts. */
   get starting(): boolean {
     return this.#starting.size > 0;
   }
@@ -96,12 +107,25 @@ export class Sampler {
       timeoutMs: answerLimitMs,
     });
     const parsed = answer.kind === 'answered' ? parseServerAnswer(answer.text) : null;
-    if (answer.kind === 'refused' && this.#servers.awake(letter)) this.#starting.add(letter);
-    else if (this.#starting.delete(letter)) this.touch();
+    if (answer.kind === 'refused' && this.#servers.awake(letter))
+      this.#starting.set(letter, { awaits: 'client-port' });
+    else this.#followStart(letter, parsed?.kind === 'parsed');
     // The server was killed or stopped in the meantime. Its earlier answer is outdated.
     if (parsed?.kind !== 'parsed' || !this.#servers.awake(letter)) return null;
     const { mode } = parsed.value;
     return mode === 'standalone' ? null : mode;
+  }
+
+  #followStart(letter: Letter, serves: boolean): void {
+    const [start, now] = [this.#starting.get(letter), performance.now()];
+    if (start === undefined) return;
+    if (serves || (start.awaits === 'time' && now >= start.until)) {
+      this.#starting.delete(letter);
+      this.touch();
+    } else if (start.awaits === 'client-port')
+      this.#starting.set(letter, { awaits: 'election-port', since: now });
+    else if (start.awaits === 'election-port' && listensForVotes(this.#servers.addressOf(letter)))
+      this.#starting.set(letter, { awaits: 'time', until: now + 2 * (now - start.since) });
   }
 
   #note(letter: Letter, mode: Mode | null): void {
@@ -120,4 +144,12 @@ export class Sampler {
       this.#twoLeadersSince = null;
     }
   }
+}
+
+/** A connection would disturb the election. The state 0A is LISTEN. */
+function listensForVotes(address: string): boolean {
+  const listening = [...readFileSync('/proc/net/tcp', 'utf8').matchAll(/: (\w+:\w+) \S+ 0A /g)];
+  return listening
+    .map(([, own = '']) => parseSocketAddress(own))
+    .some((own) => own.address === address && own.port === 3888);
 }

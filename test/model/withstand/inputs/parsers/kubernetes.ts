@@ -1,5 +1,6 @@
 // Answers of kubectl, and the cluster file of a StatefulSet.
 
+import { stringify } from 'yaml';
 import { explainKubectl, parseApiAnswer } from '../../../../../src/platforms/kubernetes/api/kubectl.js';
 import { podSchema, statefulSetSchema } from '../../../../../src/platforms/kubernetes/api/objects.js';
 import { whyForwardEnded } from '../../../../../src/platforms/kubernetes/api/port-forward.js';
@@ -7,16 +8,16 @@ import { parseSetFile } from '../../../../../src/platforms/kubernetes/cluster-fi
 import { podsOf } from '../../../../../src/platforms/kubernetes/discover/find-set.js';
 import { setObstacles } from '../../../../../src/platforms/kubernetes/examine/set-obstacles.js';
 import { podState } from '../../../../../src/platforms/kubernetes/observe/pod-state.js';
-import {
-  podObject,
-  setFileText,
-  setObject,
-  storedSet,
-  viewOf,
-} from '../../../../support/kubernetes-objects.js';
+import { podObject, setObject, viewOf } from '../../../../support/kubernetes-objects.js';
 import type { Parser } from '../parser.js';
 
-const [cluster, view] = [storedSet(), viewOf()];
+const view = viewOf();
+const kubernetes = { context: 'test', namespace: 'default', statefulSet: 'zk', dnsSeconds: 30 };
+const file = { schema: 'succession.cluster/1', name: 'zk', platform: 'kubernetes', kubernetes } as const;
+const cluster = {
+  ...file,
+  found: { uid: 'set', container: 'zookeeper', pods: podsOf(view, []), servers: null },
+};
 
 export const kubernetesParsers: readonly Parser[] = [
   {
@@ -53,7 +54,7 @@ export const kubernetesParsers: readonly Parser[] = [
   {
     name: 'cluster file of Kubernetes',
     files: ['platforms/kubernetes/cluster-file'],
-    seeds: [setFileText.slice(0, setFileText.indexOf('found:'))],
+    seeds: [stringify(file)],
     parse: (text) => parseSetFile(text, 'succession.yaml'),
   },
 ];
