@@ -78,7 +78,7 @@ const cases: readonly Case[] = [
   [['lab', 'con'], ['continue']],
   [
     ['plan', '--platform', ''],
-    ['dcos', 'zookeeper'],
+    ['dcos', 'kubernetes', 'zookeeper'],
   ],
   [['--home', 'other', 'plan', '--allow-reb'], ['--allow-rebuild']],
   [['show', '2026'], ['20261123-063144-9f3a']],
