@@ -27,7 +27,7 @@ interface SetStarter {
   readonly cluster: LiveCluster;
 }
 
-/** Throws with exit status 5 if the StatefulSet can't be read, or runs no ZooKeeper. */
+/** Throws with exit status 5 if the StatefulSet can't be read. */
 export async function kubernetesStarter(
   statefulSet: string,
   options: KubernetesOptions,

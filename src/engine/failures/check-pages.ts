@@ -13,7 +13,7 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     cause:
       'Members with empty or restored disks have elected a leader without it, or it has returned from another ensemble.',
     evidence:
-      "Its `currentEpoch` or its last zxid is above the leader's. The zxid comes from its newest log or snapshot. A higher `acceptedEpoch` alone does not count. Or the leader's oldest log begins with a lower zxid than its last one, but at a later time.",
+      "Its `currentEpoch` or its last zxid is above the leader's. The zxid comes from its newest log or snapshot. A higher `acceptedEpoch` alone does not count. Or the leader has begun anew: for example, the member's log ends with zxid 0x100000009 at 10:00, and the leader's oldest log begins with 0x100000001 at 10:05.",
     remedy: [
       'Do not restart any member: after some elections, this member would join and take the data of the others.',
       'Decide which data are right. `succession recover --from-disk HOST` gives the data of that host to all members, and keeps a copy of each disk.',

@@ -59,12 +59,12 @@ export const dcosTraits: PlatformTraits = {
   replicated: ['zookeeper', 'mesos-log'],
   // DC/OS 1.9.
   zookeeper: '3.4.8',
-  // Exhibitor configures ZooKeeper and restarts it.
   lostQuorum: {
     reason:
       "Mesos' replicated log and the databases on the masters have quorums of their own, which need their own recovery.",
     page: 'docs/how-to/lost-quorum-on-dcos.md',
   },
+  // Exhibitor configures ZooKeeper and restarts it.
   capabilities: {
     seeds: false,
     observers: false,
