@@ -9,6 +9,7 @@ import {
 } from './address-sets/address-list.js';
 import { editFaults, moveFaults, unknownMember } from './change/edit-faults.js';
 import type { Edits } from './change/edits.js';
+import { type ReplicasRequest, withReplicas } from './change/replicas.js';
 import { unusedIds } from './change/unused-ids.js';
 import {
   byCodeUnit,
@@ -32,6 +33,7 @@ export type Change =
   | RestartRequest
   | RebootRequest
   | MoveRequest
+  | ReplicasRequest
   | Edits;
 
 /** Restarts that change no server list. */
@@ -120,7 +122,9 @@ function resolveVoters(
   if (change.kind === 'restart' || change.kind === 'reboot')
     return resolveRestarts(current, change, observers);
   if (change.kind === 'move') return resolveMoves(current, change, observers);
-  return resolveEdits(current, policy, change, observers);
+  if (change.kind === 'edits') return resolveEdits(current, policy, change, observers);
+  const target = withReplicas(current, change);
+  return target.ok ? resolveMembers(policy, target.value) : target;
 }
 
 function resolveMoves(

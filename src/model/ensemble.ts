@@ -67,6 +67,11 @@ export function quorumOf(size: number): number {
   return Math.floor(size / 2) + 1;
 }
 
+/** Whether this many servers are too few for a quorum of one server list beside a quorum of another, with these sizes. */
+export function fitsOneQuorum(servers: number, firstSize: number, secondSize: number): boolean {
+  return servers < quorumOf(firstSize) + quorumOf(secondSize);
+}
+
 export function idOf(ensemble: Ensemble, address: Address): number | undefined {
   return ensemble.find((member) => member.address === address)?.id;
 }

@@ -116,8 +116,8 @@ export type RunProgress =
   /** What the run observes of Mesos, on DC/OS. */
   | { readonly kind: 'mesos'; readonly reading: DependentReading }
   | { readonly kind: 'task'; readonly progress: TaskProgress }
-  /** What the run waits for before it can take the cluster's lock. */
-  | { readonly kind: 'waiting'; readonly text: string }
+  /** What the run waits for before it can take the cluster's lock. With `needsPerson`: what a step needs from the operator. */
+  | { readonly kind: 'waiting'; readonly text: string; readonly needsPerson?: true }
   /** The run is not affected. */
   | { readonly kind: 'notification-failed'; readonly text: string };
 

@@ -45,6 +45,7 @@ import { singleMasterReason } from './findings/single-master.js';
 import { alternativeSummary } from './wording.js';
 import { awaitedMachines, usedShortcuts } from './shortcuts.js';
 import { traitsOf } from './platform-traits.js';
+import { chartFinding, resizeObstacles, resizeStages } from './route/resize-stages.js';
 import { rebootStages } from './route/reboot-stages.js';
 import { restartStages, upgradeRounds } from './route/restart-stages.js';
 import { areSecurityRounds } from './route/setting-rounds.js';
@@ -119,6 +120,7 @@ function planFor(request: PlanRequest, change: Change): PlanResult {
     ...blockers(request, goal.value),
     ...reconfigureObstacles(request, goal.value),
     ...moveObstacles(request),
+    ...resizeObstacles(request),
   ];
   if (forbidden.length > 0) {
     const findings = [...forbidden, ...noted];
@@ -130,6 +132,7 @@ function planFor(request: PlanRequest, change: Change): PlanResult {
     const services = request.stageFindings?.(stages, settingOf(request)) ?? [];
     const findings = [
       ...proofFindings(proof),
+      ...(change.kind === 'replicas' ? stages.map(chartFinding) : []),
       ...(request.halfDone === undefined
         ? []
         : halfDoneFindings({ ...request, from: current }, request.halfDone)),
@@ -196,6 +199,7 @@ function voterStages(request: PlanRequest, goal: Goal, setting: StageOptions): B
     return halfDoneStages({ from: current, to: goal.target }, request.halfDone, setting);
   if (request.change.kind === 'reboot') return rebootStages(request, request.change, restarts, setting);
   if (request.change.kind === 'move') return moveStages(request, setting);
+  if (request.change.kind === 'replicas') return resizeStages(current, goal.target, setting);
   if (restarts.length > 0) return restartStages(request, restarts, setting);
   if (request.reconfigure === true) return reconfigureStages(request, goal, setting);
   const isChange = !sameEnsemble(current, goal.target);

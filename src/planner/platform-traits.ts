@@ -44,6 +44,8 @@ export interface Capabilities {
   readonly recovery: boolean;
   /** `--move` can give a member a new machine under its name or address. */
   readonly moves: boolean;
+  /** Its members come from one template, and `--replicas` changes their number. */
+  readonly replicas: boolean;
   /** Its clusters can run a plan that was made for another platform, as a test of that plan. */
   readonly foreignPlans: boolean;
   /** A rehearsal on plain servers shows how long the steps take on this platform. */
@@ -56,7 +58,7 @@ export interface Capabilities {
 
 /**
  * - `replacement`: a member goes to another host.
- * - `members`: the number of voters or observers changes.
+ * - `members`: voters or observers are added or removed by their names.
  * - `settings`: `--set`.
  * - `command`: `--while-stopped`.
  */

@@ -6,16 +6,24 @@ import { sameEnsemble } from '../model/ensemble.js';
 import type { Fault } from '../model/fault.js';
 import type { Stage } from './plan.js';
 import { type RefusableWork, traitsOf } from './platform-traits.js';
+import { isByTemplate } from './stage-state.js';
 import { workOf } from './work/stage-work.js';
 
 /** Why the platform does not make this change, and what to do instead. Null: it has no such objection. */
 export function refusalOfChange(platform: string, change: Change): Fault | null {
-  return refusalOf(platform, workInChange(change));
+  const { capabilities, title } = traitsOf(platform);
+  if (change.kind !== 'replicas' || capabilities.replicas) return refusalOf(platform, workInChange(change));
+  return {
+    rule: 'refused-work',
+    place: '--replicas',
+    message: `--replicas is for a StatefulSet of Kubernetes. A ${title} cluster needs the names of the hosts.`,
+    remedy: 'Use --add A or --remove A.',
+  };
 }
 
 /** The same for the stage of a plan file. */
 export function refusalOfStage(platform: string, stage: Stage): Fault | null {
-  return refusalOf(platform, workInStage(stage));
+  return isByTemplate(platform, stage) ? null : refusalOf(platform, workInStage(stage));
 }
 
 function refusalOf(platform: string, kinds: readonly RefusableWork[]): Fault | null {
@@ -36,6 +44,8 @@ function workInChange(change: Change): readonly RefusableWork[] {
       return ['replacement'];
     case 'reboot':
       return ['reboot'];
+    case 'replicas':
+      return [];
     case 'restart':
       return compact([
         change.upgradeTo !== undefined && 'upgrade',

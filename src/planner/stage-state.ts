@@ -1,10 +1,12 @@
 // The state of a stage at one moment. The scheduler searches it, and the engine observes it.
 
+import { isResize } from '../model/change/replicas.js';
 import { type Address, idOf, type Member, noObservers } from '../model/ensemble.js';
 import { familyOf } from '../model/family.js';
 import type { ObservedState } from '../proof/zookeeper/script.js';
 import { isGone, type StageEnsembles, topologyOf } from '../proof/zookeeper/topology.js';
 import type { Plan, ServiceGate, Stage } from './plan.js';
+import { traitsOf } from './platform-traits.js';
 import { factsOf } from './work/rolling.js';
 import { emptyHostsOf, type StageWork, workOf } from './work/stage-work.js';
 
@@ -68,17 +70,30 @@ export function stateAtStart(stage: Omit<StageState, 'servers'>, down: readonly 
 /** What changes the rules of a stage. */
 export type StageRules = Pick<
   StageEnsembles,
-  'admitted' | 'addsObservers' | 'restarts' | 'nextFamily' | 'move'
+  'admitted' | 'addsObservers' | 'restarts' | 'nextFamily' | 'move' | 'byTemplate'
 > &
   Partial<Pick<StageEnsembles, 'family'>>;
 
 /** The rules of a stage of this plan, besides its ensembles. */
 export function rulesOf(
-  { quorumKerberos, observers = noObservers, stages }: Pick<Plan, 'quorumKerberos' | 'observers' | 'stages'>,
+  {
+    platform,
+    quorumKerberos,
+    observers = noObservers,
+    stages,
+  }: Pick<Plan, 'platform' | 'quorumKerberos' | 'observers' | 'stages'>,
   stage: Stage,
 ): StageRules {
   const accepted = quorumKerberos === true ? acceptedHosts(observers.from, stages.map(workOf)) : 'all';
-  return rulesOfWork(workOf(stage), stage.fresh, accepted);
+  const rules = rulesOfWork(workOf(stage), stage.fresh, accepted);
+  return isByTemplate(platform, stage) ? { ...rules, byTemplate: true } : rules;
+}
+
+/** Whether the stage changes the size of a StatefulSet, and does nothing else. */
+export function isByTemplate(platform: string, stage: Stage): boolean {
+  const work = workOf(stage);
+  const isPlain = work.kind === 'membership' && work.method === 'restart' && work.observers === null;
+  return isPlain && traitsOf(platform).capabilities.replicas && isResize(stage.from, stage.ensemble);
 }
 
 /**

@@ -15,7 +15,8 @@ import { finishCheck } from './zookeeper/can-finish.js';
 import { compileSchedule, maxServers } from './zookeeper/compiled-schedule.js';
 import { counterexampleOf } from './zookeeper/counterexample.js';
 import { coveringFamilies } from './zookeeper/mixed-versions.js';
-import { ensembleModel } from './zookeeper/model.js';
+import { withEvictions } from './zookeeper/evictions.js';
+import { type EnsembleModel, ensembleModel } from './zookeeper/model.js';
 import type { ProofBounds, Refutation, Replicated, ScriptProof, AnyRule } from './script-proof.js';
 import { isReconfigureState, type ObservedState, type Script } from './zookeeper/script.js';
 import { ensembleEncoding } from './zookeeper/state.js';
@@ -69,12 +70,17 @@ function proveMove(script: Script, bounds: ProofBounds): ScriptProof {
 }
 
 function proveEnsemble(script: Script, bounds: ProofBounds, replan: Replan): ScriptProof {
-  const canFinish = finishCheck(compileSchedule(script), replan);
-  const options = { faults: bounds.faults, canFinish };
-  const model = ensembleModel(script, options);
+  const { faults } = bounds;
+  const modelOf = (start: Script): EnsembleModel =>
+    ensembleModel(start, { faults, canFinish: finishCheck(compileSchedule(start), replan) });
+  const newModel = (): EnsembleModel =>
+    script.byTemplate === true ? withEvictions(script, faults, modelOf) : modelOf(script);
+  const model = newModel();
   return proofOf(model, ensembleEncoding, bounds, (violation) => {
-    const { trace, end } = ensembleTrace(script, options, violation);
-    return { trace, counterexample: counterexampleOf(model.compiled, violation.broken, trace, end) };
+    const { trace, end } = ensembleTrace(newModel(), violation);
+    const counterexample = counterexampleOf(model.compiled, violation.broken, trace, end);
+    // A lab has no template, so it can't repeat an eviction.
+    return { trace: end.evicted === 0 ? trace : [], counterexample };
   });
 }
 

@@ -38,7 +38,11 @@ export async function installRelease(
   mkdirSync(folder);
   const node = (argv: readonly string[]): RunningCommand => {
     const environment = [`KUBECONFIG=${kubeconfig}`, `SUCCESSION_HOME=${home}`, 'NO_COLOR=1'];
-    return follow(lab.spawn('laptop.sh', ['env', ...environment, process.execPath, ...argv], folder));
+    const command = follow(
+      lab.spawn('laptop.sh', ['env', ...environment, process.execPath, ...argv], folder),
+    );
+    release.onCommand(command);
+    return command;
   };
   const run = (...args: string[]): Promise<CommandEnd> => node([bin, ...args]).end;
   const kubectl = (...args: string[]): Promise<string> => lab.admin(['kubectl', '-n', namespace, ...args]);
@@ -50,6 +54,8 @@ export async function installRelease(
   const release = {
     home,
     kubeconfig,
+    /** Gets each command at its start. */
+    onCommand: (_: RunningCommand): void => undefined,
     run,
     kubectl,
     status,
@@ -58,7 +64,7 @@ export async function installRelease(
     killed: (_: string, point: object, args: readonly string[]) =>
       node([killedCommand, JSON.stringify(point), ...args]),
     helm: (changed: object, ...options: string[]) => lab.helm(namespace, changed, ...options),
-    writer: (members = 3) => lab.writer(namespace, members),
+    writer: (members = 3, judged = members) => lab.writer(namespace, members, judged),
     inPod: (pod: string, script: string) => kubectl('exec', pod, '-c', 'zookeeper', '--', 'sh', '-c', script),
     findings: async () => (await status()).checks?.findings ?? [],
     /** By the name of each pod. */
@@ -85,11 +91,7 @@ export async function installRelease(
       await expect.poll(() => release.modes(pods), soon).not.toContain('none');
       await kubectl('wait', '--for=condition=Ready', 'pod', '--selector=app=zk', '--timeout=120s');
     },
-    /** The lowest or the highest one. */
-    follower: async (which: 'lowest' | 'highest' = 'lowest') => {
-      const modes = await release.modes();
-      return `zk-${which === 'lowest' ? modes.indexOf('follower') : modes.lastIndexOf('follower')}`;
-    },
+    follower: async () => `zk-${(await release.modes()).indexOf('follower')}`,
     /** Nothing differs from Helm's manifest, and nothing of a run is left. */
     expectAsInstalled: async () => {
       const manifest = await lab.admin(['helm', 'get', 'manifest', 'zk', '-n', namespace]);

@@ -1,6 +1,6 @@
-"""A client that Succession has not written: kazoo_writer.py HOST...
+"""A client that Succession has not written: kazoo_writer.py HOST,HOST... JUDGED,JUDGED...
 
-It writes 20 znodes a second until its input ends. Then it looks for each acknowledged write on each HOST alone, and prints
+It writes 20 znodes a second until its input ends. Then it looks for each acknowledged write on each JUDGED alone, and prints
 one line of JSON. The epochs of the writes show the elections.
 """
 
@@ -11,9 +11,9 @@ import time
 
 from kazoo.client import KazooClient
 
-hosts = sys.argv[1:]
+hosts, judged = sys.argv[1], sys.argv[2].split(",")
 retry = {"max_tries": -1, "delay": 0.1, "backoff": 1}
-client = KazooClient(",".join(hosts), timeout=10, connection_retry=retry)
+client = KazooClient(hosts, timeout=10, connection_retry=retry)
 client.start(timeout=120)
 root = client.create("/kazoo-", sequence=True)
 first_session = client.client_id[0]
@@ -50,7 +50,7 @@ def lost_on(host):
 
 print(json.dumps({
     "acknowledged": len(acknowledged),
-    "lost": [lost_on(host) for host in hosts],
+    "lost": [lost_on(host) for host in judged],
     "elections": max(epochs) - min(epochs),
     "secondsWithoutWrites": round(sum(gap for gap in gaps if gap > 0.5), 1),
     "keptSession": (client.client_id or [None])[0] == first_session,

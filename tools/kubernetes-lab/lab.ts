@@ -6,6 +6,7 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import * as z from 'zod';
 
@@ -102,11 +103,17 @@ export class KubernetesLab {
     return path;
   }
 
-  /** Resolves when kazoo writes. The result ends that, and looks for each write on each of the members. */
-  async writer(namespace: string, members: number): Promise<() => Promise<KazooVerdict>> {
-    const hosts = Array.from(
-      { length: members },
-      (_, n) => `zk-${n}.zk-headless.${namespace}.svc.cluster.local`,
+  /**
+   * Resolves when kazoo writes through the first `members` pods. The result ends that, and looks for each write on each of the
+   * first `judged` pods.
+   */
+  async writer(
+    namespace: string,
+    members: number,
+    judged: number = members,
+  ): Promise<() => Promise<KazooVerdict>> {
+    const hosts = [members, judged].map((length) =>
+      Array.from({ length }, (_, n) => `zk-${n}.zk-headless.${namespace}.svc.cluster.local`).join(),
     );
     const child = this.spawn('client.sh', ['/usr/bin/python3', join(here, 'kazoo_writer.py'), ...hosts]);
     let log = '';
@@ -124,6 +131,22 @@ export class KubernetesLab {
       return verdictSchema.parse(JSON.parse(printed));
     };
   }
+}
+
+/** Values of the lab's chart. */
+export interface ChartSize {
+  readonly replicas: number;
+  readonly listed: number;
+}
+
+/** Reads the output of a run as its operator does, and calls `change` for each request to change the chart. */
+export function onChartRequests(child: ChildProcess, change: (size: ChartSize) => void): void {
+  const request = /Now change the chart: set OnDelete, replicas: (\d), and (?:zk-0 (?:to|and) )?zk-(\d) in/;
+  for (const input of [child.stdout, child.stderr].filter((stream) => stream !== null))
+    createInterface({ input }).on('line', (line) => {
+      const [, replicas, last] = request.exec(line) ?? [];
+      if (replicas !== undefined) change({ replicas: Number(replicas), listed: Number(last) + 1 });
+    });
 }
 
 /** The Role has a comment `# For JOB` above the rules of each further job. */

@@ -15,6 +15,7 @@ export interface ChangeOptions {
   readonly move: readonly string[];
   readonly add: readonly string[];
   readonly remove: readonly string[];
+  readonly replicas?: number | undefined;
   readonly rebuild: readonly string[];
   /** An empty text names all members. */
   readonly restart: readonly string[];
@@ -97,6 +98,7 @@ export function withEditOptions<C extends Command>(command: C): C {
     .addOption(repeatable('--move <A=NEW>', 'give a member a new machine under its name or address'))
     .addOption(repeatable('--add <A>', 'add a member'))
     .addOption(repeatable('--remove <A>', 'remove a member or an observer'))
+    .option('--replicas <n>', 'on Kubernetes: number of members after the change', integer(1, 9))
     .addOption(repeatable('--rebuild <A>', 'restart a member or an observer with an empty disk'))
     .addOption(
       repeatable('--restart [A]', 'restart a member or an observer; without a value, all').preset(''),
@@ -145,7 +147,7 @@ export function withEditOptions<C extends Command>(command: C): C {
  * the plan file.
  */
 export function typesChange(command: Command): boolean {
-  return ['target', 'restart', 'reboot', 'upgradeTo', 'move', ...editFields].some(
+  return ['target', 'restart', 'reboot', 'upgradeTo', 'move', 'replicas', ...editFields].some(
     (name) => command.getOptionValueSource(name) === 'cli',
   );
 }
@@ -154,7 +156,7 @@ export function typesChange(command: Command): boolean {
 export function changeFieldsOf(options: Omit<ChangeOptions, 'platform'>): {
   readonly [Field in keyof Required<ChangeFields>]: ChangeFields[Field];
 } {
-  const { target, replace, move, add, remove, rebuild, addObserver, promote, demote } = options;
+  const { target, replace, move, add, remove, replicas, rebuild, addObserver, promote, demote } = options;
   const { upgradeTo, whileStopped, set, down, gone, leader, spare, candidate } = options;
   const { zookeeper, dcos, allowRebuild, allowRenumber, allowOutage, reconfig, faults } = options;
   const restarts = {
@@ -162,7 +164,7 @@ export function changeFieldsOf(options: Omit<ChangeOptions, 'platform'>): {
     reboot: namedOrAll(options.reboot),
     rebootLimit: options.rebootLimit,
   };
-  const edits = { target, replace, move, add, remove, rebuild, addObserver, promote, demote };
+  const edits = { target, replace, move, add, remove, replicas, rebuild, addObserver, promote, demote };
   const assumptions = { down, gone, leader, spare, candidate, zookeeper, dcos, reconfig };
   const limits = { allowRebuild, allowRenumber, allowOutage, shortcuts: options.shortcuts, faults };
   return { ...edits, ...restarts, upgradeTo, whileStopped, set, ...assumptions, ...limits };

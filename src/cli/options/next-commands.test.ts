@@ -24,6 +24,7 @@ const examples: { readonly [Kind in NextCommand['kind']]: NextCommand & { readon
   explain: { kind: 'explain', code: 'two-leaders' },
   repair: { kind: 'repair', lost },
   restart: { kind: 'restart', host: 'zk1', settings: ['syncLimit=7'] },
+  replicas: { kind: 'replicas', count: 3 },
   upgrade: { kind: 'upgrade', version: '3.9.3' },
   target: { kind: 'target', members: '1:zk1,2:zk2,3:zk3', gone: ['zk3'] },
   exchange: { kind: 'exchange', leaving: ['zk1'], joining: ['zk4', 'zk5'] },

@@ -26,7 +26,7 @@ import { eventMessage, eventRegistry } from '../../engine/journal/event-registry
 export interface RunDisplay extends Required<
   Pick<RunPorts, 'onRecord' | 'onProgress' | 'onServices' | 'onDependent' | 'onTaskProgress' | 'note'>
 > {
-  /** Prints a problem that does not affect the run. */
+  /** Prints a line that stays: a problem that does not affect the run, or what the run needs from a person. */
   readonly warn: (text: string) => void;
   /** Leaves the last frame on the terminal. */
   readonly end: () => void;

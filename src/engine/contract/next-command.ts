@@ -24,6 +24,7 @@ export type NextCommand =
   /** Replaces each machine that is gone, and rebuilds the other servers. */
   | { readonly kind: 'repair'; readonly lost: readonly LostMember[] }
   | { readonly kind: 'restart'; readonly host?: Address; readonly settings?: readonly string[] }
+  | { readonly kind: 'replicas'; readonly count: number }
   | { readonly kind: 'upgrade'; readonly version: string }
   /** `members`: addresses, or a server list with its ids. */
   | { readonly kind: 'target'; readonly members: string; readonly gone?: readonly Address[] }
@@ -86,6 +87,8 @@ function wordsOf(next: NextCommand): readonly string[] {
         ...(next.host === undefined ? [] : [next.host]),
         ...each('--set', next.settings),
       ];
+    case 'replicas':
+      return ['apply --replicas', String(next.count)];
     case 'upgrade':
       return ['apply --upgrade-to', next.version, '--while-stopped COMMAND'];
     case 'target':

@@ -97,7 +97,7 @@ export type HostUnknown = UnobservedHost | StoppedHost;
 export interface StoppedHost extends Omit<UnobservedHost, 'obstacle'> {
   readonly obstacle: 'stopped';
   readonly instance: HostInstance;
-  /** Whether nothing can start the server until an action allows that. */
+  /** Whether nothing can start the server until a step allows that. */
   readonly isHeld: boolean;
 }
 

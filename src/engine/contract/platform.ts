@@ -42,6 +42,8 @@ export interface ActionContext {
   readonly pauseRequested?: () => boolean;
   /** Shows how far the action is, as one line. */
   readonly say?: (text: string) => void;
+  /** Tells the operator what the action needs from a person. Unlike `say`, it shows at once, and also with `--quiet`. */
+  readonly request?: ((text: string) => void) | undefined;
 }
 
 /** What a gate expects and observes at one moment. */

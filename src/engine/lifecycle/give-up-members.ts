@@ -17,6 +17,7 @@ import { offer, type RunDirection } from '../contract/next-command.js';
 import type { GivenUp } from '../journal/events.js';
 import { withMembersGivenUp } from '../journal/fold-journal.js';
 import { currentStage, hasChangedCluster, isRollback, type RunState } from '../journal/run-state.js';
+import { isByTemplate } from '../../planner/stage-state.js';
 import { noSchedule } from '../loop/decide.js';
 import { idleSteps, proofRules } from '../loop/observe-and-prove.js';
 import {
@@ -28,7 +29,7 @@ import {
 import { type ObservePorts, observeStage } from '../observe/observe-stage.js';
 import { hostUnknown } from '../observe/state-failures.js';
 import { proveRest } from '../run/prove-rest.js';
-import { returnObstacle } from './rollback-obstacle.js';
+import { commandToResume, returnObstacle } from './rollback-obstacle.js';
 import { planRollback } from './undo-stage.js';
 import { lastResorts, withWaysOn } from '../loop/ways-on.js';
 
@@ -54,6 +55,8 @@ export async function reviewLosses(
   direction: RunDirection,
   members: readonly LostMember[],
 ): Promise<LossReview | Refusal> {
+  if (before.plan.stages.some((stage) => isByTemplate(before.plan.platform, stage)))
+    return { kind: 'refused', failure: podsReturn(before) };
   const snapshot = await takeSnapshot(
     ports.platform,
     members.map(({ address }) => address),
@@ -80,6 +83,18 @@ export async function reviewLosses(
       ...(gone.length > 0 ? [{ kind: 'gone', addresses: gone } as const] : []),
       ...(outages > 0 ? [{ kind: 'outage', steps: outages } as const] : []),
     ],
+  };
+}
+
+function podsReturn(state: RunState): Failure {
+  return {
+    code: 'no-schedule',
+    responsible: 'operator',
+    message: 'no member can be given up while the size changes: the StatefulSet would start its pod again',
+    seen: [],
+    expected: 'neither --down nor --gone',
+    next: ['make that pod run: `succession status` says why it does not'],
+    commands: [commandToResume(state)],
   };
 }
 

@@ -5,6 +5,7 @@ import { describeEnsemble, sameEnsemble } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
+import { isByTemplate } from '../../planner/stage-state.js';
 import { movesIn, newSettingsOf, upgradesIn } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
 import { type NextCommand, offer, type OfferedCommand } from '../contract/next-command.js';
@@ -48,9 +49,11 @@ export function wayBack(state: RunState): Failure {
 }
 
 function oppositeChange(
-  { plan: { from, to, stages }, clusterFile }: RunState,
+  { plan: { platform, from, to, stages }, clusterFile }: RunState,
   isUpgrade: boolean,
 ): readonly OfferedCommand[] {
+  if (stages.some((stage) => isByTemplate(platform, stage)))
+    return [offer({ kind: 'replicas', count: from.length }, 'return to the former size', clusterFile)];
   if (!sameEnsemble(from, to)) {
     const [joining, leaving] = [missingFrom(to, from), missingFrom(from, to)];
     const next: NextCommand =

@@ -80,6 +80,7 @@ async function performStep(
     signal,
     pauseRequested: run.pauseRequested,
     say: (text) => run.onTaskProgress?.({ kind: 'note', text }),
+    request: run.onRequest,
   });
   const lock = check() ? await run.lock.confirmQuickly() : null;
   if (lock?.kind === 'lost') return { kind: 'failed', failure: lock.failure };

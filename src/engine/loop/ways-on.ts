@@ -4,7 +4,7 @@ import { type Address, addressesIn, idOf, noObservers, quorumOf } from '../../mo
 import { acceptsConnections } from '../../model/member-condition.js';
 import type { Stage } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
-import { goneIn } from '../../planner/stage-state.js';
+import { goneIn, isByTemplate } from '../../planner/stage-state.js';
 import { restartFactsOf, rollingWorkOf } from '../../planner/work/stage-work.js';
 import { advise, type Trouble, waysOut } from '../contract/advise.js';
 import type { Failure, FailureCode } from '../contract/failure.js';
@@ -56,6 +56,8 @@ export async function withWaysOn(
 ): Promise<Failure> {
   const stage = state.plan.stages.find((one) => !hasStageEnded(state, one)) ?? state.plan.stages.at(-1);
   if (stage === undefined || needingPerson.includes(failure.code) || signal.aborted) return failure;
+  // A StatefulSet starts each of its pods again, so no member can be given up while its size changes.
+  if (isByTemplate(state.plan.platform, stage)) return failure;
   const addresses = serversAbout(state, stage, failure);
   const snapshot = await takeSnapshot(platform, addresses, signal, goneIn(state.plan, stage));
   // A run without that member would not watch it, and give its id away.

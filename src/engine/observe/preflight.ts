@@ -290,6 +290,8 @@ export function listUnknown(members: Ensemble, snapshot: ClusterSnapshot): Failu
 /** Refuses a new member that can't be observed, that runs a server, or that has data. */
 function uncleanNewMember(address: Address, snapshot: ClusterSnapshot): Failure | null {
   const host = snapshot.hosts.get(address);
+  // A pod that does not exist yet. Its platform looks for an earlier disk.
+  if (host?.kind === 'unknown' && host.obstacle === 'stopped' && host.isHeld) return null;
   if (host === undefined || host.kind === 'unknown') {
     return notAsPlanned(
       `the new member ${address} can't be observed: ${host?.reason ?? 'no answer'}`,

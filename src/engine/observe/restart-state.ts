@@ -103,7 +103,7 @@ function readMember(context: StageContext, snapshot: ClusterSnapshot, address: A
 
 /**
  * Reads a stopped member whose files are not known. Nothing shows that it has had its step, so it still needs it. Without its
- * files, only a stage that keeps the server list has a state for it.
+ * files, it has a state only if the stage keeps the server list, or if its next instance gets the list of a template anyway.
  */
 function readWithoutFiles(
   context: StageContext,
@@ -112,12 +112,17 @@ function readWithoutFiles(
 ): ServerReading {
   const { stage, reseeds, down = [] } = context;
   const { address } = host;
-  if (!sameEnsemble(stage.from, stage.ensemble)) return refusedState(hostUnknown(address, host.reason));
+  const isResize = context.rules?.byTemplate === true;
+  if (!isResize && !sameEnsemble(stage.from, stage.ensemble))
+    return refusedState(hostUnknown(address, host.reason));
   const installed = ![...stage.fresh, ...reseeds].includes(address);
+  const stopped = { address, running: false, fenced: host.isHeld, installed };
+  if (idOf(stage.from, address) === undefined) return found({ ...stopped, holds: 'nothing' });
+  if (idOf(stage.ensemble, address) === undefined) return found({ ...stopped, holds: 'from' });
   if (installed && !mayBeDown(context, address) && !down.includes(address))
     return refusedState(memberStopped(host, snapshot));
-  const needsStep = !installed || rollingWorkOf(stage)?.servers.includes(address) === true;
-  return found({ address, running: false, fenced: host.isHeld, installed, holds: needsStep ? 'from' : 'to' });
+  const needsStep = isResize || !installed || rollingWorkOf(stage)?.servers.includes(address) === true;
+  return found({ ...stopped, holds: needsStep ? 'from' : 'to' });
 }
 
 /** Reads a member that keeps its disk for the rest of the stage. */

@@ -81,9 +81,11 @@ export function reseedStamp(stamp: string): string {
  * False for a host that must still start from an empty disk in this stage. The stamp shows that it has done
  * so. An install that was interrupted before the first start has left the stamp but no data, and is repeated.
  */
-export function isInstalled({ stage, stamp, reseeds }: StageContext, host: HostObservation): boolean {
+export function isInstalled({ stage, stamp, reseeds, rules }: StageContext, host: HostObservation): boolean {
   const isReseeded = reseeds.includes(host.address);
   if (!isReseeded && !stage.fresh.includes(host.address)) return true;
+  // The StatefulSet starts a new pod on a new claim, and nothing can write a stamp before that.
+  if (!isReseeded && rules?.byTemplate === true) return host.running;
   return host.stamp === (isReseeded ? reseedStamp(stamp) : stamp) && (host.running || host.hasData);
 }
 

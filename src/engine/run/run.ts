@@ -42,6 +42,8 @@ export interface Run extends GatePorts {
   /** Where a person approves steps. Without it, a run that needs an approval pauses. */
   readonly approvalChannel?: ApprovalChannel;
   readonly onTaskProgress?: (progress: TaskProgress) => void;
+  /** Gets what a step needs from a person. */
+  readonly onRequest?: (text: string) => void;
   /** Receives the state of the servers during tasks and approvals. At other times the gates report it. */
   readonly onServices?: (services: Services) => void;
   /** Receives the state of the dependent service, about once a second for each member. */

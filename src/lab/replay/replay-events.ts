@@ -117,6 +117,8 @@ function actionsOf(
       return wakeAndWait(compiled, 'serve', 1 << event.server);
     case 'elect':
       return electActions(compiled, at(trace, index));
+    // A trace with an eviction is never replayed.
+    case 'evict':
     case 'crash':
       return [...quiet, { kind: 'crash', host }];
     case 'restart':

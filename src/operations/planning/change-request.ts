@@ -40,6 +40,8 @@ export const changeFields = {
   move: list,
   add: list,
   remove: list,
+  /** On Kubernetes: the number of members after the change. */
+  replicas: z.int().min(1).max(9).optional(),
   /** Members or observers that restart with an empty disk. */
   rebuild: list,
   restart: z.union([z.literal('all'), hostsList]).default([]),
@@ -161,6 +163,7 @@ export function currentEnsemble(request: Pick<ChangeRequest, 'platform' | 'curre
 export function namesChange(request: Omit<ChangeRequest, 'platform'>): boolean {
   return (
     request.target !== undefined ||
+    request.replicas !== undefined ||
     namesRestart(request) ||
     namesReboot(request) ||
     namesEdits(request) ||
@@ -197,6 +200,10 @@ export function noChangeError(
 }
 
 export function requestedChange(request: ChangeRequest): Change {
+  if (request.replicas !== undefined) {
+    checkAlone('--replicas', { ...request, replicas: undefined });
+    return { kind: 'replicas', count: request.replicas };
+  }
   if (request.move.length > 0) return requestedMoves(request);
   if (namesReboot(request)) return requestedReboot(request);
   if (request.rebootLimit !== undefined)
@@ -205,13 +212,17 @@ export function requestedChange(request: ChangeRequest): Change {
 }
 
 function requestedMoves(request: ChangeRequest): Change {
-  const { move, set, whileStopped, rebootLimit, platform } = request;
-  if (namesChange({ ...request, move: [] }) || set.length > 0 || (whileStopped ?? rebootLimit) !== undefined)
+  checkAlone('--move', { ...request, move: [] });
+  return { kind: 'move', moves: replacements(request.move, request.platform, '--move') };
+}
+
+/** `rest`: the request without this option. */
+function checkAlone(option: string, rest: ChangeRequest): void {
+  if (namesChange(rest) || rest.set.length > 0 || (rest.whileStopped ?? rest.rebootLimit) !== undefined)
     throw badInput(
-      '--move can’t be combined with another change, such as --replace, --restart or --set.',
+      `${option} can’t be combined with another change, such as --replace, --restart or --set.`,
       '  Make two plans, one after the other.',
     );
-  return { kind: 'move', moves: replacements(move, platform, '--move') };
 }
 
 function replacements(texts: readonly string[], platform: string, option: string): readonly Replacement[] {

@@ -52,7 +52,7 @@ export async function checkReadiness(
   { file, cluster, plan, observers, snapshot: known }: PlannedCluster,
   purpose: 'plan' | 'apply',
 ): Promise<PlanReadiness> {
-  const platform = cluster.platformFor(observers);
+  const platform = cluster.platformFor(observers, plan);
   const [{ readiness, used, findings }, snapshot] = await Promise.all([
     within(deepCheckLimitMs, stop, (signal) =>
       examineFor(platform, plan, { depth: 'deep', plan, say, clusterFile: file }, signal),

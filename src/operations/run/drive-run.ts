@@ -152,7 +152,7 @@ function driveLive(
           }),
           ...measuring,
           ...prover,
-          platform: cluster.platformFor(observers),
+          platform: cluster.platformFor(observers, plan),
           lock: zookeeperLock(cluster.reach, lockAddresses(cluster, plan)),
           runTasks,
           ...(purpose === 'apply' && {
@@ -248,6 +248,7 @@ function operatorPorts(
     onDependent: (reading) => report({ kind: 'mesos', reading }),
     onTaskProgress: (progress) => report({ kind: 'task', progress }),
     note: (text) => report({ kind: 'waiting', text }),
+    onRequest: (text) => report({ kind: 'waiting', text, needsPerson: true }),
   } satisfies Partial<RunPorts>;
 }
 

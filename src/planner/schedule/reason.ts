@@ -79,6 +79,8 @@ function fenceReason({ topology, step }: StepContext): string {
 
 function installReason({ topology, before, step }: StepContext): string {
   const bit = 1 << step.server;
+  if ((step.effect.after.serving & bit) === 0)
+    return 'it starts first and waits, so that the outage is one restart';
   if (before.leader < 0) return 'it completes a quorum and copies the data of the others';
   if ((topology.survivors & bit) !== 0) return 'all others serve and know its address, so it joins at once';
   const { from, to } = topology.views;
@@ -143,6 +145,7 @@ function followerReason(topology: Topology, before: Moment, awaited: ServerSet):
 function withOutage({ topology, before, step, fullStop }: StepContext, why: string): string {
   if (step.effect.failureTolerance >= 0 || fullStop) return why;
   const { from, to } = topology.views;
+  if (from.size === 1 && step.effect.after.leader >= 0) return `${why}; no service while it restarts`;
   if (from.size === 1) return `${why}; no service until then: 1 of ${to.size} is no quorum`;
   const list = (before.to & before.serving) === before.serving ? to : from;
   const present = before.leader < 0 ? before.running : before.serving;

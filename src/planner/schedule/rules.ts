@@ -1,7 +1,8 @@
 // Rules for the next step: one quorum, one server per id, one server at a time.
 
 import { at } from '../../model/invariant.js';
-import { count, filterSet, has, membersOf, type ServerSet } from '../../model/bit-set.js';
+import { count, filterSet, has, membersOf, type ServerSet, setOf } from '../../model/bit-set.js';
+import { fitsOneQuorum } from '../../model/ensemble.js';
 import type { RestartStepKind } from '../../model/stage.js';
 import { type Topology } from '../../proof/zookeeper/topology.js';
 import { stepEffect, type Effect, type Moment, type ServerStep } from '../predict/predict.js';
@@ -38,16 +39,34 @@ export function allowedSteps(
   strictness: Strictness = 'strict',
 ): readonly AllowedStep[] {
   const differing = differingIn(topology, moment);
-  const unfenced = topology.outgoingMembers & ~moment.running & ~moment.fenced;
+  const later = notInTurn(topology, moment);
+  const unfenced = topology.outgoingMembers & ~moment.running & ~moment.fenced & ~later;
   const present = topology.survivors | topology.newMembers | topology.outgoingMembers;
   return membersOf(differing || unfenced || present).flatMap((server) =>
     kindsFor(topology, moment, server).flatMap((kind) => {
       const step = { kind, server };
+      if (kind !== 'restart' && has(later, server)) return [];
       if (!canBegin(topology, moment, step, strictness)) return [];
       const effect = stepEffect(topology, moment, step, 'leader');
       return isSafeAfter(topology, moment, step, effect.after) ? [{ ...step, effect }] : [];
     }),
   );
+}
+
+/** Servers that can't come or go yet, because a StatefulSet adds and removes only its last pod. */
+function notInTurn(topology: Topology, { running, fenced, to }: Moment): ServerSet {
+  if (!topology.byTemplate) return 0;
+  const leaving = membersOf(topology.outgoingMembers & (running | ~fenced));
+  const coming = membersOf(topology.newMembers & ~running & ~to);
+  return setOf([...leaving.slice(0, -1), ...coming.slice(1)]);
+}
+
+/**
+ * Whether the first new member starts before it can join. A single pod stops serving when it gets the new list, and the operator
+ * must not need to change the chart during that outage.
+ */
+function startsEarly({ byTemplate, views }: Topology): boolean {
+  return byTemplate && views.from.size === 1;
 }
 
 function differingIn({ reseeded }: Topology, { running, installed }: Moment): ServerSet {
@@ -104,7 +123,7 @@ function haveOneQuorum(topology: Topology, moment: Moment): boolean {
   return (
     (couldRun & moment.to) === 0 ||
     (couldRun & moment.from) === 0 ||
-    count(couldRun) < from.quorum + to.quorum
+    fitsOneQuorum(count(couldRun), from.size, to.size)
   );
 }
 
@@ -117,7 +136,7 @@ function nextKind(topology: Topology, moment: Moment, server: number): RestartSt
   if ((moment.installed & bit) === 0) return running ? 'stop' : 'install';
   if (running) {
     if ((moment.to & bit) === 0) return 'update';
-    return (idleNewMembers(topology, moment) & bit) === 0 ? null : 'stop';
+    return (idleNewMembers(topology, moment) & bit) === 0 || topology.byTemplate ? null : 'stop';
   }
   if ((moment.fenced & bit) !== 0) return 'update';
   if ((moment.to & bit) !== 0) return 'start';
@@ -142,7 +161,8 @@ function canBegin(topology: Topology, moment: Moment, step: ServerStep, strictne
   const waiting = idleNewMembers(topology, moment) & ~bit;
   if (kind === 'fence') return true;
   if ((moment.running & bit) !== 0) {
-    if (kind !== 'stop' && waiting !== 0) return false;
+    // Only the operator can stop a waiting pod. Its vote counts in the proof as that of an empty server.
+    if (kind !== 'stop' && waiting !== 0 && !topology.byTemplate) return false;
     const isIdle = moment.leader >= 0 && (moment.serving & bit) === 0;
     const absent = missing(topology, moment, bit);
     if (isIdle || absent === 0) return true;
@@ -169,6 +189,7 @@ function isSafeAfter(
   if (kind === 'fence' || kind === 'stop') return true;
   if (!haveOneQuorum(topology, after) || !idsAreUnique(topology, after)) return false;
   if (!startsNewMember(topology, before, server)) return true;
+  if (startsEarly(topology) && (before.to & before.running) === 0) return true;
   return (after.serving & (1 << server)) !== 0 && after.leader !== server;
 }
 

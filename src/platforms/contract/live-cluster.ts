@@ -67,7 +67,8 @@ export interface LiveCluster {
   readonly notify: NotifySettings | null;
   /** For the lock and the write probe. */
   readonly reach: ClientReach;
-  platformFor(observers: readonly KnownObserver[]): Platform;
+  /** `plan`: the one whose steps the platform checks or takes. */
+  platformFor(observers: readonly KnownObserver[], plan?: Plan): Platform;
   /** The tasks around the stages of a plan. */
   runTasks(plan: Plan, observers: readonly KnownObserver[]): RunTasks;
   settingsFor(plan: Plan): RunSettings;

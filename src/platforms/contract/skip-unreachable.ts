@@ -45,8 +45,8 @@ export function skippingCluster(cluster: LiveCluster, monitor: ReachabilityMonit
     ...skipping,
     hosts: cluster.hosts,
     reach,
-    platformFor: (observers) => {
-      const platform = skipping.platformFor(observers);
+    platformFor: (...given) => {
+      const platform = skipping.platformFor(...given);
       return {
         ...platform,
         observeService: async (address) => {

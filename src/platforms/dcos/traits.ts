@@ -74,6 +74,7 @@ export const dcosTraits: PlatformTraits = {
     revertServerList: false,
     recovery: false,
     moves: false,
+    replicas: false,
     editableServerList: false,
     foreignPlans: false,
     rehearsalTimes: false,

@@ -2,6 +2,8 @@ import type { Platform } from '../../engine/contract/platform.js';
 import { settingsFor, withSyncTime } from '../../engine/contract/settings.js';
 import type { RunTasks } from '../../engine/contract/task.js';
 import { addressesIn } from '../../model/ensemble.js';
+import type { Plan } from '../../planner/plan.js';
+import { isByTemplate } from '../../planner/stage-state.js';
 import type { LiveCluster, ParseFile } from '../contract/live-cluster.js';
 import { syncTimeMs, tickOf } from '../zookeeper/cluster-file/cluster-file.js';
 import { zookeeperPlatform } from '../zookeeper/platform.js';
@@ -12,7 +14,7 @@ import { findSet } from './discover/find-set.js';
 import { examinePods } from './examine/examine-pods.js';
 import { observePod } from './observe/observe-pod.js';
 import { podConditions } from './observe/pod-conditions.js';
-import { type SetHosts, setHosts } from './observe/set-hosts.js';
+import { type SetHosts, setHosts, withFurtherPods } from './observe/set-hosts.js';
 
 export const parseKubernetesFile: ParseFile = (text, fileName) => {
   const parsed = parseSetFile(text, fileName);
@@ -51,7 +53,7 @@ const podDownMs = 60_000;
 export function liveSet(described: SetCluster): LiveCluster {
   const hosts = setHosts(described);
   const { cluster, reach } = hosts;
-  const live: LiveCluster = {
+  return {
     name: described.name,
     platform: 'kubernetes',
     platformVersion: null,
@@ -59,14 +61,22 @@ export function liveSet(described: SetCluster): LiveCluster {
     ensemble: cluster.ensemble,
     placeOf: (address) => placeOfPod(described.kubernetes, address),
     zookeeperVersion: cluster.zookeeper.version,
-    hosts: { listed: addressesIn(described.found.pods), others: 'unknown' },
-    withHosts: () => Promise.resolve(live),
+    hosts: { listed: addressesIn(described.found.pods), others: 'allowed' },
+    withHosts: (planned) =>
+      Promise.resolve(
+        liveSet(
+          withFurtherPods(
+            described,
+            planned.map(({ address }) => address),
+          ),
+        ),
+      ),
     through: null,
     completeFile: renderSetFile(described),
     membersKey: 'kubernetes.statefulSet',
     notify: described.notify ?? null,
     reach,
-    platformFor: () => podPlatform(hosts),
+    platformFor: (_, plan) => podPlatform(plan === undefined ? hosts : withResize(hosts, plan)),
     runTasks: () => noTasks,
     settingsFor: (plan) => {
       const usual = {
@@ -86,7 +96,16 @@ export function liveSet(described: SetCluster): LiveCluster {
     moves: null,
     checklist: null,
   };
-  return live;
+}
+
+function withResize(hosts: SetHosts, { platform, stages }: Plan): SetHosts {
+  const stage = stages.find((one) => isByTemplate(platform, one));
+  if (stage === undefined) return hosts;
+  const { from, ensemble: to } = stage;
+  return {
+    ...hosts,
+    resize: from.length < to.length ? { small: from, large: to } : { small: to, large: from },
+  };
 }
 
 function podPlatform(hosts: SetHosts): Platform {

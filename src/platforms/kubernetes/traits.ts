@@ -23,6 +23,7 @@ export const kubernetesTraits: PlatformTraits = {
     revertServerList: false,
     recovery: false,
     moves: false,
+    replicas: true,
     editableServerList: false,
     foreignPlans: false,
     rehearsalTimes: false,
@@ -35,8 +36,8 @@ export const kubernetesTraits: PlatformTraits = {
       remedy: 'To give a member an empty disk, use --rebuild POD.',
     },
     members: {
-      message: 'Succession does not change the number of members of a StatefulSet.',
-      remedy: 'A plain change of `replicas` can lose data: first read docs/how-to/kubernetes.md.',
+      message: 'A StatefulSet names its pods, and adds or removes only the last ones.',
+      remedy: 'Use --replicas N. Do not change `replicas` before the run asks for it: that can lose data.',
     },
     settings: {
       message: 'The chart writes zoo.cfg for each new pod, so a line from --set would not last.',
@@ -66,7 +67,7 @@ export const kubernetesTraits: PlatformTraits = {
     stop: 5000,
     fence: 5000,
     install: 25_000,
-    update: 0,
+    update: 20_000,
     start: 20_000,
     restart: 20_000,
     join: 0,
@@ -78,5 +79,5 @@ export const kubernetesTraits: PlatformTraits = {
   supervised: null,
   usualTasks: null,
   newAddresses: null,
-  clearHost: 'clear the data directory on the claim of',
+  clearHost: 'delete the claims of',
 };

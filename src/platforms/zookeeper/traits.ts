@@ -18,6 +18,7 @@ export const zookeeperTraits: PlatformTraits = {
     revertServerList: true,
     recovery: true,
     moves: true,
+    replicas: false,
     editableServerList: true,
     foreignPlans: true,
     rehearsalTimes: true,

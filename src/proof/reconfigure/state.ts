@@ -16,7 +16,7 @@ export type Versions = number;
  * The variable part of the state of an ensemble that changes its own list. Lists are numbered 0, 1, … `group`
  * also has servers without a vote.
  */
-export interface ListState extends Omit<EnsembleState, 'holdersList'> {
+export interface ListState extends Omit<EnsembleState, 'holdersList' | 'evicted'> {
   /** The active list of each server (C.1). */
   active: Versions;
   /** Servers that have seen a proposal for the list after their active one (C.1). */

@@ -51,10 +51,12 @@ export function describeTraceStep(
     case 'revive':
     case 'join':
       return commonEventSentence(topology, { ...event, kind }, before.leader);
+    case 'evict':
+      return `${target} is evicted.`;
     case 'restart':
-      return `${host} starts again with ${listAt(compiled, before.point, server)}.`;
+      return `${host} starts again with ${listAt(compiled, before, server)}.`;
     case 'elect':
-      return `${electionClause(topology, event)}, with ${listAt(compiled, before.point, server)}.`;
+      return `${electionClause(topology, event)}, with ${listAt(compiled, before, server)}.`;
     case 'gate':
       return null;
     case 'stop':
@@ -62,13 +64,13 @@ export function describeTraceStep(
     case 'fence':
       return `Step: ${host} is fenced.`;
     case 'wipe-and-start':
-      return `Step: ${host} starts with an empty disk and ${listAt(compiled, before.point + 2, server)}.`;
+      return `Step: ${host} starts with an empty disk and ${listAt(compiled, before, server, 2)}.`;
     case 'start-seeded':
-      return `Step: ${host} starts with the data of its seed and ${listAt(compiled, before.point + 2, server)}.`;
+      return `Step: ${host} starts with the data of its seed and ${listAt(compiled, before, server, 2)}.`;
     case 'go-down':
       return `Step: ${target} stops to restart.`;
     case 'come-up':
-      return `Step: ${host} starts with ${listAt(compiled, before.point + 1, server)}.`;
+      return `Step: ${host} starts with ${listAt(compiled, before, server, 1)}.`;
   }
 }
 
@@ -108,7 +110,7 @@ function lossOf(compiled: CompiledSchedule, broken: BrokenRule, last: EnsembleTr
   const { event, before } = last;
   const { holders, view } = lostWriteOf(compiled, last);
   const { from, to } = topology.views;
-  const leaderView = has(at(points, before.point).to, event.server) ? to : from;
+  const leaderView = has(at(points, before.point).to | before.evicted, event.server) ? to : from;
   const quorum = (list: View): string => `a quorum of ${listName(compiled, list)} (${list.size} members)`;
   const leader = at(topology.addresses, event.server);
   const isSplit = broken === 'split-brain';
@@ -119,10 +121,15 @@ function lossOf(compiled: CompiledSchedule, broken: BrokenRule, last: EnsembleTr
   ];
 }
 
-/** The list that a server has at a point of the script. */
-function listAt(compiled: CompiledSchedule, point: number, server: number): string {
+/** The list that a server has in this state, or this many points of the script later. */
+function listAt(
+  compiled: CompiledSchedule,
+  { point, evicted }: EnsembleState,
+  server: number,
+  later = 0,
+): string {
   const { from, to } = compiled.topology.views;
-  return listName(compiled, has(at(compiled.points, point).to, server) ? to : from);
+  return listName(compiled, has(at(compiled.points, point + later).to | evicted, server) ? to : from);
 }
 
 function listName({ topology }: CompiledSchedule, view: View): string {

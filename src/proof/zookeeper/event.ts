@@ -1,4 +1,4 @@
-/** The first four are faults, the next three happen at any time, the last ones belong to the script. */
+/** The first five are faults, the next three happen at any time, the last ones belong to the script. */
 export type EnsembleEventKind =
   /** A process ends. It can restart later or never. */
   | 'crash'
@@ -8,6 +8,8 @@ export type EnsembleEventKind =
   | 'dissolve'
   /** A server that was stopped but not fenced starts after a reboot. */
   | 'revive'
+  /** A pod ends, and the next one has the new server list. */
+  | 'evict'
   | 'restart'
   | 'join'
   | 'elect'

@@ -111,7 +111,7 @@ export function ensembleModel(script: Script, options: ModelOptions): EnsembleMo
 function firstState({ start, points }: CompiledSchedule): EnsembleState {
   const { up, serving: group, leader, blank, holders } = start;
   const holdersList = leader >= 0 && has(at(points, 0).to, leader) ? 1 : 0;
-  return { point: 0, faults: 0, up, group, leader, holders, holdersList, blank };
+  return { point: 0, faults: 0, up, group, leader, holders, holdersList, blank, evicted: 0 };
 }
 
 /**
@@ -265,7 +265,7 @@ function startStep(
 }
 
 /** Servers without a process leave the group. A leader without a quorum of its list stops leading (M.5). */
-function enforceQuorum(after: EnsembleState, { topology, points }: CompiledSchedule): void {
+export function enforceQuorum(after: EnsembleState, { topology, points }: CompiledSchedule): void {
   after.group &= after.up;
   if (after.leader < 0) return;
   const { to } = at(points, after.point);

@@ -25,6 +25,8 @@ export interface EnsembleState {
   holdersList: 0 | 1;
   /** Servers with an empty disk, or one that never synced. */
   blank: ServerSet;
+  /** Servers that have got the new list before their step: see evictions.ts. */
+  evicted: ServerSet;
 }
 
 /** Field by field, because the model copies a million states in a second. */
@@ -37,18 +39,29 @@ export function copyState(target: EnsembleState, source: EnsembleState): void {
   target.holders = source.holders;
   target.holdersList = source.holdersList;
   target.blank = source.blank;
+  target.evicted = source.evicted;
 }
 
 export const ensembleEncoding: StateEncoding<EnsembleState> = {
-  create: () => ({ point: 0, faults: 0, up: 0, group: 0, leader: -1, holders: 0, holdersList: 0, blank: 0 }),
+  create: () => ({
+    point: 0,
+    faults: 0,
+    up: 0,
+    group: 0,
+    leader: -1,
+    holders: 0,
+    holdersList: 0,
+    blank: 0,
+    evicted: 0,
+  }),
   encode: (state, words) => {
     const progress = encodeProgress(state.point, state.faults, state.leader);
     words[0] = progress | (state.group << 16) | (state.holdersList << 30);
     words[1] = state.up | (state.holders << 14);
-    words[2] = state.blank;
+    words[2] = state.blank | (state.evicted << 14);
   },
   decode: (words, state) => {
-    const [first, second] = [words[0] ?? 0, words[1] ?? 0];
+    const [first, second, third] = [words[0] ?? 0, words[1] ?? 0, words[2] ?? 0];
     state.point = decodePoint(first);
     state.faults = decodeFaults(first);
     state.leader = decodeServer(first);
@@ -56,7 +69,8 @@ export const ensembleEncoding: StateEncoding<EnsembleState> = {
     state.holdersList = first >>> 30 === 0 ? 0 : 1;
     state.up = second & 0x3fff;
     state.holders = second >>> 14;
-    state.blank = words[2] ?? 0;
+    state.blank = third & 0x3fff;
+    state.evicted = third >>> 14;
   },
   layout: [
     { word: 0, shift: 16, width: 1 },

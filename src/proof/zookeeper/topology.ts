@@ -77,6 +77,8 @@ export interface Topology {
   /** Servers of `reseeded` that keep all other data of their machine. */
   readonly keepRest: ServerSet;
   readonly allowSharedIds: boolean;
+  /** See `StageEnsembles.byTemplate`. */
+  readonly byTemplate: boolean;
 }
 
 /** The part of a stage that decides which servers can follow each other. */
@@ -118,6 +120,11 @@ export interface StageEnsembles {
   readonly restarts?: readonly Address[];
   /** The member that goes to another machine. Only the proof tells its two machines apart: see moved-member.ts. */
   readonly move?: MoveState;
+  /**
+   * The members are the pods of a StatefulSet whose size changes. Only the last one can come or go, and an evicted one returns
+   * with the list of the template.
+   */
+  readonly byTemplate?: true;
 }
 
 /** Throws `InvariantError` for more than 30 servers and for an empty list. */
@@ -132,6 +139,7 @@ export function topologyOf({
   admitted,
   addsObservers,
   restarts,
+  byTemplate,
 }: StageEnsembles): Topology {
   invariant(from.length > 0 && to.length > 0, `both lists have members: ${from.length}, ${to.length}`);
   const addresses = orderedAddresses(from, to);
@@ -170,6 +178,7 @@ export function topologyOf({
     reseeded,
     keepRest: reseeded & ~renewed,
     allowSharedIds,
+    byTemplate: byTemplate === true,
   };
 }
 

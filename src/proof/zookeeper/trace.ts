@@ -3,19 +3,17 @@
 import type { Violation } from '../explorer/explore.js';
 import { traceOf, type TraceStep } from '../explorer/trace.js';
 import type { EnsembleEventKind } from './event.js';
-import { ensembleModel, type BrokenRule, type ModelOptions } from './model.js';
-import type { Script } from './script.js';
+import type { BrokenRule, EnsembleModel } from './model.js';
 import { ensembleEncoding, type EnsembleState } from './state.js';
 
 export type EnsembleTraceStep = TraceStep<EnsembleState, EnsembleEventKind>;
 
-/** The events in their order, and the last state. If an event breaks the rule, it is the last one. */
+/** The events in their order, and the last state. If an event breaks the rule, it is the last one. `model` must be new. */
 export function ensembleTrace(
-  script: Script,
-  options: ModelOptions,
+  model: EnsembleModel,
   violation: Violation<BrokenRule>,
 ): { readonly trace: readonly EnsembleTraceStep[]; readonly end: EnsembleState } {
-  const { steps, end } = traceOf(ensembleModel(script, options), ensembleEncoding, violation);
+  const { steps, end } = traceOf(model, ensembleEncoding, violation);
   return { trace: isBrokenByElection(violation.broken) ? [...steps, end] : steps, end: end.before };
 }
 

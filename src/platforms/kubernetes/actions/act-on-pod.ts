@@ -5,6 +5,7 @@ import type { ActionContext, Outcome } from '../../../engine/contract/platform.j
 import type { Pod } from '../api/objects.js';
 import { hasHold } from '../observe/pod-state.js';
 import type { SetHosts } from '../observe/set-hosts.js';
+import { resizeStep } from './await-chart.js';
 import { emptyDisk, holdPod, releasePod } from './hold-pod.js';
 import { type PodWork, type Unfinished, unfinished } from './pod-work.js';
 import { awaitNewPod, evict, journalledPod } from './replace-pod.js';
@@ -16,10 +17,17 @@ export async function actOnPod(hosts: SetHosts, action: Action, context: ActionC
     address: action.address,
     context,
   };
+  const end = hosts.resize === undefined ? 'chart-ready' : await resizeStep(work, hosts.resize, action);
+  if (end !== 'chart-ready')
+    return end ?? { kind: 'done', evidence: ['the StatefulSet has the new number of replicas'] };
+  return actOnJournalledPod(work, action);
+}
+
+async function actOnJournalledPod(work: PodWork, action: Action): Promise<Outcome> {
   const pod = await journalledPod(work);
   if (pod !== null && 'kind' in pod) return pod;
   const end = await (pod === null ? afterOtherPod(work) : actOn(work, pod, action));
-  return end ?? { kind: 'done', evidence: [`the pod had the UID ${context.instance ?? ''}`] };
+  return end ?? { kind: 'done', evidence: [`the pod had the UID ${work.context.instance ?? ''}`] };
 }
 
 /** The journalled pod is gone. The run must observe the next one before it does anything to it. */
@@ -32,15 +40,15 @@ async function afterOtherPod(work: PodWork): Promise<Unfinished> {
 
 async function actOn(work: PodWork, pod: Pod, action: Action): Promise<Unfinished | null> {
   if (action.kind === 'stop' || action.kind === 'fence') return holdPod(work, pod);
-  if (action.kind === 'install')
+  if (action.kind === 'install' && action.leftovers === 'wipe')
     return (
       (await holdPod(work, pod)) ??
       (await emptyDisk(work, pod, action)) ??
       (await releasePod(work, pod)) ??
       awaitNewPod(work)
     );
-  // A stage that keeps the server list asks for `switch-list` to restart a member.
-  if (action.kind === 'restart' || action.kind === 'start' || action.kind === 'switch-list')
+  // The next pod gets its server list from the template. A new member that is left to install has failed to start.
+  if (['restart', 'start', 'switch-list', 'install'].includes(action.kind))
     return (
       (hasHold(pod) ? await releasePod(work, pod) : null) ??
       (pod.metadata.deletionTimestamp === undefined ? await evict(work, pod) : null) ??

@@ -2,7 +2,7 @@
 
 import type { Address } from '../../../model/ensemble.js';
 import { type ApiAnswer, apiPath, type ApiReach, askApi } from './kubectl.js';
-import { type Pod, podListSchema, type StatefulSet, statefulSetSchema } from './objects.js';
+import { type Pod, podListSchema, type PodSpec, type StatefulSet, statefulSetSchema } from './objects.js';
 
 /** The StatefulSet and the pods that it owns, at one moment. */
 export interface SetView {
@@ -63,4 +63,21 @@ export function ordinalOf(pod: Address): number {
 export function podInName(set: string, name: string): Address | null {
   const [label = ''] = name.split('.');
   return label.startsWith(`${set}-`) && /^\d{1,9}$/.test(label.slice(set.length + 1)) ? label : null;
+}
+
+/**
+ * The names of pods in the commands and variables of `spec`. Charts write the server list there. Injected sidecars add variables
+ * too, but none with the name of a pod in the DNS.
+ */
+export function podNamesIn(set: string, { containers, initContainers }: PodSpec): readonly string[] {
+  return [...containers, ...initContainers]
+    .flatMap(({ command, args, env }) => [...command, ...args, ...env.map(({ value }) => value)])
+    .flatMap((text) => text.split(/[^a-z0-9.-]+/))
+    .filter((word) => podInName(set, word) !== null);
+}
+
+/** The pods of those names, the lowest first. */
+export function podsNamedIn(set: string, spec: PodSpec): readonly Address[] {
+  const pods = new Set(podNamesIn(set, spec).flatMap((name) => podInName(set, name) ?? []));
+  return [...pods].toSorted((a, b) => ordinalOf(a) - ordinalOf(b));
 }

@@ -18,7 +18,7 @@ import { cacheSecondsOn } from '../../zookeeper/examine/name-cache.js';
 import { execTransport } from '../api/exec-transport.js';
 import { type ApiFailure, kubectlLine } from '../api/kubectl.js';
 import type { PodContainer } from '../api/objects.js';
-import { ordinalOf, podInName, readSet, type SetView, wantedPods } from '../api/read-set.js';
+import { ordinalOf, podInName, podNamesIn, readSet, type SetView, wantedPods } from '../api/read-set.js';
 import type { FoundSet, PodServers, SetCluster, SetFile } from '../cluster-file.js';
 import { podState } from '../observe/pod-state.js';
 import { asPlainCluster } from '../observe/set-hosts.js';
@@ -165,13 +165,16 @@ export function podsOf(
   );
   const all = new Set<Address>([...wanted, ...pods.keys(), ...lines.flatMap(({ pod }) => pod ?? [])]);
   const ordered = [...all].toSorted((a, b) => ordinalOf(a) - ordinalOf(b));
+  // A standalone server has no server line.
+  const namesInTemplate = (address: Address): readonly string[] =>
+    podNamesIn(set.metadata.name, set.spec.template.spec).filter((name) => name.startsWith(`${address}.`));
   const found = ordered.map((address) => {
     const own = lines.filter(({ pod }) => pod === address);
     return {
       address,
       id: own[0]?.id ?? Math.max(0, ordinalOf(address) + offset),
       isVoter: wanted.includes(address) && own[0]?.role !== 'observer',
-      names: [...new Set(own.flatMap(({ names }) => names))],
+      names: [...new Set(own.length > 0 ? own.flatMap(({ names }) => names) : namesInTemplate(address))],
     };
   });
   // Contradicting lists can give two pods one id. The comparison of the lists reports that.

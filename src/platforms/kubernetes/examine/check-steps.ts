@@ -3,14 +3,16 @@
 import * as z from 'zod';
 import type { PlannedSteps } from '../../../engine/contract/examination.js';
 import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
+import { missingFrom } from '../../../model/change.js';
 import type { Address } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import { evictPod, evictionRemedy, orderedReadyFault } from '../actions/end-pod.js';
 import { secondPodName, trySecondPod } from '../actions/second-pod.js';
-import { type ApiReach, askApi } from '../api/kubectl.js';
-import type { SetView } from '../api/read-set.js';
+import { type ApiReach, askApi, kubectlLine } from '../api/kubectl.js';
+import { podsNamedIn, type SetView, wantedPods } from '../api/read-set.js';
 import type { SetCluster } from '../cluster-file.js';
 import { hasOldTemplate, isReady, podState } from '../observe/pod-state.js';
+import { claimsOf } from './pod-findings.js';
 import { rebuildOf, spell } from '../../../engine/contract/next-command.js';
 
 /** Changes nothing. */
@@ -22,7 +24,9 @@ export async function checkPodSteps(
 ): Promise<readonly HostProblem[]> {
   const api = { place: cluster.kubernetes, signal };
   const steps = stages.flatMap((stage) => stage.steps);
-  const other = steps.find(({ kind }) => !['stop', 'fence', 'install', 'start', 'restart'].includes(kind));
+  const other = steps.find(
+    ({ kind }) => !['stop', 'fence', 'install', 'start', 'restart', 'update'].includes(kind),
+  );
   if (other !== undefined)
     return [
       hostFault(
@@ -31,15 +35,56 @@ export async function checkPodSteps(
         'plan a restart or a rebuild instead',
       ),
     ];
-  const pods = [...new Set(steps.map(({ host }) => host))];
-  const rebuilt = stages.flatMap(({ fresh }) => fresh);
+  const added = stages.flatMap(({ from, ensemble }) => missingFrom(from, ensemble));
+  const leaving = stages.flatMap(({ from, ensemble }) => missingFrom(ensemble, from));
+  const evicted = steps.filter(
+    ({ kind, host }) => kind === 'restart' || ![...added, ...leaving].includes(host),
+  );
+  const pods = [...new Set(evicted.map(({ host }) => host))];
+  const rebuilt = stages.flatMap(({ fresh }) => fresh).filter((address) => !added.includes(address));
   const problems = await Promise.all([
-    ...pods.map((address, index) =>
-      checkStop(cluster, view, address, { isFirst: index === 0, isRebuilt: rebuilt.includes(address) }, api),
+    added.length + leaving.length === 0 ? [] : checkResize(cluster, view, added, signal),
+    ...pods.map((address) =>
+      checkStop(
+        cluster,
+        view,
+        address,
+        { isFirst: address === steps[0]?.host, isRebuilt: rebuilt.includes(address) },
+        api,
+      ),
     ),
     ...rebuilt.map((address) => checkRebuild(cluster, view, address, api)),
   ]);
   return [...problems.flat(), ...imageHints(cluster, view, pods)];
+}
+
+async function checkResize(
+  cluster: SetCluster,
+  view: SetView,
+  added: readonly Address[],
+  signal: AbortSignal,
+): Promise<readonly HostProblem[]> {
+  const { metadata, spec } = view.set;
+  if (podsNamedIn(metadata.name, spec.template.spec).join() !== wantedPods(view.set).join())
+    return [
+      hostFault(
+        'the StatefulSet',
+        'the variables and commands of its template do not name exactly its pods, so the run could not see which server list a new pod gets',
+        'let the chart write the names of all members into a variable, and roll that out with --restart',
+      ),
+    ];
+  if (added.length === 0) return [];
+  const claims = await claimsOf(cluster, view, (pod) => added.includes(pod), signal);
+  if (claims.kind === 'failed')
+    return [hostFault('the StatefulSet', claims.reason, 'ask for the right to list persistentvolumeclaims')];
+  if (claims.value.length === 0) return [];
+  return [
+    hostFault(
+      formatList(added),
+      `a new member would start with the old data of ${formatList(claims.value)}, and could win an election with them`,
+      `if you do not need these data: ${kubectlLine(cluster.kubernetes, 'delete', 'pvc', ...claims.value)}`,
+    ),
+  ];
 }
 
 /** Only the first step meets the present state. A later one comes when the pods before it are Ready. */

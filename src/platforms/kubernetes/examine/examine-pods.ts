@@ -49,7 +49,9 @@ export async function examinePods(
     };
   const view = answer.value;
   const causes = await Promise.all(members.map((address) => whyPodIsDown(hosts, view, address, signal)));
-  const [obstacle] = [...setObstacles(hosts, view), ...otherLists];
+  // A run begins with one server list, also if it will change the size.
+  const { resize: _, ...unchanged } = hosts;
+  const [obstacle] = [...setObstacles(unchanged, view), ...otherLists];
   const isStatus = plan === undefined && depth !== 'causes' && depth !== 'hosts';
   const ofSet = isStatus
     ? [

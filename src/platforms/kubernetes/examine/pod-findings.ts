@@ -7,18 +7,11 @@ import { conditionOf } from '../../../model/member-condition.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { formatList } from '../../../model/wording.js';
 import { knownErrorFinding, knownErrorIn } from '../../../servers/examine/causes.js';
-import { apiPath, kubectlLine, askApi } from '../api/kubectl.js';
+import { type ApiAnswer, apiPath, kubectlLine, askApi } from '../api/kubectl.js';
 import { claimListSchema, type Pod } from '../api/objects.js';
 import { podInName, type SetView, wantedPods } from '../api/read-set.js';
 import type { SetCluster } from '../cluster-file.js';
-import {
-  hasHold,
-  hasOldTemplate,
-  holdingRun,
-  isReady,
-  type PodState,
-  podState,
-} from '../observe/pod-state.js';
+import { hasHold, outdatedPods, holdingRun, isReady, type PodState, podState } from '../observe/pod-state.js';
 import { errorsInLog } from './pod-log.js';
 import { remedyInPod } from './pod-remedies.js';
 
@@ -113,40 +106,53 @@ export function readyWithoutService(
 }
 
 export function templateFindings(view: SetView): readonly MemberFinding[] {
-  const old = wantedPods(view.set).filter((address) => hasOldTemplate(view, address));
+  const old = outdatedPods(view);
   if (view.set.spec.updateStrategy.type !== 'OnDelete' || old.length === 0) return [];
   const seen = `the StatefulSet has a newer template than ${formatList(old)}`;
   const commands = [offer({ kind: 'restart' }, 'roll it out, the leader last')];
   return [memberFinding('new-template', null, seen, { repair: 'other', commands })];
 }
 
-/** A claim has the name `TEMPLATE-POD`. Read-only. */
-export async function leftoverClaims(
+/** The claims of the pods that `isMeant` accepts. A claim has the name `TEMPLATE-POD`. Read-only. */
+export async function claimsOf(
   { kubernetes: place }: SetCluster,
-  { set, pods }: SetView,
+  { set }: SetView,
+  isMeant: (pod: Address) => boolean,
   signal: AbortSignal,
-): Promise<readonly MemberFinding[]> {
+): Promise<ApiAnswer<readonly string[]>> {
   const answer = await askApi(
     { place, signal },
     'get',
     apiPath(place, 'persistentvolumeclaims'),
     claimListSchema,
   );
-  if (answer.kind === 'failed')
-    return [
-      unchecked('leftover-claim', null, answer.reason, 'ask for the right to list persistentvolumeclaims'),
-    ];
-  const used = [...wantedPods(set), ...pods.keys()];
-  const left = answer.value.items
+  if (answer.kind === 'failed') return answer;
+  const value = answer.value.items
     .map(({ metadata }) => metadata.name)
     .filter((claim) =>
       set.spec.volumeClaimTemplates.some(({ metadata: { name } }) => {
         const pod = claim.startsWith(`${name}-`)
           ? podInName(set.metadata.name, claim.slice(name.length + 1))
           : null;
-        return pod !== null && claim === `${name}-${pod}` && !used.includes(pod);
+        return pod !== null && claim === `${name}-${pod}` && isMeant(pod);
       }),
     );
+  return { kind: 'answered', value };
+}
+
+/** Read-only. */
+export async function leftoverClaims(
+  cluster: SetCluster,
+  view: SetView,
+  signal: AbortSignal,
+): Promise<readonly MemberFinding[]> {
+  const used = [...wantedPods(view.set), ...view.pods.keys()];
+  const answer = await claimsOf(cluster, view, (pod) => !used.includes(pod), signal);
+  if (answer.kind === 'failed')
+    return [
+      unchecked('leftover-claim', null, answer.reason, 'ask for the right to list persistentvolumeclaims'),
+    ];
+  const left = answer.value;
   if (left.length === 0) return [];
   const seen = `no pod uses ${formatList(left)}. If the ensemble grows, new members start with those old data`;
   return [
@@ -154,7 +160,7 @@ export async function leftoverClaims(
       'leftover-claim',
       null,
       seen,
-      `if you do not need these data: ${kubectlLine(place, 'delete', 'pvc', ...left)}`,
+      `if you do not need these data: ${kubectlLine(cluster.kubernetes, 'delete', 'pvc', ...left)}`,
     ),
   ];
 }

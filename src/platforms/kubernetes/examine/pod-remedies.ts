@@ -51,7 +51,7 @@ const remedyOfCode: Partial<Readonly<Record<CheckCode, string>>> = {
   'data-in-tmp': inChart('move the data to a claim'),
   'small-heap': raiseMemory,
   'members-differ': 'give all pods the same template: `succession apply --restart` rolls out the newest one',
-  'even-voters': 'use an odd number of replicas, but first read docs/how-to/kubernetes.md',
+  'even-voters': 'change to an odd number of members with `succession apply --replicas`',
 };
 
 /** Restarts and rebuilds stay as they are. A member whose cause is not known needs no start: Kubernetes does that. */

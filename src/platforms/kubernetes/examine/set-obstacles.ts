@@ -1,28 +1,27 @@
 // What keeps every run on a StatefulSet from stopping a pod. Pure. `status`, a plan, each gate and each action ask this.
 
 import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
-import { type Address, addressesIn } from '../../../model/ensemble.js';
+import { addressesIn } from '../../../model/ensemble.js';
 import { resolvesNamesAgain } from '../../../model/family.js';
 import { formatList } from '../../../model/wording.js';
 import { shortCacheSeconds } from '../../zookeeper/examine/name-cache.js';
-import type { PodContainer, PodSpec } from '../api/objects.js';
-import { podInName, type SetView, wantedPods } from '../api/read-set.js';
+import type { PodContainer } from '../api/objects.js';
+import { podsNamedIn, type SetView, wantedPods } from '../api/read-set.js';
 import type { SetCluster } from '../cluster-file.js';
-import { hasOldTemplate } from '../observe/pod-state.js';
+import { hasOldTemplate, outdatedPods } from '../observe/pod-state.js';
 import { votingPods } from '../observe/set-hosts.js';
+import { type Resize, resizeObstacle } from './resize-obstacles.js';
 
 type SetRule = (cluster: SetCluster, view: SetView) => MemberFinding | null;
 
-export function setObstacles(cluster: SetCluster, view: SetView): readonly MemberFinding[] {
-  const rules: readonly SetRule[] = [
-    operatorOwned,
-    unreadServers,
-    otherSize,
-    otherNames,
-    ownRollout,
-    noClaim,
-    endlessCache,
-  ];
+export function setObstacles(
+  cluster: SetCluster & { readonly resize?: Resize },
+  view: SetView,
+): readonly MemberFinding[] {
+  const { resize } = cluster;
+  const ofLists =
+    resize === undefined ? [otherSize, otherNames, ownRollout] : [() => resizeObstacle(resize, view)];
+  const rules: readonly SetRule[] = [operatorOwned, unreadServers, ...ofLists, noClaim, endlessCache];
   return rules.flatMap((rule) => rule(cluster, view) ?? []);
 }
 
@@ -55,7 +54,7 @@ const otherSize: SetRule = (cluster, { set, pods }) => {
   return memberFinding('other-list', null, seen, sizeRemedy);
 };
 
-/** Charts write the server list into a variable or a script of the template. A list in a ConfigMap does not show here. */
+/** A list in a ConfigMap does not show here. */
 const otherNames: SetRule = (_, view) => {
   const { set, pods } = view;
   const next = podsNamedIn(set.metadata.name, set.spec.template.spec);
@@ -68,16 +67,8 @@ const otherNames: SetRule = (_, view) => {
   return memberFinding('other-list', null, seen, sizeRemedy);
 };
 
-/** Injected sidecars add variables too, but none with the name of a pod in the DNS. */
-function podsNamedIn(set: string, { containers, initContainers }: PodSpec): readonly Address[] {
-  const words = [...containers, ...initContainers]
-    .flatMap(({ command, args, env }) => [...command, ...args, ...env.map(({ value }) => value)])
-    .flatMap((text) => text.split(/[^a-z0-9.-]+/));
-  return [...new Set(words.flatMap((word) => podInName(set, word) ?? []))].toSorted();
-}
-
 const ownRollout: SetRule = (_, view) => {
-  const old = wantedPods(view.set).filter((address) => hasOldTemplate(view, address));
+  const old = outdatedPods(view);
   if (view.set.spec.updateStrategy.type === 'OnDelete' || old.length === 0) return null;
   return memberFinding(
     'rollout',

@@ -2,6 +2,7 @@
 
 import type { HostObservation, HostUnknown } from '../../../engine/contract/observation.js';
 import type { Address } from '../../../model/ensemble.js';
+import { wantedPods } from '../api/read-set.js';
 import { hasOldTemplate, podState } from './pod-state.js';
 import type { SetHosts } from './set-hosts.js';
 
@@ -48,7 +49,9 @@ async function observeOnce<Observed extends HostObservation>(
         obstacle: 'stopped',
         reason: state.reason,
         instance,
-        isHeld: state.kind === 'held',
+        isHeld:
+          state.kind === 'held' ||
+          (state.kind === 'absent' && !wantedPods(answer.value.set).includes(address)),
       };
     case 'runs': {
       if (found.servers === null)

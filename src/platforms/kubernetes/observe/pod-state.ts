@@ -143,3 +143,8 @@ export function hasOldTemplate({ set, pods }: SetView, address: Address): boolea
     type !== 'OnDelete' && ordinalOf(address) - set.spec.ordinals.start < rollingUpdate.partition;
   return revision !== undefined && revision !== set.status.updateRevision && !isPinned;
 }
+
+/** The pods that the StatefulSet wants, and whose successors would get another template. */
+export function outdatedPods(view: SetView): readonly Address[] {
+  return wantedPods(view.set).filter((address) => hasOldTemplate(view, address));
+}

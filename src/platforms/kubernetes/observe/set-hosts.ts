@@ -1,7 +1,7 @@
 // The pods of a StatefulSet as hosts of a plain ensemble, so that the same scripts and checks read their servers.
 
 import type { ClientReach } from '../../../clients/zookeeper/access.js';
-import { type Ensemble, ensembleOf } from '../../../model/ensemble.js';
+import { type Address, type Ensemble, ensembleOf } from '../../../model/ensemble.js';
 import type { Transport } from '../../../remote/transport.js';
 import type { Cluster } from '../../zookeeper/cluster-file/cluster-file.js';
 import { findServer } from '../../zookeeper/managers/commands.js';
@@ -9,8 +9,9 @@ import { refusingCommands } from '../../zookeeper/managers/registry.js';
 import { clientReach } from '../../zookeeper/observe/host-view.js';
 import { execTransport } from '../api/exec-transport.js';
 import { podConnector } from '../api/port-forward.js';
-import { type RecentView, recentViews } from '../api/read-set.js';
+import { ordinalOf, podInName, type RecentView, recentViews } from '../api/read-set.js';
 import type { PodServers, SetCluster } from '../cluster-file.js';
+import type { Resize } from '../examine/resize-obstacles.js';
 import { kubernetesTraits } from '../traits.js';
 
 /** A StatefulSet, and all ways to reach its pods. */
@@ -19,6 +20,8 @@ export interface SetHosts extends SetCluster {
   readonly transport: Transport;
   readonly reach: ClientReach;
   readonly view: RecentView;
+  /** Set for a run that changes the size. */
+  readonly resize?: Resize;
 }
 
 export function setHosts(described: SetCluster): SetHosts {
@@ -31,6 +34,27 @@ export function setHosts(described: SetCluster): SetHosts {
     reach: clientReach(cluster, podConnector(place)),
     view: recentViews(place, found.uid),
   };
+}
+
+/** The same StatefulSet with pods that it does not have yet. They get their names and ids as the first pod has. */
+export function withFurtherPods(described: SetCluster, addresses: readonly Address[]): SetCluster {
+  const { kubernetes, found } = described;
+  const [first] = found.pods;
+  if (first === undefined) return described;
+  const further = [...new Set(addresses)]
+    .filter((address) => podInName(kubernetes.statefulSet, address) === address)
+    .filter((address) => found.pods.every((pod) => pod.address !== address))
+    .map((address) => ({
+      address,
+      id: Math.max(0, first.id + ordinalOf(address) - ordinalOf(first.address)),
+      isVoter: false,
+      names: first.names.flatMap((name) =>
+        podInName(kubernetes.statefulSet, name) === first.address
+          ? [address + name.slice(first.address.length)]
+          : [],
+      ),
+    }));
+  return { ...described, found: { ...found, pods: [...found.pods, ...further] } };
 }
 
 export function votingPods({ found }: SetCluster): Ensemble {

@@ -115,6 +115,7 @@ function expand(
     holders,
     holdersList,
     blank: world.blank,
+    evicted: 0,
   };
   ensembleEncoding.encode(before, state);
   model.expand(state, next, () => {

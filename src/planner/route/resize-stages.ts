@@ -1,0 +1,69 @@
+// The stage that gives a StatefulSet another size, and what the operator must change in its chart for that.
+
+import { missingFrom } from '../../model/change.js';
+import { compact } from '../../model/compact.js';
+import type { Ensemble } from '../../model/ensemble.js';
+import { hasRollingChangeBug } from '../../model/family.js';
+import { formatList } from '../../model/wording.js';
+import type { Finding, Stage } from '../plan.js';
+import type { PlanRequest } from '../request.js';
+import { buildStages, type BuiltStages, type StageOptions } from './build-stages.js';
+import { membershipChange } from './transition.js';
+
+export function resizeStages(from: Ensemble, to: Ensemble, setting: StageOptions): BuiltStages {
+  const kind = to.length > from.length ? 'grow' : 'shrink';
+  return buildStages([membershipChange({ kind, from, to, fresh: missingFrom(from, to) }, 'restart')], {
+    ...setting,
+    byTemplate: true,
+  });
+}
+
+/** Why the pods can't get another list one after the other. */
+export function resizeObstacles(request: PlanRequest): readonly Finding[] {
+  const { change, reconfigure, quorumKerberos, zookeeper } = request;
+  const [reason] = compact([
+    reconfigure === true &&
+      'The servers run with reconfigEnabled=true, so a new pod takes the server list of the others.',
+    quorumKerberos === true &&
+      'With Kerberos between the servers, the members refuse a pod that is not on their list.',
+    hasRollingChangeBug(zookeeper) &&
+      `ZooKeeper ${zookeeper} can elect a leader that can't commit while the list changes (ZOOKEEPER-3829).`,
+  ]);
+  if (change.kind !== 'replicas' || reason === undefined) return [];
+  const remedy = 'Change that in the chart, and roll it out with --restart. Then plan again.';
+  return [{ rule: 'replicas', severity: 'error', subject: '--replicas', message: reason, remedy }];
+}
+
+/** What a step needs in the chart. */
+export interface ChartValues {
+  readonly replicas: number;
+  readonly list: Ensemble;
+}
+
+/** For example `replicas: 4, and zk-0 to zk-4 in the server list`. */
+export function describeValues({ replicas, list }: ChartValues): string {
+  const names = list.map(({ address }) => address);
+  const listed = names.length > 2 ? `${names[0]} to ${names.at(-1)}` : formatList(names);
+  return `replicas: ${replicas}, and ${listed} in the server list`;
+}
+
+/** Tells the operator beforehand which changes the run will ask for. */
+export function chartFinding({ from, ensemble, steps }: Stage): Finding {
+  const all = from.length > ensemble.length ? from : ensemble;
+  let values: ChartValues = { replicas: from.length, list: from };
+  const changes = steps.flatMap(({ id, kind, host }) => {
+    const before = describeValues(values);
+    const position = all.findIndex(({ address }) => address === host);
+    if (kind === 'stop' || kind === 'fence') values = { ...values, replicas: position };
+    else if (kind === 'restart') values = { ...values, list: from };
+    else if (kind !== 'start') values = { replicas: Math.max(values.replicas, position + 1), list: ensemble };
+    return describeValues(values) === before ? [] : [`At step ${id}: ${describeValues(values)}.`];
+  });
+  return {
+    rule: 'chart-changes',
+    severity: 'warning',
+    subject: '--replicas',
+    message: `The run waits for these changes of the chart, with the update strategy OnDelete. ${changes.join(' ')}`,
+    remedy: 'Make each change only when the run asks for it. Until the last one, keep OnDelete.',
+  };
+}

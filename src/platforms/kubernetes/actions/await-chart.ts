@@ -1,0 +1,108 @@
+// The steps of a change of size. Succession never writes the StatefulSet, so it says what a step needs in the chart, and waits.
+
+import type { Action } from '../../../engine/contract/action.js';
+import type { Ensemble } from '../../../model/ensemble.js';
+import { formatList } from '../../../model/wording.js';
+import { type ChartValues, describeValues } from '../../../planner/route/resize-stages.js';
+import { kubectlLine } from '../api/kubectl.js';
+import type { SetView } from '../api/read-set.js';
+import { listIn, type Resize } from '../examine/resize-obstacles.js';
+import { setObstacles } from '../examine/set-obstacles.js';
+import { awaitPod, type PodWork, type Unfinished, unfinished } from './pod-work.js';
+import { awaitNewPod } from './replace-pod.js';
+
+/** An operator who needs longer resumes the run. */
+const operatorLimitMs = 1_800_000;
+
+/** `chart-ready`: the chart was as the action needs it, and the pod still awaits that action. Null: the step is done. */
+export async function resizeStep(
+  work: PodWork,
+  resize: Resize,
+  action: Action,
+): Promise<'chart-ready' | Unfinished | null> {
+  const answer = await work.hosts.view(work.context.signal, 0);
+  if (answer.kind === 'failed') return unfinished('failed', answer.reason, 'correct that');
+  const { replicas } = answer.value.set.spec;
+  const list = listIn(resize, answer.value, answer.value.set.spec.template.spec);
+  if (list === null) return unfinished('unknown', 'the template has just been changed', 'resume the run');
+  const before = { replicas, list };
+  const position = resize.large.findIndex(({ address }) => address === work.address);
+  if ((action.kind === 'retire' || action.kind === 'fence') && position >= resize.small.length) {
+    const needed = { replicas: Math.min(replicas, position), list };
+    // A chart can derive its list from `replicas`. `setObstacles` knows when that is safe.
+    return (await awaitValues(work, resize, { before, needed, isListFree: true })) ?? awaitNoPod(work);
+  }
+  if (action.kind !== 'install' && action.kind !== 'switch-list') return 'chart-ready';
+  const needed = { replicas: Math.max(replicas, position + 1), list: action.ensemble };
+  if (describeValues(needed) === describeValues(before)) return 'chart-ready';
+  return (
+    (await awaitValues(work, resize, { before, needed, isListFree: false })) ??
+    (position >= replicas
+      ? awaitNewPod(work)
+      : // The gate is too old now for an eviction.
+        unfinished(
+          'unknown',
+          'the chart has the server list now, and the pod has not ended',
+          'resume the run',
+        ))
+  );
+}
+
+interface ChartChange {
+  readonly before: ChartValues;
+  readonly needed: ChartValues;
+  readonly isListFree: boolean;
+}
+
+function awaitValues(work: PodWork, resize: Resize, change: ChartChange): Promise<Unfinished | null> {
+  const { hosts, context } = work;
+  const { before, needed, isListFree } = change;
+  const request = `set OnDelete, ${describeValues(needed)}`;
+  const remedy = `in the chart, ${request}`;
+  const look = async (): Promise<string | Unfinished | null> => {
+    if (context.pauseRequested?.() === true) return unfinished('unknown', 'paused before the change', remedy);
+    const answer = await hosts.view(context.signal, 0);
+    if (answer.kind === 'failed') return answer.reason;
+    const view = answer.value;
+    const { spec, status, metadata } = view.set;
+    const waiting = `waiting for you: ${request}`;
+    // Its `updateRevision` is still that of the former template.
+    if (status.observedGeneration < metadata.generation) return waiting;
+    const [obstacle] = setObstacles(hosts, view);
+    const risk = obstacle?.seen ?? riskOfReplicas(spec.replicas, before, needed);
+    if (risk !== null) return unfinished('failed', risk, remedy + thenDelete(work, resize, view, needed));
+    const list: Ensemble | null = listIn(resize, view, spec.template.spec);
+    const hasList = isListFree || list?.length === needed.list.length;
+    return spec.replicas === needed.replicas && hasList ? null : waiting;
+  };
+  context.request?.(`Now change the chart: ${request}. The run goes on when it sees that.`);
+  return awaitPod(work, remedy, look, operatorLimitMs);
+}
+
+function riskOfReplicas(replicas: number, before: ChartValues, needed: ChartValues): string | null {
+  if (replicas === before.replicas || replicas === needed.replicas) return null;
+  const risk =
+    replicas < needed.replicas ? 'too few pods are left for a restart' : 'a pod has started too early';
+  return `the StatefulSet has replicas: ${replicas}, not ${needed.replicas}, so ${risk}`;
+}
+
+/** Under OnDelete, a pod that has started from a wrong template keeps it. */
+function thenDelete({ api }: PodWork, resize: Resize, view: SetView, needed: ChartValues): string {
+  if (listIn(resize, view, view.set.spec.template.spec) !== null) return '';
+  const wrong = resize.large.slice(0, needed.replicas).flatMap(({ address }) => {
+    const pod = view.pods.get(address);
+    return pod !== undefined && listIn(resize, view, pod.spec) === null ? [address] : [];
+  });
+  const [first] = wrong;
+  if (first === undefined) return '';
+  return `. Then delete ${formatList(wrong)}${wrong.length > 1 ? ', one at a time' : ''}: ${kubectlLine(api.place, 'delete', 'pod', first)}`;
+}
+
+function awaitNoPod(work: PodWork): Promise<Unfinished | null> {
+  const { hosts, address, context, api } = work;
+  return awaitPod(work, `check its node: ${kubectlLine(api.place, 'describe', 'pod', address)}`, async () => {
+    const answer = await hosts.view(context.signal, 0);
+    if (answer.kind === 'failed') return answer.reason;
+    return answer.value.pods.has(address) ? 'the pod has not ended yet' : null;
+  });
+}

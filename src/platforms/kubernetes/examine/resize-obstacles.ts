@@ -1,0 +1,57 @@
+// Which states of a StatefulSet are safe while a run changes its size. Pure.
+
+import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
+import { addressesIn, type Ensemble, fitsOneQuorum } from '../../../model/ensemble.js';
+import { formatList } from '../../../model/wording.js';
+import type { PodSpec } from '../api/objects.js';
+import { podsNamedIn, type SetView, wantedPods } from '../api/read-set.js';
+import { outdatedPods } from '../observe/pod-state.js';
+
+/** The two server lists of a run. A rollback has the same ones. */
+export interface Resize {
+  readonly small: Ensemble;
+  readonly large: Ensemble;
+}
+
+/** The list of the run that a pod gets from `spec`. Null: it gets another one. */
+export function listIn({ small, large }: Resize, { set }: SetView, spec: PodSpec): Ensemble | null {
+  const named = podsNamedIn(set.metadata.name, spec).join();
+  return [small, large].find((list) => addressesIn(list).join() === named) ?? null;
+}
+
+/** The pods themselves are left to the engine, which reads their files. */
+export function resizeObstacle(resize: Resize, view: SetView): MemberFinding | null {
+  const { small, large } = resize;
+  const { set, pods } = view;
+  const wanted = wantedPods(set);
+  const finding = (seen: string, remedy = 'undo that change of the chart'): MemberFinding =>
+    memberFinding('other-list', null, seen, remedy);
+  const outdated = outdatedPods(view);
+  if (set.spec.updateStrategy.type !== 'OnDelete' && outdated.length > 0)
+    return memberFinding(
+      'rollout',
+      null,
+      `the StatefulSet restarts ${formatList(outdated)} by itself, in an order that can stop the service or lose writes`,
+      'set the update strategy OnDelete at once',
+    );
+  if (wanted.length < small.length || wanted.some((pod) => !addressesIn(large).includes(pod)))
+    return finding(
+      `the StatefulSet wants ${formatList(wanted) || 'no pod'}, which the proof of this run does not cover`,
+    );
+  const next = listIn(resize, view, set.spec.template.spec);
+  if (next === null) {
+    const named = formatList(podsNamedIn(set.metadata.name, set.spec.template.spec)) || 'no pod';
+    return finding(
+      `the template names ${named}, so each new pod gets a server list that the proof does not cover`,
+    );
+  }
+  // A pod that ends can still vote, but it can't return.
+  const lasting = [...pods].filter(([, { metadata }]) => metadata.deletionTimestamp === undefined);
+  const lists = new Set([next, ...lasting.map(([, { spec }]) => listIn(resize, view, spec) ?? next)]);
+  const servers = new Set([...wanted, ...lasting.map(([address]) => address)]).size;
+  if (lists.size === 1 || fitsOneQuorum(servers, small.length, large.length)) return null;
+  return finding(
+    `${servers} pods can each have the server list of ${small.length} or that of ${large.length}. After a restart, two leaders can acknowledge writes, and those of one are lost`,
+    'undo that change of the chart at once, and delete no pod',
+  );
+}

@@ -1,0 +1,133 @@
+// `apply --replicas` on a real Kubernetes cluster, with real Helm. kazoo is the judge.
+// @module-tag long
+
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { type ChartSize, onChartRequests, whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
+import { runKilledAtEachRecord } from '../../support/commands/command.js';
+import {
+  expectStatus,
+  installRelease,
+  labOfFile,
+  type Release,
+  soon,
+} from '../../support/kubernetes-release.js';
+
+const lacking = whyNoKubernetes();
+const pods = (length: number) => Array.from({ length }, (_, n) => `zk-${n}`);
+const noLoss = (length: number) => pods(length).map(() => 0);
+
+/** From now on, the operator answers each request of a run with `helm upgrade`. Returns the requests so far. */
+function operate(
+  zk: Release,
+  change = (size: ChartSize) => zk.helm({ ...size, updateStrategy: 'OnDelete' }),
+) {
+  const requests: string[] = [];
+  let upgrades = Promise.resolve();
+  zk.onCommand = ({ child }) =>
+    onChartRequests(child, (size) => {
+      requests.push(`${size.replicas} of ${size.listed}`);
+      upgrades = upgrades.then(() => change(size));
+    });
+  return requests;
+}
+
+async function resize(zk: Release, replicas: number) {
+  const { cluster } = await zk.status();
+  return ['apply', '--replicas', String(replicas), '--yes', '--confirm', cluster];
+}
+
+/** The usual values of the chart restart no pod, and `status` has no complaint. */
+async function expectSize(zk: Release, replicas: number) {
+  const uids = await zk.uids();
+  expect(Object.keys(uids)).toEqual(pods(replicas));
+  await zk.helm({ replicas, listed: 0, updateStrategy: 'RollingUpdate' }, '--wait');
+  expectStatus(await zk.run('status'), 0);
+  expect(await zk.uids()).toEqual(uids);
+  await zk.expectAsInstalled();
+}
+
+describe.skipIf(lacking !== null)(`the size changes${lacking === null ? '' : ` (${lacking})`}`, () => {
+  const lab = labOfFile();
+  const install = async (namespace: string, values: object = {}) => {
+    const zk = await installRelease(lab(), namespace, 'restart', values);
+    onTestFinished(async () => void (await zk.remove()));
+    return zk;
+  };
+
+  test.for([
+    [1, 3, 'Parallel'],
+    [3, 5, 'Parallel'],
+    [5, 3, 'Parallel'],
+    [1, 3, 'OrderedReady'],
+    [3, 5, 'OrderedReady'],
+    [5, 3, 'OrderedReady'],
+  ] as const)('from %i to %i, with kill -9 at each step: %s', async ([from, to, policy]) => {
+    const values = { replicas: from, podManagementPolicy: policy };
+    const zk = await install(`killed-${from}-${policy.toLowerCase()}`, values);
+    const verdict = await zk.writer(Math.min(from, to), to);
+    const requests = operate(zk);
+
+    const { end, records } = await runKilledAtEachRecord(zk.home, await resize(zk, to), 'step-', zk.killed);
+
+    expectStatus(end, 0);
+    expect(records).toContain('step-acted update zk-0');
+    expect(requests.at(-1)).toBe(`${to} of ${to}`);
+    expect(await verdict()).toMatchObject({ lost: noLoss(to) });
+    await expectSize(zk, to);
+  });
+
+  test('a wrong change stops the run, and its correction lets it go on', async () => {
+    const zk = await install('wrong');
+    const verdict = await zk.writer(3, 5);
+    const before = await zk.uids();
+    operate(zk, () => zk.helm({ replicas: 4, updateStrategy: 'OnDelete' }));
+    const forgotten = expectStatus(await zk.run(...(await resize(zk, 5))), 4);
+    expect(forgotten).toContain('a server list that the proof does not cover');
+    expect(forgotten).toContain('delete pod zk-3');
+
+    await zk.helm({ listed: 5 });
+    await zk.kubectl('delete', 'pod', 'zk-3');
+    await zk.helm({ replicas: 5 });
+    expect(expectStatus(await zk.run('resume'), 4)).toContain('two leaders');
+    expect(await zk.uids()).toMatchObject(before);
+
+    await zk.helm({ replicas: 4 });
+    operate(zk);
+    expectStatus(await zk.run('resume'), 0);
+    expect(await verdict()).toMatchObject({ lost: noLoss(5) });
+    await expectSize(zk, 5);
+  });
+
+  test('a pod that is evicted before the new one has joined gets the new list, and no write is lost', async () => {
+    const zk = await install('evicted');
+    const verdict = await zk.writer();
+    const args = await resize(zk, 5);
+    await zk.killed(zk.home, { begins: 'step-intent' }, args).end;
+    await zk.helm({ listed: 5, updateStrategy: 'OnDelete' });
+    const pod = await zk.follower();
+    await zk.kubectl('delete', 'pod', pod);
+    await expect.poll(() => zk.inPod(pod, 'cat /tmp/zoo.cfg').catch(String), soon).toContain('server.5');
+    operate(zk);
+
+    expect(expectStatus(await zk.run('resume'), 4)).toContain('succession rollback');
+    expectStatus(await zk.run('rollback', '--yes'), 0);
+
+    expect(await verdict()).toMatchObject({ lost: noLoss(3) });
+    await expectSize(zk, 3);
+  });
+
+  test('a growth is rolled back, and the next one is refused until the claim that it has left is deleted', async () => {
+    const zk = await install('back');
+    const verdict = await zk.writer();
+    const requests = operate(zk);
+    const args = await resize(zk, 5);
+    await zk.killed(zk.home, { begins: 'step-done update' }, args).end;
+
+    expectStatus(await zk.run('rollback', '--yes'), 0);
+
+    expect(requests).toEqual(['4 of 5', '4 of 3', '3 of 3']);
+    expect(await verdict()).toMatchObject({ lost: noLoss(3) });
+    await expectSize(zk, 3);
+    expect(expectStatus(await zk.run(...args), 5)).toContain('delete pvc data-zk-3');
+  });
+});
