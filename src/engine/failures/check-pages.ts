@@ -317,7 +317,8 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     cause: 'A change of the size is half done, or the ensemble has observers or members elsewhere.',
     evidence: 'The server list of each running pod, `replicas`, and the names of pods in the template.',
     remedy: [
-      'If no pod has restarted since the size was changed, undo that change in the chart.',
+      'If a run of `--replicas` is open, resume it or roll it back.',
+      'If no pod has restarted since the size was changed by hand, undo that change in the chart, and use `--replicas`.',
       'Otherwise read `docs/how-to/kubernetes.md` before you delete a pod.',
     ],
   },

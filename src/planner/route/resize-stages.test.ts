@@ -1,0 +1,75 @@
+import { expect, test } from 'vitest';
+import { planFrom, zookeeperRequest } from '../../../test/support/run-model/plan-request.js';
+import { proveScript } from '../../proof/prove-script.js';
+import { makePlan } from '../plan-change.js';
+import { playSteps } from '../predict/predict.js';
+import type { PlanRequest } from '../request.js';
+import { scriptOf } from '../schedule/proved-schedule.js';
+import { stateAtStart } from '../stage-state.js';
+import { checkPlan } from '../verify/check-plan.js';
+
+const pods = (length: number) => Array.from({ length }, (_, n) => ({ id: n + 1, address: `zk-${n}` }));
+
+const resize = (from: number, count: number, more: Partial<PlanRequest> = {}): PlanRequest => ({
+  ...zookeeperRequest,
+  platform: 'kubernetes',
+  idPolicy: 'explicit',
+  zookeeper: '3.9.3',
+  current: pods(from),
+  leader: 'zk-0',
+  change: { kind: 'replicas', count },
+  ...more,
+});
+
+test.each([
+  [1, 3, 'zk-0', 'install zk-1,update zk-0,install zk-2', 1],
+  [3, 5, 'zk-0', 'install zk-3,update zk-1,update zk-2,update zk-0,install zk-4', 0],
+  [5, 3, 'zk-0', 'stop zk-4,update zk-1,update zk-2,update zk-0,stop zk-3', 0],
+  [5, 3, 'zk-3', 'stop zk-4,restart zk-3,update zk-0,update zk-1,update zk-2,stop zk-3', 0],
+])('from %i to %i under %s, only the last pod comes or goes', (from, to, leader, order, outages) => {
+  const plan = planFrom(resize(from, to, { leader }));
+  const steps = plan.stages.flatMap((stage) => stage.steps).filter(({ kind }) => kind !== 'fence');
+  expect(steps.map(({ kind, host }) => `${kind} ${host}`).join()).toBe(order);
+  expect(steps.filter(({ failureTolerance }) => failureTolerance < 0)).toHaveLength(outages);
+  expect(plan).toMatchObject({ proof: { verdict: 'safe', faults: 1 }, to: pods(to) });
+  expect(checkPlan(plan)).toEqual([]);
+});
+
+test('the plan names each change of the chart', () => {
+  const { message } = planFrom(resize(5, 3)).findings.find(({ rule }) => rule === 'chart-changes') ?? {};
+  expect(message?.match(/replicas: \d, and zk-0 to zk-\d/g)).toEqual([
+    'replicas: 4, and zk-0 to zk-4',
+    'replicas: 4, and zk-0 to zk-2',
+    'replicas: 3, and zk-0 to zk-2',
+  ]);
+});
+
+test('an order that is safe on hosts loses a write if a pod is evicted', () => {
+  // zk-0 gets the list of three while all five run. Alone, it can do nothing with that.
+  const steps = [{ kind: 'update', host: 'zk-0' }] as const;
+  const proof = (rules: { byTemplate?: true }) => {
+    const lists = { from: pods(5), to: pods(3), fresh: [], fullStop: false };
+    const start = stateAtStart({ ...lists, family: '3.5.4', leader: 'zk-4', ...rules });
+    return proveScript(scriptOf(start, playSteps(start, steps).steps), { faults: 1 }, () => true);
+  };
+  expect(proof({}).verdict).toBe('safe');
+  expect(proof({ byTemplate: true }).refutation).toMatchObject({
+    broken: 'split-brain',
+    counterexample: expect.arrayContaining(['zk-1 is evicted.']) as unknown,
+  });
+});
+
+test.each([
+  ['a step of more than two', resize(3, 7), 'replicas'],
+  [
+    'ids that do not count up',
+    resize(3, 5, { current: [...pods(2), { id: 7, address: 'zk-2' }] }),
+    'replicas',
+  ],
+  ['dynamic reconfiguration', resize(3, 5, { reconfigure: true }), 'replicas'],
+  ['Kerberos between the servers', resize(3, 5, { quorumKerberos: true }), 'replicas'],
+  ['hosts', resize(3, 5, { platform: 'zookeeper' }), 'refused-work'],
+])('%s is refused', (_, given, rule) => {
+  const result = makePlan(given);
+  expect('plan' in result ? result.plan : result).toMatchObject({ findings: [{ rule, severity: 'error' }] });
+});
