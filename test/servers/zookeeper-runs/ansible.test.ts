@@ -1,4 +1,4 @@
-// Ansible writes the server lists during a replacement, with the files of docs/how-to/use-ansible.md.
+// Ansible writes the server lists during a replacement, with the files of docs/how-to/other-managers.md.
 // @module-tag long
 
 import { execFile } from 'node:child_process';
@@ -25,7 +25,7 @@ let lab: TestLab;
 beforeAll(async () => {
   const observers = [{ id: 4, address: observer }];
   lab = await testLab(members, [newMember, observer], null, 300, { observers });
-  const page = await readFile(new URL('../../../docs/how-to/use-ansible.md', import.meta.url), 'utf8');
+  const page = await readFile(new URL('../../../docs/how-to/other-managers.md', import.meta.url), 'utf8');
   const [playbook = '', template = '', setting = ''] = [
     ...page.matchAll(/^ *```(?:yaml|jinja)\n([^]*?)^ *```/gm),
   ].map(([, text = '']) => text.replaceAll('/etc/ansible', lab.home));
