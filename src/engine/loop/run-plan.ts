@@ -3,7 +3,7 @@
 
 import { type Address, addressesIn, idOf } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
-import { goneIn, notRebuiltYet } from '../../planner/stage-state.js';
+import { goneIn, isByTemplate, notRebuiltYet } from '../../planner/stage-state.js';
 import { rollingWorkOf } from '../../planner/work/stage-work.js';
 import type { Task } from '../contract/task.js';
 import type { TaskPlace } from '../contract/task-data.js';
@@ -16,7 +16,7 @@ import {
   stepsTakenIn,
   stoppedHosts,
 } from '../journal/run-state.js';
-import { withCauses } from '../observe/failure-causes.js';
+import { withCauses, withTemplateCause } from '../observe/failure-causes.js';
 import { type Run, endOfTakeover, pausedBy, recordEnd, type RunEnd } from '../run/run.js';
 import { awaitStageApproval, needsStageApproval, showServicesDuring } from '../tasks/wait-for-approval.js';
 import { doTasks } from '../tasks/run-tasks.js';
@@ -159,10 +159,10 @@ async function explained({ log, platform, signal }: Run, stage: Stage, end: RunE
     ...goneIn(state.plan, stage).filter((host) => !stage.fresh.includes(host)),
   ];
   const expected = addressesIn(stage.ensemble).filter((host) => hasStarted(host) && !absent.includes(host));
-  return {
-    ...end,
-    failure: await withCauses(platform, withFormerMachine(stage, end.failure), expected, signal),
-  };
+  const failure = isByTemplate(state.plan.platform, stage)
+    ? await withTemplateCause(platform, end.failure, signal)
+    : withFormerMachine(stage, end.failure);
+  return { ...end, failure: await withCauses(platform, failure, expected, signal) };
 }
 
 /** Does the tasks, and shows the servers of `stage` meanwhile. */

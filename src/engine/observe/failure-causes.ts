@@ -45,6 +45,28 @@ export async function withCauses(
   };
 }
 
+/**
+ * The failure of a change of size, with what is wrong in the StatefulSet. From the servers alone, the run sees only that their
+ * state fits no step. Read-only.
+ */
+export async function withTemplateCause(
+  platform: Pick<Platform, 'examine'>,
+  failure: Failure,
+  signal: AbortSignal,
+): Promise<Failure> {
+  if (!['no-schedule', 'unexpected-configuration'].includes(failure.code) || signal.aborted) return failure;
+  const { findings } = (await platform.examine({ depth: 'causes', members: [] }, signal)).checks;
+  const cause = findings.find(({ effect }) => effect === 'no-run');
+  if (cause === undefined) return failure;
+  return {
+    ...failure,
+    code: 'unexpected-configuration',
+    responsible: 'operator',
+    message: cause.seen,
+    next: [cause.remedy],
+  };
+}
+
 /** `apply --rebuild` is refused while this run holds the lock. `withWaysOn` offers the commands in their order. */
 export function correctionOf(finding: MemberFinding): string {
   return needsRebuild(finding)

@@ -86,6 +86,7 @@ describe.skipIf(lacking !== null)(`the size changes${lacking === null ? '' : ` (
     expect(forgotten).toContain('delete pod zk-3');
 
     await zk.helm({ listed: 5 });
+    expect(expectStatus(await zk.run('resume'), 4)).toContain('delete pod zk-3');
     await zk.kubectl('delete', 'pod', 'zk-3');
     await zk.helm({ replicas: 5 });
     expect(expectStatus(await zk.run('resume'), 4)).toContain('two leaders');

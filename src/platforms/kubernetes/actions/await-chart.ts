@@ -1,12 +1,9 @@
 // The steps of a change of size. Succession never writes the StatefulSet, so it says what a step needs in the chart, and waits.
 
 import type { Action } from '../../../engine/contract/action.js';
-import type { Ensemble } from '../../../model/ensemble.js';
-import { formatList } from '../../../model/wording.js';
 import { type ChartValues, describeValues } from '../../../planner/route/resize-stages.js';
 import { kubectlLine } from '../api/kubectl.js';
-import type { SetView } from '../api/read-set.js';
-import { listIn, type Resize } from '../examine/resize-obstacles.js';
+import { listIn, type Resize, wrongPodFinding } from '../examine/resize-obstacles.js';
 import { setObstacles } from '../examine/set-obstacles.js';
 import { awaitPod, type PodWork, type Unfinished, unfinished } from './pod-work.js';
 import { awaitNewPod } from './replace-pod.js';
@@ -70,8 +67,10 @@ function awaitValues(work: PodWork, resize: Resize, change: ChartChange): Promis
     if (status.observedGeneration < metadata.generation) return waiting;
     const [obstacle] = setObstacles(hosts, view);
     const risk = obstacle?.seen ?? riskOfReplicas(spec.replicas, before, needed);
-    if (risk !== null) return unfinished('failed', risk, remedy + thenDelete(work, resize, view, needed));
-    const list: Ensemble | null = listIn(resize, view, spec.template.spec);
+    const wrong = wrongPodFinding(hosts.kubernetes, resize, view);
+    if (risk !== null)
+      return unfinished('failed', risk, wrong === null ? remedy : `${remedy}. Then ${wrong.remedy}`);
+    const list = listIn(resize, view, spec.template.spec);
     const hasList = isListFree || list?.length === needed.list.length;
     return spec.replicas === needed.replicas && hasList ? null : waiting;
   };
@@ -84,18 +83,6 @@ function riskOfReplicas(replicas: number, before: ChartValues, needed: ChartValu
   const risk =
     replicas < needed.replicas ? 'too few pods are left for a restart' : 'a pod has started too early';
   return `the StatefulSet has replicas: ${replicas}, not ${needed.replicas}, so ${risk}`;
-}
-
-/** Under OnDelete, a pod that has started from a wrong template keeps it. */
-function thenDelete({ api }: PodWork, resize: Resize, view: SetView, needed: ChartValues): string {
-  if (listIn(resize, view, view.set.spec.template.spec) !== null) return '';
-  const wrong = resize.large.slice(0, needed.replicas).flatMap(({ address }) => {
-    const pod = view.pods.get(address);
-    return pod !== undefined && listIn(resize, view, pod.spec) === null ? [address] : [];
-  });
-  const [first] = wrong;
-  if (first === undefined) return '';
-  return `. Then delete ${formatList(wrong)}${wrong.length > 1 ? ', one at a time' : ''}: ${kubectlLine(api.place, 'delete', 'pod', first)}`;
 }
 
 function awaitNoPod(work: PodWork): Promise<Unfinished | null> {

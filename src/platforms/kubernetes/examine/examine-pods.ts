@@ -27,6 +27,7 @@ import { checkPodSteps } from './check-steps.js';
 import { leftoverClaims, readyWithoutService, templateFindings, whyPodIsDown } from './pod-findings.js';
 import { errorsInLog } from './pod-log.js';
 import { remedyInPod, withPodRemedy } from './pod-remedies.js';
+import { resizeObstacle, wrongPodFinding } from './resize-obstacles.js';
 import { setObstacles, sizeRemedy } from './set-obstacles.js';
 
 type ObserveService = (address: Address) => Promise<ServiceObservation>;
@@ -50,7 +51,7 @@ export async function examinePods(
   const view = answer.value;
   const causes = await Promise.all(members.map((address) => whyPodIsDown(hosts, view, address, signal)));
   // A run begins with one server list, also if it will change the size.
-  const { resize: _, ...unchanged } = hosts;
+  const { resize, ...unchanged } = hosts;
   const [obstacle] = [...setObstacles(unchanged, view), ...otherLists];
   const isStatus = plan === undefined && depth !== 'causes' && depth !== 'hosts';
   const ofSet = isStatus
@@ -60,7 +61,11 @@ export async function examinePods(
         ...(await leftoverClaims(hosts, view, signal)),
       ]
     : [];
-  const own = [...causes.filter((cause) => cause !== null), ...ofSet].map((finding) =>
+  const ofResize =
+    resize === undefined || depth !== 'causes'
+      ? null
+      : (resizeObstacle(resize, view) ?? wrongPodFinding(hosts.kubernetes, resize, view));
+  const own = [...[...causes, ofResize].filter((cause) => cause !== null), ...ofSet].map((finding) =>
     withClusterFile(finding, clusterFile),
   );
   const findings = [...own, ...checks.findings].toSorted(

@@ -4,7 +4,9 @@ import { memberFinding, type MemberFinding } from '../../../engine/contract/memb
 import { addressesIn, type Ensemble, fitsOneQuorum } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import type { PodSpec } from '../api/objects.js';
+import { kubectlLine } from '../api/kubectl.js';
 import { podsNamedIn, type SetView, wantedPods } from '../api/read-set.js';
+import type { SetPlace } from '../cluster-file.js';
 import { outdatedPods } from '../observe/pod-state.js';
 
 /** The two server lists of a run. A rollback has the same ones. */
@@ -52,6 +54,22 @@ export function resizeObstacle(resize: Resize, view: SetView): MemberFinding | n
   if (lists.size === 1 || fitsOneQuorum(servers, small.length, large.length)) return null;
   return finding(
     `${servers} pods can each have the server list of ${small.length} or that of ${large.length}. After a restart, two leaders can acknowledge writes, and those of one are lost`,
-    'undo that change of the chart at once, and delete no pod',
+    'undo the last change of the chart at once, and delete no pod',
+  );
+}
+
+/** Under OnDelete, a pod that has started from a wrong template keeps it after the correction of the chart. */
+export function wrongPodFinding(place: SetPlace, resize: Resize, view: SetView): MemberFinding | null {
+  const wrong = addressesIn(resize.large).filter((address) => {
+    const pod = view.pods.get(address);
+    return pod !== undefined && listIn(resize, view, pod.spec) === null;
+  });
+  const [first] = wrong;
+  if (first === undefined) return null;
+  return memberFinding(
+    'other-list',
+    null,
+    `${formatList(wrong)} started with a server list that the proof does not cover`,
+    `delete ${formatList(wrong)}${wrong.length > 1 ? ', one at a time' : ''}: ${kubectlLine(place, 'delete', 'pod', first)}`,
   );
 }
