@@ -1,6 +1,7 @@
 // Keeps the pod of a member stopped, erases its data through a second pod, and lets it start again.
 
 import type { InstallAction } from '../../../engine/contract/action.js';
+import { failed } from '../../../engine/contract/outcome.js';
 import { idOf } from '../../../model/ensemble.js';
 import { invariant } from '../../../model/invariant.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
@@ -25,18 +26,20 @@ const emptyDiskFile = shellFile(new URL('./shell/empty-disk.sh', import.meta.url
 
 /** Returns when the node has reported that all containers have ended. A pod that is not Ready needs no leave of a budget. */
 export async function holdPod(work: PodWork, pod: Pod): Promise<Unfinished | null> {
-  const { api, address, context } = work;
+  const { api, context } = work;
   const held = await addHold(api, pod, context.run ?? context.id);
   if (held.kind === 'failed') return afterFailure(held);
+  // A pod that is deleted already keeps its finalizer, whatever fails: a part of its data can be erased.
+  if (pod.metadata.deletionTimestamp !== undefined) return awaitHeld(work);
   const refusal = isReady(pod) ? await evict(work, pod) : await deleted(work, pod);
   // The pod still runs, and a later eviction must not find the finalizer.
   if (refusal?.kind === 'failed') await removeHold(api, pod);
-  return (
-    refusal ??
-    awaitPod(work, `check its node: ${kubectlLine(api.place, 'describe', 'pod', address)}`, () =>
-      whyNotHeld(work),
-    )
-  );
+  return refusal ?? awaitHeld(work);
+}
+
+function awaitHeld(work: PodWork): Promise<Unfinished | null> {
+  const remedy = `check its node: ${kubectlLine(work.api.place, 'describe', 'pod', work.address)}`;
+  return awaitPod(work, remedy, () => whyNotHeld(work));
 }
 
 async function deleted({ api }: PodWork, pod: Pod): Promise<Unfinished | null> {
@@ -48,18 +51,14 @@ async function whyNotHeld({ hosts, address, context }: PodWork): Promise<string 
   const answer = await hosts.view(context.signal, 0);
   if (answer.kind === 'failed') return answer.reason;
   if (answer.value.pods.get(address)?.metadata.uid !== context.instance)
-    return unfinished(
-      'failed',
-      'somebody has removed the finalizer of the pod',
-      'leave the pod to the run, then resume',
-    );
+    return failed('somebody has removed the finalizer of the pod', 'leave the pod to the run, then resume');
   const state = podState(answer.value, address, hosts.found.container);
   return state.kind === 'held' ? null : state.kind === 'runs' ? 'the pod still runs' : state.reason;
 }
 
 /** The second pod ends first: a script that an earlier process has left in it must not run beside the server. */
 export async function releasePod(work: PodWork, pod: Pod): Promise<Unfinished | null> {
-  const obstacle = pod.metadata.deletionTimestamp === undefined ? null : await removeSecondPod(work);
+  const obstacle = await removeSecondPod(work);
   if (obstacle !== null) return obstacle;
   const answer = await removeHold(work.api, pod);
   return answer.kind === 'failed' ? afterFailure(answer) : null;
@@ -72,8 +71,7 @@ function removeSecondPod(work: PodWork): Promise<Unfinished | null> {
     const second = await readSecondPod(api, address);
     if (second.kind === 'failed') return second.cause === 'not-found' ? null : second.reason;
     if (!isSecondPodOf(second.value, address))
-      return unfinished(
-        'failed',
+      return failed(
         `the pod ${name} exists, and Succession has not created it`,
         'delete it, if you do not need it',
       );
@@ -129,6 +127,6 @@ async function startSecondPod(work: PodWork, pod: Pod): Promise<Unfinished | nul
     if (phase === 'Running') return null;
     return phase === 'Pending'
       ? `the pod ${name} has not started yet`
-      : unfinished('failed', `the pod ${name} has ended`, remedy);
+      : failed(`the pod ${name} has ended`, remedy);
   });
 }

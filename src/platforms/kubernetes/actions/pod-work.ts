@@ -1,5 +1,6 @@
 // What all actions on a pod share: how they wait, and how they end early.
 
+import { failed } from '../../../engine/contract/outcome.js';
 import type { ActionContext, Outcome } from '../../../engine/contract/platform.js';
 import type { Address } from '../../../model/ensemble.js';
 import { pause } from '../../../remote/pause.js';
@@ -55,8 +56,7 @@ export async function awaitPod(
     const found = await look();
     if (typeof found !== 'string') return found;
     if (signal.aborted) return unfinished('unknown', 'stopped while it waited', remedy);
-    if (performance.now() > untilMs)
-      return unfinished('failed', `after ${Math.round(limitMs / 1000)} s, ${found}`, remedy);
+    if (performance.now() > untilMs) return failed(`after ${Math.round(limitMs / 1000)} s, ${found}`, remedy);
     say?.(found);
     await pause(pollMs, signal);
   }
