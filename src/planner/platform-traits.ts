@@ -40,8 +40,6 @@ export interface Capabilities {
    * The operator can edit server lists by hand, so messages can advise it. On DC/OS, Exhibitor writes them.
    */
   readonly editableServerList: boolean;
-  /** `succession recover` works. It can't where other replicated stores need a recovery of their own, as on DC/OS. */
-  readonly recovery: boolean;
   /** `--move` can give a member a new machine under its name or address. */
   readonly moves: boolean;
   /** Its clusters can run a plan that was made for another platform, as a test of that plan. */
@@ -130,7 +128,7 @@ export interface PlatformTraits {
   readonly capabilities: Capabilities;
   /** The work that the platform never does: why, and what to do instead. */
   readonly refusals?: Partial<Readonly<Record<RefusableWork, Pick<Fault, 'message' | 'remedy'>>>>;
-  /** Without the capability `recovery`: why, and the page that says what to do after a lost quorum. */
+  /** Set if `succession recover` does not work: why, and the page that says what to do after a lost quorum. */
   readonly lostQuorum?: { readonly reason: string; readonly page: string };
   /** Set if no release that reads only older formats knows the platform. */
   readonly planSchema?: 'succession.plan/7';

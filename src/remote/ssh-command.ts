@@ -4,6 +4,7 @@ import { leaveLogin } from './leave-login.js';
 import { base64, quote } from './quote.js';
 import { shellFile, type ShellPart, shellScript } from './shell-file.js';
 import type { SshSettings } from './ssh-arguments.js';
+import type { CommandOptions } from './transport.js';
 
 const receiveCommand = shellFile(new URL('./shell/receive-command.sh', import.meta.url), ['succession_mark']);
 const receiveStream = shellFile(new URL('./shell/receive-stream.sh', import.meta.url), ['succession_mark']);
@@ -36,12 +37,28 @@ export function wrapCommand(
 }
 
 /** Like {@link wrapCommand}, for shell/receive-stream.sh. The input of the command follows the payload, as it is. */
-export function wrapStreamCommand(sudo: SshSettings['sudo'], mark: string, command: string): WrappedCommand {
+function wrapStreamCommand(sudo: SshSettings['sudo'], mark: string, command: string): WrappedCommand {
   const encoded = base64(command);
   return {
     command: loginCommand(sudo, receiveStream({ succession_mark: mark })),
     payload: `${mark} ${encoded.length}\n${encoded}\n`,
     mark,
+  };
+}
+
+/** The wrapping that fits the streams of a command. `until`: the output after which the payload is sent. */
+export function wrapForOptions(
+  sudo: SshSettings['sudo'],
+  mark: string,
+  command: string,
+  { stdin = '', input, output }: Pick<CommandOptions, 'stdin' | 'input' | 'output'>,
+): WrappedCommand & { readonly until: string } {
+  return {
+    ...(input === undefined
+      ? wrapCommand(sudo, mark, command, stdin)
+      : wrapStreamCommand(sudo, mark, command)),
+    // Everything after this line goes to `output`.
+    until: output === undefined ? mark : `${mark}\n`,
   };
 }
 

@@ -3,7 +3,7 @@ import { inTime } from '../time/limit.js';
 import { pause } from './pause.js';
 import { runProgram } from './run-program.js';
 import { commandArguments, loginLimitMs, sshEnvironment, type SshSettings } from './ssh-arguments.js';
-import { wrapCommand, wrapStreamCommand, unwrapOutputs } from './ssh-command.js';
+import { wrapForOptions, unwrapOutputs } from './ssh-command.js';
 import { sshMasters } from './ssh-masters.js';
 import {
   explainSshFailure,
@@ -155,18 +155,14 @@ async function send(
   options: SendOptions,
 ): Promise<Attempt> {
   const mark = `succession-${randomBytes(8).toString('hex')}`;
-  const wrapped =
-    options.input === undefined
-      ? wrapCommand(settings.sudo, mark, command, options.stdin ?? '')
-      : wrapStreamCommand(settings.sudo, mark, command);
+  const wrapped = wrapForOptions(settings.sudo, mark, command, options);
   const end = await runProgram({
     ...options,
     program: 'ssh',
     args: commandArguments(settings, host, socket, wrapped.command),
     heldBack: {
       first: sudoLine,
-      // Everything after this line goes to `options.output`.
-      until: options.output === undefined ? mark : `${mark}\n`,
+      until: wrapped.until,
       ...(socket === null ? { limitMs: loginLimitMs } : {}),
     },
     stdin: wrapped.payload,

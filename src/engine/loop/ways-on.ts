@@ -186,7 +186,7 @@ function adviseRun(
   { plan, clusterFile }: RunState,
   trouble: Omit<Trouble, 'canRecover' | 'clusterFile'>,
 ): readonly OfferedCommand[] {
-  const canRecover = traitsOf(plan.platform).capabilities.recovery;
+  const canRecover = traitsOf(plan.platform).lostQuorum === undefined;
   return trouble.quorum === 'lost' && !canRecover ? [] : advise({ ...trouble, canRecover, clusterFile });
 }
 

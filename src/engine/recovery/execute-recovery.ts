@@ -58,16 +58,17 @@ async function withRollback(run: Run, failure: Failure): Promise<Failure> {
   return { ...failure, commands: [...(failure.commands ?? []), rollback] };
 }
 
-/** The task that stops the servers can also end before its first stop. Then no `myid` has the mark. */
+/** The task that stops the servers can also end before its first stop. Then no `myid` has the mark, and no pod is held. */
 export async function hasStoppedServer({ log, platform, signal }: Run): Promise<boolean> {
   const state = log.state();
   const stop = state.tasks.find(({ kind }) => kind === 'stop-all');
   if (stop === undefined || stop.done !== null) return stop !== undefined;
   const survivors = recoveryOf(state.plan)?.survivors ?? [];
   const hosts = await Promise.all(survivors.map((address) => platform.observeHost(address, signal)));
-  return hosts.some(
-    (host) => host.kind === 'unknown' || (host.start === 'blocked' && host.serverId !== null),
-  );
+  return hosts.some((host) => {
+    if (host.kind === 'observed') return host.start === 'blocked' && host.serverId !== null;
+    return host.obstacle !== 'stopped' || host.isHeld;
+  });
 }
 
 /** The failure with the commands that begin another recovery, unless it has commands of its own. */

@@ -25,7 +25,7 @@ export function commandsAfterStatus(
     ({ id, address, mode, idle }) =>
       (mode === null || idle === true) && (id !== null || listed.includes(address)),
   );
-  const { capabilities, refusals } = traitsOf(platform);
+  const { lostQuorum, refusals } = traitsOf(platform);
   const silent =
     refusals?.replacement === undefined ? missing.filter(isSilent).map(({ address }) => address) : [];
   const gone = silent.map((address): LostMember => ({ address, condition: 'gone' }));
@@ -35,7 +35,7 @@ export function commandsAfterStatus(
   const ofRun = runCommands(status, isBroken, clusterFile);
   // A run can stop members on purpose, and nothing else must change them meanwhile.
   if (openRun !== undefined && hasRunProcess(openRun)) return ofRun;
-  const about = { findings, canRecover: capabilities.recovery, clusterFile };
+  const about = { findings, canRecover: lostQuorum === undefined, clusterFile };
   if (seesNoQuorum(status)) {
     const isDataLost = lacksDataForQuorum(status);
     const quorum = isDataLost ? 'without-data' : 'lost';

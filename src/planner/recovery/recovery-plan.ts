@@ -3,6 +3,7 @@
 import { missingFrom } from '../../model/change.js';
 import { type Address, type Ensemble, idOf } from '../../model/ensemble.js';
 import type { Plan } from '../plan.js';
+import { traitsOf } from '../platform-traits.js';
 import { stageOf, workOf } from '../work/stage-work.js';
 import type { Recovery } from './recovery.js';
 
@@ -58,7 +59,7 @@ export function recoveryPlan({ recovery, observers, from, to, ...about }: Recove
   // 0.2.0 would take a damaged source for a whole one.
   const hasDamage = [recovery.source.integrity, ...recovery.disks].some((one) => one?.kind === 'damaged');
   return {
-    schema: hasDamage ? 'succession.plan/4' : 'succession.plan/2',
+    schema: traitsOf(about.platform).planSchema ?? (hasDamage ? 'succession.plan/4' : 'succession.plan/2'),
     ...about,
     consents: { allowRebuild: true, allowOutage: true, allowRenumber: false },
     leader: recovery.leaders[0]?.host ?? null,

@@ -72,7 +72,6 @@ export const dcosTraits: PlatformTraits = {
     restartOptions: false,
     configurationRollOut: true,
     revertServerList: false,
-    recovery: false,
     moves: false,
     editableServerList: false,
     foreignPlans: false,

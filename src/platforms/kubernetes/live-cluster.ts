@@ -2,17 +2,22 @@ import type { Platform } from '../../engine/contract/platform.js';
 import { settingsFor, withSyncTime } from '../../engine/contract/settings.js';
 import type { RunTasks } from '../../engine/contract/task.js';
 import { addressesIn } from '../../model/ensemble.js';
+import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import type { LiveCluster, ParseFile } from '../contract/live-cluster.js';
 import { syncTimeMs, tickOf } from '../zookeeper/cluster-file/cluster-file.js';
 import { zookeeperPlatform } from '../zookeeper/platform.js';
+import { recoveryTasks } from '../zookeeper/recovery/recovery-tasks.js';
 import { actOnPod } from './actions/act-on-pod.js';
 import { podLimitMs } from './actions/pod-work.js';
 import { parseSetFile, placeOfPod, renderSetFile, type SetCluster } from './cluster-file.js';
+import { withEarlierServers } from './discover/earlier-servers.js';
 import { findSet } from './discover/find-set.js';
 import { examinePods } from './examine/examine-pods.js';
 import { observePod } from './observe/observe-pod.js';
 import { podConditions } from './observe/pod-conditions.js';
 import { type SetHosts, setHosts } from './observe/set-hosts.js';
+import { podSite } from './recovery/pod-site.js';
+import { surveyPods } from './recovery/survey-pods.js';
 
 export const parseKubernetesFile: ParseFile = (text, fileName) => {
   const parsed = parseSetFile(text, fileName);
@@ -28,10 +33,12 @@ export const parseKubernetesFile: ParseFile = (text, fileName) => {
       hasMembers: () => false,
       updateMembers: () => Promise.resolve({ ok: true, value: text }),
       updateVersion: null,
-      open: async (signal) => {
+      open: async (signal, _, earlier) => {
         if (found !== undefined) return { ok: true, value: liveSet({ ...file, found }) };
         const cluster = await findSet(file, fileName, signal);
-        return cluster.ok ? { ok: true, value: liveSet(cluster.value) } : cluster;
+        return cluster.ok
+          ? { ok: true, value: liveSet(await withEarlierServers(cluster.value, earlier)) }
+          : cluster;
       },
     },
   };
@@ -67,7 +74,12 @@ export function liveSet(described: SetCluster): LiveCluster {
     notify: described.notify ?? null,
     reach,
     platformFor: () => podPlatform(hosts),
-    runTasks: () => noTasks,
+    runTasks: (plan) => {
+      const recovery = recoveryOf(plan);
+      return recovery === null
+        ? noTasks
+        : recoveryTasks(podSite(hosts, podPlatform(hosts)), plan, recovery, podLimitMs);
+    },
     settingsFor: (plan) => {
       const usual = {
         ...settingsFor(tickOf(cluster), plan.expected.unavailableMs),
@@ -82,7 +94,10 @@ export function liveSet(described: SetCluster): LiveCluster {
     services: null,
     clients: null,
     agents: null,
-    recovery: null,
+    recovery: async (request, history, signal, say) => {
+      const survey = await surveyPods({ hosts, platform: podPlatform(hosts), signal, say }, request, history);
+      return survey.kind === 'ready' ? { ...survey, cluster: live } : survey;
+    },
     moves: null,
     checklist: null,
   };

@@ -21,7 +21,6 @@ export const kubernetesTraits: PlatformTraits = {
     restartOptions: false,
     configurationRollOut: false,
     revertServerList: false,
-    recovery: false,
     moves: false,
     editableServerList: false,
     foreignPlans: false,
@@ -55,10 +54,6 @@ export const kubernetesTraits: PlatformTraits = {
       remedy:
         'Use `kubectl drain` for one node at a time. Before the next one, wait until `succession status` shows that all members serve.',
     },
-  },
-  lostQuorum: {
-    reason: 'Kubernetes starts each stopped pod again, also one with an empty disk.',
-    page: 'docs/how-to/kubernetes.md',
   },
   // A new pod, the start of Java, and the time in which the other members still try its former address.
   stepMs: {

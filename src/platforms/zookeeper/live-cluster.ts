@@ -38,6 +38,7 @@ import { zookeeperPlatform } from './platform.js';
 import { withOwnUnits } from './discover/own-units.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import type { Transport } from '../../remote/transport.js';
+import { hostSite } from './recovery/host-site.js';
 import type { AddHosts } from './recovery/read-hosts.js';
 import { recoveryTasks } from './recovery/recovery-tasks.js';
 import { surveyEnsemble } from './recovery/survey.js';
@@ -108,7 +109,12 @@ export function liveZookeeper(cluster: Cluster, transport: Transport = transport
     runTasks: (plan, observers) => {
       const recovery = recoveryOf(plan);
       if (recovery !== null)
-        return recoveryTasks(cluster, transport, plan, recovery, settingsOf(plan).gateLimitMs);
+        return recoveryTasks(
+          hostSite(cluster, transport, plan),
+          plan,
+          recovery,
+          settingsOf(plan).gateLimitMs,
+        );
       const absent = observers.flatMap(({ address, served }) => (served ? [] : [address]));
       return joinTasks([
         clientsTasks(cluster, transport, plan),

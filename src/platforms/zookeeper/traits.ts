@@ -16,7 +16,6 @@ export const zookeeperTraits: PlatformTraits = {
     restartOptions: true,
     configurationRollOut: false,
     revertServerList: true,
-    recovery: true,
     moves: true,
     editableServerList: true,
     foreignPlans: true,

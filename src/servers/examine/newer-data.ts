@@ -8,6 +8,7 @@ import {
   type Remedy,
   unchecked,
 } from '../../engine/contract/member-checks.js';
+import { spell } from '../../engine/contract/next-command.js';
 import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { epochOfZxid, isLaterZxid } from '../../planner/recovery/choose-disk.js';
@@ -25,6 +26,23 @@ export interface NewerDataPorts extends HostReach {
   readonly observeService: (address: Address) => Promise<ServiceObservation>;
   /** What the operator can do if the disk of `member` is ahead of `leader`. */
   readonly newerDataRemedy: (member: Address, leader: Address) => Remedy;
+}
+
+/** The remedy on a platform that has `succession recover`. */
+export function chooseDataRemedy(member: Address, leader: Address): Remedy {
+  return {
+    repair: 'other',
+    commands: [
+      {
+        purpose: `do not restart or wipe ${member}, and decide which data are right. To keep those of ${member}`,
+        command: spell({ kind: 'recover-from-disk', host: member }),
+      },
+      {
+        purpose: 'to keep those that are served now',
+        command: spell({ kind: 'recover-from-disk', host: leader }),
+      },
+    ],
+  };
 }
 
 /**

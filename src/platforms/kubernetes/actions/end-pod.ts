@@ -17,7 +17,7 @@ import {
 import type { Pod } from '../api/objects.js';
 import type { SetView } from '../api/read-set.js';
 import type { SetPlace } from '../cluster-file.js';
-import { awaitedBefore, holdKey, isReady } from '../observe/pod-state.js';
+import { awaitedBefore, holdKey, isReady, recoveryKey } from '../observe/pod-state.js';
 
 /** Unlike a deletion, it respects disruption budgets. */
 export function evictPod(
@@ -30,20 +30,31 @@ export function evictPod(
   return askApi(api, 'create', apiPath(api.place, `pods/${name}/eviction`), z.unknown(), eviction);
 }
 
-export function deletePod(api: ApiReach, { metadata: { name, uid } }: Pod): Promise<ApiAnswer<unknown>> {
-  const options = { apiVersion: 'v1', kind: 'DeleteOptions', preconditions: { uid } };
+export function deletePod(
+  api: ApiReach,
+  { metadata: { name, uid } }: Pod,
+  how: 'really' | 'dry-run' = 'really',
+): Promise<ApiAnswer<unknown>> {
+  const dryRun = how === 'dry-run' ? { dryRun: ['All'] } : {};
+  const options = { apiVersion: 'v1', kind: 'DeleteOptions', preconditions: { uid }, ...dryRun };
   return askApi(api, 'delete', apiPath(api.place, `pods/${name}`), z.unknown(), options);
 }
 
 /** When the pod ends, its object stays, and the StatefulSet can't create another one with that name. */
-export function addHold(api: ApiReach, pod: Pod, run: string): Promise<ApiAnswer<unknown>> {
-  return patchPod(api, pod, { finalizers: [holdKey], annotations: { [holdKey]: run } });
+export function addHold(
+  api: ApiReach,
+  pod: Pod,
+  run: string,
+  purpose: 'rebuild' | 'recovery' = 'rebuild',
+): Promise<ApiAnswer<unknown>> {
+  const annotations = { [holdKey]: run, [recoveryKey]: purpose === 'recovery' ? 'true' : null };
+  return patchPod(api, pod, { finalizers: [holdKey], annotations });
 }
 
 export function removeHold(api: ApiReach, pod: Pod): Promise<ApiAnswer<unknown>> {
   return patchPod(api, pod, {
     '$deleteFromPrimitiveList/finalizers': [holdKey],
-    annotations: { [holdKey]: null },
+    annotations: { [holdKey]: null, [recoveryKey]: null },
   });
 }
 

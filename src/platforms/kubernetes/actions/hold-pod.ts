@@ -4,6 +4,7 @@ import type { InstallAction } from '../../../engine/contract/action.js';
 import { failed } from '../../../engine/contract/outcome.js';
 import { idOf } from '../../../model/ensemble.js';
 import { invariant } from '../../../model/invariant.js';
+import { oneLine } from '../../../model/visible.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { runHostScript } from '../../../servers/host/run-script.js';
 import { serverLibrary } from '../../../servers/host/shell-report.js';
@@ -37,12 +38,12 @@ export async function holdPod(work: PodWork, pod: Pod): Promise<Unfinished | nul
   return refusal ?? awaitHeld(work);
 }
 
-function awaitHeld(work: PodWork): Promise<Unfinished | null> {
+export function awaitHeld(work: PodWork): Promise<Unfinished | null> {
   const remedy = `check its node: ${kubectlLine(work.api.place, 'describe', 'pod', work.address)}`;
   return awaitPod(work, remedy, () => whyNotHeld(work));
 }
 
-async function deleted({ api }: PodWork, pod: Pod): Promise<Unfinished | null> {
+export async function deleted({ api }: PodWork, pod: Pod): Promise<Unfinished | null> {
   const answer = await deletePod(api, pod);
   return answer.kind === 'failed' ? afterFailure(answer) : null;
 }
@@ -64,7 +65,7 @@ export async function releasePod(work: PodWork, pod: Pod): Promise<Unfinished | 
   return answer.kind === 'failed' ? afterFailure(answer) : null;
 }
 
-function removeSecondPod(work: PodWork): Promise<Unfinished | null> {
+export function removeSecondPod(work: PodWork): Promise<Unfinished | null> {
   const { api, address } = work;
   const name = secondPodName(address);
   return awaitPod(work, `check its node: ${kubectlLine(api.place, 'describe', 'pod', name)}`, async () => {
@@ -91,8 +92,7 @@ export async function emptyDisk(
   const [{ servers }, id] = [hosts.found, idOf(ensemble, address)];
   invariant(servers !== null && id !== undefined, `the folders and the id of ${address} are known`);
   const obstacle =
-    (await removeSecondPod(work)) ??
-    (await startSecondPod(work, pod)) ??
+    (await renewSecondPod(work, pod, 'write')) ??
     // The second pod can have taken minutes.
     (await awaitPod(work, 'resume the run', () => whyNotHeld(work), 0));
   if (obstacle !== null) return obstacle;
@@ -114,19 +114,29 @@ export async function emptyDisk(
   );
 }
 
-async function startSecondPod(work: PodWork, pod: Pod): Promise<Unfinished | null> {
+/** Returns when a new second pod runs. An earlier one ends first, with each script that a killed process has left in it. */
+export async function renewSecondPod(
+  work: PodWork,
+  pod: Pod,
+  use: 'write' | 'read',
+): Promise<Unfinished | null> {
   const { hosts, api, address } = work;
-  const created = await createSecondPod(hosts, pod, api);
+  const obstacle = await removeSecondPod(work);
+  if (obstacle !== null) return obstacle;
+  // A quota can demand requests.
+  const small = use === 'read' ? await createSecondPod(hosts, pod, api, 'read-small') : null;
+  const isOpen = small === null || (small.kind === 'failed' && small.cause === 'forbidden');
+  const created = isOpen ? await createSecondPod(hosts, pod, api, use) : small;
   if (created.kind === 'failed') return afterFailure(created);
   const name = secondPodName(address);
   const remedy = `find the cause: ${kubectlLine(api.place, 'describe', 'pod', name)}`;
   return awaitPod(work, remedy, async () => {
     const second = await readSecondPod(api, address);
     if (second.kind === 'failed') return second.reason;
-    const { phase } = second.value.status;
+    const { phase, message } = second.value.status;
     if (phase === 'Running') return null;
     return phase === 'Pending'
       ? `the pod ${name} has not started yet`
-      : failed(`the pod ${name} has ended`, remedy);
+      : failed(`the pod ${name} has ended${message === '' ? '' : `: ${oneLine(message)}`}`, remedy);
   });
 }

@@ -1,4 +1,4 @@
-// A second pod on the claims of a held one. It has the image and the user of the server, and only sleeps. It has no label, so
+// A second pod on the claims of a member. It has the image and the user of the server, and only sleeps. It has no label, so
 // no Service, budget or StatefulSet counts it.
 
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
@@ -8,8 +8,14 @@ import { type Pod, podSchema } from '../api/objects.js';
 import type { SetCluster } from '../cluster-file.js';
 import { mountOf } from '../examine/set-obstacles.js';
 
-/** If this process dies, the pod ends by itself after this time. */
-const lifeSeconds = 3600;
+/**
+ * `write`: the member's pod is held. `read`: it need not be, because the claims are mounted read-only. `read-small`: the same
+ * without requests, so that the pod also fits on a full node.
+ */
+export type SecondPodUse = 'write' | 'read' | 'read-small';
+
+/** If this process dies, the pod ends by itself after this time. The copy of a recovery can take hours. */
+const lifeSeconds = { write: 24 * 3600, read: 3600 };
 
 export function secondPodName(address: Address): string {
   return `${address}-succession`;
@@ -33,7 +39,7 @@ export async function trySecondPod(
     'create',
     apiPath(api.place, 'pods?dryRun=All'),
     podSchema,
-    secondPodFor(cluster, pod),
+    secondPodFor(cluster, pod, 'write'),
   );
   // An interrupted rebuild has left one, which the next one deletes.
   if (answer.kind === 'answered' || answer.cause === 'conflict') return null;
@@ -44,8 +50,13 @@ export async function trySecondPod(
   );
 }
 
-export function createSecondPod(cluster: SetCluster, pod: Pod, api: ApiReach): Promise<ApiAnswer<Pod>> {
-  return askApi(api, 'create', apiPath(api.place, 'pods'), podSchema, secondPodFor(cluster, pod));
+export function createSecondPod(
+  cluster: SetCluster,
+  pod: Pod,
+  api: ApiReach,
+  use: SecondPodUse,
+): Promise<ApiAnswer<Pod>> {
+  return askApi(api, 'create', apiPath(api.place, 'pods'), podSchema, secondPodFor(cluster, pod, use));
 }
 
 export function readSecondPod(api: ApiReach, address: Address): Promise<ApiAnswer<Pod>> {
@@ -73,7 +84,7 @@ function dataMounts(
 }
 
 /** The held pod owns it, so Kubernetes deletes it if somebody removes the finalizer by hand. */
-function secondPodFor(cluster: SetCluster, pod: Pod): object {
+function secondPodFor(cluster: SetCluster, pod: Pod, use: SecondPodUse): object {
   const { name, uid } = pod.metadata;
   const {
     containers,
@@ -85,7 +96,11 @@ function secondPodFor(cluster: SetCluster, pod: Pod): object {
     tolerations,
   } = pod.spec;
   const own = containers.find((container) => container.name === cluster.found.container);
-  const volumeMounts = dataMounts(cluster, pod);
+  const readOnly = use !== 'write';
+  const volumeMounts = dataMounts(cluster, pod).map((mount) => ({ ...mount, readOnly }));
+  const claims = volumes
+    .filter((volume) => volumeMounts.some((mount) => mount.name === volume.name))
+    .map((volume) => ({ ...volume, persistentVolumeClaim: { ...volume.persistentVolumeClaim, readOnly } }));
   return {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -99,15 +114,17 @@ function secondPodFor(cluster: SetCluster, pod: Pod): object {
       nodeSelector,
       securityContext,
       tolerations,
-      volumes: volumes.filter((volume) => volumeMounts.some((mount) => mount.name === volume.name)),
+      // Most volumes can be attached to only one node, and a pod that is not deleted keeps them there.
+      nodeName: readOnly && pod.metadata.deletionTimestamp === undefined ? pod.spec.nodeName : undefined,
+      volumes: claims,
       containers: [
         {
           name: own?.name,
           image: own?.image,
           imagePullPolicy: own?.imagePullPolicy,
-          resources: own?.resources,
+          resources: use === 'read-small' ? undefined : own?.resources,
           securityContext: own?.securityContext,
-          command: ['sleep', String(lifeSeconds)],
+          command: ['sleep', String(lifeSeconds[readOnly ? 'read' : 'write'])],
           volumeMounts,
         },
       ],

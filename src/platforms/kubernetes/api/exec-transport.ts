@@ -2,27 +2,27 @@
 
 import { randomBytes } from 'node:crypto';
 import { runProgram } from '../../../remote/run-program.js';
-import { unwrapOutputs, wrapCommand } from '../../../remote/ssh-command.js';
+import { unwrapOutputs, wrapForOptions } from '../../../remote/ssh-command.js';
 import type { CommandResult, Transport } from '../../../remote/transport.js';
 import type { SetPlace } from '../cluster-file.js';
 import { explainKubectl, placeOptions } from './kubectl.js';
 
 /**
  * A host is a pod, or a name that begins with it. The command travels on the standard input, as over SSH, so the audit log of
- * the API server does not get it. It has no streams.
+ * the API server does not get it.
  */
 export function execTransport(place: SetPlace, container: string): Transport {
   return {
     run: async (host, command, options): Promise<CommandResult> => {
       const [pod = ''] = host.split('.');
       const mark = `succession-${randomBytes(8).toString('hex')}`;
-      const wrapped = wrapCommand('none', mark, command, options.stdin ?? '');
+      const wrapped = wrapForOptions('none', mark, command, options);
       const target = [`pod/${pod}`, `--container=${container}`];
       const end = await runProgram({
         ...options,
         program: 'kubectl',
         args: [...placeOptions(place), 'exec', '--stdin', ...target, '--', '/bin/sh', '-c', wrapped.command],
-        heldBack: { first: '', until: mark },
+        heldBack: { first: '', until: wrapped.until },
         stdin: wrapped.payload,
       });
       const opened = unwrapOutputs(mark, end.stdout, end.stderr);

@@ -11,6 +11,7 @@ import { type ApiReach, askApi } from '../api/kubectl.js';
 import type { SetView } from '../api/read-set.js';
 import type { SetCluster } from '../cluster-file.js';
 import { hasOldTemplate, isReady, podState } from '../observe/pod-state.js';
+import { recoveryHoldFault } from '../recovery/recovery-hold.js';
 import { rebuildOf, spell } from '../../../engine/contract/next-command.js';
 
 /** Changes nothing. */
@@ -52,6 +53,8 @@ async function checkStop(
 ): Promise<readonly HostProblem[]> {
   const state = podState(view, address, found.container);
   if (state.kind === 'unreported') return [hostFault(address, state.reason, 'bring the node back first')];
+  const ofRecovery = recoveryHoldFault(view, address);
+  if (ofRecovery !== null) return [ofRecovery];
   if (state.kind === 'held' && !isRebuilt)
     return [
       hostFault(
@@ -71,7 +74,7 @@ async function checkStop(
   ];
 }
 
-async function checkRebuild(
+export async function checkRebuild(
   cluster: SetCluster,
   view: SetView,
   address: Address,

@@ -16,6 +16,7 @@ import { type Address, describeEnsemble, sameEnsemble } from '../../../model/ens
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { knownErrorFinding, knownErrorOf } from '../../../servers/examine/causes.js';
 import { checkMembers } from '../../../servers/examine/check-members.js';
+import { chooseDataRemedy } from '../../../servers/examine/newer-data.js';
 import type { KnownHost } from '../../../servers/host/run-script.js';
 import { fileMismatches } from '../../zookeeper/examine/file-checks.js';
 import { type PlainMember, readMember } from '../../zookeeper/examine/read-member.js';
@@ -95,7 +96,7 @@ async function checkServers(
       signal,
       reach,
       observeService,
-      newerDataRemedy: (member) => `do not delete ${member} or its claim, and read docs/how-to/kubernetes.md`,
+      newerDataRemedy: chooseDataRemedy,
       readMember: async (service) => {
         const member = await readPodMember(hosts, service, signal);
         services.set(service.address, service);

@@ -14,6 +14,7 @@ import type { SetCluster } from '../cluster-file.js';
 import {
   hasHold,
   hasOldTemplate,
+  hasRecoveryHold,
   holdingRun,
   isReady,
   type PodState,
@@ -64,7 +65,7 @@ function heldFinding(pod: Pod, state: PodState): MemberFinding {
     state.kind === 'held'
       ? `${state.reason}, with a finalizer`
       : `run ${run} has given the pod a finalizer, so no new pod follows it`;
-  const remedy = `if no process works on that run, continue it: ${spell({ kind: 'resume', run })}. If the run has ended: ${spell(rebuildOf([address]))}`;
+  const remedy = `if no process works on that run, continue it: ${spell({ kind: 'resume', run })}. If the run has ended: ${spell(hasRecoveryHold(pod) ? { kind: 'recover', lost: [] } : rebuildOf([address]))}`;
   return memberFinding('pod-held', address, seen, remedy);
 }
 

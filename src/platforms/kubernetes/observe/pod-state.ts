@@ -8,6 +8,9 @@ import { ordinalOf, type SetView, wantedPods } from '../api/read-set.js';
 /** The finalizer that keeps a deleted pod, so that the StatefulSet creates no other. As an annotation, it names the run. */
 export const holdKey = 'succession.local/hold';
 
+/** A further annotation, if the run that holds the pod is a recovery. Such a pod can have the only good data. */
+export const recoveryKey = 'succession.local/recovery';
+
 export type PodState =
   /** The container of the server runs. */
   | { readonly kind: 'runs' }
@@ -129,6 +132,10 @@ function hasCondition({ status }: Pod, wanted: string): boolean {
 
 export function hasHold({ metadata }: Pod): boolean {
   return metadata.finalizers.includes(holdKey);
+}
+
+export function hasRecoveryHold(pod: Pod): boolean {
+  return hasHold(pod) && pod.metadata.annotations[recoveryKey] !== undefined;
 }
 
 export function holdingRun({ metadata }: Pod): string {

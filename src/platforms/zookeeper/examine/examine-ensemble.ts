@@ -2,11 +2,11 @@
 
 import type { Examination, ExamRequest } from '../../../engine/contract/examination.js';
 import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
-import { spell } from '../../../engine/contract/next-command.js';
 import type { KnownObserver } from '../../../engine/contract/observer.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { isPlainRestart } from '../../../planner/work/stage-work.js';
+import { chooseDataRemedy } from '../../../servers/examine/newer-data.js';
 import { checkMembers } from '../../../servers/examine/check-members.js';
 import { isSettingOn } from '../../../servers/examine/read-server.js';
 import type { EnsembleRule } from '../../../servers/examine/rules.js';
@@ -72,19 +72,7 @@ async function checkPlainMembers(
       ...hosts,
       reach: clientReach(hosts.cluster),
       observeService,
-      newerDataRemedy: (member, leader) => ({
-        repair: 'other',
-        commands: [
-          {
-            purpose: `do not restart or wipe ${member}, and decide which data are right. To keep those of ${member}`,
-            command: spell({ kind: 'recover-from-disk', host: member }),
-          },
-          {
-            purpose: 'to keep those that are served now',
-            command: spell({ kind: 'recover-from-disk', host: leader }),
-          },
-        ],
-      }),
+      newerDataRemedy: chooseDataRemedy,
       readMember: async (service, look) => {
         const { address } = service;
         const observed = await (look === 'first' ? observeOnce(address) : observeHost(hosts, address));

@@ -3,6 +3,7 @@
 import type { CheckCode } from '../../../engine/contract/check-codes.js';
 import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { isDefect, type MemberFinding } from '../../../engine/contract/member-checks.js';
+import type { Address } from '../../../model/ensemble.js';
 import type { DiskContent } from '../../../servers/disk/disk-content.js';
 import { causesBeyondData, largeTransaction } from '../../../servers/examine/known-messages.js';
 import {
@@ -55,9 +56,7 @@ export async function startProblems(
     reading.kind === 'known' && reading.observed.files !== null ? [reading] : [],
   );
   const { longestBytes } = content;
-  const isLarge = longestBytes > transactionLimit(new Map(), hosts.cluster.zookeeper.version);
-  const ofSource = { ...largeTransaction, remedy: () => largeTransactionRemedy(longestBytes) };
-  const causes = subject.ignoresLogs ? [] : [...causesBeyondData, ...(isLarge ? [ofSource] : [])];
+  const { causes, hints } = lastingCauses(hosts, subject);
   const problems = await Promise.all(
     all.map(async (host) => {
       const member = members.find(({ address }) => address === host.address);
@@ -68,17 +67,26 @@ export async function startProblems(
         ...[...findings, ...ofSize]
           .filter((finding) => isDefect(finding) && !repairedByRecovery.includes(finding.code))
           .map(({ seen, remedy }) => hostFault(host.address, seen, remedy)),
-        ...(isTarget && member ? loggedCauses(member, causes) : []),
+        ...(isTarget && member ? causesOnHost(member, causes) : []),
       ];
     }),
   );
+  return [...ownerFaults(members), ...problems.flat(), ...hints];
+}
+
+/** The errors in the log of a stopped server that would keep it down with these data too, and a hint about their size. */
+export function lastingCauses(
+  { cluster }: ClusterHosts,
+  { content: { longestBytes }, ignoresLogs }: Pick<StartingHosts, 'content' | 'ignoresLogs'>,
+): { readonly causes: typeof causesBeyondData; readonly hints: readonly HostProblem[] } {
+  const isLarge = longestBytes > transactionLimit(new Map(), cluster.zookeeper.version);
+  const ofSource = { ...largeTransaction, remedy: () => largeTransactionRemedy(longestBytes) };
   const seen = `has a transaction of ${longestBytes} bytes`;
   const remedy = `a server loads it only with the option -Djute.maxbuffer=${longestBytes} or more`;
-  return [
-    ...ownerFaults(members),
-    ...problems.flat(),
-    ...(isLarge ? [hostHint('The source', seen, remedy)] : []),
-  ];
+  return {
+    causes: ignoresLogs ? [] : [...causesBeyondData, ...(isLarge ? [ofSource] : [])],
+    hints: isLarge ? [hostHint('The source', seen, remedy)] : [],
+  };
 }
 
 async function targetFindings(
@@ -112,14 +120,26 @@ async function leftOutFindings(
 /** A server logs the error that ends it several times, and its service manager adds some lines. */
 const lastErrors = 5;
 
+type LastingCause = (typeof causesBeyondData)[number];
+
 /** Why a stopped server has ended, if that has nothing to do with its data. The operator can have corrected it since. */
-function loggedCauses(member: PlainMember, causes: typeof causesBeyondData): readonly HostProblem[] {
-  if (member.host.account !== undefined) return [];
-  const errors = member.host.error.slice(-lastErrors);
+export function loggedCauses(
+  address: Address,
+  log: { readonly name: string; readonly errors: readonly string[] },
+  causes: readonly LastingCause[],
+  remedyOf: (cause: LastingCause) => string,
+): readonly HostProblem[] {
+  const errors = log.errors.slice(-lastErrors);
   const known = causes.find(({ pattern }) => errors.some((error) => pattern.test(error)));
   if (known === undefined) return [];
-  const seen = `by the last errors in ${member.host.logSource ?? 'its log'}, ${known.cause}. New data would not change that`;
-  return [
-    hostFault(member.address, seen, `${known.remedy(member)}. If you have done that, add --ignore-logs`),
-  ];
+  const seen = `by the last errors in ${log.name}, ${known.cause}. New data would not change that`;
+  return [hostFault(address, seen, `${remedyOf(known)}. If you have done that, add --ignore-logs`)];
+}
+
+function causesOnHost(member: PlainMember, causes: readonly LastingCause[]): readonly HostProblem[] {
+  const { account, error: errors, logSource: name } = member.host;
+  if (account !== undefined) return [];
+  return loggedCauses(member.address, { name: name ?? 'its log', errors }, causes, ({ remedy }) =>
+    remedy(member),
+  );
 }

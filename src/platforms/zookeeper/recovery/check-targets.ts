@@ -49,9 +49,13 @@ export async function checkTargets(hosts: ClusterHosts, subject: Targets): Promi
   ];
 }
 
-function checkObservable({ address, service, view }: AnsweringHost): readonly HostProblem[] {
+function checkObservable(host: AnsweringHost): readonly HostProblem[] {
+  const { address, view } = host;
   const { unknown } = view.commands;
-  if (unknown !== undefined) return [hostFault(address, unknown.reason, unknown.remedy)];
+  return unknown === undefined ? checkClientPort(host) : [hostFault(address, unknown.reason, unknown.remedy)];
+}
+
+export function checkClientPort({ address, service }: AnsweringHost): readonly HostProblem[] {
   if (service.speaksTls !== true) return [];
   const seen = 'its client port speaks only TLS, so the run could not observe the server';
   return [
@@ -71,7 +75,7 @@ function isOn(device: string, { identity }: DiskFile): boolean {
  * The host keeps its former files, gets the new ones, and then writes a snapshot and begins a log. The first two go
  * into `dataDir` and `dataLogDir`. The new files then move to `version-2`, which can be on another file system.
  */
-function checkSpace(
+export function checkSpace(
   { address, place, server, content: own }: AnsweringHost,
   { needed }: DiskContent,
 ): readonly HostProblem[] {
@@ -165,7 +169,7 @@ export function otherFolders({ address, view }: AnsweringHost, zooCfg: string): 
   });
 }
 
-function lacksSnapshot(
+export function lacksSnapshot(
   { cluster }: ClusterHosts,
   { address }: AnsweringHost,
   zooCfg: string,

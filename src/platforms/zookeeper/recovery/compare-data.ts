@@ -10,22 +10,20 @@ import type { ServiceObservation } from '../../../model/server-report.js';
 import { formatList } from '../../../model/wording.js';
 import type { RecoveryChoice } from '../../../planner/recovery/recovery.js';
 import { comparisonWords } from '../../../planner/recovery/recovery-wording.js';
-import type { ClusterHosts } from '../cluster-file/cluster-file.js';
-import { zookeeperPlatform } from '../platform.js';
 import { compareWithSource } from './compare-source.js';
+import type { RecoverySite } from './recovery-site.js';
 
 const pollMs = 250;
 
 /** The gate has waited only for the voters. This waits up to `limitMs` for the observers too. Read-only. */
 export async function compareRecoveredData(
-  hosts: ClusterHosts,
+  { cluster, transport, platform }: RecoverySite,
   choice: RecoveryChoice,
   servers: readonly Address[],
   limitMs: number,
   context: TaskContext,
 ): Promise<TaskReading> {
   const { signal } = context;
-  const platform = zookeeperPlatform(hosts.cluster, hosts.transport);
   const services = await untilAllServe(platform, servers, limitMs, context);
   const seen = services.map(({ address, evidence }) => `${address}: ${evidence}`);
   const silent = services.filter(({ mode }) => mode === null).map(({ address }) => address);
@@ -50,7 +48,7 @@ export async function compareRecoveredData(
     };
   }
   const [withSource, { checks }] = await Promise.all([
-    compareWithSource(hosts, choice, services),
+    compareWithSource({ cluster, transport, signal }, choice, services),
     servers.length === 1 ? nothingFound : platform.examine({ depth: 'quick', members: servers }, signal),
   ]);
   const differing = checks.findings.filter(({ effect }) => effect === 'other-data');

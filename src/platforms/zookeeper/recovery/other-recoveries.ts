@@ -1,7 +1,7 @@
 // The commands that lead on when a recovery can't continue. A recovery has no rollback: another one replaces it.
 
 import type { Failure } from '../../../engine/contract/failure.js';
-import type { RecordedTask } from '../../../engine/contract/task.js';
+import type { RunTasks } from '../../../engine/contract/task.js';
 import { addressesIn } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import type { Plan } from '../../../planner/plan.js';
@@ -15,8 +15,7 @@ import {
   type WantedSource,
   withFurtherGone,
 } from '../../contract/recovery-request.js';
-import { observeHost } from '../observe/observe-host.js';
-import type { RecoveryHosts } from './host-work.js';
+import type { RecoverySite } from './recovery-site.js';
 
 /** The request that has led to this plan. */
 export function requestOf(plan: Plan, { gone, source }: Recovery, clusterFile: string): RecoveryRequest {
@@ -32,16 +31,13 @@ export function requestOf(plan: Plan, { gone, source }: Recovery, clusterFile: s
 
 /** Asks each host, so that the command leaves out those that were lost during the recovery. Read-only. */
 export async function otherRecoveries(
-  hosts: Omit<RecoveryHosts, 'say'>,
+  site: RecoverySite,
   plan: Plan,
   recovery: Recovery,
-  { clusterFile, tasks }: { readonly clusterFile: string; readonly tasks: readonly RecordedTask[] },
+  { run, clusterFile, tasks, signal }: Parameters<NonNullable<RunTasks['otherRecoveries']>>[0],
 ): Promise<NonNullable<Failure['commands']>> {
   const all = new Set([...recovery.survivors, ...addressesIn(plan.to, plan.observers?.to ?? [])]);
-  const answers = await Promise.all([...all].map((address) => observeHost(hosts, address)));
-  const lost = answers.flatMap((answer) =>
-    answer.kind === 'unknown' && answer.obstacle === 'no-answer' ? [answer.address] : [],
-  );
+  const lost = await site.lostAmong([...all], signal);
   const first = requestOf(plan, recovery, clusterFile);
   const command = (source: WantedSource): string =>
     recoverCommandLine(withFurtherGone({ ...first, source }, lost));
@@ -53,7 +49,7 @@ export async function otherRecoveries(
   const replacing = tasks.find(({ kind }) => kind === 'replace-data');
   if (replacing === undefined) return [again(first.source)];
   const { source } = first;
-  const kept = (host: string | null): WantedSource => ({ kind: 'backup', run: hosts.run, host });
+  const kept = (host: string | null): WantedSource => ({ kind: 'backup', run, host });
   // Once a server has started, clients can have written to it. Then the present disks are newer than the source.
   const hasStarted = tasks.some(({ kind }) => kind === 'start-all');
   const sameData =

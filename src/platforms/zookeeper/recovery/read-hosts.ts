@@ -6,6 +6,7 @@
 
 import * as z from 'zod';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
+import type { Platform } from '../../../engine/contract/platform.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { shellFile } from '../../../remote/shell-file.js';
@@ -107,7 +108,8 @@ export async function findHosts(
       unread.map((address) => ({ address, replaces: null })),
     );
     const hosts = { ...given, cluster };
-    for (const state of await Promise.all(unread.map((address) => readHostState(hosts, address))))
+    const platform = zookeeperPlatform(cluster, hosts.transport);
+    for (const state of await Promise.all(unread.map((address) => readHostState(hosts, platform, address))))
       states.set(state.address, state);
     const before = ours.length;
     ours = withListed(ours, [...states.values()], changed);
@@ -149,13 +151,18 @@ export function readPlace(
   return readServer(hosts, view, hostScript(view, spaceLibrary, readPlaceFile({})), placeSchema);
 }
 
-async function readHostState(hosts: ReadingHosts, address: Address): Promise<HostState> {
+/** The server, the disk and the marks of one host. Read-only. */
+export async function readHostState(
+  hosts: ReadingHosts,
+  platform: Platform,
+  address: Address,
+): Promise<HostState> {
   const view = hostView(hosts.cluster, address);
   if (view === undefined)
     return { kind: 'silent', address, reason: 'the cluster file has no such entry under `hosts`' };
   const [server, service, content, place] = await Promise.all([
     observeHost(hosts, address),
-    zookeeperPlatform(hosts.cluster, hosts.transport).observeService(address, hosts.signal),
+    platform.observeService(address, hosts.signal),
     readOnHost(hosts, address, null),
     readPlace(hosts, view),
   ]);

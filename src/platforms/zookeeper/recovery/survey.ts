@@ -2,14 +2,10 @@
 // refuses whatever would make the recovery fail after the servers have stopped.
 
 import type { Failure } from '../../../engine/contract/failure.js';
-import { hostFault, type HostProblem, notReady, readinessOf } from '../../../engine/contract/host-problem.js';
-import { spell } from '../../../engine/contract/next-command.js';
+import { notReady } from '../../../engine/contract/host-problem.js';
 import { otherUse } from '../../../engine/observe/other-ensemble.js';
 import { type Address, addressesIn, type Ensemble, idOf } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
-import { epochOfZxid, maxRecoveryEpoch, recoveryEpoch } from '../../../planner/recovery/choose-disk.js';
-import type { Recovery } from '../../../planner/recovery/recovery.js';
-import { diskLine } from '../../../planner/recovery/recovery-wording.js';
 import { serversAfter } from '../../../planner/recovery/recovery-plan.js';
 import {
   type LocalHistory,
@@ -25,6 +21,7 @@ import { checkTargets, otherFolders } from './check-targets.js';
 import { findSource } from './find-source.js';
 import { type AddHosts, type AnsweringHost, findHosts, type FoundHosts, listsOneOf } from './read-hosts.js';
 import { forgetReadings, type ReadingHosts } from './read-sources.js';
+import { foreignRecovery, leadersAmong, surveyResult, withDisks } from './survey-result.js';
 
 /** Read-only; never throws because of a host. */
 export async function surveyEnsemble(
@@ -64,24 +61,15 @@ export async function surveyEnsemble(
     wrongOptions(found, isRepeated ? { ...request, gone: [] } : request, before, to) ??
     missingHosts(found, request, isAdded) ??
     misplaced ??
-    foreignRecovery(
-      request,
-      takesOver.filter((run) => ![...request.takesOver, ...history.runs].includes(run)),
-    ) ??
+    foreignRecovery(request, takesOver, history) ??
     usedHosts(
       cluster.ensemble,
       targets.filter((target) => !survivors.includes(target)),
     );
-  // Whatever stands in the way, the operator sees what the disks hold.
-  const withDisks = (failure: Failure): RecoveryRefusal => ({
-    kind: 'refused',
-    failure: {
-      ...failure,
-      seen: [...failure.seen, ...survivors.map(({ content }) => `disk of ${diskLine(content.disk)}`)],
-    },
-  });
   if (refusal !== null)
-    return refusal.kind === 'refused' && refusal !== misplaced ? withDisks(refusal.failure) : refusal;
+    return refusal.kind === 'refused' && refusal !== misplaced
+      ? withDisks(refusal.failure, survivors)
+      : refusal;
 
   const leaders = leadersAmong(cluster.ensemble, survivors);
   const others = answering.filter((host) => !survivors.includes(host));
@@ -94,44 +82,24 @@ export async function surveyEnsemble(
     checkGone(hosts, request, servers.survivors),
     findSource(hosts, { request, members: cluster.ensemble, survivors, others, leaders }),
   ]);
-  if (ofGone.failure !== null) return withDisks(ofGone.failure);
+  if (ofGone.failure !== null) return withDisks(ofGone.failure, survivors);
   if (source.kind === 'refused') return source;
 
-  const highestEpoch = Math.max(
-    history.highestEpoch,
-    source.content.highestEpoch,
-    ...survivors.map(highestEpochOn),
-  );
-  const { faults, hints } = readinessOf([
-    ...epochFaults(highestEpoch),
-    ...(await checkTargets(hosts, {
-      servers,
-      survivors,
-      targets,
-      content: source.content,
-      ignoresLogs: request.overrides.includes('--ignore-logs'),
-    })),
-  ]);
-  if (faults.length > 0) return withDisks(notReady(faults, 'hosts that are ready for the recovery'));
-
-  const recovery = {
-    source: source.source,
-    gone,
-    survivors: servers.survivors,
-    leftOut: survivors.filter((host) => !targets.includes(host)).map(({ address }) => address),
-    disks: survivors.map(({ content }) => content.disk),
-    leaders,
-    highestEpoch,
-    takesOver,
-    observedAt: Date.now(),
-  };
-  const notes = [
-    ...(ofGone.unsure.length === 0
+  const problems = await checkTargets(hosts, {
+    servers,
+    survivors,
+    targets,
+    content: source.content,
+    ignoresLogs: request.overrides.includes('--ignore-logs'),
+  });
+  const leftOut = survivors.filter((host) => !targets.includes(host)).map(({ address }) => address);
+  const result = surveyResult({ source, survivors, gone, leftOut, leaders, takesOver, history }, problems);
+  if (result.kind !== 'ready') return result;
+  const ofUnsure =
+    ofGone.unsure.length === 0
       ? []
-      : [`${formatList(ofGone.unsure)} could not try whether a gone host answers there: that needs curl.`]),
-    ...hints.map(({ host, seen, remedy }) => `${host} ${seen}; ${remedy}.`),
-  ];
-  return { kind: 'ready', cluster, to, observers, recovery, notes };
+      : [`${formatList(ofGone.unsure)} could not try whether a gone host answers there: that needs curl.`];
+  return { ...result, cluster, to, observers, notes: [...ofUnsure, ...result.notes] };
 }
 
 /**
@@ -171,41 +139,6 @@ function observersOf(
       observers.push(observer);
   }
   return observers.sort((a, b) => a.id - b.id);
-}
-
-/** A member that a package has set up again runs standalone. That is no quorum of this ensemble. */
-export function leadersAmong(
-  members: Ensemble,
-  hosts: readonly Pick<AnsweringHost, 'address' | 'service'>[],
-): Recovery['leaders'] {
-  return hosts
-    .filter(({ service: { mode } }) => mode === 'leader' || (mode === 'standalone' && members.length === 1))
-    .map(({ address, service }) => ({
-      host: address,
-      zxid: service.zxid,
-      nodeCount: service.nodeCount ?? null,
-    }));
-}
-
-/** The version of a dynamic server list is a zxid too. Below its epoch, the servers would ignore each reconfiguration. */
-function highestEpochOn({ content, service, server: { listVersion = null } }: AnsweringHost): number {
-  return Math.max(
-    content.highestEpoch,
-    service.epoch ?? 0,
-    listVersion === null ? 0 : epochOfZxid(listVersion),
-  );
-}
-
-function epochFaults(highestEpoch: number): readonly HostProblem[] {
-  if (recoveryEpoch(highestEpoch) <= maxRecoveryEpoch) return [];
-  const seen = `a survivor or the source has the epoch ${highestEpoch}, and a zxid has no room for a much higher one`;
-  return [
-    hostFault(
-      'the ensemble',
-      seen,
-      'correct the files currentEpoch and acceptedEpoch in version-2 that have this number',
-    ),
-  ];
 }
 
 function wrongOptions(
@@ -288,25 +221,6 @@ function wrongFolders(survivors: readonly AnsweringHost[]): RecoveryRefusal | nu
     kind: 'refused',
     failure: notReady(faults, 'the same data folders in zoo.cfg and in the cluster file'),
   };
-}
-
-/** `runs`: the recoveries of other state folders that have marked a host. */
-function foreignRecovery(request: RecoveryRequest, runs: readonly string[]): RecoveryRefusal | null {
-  const [run] = runs;
-  if (run === undefined) return null;
-  const command = recoverCommandLine({ ...request, takesOver: [...request.takesOver, ...runs] });
-  const failure: Failure = {
-    code: 'claim-hosts',
-    responsible: 'operator',
-    message: `the recovery ${run} has begun on these hosts, from another machine or state folder, and has not ended`,
-    seen: runs.map((name) => `the file succession.recovery in dataDir names ${name}`),
-    expected: 'one recovery at a time',
-    next: [
-      `find out who runs it. If its process has ended, continue it on that machine: ${spell({ kind: 'resume', run })}`,
-    ],
-    commands: [{ command, purpose: 'or replace it, if it will not continue' }],
-  };
-  return { kind: 'refused', failure };
 }
 
 /** A new host with a server or with data is usually a typing error. */

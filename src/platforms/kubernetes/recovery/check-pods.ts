@@ -1,0 +1,198 @@
+// Finds what would make a recovery fail on these pods, before any of them stops.
+
+import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
+import { defectFault } from '../../../engine/observe/member-problems.js';
+import { type Address, addressesIn, describeEnsemble, sameEnsemble } from '../../../model/ensemble.js';
+import { conditionOf } from '../../../model/member-condition.js';
+import type { ServiceObservation } from '../../../model/server-report.js';
+import { formatList } from '../../../model/wording.js';
+import type { DiskContent } from '../../../servers/disk/disk-content.js';
+import { lastingCauses, loggedCauses } from '../../zookeeper/recovery/check-start.js';
+import { checkClientPort, checkSpace, lacksSnapshot } from '../../zookeeper/recovery/check-targets.js';
+import type { AnsweringHost } from '../../zookeeper/recovery/read-hosts.js';
+import { deletePod } from '../actions/end-pod.js';
+import { kubectlLine } from '../api/kubectl.js';
+import type { SetView } from '../api/read-set.js';
+import type { SetCluster } from '../cluster-file.js';
+import { checkRebuild } from '../examine/check-steps.js';
+import { errorsInLog } from '../examine/pod-log.js';
+import { setObstacles, sizeRemedy } from '../examine/set-obstacles.js';
+import { awaitedBefore, hasOldTemplate, isReady, podState } from '../observe/pod-state.js';
+import { votingPods } from '../observe/set-hosts.js';
+import type { SetWork } from './pod-disks.js';
+
+const wholeSet = 'the StatefulSet';
+
+/** What the objects alone show. Pure. */
+export function setFaults(cluster: SetCluster, view: SetView): readonly HostProblem[] {
+  const { found } = cluster;
+  const [obstacle] = setObstacles(cluster, view);
+  if (obstacle !== undefined) return [defectFault(obstacle)];
+  const others = found.pods.filter(({ isVoter }) => !isVoter).map(({ address }) => address);
+  if (others.length > 0)
+    return [hostFault(wholeSet, `a server list names ${formatList(others)} besides its pods`, sizeRemedy)];
+  const faults = addressesIn(votingPods(cluster)).flatMap(
+    (address) => stateFault(cluster, view, address) ?? [],
+  );
+  if (faults.length > 0 || found.servers !== null) return faults;
+  return [
+    hostFault(
+      wholeSet,
+      'no server runs, and the state folder has no record of their data folders',
+      'use the state folder in which `succession init` has run, or repeat the command at a moment when a container runs',
+    ),
+  ];
+}
+
+/** Kubernetes can't change that field. The StatefulSet adopts the pods again. */
+function parallelRemedy({ kubernetes: place }: SetCluster): string {
+  const orphan = kubectlLine(place, 'delete', 'statefulset', place.statefulSet, '--cascade=orphan');
+  return `set podManagementPolicy to Parallel in the chart. Before that upgrade, delete the StatefulSet without its pods: ${orphan}`;
+}
+
+function stateFault(cluster: SetCluster, view: SetView, address: Address): HostProblem | null {
+  const state = podState(view, address, cluster.found.container);
+  switch (state.kind) {
+    case 'runs':
+    case 'crashed':
+    case 'held':
+      return null;
+    case 'changes':
+      return hostFault(address, state.reason, 'wait for that, and repeat the command');
+    case 'unreported':
+      return hostFault(address, state.reason, 'bring the node back first');
+    case 'stuck': {
+      const describe = kubectlLine(cluster.kubernetes, 'describe', 'pod', address);
+      return hostFault(
+        address,
+        state.reason,
+        `new data would not change that. Correct what this shows: ${describe}`,
+      );
+    }
+    case 'absent':
+      return hostFault(
+        address,
+        `${state.reason}. Without a pod to hold, the member could start in the middle of the recovery`,
+        awaitedBefore(view, address).length > 0
+          ? parallelRemedy(cluster)
+          : 'wait until the StatefulSet has created it',
+      );
+  }
+}
+
+/**
+ * Under `OrderedReady`, the second new pod comes only when the first is Ready, which has no quorum then. Only a server that
+ * runs without serving shows whether the readiness probe allows that. Pure.
+ */
+export function orderProblems(
+  cluster: SetCluster,
+  { set, pods }: SetView,
+  services: readonly ServiceObservation[],
+): readonly HostProblem[] {
+  if (set.spec.podManagementPolicy === 'Parallel' || services.length === 1) return [];
+  const idle = services
+    .filter((report) => conditionOf({ report }).kind === 'runs-without-serving')
+    .map(({ address }) => address);
+  if (idle.some((address) => isReady(pods.get(address)))) return [];
+  const [first] = idle;
+  if (first === undefined)
+    return [
+      hostHint(
+        'The StatefulSet',
+        'has the policy OrderedReady, so its first new pod must become Ready without a quorum',
+        'if the readiness probe needs a quorum, first change the policy to Parallel',
+      ),
+    ];
+  const seen =
+    'the pod is not Ready while its server has no quorum. Under OrderedReady, no second pod would follow the first new one';
+  return [
+    hostFault(
+      first,
+      seen,
+      `if the pod has only just started, repeat the command. Otherwise ${parallelRemedy(cluster)}`,
+    ),
+  ];
+}
+
+/** The rights of a rebuild, and dry runs of the second pod and of the deletion. Changes nothing. */
+export async function requestFaults(
+  { hosts, signal }: SetWork,
+  view: SetView,
+): Promise<readonly HostProblem[]> {
+  const api = { place: hosts.kubernetes, signal };
+  const faults = await Promise.all(
+    [...view.pods].map(async ([address, pod]) => {
+      const ofRebuild = (await checkRebuild(hosts, view, address, api)).filter(({ kind }) => kind !== 'hint');
+      if (ofRebuild.length > 0) return ofRebuild;
+      const tried = await deletePod(api, pod, 'dry-run');
+      return tried.kind === 'answered'
+        ? []
+        : [hostFault(address, `its deletion would fail: ${tried.reason}`, 'correct what kubectl reports')];
+    }),
+  );
+  return faults.flat();
+}
+
+/** Whether each new pod could start with these data. Read-only. */
+export async function newPodProblems(
+  { hosts, signal }: SetWork,
+  view: SetView,
+  survivors: readonly AnsweringHost[],
+  source: { readonly content: DiskContent; readonly ignoresLogs: boolean },
+): Promise<readonly HostProblem[]> {
+  const { cluster, found, kubernetes: place } = hosts;
+  const reach = { ...hosts, signal };
+  const { causes, hints } = lastingCauses(reach, source);
+  // A second pod has no zoo.cfg.
+  const zooCfg = survivors.find(({ server }) => server.files !== null)?.server.files?.zooCfg.text ?? '';
+  const ofLog = async (address: Address): Promise<readonly HostProblem[]> => {
+    const state = podState(view, address, found.container);
+    if (state.kind !== 'crashed' || source.ignoresLogs) return [];
+    if (state.isOutOfMemory || state.container !== found.container)
+      return [
+        hostFault(
+          address,
+          `${state.reason}. New data need not change that`,
+          'correct that in the chart. If its data are the cause, add --ignore-logs',
+        ),
+      ];
+    const errors = (await errorsInLog({ place, signal }, address, state.container)) ?? [];
+    return loggedCauses(
+      address,
+      { name: 'the log of its container', errors },
+      causes,
+      () => 'correct that in the chart',
+    );
+  };
+  const ofPods = await Promise.all(
+    survivors.map(async (host) => [
+      ...checkClientPort(host),
+      ...checkSpace(host, source.content),
+      ...lacksSnapshot(reach, host, zooCfg, source.content),
+      ...(await ofLog(host.address)),
+    ]),
+  );
+  const old = [...view.pods.keys()].filter((address) => hasOldTemplate(view, address));
+  const ofLists = survivors.flatMap(({ address, server: { ensemble } }) =>
+    ensemble === null || ensemble.length === 0 || sameEnsemble(ensemble, cluster.ensemble)
+      ? []
+      : [
+          hostFault(
+            address,
+            `its server list has ${describeEnsemble(ensemble)}, but the pods are ${describeEnsemble(cluster.ensemble)}`,
+            sizeRemedy,
+          ),
+        ],
+  );
+  const ofTemplate =
+    old.length === 0
+      ? []
+      : [
+          hostHint(
+            formatList(old),
+            'will get the new template of the StatefulSet',
+            'Succession has not checked that one',
+          ),
+        ];
+  return [...ofLists, ...ofPods.flat(), ...hints, ...ofTemplate];
+}

@@ -1,0 +1,152 @@
+// Everything that `recover` finds out about a StatefulSet before it asks the operator. It stops no pod, and changes no disk.
+
+import type { Failure } from '../../../engine/contract/failure.js';
+import { hostFault, type HostProblem, notReady } from '../../../engine/contract/host-problem.js';
+import type { Platform } from '../../../engine/contract/platform.js';
+import { noObservers } from '../../../model/ensemble.js';
+import { formatList } from '../../../model/wording.js';
+import { runNameSchema } from '../../../planner/recovery/recovery.js';
+import type {
+  LocalHistory,
+  RecoveryRefusal,
+  RecoveryRequest,
+  RecoverySurvey,
+} from '../../contract/recovery-request.js';
+import { findSource } from '../../zookeeper/recovery/find-source.js';
+import { type HostState, type MissingHost, readHostState } from '../../zookeeper/recovery/read-hosts.js';
+import { forgetReadings, type ReadingHosts } from '../../zookeeper/recovery/read-sources.js';
+import {
+  foreignRecovery,
+  leadersAmong,
+  surveyResult,
+  withDisks,
+} from '../../zookeeper/recovery/survey-result.js';
+import type { Pod } from '../api/objects.js';
+import { ordinalOf, type SetView } from '../api/read-set.js';
+import { hasHold, holdingRun, holdKey, podState } from '../observe/pod-state.js';
+import { newPodProblems, orderProblems, requestFaults, setFaults } from './check-pods.js';
+import { type DiskReaders, type SetWork, withDiskReaders } from './pod-disks.js';
+
+interface Surveyor extends Required<SetWork> {
+  readonly platform: Platform;
+}
+
+/** Never throws because of the cluster. */
+export async function surveyPods(
+  set: Surveyor,
+  request: RecoveryRequest,
+  history: LocalHistory,
+): Promise<RecoverySurvey<null>> {
+  if (request.gone.length > 0)
+    return {
+      kind: 'bad-input',
+      lines: [
+        '--gone and --replace do not work on Kubernetes: the StatefulSet names its pods, and the chart has the server list.',
+        '  Leave them out: a pod with an empty claim gets the data. If a volume is lost for good, first delete its claim and its pod.',
+      ],
+    };
+  const answer = await set.hosts.view(set.signal, 0);
+  if (answer.kind === 'failed')
+    return unready([hostFault('the StatefulSet', answer.reason, 'make kubectl work')]);
+  const view = answer.value;
+  const ofSet = setFaults(set.hosts, view);
+  const faults = ofSet.length > 0 ? ofSet : [...oddHolds(view), ...(await requestFaults(set, view))];
+  if (faults.length > 0) return unready(faults);
+  const holders = [...view.pods.values()].filter(hasHold).map(holdingRun);
+  return (
+    foreignRecovery(request, [...new Set(holders)], history, `the annotation ${holdKey} of a pod`) ??
+    withDiskReaders(set, (readers) => surveyDisks(set, readers, { view, holders }, request, history))
+  );
+}
+
+function unready(faults: readonly HostProblem[]): RecoveryRefusal {
+  return { kind: 'refused', failure: notReady(faults, 'pods that are ready for the recovery') };
+}
+
+/** The name of a run reaches scripts and printed commands. */
+function oddHolds({ pods }: SetView): readonly HostProblem[] {
+  return [...pods.values()]
+    .filter((pod) => hasHold(pod) && !runNameSchema.safeParse(holdingRun(pod)).success)
+    .map(({ metadata: { name } }) =>
+      hostFault(
+        name,
+        `its annotation ${holdKey} names no run`,
+        'set it to the run that has added the finalizer',
+      ),
+    );
+}
+
+async function surveyDisks(
+  set: Surveyor,
+  readers: DiskReaders,
+  { view, holders }: { readonly view: SetView; readonly holders: readonly string[] },
+  request: RecoveryRequest,
+  history: LocalHistory,
+): Promise<RecoverySurvey<null>> {
+  const { hosts, signal, say } = set;
+  const { cluster } = hosts;
+  const disks = { cluster, transport: readers.transport, signal, say };
+  forgetReadings();
+  const pods = [...view.pods].toSorted(([a], [b]) => ordinalOf(a) - ordinalOf(b));
+  const states = await Promise.all(pods.map(([, pod]) => readPod(set, { readers, disks, view }, pod)));
+  const survivors = states.filter((state) => state.kind === 'answers');
+  const unread = states.filter((state) => state.kind !== 'answers');
+  if (unread.length > 0) return withDisks(unknownDisks(unread), survivors);
+
+  const takesOver = [...new Set([...holders, ...survivors.map(({ place }) => place.claimedBy)])].filter(
+    (run) => run !== '',
+  );
+  const foreign = foreignRecovery(request, takesOver, history);
+  if (foreign !== null) return withDisks(foreign.failure, survivors);
+  const members = cluster.ensemble;
+  const leaders = leadersAmong(members, survivors);
+  const source = await findSource(disks, { request, members, survivors, others: [], leaders });
+  if (source.kind === 'refused') return source;
+
+  const ignoresLogs = request.overrides.includes('--ignore-logs');
+  const problems = [
+    ...orderProblems(
+      hosts,
+      view,
+      survivors.map(({ service }) => service),
+    ),
+    ...(await newPodProblems(set, view, survivors, { content: source.content, ignoresLogs })),
+  ];
+  const result = surveyResult(
+    { source, survivors, gone: [], leftOut: [], leaders, takesOver, history },
+    problems,
+  );
+  return result.kind === 'ready' ? { ...result, cluster: null, to: members, observers: noObservers } : result;
+}
+
+/** A container in a crash loop can end while its disk is read. A second pod then reads it again. */
+async function readPod(
+  { hosts, platform }: Surveyor,
+  {
+    readers,
+    disks,
+    view,
+  }: { readonly readers: DiskReaders; readonly disks: ReadingHosts; readonly view: SetView },
+  pod: Pod,
+): Promise<HostState> {
+  const address = pod.metadata.name;
+  if (podState(view, address, hosts.found.container).kind === 'runs') {
+    const state = await readHostState(disks, platform, address);
+    if (state.kind === 'answers' || disks.signal.aborted) return state;
+  }
+  const reason = await readers.open(pod);
+  return reason === null ? readHostState(disks, platform, address) : { kind: 'unreadable', address, reason };
+}
+
+function unknownDisks(unread: readonly MissingHost[]): Failure {
+  return {
+    code: 'host-unknown',
+    responsible: 'operator',
+    message: `the recovery needs the disk of ${formatList(unread.map(({ address }) => address))}, but can't read it`,
+    seen: unread.map(({ address, reason }) => `${address}: ${reason}`),
+    expected: 'the disk of every pod can be read',
+    next: [
+      'correct the cause, and repeat the command. Do not delete that claim: it can have the newest data',
+    ],
+  };
+}
