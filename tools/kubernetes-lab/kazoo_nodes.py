@@ -12,7 +12,7 @@ from kazoo.client import KazooClient
 
 
 def connected(hosts):
-    client = KazooClient(",".join(hosts), connection_retry={"max_tries": -1, "delay": 0.1, "backoff": 1})
+    client = KazooClient(",".join(hosts), connection_retry={"max_tries": -1, "delay": 0.1, "max_delay": 1})
     client.start(timeout=120)
     return client
 

@@ -38,7 +38,7 @@ interface RecoverCommandOptions extends NotifyOptions {
 export function recoverCommand(program: Program): Command {
   const command = new EnvironmentCommand('recover')
     .description(
-      'Bring back a plain ensemble that has lost its quorum, or restore a backup. All servers stop, get the same data, and start again. Writes can be lost: the command first shows which transaction is the last one.',
+      'Bring back an ensemble that has lost its quorum, or restore a backup. All servers stop, get the same data, and start again. Writes can be lost: the command first shows which transaction is the last one.',
     )
     .addOption(clusterOption())
     .addOption(detailsOption())

@@ -17,7 +17,7 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     remedy: [
       'Do not restart any member: after some elections, this member would join and take the data of the others.',
       'Decide which data are right. `succession recover --from-disk HOST` gives the data of that host to all members, and keeps a copy of each disk.',
-      'On DC/OS, read `docs/how-to/lost-quorum-on-dcos.md`. On Kubernetes, read `docs/how-to/kubernetes.md`.',
+      'On DC/OS, read `docs/how-to/lost-quorum-on-dcos.md`.',
     ],
   },
   'data-differ': {
@@ -338,9 +338,9 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
   'pod-held': {
     meaning:
       'On Kubernetes: a run keeps this pod stopped with a finalizer. `kubectl get pods` shows it as Error or Terminating.',
-    cause: 'A rebuild is under way, or its process has ended.',
+    cause: 'A rebuild or a recovery is under way, or its process has ended.',
     evidence: 'The finalizer `succession.local/hold`, and an annotation with the name of the run.',
-    remedy: ['Resume that run. If it has ended, rebuild the member.'],
+    remedy: ['Resume that run. If a rebuild has ended, repeat it. If a recovery has ended, begin another one.'],
   },
   'ready-not-serving': {
     meaning:

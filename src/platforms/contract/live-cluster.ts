@@ -124,7 +124,7 @@ export interface ClusterClients {
   ): Promise<ShortSessions | null>;
 }
 
-/** Reads the hosts for `recover`. Read-only. */
+/** Reads the hosts for `recover`. It stops no server, and changes no disk. */
 export type SurveyRecovery = (
   request: RecoveryRequest,
   history: LocalHistory,

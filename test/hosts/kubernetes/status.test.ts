@@ -31,7 +31,7 @@ describe.skipIf(lacking !== null)(`a StatefulSet${lacking === null ? '' : ` (${l
     expect(await refusal(2, '--reboot')).toContain('kubectl drain');
     expect(await refusal(5, '--restart')).toContain('right to create pods/eviction');
     expect(await refusal(5, '--rebuild', 'zk-0')).toContain('may not patch zk-0');
-    expect(expectStatus(await zk.run('recover', '--dry-run'), 5)).toContain('docs/how-to/kubernetes.md');
+    expect(expectStatus(await zk.run('recover', '--dry-run'), 5)).toContain('may not patch zk-0');
 
     // A ConfigMap stands in for the resource of an operator: it owns the StatefulSet, and does nothing.
     const uid = await zk.kubectl('create', 'configmap', 'owner', '-o', 'jsonpath={.metadata.uid}');
@@ -39,6 +39,7 @@ describe.skipIf(lacking !== null)(`a StatefulSet${lacking === null ? '' : ` (${l
     await zk.kubectl('patch', 'statefulset', 'zk', '-p', JSON.stringify({ metadata: { ownerReferences } }));
     expect(expectStatus(await zk.run('status'), 0)).toContain('operator-owned');
     expect(await refusal(5, '--restart')).toContain('make changes through the ConfigMap owner');
+    expect(expectStatus(await zk.run('recover', '--dry-run'), 5)).toContain('operator-owned');
     expect(await zk.uids()).toEqual(uids);
   });
 
@@ -46,6 +47,7 @@ describe.skipIf(lacking !== null)(`a StatefulSet${lacking === null ? '' : ` (${l
     const zk = await install('empty-dir', 'rebuild', { persistence: false });
     expect(expectStatus(await zk.run('apply', '--restart', '--yes'), 5)).toContain('no-claim');
     expect(expectStatus(await zk.run('apply', '--rebuild', 'zk-0', '--yes'), 5)).toContain('no-claim');
+    expect(expectStatus(await zk.run('recover', '--dry-run'), 5)).toContain('no-claim');
   });
 
   test('in a container without a shell, the ports still tell the roles', async () => {
@@ -72,6 +74,7 @@ describe.skipIf(lacking !== null)(`a StatefulSet${lacking === null ? '' : ` (${l
       finding({ code: 'no-shell', seen: expect.stringContaining('has no /bin/sh') as unknown }),
     );
     expect(expectStatus(await zk.run('apply', '--restart', '--yes', ...file), 5)).toContain('no-shell');
+    expect(expectStatus(await zk.run('recover', '--dry-run', ...file), 5)).toContain('no-shell');
   });
 
   test('a growth by Helm that has left two leaders is found, and then the claims that remain', async () => {

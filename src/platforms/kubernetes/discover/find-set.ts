@@ -20,7 +20,7 @@ import { type ApiFailure, kubectlLine } from '../api/kubectl.js';
 import type { PodContainer } from '../api/objects.js';
 import { ordinalOf, podInName, readSet, type SetView, wantedPods } from '../api/read-set.js';
 import type { FoundSet, PodServers, SetCluster, SetFile } from '../cluster-file.js';
-import { podState } from '../observe/pod-state.js';
+import { hasJustRestarted, podState } from '../observe/pod-state.js';
 import { asPlainCluster } from '../observe/set-hosts.js';
 
 /** Faults have the name of the file. Read-only. */
@@ -59,7 +59,9 @@ export async function findSet(
     const [model] = members;
     if (model !== undefined)
       return { ok: true, value: await withServers(file, view, container, { model, members }, signal) };
-    unread ??= readings.find((reading) => reading.kind === 'none')?.reason;
+    // A container in a crash loop can end while it is read, which says nothing about its image.
+    const without = readings.filter((reading) => reading.kind === 'none');
+    unread ??= without.find(({ asked }) => !hasJustRestarted(view, asked, container))?.reason;
   }
   const found = {
     uid: view.set.metadata.uid,

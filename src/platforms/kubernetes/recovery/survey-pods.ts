@@ -42,7 +42,7 @@ export async function surveyPods(
       kind: 'bad-input',
       lines: [
         '--gone and --replace do not work on Kubernetes: the StatefulSet names its pods, and the chart has the server list.',
-        '  Leave them out: a pod with an empty claim gets the data. If a volume is lost for good, first delete its claim and its pod.',
+        '  Leave them out: a pod with an empty claim gets the data. If a pod can’t start without its volume, read docs/how-to/kubernetes.md.',
       ],
     };
   const answer = await set.hosts.view(set.signal, 0);

@@ -1,0 +1,217 @@
+// `recover` on a real Kubernetes cluster. kazoo writes before it, and looks for these writes on each member after it.
+// @module-tag long
+
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
+import { follow, runKilledAtEachRecord } from '../../support/commands/command.js';
+import { expectStatus, installRelease, labOfFile, soon } from '../../support/kubernetes-release.js';
+
+const lacking = whyNoKubernetes();
+const kazooNodes = join(import.meta.dirname, '../../../tools/kubernetes-lab/kazoo_nodes.py');
+const all = ['zk-0', 'zk-1', 'zk-2'];
+const files = '/data/zookeeper/version-2';
+const badEpoch = `echo rubbish >${files}/currentEpoch`;
+const badLog = `for log in ${files}/log.*; do dd if=/dev/urandom of=$log bs=1 seek=3000 count=100 conv=notrunc; done`;
+
+const finding = (fields: object) => expect.objectContaining(fields) as unknown;
+
+describe.skipIf(lacking !== null)(
+  `an ensemble is recovered${lacking === null ? '' : ` (${lacking})`}`,
+  () => {
+    const lab = labOfFile();
+    const install = async (namespace: string, values: object = {}) => {
+      const zk = await installRelease(lab(), namespace, 'rebuild', values);
+      onTestFinished(async () => void (await zk.remove()));
+      const kazoo = async (args: readonly string[], pods: readonly string[]) => {
+        const hosts = pods.map((pod) => `${pod}.zk-headless.${namespace}.svc.cluster.local`);
+        const end = await follow(
+          lab().spawn('client.sh', ['/usr/bin/python3', kazooNodes, ...args, ...hosts]),
+        ).end;
+        expectStatus(end, 0);
+        return end.out;
+      };
+      /** Returns the function that ends the cut. A new pod has another address, and is not cut off. */
+      const cutOff = async (pod: string) => {
+        const address = await zk.kubectl('get', 'pod', pod, '-o', 'jsonpath={.status.podIP}');
+        const table = `cut-${namespace}`;
+        const rules = `table bridge ${table} { chain cut { type filter hook forward priority 0; ip saddr ${address} drop; ip daddr ${address} drop; }; }`;
+        await lab().admin(['nft', '-f', '-'], rules);
+        return () => lab().admin(['nft', 'delete', 'table', 'bridge', table]);
+      };
+      return {
+        ...zk,
+        cutOff,
+        confirm: ['--confirm', (await zk.status()).cluster],
+        write: (path: string, count: number, pods = all, bytes = 100) =>
+          kazoo(['write', path, String(count), String(bytes)], pods),
+        count: async (path: string): Promise<unknown> => JSON.parse(await kazoo(['count', path], all)),
+        crash: async (damage: Readonly<Record<string, string>>) => {
+          await Promise.all(
+            Object.entries(damage).map(([pod, script]) => zk.inPod(pod, `${script}; kill 1`)),
+          );
+          // From the fourth start on, a container stays down for at least 40 s.
+          for (const pod of Object.keys(damage))
+            await expect
+              .poll(() => zk.kubectl('get', 'pod', pod), soon)
+              .toMatch(/0\/1 +CrashLoopBackOff +[3-9]/);
+        },
+        /** zk-1 and zk-2 return with empty claims and elect each other. zk-0 has a higher epoch, and can't join them. */
+        loseTwoClaims: async () => {
+          for (let election = 0; election < 2; election += 1) {
+            await zk.kubectl('delete', 'pod', `zk-${(await zk.modes()).indexOf('leader')}`);
+            await zk.whenWhole();
+          }
+          const reconnect = await cutOff('zk-0');
+          await zk.kubectl('delete', 'pvc', 'data-zk-1', 'data-zk-2', '--wait=false');
+          await zk.kubectl('delete', 'pod', 'zk-1', 'zk-2');
+          await expect.poll(() => zk.modes(), soon).toEqual(['none', 'follower', 'leader']);
+          await reconnect();
+        },
+      };
+    };
+
+    test('after two lost claims, the survivor gives its data to all, and those of the empty majority are set aside', async () => {
+      const zk = await install('lost');
+      await zk.write('/before', 200, all, 50_000);
+      await zk.loseTwoClaims();
+      await zk.write('/meanwhile', 50, ['zk-1', 'zk-2']);
+      const uids = await zk.uids();
+      const claims = () => zk.kubectl('get', 'pvc', '-o', 'jsonpath={.items[*].metadata.uid}');
+      const claimsBefore = await claims();
+
+      const keep = 'succession recover --from-disk zk-0';
+      expect(await zk.findings()).toContainEqual(
+        finding({
+          code: 'newer-data',
+          commands: expect.arrayContaining([finding({ command: keep })]) as unknown,
+        }),
+      );
+      expect(expectStatus(await zk.run('recover', ...zk.confirm), 5)).toContain('--from-disk zk-0');
+      expect(expectStatus(await zk.run('recover', '--gone', 'zk-1'), 2)).toContain(
+        'do not work on Kubernetes',
+      );
+      const unconfirmed = await zk.run('recover', '--from-disk', 'zk-0');
+      expect(expectStatus(unconfirmed, 2)).toContain('what only zk-1 and zk-2 have now. A quorum serves now');
+      expect(await zk.uids()).toEqual(uids);
+
+      const printed = expectStatus(await zk.run('recover', '--from-disk', 'zk-0', ...zk.confirm), 0);
+
+      expect(await zk.count('/before')).toEqual([200, 200, 200]);
+      expect(await zk.count('/meanwhile')).toEqual([0, 0, 0]);
+      expectStatus(await zk.run('status'), 0);
+      await zk.expectAsInstalled();
+
+      const [, run = ''] = /--from-backup (\S+)/.exec(printed) ?? [];
+      expectStatus(await zk.run('recover', '--from-backup', run, '--from-disk', 'zk-2', ...zk.confirm), 0);
+      expect(await zk.count('/meanwhile')).toEqual([50, 50, 50]);
+      expect(await claims()).toBe(claimsBefore);
+      await zk.expectAsInstalled();
+    });
+
+    test.for(['Parallel', 'OrderedReady'])('with kill -9 at each record: %s', async (policy) => {
+      const zk = await install(`killed-${policy.toLowerCase()}`, { podManagementPolicy: policy });
+      await zk.write('/before', 200);
+      await zk.loseTwoClaims();
+      await zk.write('/meanwhile', 50, ['zk-1', 'zk-2']);
+
+      const args = ['recover', '--from-disk', 'zk-0', ...zk.confirm];
+      const { end, records } = await runKilledAtEachRecord(zk.home, args, '', zk.killed);
+
+      expectStatus(end, 0);
+      expect(records).toContain('task-acted replace-data');
+      expect(await zk.count('/before')).toEqual([200, 200, 200]);
+      await zk.expectAsInstalled();
+    });
+
+    test('the newest data are on a pod in a crash loop, beside a damaged disk and a member that is behind', async () => {
+      const zk = await install('damaged');
+      await zk.write('/before', 100);
+      const reconnect = await zk.cutOff('zk-0');
+      await expect
+        .poll(() => zk.modes().then((modes) => modes.toSorted()), soon)
+        .toEqual(['follower', 'leader', 'none']);
+      await zk.write('/later', 100, ['zk-1', 'zk-2']);
+      await zk.crash({ 'zk-1': `${badLog}; ${badEpoch}`, 'zk-2': badEpoch });
+      await reconnect();
+      const uids = await zk.uids();
+      expect((await zk.status()).next).toContainEqual(finding({ command: 'succession recover' }));
+
+      await zk.kubectl('create', 'quota', 'full', '--hard=pods=3');
+      await expect.poll(() => zk.kubectl('get', 'quota'), soon).toContain('3/3');
+      expect(expectStatus(await zk.run('recover', ...zk.confirm), 5)).toContain('exceeded quota');
+      await zk.kubectl('delete', 'quota', 'full');
+      const plan = expectStatus(await zk.run('recover', '--dry-run'), 0);
+      expect(plan).toContain('from the disk of zk-2');
+      expect(plan).toContain('The disk of zk-1 is damaged');
+      expect(await zk.uids()).toEqual(uids);
+
+      expectStatus(await zk.run('recover', ...zk.confirm), 0);
+
+      expect(await zk.count('/before')).toEqual([100, 100, 100]);
+      expect(await zk.count('/later')).toEqual([100, 100, 100]);
+      await zk.expectAsInstalled();
+    });
+
+    test('status explains the pods of a killed recovery, and another one takes them over', async () => {
+      const zk = await install('held');
+      await zk.write('/before', 100);
+      const args = ['recover', '--from-disk', 'zk-0', ...zk.confirm];
+      const uids = await zk.uids();
+      await zk.killed('', { begins: 'task-done claim-hosts' }, args).end;
+      expect(await zk.findings()).toContainEqual(finding({ code: 'pod-held' }));
+      expectStatus(await zk.run('rollback', '--yes'), 0);
+      expect(await zk.uids()).toEqual(uids);
+      await zk.expectAsInstalled();
+
+      await zk.killed('', { begins: 'task-done copy-data' }, args).end;
+
+      const held = await zk.status();
+      const run = held.openRun?.run ?? '';
+      expect(held.next?.[0]?.command).toBe(`succession resume ${run}`);
+      for (const host of all)
+        expect(held.checks?.findings).toContainEqual(
+          finding({
+            code: 'pod-held',
+            host,
+            remedy: expect.stringMatching(/succession recover$/) as unknown,
+          }),
+        );
+      expect(held.members.some(({ empty }) => empty === true)).toBe(false);
+      expect(expectStatus(await zk.run('rollback', '--yes'), 5)).toContain(`succession resume ${run}`);
+      const elsewhere = ['--home', join(zk.home, '..', 'other-home')];
+      expect(expectStatus(await zk.run('recover', ...zk.confirm, ...elsewhere), 5)).toContain('state folder');
+
+      expectStatus(await zk.run('recover', ...zk.confirm), 0);
+
+      expect(await zk.count('/before')).toEqual([100, 100, 100]);
+      await zk.expectAsInstalled();
+    });
+
+    test('under OrderedReady, a probe that needs a quorum and a missing pod are refused, and the remedy works', async () => {
+      // The first pod of a release could never pass the strict probe.
+      const readiness =
+        'if [ -e /tmp/strict ]; then echo srvr; else echo ruok; fi | nc -w 2 127.0.0.1 2181 | grep -q -e imok -e Mode';
+      const zk = await install('ordered', { podManagementPolicy: 'OrderedReady', readiness });
+      await zk.write('/before', 100);
+      await zk.inPod('zk-2', 'touch /tmp/strict');
+      await zk.crash({ 'zk-0': badEpoch, 'zk-1': badEpoch });
+      await expect.poll(() => zk.kubectl('get', 'pod', 'zk-2'), soon).toContain('0/1');
+      const uids = await zk.uids();
+
+      expect(expectStatus(await zk.run('recover', ...zk.confirm), 5)).toContain('no second pod would follow');
+      expect(await zk.uids()).toEqual(uids);
+      await zk.kubectl('delete', 'pod', 'zk-2');
+      const refusal = expectStatus(await zk.run('recover', ...zk.confirm), 5);
+      expect(refusal).toContain('zk-2: the pod does not exist');
+      expect(refusal).toContain('delete statefulset zk --cascade=orphan');
+
+      await zk.kubectl('delete', 'statefulset', 'zk', '--cascade=orphan');
+      await zk.helm({ podManagementPolicy: 'Parallel' });
+      await expect.poll(() => zk.kubectl('get', 'pods'), soon).toMatch(/zk-2 +1\/1/);
+      expectStatus(await zk.run('recover', ...zk.confirm), 0);
+      expect(await zk.count('/before')).toEqual([100, 100, 100]);
+      await zk.expectAsInstalled();
+    });
+  },
+);
