@@ -96,7 +96,7 @@ export function liveSet(described: SetCluster): LiveCluster {
     agents: null,
     recovery: async (request, history, signal, say) => {
       const survey = await surveyPods({ hosts, platform: podPlatform(hosts), signal, say }, request, history);
-      return survey.kind === 'ready' ? { ...survey, cluster: live } : survey;
+      return survey.kind === 'ready' ? { ...survey, cluster: liveSet(described) } : survey;
     },
     moves: null,
     checklist: null,

@@ -81,7 +81,7 @@ describe.skipIf(lacking !== null)(
       const claimsBefore = await claims();
 
       const keep = 'succession recover --from-disk zk-0';
-      expect(await zk.findings()).toContainEqual(
+      await expect.poll(zk.findings, soon).toContainEqual(
         finding({
           code: 'newer-data',
           commands: expect.arrayContaining([finding({ command: keep })]) as unknown,

@@ -42,9 +42,10 @@ test('a recovery needs the data folders', () => {
   expect(setFaults({ ...cluster, found: { ...cluster.found, servers: null } }, viewOf())).toHaveLength(1);
 });
 
+const faultWith = (annotations: object) =>
+  recoveryHoldFault(withLast(podObject('zk-2', ended, heldBy(annotations))), 'zk-2');
+
 test('only the hold of a recovery keeps a rebuild away', () => {
-  const faultWith = (annotations: object) =>
-    recoveryHoldFault(withLast(podObject('zk-2', ended, heldBy(annotations))), 'zk-2');
   expect(faultWith({ [holdKey]: 'run' })).toBeNull();
   expect(faultWith({ [holdKey]: 'run', [recoveryKey]: 'true' })?.remedy).toContain('succession resume run');
 });

@@ -3,7 +3,7 @@
 import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { defectFault } from '../../../engine/observe/member-problems.js';
 import { type Address, addressesIn, describeEnsemble, sameEnsemble } from '../../../model/ensemble.js';
-import { conditionOf } from '../../../model/member-condition.js';
+import { conditionOf, hasNoPath } from '../../../model/member-condition.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { formatList } from '../../../model/wording.js';
 import type { DiskContent } from '../../../servers/disk/disk-content.js';
@@ -133,6 +133,13 @@ export async function requestFaults(
   return faults.flat();
 }
 
+/** Such a server could lead a quorum of which the operator is not told. */
+function checkPath({ address, service }: AnsweringHost): readonly HostProblem[] {
+  if (!hasNoPath(conditionOf({ report: service }))) return [];
+  const remedy = 'make `kubectl port-forward` work for this pod';
+  return [hostFault(address, `its client port can't be reached: ${service.evidence}`, remedy)];
+}
+
 /** Whether each new pod could start with these data. Read-only. */
 export async function newPodProblems(
   { hosts, signal }: SetWork,
@@ -166,6 +173,7 @@ export async function newPodProblems(
   };
   const ofPods = await Promise.all(
     survivors.map(async (host) => [
+      ...checkPath(host),
       ...checkClientPort(host),
       ...checkSpace(host, source.content),
       ...lacksSnapshot(reach, host, zooCfg, source.content),

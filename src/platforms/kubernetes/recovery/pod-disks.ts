@@ -109,7 +109,7 @@ export async function withDiskReaders<Result>(
     if (hasHold(pod) && (await hasRunningSecondPod(work))) return null;
     own.push(pod);
     say?.(
-      `The container of ${work.address} does not run. The pod ${secondPodName(work.address)} reads its disk, and is then deleted.`,
+      `The container of ${work.address} can't be read. The pod ${secondPodName(work.address)} reads its disk, and is then deleted.`,
     );
     const obstacle = await renewSecondPod(work, pod, 'read');
     return obstacle === null ? null : withRemedy(obstacle);

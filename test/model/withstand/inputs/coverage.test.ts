@@ -21,6 +21,8 @@ const callers = new Set([
   'platforms/dcos/actions/shortcuts/leader-node',
   'platforms/dcos/actions/shortcuts/unreachable-route',
   'platforms/kubernetes/actions/hold-pod',
+  // It checks one name of a run, which the parser of pods has read.
+  'platforms/kubernetes/recovery/survey-pods',
   // It checks the arguments of a program, which are no text.
   'operations/operate',
   'compat/library',
