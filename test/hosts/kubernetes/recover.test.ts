@@ -2,7 +2,7 @@
 // @module-tag long
 
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
 import { follow, runKilledAtEachRecord } from '../../support/commands/command.js';
 import { expectStatus, installRelease, labOfFile, soon } from '../../support/kubernetes-release.js';
@@ -59,7 +59,8 @@ describe.skipIf(lacking !== null)(
         /** zk-1 and zk-2 return with empty claims and elect each other. zk-0 has a higher epoch, and can't join them. */
         loseTwoClaims: async () => {
           for (let election = 0; election < 2; election += 1) {
-            await zk.kubectl('delete', 'pod', `zk-${(await zk.modes()).indexOf('leader')}`);
+            const leader = await vi.waitUntil(async () => all[(await zk.modes()).indexOf('leader')], soon);
+            await zk.kubectl('delete', 'pod', leader);
             await zk.whenWhole();
           }
           const reconnect = await cutOff('zk-0');
