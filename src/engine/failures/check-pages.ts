@@ -340,7 +340,9 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
       'On Kubernetes: a run keeps this pod stopped with a finalizer. `kubectl get pods` shows it as Error or Terminating.',
     cause: 'A rebuild or a recovery is under way, or its process has ended.',
     evidence: 'The finalizer `succession.local/hold`, and an annotation with the name of the run.',
-    remedy: ['Resume that run. If a rebuild has ended, repeat it. If a recovery has ended, begin another one.'],
+    remedy: [
+      'Resume that run. If a rebuild has ended, repeat it. If a recovery has ended, begin another one.',
+    ],
   },
   'ready-not-serving': {
     meaning:
