@@ -8,7 +8,7 @@ import { invariant } from '../../../model/invariant.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { markDisks, unmarkDisks } from '../../zookeeper/recovery/disk-marks.js';
 import { onEachHost, runOn } from '../../zookeeper/recovery/host-work.js';
-import type { NewData, RecoverySite, RecoveryWork } from '../../zookeeper/recovery/recovery-site.js';
+import type { NewData, RecoverySite, SiteWork } from '../../zookeeper/recovery/recovery-site.js';
 import { addHold } from '../actions/end-pod.js';
 import { awaitHeld, deleted, releasePod } from '../actions/hold-pod.js';
 import { afterFailure, type PodWork, type Unfinished } from '../actions/pod-work.js';
@@ -47,7 +47,7 @@ export function podSite(hosts: SetHosts, platform: Platform): RecoverySite {
 /** Reads the pods, and does the work on all at the same time. `act` gets no pod if none has that name now. */
 async function onEachPod(
   hosts: SetHosts,
-  { hosts: { signal, say } }: RecoveryWork,
+  { hosts: { signal, say } }: SiteWork,
   addresses: readonly Address[],
   act: (work: PodWork, pod: Pod | undefined) => Promise<Unfinished | null>,
 ): Promise<Outcome> {
@@ -63,12 +63,12 @@ async function onEachPod(
 const noPod = failed('the pod does not exist', 'wait until the StatefulSet has created it');
 
 /** The failure if a run holds the pod that this recovery does not replace. */
-function otherHolder({ hosts, recovery }: RecoveryWork, pod: Pod): Unfinished | null {
+function otherHolder({ hosts, recovery }: SiteWork, pod: Pod): Unfinished | null {
   if (!hasHold(pod) || [hosts.run, ...recovery.takesOver].includes(holdingRun(pod))) return null;
   return failed(`run ${holdingRun(pod)} holds the pod ${pod.metadata.name}`, 'let that run finish');
 }
 
-async function takeHold(work: RecoveryWork, { api }: PodWork, pod: Pod): Promise<Unfinished | null> {
+async function takeHold(work: SiteWork, { api }: PodWork, pod: Pod): Promise<Unfinished | null> {
   const other = otherHolder(work, pod);
   if (other !== null || isHeldBy(pod, work.hosts.run)) return other;
   const answer = await addHold(api, pod, work.hosts.run, 'recovery');
@@ -79,18 +79,14 @@ async function takeHold(work: RecoveryWork, { api }: PodWork, pod: Pod): Promise
  * A pod that an earlier run has stopped keeps the name of that run until all pods stop. So a rollback of this recovery does not
  * release it: a part of its data can be missing.
  */
-async function claimPod(
-  work: RecoveryWork,
-  podWork: PodWork,
-  pod: Pod | undefined,
-): Promise<Unfinished | null> {
+async function claimPod(work: SiteWork, podWork: PodWork, pod: Pod | undefined): Promise<Unfinished | null> {
   if (pod === undefined) return noPod;
   const isStopped = hasHold(pod) && pod.metadata.deletionTimestamp !== undefined;
   return isStopped ? otherHolder(work, pod) : takeHold(work, podWork, pod);
 }
 
 /** A chart can have been upgraded, or a node can have failed, while the operator read the plan. */
-async function changedSet(hosts: SetHosts, work: RecoveryWork): Promise<Outcome | null> {
+async function changedSet(hosts: SetHosts, work: SiteWork): Promise<Outcome | null> {
   const answer = await hosts.view(work.hosts.signal, 0);
   if (answer.kind === 'failed') return afterFailure(answer);
   const view = answer.value;
@@ -110,7 +106,7 @@ function whyNotStoppable({ found }: SetHosts, view: SetView, address: Address): 
  * No pod is deleted before all have the finalizer, and a disruption budget can't allow that. The members that do not serve stop
  * first. Otherwise one of them could join the election that the end of the leader causes, and take the data of another side.
  */
-async function holdAll(hosts: SetHosts, platform: Platform, work: RecoveryWork): Promise<Outcome> {
+async function holdAll(hosts: SetHosts, platform: Platform, work: SiteWork): Promise<Outcome> {
   const { targets, hosts: disks } = work;
   const [claimed, services] = await Promise.all([
     onEachPod(hosts, work, targets, async (podWork, pod) => (pod ? takeHold(work, podWork, pod) : noPod)),
@@ -133,7 +129,7 @@ async function holdAll(hosts: SetHosts, platform: Platform, work: RecoveryWork):
 }
 
 function replaceOnClaims(
-  { hosts, plan, targets }: RecoveryWork,
+  { hosts, plan, targets }: SiteWork,
   { library, stamp, limitMs }: NewData,
 ): Promise<Outcome> {
   return onEachHost(targets, (address) => {
@@ -145,7 +141,7 @@ function replaceOnClaims(
 }
 
 /** Under `OrderedReady` the new pods come one after the other, so each gets its own time. */
-async function releaseAll(hosts: SetHosts, work: RecoveryWork): Promise<Outcome> {
+async function releaseAll(hosts: SetHosts, work: SiteWork): Promise<Outcome> {
   const { run, signal, say } = work.hosts;
   const released = new Map<Address, Pod>();
   const outcome = await onEachPod(hosts, work, work.targets, async (podWork, pod) => {
@@ -164,7 +160,7 @@ async function releaseAll(hosts: SetHosts, work: RecoveryWork): Promise<Outcome>
 }
 
 /** Only a recovery that is given up before its first stop still has finalizers here. */
-async function removeMarks(hosts: SetHosts, work: RecoveryWork): Promise<Outcome> {
+async function removeMarks(hosts: SetHosts, work: SiteWork): Promise<Outcome> {
   const released = await onEachPod(hosts, work, work.targets, async (podWork, pod) =>
     pod !== undefined && isHeldBy(pod, work.hosts.run) ? releasePod(podWork, pod) : null,
   );

@@ -17,7 +17,7 @@ import { markDisks, unmarkDisks } from './disk-marks.js';
 import { onEachHost, runOn, targetOn } from './host-work.js';
 import { requestOf } from './other-recoveries.js';
 import { recoveredFiles, recoveredList } from './recovered-files.js';
-import type { NewData, RecoverySite, RecoveryWork } from './recovery-site.js';
+import type { NewData, RecoverySite, SiteWork } from './recovery-site.js';
 import { startAll } from './start-all.js';
 
 const stopSurvivorFile = shellFile(new URL('./shell/stop-survivor.sh', import.meta.url), ['is_left_out']);
@@ -50,7 +50,7 @@ export function hostSite(cluster: Cluster, transport: Transport, plan: Plan): Re
 /** What the operator has seen counts for this long. Each look at a silent host prolongs the outage by seconds. */
 const surveyValidMs = 10_000;
 
-async function returnedHost({ hosts, plan, recovery, context }: RecoveryWork): Promise<Outcome | null> {
+async function returnedHost({ hosts, plan, recovery, context }: SiteWork): Promise<Outcome | null> {
   if (Math.abs(context.now() - recovery.observedAt) <= surveyValidMs) return null;
   const { failure } = await checkGone(
     hosts,
@@ -61,7 +61,7 @@ async function returnedHost({ hosts, plan, recovery, context }: RecoveryWork): P
   return failure === null ? null : failed(failure.message, remedy, failure.seen);
 }
 
-function stopSurvivors({ hosts, recovery: { survivors, leftOut } }: RecoveryWork): Promise<Outcome> {
+function stopSurvivors({ hosts, recovery: { survivors, leftOut } }: SiteWork): Promise<Outcome> {
   return onEachHost(survivors, async (address) => {
     const outcome = await runOn(hosts, address, stopSurvivorFile({ is_left_out: leftOut.includes(address) }));
     return outcome.kind === 'done' ? checkPortsClosed(targetOn(hosts, address), outcome.evidence) : outcome;
@@ -69,7 +69,7 @@ function stopSurvivors({ hosts, recovery: { survivors, leftOut } }: RecoveryWork
 }
 
 async function replaceFiles(
-  { hosts, plan, recovery, targets }: RecoveryWork,
+  { hosts, plan, recovery, targets }: SiteWork,
   { library, stamp, limitMs }: NewData,
 ): Promise<Outcome> {
   const servers = { ensemble: plan.to, observers: plan.observers?.to ?? [], survivors: recovery.survivors };

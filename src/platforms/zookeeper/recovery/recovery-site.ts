@@ -11,7 +11,7 @@ import type { Cluster } from '../cluster-file/cluster-file.js';
 import type { RecoveryHosts } from './host-work.js';
 
 /** What the work of a task gets. `hosts` reaches the disks of stopped servers. `targets`: the new server list. */
-export interface RecoveryWork {
+export interface SiteWork {
   readonly hosts: RecoveryHosts;
   readonly plan: Plan;
   readonly recovery: Recovery;
@@ -37,17 +37,17 @@ export interface RecoverySite {
   /** Whether `diskTransport` also works before the servers stop. */
   readonly copiesEarly: boolean;
   /** Keeps other recoveries out. It stops no server. */
-  readonly claim: (work: RecoveryWork) => Promise<Outcome>;
+  readonly claim: (work: SiteWork) => Promise<Outcome>;
   /** What has changed since the survey, so that no server may stop. Null: nothing. */
-  readonly stopObstacle: (work: RecoveryWork) => Promise<Outcome | null>;
+  readonly stopObstacle: (work: SiteWork) => Promise<Outcome | null>;
   /** Afterwards no survivor can start by itself, and each disk has the mark of the run. */
-  readonly stop: (work: RecoveryWork) => Promise<Outcome>;
-  readonly replace: (work: RecoveryWork, data: NewData) => Promise<Outcome>;
-  readonly start: (work: RecoveryWork) => Promise<Outcome>;
+  readonly stop: (work: SiteWork) => Promise<Outcome>;
+  readonly replace: (work: SiteWork, data: NewData) => Promise<Outcome>;
+  readonly start: (work: SiteWork) => Promise<Outcome>;
   /** Further checks of the recovered ensemble. */
   readonly lastChecks: RunTasks['afterRun'];
   /** Removes all marks: at the end, or if the recovery is given up before its first stop. */
-  readonly release: (work: RecoveryWork) => Promise<Outcome>;
+  readonly release: (work: SiteWork) => Promise<Outcome>;
   /** Those of these hosts that another recovery would have to give up. Read-only. */
   readonly lostAmong: (addresses: readonly Address[], signal: AbortSignal) => Promise<readonly Address[]>;
 }

@@ -25,7 +25,7 @@ import { compareDisks } from './compare-disks.js';
 import { copyData, diskWorkLimitMs } from './copy-data.js';
 import { onEachHost, type RecoveryHosts, runOn } from './host-work.js';
 import { otherRecoveries, requestOf } from './other-recoveries.js';
-import type { RecoverySite, RecoveryWork } from './recovery-site.js';
+import type { RecoverySite, SiteWork } from './recovery-site.js';
 import { leadersAmong } from './survey-result.js';
 
 const keepDiskFile = shellFile(new URL('./shell/keep-disk.sh', import.meta.url));
@@ -41,11 +41,7 @@ export function recoveryTasks(site: RecoverySite, plan: Plan, recovery: Recovery
     run,
     say: (text) => progress({ kind: 'note', text }),
   });
-  const change = (
-    kind: TaskKind,
-    sentence: string,
-    perform: (work: RecoveryWork) => Promise<Outcome>,
-  ): Task =>
+  const change = (kind: TaskKind, sentence: string, perform: (work: SiteWork) => Promise<Outcome>): Task =>
     repeatableTask(kind, sentence, (context) =>
       perform({ hosts: hostsOf(context), plan, recovery, targets, context }),
     );
@@ -122,7 +118,7 @@ function readingTask(
   return { id: kind, kind, sentence, check, perform: async () => ({ kind: 'done', evidence: [] }) };
 }
 
-async function stopAll(site: RecoverySite, work: RecoveryWork): Promise<Outcome> {
+async function stopAll(site: RecoverySite, work: SiteWork): Promise<Outcome> {
   const { hosts, plan, recovery } = work;
   const obstacle = await site.stopObstacle(work);
   if (obstacle !== null) return obstacle;
@@ -144,7 +140,7 @@ async function stopAll(site: RecoverySite, work: RecoveryWork): Promise<Outcome>
   return site.stop(work);
 }
 
-function keepDisks({ hosts, recovery }: RecoveryWork): Promise<Outcome> {
+function keepDisks({ hosts, recovery }: SiteWork): Promise<Outcome> {
   // Where hard links are impossible, all old snapshots and logs are copied too.
   const limitMs = diskWorkLimitMs(
     20 * Math.max(0, ...recovery.disks.map((disk) => (isUsable(disk) ? disk.bytes : 0))),
@@ -154,11 +150,11 @@ function keepDisks({ hosts, recovery }: RecoveryWork): Promise<Outcome> {
   );
 }
 
-function copySource({ hosts, recovery, targets, context }: RecoveryWork): Promise<Outcome> {
+function copySource({ hosts, recovery, targets, context }: SiteWork): Promise<Outcome> {
   return copyData(hosts, context.outputs.recoveryChoice?.source ?? recovery.source, targets, context);
 }
 
-function replaceData(site: RecoverySite, work: RecoveryWork): Promise<Outcome> {
+function replaceData(site: RecoverySite, work: SiteWork): Promise<Outcome> {
   const { epoch, source } = choiceOf(work.context);
   return site.replace(work, {
     library: newDataFile({ epoch }),
