@@ -12,6 +12,7 @@ import { type ApiReach, askApi, kubectlLine } from '../api/kubectl.js';
 import { podsNamedIn, type SetView, wantedPods } from '../api/read-set.js';
 import type { SetCluster } from '../cluster-file.js';
 import { hasOldTemplate, isReady, podState } from '../observe/pod-state.js';
+import { recoveryHoldFault } from '../recovery/recovery-hold.js';
 import { claimsOf } from './pod-findings.js';
 import { rebuildOf, spell } from '../../../engine/contract/next-command.js';
 
@@ -97,6 +98,8 @@ async function checkStop(
 ): Promise<readonly HostProblem[]> {
   const state = podState(view, address, found.container);
   if (state.kind === 'unreported') return [hostFault(address, state.reason, 'bring the node back first')];
+  const ofRecovery = recoveryHoldFault(view, address);
+  if (ofRecovery !== null) return [ofRecovery];
   if (state.kind === 'held' && !isRebuilt)
     return [
       hostFault(
@@ -116,7 +119,7 @@ async function checkStop(
   ];
 }
 
-async function checkRebuild(
+export async function checkRebuild(
   cluster: SetCluster,
   view: SetView,
   address: Address,

@@ -11,7 +11,15 @@ import { type ApiAnswer, apiPath, kubectlLine, askApi } from '../api/kubectl.js'
 import { claimListSchema, type Pod } from '../api/objects.js';
 import { podInName, type SetView, wantedPods } from '../api/read-set.js';
 import type { SetCluster } from '../cluster-file.js';
-import { hasHold, outdatedPods, holdingRun, isReady, type PodState, podState } from '../observe/pod-state.js';
+import {
+  hasHold,
+  outdatedPods,
+  hasRecoveryHold,
+  holdingRun,
+  isReady,
+  type PodState,
+  podState,
+} from '../observe/pod-state.js';
 import { errorsInLog } from './pod-log.js';
 import { remedyInPod } from './pod-remedies.js';
 
@@ -57,7 +65,7 @@ function heldFinding(pod: Pod, state: PodState): MemberFinding {
     state.kind === 'held'
       ? `${state.reason}, with a finalizer`
       : `run ${run} has given the pod a finalizer, so no new pod follows it`;
-  const remedy = `if no process works on that run, continue it: ${spell({ kind: 'resume', run })}. If the run has ended: ${spell(rebuildOf([address]))}`;
+  const remedy = `if no process works on that run, continue it: ${spell({ kind: 'resume', run })}. If the run has ended: ${spell(hasRecoveryHold(pod) ? { kind: 'recover', lost: [] } : rebuildOf([address]))}`;
   return memberFinding('pod-held', address, seen, remedy);
 }
 

@@ -8,6 +8,9 @@ import { ordinalOf, type SetView, wantedPods } from '../api/read-set.js';
 /** The finalizer that keeps a deleted pod, so that the StatefulSet creates no other. As an annotation, it names the run. */
 export const holdKey = 'succession.local/hold';
 
+/** A further annotation, if the run that holds the pod is a recovery. Such a pod can have the only good data. */
+export const recoveryKey = 'succession.local/recovery';
+
 export type PodState =
   /** The container of the server runs. */
   | { readonly kind: 'runs' }
@@ -92,6 +95,18 @@ function whyNotRunning({ status }: Pod, container: string): PodState | null {
   return null;
 }
 
+/** A server that can't load its data ends within this time. The status of its pod follows some seconds later. */
+const shortLifeMs = 30_000;
+
+export function hasJustRestarted({ pods, nowMs }: SetView, address: Address, container: string): boolean {
+  const own = pods.get(address)?.status.containerStatuses.find(({ name }) => name === container);
+  return (
+    own !== undefined &&
+    own.restartCount > 0 &&
+    nowMs - Date.parse(own.state.running?.startedAt ?? '') < shortLifeMs
+  );
+}
+
 function starting({ metadata }: Pod, nowMs: number): PodState {
   return nowMs - Date.parse(metadata.creationTimestamp) < changeLimitMs
     ? { kind: 'changes', reason: 'the pod starts' }
@@ -129,6 +144,10 @@ function hasCondition({ status }: Pod, wanted: string): boolean {
 
 export function hasHold({ metadata }: Pod): boolean {
   return metadata.finalizers.includes(holdKey);
+}
+
+export function hasRecoveryHold(pod: Pod): boolean {
+  return hasHold(pod) && pod.metadata.annotations[recoveryKey] !== undefined;
 }
 
 export function holdingRun({ metadata }: Pod): string {
