@@ -60,6 +60,7 @@ import { addedRestartFindings, hasRepairStage, withAddedRestarts } from './route
 import { beginsReconfiguration, movesIn, restartFactsOf } from './work/stage-work.js';
 import { moveStages } from './route/move-stages.js';
 import { avoidableElectionFindings, moveFindings, moveObstacles } from './findings/move-findings.js';
+import { isByTemplate } from './stage-state.js';
 import { hasOwnClients } from './known-members.js';
 import { refusalOfChange } from './refused-work.js';
 
@@ -345,6 +346,7 @@ function schemaFor(
   { halfDone, zookeeper, platform, gone = [] }: PlanRequest,
   stages: readonly Stage[],
 ): Plan['schema'] {
+  if (stages.some((stage) => isByTemplate(platform, stage))) return 'succession.plan/8';
   const { planSchema } = traitsOf(platform);
   if (planSchema !== undefined) return planSchema;
   if (movesIn(stages).length > 0 || stages.some(beginsReconfiguration)) return 'succession.plan/6';

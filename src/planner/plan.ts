@@ -280,6 +280,7 @@ export const planSchema = z.object({
     'succession.plan/5',
     'succession.plan/6',
     'succession.plan/7',
+    'succession.plan/8',
   ]),
   createdBy: z.string(),
   /** The name in the cluster file. Null for a plan without one. */

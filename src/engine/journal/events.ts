@@ -178,6 +178,7 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
       'succession.journal/5',
       'succession.journal/6',
       'succession.journal/7',
+      'succession.journal/8',
     ]),
     version: z.string(),
     run: z.string(),

@@ -210,6 +210,7 @@ const journalVersions = {
   'succession.plan/5': 'succession.journal/5',
   'succession.plan/6': 'succession.journal/6',
   'succession.plan/7': 'succession.journal/7',
+  'succession.plan/8': 'succession.journal/8',
 } as const;
 
 export function runStartedEvent(ports: RunPorts, request: NewRun): RunEvent {

@@ -59,7 +59,7 @@ export function recoveryPlan({ recovery, observers, from, to, ...about }: Recove
   // 0.2.0 would take a damaged source for a whole one.
   const hasDamage = [recovery.source.integrity, ...recovery.disks].some((one) => one?.kind === 'damaged');
   return {
-    schema: traitsOf(about.platform).planSchema ?? (hasDamage ? 'succession.plan/4' : 'succession.plan/2'),
+    schema: recoverySchemaFor(about.platform, hasDamage),
     ...about,
     consents: { allowRebuild: true, allowOutage: true, allowRenumber: false },
     leader: recovery.leaders[0]?.host ?? null,
@@ -79,4 +79,10 @@ export function recoveryPlan({ recovery, observers, from, to, ...about }: Recove
 /** What the plan recovers. Null for every other plan. */
 export function recoveryOf({ stages }: Pick<Plan, 'stages'>): Recovery | null {
   return stages.map(workOf).find((work) => work.kind === 'recovery')?.recovery ?? null;
+}
+
+/** A release that reads only the version 7 has no tasks for a recovery on Kubernetes, and would leave the pods stopped. */
+function recoverySchemaFor(platform: string, hasDamage: boolean): Plan['schema'] {
+  if (traitsOf(platform).planSchema !== undefined) return 'succession.plan/8';
+  return hasDamage ? 'succession.plan/4' : 'succession.plan/2';
 }

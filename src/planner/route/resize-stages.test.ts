@@ -31,7 +31,11 @@ test.each([
   const steps = plan.stages.flatMap((stage) => stage.steps).filter(({ kind }) => kind !== 'fence');
   expect(steps.map(({ kind, host }) => `${kind} ${host}`).join()).toBe(order);
   expect(steps.filter(({ failureTolerance }) => failureTolerance < 0)).toHaveLength(outages);
-  expect(plan).toMatchObject({ proof: { verdict: 'safe', faults: 1 }, to: pods(to) });
+  expect(plan).toMatchObject({
+    schema: 'succession.plan/8',
+    proof: { verdict: 'safe', faults: 1 },
+    to: pods(to),
+  });
   expect(checkPlan(plan)).toEqual([]);
 });
 

@@ -11,8 +11,8 @@ import {
   memberOn,
   type MemberReading,
   membersIn,
-  plainPort,
 } from '../../zookeeper/discover/found-member.js';
+import { foundPorts } from '../../zookeeper/discover/complete-cluster.js';
 import { readServers } from '../../zookeeper/discover/read-servers.js';
 import { cacheSecondsOn } from '../../zookeeper/examine/name-cache.js';
 import { execTransport } from '../api/exec-transport.js';
@@ -125,19 +125,12 @@ async function withServers(
 /** None of them is a secret. */
 const keptSettings = /^(?:tickTime|initLimit|reconfigEnabled|admin\.(?:enableServer|serverPort|commandURL))$/;
 
-function serversLike(
-  { security }: SetFile,
-  { asked, server, settings, servers, id }: FoundMember,
-): PodServers {
-  const own = servers.find((line) => line.id === id);
-  const [plain, secure] = [plainPort(asked, settings, own?.client ?? null), settings.get('secureClientPort')];
+function serversLike({ security }: SetFile, member: FoundMember): PodServers {
+  const { server, settings, id } = member;
   const absolute = (path: string): string => (path.startsWith('/') ? path : join('/', server.folder, path));
-  const client = Number(security?.authorityFile === undefined ? (plain ?? secure) : (secure ?? plain));
   return {
     version: server.version,
-    clientPort: client || 2181,
-    quorumPort: own?.addresses[0].quorumPort ?? 2888,
-    electionPort: own?.addresses[0].electionPort ?? 3888,
+    ...foundPorts({ security, zookeeper: {} }, member, id),
     configuration: absolute(server.configuration),
     dataDirectory: absolute(server.data),
     dataLogDirectory: absolute(settings.get('dataLogDir') ?? server.data),

@@ -167,7 +167,7 @@ async function withVersion(
     digest: null,
     sasl: null,
   });
-  const { clientPort } = portsOf(given, member, id);
+  const { clientPort } = foundPorts(given, member, id);
   const answer = await sendFourLetterWord(asked, clientPort, 'srvr', { timeoutMs: 5000, signal, access });
   const version = answer.kind === 'answered' ? serverVersionIn(answer.text) : null;
   return version === null ? reading : { ...reading, member: { ...member, server: { ...server, version } } };
@@ -185,7 +185,7 @@ export function resolvedCluster(
   const listed = given.ensemble.flatMap(({ id, address }) => (id === undefined ? [] : [{ id, address }]));
   const usual = hostOf(given, model);
   const addresses = new Set([...servers, ...given.hosts, ...listed].map(({ address }) => address));
-  const usualPorts = portsOf(given, model, model.id);
+  const usualPorts = foundPorts(given, model, model.id);
   const hosts = [...addresses].map((address): ClusterHost => {
     const known = members.get(address);
     const member = known ?? model;
@@ -198,7 +198,7 @@ export function resolvedCluster(
       known === undefined && id !== null && isBesideModel(given, address, model)
         ? withoutServer(values)
         : values;
-    const ports = id === null ? usualPorts : portsOf(given, member, id);
+    const ports = id === null ? usualPorts : foundPorts(given, member, id);
     const portOf = (key: keyof Ports): number | undefined =>
       own?.[key] ?? (ports[key] === usualPorts[key] ? undefined : ports[key]);
     return {
@@ -279,7 +279,13 @@ function hostOf(
 }
 
 /** The ports of the server with this id. `member`: that server, or one that lists it. */
-function portsOf(given: GivenCluster, { asked, settings, servers }: FoundMember, id: number | null): Ports {
+export function foundPorts(
+  given: Pick<GivenCluster, 'security'> & {
+    readonly zookeeper: Partial<Record<keyof Ports, number | undefined>>;
+  },
+  { asked, settings, servers }: FoundMember,
+  id: number | null,
+): Ports {
   const own = servers.find((server) => server.id === id) ?? servers[0];
   const [address] = own?.addresses ?? [];
   const [plain, secure] = [plainPort(asked, settings, own?.client ?? null), settings.get('secureClientPort')];
