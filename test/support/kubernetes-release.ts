@@ -36,12 +36,13 @@ export async function installRelease(
   const folder = join(lab.folder, namespace);
   const home = join(folder, 'home');
   mkdirSync(folder);
+  let onCommand: ((command: RunningCommand) => void) | undefined;
   const node = (argv: readonly string[]): RunningCommand => {
     const environment = [`KUBECONFIG=${kubeconfig}`, `SUCCESSION_HOME=${home}`, 'NO_COLOR=1'];
     const command = follow(
       lab.spawn('laptop.sh', ['env', ...environment, process.execPath, ...argv], folder),
     );
-    release.onCommand(command);
+    onCommand?.(command);
     return command;
   };
   const run = (...args: string[]): Promise<CommandEnd> => node([bin, ...args]).end;
@@ -54,8 +55,8 @@ export async function installRelease(
   const release = {
     home,
     kubeconfig,
-    /** Gets each command at its start. */
-    onCommand: (_: RunningCommand): void => undefined,
+    /** `listener` gets each later command at its start, instead of an earlier listener. */
+    onCommand: (listener: typeof onCommand) => void (onCommand = listener),
     run,
     kubectl,
     status,

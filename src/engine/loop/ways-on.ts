@@ -55,9 +55,7 @@ export async function withWaysOn(
   named: readonly LostMember[] = [],
 ): Promise<Failure> {
   const stage = state.plan.stages.find((one) => !hasStageEnded(state, one)) ?? state.plan.stages.at(-1);
-  if (stage === undefined || needingPerson.includes(failure.code) || signal.aborted) return failure;
-  // A StatefulSet starts each of its pods again, so no member can be given up while its size changes.
-  if (isByTemplate(state.plan.platform, stage)) return failure;
+  if (stage === undefined || !mayGiveUp(state, stage, failure) || signal.aborted) return failure;
   const addresses = serversAbout(state, stage, failure);
   const snapshot = await takeSnapshot(platform, addresses, signal, goneIn(state.plan, stage));
   // A run without that member would not watch it, and give its id away.
@@ -80,6 +78,11 @@ export async function withWaysOn(
       ? waysWithoutLoss(state, failure, snapshot)
       : adviseRun(state, { ...troubleIn(state, stage, snapshot, lost), findings });
   return ways.length === 0 ? failure : { ...failure, commands: [...ways, ...(failure.commands ?? [])] };
+}
+
+/** A StatefulSet starts each of its pods again, so no member can be given up while its size changes. */
+function mayGiveUp({ plan }: RunState, stage: Stage, { code }: Failure): boolean {
+  return !needingPerson.includes(code) && !isByTemplate(plan.platform, stage);
 }
 
 function serversAbout(state: RunState, { from, ensemble }: Stage, { code }: Failure): readonly Address[] {

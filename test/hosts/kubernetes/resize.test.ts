@@ -23,11 +23,12 @@ function operate(
 ) {
   const requests: string[] = [];
   let upgrades = Promise.resolve();
-  zk.onCommand = ({ child }) =>
+  zk.onCommand(({ child }) =>
     onChartRequests(child, (size) => {
       requests.push(`${size.replicas} of ${size.listed}`);
       upgrades = upgrades.then(() => change(size));
-    });
+    }),
+  );
   return requests;
 }
 

@@ -21,13 +21,15 @@ export function listIn({ small, large }: Resize, { set }: SetView, spec: PodSpec
   return [small, large].find((list) => addressesIn(list).join() === named) ?? null;
 }
 
+function finding(seen: string, remedy = 'undo that change of the chart'): MemberFinding {
+  return memberFinding('other-list', null, seen, remedy);
+}
+
 /** The pods themselves are left to the engine, which reads their files. */
 export function resizeObstacle(resize: Resize, view: SetView): MemberFinding | null {
   const { small, large } = resize;
   const { set, pods } = view;
   const wanted = wantedPods(set);
-  const finding = (seen: string, remedy = 'undo that change of the chart'): MemberFinding =>
-    memberFinding('other-list', null, seen, remedy);
   const outdated = outdatedPods(view);
   if (set.spec.updateStrategy.type !== 'OnDelete' && outdated.length > 0)
     return memberFinding(
@@ -66,9 +68,7 @@ export function wrongPodFinding(place: SetPlace, resize: Resize, view: SetView):
   });
   const [first] = wrong;
   if (first === undefined) return null;
-  return memberFinding(
-    'other-list',
-    null,
+  return finding(
     `${formatList(wrong)} started with a server list that the proof does not cover`,
     `delete ${formatList(wrong)}${wrong.length > 1 ? ', one at a time' : ''}: ${kubectlLine(place, 'delete', 'pod', first)}`,
   );
