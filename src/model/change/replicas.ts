@@ -15,8 +15,6 @@ const largestStep = 2;
 
 /** The ensemble with `count` members. A new member continues the number and the id of the last one. */
 export function withReplicas(current: Ensemble, { count }: ReplicasRequest): Checked<Ensemble> {
-  const fault = (message: string, remedy: string): Checked<never> =>
-    refuse({ rule: 'replicas', place: '--replicas', message, remedy });
   const step = count - current.length;
   if (Math.abs(step) > largestStep)
     return fault(
@@ -35,6 +33,10 @@ export function withReplicas(current: Ensemble, { count }: ReplicasRequest): Che
       'The members must be like zk-0, zk-1 and zk-2 with the ids 1, 2 and 3.',
     );
   return { ok: true, value: Array.from({ length: count }, (_, index) => memberAt(index)) };
+}
+
+function fault(message: string, remedy: string): Checked<never> {
+  return refuse({ rule: 'replicas', place: '--replicas', message, remedy });
 }
 
 /** Whether the two lists differ only in members at the end of one of them. */
