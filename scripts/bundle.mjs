@@ -104,7 +104,7 @@ function bundlePrograms(commit) {
     // Comments and indentation would be a quarter of the files.
     minifyWhitespace: true,
     minifySyntax: true,
-    lineLimit: 200,
+    lineLimit: 500,
     plugins: [sharing, inlineShell],
     chunkNames: '[name]-[hash]',
     format: 'esm',
