@@ -5,7 +5,7 @@ import { processTerminal } from '../terminal/terminal.js';
 
 /** Each option that shapes a run, under the field of the journal that holds it. */
 const journalled = {
-  plan: `--platform --current --ensemble --target --replace --move --add --remove --rebuild --restart --upgrade-to --while-stopped --run-while-stopped --set
+  plan: `--platform --current --ensemble --target --replace --replicas --move --add --remove --rebuild --restart --upgrade-to --while-stopped --run-while-stopped --set
     --add-observer --promote --demote --down --gone --leader --spare --candidate --zookeeper --dcos --allow-rebuild --allow-renumber
     --allow-outage --reconfig --faults --recover --from-disk --from-backup --from-folder --take-over --reboot --reboot-limit
     --allow-damaged-source --no-shortcuts`,
