@@ -214,12 +214,12 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
     meaning:
       'This process no longer holds the lock in the cluster. It stopped before its next change and released nothing.',
     cause:
-      'Another process resumed the run when this one had no session with the ensemble. Or `succession runs --abandon RUN --force` released the lock.',
+      'Another process resumed the run when this one had no session with the ensemble. Or `succession runs --abandon RUN --force` released the lock. Or empty members have elected a leader, and the lock is lost with all other znodes.',
     responsible: 'operator',
     evidence: 'The process that holds the lock now, its operator, and since when.',
     remedy: [
       'If another process works on the run: let it finish. `succession watch RUN` on its machine shows it.',
-      'If the lock was released: `succession resume RUN` continues, `succession runs --abandon RUN` ends the run.',
+      'If the lock is gone, first look for znodes of your own. If they are there, `succession resume RUN --force` continues, `succession runs --abandon RUN` ends the run.',
     ],
   },
   'lock-unknown': {

@@ -105,14 +105,19 @@ export function released(run: string, clusterFile: string): Failure {
   return {
     code: 'lock-lost',
     responsible: 'operator',
-    message: `run ${run} no longer has the cluster's lock: a copy of the run was finished, or the run was abandoned`,
+    message: `run ${run} no longer has the cluster's lock: a copy of the run was finished, the run was abandoned, or the ensemble has lost its data`,
     seen: ['/succession/lock does not exist'],
     expected,
-    next: [],
+    next: [
+      'unless you know who has ended the run, look for znodes of your own. If they are gone too, keep every disk',
+    ],
     commands: [
       offer({ kind: 'status' }, 'show the present state of the cluster', clusterFile),
       offer({ kind: 'abandon', run }, 'end this run for good'),
-      offer({ kind: 'resume', run, consent: '--force' }, 'continue it in spite of that'),
+      offer(
+        { kind: 'resume', run, consent: '--force' },
+        'continue it in spite of that, without a check of its earlier writes',
+      ),
     ],
   };
 }

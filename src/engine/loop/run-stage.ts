@@ -5,6 +5,7 @@ import type { Stage } from '../../planner/plan.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import type { Failure } from '../contract/failure.js';
 import { seedFailure } from '../gate/seed-progress.js';
+import { stepInFlight } from '../journal/run-state.js';
 import { fenceTrialLeftMs } from '../observe/undone-steps.js';
 import { type Run, interruptionOf, type RunEnd } from '../run/run.js';
 import { awaitStepApproval, stopped, type WaitEnd } from '../tasks/wait-for-approval.js';
@@ -87,7 +88,10 @@ async function takeNextStep(
   memory.stepBegunMs = run.elapsedMs();
   const result = await takeStep(run, stage, step, round);
   if (result.kind === 'failed') return stopped(result.failure);
-  if (result.kind === 'acted')
+  // Such a step has only waited for the operator's change of the chart, and comes again.
+  const isRepeated =
+    round.stageState.byTemplate === true && stepInFlight(run.log.state())?.result === 'unknown';
+  if (result.kind === 'acted' && !isRepeated)
     memory.expectedSteps = round.remaining.slice(Math.max(1, idleSteps(round.stageState).length));
   return goOn;
 }

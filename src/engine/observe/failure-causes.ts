@@ -25,7 +25,7 @@ export async function withCauses(
   const causes = findings.filter(
     (finding) => ['not-serving', 'no-answer'].includes(finding.code) || weakensMember(finding),
   );
-  const shown = causes.length > 0 ? causes : findings;
+  const shown = causes.length > 0 ? causes : findings.filter(({ host }) => host !== null);
   const [first] = causes;
   const general = failure.next.filter((line) => first === undefined || line !== readLogsRemedy);
   const isQuoted = (line: string): boolean =>

@@ -69,9 +69,11 @@ function dataAnswer({ verifiedWrites, total }: RunReport): Answer {
       more: 'Keep every disk, also of removed members.',
       tone: 'bad',
     };
+  const lookedUp = `${countWords(acknowledged, 'acknowledged write')} looked up on ${countWords(members.length, 'member')}.`;
+  if (total.acknowledged <= acknowledged) return { text: 'No write lost', more: lookedUp };
   return {
-    text: 'No write lost',
-    more: `${countWords(acknowledged, 'acknowledged write')} looked up on ${countWords(members.length, 'member')}.`,
+    text: 'Verified only in part',
+    more: `${lookedUp} ${total.acknowledged - acknowledged} earlier ones were not, as after --force or in a copy of the run. Check your own data.`,
   };
 }
 

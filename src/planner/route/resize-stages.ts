@@ -51,13 +51,13 @@ export function describeValues({ replicas, list }: ChartValues): string {
 export function chartFinding({ from, ensemble, steps }: Stage): Finding {
   const all = from.length > ensemble.length ? from : ensemble;
   let values: ChartValues = { replicas: from.length, list: from };
-  const changes = steps.flatMap(({ id, kind, host }) => {
+  const changes = steps.flatMap(({ kind, host }) => {
     const before = describeValues(values);
     const position = all.findIndex(({ address }) => address === host);
     if (kind === 'stop' || kind === 'fence') values = { ...values, replicas: position };
     else if (kind === 'restart') values = { ...values, list: from };
     else if (kind !== 'start') values = { replicas: Math.max(values.replicas, position + 1), list: ensemble };
-    return describeValues(values) === before ? [] : [`At step ${id}: ${describeValues(values)}.`];
+    return describeValues(values) === before ? [] : [`To ${kind} ${host}: ${describeValues(values)}.`];
   });
   return {
     rule: 'chart-changes',

@@ -22,6 +22,11 @@ describe.each([
   { name: 'move', version: 6, titles: ['move zk1 to m4, id 1'] },
   { name: 'turn-reconfig-on', version: 6, titles: ['restart zk1, zk2 and zk3 with reconfigEnabled=true'] },
   { name: 'kubernetes', version: 7, titles: ['restart zk-0, zk-1 and zk-2'] },
+  {
+    name: 'kubernetes-replicas',
+    version: 8,
+    titles: ['add kafka-zookeeper-1 and kafka-zookeeper-2, ids 2 and 3'],
+  },
 ])('$name', ({ name, version, titles }) => {
   const folder = join(checkout, 'test/fixtures', name);
   const planFile = join(folder, 'plan.json');
@@ -53,4 +58,25 @@ describe.each([
       false,
     ]);
   });
+});
+
+/** The report of a run in test/fixtures, as text. */
+async function shown(name: string, run: string): Promise<string> {
+  const home = scratchFolder();
+  cpSync(join(checkout, 'test/fixtures', name), join(home, 'runs', run), { recursive: true });
+  return (await succession(home, 'show')).out.replaceAll(/\s+/g, ' ');
+}
+
+test('a recovery on Kubernetes has the version 8, and its report opens', async () => {
+  const plan = jsonOf(readFileSync(join(checkout, 'test/fixtures/kubernetes-recovery/plan.json'), 'utf8'));
+  expect(publishedSchema('plan').parse(plan)).toMatchObject({ schema: 'succession.plan/8' });
+  expect(await shown('kubernetes-recovery', '20261230-084132-2321')).toContain(
+    'Kept up to transaction 0x200000010',
+  );
+});
+
+test('a run that was resumed with --force after the loss of all data does not report that no write is lost', async () => {
+  const report = await shown('kubernetes-forced', '20261230-084620-5e69');
+  expect(report).toContain('64 earlier ones were not');
+  expect(report).not.toContain('No write lost');
 });

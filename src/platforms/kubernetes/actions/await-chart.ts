@@ -62,14 +62,17 @@ function awaitValues(work: PodWork, resize: Resize, change: ChartChange): Promis
     if (answer.kind === 'failed') return answer.reason;
     const view = answer.value;
     const { spec, status, metadata } = view.set;
-    const waiting = `waiting for you: ${request}`;
+    const waiting = `waiting for you: ${needed.replicas} replicas, ${needed.list.length} listed, OnDelete`;
     // Its `updateRevision` is still that of the former template.
     if (status.observedGeneration < metadata.generation) return waiting;
     const [obstacle] = setObstacles(hosts, view);
     const risk = obstacle?.seen ?? riskOfReplicas(spec.replicas, before, needed);
-    const wrong = wrongPodFinding(hosts.kubernetes, resize, view);
+    const next =
+      obstacle?.code === 'rollout'
+        ? 'run `succession status`, and look for znodes of your own'
+        : wrongPodFinding(hosts.kubernetes, resize, view)?.remedy;
     if (risk !== null)
-      return unfinished('failed', risk, wrong === null ? remedy : `${remedy}. Then ${wrong.remedy}`);
+      return unfinished('failed', risk, next === undefined ? remedy : `${remedy}. Then ${next}`);
     const list = listIn(resize, view, spec.template.spec);
     const hasList = isListFree || list?.length === needed.list.length;
     return spec.replicas === needed.replicas && hasList ? null : waiting;

@@ -15,7 +15,7 @@ test.each([
   ['a list of four', [3, 3, 3], 4, 4, 'OnDelete', 'does not cover'],
   ['too few replicas', [3, 3, 3], 2, 3, 'OnDelete', 'does not cover'],
   ['too many replicas', [5, 5, 5, 5], 6, 5, 'OnDelete', 'does not cover'],
-  ['a rollout', [3, 3, 3], 4, 5, 'RollingUpdate', 'by itself'],
+  ['a rollout', [3, 3, 3], 4, 5, 'RollingUpdate', 'are lost'],
 ])('between three and five: %s', (_, lists, replicas, listed, type, risk) => {
   const set = setObject({ replicas, template: { spec: specWith(listed) }, updateStrategy: { type } }, 'r2');
   const pods = lists.map((size, n) => ({ ...podObject(`zk-${n}`), spec: specWith(size) }));

@@ -35,8 +35,8 @@ export function resizeObstacle(resize: Resize, view: SetView): MemberFinding | n
     return memberFinding(
       'rollout',
       null,
-      `the StatefulSet restarts ${formatList(outdated)} by itself, in an order that can stop the service or lose writes`,
-      'set the update strategy OnDelete at once',
+      `the StatefulSet has replicas: ${wanted.length} and the strategy RollingUpdate, so it restarts ${formatList(outdated)} by itself within seconds. If new pods have elected a leader by then, the data of the others are lost`,
+      'set the update strategy OnDelete at once. Before the run goes on, look for znodes of your own',
     );
   if (wanted.length < small.length || wanted.some((pod) => !addressesIn(large).includes(pod)))
     return finding(
