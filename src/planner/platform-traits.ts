@@ -140,6 +140,8 @@ export interface PlatformTraits {
   readonly stepMs: Readonly<Record<StepKind, number>>;
   /** How much longer a gate takes after an election, in ms. Absent: it is small beside `stepMs`. */
   readonly holdMs?: number;
+  /** From the stop of a member until the others find it again, in ms. Absent: as long as the restart of a process. */
+  readonly returnMs?: number;
   /** Null: the run starts ZooKeeper itself, and no other service waits for it. */
   readonly supervised: SupervisedTiming | null;
   /** Null: the platform has no tasks around the stages. */

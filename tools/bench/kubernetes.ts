@@ -117,7 +117,7 @@ try {
         by,
         each((run) => run.elections),
         each((run) => run.secondsWithoutWrites),
-        (seconds / usualSeconds).toFixed(2),
+        usualSeconds === 0 ? '–' : (seconds / usualSeconds).toFixed(2),
         each((run) => `${Math.max(...run.lost)} of ${run.acknowledged}`),
         each((run) => (run.keptSession ? 'yes' : 'no')),
         `${median(runs.map((run) => run.seconds))} s`,

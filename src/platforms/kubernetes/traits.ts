@@ -72,6 +72,8 @@ export const kubernetesTraits: PlatformTraits = {
     move: 0,
   },
   holdMs: 6000,
+  // Java keeps the address of the former pod for 30 s.
+  returnMs: 30_000,
   supervised: null,
   usualTasks: null,
   newAddresses: null,
