@@ -3,6 +3,7 @@
 import type { Action } from '../../../engine/contract/action.js';
 import { type ChartValues, describeValues } from '../../../planner/route/resize-stages.js';
 import { kubectlLine } from '../api/kubectl.js';
+import type { SetView } from '../api/read-set.js';
 import { listIn, type Resize, wrongPodFinding } from '../examine/resize-obstacles.js';
 import { setObstacles } from '../examine/set-obstacles.js';
 import { awaitPod, type PodWork, type Unfinished, unfinished } from './pod-work.js';
@@ -53,7 +54,7 @@ interface ChartChange {
 
 function awaitValues(work: PodWork, resize: Resize, change: ChartChange): Promise<Unfinished | null> {
   const { hosts, context } = work;
-  const { before, needed, isListFree } = change;
+  const { needed, isListFree } = change;
   const request = `set OnDelete, ${describeValues(needed)}`;
   const remedy = `in the chart, ${request}`;
   const look = async (): Promise<string | Unfinished | null> => {
@@ -65,20 +66,32 @@ function awaitValues(work: PodWork, resize: Resize, change: ChartChange): Promis
     const waiting = `waiting for you: ${needed.replicas} replicas, ${needed.list.length} listed, OnDelete`;
     // Its `updateRevision` is still that of the former template.
     if (status.observedGeneration < metadata.generation) return waiting;
-    const [obstacle] = setObstacles(hosts, view);
-    const risk = obstacle?.seen ?? riskOfReplicas(spec.replicas, before, needed);
-    const next =
-      obstacle?.code === 'rollout'
-        ? 'run `succession status`, and look for znodes of your own'
-        : wrongPodFinding(hosts.kubernetes, resize, view)?.remedy;
-    if (risk !== null)
-      return unfinished('failed', risk, next === undefined ? remedy : `${remedy}. Then ${next}`);
+    const wrong = wrongChange(work, resize, view, change, remedy);
+    if (wrong !== null) return wrong;
     const list = listIn(resize, view, spec.template.spec);
     const hasList = isListFree || list?.length === needed.list.length;
     return spec.replicas === needed.replicas && hasList ? null : waiting;
   };
   context.request?.(`Now change the chart: ${request}. The run goes on when it sees that.`);
   return awaitPod(work, remedy, look, operatorLimitMs);
+}
+
+/** What is at risk, if the operator has applied something else. */
+function wrongChange(
+  { hosts }: PodWork,
+  resize: Resize,
+  view: SetView,
+  { before, needed }: ChartChange,
+  remedy: string,
+): Unfinished | null {
+  const [obstacle] = setObstacles(hosts, view);
+  const risk = obstacle?.seen ?? riskOfReplicas(view.set.spec.replicas, before, needed);
+  if (risk === null) return null;
+  const next =
+    obstacle?.code === 'rollout'
+      ? 'run `succession status`, and look for znodes of your own'
+      : wrongPodFinding(hosts.kubernetes, resize, view)?.remedy;
+  return unfinished('failed', risk, next === undefined ? remedy : `${remedy}. Then ${next}`);
 }
 
 function riskOfReplicas(replicas: number, before: ChartValues, needed: ChartValues): string | null {
