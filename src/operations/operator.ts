@@ -116,8 +116,10 @@ export type RunProgress =
   /** What the run observes of Mesos, on DC/OS. */
   | { readonly kind: 'mesos'; readonly reading: DependentReading }
   | { readonly kind: 'task'; readonly progress: TaskProgress }
-  /** What the run waits for before it can take the cluster's lock. With `needsPerson`: what a step needs from the operator. */
-  | { readonly kind: 'waiting'; readonly text: string; readonly needsPerson?: true }
+  /** What the run waits for before it can take the cluster's lock. */
+  | { readonly kind: 'waiting'; readonly text: string }
+  /** What the operator must do before a step can go on, such as a change of the chart. */
+  | { readonly kind: 'request'; readonly text: string }
   /** The run is not affected. */
   | { readonly kind: 'notification-failed'; readonly text: string };
 

@@ -47,6 +47,7 @@ export function terminalOperator(context: CommandContext): Required<Pick<Operato
         case 'mesos':
         case 'task':
         case 'waiting':
+        case 'request':
         case 'notification-failed':
         case 'run-detached':
           return undefined;

@@ -88,7 +88,7 @@ async function takeNextStep(
   memory.stepBegunMs = run.elapsedMs();
   const result = await takeStep(run, stage, step, round);
   if (result.kind === 'failed') return stopped(result.failure);
-  // Such a step has only waited for the operator's change of the chart, and comes again.
+  // Example: `update zk-0` has waited for the new server list in the chart, and has not evicted zk-0. It is still the next step.
   const isRepeated =
     round.stageState.byTemplate === true && stepInFlight(run.log.state())?.result === 'unknown';
   if (result.kind === 'acted' && !isRepeated)

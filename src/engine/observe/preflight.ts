@@ -290,7 +290,7 @@ export function listUnknown(members: Ensemble, snapshot: ClusterSnapshot): Failu
 /** Refuses a new member that can't be observed, that runs a server, or that has data. */
 function uncleanNewMember(address: Address, snapshot: ClusterSnapshot): Failure | null {
   const host = snapshot.hosts.get(address);
-  // A pod that does not exist yet. Its platform looks for an earlier disk.
+  // A pod that does not exist yet has no files to read. `examine` refuses it if a claim with its name is left.
   if (host?.kind === 'unknown' && host.obstacle === 'stopped' && host.isHeld) return null;
   if (host === undefined || host.kind === 'unknown') {
     return notAsPlanned(

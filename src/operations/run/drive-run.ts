@@ -248,7 +248,7 @@ function operatorPorts(
     onDependent: (reading) => report({ kind: 'mesos', reading }),
     onTaskProgress: (progress) => report({ kind: 'task', progress }),
     note: (text) => report({ kind: 'waiting', text }),
-    onRequest: (text) => report({ kind: 'waiting', text, needsPerson: true }),
+    onRequest: (text) => report({ kind: 'request', text }),
   } satisfies Partial<RunPorts>;
 }
 

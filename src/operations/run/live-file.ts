@@ -97,6 +97,7 @@ export function liveFile(
         task = event.progress;
         break;
       case 'waiting':
+      case 'request':
       case 'notification-failed':
         break;
     }

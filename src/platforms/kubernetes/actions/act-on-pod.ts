@@ -1,6 +1,7 @@
 // The actions of the engine, on a pod. Each can be killed at any point and repeated.
 
 import type { Action } from '../../../engine/contract/action.js';
+import { failed } from '../../../engine/contract/outcome.js';
 import type { ActionContext, Outcome } from '../../../engine/contract/platform.js';
 import type { Pod } from '../api/objects.js';
 import { hasHold } from '../observe/pod-state.js';
@@ -54,5 +55,5 @@ async function actOn(work: PodWork, pod: Pod, action: Action): Promise<Unfinishe
       (pod.metadata.deletionTimestamp === undefined ? await evict(work, pod) : null) ??
       awaitNewPod(work)
     );
-  return unfinished('failed', `a pod can't take the action ${action.kind}`, 'end this run, and plan again');
+  return failed(`a pod can't take the action ${action.kind}`, 'end this run, and plan again');
 }

@@ -1,6 +1,7 @@
 // The steps of a change of size. Succession never writes the StatefulSet, so it says what a step needs in the chart, and waits.
 
 import type { Action } from '../../../engine/contract/action.js';
+import { failed } from '../../../engine/contract/outcome.js';
 import { type ChartValues, describeValues } from '../../../planner/route/resize-stages.js';
 import { kubectlLine } from '../api/kubectl.js';
 import type { SetView } from '../api/read-set.js';
@@ -19,7 +20,7 @@ export async function resizeStep(
   action: Action,
 ): Promise<'chart-ready' | Unfinished | null> {
   const answer = await work.hosts.view(work.context.signal, 0);
-  if (answer.kind === 'failed') return unfinished('failed', answer.reason, 'correct that');
+  if (answer.kind === 'failed') return failed(answer.reason, 'correct that');
   const { replicas } = answer.value.set.spec;
   const list = listIn(resize, answer.value, answer.value.set.spec.template.spec);
   if (list === null) return unfinished('unknown', 'the template has just been changed', 'resume the run');
@@ -91,7 +92,7 @@ function wrongChange(
     obstacle?.code === 'rollout'
       ? 'run `succession status`, and look for znodes of your own'
       : wrongPodFinding(hosts.kubernetes, resize, view)?.remedy;
-  return unfinished('failed', risk, next === undefined ? remedy : `${remedy}. Then ${next}`);
+  return failed(risk, next === undefined ? remedy : `${remedy}. Then ${next}`);
 }
 
 function riskOfReplicas(replicas: number, before: ChartValues, needed: ChartValues): string | null {

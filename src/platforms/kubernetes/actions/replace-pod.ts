@@ -1,6 +1,7 @@
 // Ends the pod of a member, and waits for the next one.
 
 import type { MemberFinding } from '../../../engine/contract/member-checks.js';
+import { failed } from '../../../engine/contract/outcome.js';
 import { sendFourLetterWord } from '../../../clients/zookeeper/four-letter.js';
 import { kubectlLine } from '../api/kubectl.js';
 import type { Pod } from '../api/objects.js';
@@ -17,13 +18,13 @@ import { afterFailure, awaitPod, type PodWork, type Unfinished, unfinished } fro
  */
 export async function journalledPod({ hosts, address, context }: PodWork): Promise<Pod | Unfinished | null> {
   const answer = await hosts.view(context.signal, 0);
-  if (answer.kind === 'failed') return unfinished('failed', answer.reason, 'correct that');
+  if (answer.kind === 'failed') return failed(answer.reason, 'correct that');
   const view = answer.value;
   const pod = view.pods.get(address);
   if (pod === undefined || pod.metadata.uid !== context.instance) return null;
   if (pod.metadata.deletionTimestamp !== undefined) return pod;
   const fault = setObstacles(hosts, view)[0] ?? orderedReadyFault(view, address);
-  if (fault !== null) return unfinished('failed', fault.seen, fault.remedy);
+  if (fault !== null) return failed(fault.seen, fault.remedy);
   // Its `updateRevision` is still that of the former template.
   if (view.set.status.observedGeneration < view.set.metadata.generation)
     return unfinished('unknown', 'the StatefulSet has just been changed', 'wait for its controller');
@@ -78,5 +79,5 @@ export function awaitNewPod(work: PodWork): Promise<Unfinished | null> {
 }
 
 function notReturned({ seen, remedy, log }: MemberFinding): Unfinished {
-  return unfinished('failed', `the new pod does not run: ${seen}`, remedy, log);
+  return failed(`the new pod does not run: ${seen}`, remedy, log);
 }
