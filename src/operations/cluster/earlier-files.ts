@@ -46,9 +46,10 @@ export async function earlierFiles(home: string, cluster: ClusterIdentity): Prom
   return Promise.all(
     trusted
       .toSorted((a, b) => b.atMs - a.atMs)
-      .map(async ({ path, zookeeperVersion }) => ({
+      .map(async ({ path, zookeeperVersion, finalVoters }) => ({
         text: await readFile(path, 'utf8').catch(() => ''),
         zookeeperVersion,
+        finalVoters,
       })),
   );
 }
@@ -58,7 +59,9 @@ async function filesOfRuns(home: string, cluster: ClusterIdentity): Promise<read
   for await (const { folder, state } of runsOfCluster(home, cluster)) {
     const last = state.status === 'finished' ? state.plan.stages.at(-1) : undefined;
     const zookeeperVersion = restartFactsOf(last).versions?.to ?? null;
-    if (files.push({ path: folder.cluster, atMs: state.startedAt, zookeeperVersion }) === maxRuns) break;
+    const finalVoters = state.status === 'finished' ? state.plan.to : undefined;
+    files.push({ path: folder.cluster, atMs: state.startedAt, zookeeperVersion, finalVoters });
+    if (files.length === maxRuns) break;
   }
   return files;
 }

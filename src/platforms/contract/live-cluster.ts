@@ -138,6 +138,8 @@ export interface EarlierFile {
   readonly text: string;
   /** The version to which that run has upgraded the servers; null: the file has their version. */
   readonly zookeeperVersion: string | null;
+  /** The voters with which that run has finished. The file has those with which it began. */
+  readonly finalVoters?: Ensemble | undefined;
 }
 
 /** Finds the earlier files of the cluster with these members, newest first. */

@@ -3,7 +3,7 @@
 
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
+import { onChartRequests, whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
 import { follow, runKilledAtEachRecord } from '../../support/commands/command.js';
 import { expectStatus, installRelease, labOfFile, soon } from '../../support/kubernetes-release.js';
 
@@ -45,7 +45,8 @@ describe.skipIf(lacking !== null)(
         confirm: ['--confirm', (await zk.status()).cluster],
         write: (path: string, count: number, pods = all, bytes = 100) =>
           kazoo(['write', path, String(count), String(bytes)], pods),
-        count: async (path: string): Promise<unknown> => JSON.parse(await kazoo(['count', path], all)),
+        count: async (path: string, pods = all): Promise<unknown> =>
+          JSON.parse(await kazoo(['count', path], pods)),
         crash: async (damage: Readonly<Record<string, string>>) => {
           await Promise.all(
             Object.entries(damage).map(([pod, script]) => zk.inPod(pod, `${script}; kill 1`)),
@@ -151,6 +152,22 @@ describe.skipIf(lacking !== null)(
 
       expect(await zk.count('/before')).toEqual([100, 100, 100]);
       expect(await zk.count('/later')).toEqual([100, 100, 100]);
+      await zk.expectAsInstalled();
+    });
+
+    test('five pods that a run has grown from three, while no container runs', async () => {
+      const five = [...all, 'zk-3', 'zk-4'];
+      const zk = await install('grown');
+      await zk.write('/before', 100);
+      zk.onCommand(({ child }) =>
+        onChartRequests(child, (size) => void zk.helm({ ...size, updateStrategy: 'OnDelete' })),
+      );
+      expectStatus(await zk.run('apply', '--replicas', '5', '--yes'), 0);
+      await zk.crash(Object.fromEntries(five.map((pod) => [pod, badEpoch])));
+
+      expectStatus(await zk.run('recover', ...zk.confirm), 0);
+
+      expect(await zk.count('/before', five)).toEqual([100, 100, 100, 100, 100]);
       await zk.expectAsInstalled();
     });
 
