@@ -7,6 +7,7 @@ import type { Pod } from '../api/objects.js';
 import { hasHold } from '../observe/pod-state.js';
 import type { SetHosts } from '../observe/set-hosts.js';
 import { resizeStep } from './await-chart.js';
+import { evictLeader } from './evict-leader.js';
 import { emptyDisk, holdPod, releasePod } from './hold-pod.js';
 import { type PodWork, type Unfinished, unfinished } from './pod-work.js';
 import { awaitNewPod, evict, journalledPod } from './replace-pod.js';
@@ -52,8 +53,14 @@ async function actOn(work: PodWork, pod: Pod, action: Action): Promise<Unfinishe
   if (['restart', 'start', 'switch-list', 'install'].includes(action.kind))
     return (
       (hasHold(pod) ? await releasePod(work, pod) : null) ??
-      (pod.metadata.deletionTimestamp === undefined ? await evict(work, pod) : null) ??
+      (pod.metadata.deletionTimestamp === undefined ? await evictFor(work, pod, action) : null) ??
       awaitNewPod(work)
     );
   return failed(`a pod can't take the action ${action.kind}`, 'end this run, and plan again');
+}
+
+/** A container that starts again keeps its server list. Before a pod with another list, the proof would count that as a fault. */
+function evictFor(work: PodWork, pod: Pod, action: Action): Promise<Unfinished | null> {
+  const successors = action.kind === 'restart' ? action.successors : undefined;
+  return successors === undefined ? evict(work, pod) : evictLeader(work, pod, successors);
 }

@@ -34,11 +34,15 @@ export async function journalledPod({ hosts, address, context }: PodWork): Promi
 /** A budget learns a moment after the pod that the last member is Ready. To wait longer would outdate the gate. */
 const budgetLagMs = 2000;
 
-export function evict(work: PodWork, pod: Pod): Promise<Unfinished | null> {
+export function evict(
+  work: PodWork,
+  pod: Pod,
+  how: 'really' | 'dry-run' = 'really',
+): Promise<Unfinished | null> {
   const { api } = work;
   const remedy = evictionRemedy(api.place, pod, { kind: 'failed', cause: 'too-many-requests', reason: '' });
   const attempt = async (): Promise<string | Unfinished | null> => {
-    const answer = await evictPod(api, pod, 'really');
+    const answer = await evictPod(api, pod, how);
     if (answer.kind === 'answered') return null;
     return answer.cause === 'too-many-requests'
       ? answer.reason

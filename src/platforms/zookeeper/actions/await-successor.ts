@@ -4,23 +4,22 @@
 // gets no answer, and waits for its session timeout divided by the number of servers. Right after the stop of a leader, all
 // clients look for a server. So a leader that starts again at once holds up a part of them, and their sessions can expire.
 
+import type { ClientReach } from '../../../clients/zookeeper/access.js';
 import { observeService } from '../../../clients/zookeeper/observe-service.js';
 import type { Address } from '../../../model/ensemble.js';
 import { pause } from '../../../remote/pause.js';
-import type { ClusterHosts } from '../cluster-file/cluster-file.js';
-import { clientReach } from '../observe/host-view.js';
 
 const pollMs = 100;
 
 /**
- * Resolves when the former leader can start, or when `signal` aborts. Call it before the stop. Never rejects. The script on the
- * host has the time limit: see `await_successor` in service.sh.
+ * Resolves when the former leader can start, or when `signal` aborts. Call it before the stop. Never rejects. The caller has the
+ * time limit: for a host, that is `await_successor` in service.sh.
  */
 export async function awaitSuccessor(
-  { cluster, signal }: Pick<ClusterHosts, 'cluster' | 'signal'>,
+  { dial, clientPort, access }: ClientReach,
   successors: readonly Address[],
+  signal: AbortSignal,
 ): Promise<void> {
-  const { dial, clientPort, access } = clientReach(cluster);
   let servedAtMs = performance.now();
   let startAtMs = Infinity;
   while (!signal.aborted && performance.now() < startAtMs) {

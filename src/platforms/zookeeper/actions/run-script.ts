@@ -17,7 +17,7 @@ import {
   secondServerLibrary,
   serverLogLibrary,
 } from '../observe/host-script.js';
-import type { HostView } from '../observe/host-view.js';
+import { clientReach, type HostView } from '../observe/host-view.js';
 import { type Ownership, unknownOwnership } from '../observe/ownership.js';
 import { checkListAfterStart } from '../server-list/list-command.js';
 import type { ServerFiles } from '../server-list/server-files.js';
@@ -136,7 +136,7 @@ async function send(
   const scriptEnded = new AbortController();
   const [result] = await Promise.all([
     transport.run(host.dial, text, { input: open, timeoutMs, signal }).finally(() => scriptEnded.abort()),
-    awaitSuccessor({ cluster, signal: scriptEnded.signal }, successors).finally(() => open.end()),
+    awaitSuccessor(clientReach(cluster), successors, scriptEnded.signal).finally(() => open.end()),
   ]);
   return result;
 }

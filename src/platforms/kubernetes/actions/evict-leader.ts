@@ -1,0 +1,37 @@
+// Ends the server of a leader some seconds before its pod.
+//
+// During an election, all clients try one server after the other. DNS still has the address of a pod that has just ended, and
+// nothing answers there. kazoo waits for such an address as long as its session lasts (`_connect` in protocol/connection.py).
+// While the pod exists, its closed port refuses each client at once.
+
+import type { Address } from '../../../model/ensemble.js';
+import { runHostScript } from '../../../servers/host/run-script.js';
+import { withLimit } from '../../../time/limit.js';
+import { awaitSuccessor } from '../../zookeeper/actions/await-successor.js';
+import { findServer } from '../../zookeeper/managers/commands.js';
+import type { Pod } from '../api/objects.js';
+import type { PodWork, Unfinished } from './pod-work.js';
+import { evict } from './replace-pod.js';
+
+/** Kubernetes starts the container again meanwhile, so a longer wait would end a member that serves. */
+const electionLimitMs = 5000;
+
+/** The server ends only if the disruption budget allows the eviction. If it does not end, the eviction causes the election. */
+export async function evictLeader(
+  work: PodWork,
+  pod: Pod,
+  successors: readonly Address[],
+): Promise<Unfinished | null> {
+  const { hosts, address, context } = work;
+  const refusal = await evict(work, pod, 'dry-run');
+  if (refusal !== null) return refusal;
+  const script = `pid=$(${findServer(hosts.cluster.paths.configuration)}\n) && kill "$pid"`;
+  // The end of the container can break the connection, so the answer says nothing.
+  await runHostScript({ transport: hosts.transport, signal: context.signal }, address, script, {
+    timeoutMs: 10_000,
+  });
+  await withLimit({ limitMs: electionLimitMs, stop: context.signal }, ({ signal }) =>
+    awaitSuccessor(hosts.reach, successors, signal),
+  );
+  return evict(work, pod);
+}
