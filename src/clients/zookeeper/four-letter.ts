@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { type LoadAccess, loadAccess } from './access.js';
 import type { Link, NoLink } from '../connector.js';
 import { explainTls, type SecureClient, withTls } from '../socket.js';
@@ -34,6 +35,8 @@ export async function sendFourLetterWord(
   word: FourLetterWord,
   options: FourLetterOptions,
 ): Promise<FourLetterAnswer> {
+  // Three questions to each of four members share a signal. Each removes its listener, so Node's warning would be false.
+  if (options.signal !== undefined) setMaxListeners(0, options.signal);
   try {
     const { connector, tls } = await loadAccess(options.access);
     const link = await connector.connect(address, port, options);
