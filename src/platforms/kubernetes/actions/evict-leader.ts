@@ -5,7 +5,6 @@
 // While the pod exists, its closed port refuses each client at once.
 
 import type { Address } from '../../../model/ensemble.js';
-import { runHostScript } from '../../../servers/host/run-script.js';
 import { withLimit } from '../../../time/limit.js';
 import { awaitSuccessor } from '../../zookeeper/actions/await-successor.js';
 import { findServer } from '../../zookeeper/managers/commands.js';
@@ -27,9 +26,7 @@ export async function evictLeader(
   if (refusal !== null) return refusal;
   const script = `pid=$(${findServer(hosts.cluster.paths.configuration)}\n) && kill "$pid"`;
   // The end of the container can break the connection, so the answer says nothing.
-  await runHostScript({ transport: hosts.transport, signal: context.signal }, address, script, {
-    timeoutMs: 10_000,
-  });
+  await hosts.transport.run(address, script, { timeoutMs: 10_000, signal: context.signal });
   await withLimit({ limitMs: electionLimitMs, stop: context.signal }, ({ signal }) =>
     awaitSuccessor(hosts.reach, successors, signal),
   );
