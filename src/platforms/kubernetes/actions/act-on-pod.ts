@@ -59,7 +59,10 @@ async function actOn(work: PodWork, pod: Pod, action: Action): Promise<Unfinishe
   return failed(`a pod can't take the action ${action.kind}`, 'end this run, and plan again');
 }
 
-/** A container that starts again keeps its server list. Before a pod with another list, the proof would count that as a fault. */
+/**
+ * Only a `restart` ends the leader's server first. In `update zk-2`, Kubernetes would start that container again with the
+ * former server list, and the proof counts such a start as a fault.
+ */
 function evictFor(work: PodWork, pod: Pod, action: Action): Promise<Unfinished | null> {
   const successors = action.kind === 'restart' ? action.successors : undefined;
   return successors === undefined ? evict(work, pod) : evictLeader(work, pod, successors);

@@ -15,7 +15,7 @@ import { evict } from './replace-pod.js';
 /** Kubernetes starts the container again meanwhile, so a longer wait would end a member that serves. */
 const electionLimitMs = 5000;
 
-/** The server ends only if the disruption budget allows the eviction. If it does not end, the eviction causes the election. */
+/** The server ends only if the disruption budget allows the eviction. If `kill` fails, the eviction causes the election. */
 export async function evictLeader(
   work: PodWork,
   pod: Pod,
