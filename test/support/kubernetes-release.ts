@@ -35,12 +35,14 @@ export async function installRelease(
   const kubeconfig = await lab.account(namespace, rights);
   const folder = join(lab.folder, namespace);
   const home = join(folder, 'home');
-  mkdirSync(folder);
+  const programs = join(folder, 'programs');
+  mkdirSync(programs, { recursive: true });
   let onCommand: ((command: RunningCommand) => void) | undefined;
   const node = (argv: readonly string[]): RunningCommand => {
     const environment = [`KUBECONFIG=${kubeconfig}`, `SUCCESSION_HOME=${home}`, 'NO_COLOR=1'];
+    const withPrograms = ['sh', '-c', 'PATH=$0:$PATH exec "$@"', programs];
     const command = follow(
-      lab.spawn('laptop.sh', ['env', ...environment, process.execPath, ...argv], folder),
+      lab.spawn('laptop.sh', [...withPrograms, 'env', ...environment, process.execPath, ...argv], folder),
     );
     onCommand?.(command);
     return command;
@@ -57,6 +59,11 @@ export async function installRelease(
     kubeconfig,
     /** `listener` gets each later command at its start, instead of an earlier listener. */
     onCommand: (listener: typeof onCommand) => void (onCommand = listener),
+    /** Later commands run this shell text before each call of `kubectl`. */
+    beforeKubectl: (script: string) =>
+      writeFileSync(join(programs, 'kubectl'), `#!/bin/sh\n${script}\nPATH=\${PATH#*:} exec kubectl "$@"\n`, {
+        mode: 0o755,
+      }),
     run,
     kubectl,
     status,

@@ -42,6 +42,33 @@ describe.skipIf(lacking !== null)(`pods restart${lacking === null ? '' : ` (${la
     await zk.expectAsInstalled();
   });
 
+  // The API server refuses like this if the kubelet updates the pod during the request. A test can't time that, so a script in
+  // front of kubectl gives this answer, for all of the leader's step.
+  test(
+    'a leader is evicted in a further step, if that is refused after its server has ended',
+    long,
+    async () => {
+      const zk = await install('refused');
+      const before = await zk.uids();
+      zk.beforeKubectl(`case "$*" in */eviction*)
+      body=$(cat)
+      steps=$(cat "$SUCCESSION_HOME"/runs/*/journal.jsonl | grep -c '"step-intent"')
+      case "$steps $body" in *dryRun*) ;; '3 '*)
+        echo "Error from server (TooManyRequests): Cannot evict pod as it would violate the pod's disruption budget." >&2
+        exit 1
+      esac
+      echo "$body" | PATH=\${PATH#*:} kubectl "$@"
+      exit
+    esac`);
+      const verdict = await zk.writer();
+
+      expect(expectStatus(await zk.run(...restart), 0)).toMatch(/1\.4 restart zk-\d: it follows/);
+
+      expect(await verdict()).toMatchObject({ lost: [0, 0, 0], elections: 1 });
+      expect(Object.entries(await zk.uids()).filter(([pod, uid]) => before[pod] !== uid)).toHaveLength(3);
+    },
+  );
+
   test.for(['Parallel', 'OrderedReady'])(
     'after kill -9 at each record, no pod has ended twice: %s',
     long,

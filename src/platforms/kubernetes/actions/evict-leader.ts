@@ -30,5 +30,8 @@ export async function evictLeader(
   await withLimit({ limitMs: electionLimitMs, stop: context.signal }, ({ signal }) =>
     awaitSuccessor(hosts.reach, successors, signal),
   );
-  return evict(work, pod);
+  // The API server also refuses if the kubelet updates the pod during the request, as it does now (`eviction.go`).
+  // The run then observes again, and evicts the pod as a follower.
+  const end = await evict(work, pod);
+  return end === null ? null : { ...end, kind: 'unknown' };
 }

@@ -53,10 +53,12 @@ export async function awaitPod(
 ): Promise<Unfinished | null> {
   const untilMs = performance.now() + limitMs;
   for (;;) {
+    // One slow request must not use up a short limit.
+    const isLast = performance.now() > untilMs;
     const found = await look();
     if (typeof found !== 'string') return found;
     if (signal.aborted) return unfinished('unknown', 'stopped while it waited', remedy);
-    if (performance.now() > untilMs) return failed(`after ${Math.round(limitMs / 1000)} s, ${found}`, remedy);
+    if (isLast) return failed(`after ${Math.round(limitMs / 1000)} s, ${found}`, remedy);
     say?.(found);
     await pause(pollMs, signal);
   }
