@@ -30,8 +30,8 @@ export async function evictLeader(
   await withLimit({ limitMs: electionLimitMs, stop: context.signal }, ({ signal }) =>
     awaitSuccessor(hosts.reach, successors, signal),
   );
-  // The API server also refuses if the kubelet updates the pod during the request, as it does now (`eviction.go`).
-  // The run then observes again, and evicts the pod as a follower.
+  // The kubelet updates the pod while its container starts again. If that happens during an eviction, the API server refuses
+  // although the budget allows it (eviction.go in Kubernetes). After `unknown`, the run observes again and repeats the step.
   const end = await evict(work, pod);
   return end === null ? null : { ...end, kind: 'unknown' };
 }
