@@ -87,11 +87,11 @@ export async function installRelease(
         [...lines.matchAll(/([\w-]+) ([\w-]+),/g)].map(([, name = '', uid = '']) => [name, uid] as const),
       );
     },
-    /** By the servers' own word. */
+    /** By the servers' own word. After `echo`, a server closes with the newline unread, and `nc` can lose the answer. */
     modes: (pods = ['zk-0', 'zk-1', 'zk-2']) =>
       Promise.all(
         pods.map(async (pod) => {
-          const answer = await release.inPod(pod, 'echo srvr | nc -w 2 127.0.0.1 2181').catch(() => '');
+          const answer = await release.inPod(pod, 'printf srvr | nc -w 2 127.0.0.1 2181').catch(() => '');
           return /Mode: (\w+)/.exec(answer)?.[1] ?? 'none';
         }),
       ),

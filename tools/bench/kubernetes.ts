@@ -65,7 +65,9 @@ async function bySuccession(job: Job): Promise<void> {
 
 async function whenServing(job: Job, members: number): Promise<void> {
   const srvr = (pod: number): Promise<string> =>
-    kubectl(job, 'exec', `zk-${pod}`, '--', 'sh', '-c', 'echo srvr | nc -w 2 127.0.0.1 2181').catch(() => '');
+    kubectl(job, 'exec', `zk-${pod}`, '--', 'sh', '-c', 'printf srvr | nc -w 2 127.0.0.1 2181').catch(
+      () => '',
+    );
   for (let pod = 0; pod < members; pod += 1) while (!(await srvr(pod)).includes('Mode: ')) await sleep(1000);
 }
 

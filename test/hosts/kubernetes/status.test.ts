@@ -100,7 +100,7 @@ describe.skipIf(lacking !== null)(`a StatefulSet${lacking === null ? '' : ` (${l
       await zk.writer()
     )();
     const zxidOf = async (pod: string) =>
-      Number(/Zxid: (\w+)/.exec(await zk.inPod(pod, 'echo srvr | nc -w 2 127.0.0.1 2181'))?.[1]);
+      Number(/Zxid: (\w+)/.exec(await zk.inPod(pod, 'printf srvr | nc -w 2 127.0.0.1 2181'))?.[1]);
     const lastZxid = await zxidOf('zk-0');
     // The survivor must not vote first.
     const address = await zk.kubectl('get', 'pod', 'zk-0', '-o', 'jsonpath={.status.podIP}');
@@ -125,7 +125,7 @@ describe.skipIf(lacking !== null)(`a StatefulSet${lacking === null ? '' : ` (${l
       await zk.writer()
     )();
     // The member starts from a copy of its files without the first log, and with the zxid of the last write.
-    const zxid = /Zxid: 0x(\w+)/.exec(await zk.inPod(pod, 'echo srvr | nc -w 2 127.0.0.1 2181'))?.[1];
+    const zxid = /Zxid: 0x(\w+)/.exec(await zk.inPod(pod, 'printf srvr | nc -w 2 127.0.0.1 2181'))?.[1];
     await zk.inPod(
       pod,
       `cd /data/zookeeper/version-2; rm log.*; mv "$(ls snapshot.* | tail -n 1)" snapshot.${zxid}; kill 1`,

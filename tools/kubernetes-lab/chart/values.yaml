@@ -4,7 +4,7 @@ updateStrategy: RollingUpdate
 podManagementPolicy: Parallel
 publishNotReadyAddresses: true
 whitelist: srvr,mntr,ruok
-readiness: echo ruok | nc -w 2 127.0.0.1 2181 | grep -q imok
+readiness: printf ruok | nc -w 2 127.0.0.1 2181 | grep -q imok
 javaOptions: '' # -Dsun.net.inetaddr.ttl=1 shortens the cache of addresses
 exporter: false # a first container without a shell
 persistence: true # false: the data are on an emptyDir
