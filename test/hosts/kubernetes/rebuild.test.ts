@@ -58,6 +58,20 @@ describe.skipIf(lacking !== null)(`a pod is rebuilt${lacking === null ? '' : ` (
     await zk.expectAsInstalled();
   });
 
+  test('a `kubectl port-forward` that hangs does not stop the run', async () => {
+    const zk = await install('hanging');
+    const pod = await zk.follower();
+    const verdict = await zk.writer();
+    const running = zk.begin('apply', '--rebuild', pod, '--yes');
+    await expect.poll(zk.uids, { ...soon, interval: 100 }).toHaveProperty(`${pod}-succession`);
+    await lab().admin(['pkill', '-STOP', '-f', 'namespace=hanging port-forward']);
+
+    expectStatus(await running.end, 0);
+
+    expect(await verdict()).toMatchObject({ lost: [0, 0, 0], elections: 0 });
+    await zk.expectAsInstalled();
+  });
+
   test('if the process dies beside the second pod, status explains the held leader, also after the run is abandoned', async () => {
     const zk = await install('held');
     const pod = `zk-${(await zk.modes()).indexOf('leader')}`;

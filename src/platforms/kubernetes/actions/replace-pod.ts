@@ -78,7 +78,10 @@ export function awaitNewPod(work: PodWork): Promise<Unfinished | null> {
       signal,
       access,
     });
-    return srvr.kind === 'answered' && srvr.text !== '' ? null : 'its server does not listen yet';
+    if (srvr.kind === 'answered') return srvr.text === '' ? 'its server does not answer yet' : null;
+    return srvr.kind === 'refused'
+      ? 'its server does not listen yet'
+      : `its server does not answer: ${srvr.reason}`;
   });
 }
 

@@ -2,10 +2,13 @@
 //
 // That program accepts each connection, also to a closed port, and exits after the first one that fails. So each port of each
 // pod has a process of its own, and only what that process prints tells a stopped server from a broken path.
+//
+// If several connections fail at once, as while a pod ends, kubectl 1.34 sometimes hangs instead: it accepts connections, and never
+// answers. So a process that has left a request unanswered gets no further connection.
 
 import { spawn } from 'node:child_process';
 import { Socket } from 'node:net';
-import { type Connector, directConnector, type Link, type NoLink } from '../../../clients/connector.js';
+import { type Connector, directConnector, type NoLink } from '../../../clients/connector.js';
 import { withoutSecrets } from '../../../remote/run-program.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { sharedByOperation } from '../../../servers/connections/connections.js';
@@ -44,7 +47,10 @@ export function podConnector(place: SetPlace): Connector {
     if (forward.ended !== null) return forward.ended.why;
     const link = await directConnector.connect('127.0.0.1', local, limits);
     if (link.kind !== 'open') return (await forward.failure()) ?? { kind: 'no-path', reason: link.reason };
-    endAfterFourLetters(link);
+    if (link.stream instanceof Socket) {
+      endAfterFourLetters(link.stream);
+      forward.watch(link.stream);
+    }
     return { ...link, failure: () => forward.failure() };
   };
   return {
@@ -61,8 +67,8 @@ export function podConnector(place: SetPlace): Connector {
 }
 
 /** containerd passes on the end of a connection a second late, unless the other side has ended too. */
-function endAfterFourLetters({ stream }: Link): void {
-  if (stream instanceof Socket) stream.once('data', () => stream.bytesWritten === 4 && stream.end());
+function endAfterFourLetters(socket: Socket): void {
+  socket.once('data', () => socket.bytesWritten === 4 && socket.end());
 }
 
 class Forwards {
@@ -76,7 +82,7 @@ class Forwards {
   readonly of = (host: string, port: number): Forward => {
     const [pod = ''] = host.split('.');
     const known = this.#all.get(`${pod}:${port}`);
-    if (known !== undefined && performance.now() - (known.ended?.atMs ?? Infinity) < retryMs) return known;
+    if (known?.isCurrent() === true) return known;
     const forward = new Forward(this.#place, pod, port, known?.ended ?? null);
     this.#all.set(`${pod}:${port}`, forward);
     return forward;
@@ -103,6 +109,8 @@ class Forward {
   /** The shell around `kubectl` ends it when its input closes. */
   readonly end: () => void;
   readonly #end: Promise<NoLink>;
+  readonly #sockets = new Set<Socket>();
+  #canHang = false;
 
   constructor(place: SetPlace, pod: string, port: number, earlier: ForwardEnd | null) {
     this.earlier = earlier;
@@ -141,6 +149,23 @@ class Forward {
     // It must not keep this process alive. While somebody waits for it, the timer of that limit does.
     child.unref();
     for (const pipe of child.stdio) if (pipe instanceof Socket) pipe.unref();
+  }
+
+  /** Whether this process, or its failure, stands for the next connection. */
+  isCurrent(): boolean {
+    return this.ended === null ? !this.#canHang : performance.now() - this.ended.atMs < retryMs;
+  }
+
+  /** A slow server looks like a process that hangs. So the process keeps its other connections, and ends after the last one. */
+  watch(socket: Socket): void {
+    this.#sockets.add(socket);
+    socket.once('close', (hadError) => {
+      this.#sockets.delete(socket);
+      const isGivenUp = !hadError && !socket.readableEnded;
+      this.#canHang ||= isGivenUp && socket.bytesWritten > 0 && socket.bytesRead === 0;
+      // Not at once: `failure` would take this end for a broken path.
+      if (this.#canHang) setTimeout(() => this.#sockets.size === 0 && this.end(), retryMs).unref();
+    });
   }
 
   /** Null: the process still runs, so the path works. */
