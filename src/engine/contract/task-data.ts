@@ -47,6 +47,8 @@ export const backupSchema = z.object({
   folder: z.string(),
   logFolder: z.string().optional(),
   bytes: count,
+  /** The words that run a command there, if `host` is a pod. */
+  commandPrefix: z.string().optional(),
 });
 
 export type Backup = Readonly<z.infer<typeof backupSchema>>;

@@ -47,10 +47,10 @@ function keptDisksSection(
   backups: readonly Backup[],
   places: readonly string[],
 ): readonly Section[] {
-  const removals = backups.map(
-    ({ host, folder, logFolder }) =>
-      `rm -r ${[folder, logFolder ?? []].flat().map(shellWord).join(' ')}  # on ${host}`,
-  );
+  const removals = backups.map(({ host, folder, logFolder, commandPrefix }) => {
+    const removal = `rm -r ${[folder, logFolder ?? []].flat().map(shellWord).join(' ')}`;
+    return commandPrefix === undefined ? `${removal}  # on ${host}` : `${commandPrefix} ${removal}`;
+  });
   return section(
     'Kept disks',
     paragraph(

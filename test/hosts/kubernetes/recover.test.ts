@@ -109,6 +109,14 @@ describe.skipIf(lacking !== null)(
       expect(await zk.count('/meanwhile')).toEqual([50, 50, 50]);
       expect(await claims()).toBe(claimsBefore);
       await zk.expectAsInstalled();
+
+      const removals = (await zk.run('show', run)).out.match(/kubectl .* rm -r .*/g) ?? [];
+      expect(removals).toHaveLength(3);
+      const kept = () => zk.inPod('zk-1', 'ls /data/zookeeper/succession-backup');
+      expect(await kept()).toContain(run);
+      await lab().admin(['env', `KUBECONFIG=${zk.kubeconfig}`, 'sh', '-ec', removals.join('\n')]);
+      expect(await kept()).not.toContain(run);
+      expect(await zk.count('/meanwhile')).toEqual([50, 50, 50]);
     });
 
     test.for(['Parallel', 'OrderedReady'])('with kill -9 at each record: %s', async (policy) => {
@@ -209,7 +217,7 @@ describe.skipIf(lacking !== null)(
     test('under OrderedReady, a probe that needs a quorum and a missing pod are refused, and the remedy works', async () => {
       // The first pod of a release could never pass the strict probe.
       const readiness =
-        'if [ -e /tmp/strict ]; then echo srvr; else echo ruok; fi | nc -w 2 127.0.0.1 2181 | grep -q -e imok -e Mode';
+        'if [ -e /tmp/strict ]; then printf srvr; else printf ruok; fi | nc -w 2 127.0.0.1 2181 | grep -q -e imok -e Mode';
       const zk = await install('ordered', { podManagementPolicy: 'OrderedReady', readiness });
       await zk.write('/before', 100);
       await zk.inPod('zk-2', 'touch /tmp/strict');

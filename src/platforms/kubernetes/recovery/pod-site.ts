@@ -13,6 +13,7 @@ import { addHold } from '../actions/end-pod.js';
 import { awaitHeld, deleted, releasePod } from '../actions/hold-pod.js';
 import { afterFailure, type PodWork, type Unfinished } from '../actions/pod-work.js';
 import { awaitNewPod } from '../actions/replace-pod.js';
+import { kubectlLine } from '../api/kubectl.js';
 import type { Pod } from '../api/objects.js';
 import type { SetView } from '../api/read-set.js';
 import { setObstacles } from '../examine/set-obstacles.js';
@@ -32,6 +33,7 @@ export function podSite(hosts: SetHosts, platform: Platform): RecoverySite {
     transport: hosts.transport,
     diskTransport: heldDisks(hosts),
     copiesEarly: false,
+    commandPrefix: (pod) => kubectlLine(hosts.kubernetes, 'exec', pod, '-c', hosts.found.container, '--'),
     claim: (work) => onEachPod(hosts, work, work.targets, (podWork, pod) => claimPod(work, podWork, pod)),
     stopObstacle: (work) => changedSet(hosts, work),
     stop: (work) => holdAll(hosts, platform, work),

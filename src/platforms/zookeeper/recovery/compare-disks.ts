@@ -21,9 +21,11 @@ import { recoverCommandLine, type RecoveryRequest, withSource } from '../../cont
 import { doubtWords } from './find-source.js';
 import type { RecoveryHosts } from './host-work.js';
 import { backupSubfolder, readOnHost, sourceFacts } from './read-sources.js';
+import type { RecoverySite } from './recovery-site.js';
 
 /** Reads the backups that the run has just kept, so it also shows that they can be read. Read-only. */
 export async function compareDisks(
+  { commandPrefix }: RecoverySite,
   hosts: RecoveryHosts,
   recovery: Recovery,
   request: RecoveryRequest,
@@ -55,8 +57,9 @@ export async function compareDisks(
     stopped.push({ disk, history, facts: sourceFacts(reading) });
     highestEpoch = Math.max(highestEpoch, reading.highestEpoch);
     const ofLogs = logFolder === dataFolder ? {} : { logFolder: `${logFolder}/${subfolder}` };
+    const ofPod = commandPrefix === undefined ? {} : { commandPrefix: commandPrefix(host) };
     if (disk.kind !== 'empty')
-      backups.push({ host, folder: `${dataFolder}/${subfolder}`, ...ofLogs, bytes: sizeOf(files) });
+      backups.push({ host, folder: `${dataFolder}/${subfolder}`, ...ofLogs, bytes: sizeOf(files), ...ofPod });
   }
   const disks = stopped.map(({ disk }) => disk);
   const verdict = sourceAfterStop(recovery.source, stopped);

@@ -36,6 +36,8 @@ export interface RecoverySite {
   readonly diskTransport: (run: string) => Transport;
   /** Whether `diskTransport` also works before the servers stop. */
   readonly copiesEarly: boolean;
+  /** What the operator types before a command for this member. Absent: the operator logs in. */
+  readonly commandPrefix?: (address: Address) => string;
   /** Keeps other recoveries out. It stops no server. */
   readonly claim: (work: SiteWork) => Promise<Outcome>;
   /** What has changed since the survey, so that no server may stop. Null: nothing. */

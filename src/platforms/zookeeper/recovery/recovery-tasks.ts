@@ -56,7 +56,7 @@ export function recoveryTasks(site: RecoverySite, plan: Plan, recovery: Recovery
       change('stop-all', 'stop all surviving servers', (work) => stopAll(site, work)),
       change('keep-disks', 'keep the files of each surviving disk', keepDisks),
       readingTask('compare-disks', 'compare what the stopped disks hold', (context) =>
-        compareDisks(hostsOf(context), recovery, requestOf(plan, recovery, context.clusterFile)),
+        compareDisks(site, hostsOf(context), recovery, requestOf(plan, recovery, context.clusterFile)),
       ),
       ...(isCopiedEarly ? [] : [copy]),
       change(
