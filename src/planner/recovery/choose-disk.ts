@@ -41,7 +41,7 @@ export interface ReadDisk {
 export type DiskChoice =
   | { readonly kind: 'chosen'; readonly disk: DiskWithData }
   | { readonly kind: 'no-data' }
-  /** `best` would win an election, but `rival` can have the data that the operator needs. */
+  /** `best` is the first of `rankedDisks`, but `rival` can have the data that the operator needs. */
   | {
       readonly kind: 'in-doubt';
       readonly best: DiskWithData;

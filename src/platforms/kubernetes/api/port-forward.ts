@@ -110,7 +110,7 @@ class Forward {
   readonly end: () => void;
   readonly #end: Promise<NoLink>;
   readonly #sockets = new Set<Socket>();
-  #canHang = false;
+  #hasMissedAnswer = false;
 
   constructor(place: SetPlace, pod: string, port: number, earlier: ForwardEnd | null) {
     this.earlier = earlier;
@@ -151,9 +151,9 @@ class Forward {
     for (const pipe of child.stdio) if (pipe instanceof Socket) pipe.unref();
   }
 
-  /** Whether this process, or its failure, stands for the next connection. */
+  /** False: the next connection needs a new process, because this one can hang, or has ended `retryMs` ago. */
   isCurrent(): boolean {
-    return this.ended === null ? !this.#canHang : performance.now() - this.ended.atMs < retryMs;
+    return this.ended === null ? !this.#hasMissedAnswer : performance.now() - this.ended.atMs < retryMs;
   }
 
   /** A slow server looks like a process that hangs. So the process keeps its other connections, and ends after the last one. */
@@ -162,9 +162,9 @@ class Forward {
     socket.once('close', (hadError) => {
       this.#sockets.delete(socket);
       const isGivenUp = !hadError && !socket.readableEnded;
-      this.#canHang ||= isGivenUp && socket.bytesWritten > 0 && socket.bytesRead === 0;
-      // Not at once: `failure` would take this end for a broken path.
-      if (this.#canHang) setTimeout(() => this.#sockets.size === 0 && this.end(), retryMs).unref();
+      this.#hasMissedAnswer ||= isGivenUp && socket.bytesWritten > 0 && socket.bytesRead === 0;
+      // The owner of the socket now calls `failure`, which would report a broken path if `kubectl` ended at once.
+      if (this.#hasMissedAnswer) setTimeout(() => this.#sockets.size === 0 && this.end(), retryMs).unref();
     });
   }
 

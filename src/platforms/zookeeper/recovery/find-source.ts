@@ -150,7 +150,7 @@ export function doubtWords({
     'other-history': 'another history',
     'more-data': 'far more data',
   }[sign];
-  return `${best.host} would win an election, but ${rival.host} has ${has}. Empty members that have elected each other can have the highest epoch and the latest writes, but not your data. So you must choose the disk`;
+  return `the disk of ${best.host} ranks first, but ${rival.host} has ${has}. Empty members that have elected each other can have the highest epoch and the latest writes, but not your data. So you must choose the disk`;
 }
 
 const bothFolders =
