@@ -3,6 +3,7 @@
 
 import { connect } from 'node:net';
 import { Duplex } from 'node:stream';
+import { noteOwnConnection } from './own-connections.js';
 
 /**
  * Why there is no connection.
@@ -48,7 +49,7 @@ export interface Connector {
 }
 
 /** Connections from this machine itself. */
-export const directConnector: Connector = {
+export const directConnector: Connector & { readonly connect: typeof connectDirectly } = {
   connect: connectDirectly,
   accepts: async (host, port, limits) => isAccepted(await connectDirectly(host, port, limits)),
   lastBreak: () => null,
@@ -60,25 +61,16 @@ export function isAccepted(link: Link | NoLink): boolean {
   return link.kind === 'open';
 }
 
-/** The local ports of the direct connections of this process, and until when each was open, by `performance.now()`. */
-const ownPorts = new Map<number, number>();
-
-/**
- * Whether a client with this port is this process, or has been at any time from `sinceMs` on. Its address does not help: a
- * host can see another one.
- */
-export function isOwnPort(port: number, sinceMs: number): boolean {
-  return (ownPorts.get(port) ?? -Infinity) >= sinceMs;
-}
-
+/** `address`: where `host` is, if the name itself must not be looked up. */
 function connectDirectly(
   host: string,
   port: number,
   { timeoutMs, signal }: ConnectLimits,
+  address = host,
 ): Promise<Link | NoLink> {
   if (signal?.aborted === true) return Promise.resolve({ kind: 'silent', reason: 'stopped' });
   return new Promise((resolve) => {
-    const socket = connect({ host, port, noDelay: true });
+    const socket = connect({ host: address, port, noDelay: true });
     const settle = (end: Link | NoLink): void => {
       clearTimeout(timer);
       signal?.removeEventListener('abort', stop);
@@ -100,9 +92,7 @@ function connectDirectly(
     );
     signal?.addEventListener('abort', stop, { once: true });
     socket.once('error', fail).once('connect', () => {
-      const { localPort = 0 } = socket;
-      ownPorts.set(localPort, Infinity);
-      socket.once('close', () => ownPorts.set(localPort, performance.now()));
+      noteOwnConnection(host, socket);
       open(socket);
     });
   });

@@ -104,7 +104,7 @@ class ConnectorWithTunnels implements ClusterConnector {
   async #follow(path: Path, { to, limits, gateways, purpose }: Request): Promise<Link | NoLink> {
     switch (path.kind) {
       case 'direct':
-        return directConnector.connect(this.#directAddress(to.host), to.port, limits);
+        return directConnector.connect(to.host, to.port, limits, this.#directAddress(to.host));
       case 'gateway':
         return linkOf(await this.#attempts.open(gateways.length > 0 ? gateways : [to.host], to, limits));
       case 'own-tunnel': {
@@ -197,7 +197,7 @@ class ConnectorWithTunnels implements ClusterConnector {
   }
 
   async #connectDirectly(to: Destination, limits: ConnectLimits): Promise<Link | NoLink> {
-    const link = await directConnector.connect(this.#directAddress(to.host), to.port, limits);
+    const link = await directConnector.connect(to.host, to.port, limits, this.#directAddress(to.host));
     if (link.kind === 'open') this.#keep(to, { kind: 'direct' });
     return link;
   }

@@ -37,12 +37,13 @@ test('the run waits, the connection string changes, and no session expires', asy
   const finished = await typeOffered(home, failure?.commands?.[0]?.command ?? '', 'resume', '-o', 'json');
   const report = reportSchema.parse(JSON.parse(finished.out));
   expect(report.verifiedWrites?.lost).toBe(0);
-  expect(report.tasks.flatMap(({ outputs }) => outputs.clientSessions ?? [])).toMatchObject(
-    Array.from({ length: 4 }, () => ({ connections: 3, missing: 0 })),
-  );
 
   await sessions.untilWriting();
   const figures = await sessions.stop();
+  expect(
+    report.tasks.flatMap(({ outputs }) => outputs.clientSessions ?? []),
+    JSON.stringify({ tasks: report.tasks, figures }),
+  ).toMatchObject(Array.from({ length: 4 }, () => ({ connections: 3, missing: 0 })));
   expect(figures.map(({ expired, lost }) => [Number(expired), lost])).toEqual([
     [0, 0],
     [0, 0],

@@ -1,5 +1,6 @@
 // Follows the sessions of applications through a run by their ids. The servers list them with `cons`, or on the admin server.
 
+import { withoutOwn } from '../../../../clients/own-connections.js';
 import type { ConnectedSession } from '../../../../clients/zookeeper/session-timeouts.js';
 import type { ClientSessions, Sessions } from '../../../../engine/contract/client-sessions.js';
 import type { TaskContext } from '../../../../engine/contract/task.js';
@@ -24,7 +25,7 @@ export async function applicationSessions(
       ]);
       if (sessions === null || sockets.kind === 'unknown') return null;
       const ports = new Set(sockets.ports);
-      return sessions.filter(({ port }) => ports.has(port));
+      return withoutOwn(sockets.tunnels, sessions).filter(({ port }) => ports.has(port));
     }),
   );
   return answers.includes(null) ? null : answers.flatMap((sessions) => sessions ?? []);

@@ -69,11 +69,33 @@ test('the clients of a member are counted by address', async () => {
   );
 });
 
+async function ownConnection(address: string, port: number): Promise<Socket> {
+  const link = await directConnector.connect(address, port, { timeoutMs: 5000 });
+  const own = link.kind === 'open' ? (link.stream as Socket) : expect.fail(link.kind);
+  onTestFinished(() => void own.destroy());
+  return own;
+}
+
+test.each([
+  ['the same member', '127.0.0.2'],
+  ['another member', '127.0.0.1'],
+])('a client counts although an own connection to %s has its port', async (_name, address) => {
+  const hosts = await connected([]);
+  const { clientPort: port } = hosts.cluster.zookeeper;
+  const other = createServer();
+  onTestFinished(() => void other.close());
+  const ownTarget = address === '127.0.0.2' ? port : await listening(other);
+  const { localPort = 0 } = await ownConnection(address, ownTarget);
+  const client = connect({ port, host: '127.0.0.2', localAddress: '127.0.0.7', localPort });
+  onTestFinished(() => void client.destroy());
+  await once(client, 'connect');
+  const reading = await readClients(hosts, '10.0.0.2');
+  expect(reading).toMatchObject({ connected: { clients: [{ address: '127.0.0.7', connections: 1 }] } });
+});
+
 test('an own connection that ends before the answer of the host is no client', async () => {
   const hosts = await connected([]);
-  const { clientPort } = hosts.cluster.zookeeper;
-  const link = await directConnector.connect('127.0.0.1', clientPort, { timeoutMs: 5000 });
-  const own = link.kind === 'open' ? link.stream : expect.fail(link.kind);
+  const own = await ownConnection('127.0.0.2', hosts.cluster.zookeeper.clientPort);
   const run: Transport['run'] = async (...command) => {
     const end = await hosts.transport.run(...command);
     await once(own.destroy(), 'close');

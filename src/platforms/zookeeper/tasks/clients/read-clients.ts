@@ -1,7 +1,7 @@
 // Reads which clients are connected to a member.
 
 import * as z from 'zod';
-import { isOwnPort } from '../../../../clients/connector.js';
+import { type ClientEnd, readWithOwnEnds, withoutOwn } from '../../../../clients/own-connections.js';
 import { type ClientsReading, clientsByAddress } from '../../../../engine/contract/connected-clients.js';
 import type { Address } from '../../../../model/ensemble.js';
 import { shellFile } from '../../../../remote/shell-file.js';
@@ -9,15 +9,20 @@ import { printed, readServer } from '../../../../servers/host/run-script.js';
 import { parseSocketAddress } from '../../../../servers/host/socket-address.js';
 import type { ClusterHosts } from '../../cluster-file/cluster-file.js';
 import { hostScript } from '../../observe/host-script.js';
-import { hostView } from '../../observe/host-view.js';
+import { dialAddress, hostView } from '../../observe/host-view.js';
 
 const listClients = shellFile(new URL('./shell/list-clients.sh', import.meta.url), ['client_port']);
 
 const answerSchema = z.object({ client: printed.texts, tunnel: printed.texts });
 
-/** The addresses and the ports of all connections, one for each, or why they are not known. */
+/** The addresses and the ports of all connections, one for each, and the ends of our tunnels. Or why they are not known. */
 type ConnectionsReading =
-  | { readonly kind: 'known'; readonly clients: readonly string[]; readonly ports: readonly number[] }
+  | {
+      readonly kind: 'known';
+      readonly clients: readonly string[];
+      readonly ports: readonly number[];
+      readonly tunnels: readonly ClientEnd[];
+    }
   | { readonly kind: 'unknown'; readonly address: Address; readonly reason: string };
 
 /** Lists the clients of a member, as {@link readConnections} finds them. Never throws. */
@@ -38,16 +43,16 @@ export async function readConnections(hosts: ClusterHosts, member: Address): Pro
     return { kind: 'unknown', address: member, reason: 'the cluster file has no such host' };
   const script = hostScript(host, listClients({ client_port: host.ports.clientPort }));
   // A gate can open and close connections while the host is being read.
-  const askedAtMs = performance.now();
-  const answer = await readServer(hosts, host, script, answerSchema);
+  const { answer, own } = await readWithOwnEnds(dialAddress(hosts.cluster, member), () =>
+    readServer(hosts, host, script, answerSchema),
+  );
   if (answer.kind === 'unknown') return answer;
-  const tunnelPorts = new Set(answer.tunnel.map((end) => parseSocketAddress(end).port));
-  const remote = answer.client
-    .map(parseSocketAddress)
-    .filter(({ port }) => !isOwnPort(port, askedAtMs) && !tunnelPorts.has(port));
+  const tunnels = answer.tunnel.map(parseSocketAddress);
+  const remote = withoutOwn(tunnels, withoutOwn(own, answer.client.map(parseSocketAddress)));
   return {
     kind: 'known',
     clients: remote.map(({ address }) => address),
     ports: remote.map(({ port }) => port),
+    tunnels,
   };
 }

@@ -1,6 +1,6 @@
 // Lists the connected sessions, and finds those whose timeout is shorter than the gap that a plan expects.
 
-import { isOwnPort } from '../../../../clients/connector.js';
+import { readWithOwnEnds, withoutOwn } from '../../../../clients/own-connections.js';
 import { serverReach } from '../../../../clients/zookeeper/access.js';
 import { type AdminPlace, adminPlaceIn } from '../../../../clients/zookeeper/admin-server.js';
 import { type ConnectedSession, readSessions } from '../../../../clients/zookeeper/session-timeouts.js';
@@ -28,14 +28,16 @@ export async function listSessions(
   members: readonly Address[],
 ): Promise<readonly ConnectedSession[] | null> {
   const reach = clientReach(hosts.cluster);
-  const askedAtMs = performance.now();
   const answers = await Promise.all(
-    members.map((member) =>
-      readSessions(serverReach(reach, member), () => adminOf(hosts, member), hosts.signal),
-    ),
+    members.map(async (member) => {
+      const server = serverReach(reach, member);
+      const { answer, own } = await readWithOwnEnds(server.address, () =>
+        readSessions(server, () => adminOf(hosts, member), hosts.signal),
+      );
+      return answer && withoutOwn(own, answer);
+    }),
   );
-  if (answers.includes(null)) return null;
-  return answers.flatMap((answer) => answer ?? []).filter(({ port }) => !isOwnPort(port, askedAtMs));
+  return answers.includes(null) ? null : answers.flatMap((answer) => answer ?? []);
 }
 
 /** Groups the sessions with a shorter timeout by their address and their timeout. */
