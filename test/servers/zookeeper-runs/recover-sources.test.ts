@@ -209,7 +209,9 @@ test('two small histories, a log disk that is not mounted, and logs behind links
   await lab.elect(2, 'zk2', 'zk3');
   await lab.namesOn('zk2', '/');
   await lab.order('kill', 'zk2', 'zk3');
-  expect(await lab.refused()).toMatch(/zk1 has another history.*--from-disk zk1/);
+  expect(await lab.refused()).toMatch(
+    /disk of zk[23] ranks first, but zk1 has another history.*--from-disk zk1/,
+  );
   await lab.lose('zk2', 'zk3');
 
   const { last } = (await lab.planned()).source;
