@@ -119,3 +119,18 @@ describe('observeService', () => {
     expect(evidence).toMatch(/mntr .*too long/);
   });
 });
+
+test.each([
+  [1, false],
+  [Infinity, true],
+])('after %s closed connections with srvr, the status is unknown: %s', async (closed, isStatusUnknown) => {
+  let asked = 0;
+  const port = await listen((socket) => {
+    socket.once('data', (word: Buffer) => {
+      if (word.toString() === 'srvr' && (asked += 1) <= closed) socket.end();
+      else socket.end('This ZooKeeper instance is not currently serving requests\n');
+    });
+  });
+  const seen = await observeService('127.0.0.1', port, { timeoutMs: 5000 });
+  expect(seen).toMatchObject({ port: 'open', mode: null, isStatusUnknown });
+});

@@ -60,7 +60,10 @@ export async function observeService(
   const access = await loadAccess(options.access).catch(() => null);
   // Files that can't be read are those for TLS, or credentials.
   const isSecured = access?.tls !== null;
-  const pendingSrvr = send('srvr');
+  // A server closes all connections whenever it gives up a leader, also those that it has not answered yet.
+  const pendingSrvr = send('srvr').then((answer) =>
+    answer.kind === 'answered' && answer.text === '' ? send('srvr') : answer,
+  );
   // A server that has just started needs seconds for a handshake. The others wait for the first, and continue its session.
   const first = isSecured ? await pendingSrvr : null;
   const isSilent = first !== null && first.kind !== 'answered';

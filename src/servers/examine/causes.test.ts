@@ -4,7 +4,9 @@ import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { shellScript } from '../../remote/shell-file.js';
 import { logErrorsLibrary } from '../host/shell-report.js';
+import { whyNotServing } from './causes.js';
 import { knownMessages } from './known-messages.js';
+import type { CheckedMember } from './read-server.js';
 
 function errorsIn(...lines: readonly string[]): readonly string[] {
   const input = `${lines.join('\n')}\n`;
@@ -57,4 +59,23 @@ test('no password is quoted', () => {
   expect(errorsIn('ERROR - Invalid option -Dzookeeper.ssl.keyStore.password=secret').join()).toMatch(
     /password=\.\.\.$/,
   );
+});
+
+test.each([
+  ['not-serving', 'java.io.IOException: Leaders epoch, 1 is less than accepted epoch, 900'],
+  ['no-answer', 'java.io.IOException: Connection reset by peer'],
+])('a server that closes connections has the finding %s if it logs %s', (code, exception) => {
+  const member = {
+    address: 'zk1',
+    service: { port: 'open', mode: null, isStatusUnknown: true, evidence: 'closed' },
+    host: {
+      account: 'zookeeper',
+      error: errorsIn(start, 'WARN  Follower: Exception when following the leader', exception),
+      listens: ['00000000:0885', '00000000:0F30'],
+    },
+    ports: { clientPort: 2181, electionPort: 3888 },
+    settings: new Map(),
+    paths: { configuration: 'zoo.cfg' },
+  };
+  expect(whyNotServing(member as unknown as CheckedMember)?.code).toBe(code);
 });

@@ -27,8 +27,10 @@ export function whyNotServing(read: CheckedMember): MemberFinding | null {
       'a signal has suspended its process',
       `on ${address}, send the signal CONT to the server's process with kill`,
     );
-  // A server that fails to load its data also closes the connections that it has accepted.
-  if (condition.kind === 'unreachable' && condition.obstacle === 'unusable-answer' && !failsToStart(member))
+  // A server also closes connections if it fails to load its data, or gives up the leader after each election.
+  const isExplained = (): boolean =>
+    failsToStart(member) || knownErrorOf(member)?.message.subject === 'history';
+  if (condition.kind === 'unreachable' && condition.obstacle === 'unusable-answer' && !isExplained())
     return noAnswer(member);
   const known = knownCause(member) ?? socketCause(member) ?? otherPortCause(member);
   if (condition.kind === 'stopped' && host.logs + host.snapshots === 0)
