@@ -61,7 +61,7 @@ export function isAccepted(link: Link | NoLink): boolean {
   return link.kind === 'open';
 }
 
-/** `address`: where `host` is, if the name itself must not be looked up. */
+/** Connects to `address`. It differs from `host` while a name moves to another machine, and DNS can still have the old one. */
 function connectDirectly(
   host: string,
   port: number,

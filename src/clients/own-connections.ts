@@ -12,6 +12,7 @@ export interface ClientEnd {
 type OwnEnd = ClientEnd & { readonly host: string };
 
 const openEnds = new Set<OwnEnd>();
+/** One list for each call of `readWithOwnEnds` that has not returned yet. */
 const endsOfReadings = new Set<OwnEnd[]>();
 
 /** `host`: as the cluster file names it. */
@@ -34,8 +35,10 @@ export async function readWithOwnEnds<Answer>(
 }
 
 /**
- * The list of one server without our connections to it. Clients on other machines can have our ports, so the address decides.
- * If the server sees none of ours with its address, that is translated on the way, and only the port is left.
+ * The clients that one server lists, without our own connections to it.
+ *
+ * Address and port must both match: if ours is 10.0.9.1:40000, the client 10.0.1.7:40000 stays. Behind NAT, the server
+ * sees another address than ours. So if no entry matches in both, each entry with one of our ports is left out.
  */
 export function withoutOwn<End extends ClientEnd>(
   own: readonly ClientEnd[],

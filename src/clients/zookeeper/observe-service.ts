@@ -60,7 +60,7 @@ export async function observeService(
   const access = await loadAccess(options.access).catch(() => null);
   // Files that can't be read are those for TLS, or credentials.
   const isSecured = access?.tls !== null;
-  // A server closes all connections whenever it gives up a leader, also those that it has not answered yet.
+  // A follower that leaves its leader closes all connections, even unanswered ones. So an empty answer gets a second try.
   const pendingSrvr = send('srvr').then((answer) =>
     answer.kind === 'answered' && answer.text === '' ? send('srvr') : answer,
   );

@@ -27,7 +27,8 @@ export function whyNotServing(read: CheckedMember): MemberFinding | null {
       'a signal has suspended its process',
       `on ${address}, send the signal CONT to the server's process with kill`,
     );
-  // A server also closes connections if it fails to load its data, or gives up the leader after each election.
+  // A limit is not the only reason for closed connections. A server also closes them if it fails to load its data, and
+  // after each election if its epoch is later than the leader's (the subject `history`).
   const isExplained = (): boolean =>
     failsToStart(member) || knownErrorOf(member)?.message.subject === 'history';
   if (condition.kind === 'unreachable' && condition.obstacle === 'unusable-answer' && !isExplained())
