@@ -39,9 +39,8 @@ test('the quorum is lost during a replacement: the new member is stopped, and th
   const lab = await losingLab(members, ['zk4', 'zk5']);
   await lab.write('zk3', '/before', 100);
   const change = await killedAt(lab, 'step-acted install', 'apply', '--replace', 'zk2=zk4', '--yes');
-  await lab.order('kill', 'zk1');
-  await lab.order('kill', 'zk3');
-  await lab.order('start', 'zk3');
+  // zk3 stays down: zk4 has the id of zk2, so the two would be a quorum within seconds.
+  await lab.order('kill', 'zk1', 'zk3');
   expect(await lab.hostOf('zk2')).toMatchObject({ start: 'blocked', enabled: false });
   expect(await lab.hostOf('zk4')).toMatchObject({ running: true });
 
