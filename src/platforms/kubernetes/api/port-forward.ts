@@ -27,6 +27,8 @@ const staleMs = 3000;
 /** `kubectl` prints its error before it closes the connection, but the two can arrive in either order. */
 const errorWaitMs = 200;
 
+const notStarted: NoLink = { kind: 'no-path', reason: 'kubectl port-forward has not started in time' };
+
 /** The connections of the present operation to the pods of this namespace. A host is a pod, or a name that begins with it. */
 export function podConnector(place: SetPlace): Connector {
   const { of } = sharedByOperation(Forwards, JSON.stringify(place), () => new Forwards(place));
@@ -38,8 +40,8 @@ export function podConnector(place: SetPlace): Connector {
       forward.port,
       { limitMs: startLimitMs, stop: limits.signal },
       (cause): NoLink => {
-        if (cause !== 'stopped') forward.end();
-        return { kind: 'no-path', reason: 'kubectl port-forward has not started in time' };
+        if (cause !== 'stopped') forward.fail(notStarted);
+        return notStarted;
       },
     );
     if (typeof local !== 'number') return local;
@@ -111,6 +113,8 @@ class Forward {
   readonly #end: Promise<NoLink>;
   readonly #sockets = new Set<Socket>();
   #hasMissedAnswer = false;
+  /** We have ended it after a missed answer. That end says nothing about the path. */
+  #isRetired = false;
 
   constructor(place: SetPlace, pod: string, port: number, earlier: ForwardEnd | null) {
     this.earlier = earlier;
@@ -132,9 +136,7 @@ class Forward {
     child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr = (stderr + text).slice(-4000)));
     this.#end = new Promise((resolve) => {
       const settle = (): void => {
-        this.end();
-        this.ended ??= { atMs: performance.now(), why: whyForwardEnded(stderr) };
-        resolve(this.ended.why);
+        if (!this.#isRetired) resolve(this.fail(whyForwardEnded(stderr)));
       };
       child.on('error', settle).on('close', settle);
     });
@@ -151,6 +153,13 @@ class Forward {
     for (const pipe of child.stdio) if (pipe instanceof Socket) pipe.unref();
   }
 
+  /** Ends the process, and returns the first reason that was given. */
+  fail(why: NoLink): NoLink {
+    this.end();
+    this.ended ??= { atMs: performance.now(), why };
+    return this.ended.why;
+  }
+
   /** False: the next connection needs a new process, because this one can hang, or has ended `retryMs` ago. */
   isCurrent(): boolean {
     return this.ended === null ? !this.#hasMissedAnswer : performance.now() - this.ended.atMs < retryMs;
@@ -163,12 +172,18 @@ class Forward {
       this.#sockets.delete(socket);
       const isGivenUp = !hadError && !socket.readableEnded;
       this.#hasMissedAnswer ||= isGivenUp && socket.bytesWritten > 0 && socket.bytesRead === 0;
-      // The owner of the socket now calls `failure`, which would report a broken path if `kubectl` ended at once.
-      if (this.#hasMissedAnswer) setTimeout(() => this.#sockets.size === 0 && this.end(), retryMs).unref();
+      // The owner of the socket now calls `failure`, and `kubectl` can still report one.
+      if (this.#hasMissedAnswer) setTimeout(() => this.#retireIfUnused(), retryMs).unref();
     });
   }
 
-  /** Null: the process still runs, so the path works. */
+  #retireIfUnused(): void {
+    if (this.#sockets.size > 0) return;
+    this.#isRetired = true;
+    this.end();
+  }
+
+  /** Null: the process has not failed. */
   failure(): Promise<NoLink | null> {
     return inTime(this.#end, { limitMs: errorWaitMs }, () => null);
   }

@@ -10,6 +10,7 @@ import { plainAccess } from '../../../../src/clients/zookeeper/access.js';
 import { sendFourLetterWord } from '../../../../src/clients/zookeeper/four-letter.js';
 import { podConnector } from '../../../../src/platforms/kubernetes/api/port-forward.js';
 import { withConnections } from '../../../../src/servers/connections/connections.js';
+import { long } from '../../../support/all-cases.js';
 
 const standIn = `#!${process.execPath}
 const fs = require('node:fs');
@@ -33,27 +34,40 @@ function runs(pid: string): boolean {
   }
 }
 
-test('a forward that hangs is replaced, and ends after its last connection', async () => {
+/** Puts the program first in PATH. `processes`: whether each one that has started still runs. */
+function fakeKubectl(program = standIn) {
   const folder = mkdtempSync(join(tmpdir(), 'succession-forward-'));
-  writeFileSync(join(folder, 'kubectl'), standIn, { mode: 0o755 });
+  writeFileSync(join(folder, 'kubectl'), program, { mode: 0o755 });
   vi.stubEnv('PATH', `${folder}:${process.env['PATH']}`);
   onTestFinished(() => {
     vi.unstubAllEnvs();
     rmSync(folder, { recursive: true });
   });
-  const processes = () => readFileSync(join(folder, 'pids'), 'utf8').trim().split('\n').map(runs);
+  return {
+    hang: () => writeFileSync(join(folder, 'hang'), ''),
+    processes: () => readFileSync(join(folder, 'pids'), 'utf8').trim().split('\n').map(runs),
+  };
+}
+
+function client() {
+  const connector = podConnector({ context: 'test', namespace: 'test', statefulSet: 'zk', dnsSeconds: 5 });
+  const access = plainAccess(connector);
+  const ask = (timeoutMs: number) => sendFourLetterWord('zk-0', 2181, 'ruok', { timeoutMs, access });
+  return { connector, ask };
+}
+
+test('a forward that hangs is replaced, and ends after its last connection', async () => {
+  const { hang, processes } = fakeKubectl();
 
   await withConnections(async () => {
-    const connector = podConnector({ context: 'test', namespace: 'test', statefulSet: 'zk', dnsSeconds: 5 });
-    const access = plainAccess(connector);
-    const ask = (timeoutMs: number) => sendFourLetterWord('zk-0', 2181, 'ruok', { timeoutMs, access });
+    const { connector, ask } = client();
     const session = await connector.connect('zk-0', 2181, { timeoutMs: 10_000 });
     if (session.kind !== 'open') throw new Error(session.reason);
     expect(await connector.accepts('zk-0', 2181, { timeoutMs: 10_000 })).toBe(true);
     expect(await ask(10_000)).toEqual(imok);
     expect(processes()).toEqual([true]);
 
-    writeFileSync(join(folder, 'hang'), '');
+    hang();
     expect(await ask(200)).toMatchObject({ kind: 'silent' });
     await expect.poll(() => ask(2000), soon).toEqual(imok);
 
@@ -62,5 +76,32 @@ test('a forward that hangs is replaced, and ends after its last connection', asy
     session.stream.destroy();
     expect(await session.failure()).toBeNull();
     await expect.poll(processes, soon).toEqual([false, true]);
+  });
+});
+
+test('the end of a forward that has missed an answer is no broken path', async () => {
+  const { hang, processes } = fakeKubectl();
+
+  await withConnections(async () => {
+    const { ask } = client();
+    hang();
+    expect(await ask(200)).toMatchObject({ kind: 'silent' });
+    await expect.poll(processes, soon).toEqual([false]);
+
+    expect(await ask(10_000)).toEqual(imok);
+  });
+});
+
+test('a forward that has not started in time keeps that reason after its end', long, async () => {
+  const { processes } = fakeKubectl(standIn.replace('console.log', 'String'));
+  const late = { kind: 'no-path', reason: 'kubectl port-forward has not started in time' };
+
+  await withConnections(async () => {
+    const { connector } = client();
+    const connect = () => connector.connect('zk-0', 2181, { timeoutMs: 1000 });
+    expect(await connect()).toEqual(late);
+    await expect.poll(processes, soon).toEqual([false]);
+
+    expect(await connect()).toEqual(late);
   });
 });
