@@ -41,10 +41,10 @@ export function openRun(
 export function failureLines(failure: Failure, palette: Palette, run?: ContinuableRun): readonly string[] {
   const commands = nextCommands(failure, run).map(({ command, purpose }) => `${purpose}: ${command}`);
   const next = [...corrections(failure), ...commands];
+  const seen = seenLines(failure);
   return [
     `${palette.bad('Stopped')} (${failure.code}): ${failure.message}`,
-    '  seen:',
-    ...seenLines(failure).map((line) => `    ${line}`),
+    ...(seen.length === 0 ? [] : ['  seen:', ...seen.map((line) => `    ${line}`)]),
     `  expected: ${failure.expected}`,
     ...(next.length === 0 ? [] : ['  next:', ...next.map((line) => `    ${line}`)]),
     `  more: ${spell({ kind: 'explain', code: failure.code })}`,
