@@ -1,6 +1,7 @@
 // `recover` on a real Kubernetes cluster. kazoo writes before it, and looks for these writes on each member after it.
 // @module-tag long
 
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { onChartRequests, whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
@@ -235,7 +236,14 @@ describe.skipIf(lacking !== null)(
       await zk.kubectl('delete', 'statefulset', 'zk', '--cascade=orphan');
       await zk.helm({ podManagementPolicy: 'Parallel' });
       await expect.poll(() => zk.kubectl('get', 'pods'), soon).toMatch(/zk-2 +1\/1/);
+      // A server in a crash loop can end with a connection open, and that ends kubectl. Here it happens while the disks are read.
+      zk.beforeKubectl(`case "$* " in
+        *create*/pods\\ *) touch reads-disks ;;
+        *port-forward*pod/zk-0\\ *)
+          if [ -e reads-disks ] && mkdir was-reset 2>/dev/null; then echo 'error: lost connection to pod' >&2; exit 1; fi ;;
+      esac`);
       expectStatus(await zk.run('recover', ...zk.confirm), 0);
+      expect(existsSync(join(zk.home, '../was-reset'))).toBe(true);
       expect(await zk.count('/before')).toEqual([100, 100, 100]);
       await zk.expectAsInstalled();
     });

@@ -23,7 +23,7 @@ const startLimitMs = 15_000;
 /** A gate asks several times a second. A failure counts for this long before another process starts. */
 const retryMs = 1000;
 /** While that process starts, the failure counts for this long. A client then tries another member, and does not wait. */
-const staleMs = 3000;
+export const staleMs = 3000;
 /** `kubectl` prints its error before it closes the connection, but the two can arrive in either order. */
 const errorWaitMs = 200;
 

@@ -4,8 +4,10 @@ import type { Failure } from '../../../engine/contract/failure.js';
 import { hostFault, type HostProblem, notReady } from '../../../engine/contract/host-problem.js';
 import type { Platform } from '../../../engine/contract/platform.js';
 import { noObservers } from '../../../model/ensemble.js';
+import { conditionOf, hasNoPath } from '../../../model/member-condition.js';
 import { formatList } from '../../../model/wording.js';
 import { runNameSchema } from '../../../planner/recovery/recovery.js';
+import { pause } from '../../../remote/pause.js';
 import type {
   LocalHistory,
   RecoveryRefusal,
@@ -22,6 +24,7 @@ import {
   withDisks,
 } from '../../zookeeper/recovery/survey-result.js';
 import type { Pod } from '../api/objects.js';
+import { staleMs } from '../api/port-forward.js';
 import { ordinalOf, type SetView } from '../api/read-set.js';
 import { hasHold, holdingRun, holdKey, podState } from '../observe/pod-state.js';
 import { newPodProblems, orderProblems, requestFaults, setFaults } from './check-pods.js';
@@ -88,7 +91,9 @@ async function surveyDisks(
   const disks = { cluster, transport: readers.transport, signal, say };
   forgetReadings();
   const pods = [...view.pods].toSorted(([a], [b]) => ordinalOf(a) - ordinalOf(b));
-  const states = await Promise.all(pods.map(([, pod]) => readPod(set, { readers, disks, view }, pod)));
+  const states = await Promise.all(
+    pods.map(async ([, pod]) => withSecondLook(set, await readPod(set, { readers, disks, view }, pod))),
+  );
   const survivors = states.filter((state) => state.kind === 'answers');
   const unread = states.filter((state) => state.kind !== 'answers');
   if (unread.length > 0) return withDisks(unknownDisks(unread), survivors);
@@ -136,6 +141,13 @@ async function readPod(
   }
   const reason = await readers.open(pod);
   return reason === null ? readHostState(disks, platform, address) : { kind: 'unreadable', address, reason };
+}
+
+/** A server that crashes resets its connections, and that ends `kubectl port-forward` as a broken path does. */
+async function withSecondLook({ platform, signal }: Surveyor, state: HostState): Promise<HostState> {
+  if (state.kind !== 'answers' || !hasNoPath(conditionOf({ report: state.service }))) return state;
+  await pause(staleMs, signal);
+  return { ...state, service: await platform.observeService(state.address, signal) };
 }
 
 function unknownDisks(unread: readonly MissingHost[]): Failure {
