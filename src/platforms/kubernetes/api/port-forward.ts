@@ -113,7 +113,7 @@ class Forward {
   readonly #end: Promise<NoLink>;
   readonly #sockets = new Set<Socket>();
   #hasMissedAnswer = false;
-  /** We have ended it after a missed answer. That end says nothing about the path. */
+  /** We have ended the process after a missed answer. That is no failure, so `ended` stays null and `#end` never resolves. */
   #isRetired = false;
 
   constructor(place: SetPlace, pod: string, port: number, earlier: ForwardEnd | null) {
@@ -172,7 +172,7 @@ class Forward {
       this.#sockets.delete(socket);
       const isGivenUp = !hadError && !socket.readableEnded;
       this.#hasMissedAnswer ||= isGivenUp && socket.bytesWritten > 0 && socket.bytesRead === 0;
-      // The owner of the socket now calls `failure`, and `kubectl` can still report one.
+      // Wait, because the owner of the socket now calls `failure`, and an error of `kubectl` can still be on its way.
       if (this.#hasMissedAnswer) setTimeout(() => this.#retireIfUnused(), retryMs).unref();
     });
   }

@@ -143,7 +143,10 @@ async function readPod(
   return reason === null ? readHostState(disks, platform, address) : { kind: 'unreadable', address, reason };
 }
 
-/** A server that crashes resets its connections, and that ends `kubectl port-forward` as a broken path does. */
+/**
+ * Asks the client port again if it was out of reach. When a server crashes with a connection open, `kubectl port-forward` ends
+ * with "lost connection to pod", as if the path were broken. The connector can repeat that failure for `staleMs`, so wait first.
+ */
 async function withSecondLook({ platform, signal }: Surveyor, state: HostState): Promise<HostState> {
   if (state.kind !== 'answers' || !hasNoPath(conditionOf({ report: state.service }))) return state;
   await pause(staleMs, signal);

@@ -93,7 +93,8 @@ test('the end of a forward that has missed an answer is no broken path', async (
 });
 
 test('a forward that has not started in time keeps that reason after its end', long, async () => {
-  const { processes } = fakeKubectl(standIn.replace('console.log', 'String'));
+  const neverPrintsItsPort = standIn.replace('console.log', 'String');
+  const { processes } = fakeKubectl(neverPrintsItsPort);
   const late = { kind: 'no-path', reason: 'kubectl port-forward has not started in time' };
 
   await withConnections(async () => {
