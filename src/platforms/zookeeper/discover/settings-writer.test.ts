@@ -1,10 +1,10 @@
 import { execFileSync, spawn } from 'node:child_process';
-import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { serverProcess } from '../../../../test/support/zookeeper/server-process.js';
-import { shellScript } from '../../../remote/shell-file.js';
+import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { serverLibrary } from '../../../servers/host/shell-report.js';
 import { rewriteFault, startTimeLibrary } from './settings-writer.js';
 
@@ -22,6 +22,36 @@ test.each([
 ])('the server list is written again at each start: %s', (_, changes, isFault) => {
   const times = { beganAt, dataSince, listChangedAt: beganAt + 1 };
   expect(rewriteFault(serverProcess({ ...times, ...changes })) !== undefined).toBe(isFault);
+});
+
+test.each([
+  ['after', beganAt + 0.25, false],
+  ['before', beganAt - 0.25, true],
+])('the oldest data are from the second of the start, %s it began', (_, changedAt, isFault) => {
+  const folder = mkdtempSync(join(tmpdir(), 'succession-writer-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const snapshot = join(folder, 'version-2/snapshot.0');
+  mkdirSync(join(folder, 'version-2'));
+  writeFileSync(join(folder, 'version-2/log.1'), '');
+  writeFileSync(snapshot, '');
+  utimesSync(snapshot, changedAt, changedAt);
+  const script = shellScript(
+    serverLibrary,
+    shellFile(new URL('./shell/say-file.sh', import.meta.url))({}),
+    shellFile(new URL('./shell/read-named-files.sh', import.meta.url), [
+      'dynamic_file',
+      'list_file',
+      'data_folder',
+    ])({ dynamic_file: '', list_file: join(folder, 'zoo.cfg'), data_folder: folder }),
+  );
+  const output = execFileSync('sh', ['-c', script], {
+    encoding: 'utf8',
+    env: { ...process.env, LC_ALL: 'C' },
+  });
+  const read = Number(/^dataSince.(.+)$/m.exec(output)?.[1]);
+  expect(read).toBeGreaterThan(0);
+  const server = serverProcess({ beganAt, dataSince: read, listChangedAt: beganAt + 11 });
+  expect(rewriteFault(server) !== undefined).toBe(isFault);
 });
 
 test('a script below runit writes the file after the start began', async () => {

@@ -22,4 +22,5 @@ show myid "$data_folder/myid"
 say owner "$(stat -L -c %U "$data_folder" 2>/dev/null)"
 say renderer "$(renderer_of "$list_file")"
 say listChangedAt "$(date -r "$list_file" +%s.%N 2>/dev/null)"
-say dataSince "$(stat -c %Y "$data_folder/version-2"/* 2>/dev/null | sort -n | head -n 1)"
+# A first start can write its data within the second in which it began. BusyBox prints no fraction.
+say dataSince "$(stat -c %.3Y "$data_folder/version-2"/* 2>/dev/null | sort -n | head -n 1)"
