@@ -15,6 +15,8 @@ test.each([
   ['written before the start', { listChangedAt: beganAt - 0.2 }, false],
   ['written by an operator later', { listChangedAt: beganAt + 3600 }, false],
   ['written by the first start, perhaps because it was missing', { dataSince: beganAt + 2 }, false],
+  ['data from the second of the start, without a fraction', { dataSince: Math.floor(beganAt) }, false],
+  ['data from the second before, without a fraction', { dataSince: Math.floor(beganAt) - 1 }, true],
   ['a server that was started by hand', { beganAt: 0 }, false],
   ['a server without data', { dataSince: 0 }, false],
   ['a server that writes its list itself', { text: 'reconfigEnabled=true\n' }, false],

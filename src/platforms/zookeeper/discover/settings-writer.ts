@@ -34,13 +34,15 @@ export function rewriteFault({
   if (writesItsList({ zookeeper: { version } }, { zooCfg: { path, text } })) return undefined;
   const file = basename(listPath);
   const after = listChangedAt - beganAt;
-  const isWritten = beganAt > 0 && dataSince > 0 && dataSince < beganAt && after >= 0 && after < startSeconds;
+  // BusyBox and some file systems have only whole seconds, so the data can be up to a second younger.
+  const hadData = dataSince > 0 && (Number.isInteger(dataSince) ? dataSince + 1 : dataSince) < beganAt;
+  const isWritten = hadData && after >= 0 && after < startSeconds;
   if (renderer === '' && !isWritten) return undefined;
   return {
     reason:
       renderer === ''
         ? `the start of the server has written ${file} again, ${after.toFixed(1)} s after it began`
         : `${renderer} writes ${file} again`,
-    remedy: `remove what writes ${file}, ${renderer === '' ? `run touch ${listPath} if a person changed it then, ` : ''}or write the key \`serverListCommand\` into the cluster file, with a command that changes ${file} and what it is made from`,
+    remedy: `remove what writes ${file}, ${renderer === '' ? `run touch ${listPath} a minute after that start if a person changed it, ` : ''}or write the key \`serverListCommand\` into the cluster file, with a command that changes ${file} and what it is made from`,
   };
 }
