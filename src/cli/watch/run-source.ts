@@ -1,10 +1,10 @@
 // The folder of a run as the source of a dashboard. It is read a few times per second.
 
-import { readFile, stat } from 'node:fs/promises';
+import { stat } from 'node:fs/promises';
 import { markWatched, saveDecision } from '../../operations/run/approval-channel.js';
 import { readJournal } from '../../engine/journal/read-journal.js';
 import { isWorkedOn } from '../../engine/lock/process-lock.js';
-import { type LiveReading, liveReadingSchema } from '../../engine/journal/live-state.js';
+import { hasLivingWriter, readLive } from '../../operations/run/live-file.js';
 import type { RunFolder } from '../../engine/journal/run-folder.js';
 import { foldJournal } from '../../engine/journal/fold-journal.js';
 import type { RunState } from '../../engine/journal/run-state.js';
@@ -18,8 +18,6 @@ export interface WatchedRun extends PageSource {
 }
 
 const POLL_MS = 250;
-/** The run writes live.json twice a second. A proof or a slow disk can delay it. */
-const STALE_MS = 30_000;
 
 /** In ms. An open page sends a request at least this often. */
 const WANTED_MS = 20_000;
@@ -55,7 +53,7 @@ export async function watchRun(
     if (newLiveStamp !== liveStamp) {
       liveStamp = newLiveStamp ?? '';
       moment = { ...moment, live: await readLive(folder.live) };
-    } else if (moment.live !== null && !(await isAlive(folder.live, moment.live.pid))) {
+    } else if (moment.live !== null && !(await hasLivingWriter(folder.live, moment.live.pid))) {
       moment = { ...moment, live: null };
     }
     // Members are observed only for open pages.
@@ -144,25 +142,4 @@ async function readOn(folder: RunFolder, moment: PageMoment): Promise<PageMoment
 
 function sameLine(a: PageMoment['records'][number] | undefined, b: typeof a): boolean {
   return a?.previous === b?.previous && a?.at === b?.at && a?.kind === b?.kind;
-}
-
-async function readLive(file: string): Promise<LiveReading | null> {
-  try {
-    const parsed = liveReadingSchema.safeParse(JSON.parse(await readFile(file, 'utf8')));
-    return parsed.success && (await isAlive(file, parsed.data.pid)) ? parsed.data : null;
-  } catch {
-    return null;
-  }
-}
-
-/** A killed process leaves the file, and another process can have its id now. */
-async function isAlive(file: string, pid: number): Promise<boolean> {
-  const written = await stat(file).catch(() => null);
-  if (written === null || Date.now() - written.mtimeMs > STALE_MS) return false;
-  try {
-    process.kill(pid, 0);
-    return true;
-  } catch (error) {
-    return error instanceof Error && 'code' in error && error.code === 'EPERM';
-  }
 }

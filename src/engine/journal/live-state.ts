@@ -57,6 +57,8 @@ export const liveReadingSchema = z.object({
   mesos: dependentReadingSchema.optional(),
   /** The progress of the task that runs, or null between tasks. */
   task: taskProgressSchema.nullable(),
+  /** What the present step has asked the operator to do, such as a change of the chart. */
+  request: z.string().optional(),
   /** Whether the operator requested a pause. */
   pausing: z.boolean(),
 });

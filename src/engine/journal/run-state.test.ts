@@ -9,7 +9,13 @@ import { describeEnsemble } from '../../model/ensemble.js';
 import type { JournalRecord } from './events.js';
 import { readJournalText } from './read-journal.js';
 import { applyRecord, foldJournal } from './fold-journal.js';
-import { lastSafeEnsemble, type RunState, stepInFlight, hostsOfOpenSteps } from './run-state.js';
+import {
+  lastSafeEnsemble,
+  mustHoldLock,
+  type RunState,
+  stepInFlight,
+  hostsOfOpenSteps,
+} from './run-state.js';
 
 const trials = trialsFolder();
 
@@ -92,4 +98,19 @@ describe('the fold of a journal', () => {
     expect(() => applyRecord(null, record)).toThrow(/begins with run-started/);
     expect(foldJournal([])).toBeNull();
   });
+});
+
+test('a run must hold the lock at each step, and at no record at which the cluster has none', async () => {
+  const trial = await exampleTrial(trials, 'one of three replaced', '3.8.0');
+  const moments: { kind: string; must: boolean; isHeld: boolean }[] = [];
+  let mustBefore = false;
+  trial.onRecord = ({ kind }, state) => {
+    // A process can die just before it writes a record, so the state before that record counts too.
+    moments.push({ kind, must: mustBefore || mustHoldLock(state), isHeld: trial.cluster.held.by !== null });
+    mustBefore = mustHoldLock(state);
+  };
+  expect(await trial.start()).toEqual({ kind: 'finished' });
+  expect(moments.at(-1)).toEqual({ kind: 'run-finished', must: false, isHeld: false });
+  expect(moments.filter(({ must, isHeld }) => must && !isHeld)).toEqual([]);
+  expect(moments.filter(({ kind, must }) => kind.startsWith('step-') && !must)).toEqual([]);
 });

@@ -7,6 +7,7 @@ import type { Address, Ensemble } from '../../model/ensemble.js';
 import type { ServerReport } from '../../model/server-report.js';
 import { observersAtEnd } from '../../planner/observer-changes.js';
 import type { ObserverChange, Stage } from '../../planner/plan.js';
+import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import type { Failure } from '../contract/failure.js';
 import type {
   GateEvidence,
@@ -218,6 +219,21 @@ export function hasChangedCluster({ stages, tasks, undoes }: RunState): boolean 
     stages.some(({ steps, endedAt }) => steps.length > 0 || endedAt !== null) ||
     tasks.some(({ place }) => place.when !== 'before-run')
   );
+}
+
+/**
+ * Whether the run has found every acknowledged write. The write probe then deletes its nodes, so a resumed run must not
+ * verify again: it would report all writes as lost.
+ */
+export function areWritesVerified({ verifiedWrites }: RunState): boolean {
+  return verifiedWrites !== null && verifiedWrites.members.every((member) => member.lost === 0);
+}
+
+/** Whether the cluster's lock must name this run. A run releases it before its first change, or after it has verified its writes. */
+export function mustHoldLock(state: RunState): boolean {
+  const isChanging = hasChangedCluster(state) && !areWritesVerified(state) && !isOver(state);
+  // A recovery replaces the data, and the lock is a part of them.
+  return isChanging && recoveryOf(state.plan) === null;
 }
 
 /**

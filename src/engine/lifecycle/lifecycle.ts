@@ -15,7 +15,7 @@ import { doTasks } from '../tasks/run-tasks.js';
 import type { Task } from '../contract/task.js';
 import type { TaskPlace } from '../contract/task-data.js';
 import { type Run, recordEnd, type RunEnd, type RunLog } from '../run/run.js';
-import { execute, areWritesVerified } from '../loop/run-plan.js';
+import { execute } from '../loop/run-plan.js';
 import { withWaysOn } from '../loop/ways-on.js';
 import type { Failure } from '../contract/failure.js';
 import { heldLock, released, resumeWithoutQuorum, unanswered } from '../lock/held-lock.js';
@@ -42,7 +42,13 @@ import {
 } from '../journal/run-folder.js';
 import { lockFolder } from '../lock/process-lock.js';
 import { applyRecord, foldJournal } from '../journal/fold-journal.js';
-import { hasChangedCluster, isOver, isRollback, type RunState } from '../journal/run-state.js';
+import {
+  areWritesVerified,
+  hasChangedCluster,
+  isOver,
+  isRollback,
+  type RunState,
+} from '../journal/run-state.js';
 import type { RunSettings } from '../contract/settings.js';
 import { abandonUnbegun, releaseEnded } from './abandon.js';
 import { removeSeeds } from './remove-seeds.js';

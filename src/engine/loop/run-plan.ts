@@ -9,6 +9,7 @@ import type { Task } from '../contract/task.js';
 import type { TaskPlace } from '../contract/task-data.js';
 import { writing } from '../journal/journal.js';
 import {
+  areWritesVerified,
   currentStage,
   hasStageEnded,
   type RunState,
@@ -60,14 +61,6 @@ function commandNote(state: RunState): string {
   return hasCommand
     ? `. The server on ${step.step.host} can be stopped, and the command of --while-stopped can still run there`
     : '';
-}
-
-/**
- * Whether the run has found every acknowledged write. The write probe then deletes its nodes, so a resumed run must not
- * verify again: it would report all writes as lost.
- */
-export function areWritesVerified({ verifiedWrites }: RunState): boolean {
-  return verifiedWrites !== null && verifiedWrites.members.every((member) => member.lost === 0);
 }
 
 async function runAndVerify(run: Run, memory: Memory): Promise<RunEnd> {

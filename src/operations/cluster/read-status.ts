@@ -49,6 +49,8 @@ export async function readStatus(filed: LiveCluster, sources: StatusSources = {}
     await pause(conflictRecheckMs, deadline(30_000, stop));
     status = statusOf(name, ensemble, await survey());
   }
+  const lostLock = first.lock.kind === 'free' && status.run === null ? await runs.expectedHolder() : null;
+  if (lostLock !== null) status = { ...status, lostLock };
   const voters = status.members.flatMap(({ id, observer, address }) =>
     id === null || observer === true ? [] : [address],
   );

@@ -5,6 +5,7 @@ import type { RunState } from '../../engine/journal/run-state.js';
 import { isWorkedOn } from '../../engine/lock/process-lock.js';
 import { type OpenRun, openRunOf } from '../../output/status/open-run.js';
 import { trustedState } from '../cluster/local-runs.js';
+import { readLive } from '../run/live-file.js';
 
 /** Null if the run is over, or if the state folder `home` has no usable journal of it. */
 export async function readOpenRun(home: string, run: string): Promise<OpenRun | null> {
@@ -18,5 +19,10 @@ export async function readOpenRun(home: string, run: string): Promise<OpenRun | 
 
 /** Null if the run is over, or if there is none. */
 export async function asOpenRun(home: string, state: RunState | null): Promise<OpenRun | null> {
-  return state === null ? null : openRunOf(state, await isWorkedOn(runFolder(home, state.run).path));
+  if (state === null) return null;
+  const folder = runFolder(home, state.run);
+  const open = openRunOf(state, await isWorkedOn(folder.path));
+  if (open?.state !== 'running') return open;
+  const request = (await readLive(folder.live))?.request;
+  return request === undefined ? open : { ...open, request };
 }

@@ -1,15 +1,17 @@
 // The state of a run for other processes, such as `succession watch`: a small file, written twice a second.
 
-import { rename, rm, writeFile } from 'node:fs/promises';
+import { readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import type { TaskProgress } from '../../engine/contract/task-data.js';
 import type { GateProgress } from '../../engine/gate/wait-for-gate.js';
-import type { LiveCondition, LiveReading } from '../../engine/journal/live-state.js';
+import { type LiveCondition, type LiveReading, liveReadingSchema } from '../../engine/journal/live-state.js';
 import type { RunPorts } from '../../engine/lifecycle/lifecycle.js';
 import { type ServerReport, serverReports } from '../../model/server-report.js';
 import { visible } from '../../model/visible.js';
 import type { RunProgress } from '../operator.js';
 
 const WRITE_MS = 500;
+/** The run writes live.json twice a second. A proof or a slow disk can delay it. */
+const STALE_MS = 30_000;
 
 export interface LiveFile {
   readonly update: (event: RunProgress) => void;
@@ -32,6 +34,7 @@ export function liveFile(
   let conditions: readonly LiveCondition[] = [];
   let task: TaskProgress | null = null;
   let mesos: LiveReading['mesos'];
+  let request: LiveReading['request'];
   let writing: Promise<void> | null = null;
   const read = (): LiveReading => ({
     schema: 'succession.live/1',
@@ -49,6 +52,7 @@ export function liveFile(
     writeProbe: writeProbe.read(),
     mesos,
     task,
+    request,
     pausing: isPausing(),
   });
   const write = async (): Promise<void> => {
@@ -72,6 +76,7 @@ export function liveFile(
         if (kind === 'step-done' || kind === 'step-intent' || kind === 'task-done') gate = null;
         if (kind === 'task-intent' || kind === 'task-acted' || kind === 'task-done' || kind === 'step-acted')
           task = null;
+        if (kind === 'step-acted') request = undefined;
         break;
       }
       case 'gate': {
@@ -96,8 +101,10 @@ export function liveFile(
       case 'task':
         task = event.progress;
         break;
-      case 'waiting':
       case 'request':
+        request = event.text;
+        break;
+      case 'waiting':
       case 'notification-failed':
         break;
     }
@@ -108,4 +115,26 @@ export function liveFile(
     await rm(file, { force: true }).catch(() => undefined);
   };
   return { update, close };
+}
+
+/** Null unless a living process has written `file`. */
+export async function readLive(file: string): Promise<LiveReading | null> {
+  try {
+    const parsed = liveReadingSchema.safeParse(JSON.parse(await readFile(file, 'utf8')));
+    return parsed.success && (await hasLivingWriter(file, parsed.data.pid)) ? parsed.data : null;
+  } catch {
+    return null;
+  }
+}
+
+/** A killed process leaves the file, and another process can have its id now. */
+export async function hasLivingWriter(file: string, pid: number): Promise<boolean> {
+  const written = await stat(file).catch(() => null);
+  if (written === null || Date.now() - written.mtimeMs > STALE_MS) return false;
+  try {
+    process.kill(pid, 0);
+    return true;
+  } catch (error) {
+    return error instanceof Error && 'code' in error && error.code === 'EPERM';
+  }
 }

@@ -182,3 +182,12 @@ test('a question of a task comes with what the operator must know', () => {
   } as const;
   expect(textOf(during(asking, [follower, leader]))).toContain('ready? Use zk4:2181');
 });
+
+test('a run whose lock is gone is named, and its command comes after the repair of a member', () => {
+  const status = statusOf([member(1, { running: false }), follower, leader], { lostLock: 'r1' });
+  expect(textOf(status)).toMatch(/Run r1 .*lost its data/);
+  expect(commandsOf(status)).toEqual([
+    'succession apply --rebuild zk1 --cluster west.yaml',
+    'succession runs --abandon r1',
+  ]);
+});

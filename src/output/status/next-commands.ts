@@ -17,6 +17,17 @@ export function commandsAfterStatus(
   platform: string,
   clusterFile: string,
 ): readonly OfferedCommand[] {
+  const repairs = repairCommands(status, platform, clusterFile);
+  const { lostLock: run } = status;
+  if (run === undefined) return repairs;
+  return [...repairs, offer({ kind: 'abandon', run }, 'when you know why its lock is gone, end the run')];
+}
+
+function repairCommands(
+  status: ClusterStatus,
+  platform: string,
+  clusterFile: string,
+): readonly OfferedCommand[] {
   const { members, conflicts, lists = [], writes, openRun, checks } = status;
   if (conflicts.some(({ kind }) => kind === 'two-leaders'))
     return [offer({ kind: 'explain', code: 'two-leaders' }, 'find out which side to stop')];

@@ -19,8 +19,10 @@ export const openRunSchema = z
   })
   .and(
     z.discriminatedUnion('state', [
+      /** `request`: what its present step has asked the operator to do. */
+      z.object({ state: z.literal('running'), request: z.string().optional() }),
       /** `interrupted`: its process has died. */
-      z.object({ state: z.enum(['running', 'paused', 'interrupted']) }),
+      z.object({ state: z.enum(['paused', 'interrupted']) }),
       /** `about`: what the operator must know to answer the question of a task. */
       z.object({
         state: z.literal('waits-for-approval'),
@@ -73,7 +75,7 @@ export function openRunWords(open: OpenRun): string {
   const subject = `${open.isRecovery ? 'The recovery' : 'Run'} ${open.run}`;
   switch (open.state) {
     case 'running':
-      return `${subject} is in progress.`;
+      return `${subject} is in progress.${open.request === undefined ? '' : ` It has asked: "${open.request}"`}`;
     case 'paused':
       return `${subject} is paused.`;
     case 'interrupted':

@@ -93,6 +93,8 @@ export const statusSchema = z.object({
    * Why no run can take the lock, and the remedy. Absent: the lock was read, or the cluster did not answer.
    */
   lockRefusal: z.string().optional(),
+  /** An unfinished run of this machine whose lock is gone. Absent: there is none, or the lock was not read. */
+  lostLock: z.string().optional(),
   /** What the checks of the members have found. Absent: they did not run. */
   checks: memberChecksSchema.optional(),
   /** The services of the platform beside ZooKeeper; absent for a plain ensemble. */

@@ -264,7 +264,7 @@ function statusRows(status: ClusterStatus): readonly (readonly (string | number)
 
 /** What every reader needs first. */
 function healthNotes(status: ClusterStatus): readonly Span[] {
-  const { writes, failureTolerance, conflicts, run, openRun, lockRefusal, checks } = status;
+  const { writes, failureTolerance, conflicts, run, openRun, lockRefusal, lostLock, checks } = status;
   const unreachable = votingMembersOf(status).filter(
     ({ running, mode, noAnswer }) => running === true && mode === null && noAnswer !== null,
   );
@@ -279,8 +279,13 @@ function healthNotes(status: ClusterStatus): readonly Span[] {
     ...conflicts.map((conflict) => span('bad', conflictWords(conflict))),
     ...(run === null ? [] : [span('strong', `Run ${run} holds the cluster's lock.`)]),
     ...(openRun === undefined ? [] : [span('strong', openRunWords(openRun))]),
+    ...(lostLock === undefined ? [] : [span('bad', lostLockWords(lostLock))]),
     ...(lockRefusal === undefined ? [] : [span('warn', `No run can take the lock. ${lockRefusal}.`)]),
   ];
+}
+
+function lostLockWords(run: string): string {
+  return `Run ${run} is unfinished, but its lock is gone. Either it was ended from another state folder, or the ensemble has lost its data. Look for znodes of your own. If they are gone too, keep every disk.`;
 }
 
 function have(hosts: readonly string[]): string {

@@ -118,6 +118,32 @@ describe.skipIf(lacking !== null)(`the size changes${lacking === null ? '' : ` (
     await expectSize(zk, 3);
   });
 
+  test('status repeats the request of a waiting run, and tells when its lock is lost with the data', async () => {
+    const zk = await install('waiting', { replicas: 1 });
+    const args = await resize(zk, 3);
+    const command = zk.begin(...args);
+    onTestFinished(() => void command.child.kill('SIGKILL'));
+    const printed = async () => expectStatus(await zk.run('status'), 0);
+    const request = 'change the chart: set OnDelete, replicas: 2';
+    await expect.poll(printed, soon).toContain(request);
+    expect(expectStatus(await zk.run(...args), 6)).toContain(request);
+
+    command.child.kill('SIGKILL');
+    await command.end;
+    const { run, openRun, lostLock } = await zk.status();
+    expect(openRun).toEqual({ run, state: 'interrupted', isRecovery: false });
+    expect(lostLock).toBeUndefined();
+
+    await zk.kubectl('delete', 'pvc', 'data-zk-0', '--wait=false');
+    await zk.kubectl('delete', 'pod', 'zk-0');
+    await zk.whenWhole(pods(1));
+    const next = [{ command: `succession runs --abandon ${run}` }];
+    expect(await zk.status()).toMatchObject({ run: null, lostLock: run, next });
+    expect(await printed()).toContain('lost its data');
+    expectStatus(await zk.run('runs', '--abandon', run ?? ''), 0);
+    expect(await zk.status()).not.toHaveProperty('lostLock');
+  });
+
   test('a growth is rolled back, and the next one is refused until the claim that it has left is deleted', async () => {
     const zk = await install('back');
     const verdict = await zk.writer();
