@@ -164,6 +164,22 @@ describe.skipIf(lacking !== null)(
       await zk.expectAsInstalled();
     });
 
+    test('a copy on the machine of the operator is restored after all claims are lost', async () => {
+      const zk = await install('folder');
+      await zk.write('/before', 100, ['zk-0'], 50_000);
+      const copy = join(zk.home, '../copy of zk-0');
+      await zk.kubectl('cp', '-c', 'zookeeper', `zk-0:${files}`, copy);
+      await zk.kubectl('delete', 'pvc', '--all', '--wait=false');
+      await zk.kubectl('delete', 'pod', ...all);
+      await zk.whenWhole();
+      expect(await zk.count('/before')).toEqual([0, 0, 0]);
+
+      expectStatus(await zk.run('recover', '--from-folder', copy, ...zk.confirm), 0);
+
+      expect(await zk.count('/before')).toEqual([100, 100, 100]);
+      await zk.expectAsInstalled();
+    });
+
     test('five pods that a run has grown from three, while no container runs', async () => {
       const five = [...all, 'zk-3', 'zk-4'];
       const zk = await install('grown');
