@@ -1,6 +1,7 @@
 // `apply --replicas` on a real Kubernetes cluster, with real Helm. kazoo is the judge.
 // @module-tag long
 
+import { execFileSync } from 'node:child_process';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { type ChartSize, onChartRequests, whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
 import { runKilledAtEachRecord } from '../../support/commands/command.js';
@@ -122,13 +123,13 @@ describe.skipIf(lacking !== null)(`the size changes${lacking === null ? '' : ` (
     const zk = await install('waiting', { replicas: 1 });
     const args = await resize(zk, 3);
     const command = zk.begin(...args);
-    onTestFinished(() => void command.child.kill('SIGKILL'));
     const printed = async () => expectStatus(await zk.run('status'), 0);
     const request = 'change the chart: set OnDelete, replicas: 2';
     await expect.poll(printed, soon).toContain(request);
     expect(expectStatus(await zk.run(...args), 6)).toContain(request);
 
-    command.child.kill('SIGKILL');
+    // The command is a child of `nsenter`, which passes no signal on.
+    execFileSync('pkill', ['-KILL', '-P', String(command.child.pid)]);
     await command.end;
     const { run, openRun, lostLock } = await zk.status();
     expect(openRun).toEqual({ run, state: 'interrupted', isRecovery: false });
