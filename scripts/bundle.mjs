@@ -50,7 +50,8 @@ export async function bundle(commit) {
     const used = Object.entries(inputs).flatMap(([input, { bytesInOutput }]) =>
       bytesInOutput > 0 ? [input] : [],
     );
-    files.set(name, [...packagesOf(used).map((folder) => `// ${folder}/`), files.get(name)].join('\n'));
+    const code = withRequire(files.get(name) ?? '');
+    files.set(name, [...packagesOf(used).map((folder) => `// ${folder}/`), code].join('\n'));
   }
   const pageBytes = Buffer.byteLength(files.get('web/page.js') ?? '');
   if (pageBytes > maxPageBytes)
@@ -64,6 +65,12 @@ export async function bundle(commit) {
   files.set('licenses.txt', licenses(packages));
   files.set('sbom.cdx.json', billOfMaterials(packages.sort()));
   return files;
+}
+
+/** Some packages are CommonJS, and an ES module has no `require`. @param {string} code */
+function withRequire(code) {
+  if (!/\brequire\b/.test(code)) return code;
+  return `import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);\n${code}`;
 }
 
 /** The folders of the packages to which these files belong. @param {readonly string[]} paths */
@@ -113,10 +120,6 @@ function bundlePrograms(commit) {
     jsx: 'automatic',
     jsxImportSource: 'preact',
     define: { builtVersion: JSON.stringify(version), builtCommit: JSON.stringify(commit) },
-    // Some packages are CommonJS.
-    banner: {
-      js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);",
-    },
     logLevel: 'warning',
     metafile: true,
     write: false,
