@@ -111,7 +111,7 @@ export const fileParsers: readonly Parser[] = [
       return true;
     },
   },
-  jsonFile('live.json', 'cli/watch/run-source', liveReadingSchema, {
+  jsonFile('live.json', 'operations/run/live-file', liveReadingSchema, {
     schema: 'succession.live/1',
     at: 1,
     pid: 7,
