@@ -118,6 +118,26 @@ test('connections that end meanwhile do not hide the others', async () => {
     expect(await readClients(hosts, '10.0.0.2')).toMatchObject({ connected: { connections: 1 } });
 });
 
+test('a client counts once while the kernel adds other connections to its table', async () => {
+  const hosts = await connected(Array.from({ length: 30 }, () => '127.0.0.7'));
+  const other = createServer((socket) => void socket.on('error', () => undefined));
+  const port = await listening(other, '::');
+  let isReading = true;
+  const openAndReset = async (): Promise<void> => {
+    const sockets = Array.from({ length: 20 }, () => connect({ port, host: '::1' }));
+    await Promise.all(sockets.map((socket) => once(socket, 'connect')));
+    for (const socket of sockets) socket.resetAndDestroy();
+    if (isReading) await openAndReset();
+  };
+  const traffic = openAndReset();
+  onTestFinished(async () => {
+    isReading = false;
+    await traffic.finally(() => other.close());
+  });
+  for (let tries = 0; tries < 20; tries += 1)
+    expect(await readClients(hosts, '10.0.0.2')).toMatchObject({ connected: { connections: 30 } });
+});
+
 test.each(['secureClientPort = ', 'clientPort='])(
   'clients at the port of `%s` in zoo.cfg count too, also over IPv6',
   async (key) => {

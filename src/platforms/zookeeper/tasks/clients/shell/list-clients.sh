@@ -20,11 +20,12 @@ ports=$(sed -n 's/^[[:space:]]*\(secureC\)*c*lientPort[[:space:]]*[=:[:space:]][
 hex_ports=$(printf '%04X ' "$client_port" $ports)
 # /proc/PID/net is the network that the process sees, also in a container. Several servers can share a
 # network, so a connection counts only if its socket belongs to this process.
+# The kernel can print a socket twice if other connections begin while its table is read.
 {
   printf '%s\n' "$sockets" | socket_inodes
   cat "/proc/$pid/net/tcp" "/proc/$pid/net/tcp6" 2>/dev/null
 } | awk -v ports="$hex_ports" 'NF == 1 { own[$1] = 1; next }
-  $4 == "01" && ($10 in own) && index(ports, substr($2, length($2) - 3)) { print "client=" $3 }'
+  $4 == "01" && ($10 in own) && index(ports, substr($2, length($2) - 3)) && !seen[$10]++ { print "client=" $3 }'
 
 # Our tunnels belong to the sshd that has started this script, which is one of the script's ancestors.
 sshd=$$
