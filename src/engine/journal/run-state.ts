@@ -229,7 +229,7 @@ export function areWritesVerified({ verifiedWrites }: RunState): boolean {
   return verifiedWrites !== null && verifiedWrites.members.every((member) => member.lost === 0);
 }
 
-/** Whether the cluster's lock must name this run. A run releases it before its first change, or after it has verified its writes. */
+/** Whether the cluster's lock must name this run. A run keeps the lock from its first change until it has verified its writes. */
 export function mustHoldLock(state: RunState): boolean {
   const isChanging = hasChangedCluster(state) && !areWritesVerified(state) && !isOver(state);
   // A recovery replaces the data, and the lock is a part of them.

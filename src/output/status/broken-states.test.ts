@@ -186,6 +186,7 @@ test('a question of a task comes with what the operator must know', () => {
 test('a run whose lock is gone is named, and its command comes after the repair of a member', () => {
   const status = statusOf([member(1, { running: false }), follower, leader], { lostLock: 'r1' });
   expect(textOf(status)).toMatch(/Run r1 .*lost its data/);
+  expect(offered(status)[0]?.purpose).toContain('copy every disk first');
   expect(commandsOf(status)).toEqual([
     'succession apply --rebuild zk1 --cluster west.yaml',
     'succession runs --abandon r1',

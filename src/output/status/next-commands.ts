@@ -20,7 +20,12 @@ export function commandsAfterStatus(
   const repairs = repairCommands(status, platform, clusterFile);
   const { lostLock: run } = status;
   if (run === undefined) return repairs;
-  return [...repairs, offer({ kind: 'abandon', run }, 'when you know why its lock is gone, end the run')];
+  // If the data were lost with the lock, a member that is down can have their last copy, which a rebuild would erase.
+  const guarded = repairs.map((repair) => ({
+    ...repair,
+    purpose: `${repair.purpose} (if znodes of your own are gone, copy every disk first)`,
+  }));
+  return [...guarded, offer({ kind: 'abandon', run }, 'when you know why its lock is gone, end the run')];
 }
 
 function repairCommands(
