@@ -51,7 +51,7 @@ describe.each(versions)('recorded of ZooKeeper %s', async (version, { family }) 
 
   test('no split and no lost write where the facts exclude them', () => {
     const safe =
-      /^(matrix|leader-replaced|three|runbook|replace|staying-hold-back|shifting-shift-hold|seeded)/;
+      /^(matrix|leader-replaced|three|runbook|replace|staying-hold-back|shifting-shift-hold|seeded|shrink-full-stop$)/;
     const bad = runs
       .filter(({ scenario, outcome }) => {
         return safe.test(scenario.name) && (wasSplit(outcome.end) || wroteInVain(outcome.end));

@@ -197,9 +197,16 @@ const reduction: readonly Scenario[] = [
   {
     ...shrinking,
     name: 'shrink-full-stop',
-    about: 'five to three while all servers are stopped',
+    about: 'all servers stop in the order of a plan, so only one of the three lacks the last writes',
     leader: 5,
-    events: steps('stop A + stop B + stop C + stop D + stop E', 'update A + update B + update C'),
+    events: steps('stop D + stop A', 'stop B + stop E + stop C', 'update A + update B', 'update C'),
+  },
+  {
+    ...shrinking,
+    name: 'shrink-full-stop-staying-first',
+    about: 'two of the three stop first and start first, without the last writes',
+    leader: 5,
+    events: steps('stop A + stop B', 'stop C + stop D + stop E', 'update A + update B', 'update C'),
   },
 ];
 
