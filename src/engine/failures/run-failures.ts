@@ -5,7 +5,7 @@ import { emptyQuorumWarning, emptyServersGuide } from '../../model/empty-servers
 import type { FailureEntry, RunFailureCode } from '../contract/failure.js';
 
 const goOnWithout =
-  'If the member can’t be repaired now, `succession resume --down HOST` or `succession rollback --down HOST` goes on without it.';
+  'If the member can’t be repaired now, `succession resume --down HOST` or `succession rollback --down HOST` goes on without it, except in a run of `--replicas`.';
 
 export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
   'not-as-planned': {
@@ -22,8 +22,8 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
     responsible: 'cluster',
     evidence: 'The host, and the error of the connection or the command.',
     remedy: [
-      'Correct the connection until `ssh HOST true` works, and resume.',
-      'If the machine is lost, switch it off for good, and add `--gone HOST` to `apply`, `resume` or `rollback`.',
+      'Correct the connection until `ssh HOST true` works (for a pod, `kubectl exec POD -- true`), and resume.',
+      'If the machine is lost, switch it off for good, and add `--gone HOST` to `apply`, `resume` or `rollback`. A pod must return instead.',
     ],
   },
   'unexpected-configuration': {
@@ -139,7 +139,7 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
   'gate-limit': {
     meaning: 'The predicted state was not observed within the limit.',
     cause:
-      'A server does not join, an election does not end, or a host is too slow. The limit is two minutes, or `initLimit` × `tickTime` plus a minute where that is longer. Where Exhibitor supervises the servers (DC/OS) it is ten minutes.',
+      'A server does not join, an election does not end, or a host is too slow. The limit is two minutes, or `initLimit` × `tickTime` plus a minute where that is longer. Where Exhibitor supervises the servers (DC/OS) it is ten minutes, and on Kubernetes five.',
     responsible: 'cluster',
     evidence: 'Each open condition: the last observation, the threshold, and since when.',
     remedy: [
