@@ -15,7 +15,7 @@ import {
   idOf,
   sameEnsemble,
 } from '../../model/ensemble.js';
-import { listLines, markFiled, targetCommands } from '../../output/status/server-lists.js';
+import { canJoinLists, listLines, markFiled, targetCommands } from '../../output/status/server-lists.js';
 import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { withFurtherHosts } from './observe-cluster.js';
 
@@ -68,7 +68,8 @@ export async function planStart(
   )
     return { kind: 'half-done', current, target, snapshot };
   if (isTarget && others.length === 0) return { kind: 'one-list', current: only, snapshot };
-  return { kind: 'other-lists', lines: otherListsLines(markFiled(held, filed), snapshot, file), snapshot };
+  const ways = canJoinLists(cluster.platform) ? waysToOneList(markFiled(held, filed), snapshot, file) : [];
+  return { kind: 'other-lists', lines: [...listLines(held), ...ways], snapshot };
 }
 
 function listOfLeader({ services }: ClusterSnapshot): Ensemble | null {
@@ -95,7 +96,7 @@ function isOnlyOfVoters(change: Change): boolean {
   );
 }
 
-function otherListsLines(
+function waysToOneList(
   held: ReturnType<typeof markFiled>,
   { hosts }: ClusterSnapshot,
   file: string,
@@ -105,7 +106,6 @@ function otherListsLines(
   );
   const commands = targetCommands(held, silent, file);
   return [
-    ...listLines(held),
     ...commands.map(({ command, purpose }) => `${purpose}: ${command}`),
     ...(held.length > 2
       ? [

@@ -39,6 +39,8 @@ import type { Move } from '../../planner/work/move.js';
 import { pause } from '../../remote/pause.js';
 import { notAsExpected } from '../problem.js';
 import { deadline, within } from './cluster.js';
+import { spell } from '../../engine/contract/next-command.js';
+import { canJoinLists } from '../../output/status/server-lists.js';
 import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { unstartableMembers } from '../../engine/observe/server-lists.js';
 
@@ -116,13 +118,9 @@ async function withOneLeader(cluster: LiveCluster, stop: AbortSignal): Promise<C
   );
 }
 
-/**
- * What the operator must do if one of several members runs standalone; otherwise empty. On DC/OS, Exhibitor
- * writes the server list.
- */
 function halfGrown({ ensemble, platform }: LiveCluster, snapshot: ClusterSnapshot): readonly string[] {
-  if (!traitsOf(platform).capabilities.editableServerList) return [];
   return halfGrownLines(
+    platform,
     ensemble.map(({ address }) => {
       const host = snapshot.hosts.get(address);
       const running = host?.kind === 'observed' ? host.running : null;
@@ -185,6 +183,11 @@ export function otherListError(
   snapshot: ClusterSnapshot,
   ways: readonly string[],
 ): Error {
+  if (!canJoinLists(cluster.platform))
+    return notAsExpected(
+      `The server lists do not fit the members ${describeEnsemble(cluster.ensemble)}, so no run can begin.`,
+      ...[...ways, `See how to go on: ${spell({ kind: 'status' }, file)}`].map((line) => `  ${line}`),
+    );
   const odd = [...snapshot.hosts.values()].find(
     (host) =>
       host.kind === 'observed' &&

@@ -62,7 +62,7 @@ export async function readStatus(filed: LiveCluster, sources: StatusSources = {}
   const areChecked = servers.toSorted().join() === addressesIn(ensemble).toSorted().join();
   const checks = areChecked ? filedChecks : await readChecks(servers);
   refuseIfAborted(stop);
-  status = withChecks(status, withFittingRemedies(status, checks));
+  status = { ...withChecks(status, withFittingRemedies(status, checks)), platform: filed.platform };
   if (services === null) return status;
   const shown = services.members.filter(({ address }) =>
     status.members.some((row) => row.address === address),

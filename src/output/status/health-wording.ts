@@ -96,7 +96,7 @@ export function failureToleranceWords(
 
 /** A contradiction between servers, in a sentence. */
 export function conflictWords({ kind, about, found }: EnsembleConflict): string {
-  const them = about.join(' and ');
+  const them = formatList(about);
   const isOne = about.length === 1;
   switch (kind) {
     case 'two-leaders':

@@ -8,7 +8,7 @@ import { type Address, addressesIn } from '../../model/ensemble.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { lacksDataForQuorum, seesNoQuorum } from './lost-quorum.js';
 import { hasRunProcess, type OpenRun, openRunCommands } from './open-run.js';
-import { targetCommands } from './server-lists.js';
+import { canJoinLists, targetCommands } from './server-lists.js';
 import type { ClusterStatus, MemberStatus } from './status-schema.js';
 
 /** Empty for a whole ensemble. A defect of a member that serves has its remedy among the findings. */
@@ -72,8 +72,7 @@ function repairCommands(
     ({ code, effect }) => code === 'newer-data' && effect !== 'unchecked',
   );
   if (run !== null || writes !== 'yes' || hasNewerData === true) return ofRun;
-  if (lists.length > 0)
-    return refusals?.members === undefined ? targetCommands(lists, silent, clusterFile) : [];
+  if (lists.length > 0) return canJoinLists(platform) ? targetCommands(lists, silent, clusterFile) : [];
   const down = missing
     .filter(({ running, idle }) => running === false || idle === true)
     .map(({ address }): LostMember => ({ address, condition: 'down' }));

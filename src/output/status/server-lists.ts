@@ -11,6 +11,7 @@ import {
   sameEnsemble,
 } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
+import { traitsOf } from '../../planner/platform-traits.js';
 
 /** `zk1 and zk3 have the server list 1:zk1,2:zk2,3:zk3.` */
 export function listLines(lists: readonly HeldList[]): readonly string[] {
@@ -30,6 +31,11 @@ interface MarkedList {
 /** `filed`: the members in the cluster file. */
 export function markFiled(lists: readonly HeldList[], filed: Ensemble): readonly (HeldList & MarkedList)[] {
   return lists.map((held) => ({ ...held, isFiled: sameEnsemble(held.list, filed) }));
+}
+
+/** Whether a plan of this platform can start from two server lists. */
+export function canJoinLists(platform: string): boolean {
+  return traitsOf(platform).refusals?.members === undefined;
 }
 
 /** One command for each list, those first that need no silent host. None for more than two lists: no plan starts from there. */

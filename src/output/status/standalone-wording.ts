@@ -2,13 +2,18 @@
 
 import { rebuildOf, spell } from '../../engine/contract/next-command.js';
 import { formatList } from '../../model/wording.js';
+import { traitsOf } from '../../planner/platform-traits.js';
 import type { MemberStatus } from './status-schema.js';
 
 /** A voting member by the cluster file. */
 type ListedMember = Pick<MemberStatus, 'address' | 'mode' | 'running'>;
 
-/** What to do if one of several members runs standalone, one sentence or step for each line. Empty: that is not the case. */
-export function halfGrownLines(members: readonly ListedMember[]): readonly string[] {
+/**
+ * What to do if one of several members runs standalone, one sentence or step for each line. Empty: that is not the case, or
+ * Exhibitor or a chart writes the server list.
+ */
+export function halfGrownLines(platform: string, members: readonly ListedMember[]): readonly string[] {
+  if (!traitsOf(platform).capabilities.editableServerList) return [];
   const [standalone, second] = members.filter(({ mode }) => mode === 'standalone');
   const others = members.filter((member) => member !== standalone);
   if (standalone === undefined || second !== undefined || others.length === 0) return [];

@@ -166,6 +166,15 @@ test('a standalone server that the cluster file lists with others gets a safe wa
   expect(textOf('a-run')).not.toContain('--add');
 });
 
+test.each(['dcos', 'kubernetes'])(
+  'on %s, nobody is told to edit the file of a standalone server',
+  (platform) => {
+    const empty = { mode: null, port: 'refused' } as const;
+    const status = { ...statusOf({ [a]: { mode: 'standalone' }, [b]: empty, [c]: empty }), platform };
+    expect(documentText(statusDocument(status), plainPalette)).not.toMatch(/server\.N|--add/);
+  },
+);
+
 test('a server at its limit of connections is not idle, whether it follows or observes', () => {
   const full = { mode: null, isStatusUnknown: true } as const;
   const observer = '10.0.0.4';

@@ -39,6 +39,8 @@ export type MemberStatus = z.infer<typeof memberSchema>;
 export const statusSchema = z.object({
   schema: z.literal('succession.status/1'),
   cluster: z.string(),
+  /** As in the cluster file. Absent before 0.3.0. */
+  platform: z.string().optional(),
   /** Null: no leader, or several. */
   leader: z.string().nullable(),
   /**

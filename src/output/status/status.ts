@@ -307,10 +307,10 @@ function changeNotes({ run, change }: ClusterStatus): readonly string[] {
   ];
 }
 
-/** A run passes through this state. On DC/OS, Exhibitor writes the server list. */
-function halfGrownNotes({ members, run, change, services }: ClusterStatus): readonly Span[] {
-  if (run !== null || change !== undefined || services !== undefined) return [];
-  return halfGrownLines(votingMembersOf({ members })).map((line) => span('warn', line));
+/** A run passes through this state. */
+function halfGrownNotes({ members, run, change, platform = 'zookeeper' }: ClusterStatus): readonly Span[] {
+  if (run !== null || change !== undefined) return [];
+  return halfGrownLines(platform, votingMembersOf({ members })).map((line) => span('warn', line));
 }
 
 function serviceNotes(status: ClusterStatus): readonly Span[] {

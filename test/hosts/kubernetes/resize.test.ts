@@ -145,6 +145,48 @@ describe.skipIf(lacking !== null)(`the size changes${lacking === null ? '' : ` (
     expect(await zk.status()).not.toHaveProperty('lostLock');
   });
 
+  test.for([
+    [3, 5, 'step-done update'],
+    [5, 3, 'step-done update'],
+    [1, 3, 'step-acted install'],
+  ] as const)('the manual leads on from an abandoned run from %i to %i', async ([from, to, begins]) => {
+    const zk = await install(`abandoned-${from}`, { replicas: from });
+    const large = Math.max(from, to);
+    const verdict = await zk.writer(Math.min(from, to), large);
+    operate(zk);
+    const args = await resize(zk, to);
+    await zk.killed(zk.home, { begins }, args).end;
+    expectStatus(await zk.run('runs', '--abandon', (await zk.status()).run ?? ''), 0);
+
+    const refusal = expectStatus(await zk.run(...args), 5);
+    expect(refusal).not.toContain('--target');
+    expect(refusal).toContain('succession status');
+    const { out } = await zk.run('status');
+    expect(out).toContain('kubernetes.md#without-the-run');
+    expect(out).not.toMatch(/--target|--add/);
+
+    await zk.helm({ listed: large });
+    const present = pods(large - 1);
+    const { lists = [] } = await zk.status();
+    const done = lists.flatMap(({ list, holders }) => (list.length === large ? holders : []));
+    const leader = `zk-${(await zk.modes(present)).indexOf('leader')}`;
+    const lacks = present.filter((pod) => !done.includes(pod));
+    expect(lacks).toHaveLength(from === 3 ? 2 : 1);
+    for (const pod of lacks.toSorted((a, b) => Number(a === leader) - Number(b === leader))) {
+      await zk.kubectl('delete', 'pod', pod);
+      await zk.whenWhole(present);
+    }
+    if (from === large) {
+      expect(JSON.stringify(await zk.findings())).toContain('data-zk-4');
+      await zk.kubectl('delete', 'pvc', 'data-zk-4');
+    }
+    await zk.helm({ replicas: large });
+    await zk.whenWhole(pods(large));
+
+    expect(await verdict()).toMatchObject({ lost: noLoss(large) });
+    await expectSize(zk, large);
+  });
+
   test('a growth is rolled back, and the next one is refused until the claim that it has left is deleted', async () => {
     const zk = await install('back');
     const verdict = await zk.writer();

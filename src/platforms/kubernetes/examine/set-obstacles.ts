@@ -44,7 +44,7 @@ const unreadServers: SetRule = ({ found: { unread, container } }) =>
 
 /** The remedy for pods and server lists that do not fit. */
 export const sizeRemedy =
-  'if a run of --replicas is open, resume it. If the size was changed by hand and no pod has restarted since, undo that change in the chart. Otherwise delete no pod, and read docs/how-to/kubernetes.md';
+  'if a run of --replicas is open, resume it. If the size was changed by hand and no pod has restarted since, undo that change in the chart. Otherwise read docs/how-to/kubernetes.md#without-the-run before you delete a pod';
 
 const otherSize: SetRule = (cluster, { set, pods }) => {
   const [voters, wanted] = [addressesIn(votingPods(cluster)), wantedPods(set)];
