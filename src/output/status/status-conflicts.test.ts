@@ -167,13 +167,30 @@ test('a standalone server that the cluster file lists with others gets a safe wa
 });
 
 test.each(['dcos', 'kubernetes'])(
-  'on %s, nobody is told to edit the file of a standalone server',
+  'on %s, a standalone server gets the warning, and nobody is told to edit its file',
   (platform) => {
     const empty = { mode: null, port: 'refused' } as const;
     const status = { ...statusOf({ [a]: { mode: 'standalone' }, [b]: empty, [c]: empty }), platform };
-    expect(documentText(statusDocument(status), plainPalette)).not.toMatch(/server\.N|--add/);
+    const text = documentText(statusDocument(status), plainPalette);
+    expect(text).toContain(`Do not restart ${a}`);
+    expect(text).not.toMatch(/server\.N|--add/);
   },
 );
+
+test('on Kubernetes, each server list is named once, and not compared with the cluster file', () => {
+  const ensemble = list(a, b, c, '10.0.0.4', '10.0.0.5');
+  const seen = {
+    [a]: { mode: 'leader' },
+    [b]: { mode: 'follower' },
+    [c]: { mode: 'follower', ensemble },
+  } as const;
+  const hosts = new Map([a, b].map((address) => [address, runningHost(address)]));
+  const status = statusOf(seen, null, new Map([...hosts, [c, { ...runningHost(c), ensemble }]]));
+  const textOn = (platform: string) => documentText(statusDocument({ ...status, platform }), plainPalette);
+  expect(textOn('zookeeper')).toContain('cluster file');
+  expect(textOn('kubernetes')).not.toContain('cluster file');
+  expect(textOn('kubernetes').match(/5:10\.0\.0\.5/g)).toHaveLength(1);
+});
 
 test('a server at its limit of connections is not idle, whether it follows or observes', () => {
   const full = { mode: null, isStatusUnknown: true } as const;

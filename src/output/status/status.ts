@@ -13,6 +13,7 @@ import type { ServiceStatus } from '../../engine/contract/service-status.js';
 import type { ServerReport, ServiceObservation } from '../../model/server-report.js';
 import { reconfigurableHost, type ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
 import { type Document, list, section, type Span, span, table } from '../text/document.js';
+import { traitsOf } from '../../planner/platform-traits.js';
 import type { ChangeUnderWay } from './change-under-way.js';
 import { commandBlocks } from './failure-text.js';
 import { conflictWords, failureToleranceWords } from './health-wording.js';
@@ -264,7 +265,7 @@ function statusRows(status: ClusterStatus): readonly (readonly (string | number)
 
 /** What every reader needs first. */
 function healthNotes(status: ClusterStatus): readonly Span[] {
-  const { writes, failureTolerance, conflicts, run, openRun, lockRefusal, lostLock, checks } = status;
+  const { writes, failureTolerance, run, openRun, lockRefusal, lostLock, checks } = status;
   const unreachable = votingMembersOf(status).filter(
     ({ running, mode, noAnswer }) => running === true && mode === null && noAnswer !== null,
   );
@@ -276,12 +277,19 @@ function healthNotes(status: ClusterStatus): readonly Span[] {
   return [
     writes === 'unknown' && seesNoQuorum(status) ? span('bad', unseenQuorumWords(status)) : span(tone, text),
     ...(checks === undefined ? [] : weaknessNotes(checks)),
-    ...conflicts.map((conflict) => span('bad', conflictWords(conflict))),
+    ...conflictLines(status).map((line) => span('bad', line)),
     ...(run === null ? [] : [span('strong', `Run ${run} holds the cluster's lock.`)]),
     ...(openRun === undefined ? [] : [span('strong', openRunWords(openRun))]),
     ...(lostLock === undefined ? [] : [span('bad', lostLockWords(lostLock))]),
     ...(lockRefusal === undefined ? [] : [span('warn', `No run can take the lock. ${lockRefusal}.`)]),
   ];
+}
+
+/** The cluster file of a StatefulSet has no server list. `listLines` says which pod has which one. */
+function conflictLines({ conflicts, lists = [], platform = 'zookeeper' }: ClusterStatus): readonly string[] {
+  if (lists.length < 2 || !traitsOf(platform).capabilities.replicas) return conflicts.map(conflictWords);
+  const others = conflicts.filter(({ kind }) => kind !== 'server-list').map(conflictWords);
+  return others.length === conflicts.length ? others : [...others, 'The server lists of the pods differ.'];
 }
 
 function lostLockWords(run: string): string {

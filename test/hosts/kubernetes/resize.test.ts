@@ -163,7 +163,8 @@ describe.skipIf(lacking !== null)(`the size changes${lacking === null ? '' : ` (
     expect(refusal).toContain('succession status');
     const { out } = await zk.run('status');
     expect(out).toContain('kubernetes.md#without-the-run');
-    expect(out).not.toMatch(/--target|--add/);
+    expect(out).not.toMatch(/--target|--add|than the cluster file/);
+    expect(out.includes('Do not restart zk-0')).toBe(from === 1);
 
     await zk.helm({ listed: large });
     const present = pods(large - 1);
