@@ -43,8 +43,11 @@ export function testScenarios(version: string, chosen = scenarios): void {
         const outcome = await runScenario(scenario, distribution, { subnet: held.subnet, run: index + 1 });
         if (recording !== undefined) await recordOutcome(exact, scenario, outcome);
         const contradictions = contradictionsOf(outcome, scenario, family);
-        expect(contradictions.filter((text) => !isKnown(exact, name, text))).toEqual([]);
-        expect(surprisesIn(outcome, scenario, recording === undefined ? before : [])).toEqual([]);
+        const unknown = contradictions.filter((text) => !isKnown(exact, name, text));
+        // A second run rarely has the same timing, so a failure shows all that was seen.
+        const seen = JSON.stringify(outcome);
+        expect(unknown, seen).toEqual([]);
+        expect(surprisesIn(outcome, scenario, recording === undefined ? before : []), seen).toEqual([]);
       });
     }
   });
