@@ -151,9 +151,16 @@ function repairs({ lost, findings, clusterFile }: Trouble): readonly OfferedComm
   const rebuild = haveBadData(down, findings)
     ? `rebuild ${namesOf(down)}`
     : `only if ${namesOf(down)} can't serve again with the present data, rebuild ${itOrThem(down)}`;
+  const uncompared = down.filter(({ address }) =>
+    findings.some(({ code, host }) => code === 'newer-data' && host === address),
+  );
+  const caution =
+    uncompared.length === 0
+      ? ''
+      : `. ${namesOf(uncompared)} can have data that the leader lacks, so first check that the ensemble serves your znodes`;
   const purposes = compact([
     gone.length > 0 && `${ifLost(gone)}, replace ${itOrThem(gone)}`,
-    down.length > 0 && `${rebuild}. A rebuild erases the data folder, and copies the leader's data`,
+    down.length > 0 && `${rebuild}. A rebuild erases the data folder, and copies the leader's data${caution}`,
   ]);
   const correction = correctionWords(
     findings.filter(({ host }) => down.some(({ address }) => address === host)),

@@ -2,7 +2,7 @@
 
 import type * as z from 'zod';
 import type { Address } from '../../model/ensemble.js';
-import { type CheckCode, effectOfCode } from './check-codes.js';
+import { checkEffects, type CheckCode, effectOfCode } from './check-codes.js';
 import type { memberChecksSchema, memberFindingSchema } from './member-check-schemas.js';
 import { clusterOptionFor, type OfferedCommand } from './next-command.js';
 
@@ -72,4 +72,8 @@ export function weakensMember({ effect }: MemberFinding): boolean {
 /** Whether the finding can keep a run from beginning. */
 export function isDefect(finding: MemberFinding): boolean {
   return weakensMember(finding) || finding.effect === 'no-run';
+}
+
+export function worstFirst(findings: readonly MemberFinding[]): readonly MemberFinding[] {
+  return findings.toSorted((a, b) => checkEffects.indexOf(a.effect) - checkEffects.indexOf(b.effect));
 }

@@ -45,7 +45,7 @@ export function recoveryDocument(
           : '',
       ]),
       paragraph([span('bad', 'Writes can be lost'), `: ${lossSentences(plan, recovery).join(' ')}`]),
-      list([...damageSentences(recovery), ...replaced, ...notes]),
+      list([...aheadWarnings(recovery), ...damageSentences(recovery), ...replaced, ...notes]),
     ],
     sections: [
       ...section('Surviving disks', diskTable(recovery.disks, recovery.source)),
@@ -89,6 +89,20 @@ function cellsOf(disk: Disk): readonly Inline[] {
     dataSizeWords(disk.bytes),
     disk.kind === 'data' ? last : span('warn', `${last}, damaged`),
   ];
+}
+
+/** Members that have elected each other with empty disks have the latest times, so their disks look like the best source. */
+function aheadWarnings({ source, disks, leaders }: Recovery): readonly Inline[] {
+  const withData = rankedDisks(disks);
+  const leading = withData.find(({ host }) => leaders.some((leader) => leader.host === host));
+  const ahead = withData.filter(({ epoch }) => leading !== undefined && epoch > leading.epoch);
+  if (ahead.some(({ host }) => isSourceDisk(source, host))) return [];
+  return ahead.map(({ host }) =>
+    span(
+      'bad',
+      `${host} has a higher epoch than the leader, and is not the source. If the serving members began with empty disks, your earlier data are on ${host}.`,
+    ),
+  );
 }
 
 /** Which writes are lost, as far as the hosts show it. */

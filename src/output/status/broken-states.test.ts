@@ -1,7 +1,12 @@
 // What `status` says and offers in broken states. zookeeper-runs/advice.test.ts has such states on real servers.
 
 import { expect, test } from 'vitest';
-import { type MemberChecks, memberFinding, type MemberFinding } from '../../engine/contract/member-checks.js';
+import {
+  type MemberChecks,
+  memberFinding,
+  type MemberFinding,
+  unchecked,
+} from '../../engine/contract/member-checks.js';
 import { rebuildOf, spell } from '../../engine/contract/next-command.js';
 import { documentText } from '../text/document-text.js';
 import { plainPalette } from '../text/palette.js';
@@ -191,4 +196,14 @@ test('a run whose lock is gone is named, and its command comes after the repair 
     'succession apply --rebuild zk1 --cluster west.yaml',
     'succession runs --abandon r1',
   ]);
+});
+
+test('the offer of a rebuild says if the disk was not compared with the leader', () => {
+  const members = [member(1, { idle: true }), follower, leader];
+  const purposeWith = (...findings: readonly MemberFinding[]) =>
+    offered(statusOf(members, { checks: checksOf(...findings) }))[0]?.purpose;
+  expect(purposeWith(unchecked('newer-data', 'zk1', 'no answer', 'repeat'))).toContain(
+    'zk1 can have data that the leader lacks',
+  );
+  expect(purposeWith()).not.toContain('lacks');
 });

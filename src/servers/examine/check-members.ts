@@ -5,7 +5,6 @@ import { statNode } from '../../clients/zookeeper/client.js';
 import { withConnection } from '../../clients/zookeeper/connection.js';
 import { sendFourLetterWord } from '../../clients/zookeeper/four-letter.js';
 import { parseServerAnswer, type ServerAnswer } from '../../clients/zookeeper/four-letter-answers.js';
-import { checkEffects } from '../../engine/contract/check-codes.js';
 import { type ExamRequest, nothingFound } from '../../engine/contract/examination.js';
 import {
   isDefect,
@@ -14,6 +13,7 @@ import {
   unchecked,
   weakensMember,
   withClusterFile,
+  worstFirst,
 } from '../../engine/contract/member-checks.js';
 import type { HostUnknown } from '../../engine/contract/observation.js';
 import { leadersOf, type Services } from '../../engine/observe/cluster-snapshot.js';
@@ -29,6 +29,7 @@ import type { CheckedMember } from './read-server.js';
 import { type EnsembleRule, ruleFindings } from './rules.js';
 import { compareData } from './same-data.js';
 import { newerDataFindings, type NewerDataPorts } from './newer-data.js';
+import { confirmedFindings, type LookResult } from './two-looks.js';
 
 /** What a platform gives to the checks. `Member` has what its own checks need too. */
 export interface MemberSource<Member extends CheckedMember> extends NewerDataPorts {
@@ -49,7 +50,7 @@ type Look = 'first' | 'second';
 /** A running server changes its files, and an election changes its answers. Most of that takes less than this. */
 const confirmAfterMs = 500;
 
-/** Read-only, except that it opens and closes sessions. A defect counts only if a second look finds it too. */
+/** Read-only, except that it opens and closes sessions. A defect gets a second look. */
 export async function checkMembers<Member extends CheckedMember>(
   source: MemberSource<Member>,
   request: ExamRequest,
@@ -64,26 +65,44 @@ async function confirmedChecks<Member extends CheckedMember>(
   request: ExamRequest,
 ): Promise<MemberChecks> {
   const first = await lookOnce(source, request, 'first');
-  if (request.depth === 'causes' || !first.findings.some(isDefect)) return first;
+  if (request.depth === 'causes' || !first.checks.findings.some(isDefect)) return first.checks;
   await pause(confirmAfterMs, source.signal);
   const second = await lookOnce(source, request, 'second');
-  const isConfirmed = (finding: MemberFinding): boolean =>
-    !isDefect(finding) ||
-    first.findings.some(({ code, host }) => code === finding.code && host === finding.host);
-  return { ...second, findings: second.findings.filter(isConfirmed) };
+  // A look that the time limit has cut short refutes nothing.
+  if (source.signal.aborted) return first.checks;
+  return { ...second.checks, findings: worstFirst(confirmedFindings(first, second)) };
 }
 
 async function lookOnce<Member extends CheckedMember>(
   source: MemberSource<Member>,
   request: ExamRequest,
   look: Look,
+): Promise<LookResult> {
+  const services = await observeAll(source, request.members);
+  const absent = [...services.values()].filter(({ mode }) => mode === null);
+  const asked = request.depth === 'causes' ? absent : [...services.values()];
+  const answers = await Promise.all(asked.map((service) => source.readMember(service, look)));
+  return {
+    checks: await checkAnswers(source, request, services, answers),
+    unread: answers.flatMap(({ kind, address }) => (kind === 'unknown' ? [address] : [])),
+    uncompared: leadersOf(services).length === 1 ? [] : absent.map(({ address }) => address),
+  };
+}
+
+async function observeAll(
+  { observeService }: NewerDataPorts,
+  addresses: readonly Address[],
+): Promise<Services> {
+  return new Map((await Promise.all(addresses.map(observeService))).map((one) => [one.address, one]));
+}
+
+async function checkAnswers<Member extends CheckedMember>(
+  source: MemberSource<Member>,
+  request: ExamRequest,
+  services: Services,
+  answers: readonly ((Member & { kind: 'known' }) | HostUnknown)[],
 ): Promise<MemberChecks> {
   const { depth } = request;
-  const observe = async (addresses: readonly Address[]): Promise<Services> =>
-    new Map((await Promise.all(addresses.map(source.observeService))).map((one) => [one.address, one]));
-  const services = await observe(request.members);
-  const asked = [...services.values()].filter(({ mode }) => depth !== 'causes' || mode === null);
-  const answers = await Promise.all(asked.map((service) => source.readMember(service, look)));
   const members = answers.flatMap((answer): Member[] => (answer.kind === 'known' ? [answer] : []));
   const running = members.filter(({ host }) => host.account !== undefined);
   const ofHosts = [
@@ -107,7 +126,7 @@ async function lookOnce<Member extends CheckedMember>(
   const [data, ...ofFiles] = await Promise.all([
     compareData(
       {
-        observe,
+        observe: (addresses) => observeAll(source, addresses),
         touch: (address) => touch(source, address),
         askSrvr: (address) => askSrvr(source, address),
         hasConfigNode: (address) => hasConfigNode(source, address),
@@ -125,12 +144,14 @@ async function lookOnce<Member extends CheckedMember>(
     ...ofHosts,
     ...ofFiles.flat(),
     ...causes,
-    ...answers.flatMap(failedScript),
+    ...answers.flatMap((one) =>
+      one.kind === 'unknown' ? unreadFindings(one, services, source.signal.aborted) : [],
+    ),
   ]);
   return {
     isDeep: depth !== 'quick',
     dataCompared: data.dataCompared,
-    findings: findings.toSorted((a, b) => checkEffects.indexOf(a.effect) - checkEffects.indexOf(b.effect)),
+    findings: worstFirst(findings),
   };
 }
 
@@ -171,10 +192,17 @@ async function askSrvr(
   return parsed?.kind === 'parsed' ? parsed.value : null;
 }
 
-/** A host that does not answer at all is reported by every command already. */
-function failedScript(answer: { readonly kind: 'known' } | HostUnknown): readonly MemberFinding[] {
-  if (answer.kind === 'known' || answer.obstacle !== 'script-failed') return [];
-  return [
-    unchecked('files-differ', answer.address, answer.reason, 'let the account of ssh.user read its files'),
-  ];
+/** Every command reports a host that does not answer at all. But the time can also end before a host that answers is read. */
+function unreadFindings(
+  { address, obstacle, reason }: HostUnknown,
+  services: Services,
+  isOutOfTime: boolean,
+): readonly MemberFinding[] {
+  if (obstacle === 'script-failed')
+    return [unchecked('files-differ', address, reason, 'let the account of ssh.user read its files')];
+  const service = services.get(address);
+  const isOutside = service?.mode === null && leadersOf(services).length === 1;
+  if (obstacle !== 'no-answer' || !(isOutOfTime || (isOutside && service.port === 'open'))) return [];
+  const code = isOutside ? 'newer-data' : 'files-differ';
+  return [unchecked(code, address, `its files were not read: ${reason}`, 'repeat the command')];
 }

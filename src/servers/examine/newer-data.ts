@@ -75,11 +75,13 @@ export async function newerDataFindings(
           `check the disk of ${address}`,
         ),
       ];
-    const seen =
-      reading === null ? null : (aheadWords(reading, now) ?? otherHistoryWords(reading, leader, ofLeader));
-    return seen === null
-      ? []
-      : [memberFinding('newer-data', address, seen, ports.newerDataRemedy(address, leader))];
+    if (reading === null) return [];
+    const seen = aheadWords(reading, now) ?? otherHistoryWords(reading, leader, ofLeader);
+    if (seen !== null)
+      return [memberFinding('newer-data', address, seen, ports.newerDataRemedy(address, leader))];
+    if (now.mode === 'leader' && leading !== undefined) return [];
+    const uncompared = `its disk was not compared with that of the leader ${leader}, which has stopped answering or leading`;
+    return [unchecked('newer-data', address, uncompared, 'repeat the command')];
   });
 }
 

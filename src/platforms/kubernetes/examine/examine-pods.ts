@@ -1,7 +1,6 @@
 // The examination of a StatefulSet: the shared checks in each running container, and what only Kubernetes knows.
 
 import { type Examination, type ExamRequest, nothingFound } from '../../../engine/contract/examination.js';
-import { checkEffects } from '../../../engine/contract/check-codes.js';
 import { hostFault } from '../../../engine/contract/host-problem.js';
 import {
   unchecked,
@@ -9,6 +8,7 @@ import {
   type MemberChecks,
   type MemberFinding,
   withClusterFile,
+  worstFirst,
 } from '../../../engine/contract/member-checks.js';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
 import { defectFault } from '../../../engine/observe/member-problems.js';
@@ -69,9 +69,7 @@ export async function examinePods(
   const own = [...[...causes, ofResize].filter((cause) => cause !== null), ...ofSet].map((finding) =>
     withClusterFile(finding, clusterFile),
   );
-  const findings = [...own, ...checks.findings].toSorted(
-    (a, b) => checkEffects.indexOf(a.effect) - checkEffects.indexOf(b.effect),
-  );
+  const findings = worstFirst([...own, ...checks.findings]);
   const examined = { ...nothingFound, checks: { ...checks, findings } };
   if (plan === undefined) return examined;
   // A finding without a host does not block a repair, but these must.
