@@ -92,3 +92,9 @@ test('four of five are replaced: the fifth restarts while the fourth still serve
   });
   expect(handoverOf(plan)).toBeNull();
 });
+
+test('the only pod that clients know is away until the others find its new address', () => {
+  const plan = planOf(edits({ replace: replace(1, 3) }));
+  expect(expectedGapMs(plan)).toBeLessThan(5000);
+  expect(expectedGapMs({ ...plan, platform: 'kubernetes' })).toBeGreaterThan(30_000);
+});

@@ -7,6 +7,7 @@ import type { Finding, Plan, Stage, Step } from './plan.js';
 import { interrupting, type KnownChange, stepsWithoutKnownMember } from './known-members.js';
 import { restartMs } from './durations.js';
 import { addedMs } from './data-size.js';
+import { traitsOf } from './platform-traits.js';
 
 /** The part of a plan that tells which addresses come and go. */
 export type AddressChange = KnownChange & Pick<Plan, 'clientAddresses'>;
@@ -114,8 +115,8 @@ function onlyKnownFinding(plan: Plan, { stage, step }: Handover): Finding {
 }
 
 /** From the stop of a member until it serves again, in ms. */
-function awayMs({ size }: Pick<Plan, 'size'>): number {
-  return restartMs + addedMs('start', size);
+function awayMs({ size, platform }: Pick<Plan, 'size' | 'platform'>): number {
+  return (traitsOf(platform).returnMs ?? restartMs) + addedMs('start', size);
 }
 
 /** How often one client loses its connection. The number depends on the members that it happens to choose. */
