@@ -118,7 +118,7 @@ async function describeStatefulSet(
   const status = await readStatus(cluster, { clusterFile: file });
   printResult(context, status, viewsOf(statusDocument(status)));
   if (!isHealthy(status)) return exitStatus.notAsExpected;
-  context.say(`Restart the pods, the leader last: ${spell({ kind: 'restart' }, file)}`);
+  context.say(`When the pods need a restart: ${spell({ kind: 'restart' }, file)}`);
   return exitStatus.done;
 }
 

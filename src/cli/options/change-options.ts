@@ -50,6 +50,7 @@ export const commonChangeOptions = [
   '--move',
   '--add',
   '--remove',
+  '--replicas',
   '--rebuild',
   '--restart',
 ];

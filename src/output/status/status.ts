@@ -287,9 +287,9 @@ function healthNotes(status: ClusterStatus): readonly Span[] {
 
 /** The cluster file of a StatefulSet has no server list. `listLines` says which pod has which one. */
 function conflictLines({ conflicts, lists = [], platform = 'zookeeper' }: ClusterStatus): readonly string[] {
-  if (lists.length < 2 || !traitsOf(platform).capabilities.replicas) return conflicts.map(conflictWords);
+  if (lists.length === 0 || !traitsOf(platform).capabilities.replicas) return conflicts.map(conflictWords);
   const others = conflicts.filter(({ kind }) => kind !== 'server-list').map(conflictWords);
-  return others.length === conflicts.length ? others : [...others, 'The server lists of the pods differ.'];
+  return others.length === conflicts.length ? others : [...others, 'The server lists do not fit the pods.'];
 }
 
 function lostLockWords(run: string): string {

@@ -22,6 +22,7 @@ import {
 } from '../observe/pod-state.js';
 import { errorsInLog } from './pod-log.js';
 import { remedyInPod } from './pod-remedies.js';
+import { sizeRemedy } from './set-obstacles.js';
 
 /** Why the container of this member does not run. Null: it runs, or that is not known. Read-only. */
 export async function whyPodIsDown(
@@ -45,7 +46,9 @@ export async function whyPodIsDown(
         'pod-down',
         address,
         state.reason,
-        `read the events: ${kubectlLine(place, 'describe', 'statefulset', place.statefulSet)}`,
+        wantedPods(view.set).includes(address)
+          ? `read the events: ${kubectlLine(place, 'describe', 'statefulset', place.statefulSet)}`
+          : sizeRemedy,
       );
     case 'stuck':
       return memberFinding(
