@@ -50,7 +50,6 @@ export const commonChangeOptions = [
   '--move',
   '--add',
   '--remove',
-  '--replicas',
   '--rebuild',
   '--restart',
 ];
