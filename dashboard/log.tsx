@@ -77,6 +77,7 @@ function recordEvidence(record: JournalRecord): readonly string[] {
     case 'agent-ended':
     case 'task-acted':
     case 'reseed':
+    case 'disk-kept':
     case 'stage-done':
     case 'seeds-given-up':
     case 'members-given-up':

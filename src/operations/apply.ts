@@ -21,8 +21,10 @@ import {
   notifyFields,
   productionLoad,
   taskLossField,
+  giveUpDiskField,
 } from './run/run-choices.js';
 import { soakField, chosenSoakMs, withSoak } from './run/soak-option.js';
+import { givenUpDisksIn } from './planning/given-up-disks.js';
 
 const requestSchema = z.strictObject({
   ...commonFields,
@@ -31,6 +33,7 @@ const requestSchema = z.strictObject({
   ...ignoreField,
   ...taskLossField,
   ...clientsReadyField,
+  ...giveUpDiskField,
   ...soakField,
   /** The cluster file. Default: `succession.yaml` in the current folder. */
   cluster: lineSchema.optional(),
@@ -68,6 +71,7 @@ export function apply(options: ApplyOptions, operator: Operator = {}): Promise<A
     const review = { ...change.review, plan: withSoak(change.review.plan, soakMs) };
     if (!(await hasConsent(context, review))) return { kind: 'declined', review };
 
+    const givenUpDisks = givenUpDisksIn(review.plan, request.giveUpDisk);
     const folder = await announceRun(context);
     const end = await beginRun(context, {
       purpose: 'apply',
@@ -80,6 +84,7 @@ export function apply(options: ApplyOptions, operator: Operator = {}): Promise<A
         ...(request.allowTaskLoss ? { allowTaskLoss: true } : {}),
         ...(request.clientsReady ? { clientsReady: true } : {}),
         ...(request.askAboutClients ? { askAboutClients: true } : {}),
+        ...(givenUpDisks.length > 0 && { givenUpDisks }),
         ignore,
         load: productionLoad,
         notify: request,

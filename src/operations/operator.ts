@@ -11,6 +11,7 @@ import type { Address } from '../model/ensemble.js';
 import type { WriteProbeReading } from '../model/write-probe.js';
 import type { ConfirmedRisk } from '../planner/confirmed-risks.js';
 import type { Finding, Plan } from '../planner/plan.js';
+import type { OfferedCommand } from '../engine/contract/next-command.js';
 
 /**
  * Every member is optional. An operator without `confirm` consents to nothing, so `apply` changes nothing.
@@ -50,6 +51,8 @@ export interface AnnotatedPlan {
   readonly assumesHealth: boolean;
   /** Why `apply` would not start now, a clause each. Absent without a cluster, or if there is nothing to change. */
   readonly notReady?: readonly string[];
+  /** The commands that bring back the disks which the run will keep, and that free their space. */
+  readonly laterCommands?: readonly OfferedCommand[];
 }
 
 /** `unreachable`: no plan is safe; the findings and alternatives of `plan` say why, and what helps. */

@@ -26,6 +26,7 @@ import {
   saveRecipients,
   taskLossField,
   clientsReadyField,
+  giveUpDiskField,
 } from './run/run-choices.js';
 import { soakField } from './run/soak-option.js';
 import { makeStateFolder } from './state-folder.js';
@@ -33,6 +34,7 @@ import { clusterFileOfRun } from './trusted-files.js';
 import { resumeRecovery, rollbackRecovery } from '../engine/recovery/recovery-lifecycle.js';
 import { recoveryOf } from '../planner/recovery/recovery-plan.js';
 import { machinesNow } from '../engine/journal/moves.js';
+import { givenUpDisksIn } from './planning/given-up-disks.js';
 
 const requestSchema = z.strictObject({
   ...commonFields,
@@ -40,6 +42,7 @@ const requestSchema = z.strictObject({
   ...ignoreField,
   ...taskLossField,
   ...clientsReadyField,
+  ...giveUpDiskField,
   ...soakField,
   ...lossFields,
   /** The name of the run. Default: the newest unfinished run in `home`. */
@@ -112,7 +115,8 @@ async function continueRun(
   try {
     const cluster = await readCluster(clusterFile, context.signal);
     cluster.moves?.follow(machinesNow(state));
-    const choices = await continuedChoices(context, folder, state, request);
+    const giveUpDisk = givenUpDisksIn(state.plan, request.giveUpDisk);
+    const choices = await continuedChoices(context, folder, state, { ...request, giveUpDisk });
     // An operation that finds the run busy changes nothing, not even its recipients.
     if (await isWorkedOn(folder.path)) return { kind: 'busy', run: folder.run };
     const losses = await decideOnLosses(context, { cluster, state }, direction, request);

@@ -281,6 +281,7 @@ export const planSchema = z.object({
     'succession.plan/6',
     'succession.plan/7',
     'succession.plan/8',
+    'succession.plan/9',
   ]),
   createdBy: z.string(),
   /** The name in the cluster file. Null for a plan without one. */

@@ -19,6 +19,7 @@ import {
   soakOption,
   taskLossOption,
   withNotifyOptions,
+  giveUpDiskOption,
 } from '../options/run-options.js';
 import { commandAfterPlan, confirmedCommand } from '../plan/next-command.js';
 import { printPlan, showPlan } from '../plan/print-plan.js';
@@ -38,6 +39,7 @@ interface ApplyCommandOptions extends Omit<ChangeOptions, 'platform'>, NotifyOpt
   readonly soak?: string;
   readonly allowTaskLoss?: true;
   readonly clientsReady?: true;
+  readonly giveUpDisk: readonly string[];
 }
 
 export function applyCommand(program: Program): Command {
@@ -64,6 +66,7 @@ export function applyCommand(program: Program): Command {
     .addOption(soakOption())
     .addOption(taskLossOption())
     .addOption(clientsReadyOption())
+    .addOption(giveUpDiskOption())
     .common(...commonChangeOptions, '--cluster', '--dry-run', '--yes', '--confirm', '--approve')
     .example(
       'Replace a member, with succession.yaml in the current folder',
@@ -101,6 +104,7 @@ export function applyCommand(program: Program): Command {
         soak: options.soak,
         allowTaskLoss: options.allowTaskLoss,
         clientsReady: options.clientsReady,
+        giveUpDisk: options.giveUpDisk,
         askAboutClients: options.yes !== true,
         notifyCommand,
         notifyUrl,

@@ -28,6 +28,7 @@ interface RecoverCommandOptions extends NotifyOptions {
   readonly fromDisk?: string;
   readonly fromBackup?: string;
   readonly fromFolder?: string;
+  readonly before?: string;
   readonly takeOver: readonly string[];
   readonly allowDamagedSource?: true;
   readonly ignoreLogs?: true;
@@ -50,8 +51,9 @@ export function recoverCommand(program: Program): Command {
     )
     .addOption(repeatable('--replace <OLD=NEW>', 'give the server id of a gone host to a new host'))
     .option('--from-disk <A>', 'use the data of this host; default: the whole disk with the newest data')
-    .option('--from-backup <run>', 'use the backup of this run; with --from-disk, the backup on that host')
+    .option('--from-backup <run>', 'use this kept disk or backup; with --from-disk, that on this host')
     .option('--from-folder <path>', 'use the snapshots and logs in this folder of this machine')
+    .option('--before <zxid>', 'with --from-disk, use only the transactions before this one')
     .addOption(repeatable('--take-over <run>', 'replace an unfinished recovery that another machine began'))
     .option(
       '--allow-damaged-source',
@@ -95,8 +97,8 @@ export function recoverCommand(program: Program): Command {
         return promptForConsent(terminal, review, options, confirmedCommand(self, review.cluster));
       };
       const { cluster, gone, replace, takeOver, dryRun, notifyCommand, notifyUrl } = options;
-      const { fromDisk, fromBackup, fromFolder, allowDamagedSource, ignoreLogs } = options;
-      const source = { fromDisk, fromBackup, fromFolder, allowDamagedSource };
+      const { fromDisk, fromBackup, fromFolder, before, allowDamagedSource, ignoreLogs } = options;
+      const source = { fromDisk, fromBackup, fromFolder, before, allowDamagedSource };
       const wanted = { cluster, gone, replace, takeOver, ignoreLogs, dryRun, ...source };
       const request = { ...wanted, notifyCommand, notifyUrl, home: context.home, signal };
       const outcome = unlessFailed(context, await recover(request, { ...operator, confirm }));

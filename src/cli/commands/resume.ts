@@ -11,6 +11,7 @@ import {
   ignoreOption,
   taskLossOption,
   withNotifyOptions,
+  giveUpDiskOption,
 } from '../options/run-options.js';
 import { confirmedCommand } from '../plan/next-command.js';
 import { type ConsentOptions, declinedError, promptForConsent } from '../run/consent.js';
@@ -53,6 +54,7 @@ function continuing(program: Program, name: string, operation: typeof resume): E
     .option('--soak <duration>', 'new length of the soak, including the time already watched; 0 ends it')
     .addOption(taskLossOption())
     .addOption(clientsReadyOption())
+    .addOption(giveUpDiskOption())
     .addOption(detailsOption())
     .option(
       '--force',
@@ -70,6 +72,7 @@ function continuing(program: Program, name: string, operation: typeof resume): E
         force,
         down: options.down,
         gone: options.gone,
+        giveUpDisk: options.giveUpDisk,
         ...choices,
       };
       const confirm = (review: Review): Promise<Confirmation> => {

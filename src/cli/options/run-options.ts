@@ -45,3 +45,10 @@ export function taskLossOption(): Option {
 export function clientsReadyOption(): Option {
   return new Option('--clients-ready', 'do not wait until clients know the new members; not part of --yes');
 }
+
+export function giveUpDiskOption(): Option {
+  return repeatable(
+    '--give-up-disk <A>',
+    'go on although this member can have writes that the ensemble lacks; not part of --yes or --confirm',
+  );
+}

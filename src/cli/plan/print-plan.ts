@@ -17,11 +17,12 @@ import type { CommandContext } from '../terminal/terminal.js';
 export async function printPlan(
   context: CommandContext,
   plan: Plan,
-  about: Pick<SummaryContext, 'notes' | 'next' | 'assumesHealth' | 'notReady'>,
+  about: Pick<SummaryContext, 'notes' | 'next' | 'assumesHealth' | 'notReady' | 'laterCommands'>,
 ): Promise<void> {
   const measured = context.output === 'json' ? null : await measuredTimes(context.home, plan);
   const obstacles = (about.notReady ?? []).map((obstacle) => `Not ready: ${obstacle}`);
-  if (context.output !== 'text') context.say(...obstacles, ...(about.notes ?? []));
+  const later = (about.laterCommands ?? []).map(({ purpose, command }) => `${purpose}: ${command}`);
+  if (context.output !== 'text') context.say(...obstacles, ...(about.notes ?? []), ...later);
   printResult(context, plan, {
     text: (value, palette, columns) => planView(context, value, palette, { ...about, measured, columns }),
     markdown: (value) => planMarkdown(value, measured),
@@ -45,7 +46,9 @@ export function printChecklist(
 export async function showPlan(
   context: CommandContext,
   plan: Plan,
-  about: Pick<SummaryContext, 'assumesHealth' | 'notReady'> & { readonly notes: readonly string[] },
+  about: Pick<SummaryContext, 'assumesHealth' | 'notReady' | 'laterCommands'> & {
+    readonly notes: readonly string[];
+  },
 ): Promise<void> {
   const { terminal, palette } = context;
   if (context.output === 'json' && !terminal.canPrompt) return context.say(...about.notes);

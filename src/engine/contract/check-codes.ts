@@ -28,6 +28,7 @@ export type CheckEffect = (typeof checkEffects)[number];
 /** The code of each check is stable. `../failures/check-pages.ts` explains them. */
 export const effectOfCode = {
   'newer-data': 'other-data',
+  'former-data': 'other-data',
   'data-differ': 'other-data',
   'data-unwritable': 'no-election',
   'disk-full': 'no-election',

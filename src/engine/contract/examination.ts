@@ -30,6 +30,8 @@ export interface ExamRequest {
   readonly passingLists?: readonly Ensemble[];
   /** Also find what the hosts lack for these steps. */
   readonly plan?: PlannedSteps | undefined;
+  /** `--give-up-disk`. */
+  readonly givenUpDisks?: readonly Address[] | undefined;
   /** Gets a sentence every few seconds during a check that takes long. */
   readonly say?: ((text: string) => void) | undefined;
 }

@@ -17,6 +17,8 @@ export interface HostProblem {
   readonly seen: string;
   /** What the operator can do, as an instruction. */
   readonly remedy: string;
+  /** For a hint: commands that work after the run. */
+  readonly laterCommands?: Failure['commands'];
 }
 
 /** A problem that keeps the run from beginning. */
@@ -27,6 +29,11 @@ export function hostFault(host: string, seen: string, remedy: string): HostProbl
 /** A problem that the operator only needs to know. */
 export function hostHint(host: string, seen: string, remedy: string): HostProblem {
   return { kind: 'hint', host, seen, remedy };
+}
+
+/** A hint as a note of a plan. */
+export function hintNote({ host, seen, remedy }: HostProblem): string {
+  return `${host} ${seen}; ${remedy}.`;
 }
 
 /** The same problem, for a host that is no part of the ensemble yet. A hint stays a hint. */

@@ -69,6 +69,11 @@ export function weakensMember({ effect }: MemberFinding): boolean {
   return effect === 'other-data' || effect === 'no-election' || effect === 'no-vote' || effect === 'no-start';
 }
 
+/** Whether the disk of the finding's host has acknowledged writes that the ensemble does not serve. */
+export function hasOtherHistory({ code, effect, host }: MemberFinding): boolean {
+  return (code === 'newer-data' || code === 'former-data') && effect !== 'unchecked' && host !== null;
+}
+
 /** Whether the finding can keep a run from beginning. */
 export function isDefect(finding: MemberFinding): boolean {
   return weakensMember(finding) || finding.effect === 'no-run';

@@ -31,8 +31,13 @@ export type NextCommand =
   /** The hosts at the same place of both lists replace each other. */
   | { readonly kind: 'exchange'; readonly leaving: readonly Address[]; readonly joining: readonly Address[] }
   | { readonly kind: 'recover' | 'try-recovery'; readonly lost: readonly LostMember[] }
-  | { readonly kind: 'recover-from-disk'; readonly host: Address }
-  | { readonly kind: 'restore-backup'; readonly run: string };
+  | { readonly kind: 'recover-from-disk'; readonly host: Address; readonly before?: string | undefined }
+  | {
+      readonly kind: 'restore-backup';
+      readonly run: string;
+      readonly host?: Address;
+      readonly before?: string | undefined;
+    };
 
 /** A command line, and what it does. */
 export type OfferedCommand = NonNullable<Failure['commands']>[number];
@@ -99,14 +104,23 @@ function wordsOf(next: NextCommand): readonly string[] {
     case 'try-recovery':
       return ['recover', ...replacements(next.lost)];
     case 'recover-from-disk':
-      return ['recover --from-disk', next.host];
+      return ['recover --from-disk', next.host, ...optional('--before', next.before)];
     case 'restore-backup':
-      return ['recover --from-backup', next.run];
+      return [
+        'recover --from-backup',
+        next.run,
+        ...optional('--from-disk', next.host),
+        ...optional('--before', next.before),
+      ];
   }
 }
 
 function each(option: string, values: readonly string[] = []): readonly string[] {
   return values.map((value) => `${option} ${value}`);
+}
+
+function optional(option: string, value: string | undefined): readonly string[] {
+  return value === undefined ? [] : [option, value];
 }
 
 function continuationOptions({

@@ -9,6 +9,7 @@ import type { Condition, Expectation } from './expectation.js';
 import type { HostObservation, HostQuestions, HostUnknown, SeedObservation } from './observation.js';
 import type { TaskOutputs } from './task-data.js';
 import type { IgnoredName } from './task-kinds.js';
+import type { RunDisks } from './kept-disk.js';
 
 /**
  * `unknown` is neither success nor failure. After a broken SSH connection, for example, the script can have done nothing, a
@@ -37,6 +38,8 @@ export interface ActionContext {
   readonly shortcuts?: StepShortcuts | undefined;
   /** The instance that the step has journalled. The action must stop no other one. */
   readonly instance?: string | undefined;
+  /** Absent outside a run: an action then keeps the files of each disk that it empties. */
+  readonly disks?: RunDisks | undefined;
   readonly signal: AbortSignal;
   /** Whether the operator has requested a pause. An action that waits for a person then ends with an unknown outcome. */
   readonly pauseRequested?: () => boolean;

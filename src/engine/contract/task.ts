@@ -11,6 +11,7 @@ import type { TaskOutputs, TaskPart, TaskProgress } from './task-data.js';
 import type { AgentEvent, AgentRecords } from './task-data-dcos.js';
 import type { IgnoredName, TaskKind } from './task-kinds.js';
 import type { TaskAnswer, TaskQuestion } from './task-question.js';
+import type { RunDisks } from './kept-disk.js';
 
 export type TaskReading =
   | { readonly kind: 'done'; readonly evidence: readonly string[]; readonly outputs?: TaskOutputs }
@@ -63,6 +64,8 @@ export interface TaskContext {
   /** See {@link outputsOf}. */
   readonly outputs: TaskOutputs;
   readonly journal: TaskJournal;
+  /** For the actions of the task. */
+  readonly disks?: RunDisks | undefined;
   /** Whether the operator has requested a pause. A long task should then end soon, with an unknown outcome. */
   readonly pauseRequested: () => boolean;
   /** Aborts when the task must end at once. */

@@ -9,15 +9,28 @@ const rebuild = 'Run `succession apply --rebuild HOST`. The member gets the data
 const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
   'newer-data': {
     meaning:
-      'A member does not serve, and its disk is ahead of the leader. It can have the only good data. No plan runs, because a restart, a rebuild or a removal could destroy them.',
+      'A member does not serve, and its disk has another history than the ensemble. It can have the only good data. No plan runs without `--give-up-disk HOST`.',
     cause:
-      'Members with empty or restored disks have elected a leader without it, or it has returned from another ensemble.',
+      'Members with empty or reverted disks have elected a leader without it, or it has returned from another ensemble.',
     evidence:
-      "Its `currentEpoch` or its last zxid is above the leader's. The zxid comes from its newest log or snapshot. A higher `acceptedEpoch` alone does not count. Or the leader has begun anew: for example, the member's log ends with zxid 0x100000009 at 10:00, and the leader's oldest log begins with 0x100000001 at 10:05.",
+      "Its `currentEpoch` or its last zxid is above the leader's. Or a serving member has another transaction under one of its zxids. Or the served history has skipped transactions for which clients got answers. The unanswered last transactions of a crashed leader do not count, and neither does a higher `acceptedEpoch`.",
     remedy: [
       'Do not restart any member: after some elections, this member would join and take the data of the others.',
       'Decide which data are right. `succession recover --from-disk HOST` gives the data of that host to all members, and keeps a copy of each disk.',
+      'If the served data are right, `succession apply --rebuild HOST --give-up-disk HOST` needs no outage, and keeps the files of that host.',
       'On DC/OS, read `docs/how-to/lost-quorum-on-dcos.md`.',
+    ],
+  },
+  'former-data': {
+    meaning:
+      'The ensemble has lost data that a backup, or an older log of a serving member, still has. No run deletes that backup. With such a log, no plan runs without `--give-up-disk HOST`.',
+    cause:
+      'Most disks were emptied or reverted. Or a single server became one of three, and the two empty ones elected each other.',
+    evidence:
+      'As for `newer-data`. Of a serving member, only `--deep` reads all logs. Backups from before a recovery do not count.',
+    remedy: [
+      'Decide soon which data are right: autopurge deletes old logs. `succession status` prints the `recover` command that brings the former data back.',
+      'If the served data are right, move the backup out of `succession-backup`. For a log, run `succession apply --rebuild HOST --give-up-disk HOST`, which keeps the files.',
     ],
   },
   'data-differ': {

@@ -135,6 +135,10 @@ export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
     level: 'info',
     message: ({ by, hosts }) => `${by} removes the server that only copies the data on ${hosts.join(', ')}`,
   },
+  'disk-kept': {
+    level: 'warning',
+    message: ({ kept: { host, folder, reason } }) => `the files of ${host} are kept in ${folder}: ${reason}`,
+  },
   'members-given-up': {
     level: 'warning',
     message: ({ by, members }) =>

@@ -18,6 +18,7 @@ import { narrowChecks, taskKinds } from '../contract/task-kinds.js';
 import { runSettingsSchema } from '../contract/settings.js';
 import { stepKinds } from '../../model/stage.js';
 import { planSchema, shortcutsSchema, stageSchema } from '../../planner/plan.js';
+import { keptDiskSchema } from '../contract/kept-disk.js';
 
 const address = z.string().min(1);
 const addresses = z.array(address).readonly();
@@ -60,6 +61,8 @@ const runOptionsSchema = z.object({
   allowTaskLoss: z.literal(true).optional(),
   /** Set after `--clients-ready`. */
   clientsReady: z.literal(true).optional(),
+  /** `--give-up-disk`. */
+  givenUpDisks: addresses.optional(),
   /** Set if the run asks before it restarts the only member that the clients know. */
   askAboutClients: z.literal(true).optional(),
   /** Set after `--soak` of `resume` or `rollback`. It replaces the length in the plan. */
@@ -179,6 +182,7 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
       'succession.journal/6',
       'succession.journal/7',
       'succession.journal/8',
+      'succession.journal/9',
     ]),
     version: z.string(),
     run: z.string(),
@@ -247,6 +251,8 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
   }),
   /** The data of the server on `host` differ from the leader's, so it will start again from an empty disk. */
   event('reseed', { stage, host: address, evidence: z.string() }),
+  /** A step has kept the files of a member. Releases before 0.4.0 can't read this line, and say so. */
+  event('disk-kept', { schema: z.literal('succession.journal/9'), kept: keptDiskSchema }),
   /** The remaining steps of a stage are not the `planned` ones: another member leads, or see `unneededSteps`. */
   event('steps-reordered', {
     leader: address.nullable(),

@@ -186,6 +186,7 @@ function applyEvent(draft: Draft, record: LaterRecord, at: number): void {
       stage.endedAt = at;
       stage.epochAfter = record.epoch;
       return;
+    case 'disk-kept':
     case 'seeds-given-up':
       return;
     case 'members-given-up':

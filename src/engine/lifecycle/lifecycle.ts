@@ -124,7 +124,10 @@ export async function startRun(ports: RunPorts, request: NewRun): Promise<Lifecy
     const home = dirname(dirname(folder.path));
     if (before.kind === 'held' && !(await releaseEnded(ports, home, before.by)))
       return removeFolder(folder, { kind: 'locked', by: before.by });
-    const unexpected = await preflight(ports.platform, plan, ports.signal, request.areHostsReady, ports.note);
+    const unexpected = await preflight(ports.platform, plan, ports.signal, request.areHostsReady, {
+      say: ports.note,
+      givenUpDisks: ports.options?.givenUpDisks,
+    });
     if (unexpected?.kind === 'refused') return removeFolder(folder, unexpected);
     const { journal, log } = await openLog(ports, folder.journal, null);
     return withJournalClosed(journal, async () => {
@@ -217,6 +220,7 @@ const journalVersions = {
   'succession.plan/6': 'succession.journal/6',
   'succession.plan/7': 'succession.journal/7',
   'succession.plan/8': 'succession.journal/8',
+  'succession.plan/9': 'succession.journal/9',
 } as const;
 
 export function runStartedEvent(ports: RunPorts, request: NewRun): RunEvent {
@@ -252,7 +256,10 @@ export async function resumeRun(ports: RunPorts, folder: RunFolder): Promise<Lif
 async function checkAgain(ports: RunPorts, folder: RunFolder, state: RunState): Promise<LifecycleEnd | null> {
   const holder = await ports.lock.holder(ports.signal);
   if (holder.kind === 'held' && holder.by.run !== state.run) return { kind: 'locked', by: holder.by };
-  const unexpected = await preflight(ports.platform, state.plan, ports.signal, false, ports.note);
+  const unexpected = await preflight(ports.platform, state.plan, ports.signal, false, {
+    say: ports.note,
+    givenUpDisks: ports.options?.givenUpDisks,
+  });
   if (unexpected === null) return null;
   if (unexpected.kind === 'refused')
     return { kind: 'refused', failure: await withWaysOn(ports, state, unexpected.failure) };

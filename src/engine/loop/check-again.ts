@@ -47,7 +47,7 @@ export async function checkMembersAgain(
   const { readiness, withOtherData } = await examineFor(
     platform,
     rest,
-    { depth: 'quick', clusterFile: state.clusterFile },
+    { depth: 'quick', clusterFile: state.clusterFile, givenUpDisks: state.options?.givenUpDisks },
     signal,
   );
   const { faults } = readiness;
@@ -115,6 +115,7 @@ export function ignoringDataOf(run: Run, hosts: readonly Address[]): Run {
   };
   return {
     ...run,
+    withOtherData: hosts,
     writeProbe: { ...writeProbe, moveTo: (addresses) => writeProbe.moveTo(others(addresses)) },
     platform: {
       ...platform,

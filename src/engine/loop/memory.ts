@@ -4,6 +4,7 @@
 // longer at its first gate, and compares the remaining steps with the plan instead of with the previous round.
 
 import type { StepAction } from '../journal/events.js';
+import type { Address } from '../../model/ensemble.js';
 
 export interface Memory {
   /** The steps that should come next. If the proof finds another order, the run journals that. */
@@ -19,6 +20,8 @@ export interface Memory {
   stepBegunMs: number | null;
   /** How many further faults the last proof tolerated. */
   provedFaults: number | null;
+  /** The members that have served at a gate before a step. */
+  readonly served: Set<Address>;
 }
 
 export function emptyMemory(): Memory {
@@ -28,5 +31,6 @@ export function emptyMemory(): Memory {
     owedEpoch: null,
     stepBegunMs: null,
     provedFaults: null,
+    served: new Set(),
   };
 }

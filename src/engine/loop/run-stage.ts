@@ -14,6 +14,7 @@ import { defectBeforeStep } from './check-again.js';
 import { decide, type Decision } from './decide.js';
 import { idleSteps, observeAndProve, type ProvedRound, type StageLoop } from './observe-and-prove.js';
 import { takeStep } from './take-step.js';
+import { servingOf } from '../observe/cluster-snapshot.js';
 
 const goOn: WaitEnd = { kind: 'continue' };
 const fencePollMs = 3000;
@@ -86,7 +87,8 @@ async function takeNextStep(
   const defect = await defectBeforeStep(run, stage, step, round);
   if (defect !== null) return stopped(defect);
   memory.stepBegunMs = run.elapsedMs();
-  const result = await takeStep(run, stage, step, round);
+  for (const address of servingOf(round.gate.services)) memory.served.add(address);
+  const result = await takeStep(run, { stage, memory }, step, round);
   if (result.kind === 'failed') return stopped(result.failure);
   // Example: `update zk-0` has waited for the new server list in the chart, and has not evicted zk-0. It is still the next step.
   const isRepeated =

@@ -1,6 +1,5 @@
 // Takes one step: checks the lock, journals the intent, lets the platform act, and journals the outcome.
 
-import type { Stage } from '../../planner/plan.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import { stepVerb } from '../../planner/work/stage-work.js';
 import type { PauseWatch } from '../../time/pause-watch.js';
@@ -13,8 +12,9 @@ import { observeServices, servingOf } from '../observe/cluster-snapshot.js';
 import type { Run } from '../run/run.js';
 import { evidenceOf } from '../tasks/run-tasks.js';
 import { actionFor } from './action-for.js';
-import type { PassedGate, ProvedRound } from './observe-and-prove.js';
+import type { PassedGate, ProvedRound, StageLoop } from './observe-and-prove.js';
 import { stepShortcuts } from './step-shortcuts.js';
+import { runDisks } from '../run/run-disks.js';
 
 /** Each result is named by what the loop must do about it. */
 export type StepResult =
@@ -25,14 +25,19 @@ export type StepResult =
   /** The run must stop. */
   | { readonly kind: 'failed'; readonly failure: Failure };
 
-export function takeStep(run: Run, stage: Stage, step: PlannedStep, round: ProvedRound): Promise<StepResult> {
+export function takeStep(
+  run: Run,
+  loop: Pick<StageLoop, 'stage' | 'memory'>,
+  step: PlannedStep,
+  round: ProvedRound,
+): Promise<StepResult> {
   return run.lock.guard(async (watch): Promise<StepResult> => {
     // The lock is a node in the ensemble. While no member leads, no other process can have taken it.
     const lock: LockStanding = round.stageState.leader === null ? { kind: 'held' } : await run.lock.confirm();
     const isOutdated = lock.kind === 'held' && !(await isGateStillTrue(run, round.gate));
     if (run.signal.aborted || isOutdated) return { kind: 'not-begun' };
     if (lock.kind !== 'held') return { kind: 'failed', failure: lock.failure };
-    return performStep(run, stage, step, round, watch);
+    return performStep(run, loop, step, round, watch);
   });
 }
 
@@ -55,7 +60,7 @@ async function isGateStillTrue(run: Run, { services, askedAtMs }: PassedGate): P
  */
 async function performStep(
   run: Run,
-  stage: Stage,
+  { stage, memory }: Pick<StageLoop, 'stage' | 'memory'>,
   step: PlannedStep,
   round: ProvedRound,
   { signal, check }: PauseWatch,
@@ -77,6 +82,7 @@ async function performStep(
     ignored: run.ignored,
     shortcuts,
     instance,
+    disks: runDisks(run, [...memory.served]),
     signal,
     pauseRequested: run.pauseRequested,
     say: (text) => run.onTaskProgress?.({ kind: 'note', text }),

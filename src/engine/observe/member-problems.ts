@@ -44,7 +44,7 @@ export interface ExaminedPlan {
 export async function examineFor(
   platform: Pick<Platform, 'examine'>,
   plan: RemainingPlan,
-  request: Pick<ExamRequest, 'depth' | 'say' | 'clusterFile' | 'plan'>,
+  request: Pick<ExamRequest, 'depth' | 'say' | 'clusterFile' | 'plan' | 'givenUpDisks'>,
   signal: AbortSignal,
 ): Promise<ExaminedPlan> {
   const { from, gone, stages } = plan;
@@ -67,7 +67,7 @@ export async function examineFor(
   );
   const { findings } = checks;
   return {
-    readiness: readinessOf([...problemsOf(plan, findings, added), ...problems]),
+    readiness: readinessOf([...problemsOf(plan, findings, added, request.givenUpDisks), ...problems]),
     used,
     findings,
     withOtherData: findings.flatMap(({ effect, host }) => (effect === 'other-data' ? (host ?? []) : [])),
@@ -94,9 +94,10 @@ export function problemsOf(
   plan: Pick<RemainingPlan, 'observers' | 'stages'>,
   findings: readonly MemberFinding[],
   added: readonly Address[] = [],
+  givenUpDisks: readonly Address[] = [],
 ): readonly HostProblem[] {
   const { stages } = plan;
-  const defects = findings.filter(isDefect);
+  const defects = findings.filter((finding) => isDefect(finding) && !isAboutHistory(finding));
   const isRepair = defects.some((defect) => repairOf(stages, defect) !== null);
   const notListening = defects.flatMap(({ code, host }) =>
     code === 'election-port-closed' ? (host ?? []) : [],
@@ -104,8 +105,6 @@ export function problemsOf(
   const problems = defects.flatMap((defect): readonly HostProblem[] => {
     const { code, host, remedy } = defect;
     const fault = defectFault(defect);
-    // It can have the only good data, so no plan counts as its repair.
-    if (code === 'newer-data') return [fault];
     if (host !== null && added.includes(host)) return [ofNewMember(fault)];
     if (code === 'old-address') return votesBeforeRestart(stages, host) ? [fault] : [];
     // A member that starts asks a quorum who leads, so even a step without an election needs this vote.
@@ -121,11 +120,36 @@ export function problemsOf(
       : [fault];
   });
   return [
+    ...historyProblems(findings.filter(isDefect).filter(isAboutHistory), givenUpDisks),
     ...problems,
     ...failedStartHints(stages, findings),
     ...uncheckedHints(findings),
     ...changeHints(findings),
     ...adviceHints(findings),
+  ];
+}
+
+function isAboutHistory({ code }: MemberFinding): boolean {
+  return code === 'newer-data' || code === 'former-data';
+}
+
+/** Such a disk can have the only good data, so no plan counts as its repair. A backup, which has no host, is in no danger. */
+function historyProblems(
+  defects: readonly MemberFinding[],
+  givenUpDisks: readonly Address[],
+): readonly HostProblem[] {
+  const ofBackup = defects.find(({ host }) => host === null);
+  return [
+    ...defects.filter(({ host }) => host !== null && !givenUpDisks.includes(host)).map(defectFault),
+    ...(ofBackup === undefined
+      ? []
+      : [
+          hostHint(
+            'Data are missing:',
+            ofBackup.seen,
+            'the run keeps that backup, and `succession status` says how to restore it',
+          ),
+        ]),
   ];
 }
 

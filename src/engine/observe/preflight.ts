@@ -33,6 +33,7 @@ import { withCauses } from './failure-causes.js';
 import { changesListByRestarts, examineFor } from './member-problems.js';
 import { readState } from './observe-stage.js';
 import { inOtherEnsemble, remarksOf } from './state-failures.js';
+import type { ExamRequest } from '../contract/examination.js';
 
 /**
  * Why a run can't begin.
@@ -54,9 +55,11 @@ export async function preflight(
   plan: Plan,
   signal: AbortSignal,
   areReady = false,
-  say?: (text: string) => void,
+  request: Pick<ExamRequest, 'say' | 'givenUpDisks'> = {},
 ): Promise<PreflightEnd | null> {
-  const examined = areReady ? null : await examineFor(platform, plan, { depth: 'deep', plan, say }, signal);
+  const examined = areReady
+    ? null
+    : await examineFor(platform, plan, { depth: 'deep', plan, ...request }, signal);
   if (examined !== null && examined.readiness.kind !== 'ready') {
     const kind = examined.readiness.kind === 'new-members-not-ready' ? 'stopped' : 'refused';
     return { kind, failure: notReadyForPlan(examined.readiness) };

@@ -37,6 +37,8 @@ export interface Run extends GatePorts {
   readonly runTasks?: RunTasks;
   /** The kinds of tasks whose failures the operator ignores with `--ignore`. */
   readonly ignored?: readonly IgnoredName[];
+  /** The members that had other data than the rest when the present stage began. */
+  readonly withOtherData?: readonly Address[];
   /** The operator, as `user@host`. */
   readonly by: string;
   /** Where a person approves steps. Without it, a run that needs an approval pauses. */

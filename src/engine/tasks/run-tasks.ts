@@ -15,6 +15,7 @@ import { seenLines } from '../journal/event-wording.js';
 import type { RunState } from '../journal/run-state.js';
 import type { Run } from '../run/run.js';
 import { askOperator } from './ask-operator.js';
+import { runDisks } from '../run/run-disks.js';
 
 /** How a list of tasks ended. `interrupted` means that the operator has paused or stopped the run. */
 export type TasksEnd =
@@ -64,6 +65,7 @@ export function contextOf(run: RunOfTasks, { id }: Task): TaskContext {
     clusterFile: state.clusterFile,
     id: `${state.run}-${id}`,
     outputs: outputsOf(state),
+    disks: runDisks(run),
     signal,
     now,
     elapsedMs,

@@ -1,7 +1,7 @@
 // Finds out whether `apply` would start a plan now, with the checks that `apply` itself makes. Read-only.
 
 import type { Failure } from '../../engine/contract/failure.js';
-import type { HostProblem } from '../../engine/contract/host-problem.js';
+import { type HostProblem, hintNote } from '../../engine/contract/host-problem.js';
 import type { MemberFinding } from '../../engine/contract/member-checks.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
 import type { Platform } from '../../engine/contract/platform.js';
@@ -19,12 +19,16 @@ import { zookeeperLock } from '../../servers/nodes/cluster-lock.js';
 import { pause } from '../../remote/pause.js';
 import { deepCheckLimitMs, within } from '../cluster/cluster.js';
 import type { OperationContext } from '../operate.js';
+import { givenUpDisksIn } from './given-up-disks.js';
+import type { OfferedCommand } from '../../engine/contract/next-command.js';
 
 /** A plan and its cluster, which has all hosts of the plan. */
 interface PlannedCluster {
   readonly file: string;
   readonly cluster: LiveCluster;
   readonly plan: Plan;
+  /** `--give-up-disk`, as typed. */
+  readonly giveUpDisk?: readonly string[] | undefined;
   readonly observers: readonly KnownObserver[];
   /** What the members have reported a moment ago. Null: they were not asked. */
   readonly snapshot: ClusterSnapshot | null;
@@ -39,6 +43,7 @@ interface PlanReadiness {
   readonly obstacles: readonly string[];
   /** Remedies and hints, a sentence each. */
   readonly notes: readonly string[];
+  readonly laterCommands: readonly OfferedCommand[];
   readonly findings: readonly MemberFinding[];
 }
 
@@ -49,13 +54,14 @@ interface PlanReadiness {
  */
 export async function checkReadiness(
   { signal: stop, say, home }: OperationContext,
-  { file, cluster, plan, observers, snapshot: known }: PlannedCluster,
+  { file, cluster, plan, observers, snapshot: known, giveUpDisk }: PlannedCluster,
   purpose: 'plan' | 'apply',
 ): Promise<PlanReadiness> {
   const platform = cluster.platformFor(observers, plan);
+  const givenUpDisks = givenUpDisksIn(plan, giveUpDisk);
   const [{ readiness, used, findings }, snapshot] = await Promise.all([
     within(deepCheckLimitMs, stop, (signal) =>
-      examineFor(platform, plan, { depth: 'deep', plan, say, clusterFile: file }, signal),
+      examineFor(platform, plan, { depth: 'deep', plan, say, clusterFile: file, givenUpDisks }, signal),
     ),
     within(30_000, stop, (signal) => snapshotFor(platform, plan, signal, known)),
   ]);
@@ -78,13 +84,14 @@ export async function checkReadiness(
       : null;
   return {
     findings,
+    laterCommands: hints.flatMap(({ laterCommands = [] }) => laterCommands),
     refusal: kind === 'not-ready' ? notReadyForPlan(readiness) : null,
     areHostsReady: kind === 'ready' && used.length === 0,
     obstacles: failure === null ? faults.map(({ host, seen }) => `${host}: ${seen}`) : [failure.message],
     notes: [
       ...new Set(faults.map(faultNote)),
       ...(failure === null ? [] : [failureNote(failure)]),
-      ...hints.map(({ host, seen, remedy }) => `${host} ${seen}; ${remedy}.`),
+      ...hints.map(hintNote),
     ],
   };
 }

@@ -55,6 +55,8 @@ import { faultFinding } from '../../planner/findings/request-findings.js';
 
 /** A cluster file and the cluster that it describes. */
 export interface NamedCluster {
+  /** `--give-up-disk`, as typed. */
+  readonly giveUpDisk?: readonly string[] | undefined;
   readonly file: string;
   readonly cluster: LiveCluster;
 }
@@ -145,7 +147,7 @@ async function planChecked(
   const cluster = await withPlannedHosts(named.cluster, plan);
   const withRecent = await withRecentMembers(context.home, named, plan);
   const configured = await withNewConfiguration(cluster, withClientAddresses(withRecent, cluster), signal);
-  const subject = { file: named.file, cluster, plan: configured, observers, snapshot };
+  const subject = { ...named, cluster, plan: configured, observers, snapshot };
   const readiness = await checkReadiness(context, subject, purpose);
   const restarts =
     needed === null ? restartsNeeded(plan, readiness.findings, readiness.refusal !== null) : null;
@@ -163,6 +165,7 @@ async function planChecked(
     ],
     assumesHealth,
     notReady: readiness.obstacles,
+    laterCommands: readiness.laterCommands,
   };
   return { planned, snapshot, readyAtMs: readiness.areHostsReady ? performance.now() : null };
 }

@@ -42,6 +42,7 @@ interface ReviewRequest extends Omit<ChangeRequest, 'platform'> {
   readonly plan?: Input | undefined;
   readonly dryRun: boolean;
   readonly backup: boolean;
+  readonly giveUpDisk: readonly string[];
 }
 
 /** A plan that can start if the operator consents. `cluster` has all hosts of the plan. */
@@ -72,7 +73,11 @@ export async function reviewChange(
     );
   const file = clusterFile(context, request.cluster);
   const described = await readCluster(file, context.signal);
-  const named = { file, cluster: request.backup ? described : withoutBackup(described) };
+  const named = {
+    file,
+    cluster: request.backup ? described : withoutBackup(described),
+    giveUpDisk: request.giveUpDisk,
+  };
   const purpose = request.dryRun ? 'plan' : 'apply';
   const {
     planned,
@@ -95,13 +100,14 @@ export async function reviewChange(
     ...observerNotes(observers, cluster.hosts.listed),
     ...unmonitoredWords([...(snapshot?.services.values() ?? [])]),
   ]);
-  const { assumesHealth, notReady = [] } = planned;
+  const { assumesHealth, notReady = [], laterCommands = [] } = planned;
   const review = {
     cluster: cluster.name,
     plan,
     notes: [...notes],
     assumesHealth,
     notReady,
+    laterCommands,
     risks: confirmedRisks(plan),
   };
   return { kind: 'ready', review, file, cluster, observers, snapshot, readyAtMs };
@@ -111,7 +117,7 @@ export async function reviewChange(
 async function provedPlan(
   context: OperationContext,
   given: { readonly name: string; readonly plan: Plan },
-  { file, cluster }: NamedCluster,
+  { file, cluster, giveUpDisk }: NamedCluster,
   purpose: 'plan' | 'apply',
 ): Promise<LivePlan> {
   const faults = [...misfits(given.plan, cluster, file)];
@@ -129,11 +135,23 @@ async function provedPlan(
   const hasObservers = traitsOf(cluster.platform).capabilities.observers;
   const snapshot = hasObservers ? await observeCluster(cluster, context.signal) : null;
   const observers = snapshot === null ? [] : observersIn(snapshot, cluster.ensemble);
-  const subject = { file, cluster: await withPlannedHosts(cluster, plan), plan, observers, snapshot };
+  const subject = {
+    file,
+    cluster: await withPlannedHosts(cluster, plan),
+    plan,
+    observers,
+    snapshot,
+    giveUpDisk,
+  };
   // The run itself refuses hosts that are not ready.
   const readiness = await checkReadiness(context, subject, purpose);
   return {
-    planned: { ...planned, notes: [...notes, ...readiness.notes], notReady: readiness.obstacles },
+    planned: {
+      ...planned,
+      notes: [...notes, ...readiness.notes],
+      notReady: readiness.obstacles,
+      laterCommands: readiness.laterCommands,
+    },
     snapshot,
     readyAtMs: readiness.areHostsReady ? performance.now() : null,
   };

@@ -5,7 +5,7 @@ import { resolve } from 'node:path';
 import * as z from 'zod';
 import { parseReplacement } from '../../model/address-sets/address-list.js';
 import type { Address } from '../../model/ensemble.js';
-import { runNameSchema } from '../../planner/recovery/recovery.js';
+import { runNameSchema, zxidSchema } from '../../planner/recovery/recovery.js';
 import type { LostAndNew } from '../../planner/recovery/recovery-plan.js';
 import type { WantedSource } from '../../platforms/contract/recovery-request.js';
 import { lineSchema } from '../operate.js';
@@ -24,6 +24,8 @@ export const recoveryFields = {
   fromBackup: runNameSchema.optional(),
   /** A folder on this machine with the snapshots and logs that all servers get, or with their `version-2`. */
   fromFolder: lineSchema.min(1).optional(),
+  /** With `fromDisk`: a zxid such as `0x100000261`. Only the transactions before it count. */
+  before: lineSchema.optional(),
   /** Unfinished recoveries of other machines that will not continue. */
   takeOver: z.array(runNameSchema).readonly().default([]),
   /** Accept a source that lacks transactions, or that could not be read to its end. The consent to the plan does not. */
@@ -71,7 +73,12 @@ export function lostHostsOf(
 
 /** Throws bad input if the options name two sources. */
 export function sourceOf(
-  { fromDisk, fromBackup, fromFolder }: Pick<RecoveryFields, 'fromDisk' | 'fromBackup' | 'fromFolder'>,
+  {
+    fromDisk,
+    fromBackup,
+    fromFolder,
+    before,
+  }: Pick<RecoveryFields, 'before' | 'fromDisk' | 'fromBackup' | 'fromFolder'>,
   names: KnownNames = noNames,
 ): WantedSource {
   const host = fromDisk === undefined ? null : oneAddress(fromDisk, kind, '--from-disk', names.servers);
@@ -80,7 +87,20 @@ export function sourceOf(
       '--from-folder can’t be combined with --from-disk or --from-backup.',
       '  Name one source for the data.',
     );
+  const part = before === undefined ? {} : { before: zxidBefore(before, host) };
   if (fromFolder !== undefined) return { kind: 'folder', path: resolve(fromFolder) };
-  if (fromBackup !== undefined) return { kind: 'backup', run: fromBackup, host };
-  return host === null ? { kind: 'best-disk' } : { kind: 'disk', host };
+  if (fromBackup !== undefined) return { kind: 'backup', run: fromBackup, host, ...part };
+  return host === null ? { kind: 'best-disk' } : { kind: 'disk', host, ...part };
+}
+
+function zxidBefore(typed: string, host: Address | null): string {
+  const zxid = zxidSchema.safeParse(typed.trim().toLowerCase());
+  if (!zxid.success)
+    throw badInput(`--before: '${typed}' is no zxid.`, '  Write it as ZooKeeper does, such as 0x100000261.');
+  if (host === null)
+    throw badInput(
+      '--before needs --from-disk: two disks can have other transactions under one zxid.',
+      '  Name the host.',
+    );
+  return zxid.data;
 }

@@ -15,6 +15,7 @@ import { badInput } from '../problem.js';
 import { usualRehearsal } from '../rehearsal/repeat-simulation.js';
 import { refuseForeign } from '../trusted-files.js';
 import { chosenSoakMs } from './soak-option.js';
+import { hostsList } from '../planning/typed-hosts.js';
 
 /** Whether the text is a URL that can get notifications. */
 export function isWebAddress(text: string): boolean {
@@ -58,6 +59,11 @@ export const clientsReadyField = {
   clientsReady: z.boolean().default(false),
 };
 
+export const giveUpDiskField = {
+  /** Members whose disks the run may empty or start although they have another history, or although their files can't be kept. */
+  giveUpDisk: hostsList.default([]),
+};
+
 /** The checks that an operator can ignore. */
 export const ignorableKinds: readonly IgnoredName[] = [
   ...taskKinds.filter((kind) => taskTraits[kind].ignorable),
@@ -85,6 +91,7 @@ export interface FurtherChoices extends NotifyOptions {
   readonly ignore: readonly string[];
   readonly allowTaskLoss?: boolean | undefined;
   readonly clientsReady?: boolean | undefined;
+  readonly giveUpDisk?: readonly string[] | undefined;
   readonly soak?: string | 0 | undefined;
 }
 
@@ -172,10 +179,12 @@ export async function continuedChoices(
     .map((kind) => `--ignore ${kind}`);
   const saved = await savedRecipients(folder);
   const soakMs = chosenSoakMs(given.soak);
+  const givenUpDisks = [...new Set([...(before.givenUpDisks ?? []), ...(given.giveUpDisk ?? [])])];
   const kept = [
     ...(before.backup ? [] : ['--no-backup']),
     ...(before.allowTaskLoss === true ? ['--allow-task-loss'] : []),
     ...(before.clientsReady === true ? ['--clients-ready'] : []),
+    ...(before.givenUpDisks ?? []).map((host) => `--give-up-disk ${host}`),
   ];
   const recipient = (kind: RunOptions['notify'][number], name: keyof NotifyOptions): string | undefined => {
     if (given[name] !== undefined || !before.notify.includes(kind)) return given[name];
@@ -199,6 +208,7 @@ export async function continuedChoices(
     ...before,
     ...(given.allowTaskLoss === true ? { allowTaskLoss: true } : {}),
     ...(given.clientsReady === true ? { clientsReady: true } : {}),
+    ...(givenUpDisks.length > 0 && { givenUpDisks }),
     ...(soakMs === undefined ? {} : { soakMs }),
     ignore,
     notify,

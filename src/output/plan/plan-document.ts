@@ -25,7 +25,7 @@ import { sizeSentence } from './size-wording.js';
 
 /** The whole plan for a terminal, ending in a line break. */
 export function planText(plan: Plan, palette: Palette = plainPalette, about: SummaryContext = {}): string {
-  const { measured = null, notes = [], next = null, columns } = about;
+  const { measured = null, notes = [], laterCommands = [], next = null, columns } = about;
   const isPlanned = plan.stages.length > 0;
   const document = {
     blocks: isPlanned ? plannedBlocks(plan, about) : [paragraph(headline(plan)), memberTable(plan)],
@@ -41,6 +41,7 @@ export function planText(plan: Plan, palette: Palette = plainPalette, about: Sum
           ...(isPlanned ? [sourceWords(timetable(plan, measured)), sizeSentence(plan)] : []),
         ]),
       ),
+      ...laterCommands.flatMap(({ purpose, command }) => section(purpose, verbatim([command]))),
       ...shortcutsSection(plan),
       ...clientsSection(plan),
       ...stepKindsSection(plan),

@@ -33,6 +33,8 @@ export interface SummaryContext {
   readonly assumesHealth?: boolean;
   /** Why `apply` would not start now. */
   readonly notReady?: readonly string[];
+  /** The commands that bring back the disks which the run will keep, and that free their space. */
+  readonly laterCommands?: readonly OfferedCommand[];
   readonly next?: OfferedCommand | null;
   /** Width of the window. */
   readonly columns?: number;
@@ -44,11 +46,12 @@ export const summaryLimit = 25;
 /** A table has no more rows. */
 const maxRows = 9;
 
-/** The summary of any plan for up to nine members, in at most `summaryLimit` lines. */
+/** The summary of any plan for up to nine members, in at most `summaryLimit` lines besides the commands for kept disks. */
 export function summaryLines(plan: Plan, palette: Palette, about: SummaryContext = {}): readonly string[] {
-  const { notes = [], notReady = [], next = null, columns = textColumns } = about;
+  const { notes = [], notReady = [], laterCommands = [], next = null, columns = textColumns } = about;
   const text = (...blocks: readonly Block[]): readonly string[] => blocksText(blocks, '', palette, columns);
   const purpose = `${next?.purpose}${notReady.length > 0 ? ' when all is ready' : ''}:`;
+  const later = laterCommands.flatMap((one) => [...text(paragraph(`${one.purpose}:`)), `  ${one.command}`]);
   const end = next === null ? [] : ['', ...text(paragraph(purpose)), `  ${next.command}`];
   const isPlanned = plan.stages.length > 0;
   const remarks = isPlanned ? [...warningsOf(plan), ...assumedLeaderSentences(plan)] : [];
@@ -65,7 +68,7 @@ export function summaryLines(plan: Plan, palette: Palette, about: SummaryContext
         (events) => text(...refusalBlocks(plan, events)),
         summaryLimit - end.length - Math.min(items.flat().length, leastHelp),
       );
-  return [...top, ...fitting(items, summaryLimit - top.length - end.length), ...end];
+  return [...top, ...fitting(items, summaryLimit - top.length - end.length), ...later, ...end];
 }
 
 /** Lines that a long counterexample leaves for what helps. */

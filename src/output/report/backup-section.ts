@@ -2,29 +2,33 @@
 
 import { spell } from '../../engine/contract/next-command.js';
 import type { Backup } from '../../engine/contract/task-data.js';
-import { shellWord } from '../../model/shell-word.js';
 import { formatList } from '../../model/wording.js';
 import { paragraph, type Section, section, verbatim } from '../text/document.js';
 import type { RunReport } from './report.js';
+import { removalCommand } from '../../engine/contract/kept-disk.js';
+
+export function backupSection(report: RunReport): readonly Section[] {
+  // The servers of a rehearsal are deleted with their backups.
+  return report.purpose === 'apply' ? [...keptByStepsSection(report), ...runBackupSection(report)] : [];
+}
 
 /** One backup restores every member: see docs/how-to/recover-a-lost-quorum.md. */
-export function backupSection(report: RunReport): readonly Section[] {
-  const { run, clusterFile, tasks, purpose, lost, recovery } = report;
+function runBackupSection(report: RunReport): readonly Section[] {
+  const { run, clusterFile, tasks, lost, recovery } = report;
   const restore = spell({ kind: 'restore-backup', run }, clusterFile);
   const made = tasks.findLast(({ outputs }) => outputs.backups !== undefined)?.outputs.backups ?? [];
   const gone = (lost?.members ?? []).filter(({ condition }) => condition === 'gone');
   const backups = made.filter(({ host }) => gone.every(({ address }) => address !== host));
-  // The servers of a rehearsal are deleted with their backups.
-  if (backups.length === 0 || purpose !== 'apply') return [];
+  if (backups.length === 0) return [];
   const places = [...new Set(backups.map(({ folder }) => folder))].map((path) => {
     const hosts = backups.filter(({ folder }) => folder === path).map(({ host }) => machineOf(report, host));
     return `${path} on ${formatList(hosts)}`;
   });
-  if (recovery !== undefined) return keptDisksSection(restore, backups, places);
+  if (recovery !== undefined) return keptByRecoverySection(report, backups, places);
   return section(
     'Backup',
     paragraph(
-      `The run saved the data from before it in ${formatList(places)}. Later runs delete old backups: a member keeps at most two.`,
+      `The run saved the data from before it in ${formatList(places)}. Later runs keep the two newest backups, and each one that can have writes that the ensemble lacks.`,
     ),
     paragraph(
       'Restore it only if the data are damaged: all servers stop, and all later writes are lost. The command asks first.',
@@ -42,22 +46,39 @@ function machineOf({ stages, undoes }: RunReport, host: string): string {
   return move === undefined ? host : `${host} (former machine)`;
 }
 
-function keptDisksSection(
-  restore: string,
+function keptByRecoverySection(
+  { run, clusterFile, recovery }: RunReport,
   backups: readonly Backup[],
   places: readonly string[],
 ): readonly Section[] {
-  const removals = backups.map(({ host, folder, logFolder, commandPrefix }) => {
-    const removal = `rm -r ${[folder, logFolder ?? []].flat().map(shellWord).join(' ')}`;
-    return commandPrefix === undefined ? `${removal}  # on ${host}` : `${commandPrefix} ${removal}`;
-  });
+  const sources = [...backups.map(({ host }) => ({ host })), ...(recovery?.formerLogs ?? [])];
   return section(
     'Kept disks',
     paragraph(
       `The disks from before the recovery are in ${formatList(places)}. They can have writes that no server has now, so no later run deletes them. To go back to one of them:`,
     ),
-    verbatim([`${restore} --from-disk HOST`]),
+    verbatim(sources.map((source) => spell({ kind: 'restore-backup', run, ...source }, clusterFile))),
     paragraph('When you no longer need them, free their space:'),
-    verbatim(removals),
+    verbatim(backups.map((backup) => removalCommand(backup))),
+  );
+}
+
+function keptByStepsSection({ keptDisks = [], clusterFile }: RunReport): readonly Section[] {
+  if (keptDisks.length === 0) return [];
+  return section(
+    'Kept disks',
+    ...keptDisks.map(({ host, folder, history, reason }) =>
+      paragraph(
+        `The disk of ${host} ${history === 'other' ? 'had' : 'can have had'} writes that the ensemble lacks: ${reason}. Its files are in ${folder}, and no later run deletes them.`,
+      ),
+    ),
+    paragraph('To give them to all servers, in place of the present data (the command asks first):'),
+    verbatim(
+      keptDisks.map(({ name, host, before }) =>
+        spell({ kind: 'restore-backup', run: name, host, before }, clusterFile),
+      ),
+    ),
+    paragraph('When you no longer need them, free their space:'),
+    verbatim(keptDisks.map((kept) => removalCommand(kept))),
   );
 }

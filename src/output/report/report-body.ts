@@ -121,6 +121,7 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
     deviations: state.deviations.flatMap((deviation) => eventMessage(deviation, state) ?? []),
     ...(unneeded.length > 0 && { unneededSteps: unneeded }),
     ...(state.lost.length === 0 ? {} : { lost: { members: state.lost, commands: repairsAfter(state) } }),
+    ...keptDisksIn(records),
     failure: state.failure,
     simulation: state.simulation && {
       seed: state.simulation.seed,
@@ -290,4 +291,11 @@ function hostReports(state: RunState, picture: EnsemblePicture | null): RunRepor
       tookMs: taken.reduce((sum, step) => sum + (stepTookMs(step) ?? 0), 0),
     };
   });
+}
+
+/** A repeated step keeps the same files under the same name. */
+function keptDisksIn(records: readonly JournalRecord[]): Pick<ReportBody, 'keptDisks'> {
+  const kept = records.flatMap((record) => (record.kind === 'disk-kept' ? [record.kept] : []));
+  const keptDisks = [...new Map(kept.map((disk) => [`${disk.host} ${disk.name}`, disk])).values()];
+  return keptDisks.length === 0 ? {} : { keptDisks };
 }

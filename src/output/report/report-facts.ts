@@ -56,7 +56,7 @@ function soakNotes({ tasks, approvals }: RunReport): readonly string[] {
   return [`${duration(watchedMs)} of that was the soak${ended}`];
 }
 
-function dataAnswer({ verifiedWrites, total }: RunReport): Answer {
+function dataAnswer({ verifiedWrites, total, keptDisks = [] }: RunReport): Answer {
   if (verifiedWrites === null)
     return {
       text: 'Not verified yet',
@@ -69,7 +69,16 @@ function dataAnswer({ verifiedWrites, total }: RunReport): Answer {
       more: 'Keep every disk, also of removed members.',
       tone: 'bad',
     };
-  const lookedUp = `${countWords(acknowledged, 'acknowledged write')} looked up on ${countWords(members.length, 'member')}.`;
+  const lookedUp = `${countWords(acknowledged, 'write')} of the run's own probe looked up on ${countWords(members.length, 'member')}.`;
+  if (keptDisks.length > 0 && total.acknowledged <= acknowledged) {
+    const hosts = formatList([...new Set(keptDisks.map(({ host }) => host))]);
+    const isCertain = keptDisks.some(({ history }) => history === 'other');
+    return {
+      text: isCertain ? 'Earlier writes are not served' : 'No write of the probe lost',
+      more: `The kept files of ${hosts} ${isCertain ? 'have them' : 'can have earlier writes that are not served'}. ${lookedUp}`,
+      ...(isCertain && { tone: 'warn' }),
+    };
+  }
   if (total.acknowledged <= acknowledged) return { text: 'No write lost', more: lookedUp };
   return {
     text: 'Verified only in part',

@@ -11,6 +11,7 @@ import { lostWritesSchema } from '../../model/write-probe.js';
 import { taskKinds } from '../../engine/contract/task-kinds.js';
 import { recoverySchema } from '../../planner/recovery/recovery.js';
 import { moveSchema } from '../../planner/work/move.js';
+import { keptDiskSchema } from '../../engine/contract/kept-disk.js';
 
 const count = z.int().min(0);
 const time = z.iso.datetime();
@@ -208,6 +209,8 @@ export const reportSchema = z.object({
       commands: z.array(offeredCommandSchema.readonly()).readonly(),
     })
     .optional(),
+  /** The disks that the run has kept before it emptied them or started their servers. Absent: none. */
+  keptDisks: z.array(keptDiskSchema).readonly().optional(),
   failure: failureSchema.nullable(),
   /** Null: the servers were real. `injected`: one line for each fault that occurred. */
   simulation: z.object({ seed: z.int(), faults: count, injected: strings }).nullable(),

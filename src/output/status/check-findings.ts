@@ -19,13 +19,15 @@ const consequences = {
 /** One sentence for each way in which members are weak. */
 export function weaknessNotes({ findings }: MemberChecks): readonly Span[] {
   const named = new Set<string>();
-  return Object.entries(consequences).flatMap(([effect, [one, several]]) => {
+  const hasLostData = findings.some(({ code, effect }) => code === 'former-data' && effect !== 'unchecked');
+  const ofMembers = Object.entries(consequences).flatMap(([effect, [one, several]]) => {
     const hosts = findings.flatMap((finding) => (finding.effect === effect ? (finding.host ?? []) : []));
     const further = [...new Set(hosts)].filter((host) => !named.has(host));
     for (const host of further) named.add(host);
     if (further.length === 0) return [];
     return [span('bad', `${formatList(further)} ${further.length === 1 ? one : several}.`)];
   });
+  return [...(hasLostData ? [span('bad', 'The ensemble lacks data that it once had.')] : []), ...ofMembers];
 }
 
 const labels: Readonly<Record<MemberFinding['effect'], Span>> = {

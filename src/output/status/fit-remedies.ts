@@ -22,7 +22,13 @@ export function withFittingRemedies(status: ClusterStatus, checks: MemberChecks)
 /** `apply` is refused without a quorum, and while a run holds the lock. */
 function fitted({ writes, run }: ClusterStatus, finding: MemberFinding): MemberFinding {
   const { code, commands } = finding;
-  if (commands === undefined || code === 'newer-data' || (writes === 'yes' && run === null)) return finding;
+  if (
+    commands === undefined ||
+    code === 'newer-data' ||
+    code === 'former-data' ||
+    (writes === 'yes' && run === null)
+  )
+    return finding;
   if (code === 'cause-unknown')
     return withRemedy(finding, 'it has data, so start its service by hand. `apply` needs a quorum');
   const condition = writes === 'yes' ? `after the end of run ${run}` : 'when a quorum serves';

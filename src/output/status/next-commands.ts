@@ -2,7 +2,7 @@
 
 import { advise, type TroubledRun } from '../../engine/contract/advise.js';
 import type { LostMember } from '../../engine/contract/lost-member.js';
-import { type MemberFinding, weakensMember } from '../../engine/contract/member-checks.js';
+import { type MemberFinding, weakensMember, hasOtherHistory } from '../../engine/contract/member-checks.js';
 import { offer, type OfferedCommand, spell } from '../../engine/contract/next-command.js';
 import { type Address, addressesIn } from '../../model/ensemble.js';
 import { traitsOf } from '../../planner/platform-traits.js';
@@ -67,11 +67,8 @@ function repairCommands(
       .map(({ address }) => address);
     return advise({ ...about, quorum, lost: gone, run: stillOffered(openRun, gone), plain, startable });
   }
-  // The data of one member are newer than the leader's. Its finding names the only safe commands.
-  const hasNewerData = checks?.findings.some(
-    ({ code, effect }) => code === 'newer-data' && effect !== 'unchecked',
-  );
-  if (run !== null || writes !== 'yes' || hasNewerData === true) return ofRun;
+  // The finding of another history names the only safe commands.
+  if (run !== null || writes !== 'yes' || findings.some(hasOtherHistory)) return ofRun;
   if (lists.length > 0) return canJoinLists(platform) ? targetCommands(lists, silent, clusterFile) : [];
   const down = missing
     .filter(({ running, idle }) => running === false || idle === true)

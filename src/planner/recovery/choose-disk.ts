@@ -109,5 +109,15 @@ export function recoveryEpoch(highest: number): number {
   return highest + epochStep;
 }
 
+/** Whether the step between two epochs is that of a recovery, and not of elections. */
+export function hasRecoveryBetween(earlier: number, later: number): boolean {
+  return later - earlier > epochStep / 2;
+}
+
 /** A zxid is a signed number of 64 bits, so an epoch must stay below 2^31. This leaves room for later elections. */
 export const maxRecoveryEpoch: number = 2 ** 31 - 1_000_000;
+
+/** Whether a backup is a disk that a step has kept. All others have the name of their run. */
+export function isKeptDiskName(name: string): boolean {
+  return /^disk-\d{1,10}$/.test(name);
+}

@@ -59,7 +59,10 @@ export function recoveryPlan({ recovery, observers, from, to, ...about }: Recove
   // 0.2.0 would take a damaged source for a whole one.
   const hasDamage = [recovery.source.integrity, ...recovery.disks].some((one) => one?.kind === 'damaged');
   return {
-    schema: recoverySchemaFor(about.platform, hasDamage),
+    schema:
+      recovery.source.before === undefined
+        ? recoverySchemaFor(about.platform, hasDamage)
+        : 'succession.plan/9',
     ...about,
     consents: { allowRebuild: true, allowOutage: true, allowRenumber: false },
     leader: recovery.leaders[0]?.host ?? null,

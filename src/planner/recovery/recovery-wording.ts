@@ -2,15 +2,17 @@
 
 import { bytesWords, moment } from '../../model/wording.js';
 import type { DataComparison, Disk, LastTransaction, RecoverySource } from './recovery.js';
+import { isKeptDiskName } from './choose-disk.js';
 
 /** `the disk of zk3`, `the backup of run X on zk3`, `the folder /tmp/saved`. */
 export function recoverySourceWords(source: RecoverySource): string {
+  const before = source.before === undefined ? '' : ` before ${source.before}`;
   switch (source.kind) {
     case 'best-disk':
     case 'disk':
-      return `the disk of ${source.host}`;
+      return `the disk of ${source.host}${before}`;
     case 'backup':
-      return `the backup of run ${source.run} on ${source.host}`;
+      return `${isKeptDiskName(source.run) ? 'the kept' : 'the backup of run'} ${source.run} on ${source.host}${before}`;
     case 'folder':
       return `the folder ${source.path}`;
   }

@@ -5,13 +5,13 @@ import * as z from 'zod';
 const address = z.string().min(1);
 const addresses = z.array(address).readonly();
 const count = z.int().min(0);
-const zxid = z.string().regex(/^0x[0-9a-f]{1,16}$/);
+export const zxidSchema = z.string().regex(/^0x[0-9a-f]{1,16}$/);
 /** The name of a run becomes the name of a folder on the hosts. */
 export const runNameSchema = z.string().regex(/^\w[\w.-]{0,99}$/, 'It is not the name of a run');
 
 /** The newest transaction in a set of snapshots and logs. */
 export const lastTransactionSchema = z.object({
-  zxid,
+  zxid: zxidSchema,
   /** `log`: `at` is the time of the transaction. `snapshot`: no log has it, and `at` is the time of that file. */
   foundIn: z.enum(['log', 'snapshot']),
   /** In ms since 1970. */
@@ -32,7 +32,7 @@ export const damageSchema = z.object({
   /** The file and the missing range, for people. */
   reason: z.string(),
   /** The newest transaction that the server has had, if it is known and no start reaches it. */
-  newest: zxid.nullable(),
+  newest: zxidSchema.nullable(),
 });
 export type Damage = Readonly<z.infer<typeof damageSchema>>;
 
@@ -51,7 +51,7 @@ export const diskSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('data'), ...dataFields }),
   z.object({ kind: z.literal('empty'), host: address }),
   /** It has files, but no server could start from them. `newest`: as in {@link damageSchema}. */
-  z.object({ kind: z.literal('unusable'), host: address, reason: z.string(), newest: zxid.optional() }),
+  z.object({ kind: z.literal('unusable'), host: address, reason: z.string(), newest: zxidSchema.optional() }),
   /** It has had more than `last`, or can have had. A plan with such a disk has the schema `succession.plan/4`. */
   z.object({ kind: z.literal('damaged'), ...dataFields, damage: damageSchema }),
 ]);
@@ -67,6 +67,8 @@ const digest = z
 const sourceFields = {
   last: lastTransactionSchema,
   bytes: count,
+  /** `--before`: only the transactions below this zxid count. A plan with it has the schema `succession.plan/9`. */
+  before: zxidSchema.optional(),
   /** What the reading of all its files has shown. Absent in the plans of 0.2.0, which read only the last record. */
   integrity: z
     .discriminatedUnion('kind', [
@@ -96,6 +98,11 @@ export const recoverySchema = z.object({
   leftOut: addresses,
   /** The disks of the survivors when the plan was made. */
   disks: z.array(diskSchema).readonly(),
+  /** The survivors whose older logs have another history, with the value of `--before` that chooses it. Absent: none. */
+  formerLogs: z
+    .array(z.object({ host: address, before: zxidSchema }))
+    .readonly()
+    .optional(),
   /** The leaders when the plan was made. Empty: the quorum was lost. */
   leaders: z
     .array(z.object({ host: address, zxid: z.string().nullable(), nodeCount: count.nullable() }))

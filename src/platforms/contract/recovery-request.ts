@@ -6,11 +6,16 @@ import { typedCommand } from '../../model/shell-word.js';
 import type { Recovery, RecoverySource } from '../../planner/recovery/recovery.js';
 import type { LostAndNew, RecoveryParts } from '../../planner/recovery/recovery-plan.js';
 
-/** The data that the operator asks for. A backup without a `host` is the best one that any host has. */
+/** The data that the operator asks for. A backup without a `host` is the best one that any host has. `before`: a zxid. */
 export type WantedSource =
   | { readonly kind: 'best-disk' }
-  | { readonly kind: 'disk'; readonly host: Address }
-  | { readonly kind: 'backup'; readonly run: string; readonly host: Address | null }
+  | { readonly kind: 'disk'; readonly host: Address; readonly before?: string | undefined }
+  | {
+      readonly kind: 'backup';
+      readonly run: string;
+      readonly host: Address | null;
+      readonly before?: string | undefined;
+    }
   | { readonly kind: 'folder'; readonly path: string };
 
 /** The options of `succession recover`. */
@@ -58,9 +63,9 @@ export function wantedSourceOf(source: RecoverySource): WantedSource {
     case 'best-disk':
       return { kind: 'best-disk' };
     case 'disk':
-      return { kind: 'disk', host: source.host };
+      return { kind: 'disk', host: source.host, before: source.before };
     case 'backup':
-      return { kind: 'backup', run: source.run, host: source.host };
+      return { kind: 'backup', run: source.run, host: source.host, before: source.before };
     case 'folder':
       return { kind: 'folder', path: source.path };
   }
@@ -70,7 +75,8 @@ export function wantedSourceOf(source: RecoverySource): WantedSource {
 export function withFurtherGone(request: RecoveryRequest, lost: readonly Address[]): RecoveryRequest {
   const { source } = request;
   const isSourceLost = 'host' in source && source.host !== null && lost.includes(source.host);
-  const other: WantedSource = source.kind === 'backup' ? { ...source, host: null } : { kind: 'best-disk' };
+  const other: WantedSource =
+    source.kind === 'backup' ? { kind: 'backup', run: source.run, host: null } : { kind: 'best-disk' };
   return {
     ...(isSourceLost ? withSource(request, other) : request),
     gone: [...new Set([...request.gone, ...lost])],
@@ -98,6 +104,7 @@ export function recoverCommandLine({
     ...gone.map((host) => ['--gone', host]),
     ...replacements.map(({ lost, added }) => ['--replace', `${lost}=${added}`]),
     sourceOptions(source),
+    'before' in source && source.before !== undefined ? ['--before', source.before] : [],
     ...takesOver.map((run) => ['--take-over', run]),
     overrides,
   ];

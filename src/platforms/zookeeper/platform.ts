@@ -18,6 +18,8 @@ import { newMembersReached } from './observe/new-members-reached.js';
 import type { Action } from '../../engine/contract/action.js';
 import { namesFor } from './server-list/server-names.js';
 import { watchCaches } from './move/watch-caches.js';
+import { diskSiteOf } from './observe/disk-site.js';
+import { guardDisk } from '../../servers/keep/guard-disk.js';
 
 /** The engine's port for a plain ensemble. `observers`: the server lists of new members contain them. */
 export function zookeeperPlatform(
@@ -67,11 +69,12 @@ export function zookeeperPlatform(
       return observation;
     },
     perform: async (action: Action, context) => {
-      const outcome = await perform(
-        { cluster, transport, signal: context.signal },
-        action,
-        observers,
-        context,
+      const hosts = { cluster, transport, signal: context.signal };
+      const site = diskSiteOf(hosts, (address) =>
+        observe(address, hosts.signal, () => platform.observeHost(address, hosts.signal)),
+      );
+      const outcome = await guardDisk(site, action, context.disks, (freed) =>
+        perform(hosts, action, observers, context, freed),
       );
       caches.notice(action);
       return outcome;

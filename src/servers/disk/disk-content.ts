@@ -23,6 +23,7 @@ import {
   piecesOf,
   type ScannedLog,
 } from './transaction-chain.js';
+import { formatList } from '../../model/wording.js';
 
 /** By the name of the file. */
 export type Scans = ReadonlyMap<string, FileScan>;
@@ -45,6 +46,10 @@ export interface DiskContent {
   readonly damage: Damage | null;
   /** Damage that a server meets at its start, even if other files have the same transactions. */
   readonly brokenFiles: readonly string[];
+  /** The files that are not in `needed`, and whose names show a later zxid. */
+  readonly laterFiles: readonly string[];
+  /** Those of them that have content, and that no server would read. */
+  readonly laterStrays: readonly string[];
   /** The highest epoch in the epoch files and in the files, also of a disk that is unusable. */
   readonly highestEpoch: number;
 }
@@ -87,7 +92,9 @@ export function diskContent(
   const needed = [...(start === undefined ? [] : [{ file: start, from: 0, to: start.size }]), ...chain.parts];
   const damage = damageOf(evidence);
   const flaws = logs.flatMap((log) => piecesOf(log, origin, log === logs.at(-1)));
-  const epochs = [...files.map(({ zxid }) => zxid), newestOf(evidence)].map((zxid) => Number(zxid >> 32n));
+  const epochs = [...[...files, ...listing.strayFiles].map(({ zxid }) => zxid), newestOf(evidence)].map(
+    (zxid) => Number(zxid >> 32n),
+  );
   return {
     disk: diskOf(host, evidence, partBytes(needed), damage),
     history: historyOf(evidence),
@@ -102,6 +109,13 @@ export function diskContent(
       ...skipped.flatMap(({ file, scan }) => (scan?.kind === 'corrupt' ? [snapshotWords(file, scan)] : [])),
       ...flaws.flatMap((piece) => ('words' in piece && piece.kind === 'broken' ? [piece.words] : [])),
     ],
+    laterFiles: [
+      ...files.flatMap(({ name, zxid, size }) =>
+        zxid > chain.reached ? [size === 0 ? `${name} (empty)` : name] : [],
+      ),
+      ...listing.strayFiles.flatMap(({ path, zxid }) => (zxid > chain.reached ? [path] : [])),
+    ],
+    laterStrays: laterStrays(evidence),
     highestEpoch: epochs.reduce((a, b) => Math.max(a, b), Math.max(currentEpoch, acceptedEpoch)),
   };
 }
@@ -169,16 +183,34 @@ function damageOf(evidence: Evidence): Damage | null {
     return damage(flaw.kind === 'cut' ? 'short' : 'gap', flaw.words, lacking ?? unknown);
   }
   if (lacking !== undefined) return damage('short', cause, lacking);
+  const doubt = doubtWords(evidence);
+  return doubt === null ? null : damage('unproved', doubt);
+}
+
+/** Why valid files can still lack transactions. */
+function doubtWords(evidence: Evidence): string | null {
+  const { start, chain } = evidence;
+  const strays = laterStrays(evidence);
+  if (strays.length > 0) return strayWords(strays);
   const doubt = chain.epochChanges.find(
     ({ after, digests }) => digests === 'differ' || (after === 0n && start === undefined),
   );
   if (doubt === undefined) return null;
-  return damage(
-    'unproved',
-    doubt.digests === 'differ'
-      ? `the digests before and after a change of the leader differ, so transactions between ${zxidText(doubt.after)} and ${zxidText(doubt.first)} can be missing`
-      : `there is no snapshot, so transactions before ${zxidText(doubt.first)} can be missing`,
+  return doubt.digests === 'differ'
+    ? `the digests before and after a change of the leader differ, so transactions between ${zxidText(doubt.after)} and ${zxidText(doubt.first)} can be missing`
+    : `there is no snapshot, so transactions before ${zxidText(doubt.first)} can be missing`;
+}
+
+function laterStrays({ listing, chain }: Evidence): readonly string[] {
+  return listing.strayFiles.flatMap(({ path, zxid, size }) =>
+    zxid > chain.reached && size > 0 ? [path] : [],
   );
+}
+
+export const strayRemedy = 'give that file its former name, format and folder';
+
+export function strayWords(paths: readonly string[]): string {
+  return `${formatList(paths)} can have later transactions, but no server reads a file with that name or in that folder`;
 }
 
 function snapshotWords({ name }: DiskFile, scan: FileScan | undefined): string {
@@ -225,7 +257,8 @@ function diskOf(
 /** The snapshot of an empty tree has about 300 to 800 bytes, with the server list in `/zookeeper/config`. */
 const maxEmptyTreeBytes = 1024;
 
-function isEmptyTree({ zxid, size }: DiskFile): boolean {
+/** Whether the name and the size of a snapshot fit an empty tree. */
+export function isEmptyTree({ zxid, size }: DiskFile): boolean {
   return zxid === 0n || (counterOf(zxid) === 0n && size <= maxEmptyTreeBytes);
 }
 

@@ -34,6 +34,22 @@ export function parseFileName(name: string): Pick<DiskFile, 'name' | 'kind' | 'z
   return { name, kind: log === undefined ? 'snapshot' : 'log', zxid: BigInt(`0x${zxid}`) };
 }
 
+/** A file that is named like a snapshot or log, but that no server reads: `log.200000001.gz`, or a log among the snapshots. */
+export interface StrayFile {
+  readonly path: string;
+  readonly zxid: bigint;
+  readonly size: number;
+}
+
+/** Empty for a file of `used`, for a name without a zxid, and for the draft of a snapshot. */
+export function strayFileAt(path: string, size: number, used: readonly DiskFile[]): readonly StrayFile[] {
+  const name = path.slice(path.lastIndexOf('/') + 1);
+  const zxid = /(?:log|snapshot)\.([\da-f]{1,16})(?![\da-z])/.exec(name)?.[1];
+  if (zxid === undefined || /^snapshot\..*\.tmp$/.test(name) || used.some((file) => file.name === name))
+    return [];
+  return [{ path, zxid: BigInt(`0x${zxid}`), size }];
+}
+
 type NamedFile = Pick<DiskFile, 'kind' | 'zxid'>;
 
 /** The files of this kind, the highest zxid first. */
@@ -66,6 +82,7 @@ export interface DiskListing {
   /** `backup`: a run has copied the files while the server wrote them. `folder`: the operator has brought them. */
   readonly origin: 'server' | 'backup' | 'folder';
   readonly files: readonly DiskFile[];
+  readonly strayFiles: readonly StrayFile[];
   /** The folder of the logs, or links to logs, if they do not exist. */
   readonly absentLogs: readonly string[];
   /** The first transactions of the oldest log and of the newest ones. */
@@ -75,6 +92,11 @@ export interface DiskListing {
   readonly acceptedEpoch: number;
   /** The time of the listing by the clock of the files, in ms since 1970. */
   readonly listedAt: number;
+}
+
+/** A listing has whole seconds, so a file that has changed just before it can change again without a sign. */
+export function isSettled({ changedAt }: DiskFile, { listedAt }: DiskListing): boolean {
+  return changedAt + 2000 <= listedAt;
 }
 
 /** Of so many of the newest logs, a listing has the first transaction. */
@@ -119,8 +141,16 @@ export interface DiskFiles {
     ((files: readonly DiskFile[], onBytes: (bytes: number) => void) => Promise<readonly FileScan[]>) | null;
 }
 
-/** `last`: so many bytes at the end of the content. */
-export type ByteRange = { readonly from: number; readonly to: number } | { readonly last: number } | 'all';
+/** Without `to`: up to the end of the content. `last`: so many bytes at that end. */
+export type ByteRange = { readonly from: number; readonly to?: number } | { readonly last: number } | 'all';
+
+/** The same range in a file of this size. */
+export function rangeWithin(range: ByteRange, size: number): { readonly from: number; readonly to: number } {
+  if (range === 'all') return { from: 0, to: size };
+  return 'last' in range
+    ? { from: Math.max(0, size - range.last), to: size }
+    : { from: range.from, to: Math.min(range.to ?? size, size) };
+}
 
 /** `0x…`. */
 export function zxidText(zxid: bigint): string {

@@ -11,6 +11,9 @@ import {
   epochIn,
   parseFileName,
   UnreadableFileError,
+  rangeWithin,
+  type StrayFile,
+  strayFileAt,
 } from './disk-files.js';
 import type { DiskUnknown } from './read-disk.js';
 
@@ -28,11 +31,15 @@ export async function folderDisk(
       const bytes = named.kind === 'log' ? Math.min(size, blocks * 512) : size;
       files.push({ ...named, size, bytes, changedAt: Math.round(mtimeMs), identity: `${dev}:${ino}` });
     }
+    const strayFiles: StrayFile[] = [];
+    for (const stray of names.flatMap((name) => strayFileAt(join(folder, name), 0, files)))
+      strayFiles.push({ ...stray, size: (await stat(stray.path)).size });
     const epoch = async (name: string): Promise<number> =>
       names.includes(name) ? epochIn(await readFile(join(folder, name), 'utf8')) : 0;
     const listing = {
       origin: 'folder',
       files,
+      strayFiles,
       absentLogs: [],
       // A folder is never compared with another disk.
       logStarts: [],
@@ -53,11 +60,10 @@ async function* bytesOf(
   range: ByteRange,
   signal: AbortSignal,
 ): AsyncGenerator<Buffer> {
-  const { from, to } =
-    range === 'all' ? { from: 0, to: size } : 'last' in range ? { from: size - range.last, to: size } : range;
+  const { from, to } = rangeWithin(range, size);
   if (to === 0) return;
   try {
-    const options = { start: Math.max(from, 0), end: to - 1, highWaterMark: 1024 ** 2, signal };
+    const options = { start: from, end: to - 1, highWaterMark: 1024 ** 2, signal };
     yield* createReadStream(join(folder, name), options);
   } catch (error) {
     throw signal.aborted

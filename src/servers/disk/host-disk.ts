@@ -20,8 +20,11 @@ import {
   parseFileName,
   sizeOf,
   UnreadableFileError,
+  strayFileAt,
 } from './disk-files.js';
 import type { DiskUnknown } from './read-disk.js';
+import { backupsLibrary } from './backups.js';
+import { runNameSchema } from '../../planner/recovery/recovery.js';
 
 const usedBytesFile = shellFile(new URL('./shell/used-bytes.sh', import.meta.url));
 const listDiskFile = shellFile(new URL('./shell/list-disk.sh', import.meta.url), [
@@ -52,6 +55,10 @@ const listingSchema = z.object({
   currentEpoch: printed.text.optional(),
   acceptedEpoch: printed.text.optional(),
   file: printed.texts.pipe(z.array(fileSchema)),
+  /** `SIZE PATH` of each other file in the two folders. */
+  other: printed.texts,
+  /** `KIND/NAME/GIVEN_UP` for each folder in `succession-backup`. */
+  backup: printed.texts,
   absentLogs: printed.texts,
   /** `NAME BASE64` with the first bytes of a log. */
   logStart: printed.texts,
@@ -77,6 +84,12 @@ export interface HostDisk extends DiskFiles {
   readonly kind: 'listed';
   readonly dataFolder: string;
   readonly logFolder: string;
+  /** The backups on that host, the oldest first. `isKept`: it is a kept disk. `givenUp`: the content of its file `given-up`. */
+  readonly backups: readonly {
+    readonly name: string;
+    readonly isKept: boolean;
+    readonly givenUp: string | null;
+  }[];
   /** Where the host has this file. */
   readonly pathOf: (file: DiskFile) => string;
 }
@@ -94,9 +107,16 @@ export async function hostDisk(
 ): Promise<HostDisk | DiskUnknown> {
   const part = listDiskFile({ subfolder, newest_logs: listedLogStarts, start_bytes: logStartBytes });
   const options = { timeoutMs: 30_000, onlyReads: true };
-  const answer = await readHost(hosts, owner.dial, owner.script(part), listingSchema, options);
+  const answer = await readHost(
+    hosts,
+    owner.dial,
+    owner.script(backupsLibrary, part),
+    listingSchema,
+    options,
+  );
   if (answer.kind === 'unknown') return { kind: 'unknown', reason: answer.reason };
   const { dataFolder, logFolder, absentLogs } = answer;
+  const used = answer.file.flat();
   const isOwn = subfolder === '.';
   const pathIn = (data: string, log: string) => (file: DiskFile) =>
     `${file.kind === 'log' ? log : data}/${isOwn ? '' : `${subfolder}/`}version-2/${file.name}`;
@@ -113,11 +133,16 @@ export async function hostDisk(
     name: owner.address,
     dataFolder,
     logFolder,
+    backups: answer.backup.flatMap(backupIn),
     pathOf,
     listing: {
       // A recovery keeps all files of a stopped server. A run copies only the snapshots and logs of a running one.
       origin: isOwn || answer.currentEpoch !== undefined ? 'server' : 'backup',
-      files: answer.file.flat(),
+      files: used,
+      strayFiles: [...new Set(answer.other)].flatMap((line) => {
+        const [, size, path = ''] = /^(\d{1,15}) (.*)$/.exec(line) ?? [];
+        return strayFileAt(path.replace('/./', '/'), Number(size), used);
+      }),
       absentLogs,
       logStarts: answer.logStart.flatMap((line) => {
         const [name = '', bytes = ''] = line.split(' ');
@@ -138,6 +163,13 @@ export async function hostDisk(
   };
 }
 
+/** Empty for a folder that `recover --from-backup` could not name. */
+function backupIn(line: string): HostDisk['backups'] {
+  const [kind, name = '', givenUp] = line.split('/');
+  const isBackup = runNameSchema.safeParse(name).success && !name.endsWith('.partial');
+  return isBackup ? [{ name, isKept: kind === 'kept', givenUp: givenUp || null }] : [];
+}
+
 async function* bytesFrom(
   { transport, signal: stop }: HostReach,
   { dial, script }: DiskOwner,
@@ -145,7 +177,7 @@ async function* bytesFrom(
   range: ByteRange,
   timeoutMs: number,
 ): AsyncGenerator<Buffer> {
-  const { from, to } =
+  const { from, to = '' } =
     range === 'all' ? { from: 0, to: '' } : 'last' in range ? { from: -range.last, to: '' } : range;
   const command = shellScript('exec 3>&1 1>&2', script(usedBytesFile({}), sendBytesFile({ file, from, to })));
   const output = new PassThrough({ highWaterMark: 1024 ** 2 });

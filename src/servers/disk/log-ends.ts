@@ -1,7 +1,6 @@
 // Looks at single transactions of a disk, without reading it to its end. They say nothing about those around them.
 
-import type { LastTransaction } from '../../planner/recovery/recovery.js';
-import { type DiskFiles, newestFirst, zxidText } from './disk-files.js';
+import { type DiskFiles, newestFirst } from './disk-files.js';
 import { type RecordRun, scanLog, type TransactionMark } from './formats/log-format.js';
 
 /** Most transactions are small. The second size is eight times ZooKeeper's default limit, `jute.maxbuffer`. */
@@ -9,18 +8,8 @@ const tailSizes = [128 * 1024, 8 * 1024 ** 2] as const;
 /** Each crash at the start of a log can leave a log without a transaction. */
 const maxEmptyLogs = 10;
 
-/** The newest transaction that the disk shows. Null if it shows none. Throws as `open` does. */
-export async function newestTransaction(disk: DiskFiles): Promise<LastTransaction | null> {
-  const logged = await lastLogged(disk);
-  // A follower that has got the leader's snapshot has that snapshot, but no log with its transactions.
-  const [snapshot] = newestFirst(disk.listing.files, 'snapshot');
-  if (logged !== null && logged.zxid >= (snapshot?.zxid ?? 0n))
-    return { zxid: zxidText(logged.zxid), foundIn: 'log', at: logged.at };
-  if (snapshot === undefined || snapshot.zxid === 0n) return null;
-  return { zxid: zxidText(snapshot.zxid), foundIn: 'snapshot', at: snapshot.changedAt };
-}
-
-async function lastLogged({ listing, open }: DiskFiles): Promise<TransactionMark | null> {
+/** The newest transaction in the logs. Null if they show none. Throws as `open` does. */
+export async function lastLogged({ listing, open }: DiskFiles): Promise<TransactionMark | null> {
   for (const log of newestFirst(listing.files, 'log').slice(0, maxEmptyLogs))
     for (const last of tailSizes) {
       const { runs, contentEnd } = await scanLog(open(log, { last }), 1);

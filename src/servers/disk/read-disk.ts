@@ -1,7 +1,7 @@
 // Reads a set of snapshots and logs to its end. Read-only. disk-content.ts says what they hold.
 
 import { bytesWords } from '../../model/wording.js';
-import { type DiskContent, diskContent, filesToScan, partBytes } from './disk-content.js';
+import { type DiskContent, diskContent, filesToScan, partBytes, type Scans } from './disk-content.js';
 import {
   type DiskFile,
   type DiskFiles,
@@ -48,21 +48,31 @@ export function unknownBecause(error: unknown): DiskUnknown {
   throw error;
 }
 
+/** What these files are, by their names. Throws {@link DiskUnknownError}. */
+export async function scanFiles(
+  disk: DiskFiles,
+  files: readonly DiskFile[],
+  { transfer, say }: ReadingOptions,
+): Promise<Scans> {
+  const inPlace = await disk.scanInPlace?.(files, progress(`${disk.name}: checked`, sizeOf(files), say));
+  const open = counting(disk, progress(`${disk.name}: read`, sizeOf(files), say));
+  const scans = new Map<string, FileScan>();
+  for (const [index, file] of files.entries()) {
+    const scan = inPlace?.[index];
+    if (scan?.kind === 'unreadable' && transfer === 'never') throw new DiskUnknownError(scan.reason);
+    scans.set(
+      file.name,
+      scan === undefined || scan.kind === 'unreadable' ? await scanHere(open, file) : scan,
+    );
+  }
+  return scans;
+}
+
 async function contentOf(disk: DiskFiles, { transfer, say }: ReadingOptions): Promise<DiskContent> {
   const { name, listing } = disk;
-  const scans = new Map<string, FileScan>();
-  for (let files = filesToScan(listing, scans); files.length > 0; files = filesToScan(listing, scans)) {
-    const inPlace = await disk.scanInPlace?.(files, progress(`${name}: checked`, sizeOf(files), say));
-    const open = counting(disk, progress(`${name}: read`, sizeOf(files), say));
-    for (const [index, file] of files.entries()) {
-      const scan = inPlace?.[index];
-      if (scan?.kind === 'unreadable' && transfer === 'never') throw new DiskUnknownError(scan.reason);
-      scans.set(
-        file.name,
-        scan === undefined || scan.kind === 'unreadable' ? await scanHere(open, file) : scan,
-      );
-    }
-  }
+  let scans: Scans = new Map();
+  for (let files = filesToScan(listing, scans); files.length > 0; files = filesToScan(listing, scans))
+    scans = new Map([...scans, ...(await scanFiles(disk, files, { transfer, say }))]);
   const content = diskContent(name, listing, scans);
   if (transfer !== 'as-needed' || unprovedChanges(content).length === 0) return content;
   const logs = content.needed.filter(({ file }) => file.kind === 'log');

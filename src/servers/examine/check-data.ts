@@ -5,7 +5,7 @@ import { type MemberFinding, memberFinding, unchecked } from '../../engine/contr
 import { compareVersions } from '../../model/change/upgrade.js';
 import type { Damage } from '../../planner/recovery/recovery.js';
 import type { HostReach } from '../host/run-script.js';
-import type { DiskContent } from '../disk/disk-content.js';
+import { type DiskContent, strayWords, strayRemedy } from '../disk/disk-content.js';
 import { newestFirst } from '../disk/disk-files.js';
 import { hostDisk } from '../disk/host-disk.js';
 import { readDisk } from '../disk/read-disk.js';
@@ -40,7 +40,7 @@ const deletesEmptyLogSince = '3.9.3';
 
 function damageFindings(
   { address, host, paths }: CheckedMember,
-  { damage, brokenFiles, files, history }: DiskContent,
+  { damage, brokenFiles, files, history, laterStrays }: DiskContent,
   version: string | null,
 ): readonly MemberFinding[] {
   const isStopped = host.account === undefined;
@@ -48,6 +48,8 @@ function damageFindings(
   const defect = (seen: string): readonly MemberFinding[] => [
     memberFinding('damaged-data', address, `in ${folders}, ${seen}`, rebuildRemedy(address)),
   ];
+  if (isStopped && laterStrays.length > 0)
+    return [memberFinding('damaged-data', address, strayWords(laterStrays), strayRemedy)];
   // A running server writes its snapshots and logs during the reading, so their ends need not fit each other.
   const certain: readonly Damage['kind'][] = isStopped ? ['gap', 'short'] : ['gap'];
   if (damage !== null && certain.includes(damage.kind)) return defect(damage.reason);

@@ -1,6 +1,6 @@
 // Runs the checks of the members. A platform reads its hosts, and adds the checks that only it can make.
 
-import { type ClientReach, serverReach } from '../../clients/zookeeper/access.js';
+import { serverReach } from '../../clients/zookeeper/access.js';
 import { statNode } from '../../clients/zookeeper/client.js';
 import { withConnection } from '../../clients/zookeeper/connection.js';
 import { sendFourLetterWord } from '../../clients/zookeeper/four-letter.js';
@@ -14,6 +14,8 @@ import {
   weakensMember,
   withClusterFile,
   worstFirst,
+  hasOtherHistory,
+  withRemedy,
 } from '../../engine/contract/member-checks.js';
 import type { HostUnknown } from '../../engine/contract/observation.js';
 import { leadersOf, type Services } from '../../engine/observe/cluster-snapshot.js';
@@ -28,12 +30,11 @@ import { peerFindings, type PeerLine } from './peer-ports.js';
 import type { CheckedMember } from './read-server.js';
 import { type EnsembleRule, ruleFindings } from './rules.js';
 import { compareData } from './same-data.js';
-import { newerDataFindings, type NewerDataPorts } from './newer-data.js';
+import { otherHistoryFindings, type HistoryPorts } from './other-history.js';
 import { confirmedFindings, type LookResult } from './two-looks.js';
 
 /** What a platform gives to the checks. `Member` has what its own checks need too. */
-export interface MemberSource<Member extends CheckedMember> extends NewerDataPorts {
-  readonly reach: ClientReach;
+export interface MemberSource<Member extends CheckedMember> extends HistoryPorts {
   /** Reads the host, and its log only if the server does not serve. A second look must read everything anew. */
   readonly readMember: (
     service: ServiceObservation,
@@ -56,8 +57,20 @@ export async function checkMembers<Member extends CheckedMember>(
   request: ExamRequest,
 ): Promise<MemberChecks> {
   const checks = await confirmedChecks(source, request);
-  const findings = checks.findings.map((finding) => withClusterFile(finding, request.clusterFile ?? ''));
+  const findings = withoutHarmfulAdvice(checks.findings).map((finding) =>
+    withClusterFile(finding, request.clusterFile ?? ''),
+  );
   return { ...checks, findings };
+}
+
+/** The commands of the other checks start or rebuild a member. */
+function withoutHarmfulAdvice(findings: readonly MemberFinding[]): readonly MemberFinding[] {
+  return findings.map((finding) => {
+    const history = findings.find((one) => hasOtherHistory(one) && one.host === finding.host);
+    return history === undefined || hasOtherHistory(finding) || finding.commands === undefined
+      ? finding
+      : withRemedy(finding, `first decide which data are right: see ${history.code}`);
+  });
 }
 
 async function confirmedChecks<Member extends CheckedMember>(
@@ -90,7 +103,7 @@ async function lookOnce<Member extends CheckedMember>(
 }
 
 async function observeAll(
-  { observeService }: NewerDataPorts,
+  { observeService }: HistoryPorts,
   addresses: readonly Address[],
 ): Promise<Services> {
   return new Map((await Promise.all(addresses.map(observeService))).map((one) => [one.address, one]));
@@ -105,16 +118,17 @@ async function checkAnswers<Member extends CheckedMember>(
   const { depth } = request;
   const members = answers.flatMap((answer): Member[] => (answer.kind === 'known' ? [answer] : []));
   const running = members.filter(({ host }) => host.account !== undefined);
-  const ofHosts = [
-    ...(depth === 'hosts' ? [] : await newerDataFindings(source, members, leadersOf(services))),
-    ...ruleFindings(members, source.rules, request),
-  ];
+  const ofHistory =
+    depth === 'hosts'
+      ? Promise.resolve([])
+      : otherHistoryFindings(source, members, [...services.values()], depth);
+  const ofHosts = ruleFindings(members, source.rules, request);
   const causes = members.flatMap((member) => whyNotServing(member) ?? []);
   if (depth === 'causes')
     return {
       isDeep: false,
       dataCompared: 'nothing',
-      findings: withoutExplained([...causes, ...ofHosts.filter(weakensMember)]),
+      findings: withoutExplained([...causes, ...[...(await ofHistory), ...ofHosts].filter(weakensMember)]),
     };
   const ofProbes = Promise.all([
     ...running.map((member) => keyFileFindings(source, member)),
@@ -140,6 +154,7 @@ async function checkAnswers<Member extends CheckedMember>(
     ),
   ]);
   const findings = withoutExplained([
+    ...(await ofHistory),
     ...data.findings,
     ...ofHosts,
     ...ofFiles.flat(),

@@ -28,6 +28,8 @@ function verdictOf(
 ): 'found' | 'blind' | 'refuted' {
   const same = checks.findings.filter((one) => isSameCheck(one, defect));
   if (same.some(({ effect }) => effect !== 'unchecked')) return 'found';
+  // A backup can be on any host.
+  if (defect.code === 'former-data' && unread.length + uncompared.length > 0) return 'blind';
   const unseen = defect.code === 'newer-data' ? [...unread, ...uncompared] : unread;
   return same.length > 0 || unseen.some((host) => host === defect.host) ? 'blind' : 'refuted';
 }

@@ -23,6 +23,7 @@ import { operatorFileProblems } from '../tasks/operator-files/check-files.js';
 import { findUsedHosts } from './used-hosts.js';
 import { clientPort } from '../master-ports.js';
 import { conditionOf } from '../../../model/member-condition.js';
+import type { OtherData } from '../../../servers/examine/other-history.js';
 
 const readLogFile = shellFile(new URL('../shell/master/read-log.sh', import.meta.url));
 
@@ -38,7 +39,7 @@ const start = [masterLibrary, 'find_zookeeper; pid=$zookeeper_pid'];
 /** Read-only. */
 export async function examineMasters(
   source: DcosHosts &
-    Omit<MemberSource<CheckedMember>, 'readMember' | 'peersOf' | 'rules' | 'newerDataRemedy'>,
+    Omit<MemberSource<CheckedMember>, 'readMember' | 'peersOf' | 'rules' | 'otherDataRemedy'>,
   request: ExamRequest,
 ): Promise<Examination> {
   const { plan, added = [] } = request;
@@ -46,7 +47,7 @@ export async function examineMasters(
     readMaster(source, service);
   const peers = request.members.map((address) => ({ address, host: address, ...serverPorts }));
   const checks = checkMembers(
-    { ...source, readMember, peersOf: () => peers, rules: [], newerDataRemedy },
+    { ...source, readMember, peersOf: () => peers, rules: [], otherDataRemedy },
     request,
   );
   if (plan === undefined) return { ...nothingFound, checks: await checks };
@@ -61,8 +62,8 @@ export async function examineMasters(
   return { checks: ofMembers, problems: [...ofFiles, ...ofReboots], used };
 }
 
-function newerDataRemedy(master: string): string {
-  return `do not restart or wipe ${master}, and read docs/how-to/lost-quorum-on-dcos.md`;
+function otherDataRemedy({ host: master }: OtherData): string {
+  return `do not restart or wipe ${master}, and read docs/how-to/lost-quorum-on-dcos.md. If the served data are right, let \`apply\` go on with --give-up-disk ${master}`;
 }
 
 async function readMaster(

@@ -8,7 +8,7 @@ import { oneLine } from '../../../model/visible.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { runHostScript } from '../../../servers/host/run-script.js';
 import { serverLibrary } from '../../../servers/host/shell-report.js';
-import { removeDataLibrary } from '../../zookeeper/observe/host-script.js';
+import { setAsideLibrary } from '../../../servers/keep/set-aside.js';
 import { kubectlLine } from '../api/kubectl.js';
 import type { Pod } from '../api/objects.js';
 import { isReady, podState } from '../observe/pod-state.js';
@@ -103,7 +103,7 @@ export async function emptyDisk(
     stamp,
     leftovers,
   };
-  const script = shellScript(serverLibrary, removeDataLibrary, emptyDiskFile(values));
+  const script = shellScript(serverLibrary, setAsideLibrary, emptyDiskFile(values));
   const reach = { transport: hosts.transport, signal: context.signal };
   const answer = await runHostScript(reach, secondPodName(address), script, { timeoutMs: podLimitMs });
   if (answer.kind === 'answered') return null;

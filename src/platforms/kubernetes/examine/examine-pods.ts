@@ -16,7 +16,7 @@ import { type Address, describeEnsemble, sameEnsemble } from '../../../model/ens
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { knownErrorFinding, knownErrorOf } from '../../../servers/examine/causes.js';
 import { checkMembers } from '../../../servers/examine/check-members.js';
-import { chooseDataRemedy } from '../../../servers/examine/newer-data.js';
+import { chooseDataRemedy } from '../../../servers/examine/other-history.js';
 import type { KnownHost } from '../../../servers/host/run-script.js';
 import { fileMismatches } from '../../zookeeper/examine/file-checks.js';
 import { type PlainMember, readMember } from '../../zookeeper/examine/read-member.js';
@@ -101,7 +101,7 @@ async function checkServers(
       signal,
       reach,
       observeService,
-      newerDataRemedy: chooseDataRemedy,
+      otherDataRemedy: chooseDataRemedy,
       readMember: async (service) => {
         const member = await readPodMember(hosts, service, signal);
         services.set(service.address, service);

@@ -32,17 +32,20 @@ import { restartFor } from '../reconfiguration/restart-server.js';
  *
  * @param knownObservers the observers at the start of the run. They can be the target of an action too.
  * @param waiting for an action that waits long.
+ * @param freed see {@link ActionTarget.freed}.
  */
 export function perform(
   hosts: ClusterHosts,
   action: Action,
   knownObservers: readonly ListedObserver[],
   waiting: Pick<ActionContext, 'say' | 'pauseRequested'> = {},
+  freed = '',
 ): Promise<Outcome> {
   const onHost = <Variant extends Action>(
     act: (target: ActionTarget, action: Variant) => Promise<Outcome>,
     variant: Variant,
-  ): Promise<Outcome> => withHost(hosts, variant, (host) => act({ hosts, host, knownObservers }, variant));
+  ): Promise<Outcome> =>
+    withHost(hosts, variant, (host) => act({ hosts, host, knownObservers, freed }, variant));
   switch (action.kind) {
     case 'stop':
       return onHost(stopServer, action);

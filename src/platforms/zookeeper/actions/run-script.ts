@@ -11,7 +11,6 @@ import { actionReport, attributesLibrary } from '../../../servers/host/shell-rep
 import { diskMarksLibrary } from '../../../servers/reboot/boot-id.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import {
-  removeDataLibrary,
   connectionsLibrary,
   hostScript,
   secondServerLibrary,
@@ -23,6 +22,7 @@ import { checkListAfterStart } from '../server-list/list-command.js';
 import type { ServerFiles } from '../server-list/server-files.js';
 import { awaitSuccessor } from './await-successor.js';
 import { explainScriptFailure } from './explain-failure.js';
+import { setAsideLibrary } from '../../../servers/keep/set-aside.js';
 
 const lockFile = shellFile(new URL('../shell/lock.sh', import.meta.url));
 const serverReadsFile = shellFile(new URL('../shell/server-reads.sh', import.meta.url));
@@ -42,7 +42,7 @@ const serviceFile = shellFile(new URL('../shell/service.sh', import.meta.url), [
   'quorum_port',
   'client_port',
 ]);
-const dataFile = shellFile(new URL('../shell/data.sh', import.meta.url));
+const dataFile = shellFile(new URL('../shell/data.sh', import.meta.url), ['freed']);
 
 /** The slowest action is the stop of a server that hangs: systemd waits 90 s before it kills the process. */
 const usualLimitMs = 150_000;
@@ -52,6 +52,8 @@ export interface ActionTarget {
   readonly host: HostView;
   /** The observers at the start of the run. */
   readonly knownObservers: readonly ListedObserver[];
+  /** The files that the action may delete: see `empty_disk` of set-aside.sh. Absent: none. */
+  readonly freed?: string;
 }
 
 /** What `read_new_files` of files.sh reads from the standard input. */
@@ -80,7 +82,7 @@ export interface ScriptOptions {
 
 /** Runs `script` after the libraries that change a host. Never throws. */
 export async function runScript(
-  target: Pick<ActionTarget, 'hosts' | 'host'>,
+  target: Omit<ActionTarget, 'knownObservers'>,
   script: ShellPart,
   options: ScriptOptions = {},
 ): Promise<Outcome> {
@@ -109,12 +111,12 @@ export function unknownOn({ address }: HostView, reason: string): Outcome {
 }
 
 async function execute(
-  target: Pick<ActionTarget, 'hosts' | 'host'>,
+  target: Omit<ActionTarget, 'knownObservers'>,
   script: ShellPart,
   options: ScriptOptions,
 ): Promise<{ readonly outcome: Outcome; readonly failureCode?: string | undefined }> {
   const { host } = target;
-  const result = await send(target, hostScript(host, librariesFor(host, options), script), options);
+  const result = await send(target, hostScript(host, librariesFor(target, options), script), options);
   if (result.kind === 'unknown') return { outcome: unknownOn(host, result.reason) };
   const { evidence, code, detail } = actionReport(result);
   if (result.status === 0) return { outcome: { kind: 'done', evidence } };
@@ -142,7 +144,7 @@ async function send(
 }
 
 function librariesFor(
-  host: HostView,
+  { host, freed = '' }: Pick<ActionTarget, 'host' | 'freed'>,
   { newFiles, isInUse = false, ownership = unknownOwnership }: ScriptOptions,
 ): ShellPart {
   const { commands, ports } = host;
@@ -170,8 +172,8 @@ function librariesFor(
       quorum_port: ports.quorumPort,
       client_port: ports.clientPort,
     }),
-    removeDataLibrary,
-    dataFile({}),
+    setAsideLibrary,
+    dataFile({ freed }),
     diskMarksLibrary,
   ];
 }

@@ -6,7 +6,7 @@ import type { KnownObserver } from '../../../engine/contract/observer.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { isPlainRestart } from '../../../planner/work/stage-work.js';
-import { chooseDataRemedy } from '../../../servers/examine/newer-data.js';
+import { chooseDataRemedy } from '../../../servers/examine/other-history.js';
 import { checkMembers } from '../../../servers/examine/check-members.js';
 import { isSettingOn } from '../../../servers/examine/read-server.js';
 import type { EnsembleRule } from '../../../servers/examine/rules.js';
@@ -22,6 +22,8 @@ import { ownerFaults, ownerFindings } from './owner-checks.js';
 import { type PlainMember, readMember, readNewHost, type StartReading } from './read-member.js';
 import { settingFindings } from './setting-checks.js';
 import { addressFindings, rightFindings, startFindings } from './start-checks.js';
+import { diskSiteOf } from '../observe/disk-site.js';
+import { plannedDiskProblems } from '../../../servers/keep/planned-disks.js';
 
 /** Read-only. */
 export async function examineEnsemble(
@@ -41,7 +43,12 @@ export async function examineEnsemble(
     checkPlainMembers(hosts, request, observeOnce, observeService),
     plan === undefined ? [] : checkPlannedHosts(hosts, plan, observers, observeOnce, observeService),
   ]);
-  return { ...examined, problems: [...examined.problems, ...problems], used: [] };
+  const ofDisks = await plannedDiskProblems(
+    diskSiteOf(hosts, observeService),
+    request,
+    examined.checks.findings,
+  );
+  return { ...examined, problems: [...ofDisks, ...examined.problems, ...problems], used: [] };
 }
 
 /** The checks of the members on this platform alone. Each gets all members whose server runs. */
@@ -72,7 +79,7 @@ async function checkPlainMembers(
       ...hosts,
       reach: clientReach(hosts.cluster),
       observeService,
-      newerDataRemedy: chooseDataRemedy,
+      otherDataRemedy: chooseDataRemedy,
       readMember: async (service, look) => {
         const { address } = service;
         const observed = await (look === 'first' ? observeOnce(address) : observeHost(hosts, address));

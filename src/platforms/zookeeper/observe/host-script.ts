@@ -17,7 +17,6 @@ const hostFile = shellFile(new URL('../shell/host.sh', import.meta.url), [
 ]);
 const serverLogFile = shellFile(new URL('../shell/server-log.sh', import.meta.url), ['journal_unit']);
 const connectionsFile = shellFile(new URL('../shell/connections.sh', import.meta.url));
-const removeDataFile = shellFile(new URL('../shell/remove-data.sh', import.meta.url));
 const secondServerFile = shellFile(new URL('../shell/second-server.sh', import.meta.url));
 
 /**
@@ -54,6 +53,3 @@ export const connectionsLibrary: ShellPart = connectionsFile({});
 
 /** second-server.sh: reads the state of the seed beside a member. */
 export const secondServerLibrary: ShellPart = secondServerFile({});
-
-/** remove-data.sh: deletes the snapshots and transaction logs. */
-export const removeDataLibrary: ShellPart = removeDataFile({});

@@ -51,7 +51,7 @@ export async function compareRecoveredData(
     compareWithSource({ cluster, transport, signal }, choice, services),
     servers.length === 1 ? nothingFound : platform.examine({ depth: 'quick', members: servers }, signal),
   ]);
-  const differing = checks.findings.filter(({ effect }) => effect === 'other-data');
+  const differing = checks.findings.filter(({ effect, host }) => effect === 'other-data' && host !== null);
   if (differing.length > 0) {
     const lines = differing.map(({ host, seen: found }) => `${host}: ${found}`);
     const next = ['compare dataDir and dataLogDir in the zoo.cfg of these servers with the cluster file'];

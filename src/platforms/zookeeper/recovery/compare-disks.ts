@@ -20,8 +20,9 @@ import { sizeOf } from '../../../servers/disk/disk-files.js';
 import { recoverCommandLine, type RecoveryRequest, withSource } from '../../contract/recovery-request.js';
 import { doubtWords } from './find-source.js';
 import type { RecoveryHosts } from './host-work.js';
-import { backupSubfolder, readOnHost, sourceFacts } from './read-sources.js';
+import { readOnHost, sourceFacts } from './read-sources.js';
 import type { RecoverySite } from './recovery-site.js';
+import { backupSubfolder } from '../../../servers/disk/backups.js';
 
 /** Reads the backups that the run has just kept, so it also shows that they can be read. Read-only. */
 export async function compareDisks(
@@ -96,7 +97,9 @@ type SourceVerdict =
  * it must not have lost one, and must not have got damaged. If Succession has chosen it, it must still be the best. Pure.
  */
 export function sourceAfterStop(agreed: RecoverySource, disks: readonly StoppedDisk[]): SourceVerdict {
-  if (agreed.kind === 'backup' || agreed.kind === 'folder') return { kind: 'as-agreed', source: agreed };
+  // The copy checks the last transaction of these sources.
+  if (agreed.kind === 'backup' || agreed.kind === 'folder' || agreed.before !== undefined)
+    return { kind: 'as-agreed', source: agreed };
   const { host, last } = agreed;
   const facts = disks.find(({ disk }) => disk.host === host)?.facts;
   if (facts?.integrity?.kind === 'damaged' && agreed.integrity?.kind !== 'damaged')

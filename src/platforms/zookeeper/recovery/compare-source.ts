@@ -6,8 +6,9 @@ import type { RecoveryChoice, SourceComparison } from '../../../planner/recovery
 import { hostDisk } from '../../../servers/disk/host-disk.js';
 import { firstRunAfter } from '../../../servers/disk/log-ends.js';
 import { unknownBecause } from '../../../servers/disk/read-disk.js';
-import { diskOwnerOf, viewOf } from '../tasks/backup/backup-task.js';
+import { viewOf } from '../tasks/backup/backup-task.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
+import { diskOwnerOf } from '../observe/disk-site.js';
 
 /** `services`: the recovered servers, which all serve. Read-only. */
 export async function compareWithSource(

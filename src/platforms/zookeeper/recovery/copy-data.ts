@@ -155,7 +155,12 @@ async function openSource(hosts: RecoveryHosts, source: RecoverySource): Promise
     };
   }
   const { host } = source;
-  const content = await readOnHost(hosts, host, source.kind === 'backup' ? source.run : hosts.run);
+  const content = await readOnHost(
+    hosts,
+    host,
+    source.kind === 'backup' ? source.run : hosts.run,
+    source.before,
+  );
   if (content.kind === 'unknown') return unreadable(content.reason);
   const script = ({ file, from, to }: FilePart): ShellPart =>
     filePartFile({ file: content.at.pathOf(file), from, to });

@@ -4,14 +4,19 @@ import type { Failure } from '../../../engine/contract/failure.js';
 import { type OfferedCommand, spell } from '../../../engine/contract/next-command.js';
 import { type Ensemble, idOf, quorumOf } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
-import { chooseDisk, type DiskChoice, rankedDisks } from '../../../planner/recovery/choose-disk.js';
+import {
+  chooseDisk,
+  type DiskChoice,
+  rankedDisks,
+  isKeptDiskName,
+} from '../../../planner/recovery/choose-disk.js';
 import type { Damage, Disk, Recovery, RecoverySource } from '../../../planner/recovery/recovery.js';
 import {
   diskLine,
   recoverySourceWords,
   transactionWords,
 } from '../../../planner/recovery/recovery-wording.js';
-import type { DiskContent } from '../../../servers/disk/disk-content.js';
+import { type DiskContent, strayRemedy } from '../../../servers/disk/disk-content.js';
 import {
   recoverCommandLine,
   type RecoveryRequest,
@@ -20,10 +25,16 @@ import {
 } from '../../contract/recovery-request.js';
 import type { AnsweringHost } from './read-hosts.js';
 import { readFolder, type ReadingHosts, readOnHost, sourceFacts } from './read-sources.js';
+import { findPassedOver, type PassedOver } from './passed-over.js';
 
-export type FoundSource =
+type FoundSource =
   | { readonly kind: 'found'; readonly source: RecoverySource; readonly content: DiskContent }
   | { readonly kind: 'refused'; readonly failure: Failure };
+
+type Refused = Extract<FoundSource, { readonly kind: 'refused' }>;
+
+/** The source, and what other disks have beyond it. */
+export type CheckedSource = Exclude<FoundSource, Refused> & { readonly passedOver: readonly PassedOver[] };
 
 /** What the choice of a source depends on. `others`: the hosts that answer and are no survivors. They can have backups. */
 export interface SourceSearch {
@@ -35,11 +46,23 @@ export interface SourceSearch {
 }
 
 /** Read-only. */
-export async function findSource(hosts: ReadingHosts, search: SourceSearch): Promise<FoundSource> {
+export async function findSource(
+  hosts: ReadingHosts,
+  search: SourceSearch,
+): Promise<CheckedSource | Refused> {
   const found = await findWanted(hosts, search);
-  if (found.kind !== 'found' || found.source.integrity?.kind !== 'damaged') return found;
-  const isAllowed = search.request.overrides.includes('--allow-damaged-source');
-  return isAllowed ? found : damagedSource(search, found, found.source.integrity.damage);
+  if (found.kind !== 'found') return found;
+  const { source } = found;
+  if (source.integrity?.kind === 'damaged' && !search.request.overrides.includes('--allow-damaged-source'))
+    return damagedSource(search, found, source.integrity.damage);
+  const passedOver = await findPassedOver(hosts.cluster, source, search.survivors);
+  const rival = passedOver.find(({ kind }) => kind === 'other-history');
+  if (source.kind !== 'best-disk' || rival === undefined) return { ...found, passedOver };
+  const message = `the disk of ${source.host} ranks first, but ${rival.host} has another history: ${rival.reason}. So you must choose the disk`;
+  const older = passedOver.flatMap(({ host, before }) =>
+    before === null ? [] : [option(search, { kind: 'disk', host, before }, `use the older logs of ${host}`)],
+  );
+  return refusal(search, message, [], [...older, ...sourceOptions(search)]);
 }
 
 const askMount =
@@ -50,7 +73,7 @@ function damagedSource(
   search: SourceSearch,
   { source, content }: Extract<FoundSource, { readonly kind: 'found' }>,
   damage: Damage,
-): FoundSource {
+): Refused {
   const { request } = search;
   const words = recoverySourceWords(source);
   const subject =
@@ -62,6 +85,7 @@ function damagedSource(
   const isOwnDisk = source.kind === 'best-disk' || source.kind === 'disk';
   const backups = backupOptions(search, source.kind === 'backup' ? source.run : undefined);
   const next = [
+    ...(content.laterStrays.length > 0 ? [strayRemedy] : []),
     ...(damage.kind === 'no-logs' ? [source.kind === 'folder' ? bothFolders : askMount] : []),
     ...(backups.length === 0
       ? [`no host that answers has ${source.kind === 'backup' ? 'another' : 'a'} backup`]
@@ -79,7 +103,7 @@ async function findWanted(hosts: ReadingHosts, search: SourceSearch): Promise<Fo
     case 'best-disk':
       return bestDisk(search);
     case 'disk':
-      return namedDisk(search, source.host);
+      return namedDisk(hosts, search, source);
     case 'backup':
       return findBackup(hosts, search, source);
     case 'folder':
@@ -159,20 +183,31 @@ const bothFolders =
 const bringFolder =
   'if you have a copy of a version-2 folder, bring it to this machine and add --from-folder PATH';
 
-function namedDisk(search: SourceSearch, host: string): FoundSource {
-  const content = search.survivors.find(({ address }) => address === host)?.content;
+async function namedDisk(
+  hosts: ReadingHosts,
+  search: SourceSearch,
+  { host, before }: Extract<WantedSource, { readonly kind: 'disk' }>,
+): Promise<FoundSource> {
+  const whole = search.survivors.find(({ address }) => address === host)?.content;
+  const content = whole && before !== undefined ? await readOnHost(hosts, host, null, before) : whole;
+  if (content?.kind === 'unknown')
+    return refusal(search, `the disk of ${host} can't be read: ${content.reason}`, [], sourceOptions(search));
   const facts = content && sourceFacts(content);
   if (!facts) {
-    const message = `--from-disk names ${host}, which ${content === undefined ? 'is no surviving server of this ensemble' : 'has no usable data'}`;
+    const message = `--from-disk names ${host}, which ${content === undefined ? 'is no surviving server of this ensemble' : `has no usable data${before === undefined ? '' : ` before ${before}`}`}`;
     return refusal(search, message, [], sourceOptions(search));
   }
-  return { kind: 'found', source: { kind: 'disk', host, ...facts }, content };
+  return {
+    kind: 'found',
+    source: { kind: 'disk', host, ...facts, ...(before !== undefined && { before }) },
+    content,
+  };
 }
 
 async function findBackup(
   hosts: ReadingHosts,
   search: SourceSearch,
-  { run, host }: Extract<WantedSource, { readonly kind: 'backup' }>,
+  { run, host, before }: Extract<WantedSource, { readonly kind: 'backup' }>,
 ): Promise<FoundSource> {
   const holders = [...search.survivors, ...search.others].filter(
     ({ address, place }) => place.backup.includes(run) && (host ?? address) === address,
@@ -185,7 +220,7 @@ async function findBackup(
     return refusal(search, message, [bringFolder], backupOptions(search));
   }
   const readings = await Promise.all(
-    holders.map(async ({ address }) => ({ address, reading: await readOnHost(hosts, address, run) })),
+    holders.map(async ({ address }) => ({ address, reading: await readOnHost(hosts, address, run, before) })),
   );
   const disks = readings.map(({ address, reading }): Disk =>
     reading.kind === 'read' ? reading.disk : { kind: 'unusable', host: address, reason: reading.reason },
@@ -195,7 +230,17 @@ async function findBackup(
   const content = read.find(({ disk }) => choice.kind === 'chosen' && disk === choice.disk);
   const facts = content && sourceFacts(content);
   if (facts)
-    return { kind: 'found', source: { kind: 'backup', run, host: content.disk.host, ...facts }, content };
+    return {
+      kind: 'found',
+      source: {
+        kind: 'backup',
+        run,
+        host: content.disk.host,
+        ...facts,
+        ...(before !== undefined && { before }),
+      },
+      content,
+    };
   if (choice.kind !== 'in-doubt')
     return refusal(
       search,
@@ -247,14 +292,19 @@ const shownBackups = 3;
 /** The newest backups. The name of a run begins with its time. */
 function backupOptions(search: SourceSearch, except?: string): readonly OfferedCommand[] {
   const runs = new Set([...search.survivors, ...search.others].flatMap(({ place }) => place.backup));
-  return [...runs]
-    .filter((run) => run !== except)
+  const ofRuns = [...runs]
+    .filter((run) => run !== except && !isKeptDiskName(run))
     .toSorted()
     .toReversed()
     .slice(0, shownBackups)
     .map((run) =>
       option(search, { kind: 'backup', run, host: null }, `go back to the data from before run ${run}`),
     );
+  const kept = [...runs].filter((run) => run !== except && isKeptDiskName(run)).slice(0, shownBackups);
+  return [
+    ...ofRuns,
+    ...kept.map((run) => option(search, { kind: 'backup', run, host: null }, `use the kept ${run}`)),
+  ];
 }
 
 function refusal(
@@ -263,7 +313,7 @@ function refusal(
   next: readonly string[],
   commands: readonly OfferedCommand[],
   disks: readonly Disk[] = disksOf(search),
-): FoundSource {
+): Refused {
   const expected = 'one set of data that all servers can get';
   const seen = disks.length === 0 ? ['no host with a server of this ensemble answers'] : disks.map(diskLine);
   return {

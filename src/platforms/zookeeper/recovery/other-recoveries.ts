@@ -49,11 +49,13 @@ export async function otherRecoveries(
   const replacing = tasks.find(({ kind }) => kind === 'replace-data');
   if (replacing === undefined) return [again(first.source)];
   const { source } = first;
-  const kept = (host: string | null): WantedSource => ({ kind: 'backup', run, host });
+  const kept = (host: string, before?: string): WantedSource => ({ kind: 'backup', run, host, before });
   // Once a server has started, clients can have written to it. Then the present disks are newer than the source.
   const hasStarted = tasks.some(({ kind }) => kind === 'start-all');
   const sameData =
-    'host' in recovery.source && source.kind !== 'backup' ? kept(recovery.source.host) : source;
+    'host' in recovery.source && source.kind !== 'backup'
+      ? kept(recovery.source.host, recovery.source.before)
+      : source;
   const formerDisks = recovery.disks.flatMap((disk) =>
     isUsable(disk) && !lost.includes(disk.host)
       ? [

@@ -10,7 +10,7 @@ import type { Platform } from '../../../engine/contract/platform.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import type { DiskContent } from '../../../servers/disk/disk-content.js';
+import type { HostDisk } from '../../../servers/disk/host-disk.js';
 import { spaceLibrary, spaceSchema } from '../../../servers/examine/free-space.js';
 import { type HostReach, type KnownHost, printed, readServer } from '../../../servers/host/run-script.js';
 import type { PlannedHost } from '../../contract/live-cluster.js';
@@ -19,7 +19,7 @@ import { hostScript } from '../observe/host-script.js';
 import { type HostView, hostView } from '../observe/host-view.js';
 import { type ObservedServer, observeHost } from '../observe/observe-host.js';
 import { zookeeperPlatform } from '../platform.js';
-import { type ReadingHosts, readOnHost } from './read-sources.js';
+import { type ReadingHosts, readOnHost, type ReadSource } from './read-sources.js';
 
 const readPlaceFile = shellFile(new URL('./shell/read-place.sh', import.meta.url));
 
@@ -48,7 +48,7 @@ export interface AnsweringHost {
   readonly view: HostView;
   readonly server: ObservedServer;
   readonly service: ServiceObservation;
-  readonly content: DiskContent;
+  readonly content: ReadSource<HostDisk>;
   readonly place: Readonly<z.infer<typeof placeSchema>>;
 }
 

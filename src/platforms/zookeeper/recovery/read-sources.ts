@@ -4,12 +4,15 @@ import type { Address } from '../../../model/ensemble.js';
 import { isUsable } from '../../../planner/recovery/choose-disk.js';
 import type { RecoverySource } from '../../../planner/recovery/recovery.js';
 import type { DiskContent } from '../../../servers/disk/disk-content.js';
-import type { DiskFiles } from '../../../servers/disk/disk-files.js';
+import { type DiskFiles, isSettled } from '../../../servers/disk/disk-files.js';
 import { folderDisk } from '../../../servers/disk/folder-disk.js';
 import { type HostDisk, hostDisk } from '../../../servers/disk/host-disk.js';
-import { type DiskUnknown, readDisk } from '../../../servers/disk/read-disk.js';
-import { backupsFolder, diskOwnerOf, viewOf } from '../tasks/backup/backup-task.js';
+import { type DiskUnknown, readDisk, unknownBecause } from '../../../servers/disk/read-disk.js';
+import { viewOf } from '../tasks/backup/backup-task.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
+import { diskOwnerOf } from '../observe/disk-site.js';
+import { backupSubfolder } from '../../../servers/disk/backups.js';
+import { diskBefore } from '../../../servers/disk/disk-before.js';
 
 /** The hosts, and where the progress of a long reading goes. */
 export interface ReadingHosts extends ClusterHosts {
@@ -18,20 +21,20 @@ export interface ReadingHosts extends ClusterHosts {
 
 export type ReadSource<Files extends DiskFiles> = DiskContent & { readonly kind: 'read'; readonly at: Files };
 
-/** The folder of a run's backup, below `dataDir` and `dataLogDir`. */
-export function backupSubfolder(run: string): string {
-  return `${backupsFolder}/${run}`;
-}
-
-/** The disk of a host, or with `run` its backup of that run. Read-only; never throws. */
+/** The disk of a host, or with `run` its backup of that run. `before`: see `recover --before`. Read-only; never throws. */
 export async function readOnHost(
   hosts: ReadingHosts,
   host: Address,
   run: string | null,
+  before?: string,
 ): Promise<ReadSource<HostDisk> | DiskUnknown> {
   const owner = diskOwnerOf(viewOf(hosts.cluster, host));
   const disk = await hostDisk(hosts, owner, run === null ? '.' : backupSubfolder(run));
-  return disk.kind === 'unknown' ? disk : readOnce(disk, hosts.say);
+  const part =
+    disk.kind === 'unknown' || before === undefined
+      ? disk
+      : await diskBefore(disk, BigInt(before)).catch(unknownBecause);
+  return part.kind === 'unknown' ? part : readOnce(part, hosts.say);
 }
 
 /** A folder of this machine. Never throws. */
@@ -55,21 +58,26 @@ export function forgetReadings(): void {
   readings.clear();
 }
 
-/** A listing has whole seconds, so a file with a later time than this can change again without a sign. */
-const settledMs = 2000;
-
 async function readOnce<Files extends DiskFiles>(
   at: Files,
   say: ReadingHosts['say'],
 ): Promise<ReadSource<Files> | DiskUnknown> {
-  const { origin, files, absentLogs, currentEpoch, acceptedEpoch, listedAt } = at.listing;
+  const { origin, files, absentLogs, currentEpoch, acceptedEpoch, strayFiles } = at.listing;
   const ofFiles = files.map(({ name, identity, size, changedAt }) => [name, identity, size, changedAt]);
-  const key = JSON.stringify([at.name, origin, absentLogs, currentEpoch, acceptedEpoch, ofFiles]);
+  const key = JSON.stringify([
+    at.name,
+    origin,
+    absentLogs,
+    currentEpoch,
+    acceptedEpoch,
+    ofFiles,
+    strayFiles.map(({ path }) => path),
+  ]);
   const known = readings.get(key);
   if (known !== undefined) return { ...known, kind: 'read', at };
   const reading = await readDisk(at, { transfer: 'as-needed', say });
   if (reading.kind === 'unknown') return reading;
-  if (files.every(({ changedAt }) => changedAt + settledMs <= listedAt)) readings.set(key, reading);
+  if (files.every((file) => isSettled(file, at.listing))) readings.set(key, reading);
   return { ...reading, at };
 }
 

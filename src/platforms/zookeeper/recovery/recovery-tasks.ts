@@ -19,7 +19,6 @@ import type { Plan } from '../../../planner/plan.js';
 import { isUsable } from '../../../planner/recovery/choose-disk.js';
 import type { Recovery, RecoveryChoice } from '../../../planner/recovery/recovery.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { backupsLibrary } from '../tasks/backup/backup-task.js';
 import { compareRecoveredData } from './compare-data.js';
 import { compareDisks } from './compare-disks.js';
 import { copyData, diskWorkLimitMs } from './copy-data.js';
@@ -145,9 +144,7 @@ function keepDisks({ hosts, recovery }: SiteWork): Promise<Outcome> {
   const limitMs = diskWorkLimitMs(
     20 * Math.max(0, ...recovery.disks.map((disk) => (isUsable(disk) ? disk.bytes : 0))),
   );
-  return onEachHost(recovery.survivors, (address) =>
-    runOn(hosts, address, [backupsLibrary, keepDiskFile({})], { limitMs }),
-  );
+  return onEachHost(recovery.survivors, (address) => runOn(hosts, address, keepDiskFile({}), { limitMs }));
 }
 
 function copySource({ hosts, recovery, targets, context }: SiteWork): Promise<Outcome> {

@@ -1,7 +1,13 @@
 // How the survey before a recovery ends, on hosts and on pods: with a refusal that shows the disks, or with what the plan stores.
 
 import type { Failure } from '../../../engine/contract/failure.js';
-import { hostFault, type HostProblem, notReady, readinessOf } from '../../../engine/contract/host-problem.js';
+import {
+  hostFault,
+  type HostProblem,
+  notReady,
+  readinessOf,
+  hintNote,
+} from '../../../engine/contract/host-problem.js';
 import { spell } from '../../../engine/contract/next-command.js';
 import type { Ensemble } from '../../../model/ensemble.js';
 import { epochOfZxid, maxRecoveryEpoch, recoveryEpoch } from '../../../planner/recovery/choose-disk.js';
@@ -13,32 +19,44 @@ import {
   type RecoveryRefusal,
   type RecoveryRequest,
 } from '../../contract/recovery-request.js';
-import type { FoundSource } from './find-source.js';
+import type { CheckedSource } from './find-source.js';
 import type { AnsweringHost } from './read-hosts.js';
+import { passedOverNote } from './passed-over.js';
+import { formatList } from '../../../model/wording.js';
 
 type Refused = Extract<RecoveryRefusal, { readonly kind: 'refused' }>;
 
 export interface SurveyFacts extends Pick<Recovery, 'gone' | 'leftOut' | 'leaders' | 'takesOver'> {
-  readonly source: Extract<FoundSource, { readonly kind: 'found' }>;
+  readonly source: CheckedSource;
   readonly survivors: readonly AnsweringHost[];
   readonly history: LocalHistory;
 }
 
 /** `problems`: what the checks of the platform have found. Its hints become the notes. */
 export function surveyResult(
-  { source: { source, content }, survivors, gone, leftOut, leaders, takesOver, history }: SurveyFacts,
+  {
+    source: { source, content, passedOver },
+    survivors,
+    gone,
+    leftOut,
+    leaders,
+    takesOver,
+    history,
+  }: SurveyFacts,
   problems: readonly HostProblem[],
 ): Refused | { readonly kind: 'ready'; readonly recovery: Recovery; readonly notes: readonly string[] } {
   const highestEpoch = Math.max(history.highestEpoch, content.highestEpoch, ...survivors.map(highestEpochOn));
   const { faults, hints } = readinessOf([...epochFaults(highestEpoch), ...problems]);
   if (faults.length > 0)
     return withDisks(notReady(faults, 'hosts that are ready for the recovery'), survivors);
+  const formerLogs = passedOver.flatMap(({ host, before }) => (before === null ? [] : [{ host, before }]));
   const recovery = {
     source,
     gone,
     survivors: survivors.map(({ address }) => address),
     leftOut,
     disks: survivors.map((host) => host.content.disk),
+    ...(formerLogs.length > 0 && { formerLogs }),
     leaders,
     highestEpoch,
     takesOver,
@@ -47,8 +65,19 @@ export function surveyResult(
   return {
     kind: 'ready',
     recovery,
-    notes: hints.map(({ host, seen, remedy }) => `${host} ${seen}; ${remedy}.`),
+    notes: [
+      ...passedOver.map(passedOverNote),
+      ...new Set([content, ...survivors.map((host) => host.content)].flatMap(laterFileNotes)),
+      ...hints.map(hintNote),
+    ],
   };
+}
+
+function laterFileNotes({ disk, laterFiles }: CheckedSource['content']): readonly string[] {
+  if (laterFiles.length === 0) return [];
+  return [
+    `${disk.host}: the recovery can't use ${formatList(laterFiles)}, although ${laterFiles.length === 1 ? 'its name shows' : 'their names show'} a later zxid.`,
+  ];
 }
 
 /** Whatever stands in the way, the operator sees what the disks hold. */

@@ -3,8 +3,17 @@
 . ./host.sh
 . ./second-server.sh
 . ./files.sh
-. ./remove-data.sh
 . ./service.sh
+. ../../../servers/keep/shell/set-aside.sh
+
+: "${freed?}" # The name of the files that may be deleted: see `empty_disk`. Empty: none.
+
+# wipe_disk FREED: also removes the empty version-2 folders, so that new ones get the right owner. A link stays.
+wipe_disk() {
+  empty_disk "$1"
+  rmdir "$data/version-2" "$log/version-2" 2>/dev/null
+  sync
+}
 
 # Deletes the dynamic files that the server wrote itself at earlier reconfigurations.
 remove_former_lists() {
@@ -62,7 +71,7 @@ ends_by_itself() {
 }
 
 # prepare_disk LEFTOVERS: makes the disk ready for the first start of a new member, and stamps it. LEFTOVERS
-# says what happens to data without the stamp of this action: `wipe` deletes them, `refuse` ends the script.
+# says what happens to data without the stamp of this action: `wipe` removes them, `refuse` ends the script.
 #
 # The new stamp is written after the wipe and before the first start. So data without it never come from
 # this action, and a repeated action never wipes data that have it. The former stamp is deleted before the
@@ -79,8 +88,9 @@ prepare_disk() {
   if has_data; then
     # `entry` is the file that `has_data` has found. It can be in `data` or in `log`.
     [ "$1" = wipe ] || fail leftovers "${entry%/*}"
-    text=$(rm -f "$stamp_file" 2>&1 && remove_data 2>&1 && rm -f "$data/myid" 2>&1) || fail write "$text"
-    sync
+    text=$(rm -f "$stamp_file" 2>&1) || fail write "$text"
+    wipe_disk "$freed"
+    text=$(rm -f "$data/myid" 2>&1) || fail write "$text"
     say did "wiped $data"
   fi
   # With zookeeper.datadir.autocreate=false, a server does not create version-2 itself.

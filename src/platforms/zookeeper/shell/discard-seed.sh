@@ -3,11 +3,18 @@
 . ./service.sh
 . ./data.sh
 
+: "${first_seed_id?}" # No seed has a lower id.
+
 stop_server
+
+# The files of any other server than a seed are kept, whatever the run believes about this host.
+read_id
+if [ -e "$stamp_file" ] && [ "${id%"$mark"}" -ge "$first_seed_id" ] 2>/dev/null; then freed=$(disk_name); fi
 
 # The stamp is deleted after the data. If the script is killed in between, the stamp still tells the run that
 # the remaining data are only a copy.
-text=$(remove_data 2>&1 && sync && rm -f "$stamp_file" "$data/myid" 2>&1) || fail write "$text"
+wipe_disk "$freed"
+text=$(rm -f "$stamp_file" "$data/myid" 2>&1) || fail write "$text"
 say did "removed the copied data in $data"
 
 # Without the seed's zoo.cfg, the next seed on this host starts with a fresh copy of a member's.

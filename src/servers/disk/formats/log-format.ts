@@ -73,6 +73,15 @@ export function transactionType(content: Buffer): number {
   return content.readInt32BE(28);
 }
 
+/** The id of the client's session in the content of a record. */
+export function sessionIn(content: Buffer): bigint {
+  return content.readBigInt64BE(0);
+}
+
+export function opensSession(content: Buffer): boolean {
+  return transactionType(content) === createSession;
+}
+
 /** Only a file that is no log has more runs than this. They are then not listed, and count as damage. */
 const maxRuns = 10_000;
 
@@ -90,10 +99,8 @@ export async function scanLog(chunks: AsyncIterable<Buffer>, start = 0): Promise
     if (run?.to === from && run.last.zxid + 1n === last.zxid)
       runs[runs.length - 1] = { ...run, ...about, longestBytes: Math.max(run.longestBytes, content.length) };
     else if (runs.length < maxRuns) {
-      const opensSession =
-        transactionType(content) === createSession &&
-        content.length === transactionHeaderBytes + 4 + digestBytes;
-      const digestBefore = opensSession ? about.digestAfter : null;
+      const hasDigest = opensSession(content) && content.length === transactionHeaderBytes + 4 + digestBytes;
+      const digestBefore = hasDigest ? about.digestAfter : null;
       runs.push({ first: last, from, digestBefore, longestBytes: content.length, ...about });
     }
   });

@@ -4,6 +4,7 @@
 # shellcheck disable=SC2154 # The caller sets them.
 
 . ../../host/shell/output.sh
+. ./backups.sh
 
 : "${subfolder?}"   # `.` for the server's own data, or the folder of a backup below dataDir and dataLogDir.
 : "${newest_logs?}" # The first bytes of so many of the newest logs are printed, and those of the oldest log.
@@ -24,6 +25,30 @@ list_files() {
       split($6, parts, "."); printf "%16s %s\n", parts[2], $0 }' | LC_ALL=C sort -r
 }
 
+# list_others FOLDER KIND: prints the files of which the server reads none, because they are no snapshot or log of this folder.
+list_others() {
+  for other in "$1"/*log.* "$1"/*snapshot.*; do
+    other_name=${other##*/}
+    [ "$data" != "$log" ] || other_name=${other_name#log.}
+    case ${other_name#"$2".} in
+      *[!0-9a-f]*) [ ! -f "$other" ] || say other "$(stat -L -c %s "$other") $other" ;;
+    esac
+  done
+}
+
+list_backups() {
+  for backup in "$data/$backups"/*; do
+    [ -d "$backup/version-2" ] || continue
+    given_up=
+    [ ! -r "$backup/$given_up_mark" ] || read -r given_up <"$backup/$given_up_mark"
+    if is_kept "${backup##*/}"; then say backup "kept/${backup##*/}/$given_up"; else say backup "run/${backup##*/}/"; fi
+  done
+}
+
+# In a folder that this account can't enter, each file seems to be absent.
+for entered in "$data" "$log" "$data/$subfolder" "$log/$subfolder"; do
+  [ ! -d "$entered" ] || [ -x "$entered" ] || fail "can't list $entered" 'Permission denied'
+done
 say now "$(date +%s)"
 for epoch_file in currentEpoch acceptedEpoch; do
   [ ! -e "$snapshot_folder/$epoch_file" ] || say "$epoch_file" "$(head -c 40 "$snapshot_folder/$epoch_file")"
@@ -31,6 +56,9 @@ done
 snapshot_list=$(list_files "$snapshot_folder" 'snapshot.*') || fail "can't list $snapshot_folder" "$snapshot_list"
 log_list=$(list_files "$log_folder" 'log.*') || fail "can't list $log_folder" "$log_list"
 printf '%s\n%s\n' "$snapshot_list" "$log_list" | awk 'NF { print "file=" $2, $3, $4, $5, $6, $7 }'
+list_others "$snapshot_folder" snapshot
+[ "$data" = "$log" ] || list_others "$log_folder" log
+list_backups
 
 if [ -d "$log_folder" ]; then
   # With -L, only a link without a target is still a link.

@@ -2,7 +2,7 @@
 
 . ../../../../servers/host/shell/output.sh
 . ../../../../servers/host/shell/server.sh
-. ../../../zookeeper/shell/remove-data.sh
+. ../../../../servers/keep/shell/set-aside.sh
 
 : "${data?}"      # dataDir.
 : "${log?}"       # dataLogDir, or else dataDir.
@@ -23,7 +23,8 @@ text=$(mkdir -p "$data" 2>&1) || fail write "$text"
 put "$data/myid" "$server_id"
 if has_data; then
   [ "$leftovers" = wipe ] || fail leftovers "$data"
-  text=$(rm -f "$stamp_file" 2>&1 && remove_data_files 2>&1) || fail write "$text"
+  text=$(rm -f "$stamp_file" 2>&1) || fail write "$text"
+  empty_disk ''
   say did "wiped $data"
 fi
 put "$stamp_file" "$stamp"

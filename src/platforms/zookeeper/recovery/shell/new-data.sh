@@ -1,7 +1,7 @@
 # Functions that give a stopped server the new snapshots and logs, and the new epoch. Safe to repeat after a kill at any point.
 
 . ./claim.sh
-. ../../shell/remove-data.sh
+. ../../../../servers/keep/shell/set-aside.sh
 
 : "${epoch?}" # The number for currentEpoch and acceptedEpoch.
 
@@ -17,8 +17,9 @@ replace_data() {
   write_file "$replacing_file" "$(echo "$run" | encode)"
   # A repeated script must not delete the new files that it has moved already.
   if [ ! -e "$new_snapshots/emptied" ]; then
-    text=$(remove_data_files 2>&1 && touch "$new_snapshots/emptied" 2>&1 && sync "$new_snapshots" 2>&1) ||
-      fail write "$text"
+    # Files that this run has not kept and compared, such as a half-replaced disk, must not count as its backup.
+    if [ -d "$(kept_place "$data" "$run")" ]; then empty_disk '' "$run"; else empty_disk ''; fi
+    text=$(touch "$new_snapshots/emptied" 2>&1 && sync "$new_snapshots" 2>&1) || fail write "$text"
   fi
   make_folder "$data/version-2" "$data_owner"
   make_folder "$log/version-2" "$log_owner"

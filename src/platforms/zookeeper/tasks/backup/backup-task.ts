@@ -1,36 +1,47 @@
 import * as z from 'zod';
-import type { RunTasks, Task, TaskContext } from '../../../../engine/contract/task.js';
+import type { RunTasks, Task } from '../../../../engine/contract/task.js';
 import type { Backup } from '../../../../engine/contract/task-data.js';
 import type { Address } from '../../../../model/ensemble.js';
 import { invariant } from '../../../../model/invariant.js';
 import { countWords, formatList } from '../../../../model/wording.js';
 import { backupMs } from '../../../../planner/durations.js';
 import type { Plan } from '../../../../planner/plan.js';
-import { shellFile, type ShellPart } from '../../../../remote/shell-file.js';
+import { shellFile } from '../../../../remote/shell-file.js';
 import type { Transport } from '../../../../remote/transport.js';
-import { type DiskOwner, hostDisk } from '../../../../servers/disk/host-disk.js';
+import { hostDisk } from '../../../../servers/disk/host-disk.js';
 import { type DiskReading, readDisk } from '../../../../servers/disk/read-disk.js';
 import { spaceLibrary, spaceSchema } from '../../../../servers/examine/free-space.js';
-import { type HostReach, printed, readHost } from '../../../../servers/host/run-script.js';
+import { printed, readHost } from '../../../../servers/host/run-script.js';
 import type { Cluster } from '../../cluster-file/cluster-file.js';
 import { hostScript } from '../../observe/host-script.js';
 import { type HostView, hostView } from '../../observe/host-view.js';
 import { dataFile, filesToKeep, largerSnapshot, megabytes, roomFor } from './backup-files.js';
+import { backupsFolder, backupsLibrary } from '../../../../servers/disk/backups.js';
+import { addServedBackups, backupLine } from '../../../../servers/history/served-backups.js';
+import { type DiskSite, soleLeader } from '../../../../servers/history/served-history.js';
+import { diskOwnerOf, diskSiteOf } from '../../observe/disk-site.js';
+import { zookeeperPlatform } from '../../platform.js';
+import { judgeEarlierBackups } from './earlier-backups.js';
 
-const backupsFile = shellFile(new URL('./shell/backups.sh', import.meta.url), ['backups']);
 const listDataFiles = shellFile(new URL('./shell/list-data-files.sh', import.meta.url));
-const copyDataFiles = shellFile(new URL('./shell/copy-data-files.sh', import.meta.url), ['obsolete', 'run']);
+const copyDataFiles = shellFile(new URL('./shell/copy-data-files.sh', import.meta.url), [
+  'obsolete',
+  'outdated',
+  'run',
+]);
 
-/** A folder in `dataDir` and in `dataLogDir`. Servers ignore it, and a wipe by a run leaves it. */
-export const backupsFolder = 'succession-backup';
-/** backups.sh: knows which backups a run may delete. */
-export const backupsLibrary: ShellPart = backupsFile({ backups: backupsFolder });
 /** For a busy disk, and for each byte to copy: 10 MB/s. */
 const timeoutMs = 60_000;
 const copyMsPerByte = 1 / 10_000;
 
 type Attempt =
-  | { readonly kind: 'kept'; readonly backup: Backup; readonly evidence: string }
+  /** `runs`: the backups on that host that the served history contains if the member serves, also the new one. */
+  | {
+      readonly kind: 'kept';
+      readonly backup: Backup;
+      readonly runs: readonly string[];
+      readonly evidence: string;
+    }
   | { readonly kind: 'failed'; readonly evidence: string };
 
 /** Copies the snapshots and logs that each running member has before the run (docs/internals/decisions.md). */
@@ -48,7 +59,13 @@ export function backupTasks(
     estimateMs: backupMs({ from, size }),
     check: () => Promise.resolve(attempts === null ? { kind: 'to-do', evidence: [] } : judge(attempts)),
     perform: async (context) => {
-      const hosts = { transport, signal: context.signal };
+      const { signal } = context;
+      const platform = zookeeperPlatform(cluster, transport);
+      // The files of a server tell how it can be asked.
+      await Promise.all(members.map((address) => platform.observeHost(address, signal)));
+      const hosts = diskSiteOf({ cluster, transport, signal }, (address) =>
+        platform.observeService(address, signal),
+      );
       const say = (text: string): void => context.progress({ kind: 'note', text });
       const read = await Promise.all(
         members.map(async (address) => {
@@ -62,13 +79,31 @@ export function backupTasks(
       const made: Attempt[] = [];
       for (const { host, reading } of read) {
         say(`copying the snapshots and logs of ${host.address}`);
-        made.push(await keepFiles(hosts, host, reading, context));
+        made.push(await keepFiles(hosts, host, reading, { run: context.run, members }));
       }
+      await listAsServed(hosts, members, made);
       attempts = made;
       return { kind: 'done', evidence: made.map(({ evidence }) => evidence) };
     },
   };
   return { beforeRun: () => [task], beforeStage: () => [], afterStage: () => [], afterRun: () => [] };
+}
+
+/** If this fails, later runs ask the logs, and keep each backup about which these say nothing. */
+async function listAsServed(
+  site: DiskSite,
+  members: readonly Address[],
+  made: readonly Attempt[],
+): Promise<void> {
+  const services = await Promise.all(members.map(site.observeService));
+  const leader = soleLeader(services);
+  const serving = services.flatMap((one) => (one === leader || one.mode === 'follower' ? [one.address] : []));
+  const lines = made.flatMap((attempt) =>
+    attempt.kind === 'kept' && serving.includes(attempt.backup.host)
+      ? attempt.runs.map((run) => backupLine(run, attempt.backup.host))
+      : [],
+  );
+  if (leader !== undefined) await addServedBackups(site, leader.address, lines);
 }
 
 /** One backup is enough: it restores every member. */
@@ -96,12 +131,6 @@ export function viewOf(cluster: Cluster, address: Address): HostView {
   return host;
 }
 
-/** The server on this host, for {@link hostDisk}. */
-export function diskOwnerOf(view: HostView): DiskOwner {
-  const { address, dial, dataDirectory: data, dataLogDirectory: log } = view;
-  return { address, dial, paths: { data, log }, script: (...parts) => hostScript(view, 'alive', ...parts) };
-}
-
 const listSchema = z.object({
   file: printed.texts,
   free: printed.texts.pipe(z.array(spaceSchema)),
@@ -110,10 +139,10 @@ const listSchema = z.object({
 const keptSchema = z.object({ folder: printed.text, logFolder: printed.text });
 
 async function keepFiles(
-  hosts: HostReach,
+  hosts: DiskSite,
   host: HostView,
   reading: DiskReading,
-  { run }: TaskContext,
+  { run, members }: { readonly run: string; readonly members: readonly Address[] },
 ): Promise<Attempt> {
   const { address, dial } = host;
   const fail = (reason: string): Attempt => ({
@@ -133,15 +162,28 @@ async function keepFiles(
   const files = filesToKeep(present, verified);
   const bytes = files.reduce((sum, file) => sum + file.bytes, 0);
   if (files.length === 0) return fail(`no data in ${host.dataDirectory}/version-2`);
-  const room = roomFor(run, files, listed.free, listed.earlier.map(dataFile), largerSnapshot(present, files));
-  if (room.kind === 'lacking') return fail(room.reason);
+  const earlier = listed.earlier.map(dataFile);
+  const names = earlier.flatMap(({ name }) => (name === run ? [] : [name]));
+  const { contained, others } = await judgeEarlierBackups(hosts, members, diskOwnerOf(host), names);
+  const staying = backupClause(
+    others,
+    'kept the backup of',
+    ', which can have writes that the ensemble lacks',
+  );
+  const deletable = earlier.filter(({ name }) => name === run || contained.includes(name));
+  const room = roomFor(run, files, listed.free, deletable, largerSnapshot(present, files));
+  if (room.kind === 'lacking') return fail(`${room.reason}${staying}`);
   const { obsolete } = room;
+  const remaining = contained.filter((name) => !obsolete.includes(name));
+  // The backup before this one stays. After a faulty run, it is the better one.
+  const outdated = remaining.slice(0, -1);
   const deleted =
-    obsolete.length === 0 ? '' : `; to make room, deleted the backup of ${formatList(obsolete)}`;
+    backupClause(obsolete, 'to make room, deleted the backup of') +
+    backupClause(outdated, 'deleted the backup of');
   const damaged =
     damage?.kind === 'gap' || damage?.kind === 'unreadable' ? `; it is not whole: ${damage.reason}` : '';
   const stdin = files.map(({ name }) => `${name}\n`).join('');
-  const script = hostScript(host, backupsLibrary, copyDataFiles({ obsolete, run }));
+  const script = hostScript(host, backupsLibrary, copyDataFiles({ obsolete, outdated, run }));
   const kept = await readHost(hosts, dial, script, keptSchema, {
     timeoutMs: timeoutMs + bytes * copyMsPerByte,
     stdin,
@@ -155,7 +197,12 @@ async function keepFiles(
       ...(kept.logFolder === kept.folder ? {} : { logFolder: kept.logFolder }),
       bytes,
     },
+    runs: [run, ...remaining.slice(-1)],
     // ZooKeeper pads each log to 64 MB with zeros, which take no space on most file systems.
-    evidence: `${address}: at most ${megabytes(bytes)} in ${backupsFolder}${damaged}${deleted}`,
+    evidence: `${address}: at most ${megabytes(bytes)} in ${backupsFolder}${damaged}${deleted}${staying}`,
   };
+}
+
+function backupClause(runs: readonly string[], start: string, end = ''): string {
+  return runs.length === 0 ? '' : `; ${start} ${formatList(runs)}${end}`;
 }

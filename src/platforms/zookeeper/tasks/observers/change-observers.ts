@@ -95,7 +95,7 @@ function startTask(
     },
     perform: async (context) => {
       const { run, outputs, signal } = context;
-      const actionContext = { id: context.id, outputs, signal };
+      const actionContext = { id: context.id, outputs, signal, disks: context.disks };
       const stamp = stampOf(run, number);
       const before = isRebuilt ? await readObserver(platform, address, ensemble, signal) : null;
       // `install` and `join` refuse to wipe the disk of a running server that they did not start.

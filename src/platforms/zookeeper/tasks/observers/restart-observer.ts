@@ -46,6 +46,7 @@ export function restartObserverTask(
         id,
         outputs,
         signal,
+        disks: context.disks,
         say: (text) => context.progress({ kind: 'note', text }),
       });
       if (outcome.kind !== 'done') return outcome;

@@ -101,7 +101,7 @@ async function giveList(
       served || runs
         ? { kind: 'switch-list', ...list, isInUse: false, replicas: 'keep' }
         : { kind: 'write-list', ...list };
-    const outcome = await platform.perform(action, { id, outputs, signal });
+    const outcome = await platform.perform(action, { id, outputs, signal, disks: context.disks });
     if (outcome.kind !== 'done' || !served) return outcome;
     ({ evidence } = outcome);
   }

@@ -11,7 +11,7 @@ import { completeSnapshot, logFile, logRecord } from '../../../../support/zookee
 import { stoppedDisk } from '../../../../support/zookeeper/folder-host.js';
 import { type DiskFiles, UnreadableFileError } from '../../../../../src/servers/disk/disk-files.js';
 import { folderDisk } from '../../../../../src/servers/disk/folder-disk.js';
-import { newestTransaction } from '../../../../../src/servers/disk/log-ends.js';
+import { lastLogged } from '../../../../../src/servers/disk/log-ends.js';
 import { readDisk } from '../../../../../src/servers/disk/read-disk.js';
 
 const snapshot = completeSnapshot;
@@ -256,8 +256,8 @@ test('the records before a bad sector are usable', async () => {
 test.each([
   [{ 'snapshot.0': snapshot }, null],
   [{ 'log.100000001': nested, 'log.200000001': logFile(), 'log.300000001': '' }, '0x100000002'],
-  [{ 'snapshot.200000010': snapshot, 'log.100000001': two }, '0x200000010'],
-])('the end of the files shows the newest transaction: %#', async (files, zxid) => {
+  [{ 'snapshot.200000010': snapshot, 'log.100000001': two }, '0x100000002'],
+])('the end of the logs shows their newest transaction: %#', async (files, zxid) => {
   const data = folderWith(files);
-  expect((await newestTransaction(await stoppedDisk(data, data)))?.zxid ?? null).toBe(zxid);
+  expect((await lastLogged(await stoppedDisk(data, data)))?.zxid ?? null).toBe(zxid && BigInt(zxid));
 });

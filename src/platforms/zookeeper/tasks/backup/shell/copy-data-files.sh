@@ -4,10 +4,12 @@
 # Standard input has one file name on each line, snapshots first. In this order, the copied logs contain all
 # transactions that a copied snapshot contains.
 
-. ./backups.sh
+. ../../../shell/host.sh
+. ../../../../../servers/disk/shell/backups.sh
 
 : "${obsolete?}" # A list of the earlier backups whose space this one needs.
-: "${run?}"      # The name of the run. It begins with its time, so that names sort from old to new.
+: "${outdated?}" # A list of the earlier backups that go when this one is complete.
+: "${run?}"      # The name of the run.
 
 # shellcheck disable=SC2115 # Neither the name of the folder nor that of the run is ever empty.
 discard() { rm -rf "$data/$backups/$run" "$log/$backups/$run"; }
@@ -51,9 +53,7 @@ while read -r name; do
   esac
 done
 
-# Keeps this backup and the one before it. After a faulty run, the earlier backup is the better one.
-find "$data/$backups" "$log/$backups" -mindepth 1 -maxdepth 1 ! -name "$run" -exec basename {} \; | sort -u |
-  while read -r old; do is_kept "$old" || echo "$old"; done | head -n -1 |
-  while read -r old; do delete_backup "$old"; done
+eval "set -- $outdated"
+for old do delete_backup "$old"; done
 say folder "$data/$backups/$run"
 say logFolder "$log/$backups/$run"

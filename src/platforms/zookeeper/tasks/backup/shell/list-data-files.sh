@@ -1,8 +1,9 @@
 # Lists the snapshots and transaction logs of a server, and the free space beside them. Changes nothing.
 # Prints `file=DISK BYTES NAME` and the free space. DISK is the number of the file system. For each earlier
-# backup that a run may delete, it prints `earlier=DISK BYTES RUN` with the space that its deletion would free.
+# backup of a run, it prints `earlier=DISK BYTES RUN` with the space that its deletion would free.
 
-. ./backups.sh
+. ../../../shell/host.sh
+. ../../../../../servers/disk/shell/backups.sh
 . ../../../../../servers/examine/shell/space.sh
 
 # list FOLDER PREFIX

@@ -1,0 +1,45 @@
+// Finds out which earlier backups of a host a run may delete: only those that the served history contains. Read-only.
+
+import type { Address } from '../../../../model/ensemble.js';
+import { runNameSchema } from '../../../../planner/recovery/recovery.js';
+import { backupSubfolder } from '../../../../servers/disk/backups.js';
+import { type DiskOwner, hostDisk } from '../../../../servers/disk/host-disk.js';
+import { compareHistory } from '../../../../servers/history/compare-history.js';
+import { backupLine, readServedBackups } from '../../../../servers/history/served-backups.js';
+import { type DiskSite, readServedHistory, soleLeader } from '../../../../servers/history/served-history.js';
+
+/** Names of runs, the oldest first. */
+export interface EarlierBackups {
+  readonly contained: readonly string[];
+  /** They can have the only copy of a write. */
+  readonly others: readonly string[];
+}
+
+/** `names`: the folders in the host's `succession-backup` that are no kept disks. */
+export async function judgeEarlierBackups(
+  site: DiskSite,
+  members: readonly Address[],
+  owner: DiskOwner,
+  names: readonly string[],
+): Promise<EarlierBackups> {
+  const runs = [...new Set(names)].filter((name) => runNameSchema.safeParse(name).success).sort();
+  const leader =
+    runs.length === 0 ? undefined : soleLeader(await Promise.all(members.map(site.observeService)));
+  const listed = leader === undefined ? [] : await readServedBackups(site, leader.address);
+  const isContained = async (run: string): Promise<boolean> => {
+    if (listed.includes(backupLine(run, owner.address))) return true;
+    const disk = await hostDisk(site, owner, backupSubfolder(run));
+    // A folder without `version-2` is the operator's.
+    if (disk.kind === 'unknown' || !disk.backups.some(({ name }) => name === run)) return false;
+    const answer = await compareHistory({
+      disk,
+      served: () => readServedHistory(site, members),
+      mayBeAhead: false,
+      depth: 'all-logs',
+    });
+    return answer.kind === 'contained';
+  };
+  const contained: string[] = [];
+  for (const run of runs) if (await isContained(run)) contained.push(run);
+  return { contained, others: runs.filter((run) => !contained.includes(run)) };
+}

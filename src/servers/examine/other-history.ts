@@ -1,0 +1,193 @@
+// Finds acknowledged writes that the ensemble does not serve: on a member that does not serve (`newer-data`), and in an
+// old log or a backup (`former-data`). Empty or reverted members that have elected each other look healthy otherwise.
+
+import type { ExamRequest } from '../../engine/contract/examination.js';
+import {
+  type MemberFinding,
+  memberFinding,
+  type Remedy,
+  unchecked,
+} from '../../engine/contract/member-checks.js';
+import { offer } from '../../engine/contract/next-command.js';
+import type { Address } from '../../model/ensemble.js';
+import type { ServiceObservation } from '../../model/server-report.js';
+import { hasRecoveryBetween } from '../../planner/recovery/choose-disk.js';
+import { backupsFolder, backupSubfolder } from '../disk/backups.js';
+import { type DiskOwner, type HostDisk, hostDisk } from '../disk/host-disk.js';
+import { compareHistory } from '../history/compare-history.js';
+import { backupLine, readServedBackups } from '../history/served-backups.js';
+import { type DiskSite, readServedHistory, soleLeader } from '../history/served-history.js';
+import { wasGivenUp } from '../keep/given-up.js';
+import type { CheckedMember } from './read-server.js';
+
+/** Where the writes are. `backup`: null for the disk of `host` itself. `before`: for `recover --before`. */
+export interface OtherData {
+  readonly host: Address;
+  readonly backup: string | null;
+  readonly before: string | undefined;
+}
+
+export interface HistoryPorts extends Omit<DiskSite, 'ownerOf'> {
+  /** What the operator can do about writes that `leader` lacks. */
+  readonly otherDataRemedy: (data: OtherData, leader: Address) => Remedy;
+}
+
+/** The remedy on a platform that has `succession recover`. */
+export function chooseDataRemedy({ host, backup, before }: OtherData, leader: Address): Remedy {
+  const commands =
+    backup === null
+      ? [
+          offer(
+            { kind: 'recover-from-disk', host, before },
+            `do not restart or wipe ${host}, and decide which data are right. To keep those of ${host}`,
+          ),
+          offer(
+            { kind: 'recover-from-disk', host: leader },
+            `to keep those that are served now, let \`apply\` go on with --give-up-disk ${host}, or`,
+          ),
+        ]
+      : [
+          offer(
+            { kind: 'restore-backup', run: backup, host, before },
+            `if the served data are right, move such backups out of ${backupsFolder}. To go back to this one`,
+          ),
+        ];
+  return { repair: 'other', commands };
+}
+
+interface Search {
+  readonly ports: HistoryPorts;
+  readonly leader: Address;
+  readonly depth: ExamRequest['depth'];
+  /** The served history now, and as it was read once for all that does not change meanwhile. */
+  readonly servedNow: () => ReturnType<typeof readServedHistory>;
+  readonly served: () => ReturnType<typeof readServedHistory>;
+  readonly servedBackups: () => Promise<readonly string[]>;
+}
+
+/** `services`: of all members. `members`: those whose hosts were read. Read-only. */
+export async function otherHistoryFindings(
+  ports: HistoryPorts,
+  members: readonly CheckedMember[],
+  services: readonly ServiceObservation[],
+  depth: ExamRequest['depth'],
+): Promise<readonly MemberFinding[]> {
+  const leader = soleLeader(services)?.address;
+  if (leader === undefined) return [];
+  const owners = new Map(members.map((member) => [member.address, ownerOf(member)]));
+  const site = { ...ports, ownerOf: (address: Address) => owners.get(address) };
+  const serving = services.flatMap(({ address, mode }) => (mode === null ? [] : [address]));
+  const servedNow: Search['served'] = () => readServedHistory(site, serving);
+  const search = {
+    ports,
+    leader,
+    depth,
+    servedNow,
+    served: once(servedNow),
+    servedBackups: once(() => readServedBackups(ports, leader)),
+  };
+  return (await Promise.all(members.map((member) => findingsOn(search, member)))).flat();
+}
+
+function ownerOf({ address, paths, shell }: CheckedMember): DiskOwner {
+  return { address, paths, ...shell };
+}
+
+function once<Value>(read: () => Promise<Value>): () => Promise<Value> {
+  let reading: Promise<Value> | undefined;
+  return () => (reading ??= read());
+}
+
+async function findingsOn(search: Search, member: CheckedMember): Promise<readonly MemberFinding[]> {
+  const { address, service } = member;
+  const serves = service.mode !== null;
+  const served = serves ? await search.served() : null;
+  const listed = served?.kind === 'served' ? served.disks.find(({ name }) => name === address) : undefined;
+  const disk = listed ?? (await hostDisk(search.ports, ownerOf(member)));
+  if (disk.kind === 'unknown')
+    return [notCompared(address, serves, `its files can't be listed: ${disk.reason}`)];
+  const findings = [...(await diskFindings(search, disk, serves))];
+  // The newest first, and one after the other: an SSH server allows ten sessions.
+  for (const backup of search.depth === 'causes' ? [] : disk.backups.toReversed())
+    findings.push(...(await backupFindings(search, ownerOf(member), disk, backup)));
+  return findings;
+}
+
+function notCompared(host: Address, serves: boolean, reason: string): MemberFinding {
+  const seen = `its disk can have writes that the ensemble lacks: ${reason}`;
+  return unchecked(
+    serves ? 'former-data' : 'newer-data',
+    host,
+    seen,
+    `repeat the command, or check the disk of ${host}`,
+  );
+}
+
+async function diskFindings(
+  search: Search,
+  disk: HostDisk,
+  serves: boolean,
+): Promise<readonly MemberFinding[]> {
+  const { name: host, listing } = disk;
+  if (listing.files.length === 0) return [];
+  const depth = search.depth === 'every-disk' ? 'all-logs' : serves ? 'listing' : 'last-transaction';
+  const served = depth === 'listing' ? search.served : search.servedNow;
+  const answer = await compareHistory({ disk, served, mayBeAhead: serves, depth });
+  if (answer.kind === 'unread') return [notCompared(host, serves, answer.reason)];
+  if (answer.kind !== 'other-history' || wasGivenUp(disk, answer)) return [];
+  const remedy = search.ports.otherDataRemedy(
+    { host, backup: null, before: answer.before ?? undefined },
+    search.leader,
+  );
+  return [
+    serves
+      ? memberFinding(
+          'former-data',
+          host,
+          `its older logs have another history, until autopurge deletes them: ${answer.reason}`,
+          remedy,
+        )
+      : memberFinding(
+          'newer-data',
+          host,
+          `its disk has another history: ${answer.reason}. It can have data that the serving members lack`,
+          remedy,
+        ),
+  ];
+}
+
+/** The member itself is sound, so these findings have no host. */
+async function backupFindings(
+  { ports, leader, served, servedBackups }: Search,
+  owner: DiskOwner,
+  own: HostDisk,
+  { name, isKept, givenUp }: HostDisk['backups'][number],
+): Promise<readonly MemberFinding[]> {
+  const { address: host } = owner;
+  if (givenUp !== null || (await servedBackups()).includes(backupLine(name, host))) return [];
+  const notRead = (reason: string): readonly MemberFinding[] => [
+    unchecked(
+      'former-data',
+      null,
+      `the backup ${name} on ${host} was not checked: ${reason}`,
+      'repeat the command, or check that folder',
+    ),
+  ];
+  const subfolder = backupSubfolder(name);
+  const disk = await hostDisk(ports, owner, subfolder);
+  if (disk.kind === 'unknown') return notRead(disk.reason);
+  const epoch = disk.listing.files.reduce((most, { zxid }) => Math.max(most, Number(zxid >> 32n)), 0);
+  // With a recovery, the operator has chosen the data.
+  if (hasRecoveryBetween(epoch, own.listing.currentEpoch)) return [];
+  const answer = await compareHistory({
+    disk,
+    served,
+    mayBeAhead: false,
+    depth: isKept ? 'listing' : 'last-transaction',
+  });
+  if (answer.kind === 'unread') return notRead(answer.reason);
+  if (answer.kind !== 'other-history') return [];
+  const seen = `the ensemble has begun anew or gone back, and the backup ${disk.dataFolder}/${subfolder} on ${host} has its former data: ${answer.reason}`;
+  const data = { host, backup: name, before: answer.before ?? undefined };
+  return [memberFinding('former-data', null, seen, ports.otherDataRemedy(data, leader))];
+}

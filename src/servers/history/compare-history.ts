@@ -1,0 +1,257 @@
+// Does the served history contain the transactions of this disk? `status`, runs, `recover` and the pruning of backups all
+// ask here. Read-only. docs/internals/decisions.md has the reasons.
+//
+// 1. A disk that is ahead of the leader has another history.
+// 2. The last transaction of each stretch of its logs must be in the logs of a serving member.
+// 3. If the served history has skipped it, the skipped transactions decide: see skipped-writes.ts.
+// 4. Each file that these stretches do not account for makes the answer `unknown`.
+
+import { countWords } from '../../model/wording.js';
+import { transactionWords } from '../../planner/recovery/recovery-wording.js';
+import { isEmptyTree } from '../disk/disk-content.js';
+import { type DiskFiles, newestFirst, zxidText } from '../disk/disk-files.js';
+import type { TransactionMark } from '../disk/formats/log-format.js';
+import { lastLogged } from '../disk/log-ends.js';
+import { type DiskUnknown, unknownBecause } from '../disk/read-disk.js';
+import { counterOf } from '../disk/transaction-chain.js';
+import { findTransaction, hasNeverHadZnodes, type Skipped } from './find-transaction.js';
+import type { ServedHistory } from './served-history.js';
+import { skippedWrites } from './skipped-writes.js';
+import { type LogOutline, outlineOf, type Stretch } from './stretches.js';
+
+export interface NotContained {
+  /**
+   * - `other-history`: the disk has acknowledged writes that are not served.
+   * - `unconfirmed`: it has writes that are not served, but a crash of the leader can have left them.
+   * - `unknown`: the files do not tell.
+   * - `unread`: a disk or the leader could not be asked.
+   */
+  readonly kind: 'other-history' | 'unconfirmed' | 'unknown' | 'unread';
+  /** A clause about the disk, which it calls "it". */
+  readonly reason: string;
+  /** The last transaction of the part in question. Null: the disk shows none. */
+  readonly last: TransactionMark | null;
+  /** The value of `recover --before` that chooses this part. Null: it is the newest part of the disk. */
+  readonly before: string | null;
+}
+
+export type HistoryAnswer = { readonly kind: 'contained' } | NotContained;
+
+export interface HistoryQuestion {
+  readonly disk: DiskFiles;
+  /** Called after the disk was read. A member that copies the leader's data is then never ahead. */
+  readonly served: () => Promise<ServedHistory | DiskUnknown>;
+  /** A member that serves logs each transaction before the leader reports it. And `recover` compares last zxids itself. */
+  readonly mayBeAhead: boolean;
+  /**
+   * Only `all-logs` can answer `contained`. The others read all logs only after a sign of another history: `listing` in the
+   * first bytes of the logs, and `last-transaction` also in that transaction.
+   */
+  readonly depth: 'listing' | 'last-transaction' | 'all-logs';
+}
+
+const contained: HistoryAnswer = { kind: 'contained' };
+
+export function notContained(
+  kind: NotContained['kind'],
+  reason: string,
+  last: TransactionMark | null = null,
+): NotContained {
+  return { kind, reason, last, before: null };
+}
+
+/** Never throws because of a host or a file. */
+export async function compareHistory(question: HistoryQuestion): Promise<HistoryAnswer> {
+  try {
+    return (
+      (question.depth === 'all-logs' ? null : await quickAnswer(question)) ?? (await fullAnswer(question))
+    );
+  } catch (error) {
+    return notContained('unread', `its files can't be read: ${unknownBecause(error).reason}`);
+  }
+}
+
+/** Null: there is a sign of another history. */
+async function quickAnswer(question: HistoryQuestion): Promise<NotContained | null> {
+  const { disk, depth } = question;
+  const last = depth === 'listing' ? null : await lastLogged(disk).catch(unknownBecause);
+  if (last !== null && 'kind' in last) return null;
+  const served = await historyToSearch(question, last);
+  if (served.kind !== 'served') return served;
+  if (disk.listing.logStarts.some((mark) => isSuspect(mark, served))) return null;
+  const lookup = last === null ? null : await findTransaction(served, last, 'logged');
+  if (lookup?.kind === 'differs' || lookup?.kind === 'skipped') return null;
+  return lookup?.kind === 'unread'
+    ? notContained('unread', lookup.reason)
+    : notContained('unknown', 'not all its logs were read');
+}
+
+async function fullAnswer(question: HistoryQuestion): Promise<HistoryAnswer> {
+  const { disk } = question;
+  const outline = await outlineOf(disk, newestFirst(disk.listing.files, 'log').toReversed());
+  const served = await historyToSearch(question, outline.stretches.at(-1)?.last ?? null);
+  if (served.kind !== 'served') return served;
+  const doubts: NotContained[] = [];
+  for (const stretch of outline.stretches.toReversed()) {
+    const answer = await stretchAnswer({ disk, served, outline }, stretch);
+    if (answer.kind === 'contained') continue;
+    const doubt = { ...answer, before: zxidBehind(answer.last, disk, outline) };
+    if (doubt.kind === 'other-history') return doubt;
+    doubts.push(doubt);
+  }
+  const [flaw] = outline.flaws;
+  if (flaw !== undefined) doubts.push(notContained('unread', flaw));
+  return doubts.find(({ kind }) => kind !== 'unknown') ?? doubts[0] ?? otherFilesAnswer(disk, outline);
+}
+
+/** The served history, unless the answer is clear without a search in it. `last`: the newest transaction in the disk's logs. */
+async function historyToSearch(
+  question: HistoryQuestion,
+  last: TransactionMark | null,
+): Promise<ServedHistory | NotContained> {
+  const served = await question.served();
+  if (served.kind === 'unknown')
+    return notContained('unread', `it was not compared, because ${served.reason}`);
+  const ahead = question.mayBeAhead ? null : aheadWords(question.disk, last, served);
+  if (ahead !== null) return notContained('other-history', ahead, last);
+  return served.disks.length > 0
+    ? served
+    : notContained('unread', 'it was not compared, because the disk of no serving member can be read');
+}
+
+/** A higher `acceptedEpoch` alone does not count: such a member has no data that the others lack. */
+function aheadWords(
+  { listing }: DiskFiles,
+  last: TransactionMark | null,
+  served: ServedHistory,
+): string | null {
+  const newest = listing.files.reduce((most, { zxid }) => (zxid > most ? zxid : most), last?.zxid ?? 0n);
+  const epoch = Math.max(listing.currentEpoch, Number(newest >> 32n));
+  if (newest === 0n || (newest <= served.zxid && epoch <= (served.epoch ?? epoch))) return null;
+  const own = last?.zxid === newest ? markWords(last) : zxidText(newest);
+  return `it has epoch ${epoch} and the transaction ${own}, but ${served.name} has only ${served.epoch === null ? '' : `epoch ${served.epoch} and `}zxid ${zxidText(served.zxid)}`;
+}
+
+/** Whether a serving member seems to have begun anew after this transaction. A clock that was set back looks the same. */
+function isSuspect(mark: TransactionMark, { disks }: ServedHistory): boolean {
+  return disks.some(({ listing: { files, logStarts } }) => {
+    if (logStarts.some(({ zxid, at }) => zxid <= mark.zxid && at > mark.at)) return true;
+    const oldestLog = newestFirst(files, 'log').at(-1)?.zxid;
+    if (oldestLog !== undefined && (oldestLog <= mark.zxid || counterOf(oldestLog) !== 1n)) return false;
+    return files.every((file) => (oldestLog !== undefined && file.zxid >= oldestLog) || isEmptyTree(file));
+  });
+}
+
+interface Comparison {
+  readonly disk: DiskFiles;
+  readonly served: ServedHistory;
+  readonly outline: LogOutline;
+}
+
+/** Each costs a command on each serving member. */
+const maxSuspectRuns = 20;
+
+/**
+ * A stretch can end in the served history, and begin in another one. Example: zk1 has 0x100000064 and joins members that
+ * began anew. Their leader takes that zxid for its own, and sends only the transactions after it.
+ */
+async function stretchAnswer(comparison: Comparison, { last, runs }: Stretch): Promise<HistoryAnswer> {
+  const ofEnd = await transactionAnswer(comparison, last);
+  if (ofEnd.kind === 'other-history') return ofEnd;
+  const suspects = runs.filter(({ first }) => isSuspect(first, comparison.served));
+  for (const run of suspects.toReversed().slice(0, maxSuspectRuns)) {
+    const answer = await transactionAnswer(comparison, run.first);
+    if (answer.kind === 'other-history' || answer.kind === 'unread') return { ...answer, last: run.last };
+  }
+  return ofEnd;
+}
+
+async function transactionAnswer(comparison: Comparison, mark: TransactionMark): Promise<HistoryAnswer> {
+  const lookup = await findTransaction(comparison.served, mark, 'served');
+  switch (lookup.kind) {
+    case 'found':
+      return contained;
+    case 'differs':
+      return notContained(
+        'other-history',
+        `it has the transaction ${markWords(mark)}, but ${lookup.host} has another one with that zxid: ${markWords(lookup.other)}`,
+        mark,
+      );
+    case 'skipped':
+      return skippedAnswer(comparison, mark, lookup);
+    case 'no-log':
+      return notContained(
+        'unknown',
+        `the logs of the serving members do not show whether they have its transaction ${markWords(mark)}`,
+        mark,
+      );
+    case 'unread':
+      return notContained('unread', lookup.reason, mark);
+  }
+}
+
+async function skippedAnswer(
+  comparison: Comparison,
+  mark: TransactionMark,
+  skipped: Skipped,
+): Promise<HistoryAnswer> {
+  const { disk, served, outline } = comparison;
+  const { shared, writes, areAcknowledged } = await skippedWrites(disk, skipped, served.ownNode);
+  const lacking = `it has ${countWords(skippedCount(outline, skipped), 'transaction')} up to ${markWords(mark)} that ${skipped.host} lacks`;
+  if (areAcknowledged) {
+    const anew = counterOf(skipped.after) === 0n && shared === null ? `: ${skipped.host} has begun anew` : '';
+    return notContained('other-history', `${lacking}${anew}`, mark);
+  }
+  const ofShared =
+    shared === null ? notContained('unknown', lacking) : await transactionAnswer(comparison, shared);
+  if (writes > 0 && ofShared.kind !== 'other-history')
+    return notContained(
+      'unconfirmed',
+      `${lacking}. A crash of the leader leaves such transactions, for which no client got an answer`,
+      mark,
+    );
+  return ofShared.kind === 'contained' ? contained : { ...ofShared, last: mark };
+}
+
+function skippedCount({ stretches }: LogOutline, { after, next }: Skipped): number {
+  return stretches
+    .flatMap(({ runs }) => runs)
+    .filter(({ first, last }) => last.zxid > after && first.zxid < next)
+    .reduce(
+      (sum, { first, last }) => sum + Number(last.zxid - (first.zxid > after ? first.zxid - 1n : after)),
+      0,
+    );
+}
+
+/** The zxid after `last`, if the disk has anything later. */
+function zxidBehind(
+  last: TransactionMark | null,
+  { listing }: DiskFiles,
+  { stretches }: LogOutline,
+): string | null {
+  const later = [...listing.files, ...stretches.map((stretch) => stretch.last)];
+  return last !== null && later.some(({ zxid }) => zxid > last.zxid) ? zxidText(last.zxid + 1n) : null;
+}
+
+/** All stretches are contained. So is a snapshot within one, and the snapshot from which one starts. */
+async function otherFilesAnswer(disk: DiskFiles, { stretches }: LogOutline): Promise<HistoryAnswer> {
+  const { files, strayFiles } = disk.listing;
+  const stray = strayFiles.find(({ size }) => size > 0);
+  if (stray !== undefined)
+    return notContained('unknown', `it has the file ${stray.path}, which was not read`);
+  const snapshots = newestFirst(files, 'snapshot');
+  for (const snapshot of snapshots) {
+    const isCovered = stretches.some(({ first, last }) =>
+      counterOf(first.zxid) === 1n && snapshot.zxid < first.zxid
+        ? snapshot === snapshots.find(({ zxid }) => zxid < first.zxid)
+        : first.zxid - 1n <= snapshot.zxid && snapshot.zxid <= last.zxid,
+    );
+    if (!isCovered && !(await hasNeverHadZnodes(disk, snapshot)))
+      return notContained('unknown', `no log shows to which history its ${snapshot.name} belongs`);
+  }
+  return contained;
+}
+
+function markWords({ zxid, at }: TransactionMark): string {
+  return transactionWords({ zxid: zxidText(zxid), foundIn: 'log', at });
+}

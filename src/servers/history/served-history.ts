@@ -1,0 +1,62 @@
+// Finds the members that serve, and lists their disks.
+
+import { type ClientReach, ownNode } from '../../clients/zookeeper/access.js';
+import type { Address } from '../../model/ensemble.js';
+import type { ServiceObservation } from '../../model/server-report.js';
+import type { DiskFiles } from '../disk/disk-files.js';
+import { type DiskOwner, hostDisk, type HostDisk } from '../disk/host-disk.js';
+import type { DiskUnknown } from '../disk/read-disk.js';
+import type { HostReach } from '../host/run-script.js';
+
+/** How a platform reaches the servers and disks of its members. */
+export interface DiskSite extends HostReach {
+  readonly reach: ClientReach;
+  readonly observeService: (address: Address) => Promise<ServiceObservation>;
+  /** Undefined: no command can reach that host. */
+  readonly ownerOf: (address: Address) => DiskOwner | undefined;
+  /** What the operator types before a command for this member. Absent: the operator logs in. */
+  readonly commandPrefix?: ((address: Address) => string) | undefined;
+}
+
+/** What the ensemble serves, or will serve after a recovery. */
+export interface ServedHistory<Files extends DiskFiles = DiskFiles> {
+  readonly kind: 'served';
+  /** `the leader zk2`, `the disk of zk2`. */
+  readonly name: string;
+  /** Null for a standalone server. */
+  readonly epoch: number | null;
+  readonly zxid: bigint;
+  /** The disks that have this history. They were listed after `zxid` was read. */
+  readonly disks: readonly Files[];
+  /** The parent of Succession's own znodes. */
+  readonly ownNode: string;
+}
+
+/** The one leader, or the server of an ensemble of one. A member of a larger one that runs standalone serves nobody's history. */
+export function soleLeader(services: readonly ServiceObservation[]): ServiceObservation | undefined {
+  const leaders = services.filter(
+    ({ mode }) => mode === 'leader' || (mode === 'standalone' && services.length === 1),
+  );
+  return leaders.length === 1 ? leaders[0] : undefined;
+}
+
+/** Read-only; never throws. */
+export async function readServedHistory(
+  site: DiskSite,
+  members: readonly Address[],
+): Promise<ServedHistory<HostDisk> | DiskUnknown> {
+  const services = await Promise.all(members.map(site.observeService));
+  const leader = soleLeader(services);
+  if (leader?.zxid == null) return { kind: 'unknown', reason: 'no single leader answers' };
+  const voters = [leader, ...services.filter(({ mode }) => mode === 'follower')];
+  const owners = voters.flatMap(({ address }) => site.ownerOf(address) ?? []);
+  const disks = await Promise.all(owners.map((owner) => hostDisk(site, owner)));
+  return {
+    kind: 'served',
+    name: `the leader ${leader.address}`,
+    epoch: leader.mode === 'leader' ? leader.epoch : null,
+    zxid: BigInt(leader.zxid),
+    disks: disks.filter((disk) => disk.kind === 'listed'),
+    ownNode: ownNode(site.reach),
+  };
+}

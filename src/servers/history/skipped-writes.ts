@@ -1,0 +1,72 @@
+// Reads the transactions of a disk that the served history has skipped, and looks for proof that clients got answers.
+//
+// A leader that crashes can have logged requests that no follower has. Their clients got no answer, so nothing is lost.
+// A majority that was reverted to older disks leaves the same gap, but of acknowledged writes.
+
+import { type DiskFiles, newestFirst } from '../disk/disk-files.js';
+import { opensSession, sessionIn, type TransactionMark } from '../disk/formats/log-format.js';
+import { znodeChanges } from '../disk/formats/znode-versions.js';
+import { visitRecords } from '../disk/log-records.js';
+import type { Skipped } from './find-transaction.js';
+import { counterOf } from '../disk/transaction-chain.js';
+
+export interface SkippedWrites {
+  /** The last transaction before them. Null: no log of the disk has it. */
+  readonly shared: TransactionMark | null;
+  /** How many of them change a znode of an application. The count ends with the proof. */
+  readonly writes: number;
+  readonly areAcknowledged: boolean;
+}
+
+/** A leader without a quorum gives up after `syncLimit` ticks, usually 10 s. */
+const maxUnansweredSeconds = 60;
+
+/** `ownNode`: the parent of Succession's own znodes. Throws as `open` does. */
+export async function skippedWrites(
+  disk: DiskFiles,
+  { after, next }: Skipped,
+  ownNode: string,
+): Promise<SkippedWrites> {
+  const sessionStarts = new Map<bigint, number>();
+  const secondsWithWrites = new Set<number>();
+  const found = { writes: 0, areAcknowledged: false };
+  const seen: { shared?: TransactionMark; first?: bigint; epoch?: bigint } = {};
+  await visitRecords(disk, after, ({ zxid, at, content }) => {
+    if (zxid >= next) return 'stop';
+    if (zxid <= after) {
+      seen.shared = { zxid, at };
+      return 'next';
+    }
+    seen.first ??= zxid;
+    // A new leader commits all earlier transactions before its first own one.
+    found.areAcknowledged = found.writes > 0 && seen.epoch !== zxid >> 32n;
+    seen.epoch = zxid >> 32n;
+    if (opensSession(content)) sessionStarts.set(sessionIn(content), at);
+    if (isWriteOfApplication(content, ownNode)) {
+      found.writes += 1;
+      secondsWithWrites.add(Math.floor(at / 1000));
+      // A client writes only after the start of its session was committed.
+      const hasNewSession = (sessionStarts.get(sessionIn(content)) ?? at) < at;
+      found.areAcknowledged ||=
+        hasNewSession || after === 0n || secondsWithWrites.size > maxUnansweredSeconds;
+    }
+    return found.areAcknowledged ? 'stop' : 'next';
+  });
+  // Only committed transactions get into a snapshot whose logs the disk does not have.
+  const hasSnapshot = newestFirst(disk.listing.files, 'snapshot').some(
+    ({ zxid }) => counterOf(zxid) > 0n && zxid > after && zxid < (seen.first ?? 0n),
+  );
+  return {
+    shared: seen.shared ?? null,
+    writes: found.writes,
+    areAcknowledged: found.areAcknowledged || hasSnapshot,
+  };
+}
+
+function isWriteOfApplication(content: Buffer, ownNode: string): boolean {
+  return znodeChanges(content).some(
+    (change) =>
+      !(change.kind === 'count' && change.counter === 'children') &&
+      !`${change.path}/`.startsWith(`${ownNode}/`),
+  );
+}

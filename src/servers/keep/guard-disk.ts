@@ -1,0 +1,120 @@
+// Comes before each action that empties a disk or starts a stopped server: asks for the fate of its files, keeps them if
+// need be, and journals where they are.
+
+import type { Action } from '../../engine/contract/action.js';
+import type { DiskUse, RunDisks } from '../../engine/contract/kept-disk.js';
+import { failed } from '../../engine/contract/outcome.js';
+import type { Outcome } from '../../engine/contract/platform.js';
+import { shellFile } from '../../remote/shell-file.js';
+import type { DiskSite } from '../history/served-history.js';
+import { runHostScript } from '../host/run-script.js';
+import { type DiskFate, diskFate, type DiskInStep, fateOfDoubt } from './disk-fate.js';
+import { setAsideLibrary } from './set-aside.js';
+
+const keepFilesFile = shellFile(new URL('./shell/keep-files.sh', import.meta.url), [
+  'name',
+  'how',
+  'given_up',
+]);
+
+/** Null: the action leaves the snapshots and logs of a member alone. */
+function diskUseOf(action: Action): DiskUse | null {
+  switch (action.kind) {
+    case 'seed':
+    case 'install':
+    case 'install-moved':
+    case 'join':
+      return ({ wipe: 'empty', keep: 'start', refuse: null } as const)[action.leftovers];
+    case 'start':
+    case 'switch-list':
+    case 'restart':
+    case 'upgrade':
+    case 'reboot':
+      return 'start';
+    case 'stop':
+    case 'retire':
+    case 'fence':
+    case 'seed-beside':
+    case 'seed-moving':
+    case 'discard-seed':
+    case 'move':
+    case 'write-list':
+    case 'add-voter':
+    case 'remove-voter':
+    case 'change-observers':
+      return null;
+  }
+}
+
+/**
+ * Calls `act` unless the disk forbids the action. `freed` is for `empty_disk` of set-aside.sh. Without `disks` it is empty,
+ * so the files are kept.
+ */
+export async function guardDisk(
+  site: DiskSite,
+  action: Action,
+  disks: RunDisks | undefined,
+  act: (freed: string) => Promise<Outcome>,
+): Promise<Outcome> {
+  const step = disks && (await diskInDanger(site, action, disks));
+  if (!step) return act('');
+  const decided = await diskFate(site, step, disks);
+  const fate = decided.kind === 'keep' ? await keepFiles(site, step, decided) : decided;
+  const actAfter = async (freed: string, evidence: string): Promise<Outcome> => {
+    const outcome = await act(freed);
+    return { ...outcome, evidence: [evidence, ...outcome.evidence] };
+  };
+  switch (fate.kind) {
+    case 'nothing-to-keep':
+      return act('');
+    case 'contained':
+      return actAfter(fate.name, 'its disk has no write that the ensemble lacks');
+    case 'given-up':
+      return actAfter(fate.name, `--give-up-disk: ${fate.reason}`);
+    case 'keep':
+      await disks.record(fate.kept);
+      return act('');
+    case 'refused':
+      return failed(fate.reason, fate.remedy);
+    case 'unread':
+      // A host can be silent because an earlier attempt has rebooted it, and then its boot starts the server.
+      if (action.kind === 'reboot' || (decided.kind === 'unread' && disks.givenUp.includes(action.address)))
+        return actAfter('', fate.reason);
+      return { ...fate, kind: 'unknown', evidence: [] };
+  }
+}
+
+/** A member that serves can have another history in its old logs, which autopurge deletes at a start. The operator has then named it. */
+async function diskInDanger(
+  site: DiskSite,
+  action: Action,
+  { served, givenUp }: RunDisks,
+): Promise<DiskInStep | null> {
+  const { address } = action;
+  const [use, owner] = [diskUseOf(action), site.ownerOf(address)];
+  if (use === null || owner === undefined) return null;
+  const isUsualStart = use === 'start' && !givenUp.includes(address);
+  if (isUsualStart && served.includes(address)) return null;
+  const serves = (await site.observeService(address)).mode !== null;
+  if (isUsualStart && serves) return null;
+  return { owner, use, serves, stamp: use === 'empty' && 'stamp' in action ? action.stamp : undefined };
+}
+
+/** Returns `fate` if the files are kept now. */
+async function keepFiles(
+  site: DiskSite,
+  { owner, use }: DiskInStep,
+  fate: Extract<DiskFate, { readonly kind: 'keep' }>,
+): Promise<DiskFate> {
+  const { kept, givenUp } = fate;
+  const inputs = { name: kept.name, how: use === 'empty' ? 'link' : 'copy', given_up: givenUp };
+  // Two minutes, and 10 MB/s.
+  const timeoutMs = 120_000 + kept.bytes / 10_000;
+  const answer = await runHostScript(site, owner.dial, owner.script(setAsideLibrary, keepFilesFile(inputs)), {
+    timeoutMs,
+  });
+  if (answer.kind === 'answered') return fate;
+  return answer.ran
+    ? fateOfDoubt(kept, givenUp, answer.reason)
+    : { kind: 'unread', reason: answer.reason, remedy: `let commands reach ${owner.address}` };
+}

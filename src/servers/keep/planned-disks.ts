@@ -1,0 +1,93 @@
+// Says before a run which disks it will keep, and refuses what a step would refuse after the stop of a member. Read-only.
+
+import type { ExamRequest, PlannedSteps } from '../../engine/contract/examination.js';
+import { hostFault, hostHint, type HostProblem } from '../../engine/contract/host-problem.js';
+import { type DiskUse, removalCommand } from '../../engine/contract/kept-disk.js';
+import { hasOtherHistory, type MemberFinding } from '../../engine/contract/member-checks.js';
+import { spell, offer } from '../../engine/contract/next-command.js';
+import { type Address, addressesIn } from '../../model/ensemble.js';
+import { emptyHostsOf } from '../../planner/work/stage-work.js';
+import type { DiskSite } from '../history/served-history.js';
+import { type DiskFate, diskFate } from './disk-fate.js';
+
+/** The present members and observers whose disks the plan empties, or which it starts while their data are in doubt. Pure. */
+export function plannedDiskUses(
+  { from, down, observers, stages }: PlannedSteps,
+  givenUp: readonly Address[],
+): ReadonlyMap<Address, DiskUse> {
+  const emptied = [...stages.flatMap(emptyHostsOf), ...(observers?.rebuilt ?? [])];
+  const started = stages
+    .flatMap(({ steps }) => steps)
+    .flatMap(({ kind, host }) => (['start', 'restart', 'update', 'join'].includes(kind) ? [host] : []))
+    .filter((host) => down.includes(host) || givenUp.includes(host));
+  const used = addressesIn(from, observers?.from ?? []).filter(
+    (host) => emptied.includes(host) || started.includes(host),
+  );
+  return new Map(used.map((host) => [host, emptied.includes(host) ? 'empty' : 'start']));
+}
+
+/** `findings`: those of the members' checks. A disk that they refuse already is not named twice. */
+export async function plannedDiskProblems(
+  site: DiskSite,
+  { plan, givenUpDisks: givenUp = [], clusterFile = '' }: ExamRequest,
+  findings: readonly MemberFinding[],
+): Promise<readonly HostProblem[]> {
+  if (plan === undefined) return [];
+  const differing = findings.flatMap(({ effect, host }) => (effect === 'other-data' ? (host ?? []) : []));
+  const rules = { members: addressesIn(plan.from), givenUp, differing };
+  const problems = [...plannedDiskUses(plan, givenUp)].map(async ([address, use]) => {
+    const owner = site.ownerOf(address);
+    const isRefused =
+      !givenUp.includes(address) && findings.some((one) => one.host === address && hasOtherHistory(one));
+    if (owner === undefined || isRefused) return [];
+    const serves = (await site.observeService(address)).mode !== null;
+    return problemsOfFate(await diskFate(site, { owner, use, serves }, rules), {
+      address,
+      serves,
+      clusterFile,
+    });
+  });
+  return (await Promise.all(problems)).flat();
+}
+
+function problemsOfFate(
+  fate: DiskFate,
+  {
+    address,
+    serves,
+    clusterFile,
+  }: { readonly address: Address; readonly serves: boolean; readonly clusterFile: string },
+): readonly HostProblem[] {
+  switch (fate.kind) {
+    case 'nothing-to-keep':
+    case 'contained':
+      return [];
+    case 'refused':
+      return [
+        hostFault(
+          address,
+          fate.reason,
+          `${fate.remedy}. \`${spell({ kind: 'explain', code: 'newer-data' })}\` has the other choices`,
+        ),
+      ];
+    case 'unread':
+      return [hostHint(address, `was not fully checked: ${fate.reason}`, fate.remedy)];
+    case 'given-up':
+      return [hostHint(address, `gets no copy of its files: ${fate.reason}`, '--give-up-disk allows that')];
+    case 'keep': {
+      const { kept } = fate;
+      const seen = `${kept.history === 'other' ? 'has' : 'can have'} writes that the ensemble lacks: ${kept.reason}`;
+      // The name of a kept disk changes with each write.
+      if (serves)
+        return [
+          hostHint(address, seen, 'the run keeps its files, and the report says how to bring them back'),
+        ];
+      const restore = { kind: 'restore-backup', run: kept.name, host: address, before: kept.before } as const;
+      const laterCommands = [
+        offer(restore, `To serve the kept data of ${address} after the run`, clusterFile),
+        { purpose: 'To free their space', command: removalCommand(kept) },
+      ];
+      return [{ ...hostHint(address, seen, 'the run keeps its files'), laterCommands }];
+    }
+  }
+}
