@@ -46,6 +46,8 @@ export interface HostObservation {
   readonly observers?: readonly ListedObserver[];
   /** The `group.N` and `weight.N` lines. Without them, every majority of the voters is a quorum. */
   readonly groups?: QuorumGroups;
+  /** Set if the files configure a server for which no plan is proved. */
+  readonly brokenAssumption?: BrokenAssumption;
   /** `PATH:LINE` of the server line for each server id, if the platform knows it. */
   readonly listPlaces?: ReadonlyMap<number, string>;
   /** The version of the list in a dynamic file, as a zxid `0x…`. Null if the list is in `zoo.cfg`. */
@@ -73,6 +75,12 @@ export interface HostObservation {
   readonly remarks?: readonly string[];
 }
 
+/** A setting that the proof does not cover, and what to do about it. */
+export interface BrokenAssumption {
+  readonly reason: string;
+  readonly remedy: string;
+}
+
 /**
  * A host that a restart replaces by a new one with the same name and disk, such as a pod. Nothing can write a stamp in between,
  * so the step records `id`, and another one proves the restart.
@@ -82,6 +90,8 @@ export interface HostInstance {
   readonly id: string;
   /** Whether a new one would be set up differently. */
   readonly isOutdated: boolean;
+  /** Set if a run keeps a new one from following. `disk-changed`: a part of the data can be missing. */
+  readonly hold?: 'disk-unchanged' | 'disk-changed';
 }
 
 /** What `observeHost` reads only on request, because it takes long. */

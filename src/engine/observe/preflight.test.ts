@@ -12,6 +12,8 @@ import {
 } from '../../../test/support/run-model/model-run.js';
 import { type ExamRequest, nothingFound } from '../contract/examination.js';
 import type { FailureCode } from '../contract/failure.js';
+import type { HostObservation } from '../contract/observation.js';
+import { checkSnapshot } from './preflight.js';
 
 const trials = trialsFolder();
 
@@ -166,4 +168,23 @@ test('the first refusal has what the platform knows about a used host, with its 
     },
   });
   expect(done(trial)).toEqual([]);
+});
+
+test('a member that the proof does not cover is refused, whatever its platform examines', async () => {
+  const { plan } = await exampleTrial(trials, 'one of three replaced', '3.8.0');
+  const weighted: HostObservation = {
+    kind: 'observed',
+    address: host(1),
+    running: true,
+    process: '1',
+    enabled: true,
+    start: 'allowed',
+    serverId: 1,
+    ensemble: plan.from,
+    stamp: null,
+    hasData: true,
+    brokenAssumption: { reason: 'weights', remedy: 'remove them' },
+  };
+  const failure = checkSnapshot(plan, { services: new Map(), hosts: new Map([[host(1), weighted]]) });
+  expect(failure).toMatchObject({ code: 'not-as-planned', next: ['remove them'] });
 });

@@ -150,6 +150,7 @@ export function checkSnapshot(plan: Plan, snapshot: ClusterSnapshot): Failure | 
     firstOfAdded((address) => inOtherEnsemble(address, plan.from, snapshot)) ??
     unplannedVersion(stage, snapshot.services) ??
     unfitVersion({ plan, stage, family }, snapshot) ??
+    outsideProof(plan, snapshot) ??
     goneButAnswering(plan, snapshot) ??
     unfitMethod(plan, snapshot) ??
     listUnknown(plan.from, snapshot) ??
@@ -186,6 +187,18 @@ function unfitVersion({ plan, stage, family }: PlanStart, snapshot: ClusterSnaps
     'ZooKeeper 3.5.9, 3.6.2 or later',
     ['update ZooKeeper on every member to a later patch version, then make the plan again'],
   );
+}
+
+/** Refuses a member that counts other quorums than the proof, or elects in another way, also if no step touches it. */
+function outsideProof({ from }: Plan, snapshot: ClusterSnapshot): Failure | null {
+  for (const { address } of from) {
+    const host = snapshot.hosts.get(address);
+    if (host?.kind !== 'observed' || host.brokenAssumption === undefined) continue;
+    const { reason, remedy } = host.brokenAssumption;
+    const expected = 'majorities as quorums, and the default election';
+    return notAsPlanned(`the proof does not cover ${address}: ${reason}`, snapshot, expected, [remedy]);
+  }
+  return null;
 }
 
 /**

@@ -150,3 +150,16 @@ test('a machine without DC/OS has nothing, or reports that it has no systemd', a
   if (seen.kind === 'unknown') expect(seen.reason).toContain('systemctl: System has not been booted');
   else expect(seen).toMatchObject({ running: false, ensemble: null });
 });
+
+test.each([
+  ['group.1=1:2:3', undefined],
+  ['group.1=1:2:3\nweight.1=10', 'zoo.cfg:6: groups and weights'],
+  ['group.1=1:2', 'are unknown'],
+  ['electionAlg=0', 'zoo.cfg:6: electionAlg=0'],
+  ['oraclePath=/oracle', 'oraclePath'],
+])('what the proof does not cover in %j: %s', (lines, reason) => {
+  const host = masterObservation(own, { ...serving, zooCfg: `${serving.zooCfg}\n${lines}` });
+  expect(host.kind === 'observed' && host.brokenAssumption?.reason).toEqual(
+    reason && expect.stringContaining(reason),
+  );
+});

@@ -11,7 +11,8 @@ import { serverIdIn } from '../../../clients/zookeeper/server-lines.js';
 import type { HostObservation, HostUnknown } from '../../../engine/contract/observation.js';
 import { type HostReach, printed, readServer } from '../../../servers/host/run-script.js';
 import { namedList } from '../../../servers/zoo-cfg/named-list.js';
-import { readServerList } from '../../../servers/zoo-cfg/server-list.js';
+import { brokenAssumptionIn } from '../../../servers/zoo-cfg/proof-assumptions.js';
+import { type ListFormat, readServerList } from '../../../servers/zoo-cfg/server-list.js';
 import { masterLibrary } from '../shell-libraries.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { compact } from '../../../model/compact.js';
@@ -90,6 +91,7 @@ export function masterObservation(address: Address, answer: MasterAnswer): HostO
     start: 'unsupported',
     serverId: serverIdOf(address, answer.myid, ensemble, lists),
     ensemble,
+    ...assumptionsIn(answer),
     stamp: stamp === '' ? null : stamp,
     hasData: answer.data || hasForeignDcos(answer),
     remarks: remarksOn(answer, running, change),
@@ -158,9 +160,17 @@ function remarksOn(
   ]);
 }
 
-/** The list that Exhibitor wrote. DC/OS has ZooKeeper 3.4. */
+/** DC/OS has ZooKeeper 3.4. */
+const listFormat: ListFormat = { syntax: '3.4', file: 'static' };
+
+function assumptionsIn({ zooCfg: text }: MasterAnswer): Pick<HostObservation, 'brokenAssumption'> {
+  const brokenAssumption = brokenAssumptionIn({ path: 'zoo.cfg', text }, readServerList(text, listFormat));
+  return brokenAssumption === null ? {} : { brokenAssumption };
+}
+
+/** The list that Exhibitor wrote. */
 function writtenList(zooCfg: string): Ensemble | null {
-  const list = readServerList(zooCfg, { syntax: '3.4', file: 'static' });
+  const list = readServerList(zooCfg, listFormat);
   const servers = namedList(list, null, ([first]) => first?.host ?? '');
   return servers.kind === 'list' && servers.ensemble.length > 0 ? servers.ensemble : null;
 }

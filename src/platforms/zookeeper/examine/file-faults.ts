@@ -58,8 +58,7 @@ export function listFaults(
       faults.set(host, hostFault(host, `there is no ${path}`, remedy));
     } else change(host, withList(host, own, { cluster, ensemble, reader: host }));
   };
-  // Every member is checked, also if no step changes it: with groups or weights in its file, it would count
-  // other quorums than the proof of the plan.
+  // Every member is checked, also if no step changes it: it must be able to read its file at its next start.
   for (const { address } of from)
     if (!gone.includes(address) && files.get(address) != null) rewrite(address, from);
   for (const { steps, from: before, ensemble, fresh } of stages) {

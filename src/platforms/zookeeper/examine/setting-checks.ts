@@ -6,17 +6,23 @@ import { badRelease } from '../../../model/change/bad-releases.js';
 import { knownSettings } from '../../../model/settings/known-settings.js';
 import { bytesWords, formatList } from '../../../model/wording.js';
 import { isSettingOn } from '../../../servers/examine/read-server.js';
+import { quorumByOracle } from '../../../servers/zoo-cfg/proof-assumptions.js';
 import type { PlainMember } from './read-member.js';
 
 export function settingFindings(members: readonly PlainMember[]): readonly MemberFinding[] {
   return [
-    ...members.flatMap((member) => [...unsupported(member), ...release(member), ...purging(member)]),
+    ...members.flatMap((member) => [
+      ...unsupported(member),
+      ...oracle(member),
+      ...release(member),
+      ...purging(member),
+    ]),
     ...differences(members),
     ...evenVoters(members),
   ];
 }
 
-/** Settings with which a run would wait in vain, or with which the proof of a plan is not valid. */
+/** Settings with which a run would wait in vain. */
 const unsupportedSettings: readonly {
   readonly isSet: (member: PlainMember) => boolean;
   readonly seen: string;
@@ -37,12 +43,6 @@ const unsupportedSettings: readonly {
     seen: 'with localSessionsEnabled alone, it refuses the ephemeral nodes that a run needs',
     change: 'add localSessionsUpgradingEnabled=true',
   },
-  {
-    // `QuorumOracleMaj.containsQuorum`.
-    isSet: ({ settings }) => settings.has('oraclePath'),
-    seen: 'with oraclePath, one of two servers can be a quorum, and plans are proved only for majorities',
-    change: 'remove oraclePath',
-  },
 ];
 
 function unsupported(member: PlainMember): readonly MemberFinding[] {
@@ -52,6 +52,11 @@ function unsupported(member: PlainMember): readonly MemberFinding[] {
       const remedy = `${change}, and restart the members by hand, one at a time and the leader last`;
       return memberFinding('unsupported-setting', member.address, seen, remedy);
     });
+}
+
+function oracle({ address, settings }: PlainMember): readonly MemberFinding[] {
+  const broken = quorumByOracle(settings);
+  return broken === null ? [] : [memberFinding('unsupported-setting', address, broken.reason, broken.remedy)];
 }
 
 function release({ address, service: { version } }: PlainMember): readonly MemberFinding[] {

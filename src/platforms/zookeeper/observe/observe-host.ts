@@ -8,6 +8,7 @@ import { isSettingOn } from '../../../servers/examine/read-server.js';
 import { printed, readServer } from '../../../servers/host/run-script.js';
 import { type Cluster, type ClusterHosts, syncTimeMs } from '../cluster-file/cluster-file.js';
 import { observersOf } from '../../../servers/zoo-cfg/named-list.js';
+import { brokenAssumptionIn } from '../../../servers/zoo-cfg/proof-assumptions.js';
 import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
 import {
   versionInName,
@@ -135,10 +136,14 @@ function serverListIn(
   cluster: Cluster,
   address: Address,
   files: ServerFiles | null,
-): Pick<HostObservation, 'ensemble' | 'observers' | 'groups' | 'listPlaces'> {
-  const list = files && listOf(cluster, address, files);
-  if (list?.kind !== 'list') return { ensemble: null, observers: [] };
+): Pick<HostObservation, 'ensemble' | 'observers' | 'groups' | 'listPlaces' | 'brokenAssumption'> {
+  if (files === null) return { ensemble: null, observers: [] };
+  const list = listOf(cluster, address, files);
+  const brokenAssumption = brokenAssumptionIn(files.zooCfg, list, files.dynamic ?? files.zooCfg);
+  const ofProof = brokenAssumption === null ? {} : { brokenAssumption };
+  if (list.kind !== 'list') return { ensemble: null, observers: [], ...ofProof };
   return {
+    ...ofProof,
     ensemble: list.ensemble,
     observers: observersOf(list.servers),
     ...(list.groups === undefined ? {} : { groups: list.groups }),

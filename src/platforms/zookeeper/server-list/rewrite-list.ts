@@ -21,6 +21,7 @@ import {
   readServerList,
   type UnsupportedList,
 } from '../../../servers/zoo-cfg/server-list.js';
+import { otherQuorumsReason } from '../../../servers/zoo-cfg/proof-assumptions.js';
 import { namesFor } from './server-names.js';
 
 /** The file with another list. */
@@ -114,8 +115,7 @@ export function rewriteList(file: ListFile, list: NewList): RewrittenFile {
 }
 
 function refused({ line }: ListedGroups): UnsupportedList {
-  const reason = 'groups and weights make other quorums than a majority of the voters. Plans need a majority';
-  return { kind: 'unsupported', reason, line };
+  return { kind: 'unsupported', reason: otherQuorumsReason, line };
 }
 
 /** An observer that becomes a voter, or whose id a voter gets, has no line of its own any more. */

@@ -10,6 +10,7 @@ import { isSettingOn } from '../../../servers/examine/read-server.js';
 import { type NamedList, namedList } from '../../../servers/zoo-cfg/named-list.js';
 import { propertyLines, settingsIn } from '../../../servers/zoo-cfg/properties.js';
 import { type ListFile, type NewList, rewriteList } from './rewrite-list.js';
+import { otherElection } from '../../../servers/zoo-cfg/proof-assumptions.js';
 import { isListLine, readServerList } from '../../../servers/zoo-cfg/server-list.js';
 import { namesFor } from './server-names.js';
 import { standaloneLines, withEnsembleLimits } from './standalone.js';
@@ -74,23 +75,6 @@ export function listFileOf(
   };
 }
 
-/** 3.4 accepts 0 to 3, 3.5 accepts 1 to 3. Only 3 elects over TCP. Null: the servers do. */
-function otherElection(zooCfg: TextFile): UnsupportedFile | null {
-  const election = settingsIn(zooCfg.text).get('electionAlg') ?? '3';
-  if (election === '3') return null;
-  const { line = 1 } =
-    propertyLines(zooCfg.text).find(({ property }) => property?.key === 'electionAlg') ?? {};
-  return {
-    ...unsupportedAt(
-      zooCfg,
-      line,
-      `electionAlg=${election} is not supported. Plans need the default election, electionAlg=3`,
-    ),
-    remedy:
-      'stop all servers, remove electionAlg, and give each server an election port, as in server.1=zk1:2888:3888',
-  };
-}
-
 /** The server list of `owner`. `path`: the file that has it. */
 export function listOf(
   cluster: Cluster,
@@ -105,7 +89,9 @@ export function listOf(
 
 /** The files with another server list. */
 export function withList(owner: Address, files: ServerFiles, list: NewList): NewMemberFiles {
-  const file = otherElection(files.zooCfg) ?? listFileOf(list.cluster, owner, files);
+  const election = otherElection(files.zooCfg);
+  if (election !== null) return { kind: 'unsupported', ...election };
+  const file = listFileOf(list.cluster, owner, files);
   if ('kind' in file) return file;
   const lines = standaloneLines(file);
   const isGrowing = lines !== null && list.ensemble.length > 1;
