@@ -8,6 +8,8 @@ import { KubernetesLab, type Rights } from '../../tools/kubernetes-lab/lab.js';
 import { type CommandEnd, follow, killedCommand, type RunningCommand } from './commands/command.js';
 
 const bin = join(import.meta.dirname, '../../bin/succession');
+const kazooNodes = join(import.meta.dirname, '../../tools/kubernetes-lab/kazoo_nodes.py');
+const all = ['zk-0', 'zk-1', 'zk-2'];
 
 /** Starts a lab before the tests of a file. */
 export function labOfFile(): () => KubernetesLab {
@@ -54,6 +56,12 @@ export async function installRelease(
     expect(end.out, end.err).not.toBe('');
     return statusSchema.parse(JSON.parse(end.out));
   };
+  const kazoo = async (args: readonly string[], pods: readonly string[]) => {
+    const hosts = pods.map((pod) => `${pod}.zk-headless.${namespace}.svc.cluster.local`);
+    const end = await follow(lab.spawn('client.sh', ['/usr/bin/python3', kazooNodes, ...args, ...hosts])).end;
+    expectStatus(end, 0);
+    return end.out;
+  };
   const release = {
     home,
     kubeconfig,
@@ -73,6 +81,10 @@ export async function installRelease(
       node([killedCommand, JSON.stringify(point), ...args]),
     helm: (changed: object, ...options: string[]) => lab.helm(namespace, changed, ...options),
     writer: (members = 3, judged = members) => lab.writer(namespace, members, judged),
+    write: (path: string, count: number, pods = all, bytes = 100) =>
+      kazoo(['write', path, String(count), String(bytes)], pods),
+    count: async (path: string, pods = all): Promise<unknown> =>
+      JSON.parse(await kazoo(['count', path], pods)),
     inPod: (pod: string, script: string) => kubectl('exec', pod, '-c', 'zookeeper', '--', 'sh', '-c', script),
     findings: async () => (await status()).checks?.findings ?? [],
     /** By the name of each pod. */

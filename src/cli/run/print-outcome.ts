@@ -4,14 +4,19 @@ import type { LockHolder } from '../../engine/contract/cluster-lock.js';
 import { offer, spell } from '../../engine/contract/next-command.js';
 import { outputsOf } from '../../engine/contract/task.js';
 import { readableRun, runFolder } from '../../engine/journal/run-folder.js';
-import { isRollback, type RunState } from '../../engine/journal/run-state.js';
+import { heldBeforeInstall, isRollback, type RunState } from '../../engine/journal/run-state.js';
 import { countWords, moment } from '../../model/wording.js';
 import { drivenLines } from '../../operations/explain-problem.js';
 import { readOpenRun } from '../../operations/history/read-open-run.js';
 import { reportOfRun } from '../../operations/history/run-report.js';
 import type { RunOutcome } from '../../operations/run/conclude-run.js';
 import { serverListLines, serverListValues } from '../../output/report/server-list-values.js';
-import { continuable, failureLines, nextCommands } from '../../output/status/failure-text.js';
+import {
+  continuable,
+  type ContinuableRun,
+  failureLines,
+  nextCommands,
+} from '../../output/status/failure-text.js';
 import { hasRunProcess, openRunCommands, openRunWords } from '../../output/status/open-run.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { exitStatus, type ExitStatus } from '../exit-status.js';
@@ -80,6 +85,10 @@ function valuesToCommit({ tasks }: RunState): readonly string[] {
   ];
 }
 
+function withHeldPods(state: RunState): ContinuableRun {
+  return { ...continuable(state), held: heldBeforeInstall(state) };
+}
+
 /** Prints how the run has ended, with the next commands, and returns the exit status. */
 async function explainEnd(
   context: CommandContext,
@@ -93,7 +102,7 @@ async function explainEnd(
       return exitStatus.done;
     case 'paused': {
       const state = await readableRun(runFolder(context.home, run));
-      const commands = nextCommands({}, continuable(state ?? { run, tasks: [] }));
+      const commands = nextCommands({}, state ? withHeldPods(state) : continuable({ run, tasks: [] }));
       say(
         `${palette.warn('Paused')}: ${end.reason}.`,
         ...(repeat ?? commands.map(({ command, purpose }) => `  ${purpose}: ${command}`)),
@@ -102,7 +111,7 @@ async function explainEnd(
     }
     case 'stopped':
       say(
-        ...failureLines(end.failure, palette, repeat === undefined ? continuable(end.state) : undefined),
+        ...failureLines(end.failure, palette, repeat === undefined ? withHeldPods(end.state) : undefined),
         ...(repeat ?? []),
       );
       return exitStatus.stopped;

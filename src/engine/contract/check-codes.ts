@@ -44,6 +44,7 @@ export const effectOfCode = {
   'large-transaction': 'no-start',
   'no-snapshot': 'no-start',
   'own-address': 'no-start',
+  'deleted-claim': 'no-start',
   'no-right': 'no-run',
   'no-answer': 'no-run',
   'unsupported-setting': 'no-run',

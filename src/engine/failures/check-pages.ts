@@ -295,6 +295,17 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     evidence: 'The `ownerReferences` of the StatefulSet.',
     remedy: ['Make the change in that resource. `succession status` works as usual.'],
   },
+  'deleted-claim': {
+    meaning:
+      'On Kubernetes: a claim with the data of this pod was deleted. It goes when the pod ends, and the next pod starts empty. No run ends or releases this pod.',
+    cause: '`kubectl delete pvc`, or a tool that prunes objects. The claim shows as Terminating.',
+    evidence: 'The claims of the namespace, and the volumes of the pod.',
+    remedy: [
+      'Do not delete the pod, upgrade the chart or drain its node.',
+      'Run the command that `succession status` prints. It gives the volume to a new claim, and stops no pod. Then resume a run that has stopped.',
+      'Without the right to patch volumes, copy the data as docs/how-to/kubernetes.md describes.',
+    ],
+  },
   'no-claim': {
     meaning:
       'On Kubernetes: a data folder is on no claim of its pod, so the next pod would start empty. No run begins.',
@@ -345,6 +356,7 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     evidence: 'The finalizer `succession.local/hold`, and an annotation with the name of the run.',
     remedy: [
       'Resume that run. If a rebuild has ended, repeat it. If a recovery has ended, begin another one.',
+      'While a rebuild has erased nothing, `succession rollback` releases the pod with its data.',
     ],
   },
   'ready-not-serving': {

@@ -191,6 +191,14 @@ export function stoppedHosts(state: RunState): readonly Address[] {
   return lastSteps(state).flatMap(({ step }) => (leavesServerDown(step.kind) ? step.host : []));
 }
 
+/** The pods that a rebuild has stopped, and whose `install` has not begun. A rollback releases them. */
+export function heldBeforeInstall(state: RunState): readonly Address[] {
+  if (currentStage(state)?.kind !== 'rebuild') return [];
+  return lastSteps(state).flatMap(({ step, instance }) =>
+    instance !== undefined && leavesServerDown(step.kind) ? step.host : [],
+  );
+}
+
 /** The last step on each host, in the present stage or in the one that a rollback undoes. */
 function lastSteps(state: RunState): readonly StepState[] {
   const steps = state.stages

@@ -38,6 +38,7 @@ import { observeServices, type Services, servingOf } from '../observe/cluster-sn
 import type { Run } from '../run/run.js';
 import { commandToResume } from './rollback-obstacle.js';
 import { hasNewMachineStarted } from '../journal/moves.js';
+import { releaseStage } from './release-held.js';
 import { seedsOn } from './remove-seeds.js';
 
 export type RollbackPlan =
@@ -59,6 +60,8 @@ type Scope = 'under way' | 'finished';
 export async function planRollback(ports: RollbackPorts, state: RunState): Promise<RollbackPlan> {
   const earlier = await undoStageBeforeCopies(ports, state);
   if (earlier !== null) return earlier;
+  const release = await releaseStage(ports, state);
+  if (release !== null) return { kind: 'stage', stage: release, copies: [] };
   const last = plannedStage(state, state.stages.at(-1)?.number);
   // No new plan can return to an older version, so a rollback undoes an upgrade also while all members serve.
   const wasUpgrade = restartFactsOf(last).versions !== null;

@@ -32,6 +32,9 @@ test.each<[keyof typeof plans, Record<string, CheckCode>, readonly string[]]>([
   ['replace zk1', { [zk1]: 'no-right' }, [zk1]],
   ['rebuild zk1', { [zk2]: 'damaged-data' }, [zk2]],
   ['rebuild zk1', { [zk2]: 'no-right' }, []],
+  ['replace zk1', { [zk1]: 'deleted-claim' }, [zk1]],
+  ['rebuild zk1', { [zk1]: 'deleted-claim' }, [zk1]],
+  ['rebuild zk1', { [zk2]: 'deleted-claim' }, []],
   // Two defective members are repaired one after the other, unless the first repair needs the second member.
   ['rebuild zk1', { [zk1]: 'damaged-data', [zk2]: 'damaged-data' }, []],
   ['replace zk1', { [zk1]: 'damaged-data', [zk2]: 'damaged-data' }, [zk2]],

@@ -116,7 +116,7 @@ export function problemsOf(
     const isNeeded = dependsOn(stages, defect, repair);
     if (repair !== null) return isNeeded ? [neededUntil(repair, fault)] : [];
     if (isNeeded || restartedObservers(plan).includes(fault.host)) return [fault];
-    return isRepair || code === 'no-right'
+    return isRepair || againstOwnSteps.includes(code)
       ? [hostHint(fault.host, `has a defect: ${fault.seen}`, remedy)]
       : [fault];
   });
@@ -183,6 +183,9 @@ function votesBeforeRestart(stages: readonly Stage[], host: Address | null): boo
   return step !== undefined && step.host !== host;
 }
 
+/** These defects forbid each step on their member, also its removal, and no step on another member. */
+const againstOwnSteps: readonly CheckCode[] = ['no-right', 'deleted-claim'];
+
 /** These defects are in the data folders, which a rebuild replaces. */
 const repairedByRebuild: readonly CheckCode[] = [
   'data-differ',
@@ -195,7 +198,7 @@ const repairedByRebuild: readonly CheckCode[] = [
 
 /** The step that stops the defective server for good, or before it starts with an empty disk. */
 function repairOf(stages: readonly Stage[], { code, host }: MemberFinding): Step | null {
-  if (host === null || code === 'no-right') return null;
+  if (host === null || againstOwnSteps.includes(code)) return null;
   const stage = stages.find(
     (one) =>
       idOf(one.from, host) !== undefined &&

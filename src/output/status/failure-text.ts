@@ -21,6 +21,8 @@ export const responsibleWords: Readonly<Record<Failure['responsible'], string>> 
 export interface ContinuableRun {
   readonly run: string;
   readonly canRollBack: boolean;
+  /** The pods that a rollback would release. */
+  readonly held?: readonly string[];
 }
 
 /** From the state or the report of a run. */
@@ -57,11 +59,15 @@ export function nextCommands(
   open?: ContinuableRun,
 ): readonly OfferedCommand[] {
   if (open === undefined) return commands;
-  const { run, canRollBack } = open;
+  const { run, canRollBack, held = [] } = open;
+  const release =
+    held.length === 0
+      ? ''
+      : `, and release ${held.join(' and ')} with ${held.length === 1 ? 'its' : 'their'} data`;
   const condition = commands.length === 0 ? '' : 'if you have corrected the cause instead, ';
   const plain = [
     offer({ kind: 'resume', run }, `${condition}continue`),
-    ...(canRollBack ? [offer({ kind: 'rollback', run }, `${condition}roll back`)] : []),
+    ...(canRollBack ? [offer({ kind: 'rollback', run }, `${condition}roll back${release}`)] : []),
   ];
   return [
     ...commands,

@@ -76,10 +76,11 @@ describe.skipIf(lacking !== null)(`a pod is rebuilt${lacking === null ? '' : ` (
     const zk = await install('held');
     const pod = `zk-${(await zk.modes()).indexOf('leader')}`;
     const verdict = await zk.writer();
-    const running = zk.begin('apply', '--rebuild', pod, '--yes');
-    await expect.poll(zk.uids, { ...soon, interval: 100 }).toHaveProperty(`${pod}-succession`);
-    await lab().admin(['pkill', '-9', '-f', 'succession apply']);
-    await running.end;
+    // The script that erases the disk outlives the process.
+    zk.beforeKubectl(`case "$*" in *exec*${pod}-succession*) kill -9 $PPID;; esac`);
+    await zk.run('apply', '--rebuild', pod, '--yes');
+    zk.beforeKubectl('');
+    expect(await zk.uids()).toHaveProperty(`${pod}-succession`);
 
     const held = await zk.status();
     const run = held.openRun?.run ?? '';

@@ -5,11 +5,10 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { onChartRequests, whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
-import { follow, runKilledAtEachRecord } from '../../support/commands/command.js';
+import { runKilledAtEachRecord } from '../../support/commands/command.js';
 import { expectStatus, installRelease, labOfFile, soon } from '../../support/kubernetes-release.js';
 
 const lacking = whyNoKubernetes();
-const kazooNodes = join(import.meta.dirname, '../../../tools/kubernetes-lab/kazoo_nodes.py');
 const all = ['zk-0', 'zk-1', 'zk-2'];
 const files = '/data/zookeeper/version-2';
 const badEpoch = `echo rubbish >${files}/currentEpoch`;
@@ -24,14 +23,6 @@ describe.skipIf(lacking !== null)(
     const install = async (namespace: string, values: object = {}) => {
       const zk = await installRelease(lab(), namespace, 'rebuild', values);
       onTestFinished(async () => void (await zk.remove()));
-      const kazoo = async (args: readonly string[], pods: readonly string[]) => {
-        const hosts = pods.map((pod) => `${pod}.zk-headless.${namespace}.svc.cluster.local`);
-        const end = await follow(
-          lab().spawn('client.sh', ['/usr/bin/python3', kazooNodes, ...args, ...hosts]),
-        ).end;
-        expectStatus(end, 0);
-        return end.out;
-      };
       /** Returns the function that ends the cut. A new pod has another address, and is not cut off. */
       const cutOff = async (pod: string) => {
         const address = await zk.kubectl('get', 'pod', pod, '-o', 'jsonpath={.status.podIP}');
@@ -44,10 +35,6 @@ describe.skipIf(lacking !== null)(
         ...zk,
         cutOff,
         confirm: ['--confirm', (await zk.status()).cluster],
-        write: (path: string, count: number, pods = all, bytes = 100) =>
-          kazoo(['write', path, String(count), String(bytes)], pods),
-        count: async (path: string, pods = all): Promise<unknown> =>
-          JSON.parse(await kazoo(['count', path], pods)),
         crash: async (damage: Readonly<Record<string, string>>) => {
           await Promise.all(
             Object.entries(damage).map(([pod, script]) => zk.inPod(pod, `${script}; kill 1`)),

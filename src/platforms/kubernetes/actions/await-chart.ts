@@ -7,7 +7,7 @@ import { kubectlLine } from '../api/kubectl.js';
 import type { SetView } from '../api/read-set.js';
 import { listIn, type Resize, wrongPodFinding } from '../examine/resize-obstacles.js';
 import { setObstacles } from '../examine/set-obstacles.js';
-import { awaitPod, type PodWork, type Unfinished, unfinished } from './pod-work.js';
+import { awaitPod, claimObstacle, type PodWork, type Unfinished, unfinished } from './pod-work.js';
 import { awaitNewPod } from './replace-pod.js';
 
 /** An operator who needs longer resumes the run. */
@@ -29,7 +29,11 @@ export async function resizeStep(
   if ((action.kind === 'retire' || action.kind === 'fence') && position >= resize.small.length) {
     const needed = { replicas: Math.min(replicas, position), list };
     // A chart can derive its list from `replicas`. `setObstacles` knows when that is safe.
-    return (await awaitValues(work, resize, { before, needed, isListFree: true })) ?? awaitNoPod(work);
+    return (
+      (await leavingClaimObstacle(work, answer.value, needed)) ??
+      (await awaitValues(work, resize, { before, needed, isListFree: true })) ??
+      awaitNoPod(work)
+    );
   }
   if (action.kind !== 'install' && action.kind !== 'switch-list') return 'chart-ready';
   const needed = { replicas: Math.max(replicas, position + 1), list: action.ensemble };
@@ -67,7 +71,8 @@ function awaitValues(work: PodWork, resize: Resize, change: ChartChange): Promis
     const waiting = `waiting for you: ${needed.replicas} replicas, ${needed.list.length} listed, OnDelete`;
     // Its `updateRevision` is still that of the former template.
     if (status.observedGeneration < metadata.generation) return waiting;
-    const wrong = wrongChange(work, resize, view, change, remedy);
+    const wrong =
+      wrongChange(work, resize, view, change, remedy) ?? (await leavingClaimObstacle(work, view, needed));
     if (wrong !== null) return wrong;
     const list = listIn(resize, view, spec.template.spec);
     const hasList = isListFree || list?.length === needed.list.length;
@@ -75,6 +80,16 @@ function awaitValues(work: PodWork, resize: Resize, change: ChartChange): Promis
   };
   context.request?.(`Now change the chart: ${request}. The run goes on when it sees that.`);
   return awaitPod(work, remedy, look, operatorLimitMs);
+}
+
+/** The run does not ask, or wait, for a change of the chart that would end a pod whose claim is deleted. */
+async function leavingClaimObstacle(
+  work: PodWork,
+  { set, pods }: SetView,
+  needed: ChartValues,
+): Promise<Unfinished | null> {
+  const pod = pods.get(work.address);
+  return pod !== undefined && needed.replicas < set.spec.replicas ? claimObstacle(work, pod) : null;
 }
 
 /** What is at risk, if the operator has applied something else. */

@@ -17,7 +17,15 @@ import {
 import type { Pod } from '../api/objects.js';
 import type { SetView } from '../api/read-set.js';
 import type { SetPlace } from '../cluster-file.js';
-import { awaitedBefore, holdKey, isReady, recoveryKey } from '../observe/pod-state.js';
+import {
+  awaitedBefore,
+  hasHold,
+  holdKey,
+  isReady,
+  isReleasable,
+  recoveryKey,
+  unchangedKey,
+} from '../observe/pod-state.js';
 
 /** Unlike a deletion, it respects disruption budgets. */
 export function evictPod(
@@ -47,14 +55,24 @@ export function addHold(
   run: string,
   purpose: 'rebuild' | 'recovery' = 'rebuild',
 ): Promise<ApiAnswer<unknown>> {
-  const annotations = { [holdKey]: run, [recoveryKey]: purpose === 'recovery' ? 'true' : null };
+  const isUnchanged = purpose === 'rebuild' && (!hasHold(pod) || isReleasable(pod));
+  const annotations = {
+    [holdKey]: run,
+    [recoveryKey]: purpose === 'recovery' ? 'true' : null,
+    [unchangedKey]: isUnchanged ? 'true' : null,
+  };
   return patchPod(api, pod, { finalizers: [holdKey], annotations });
+}
+
+/** From now on, no rollback releases the pod. */
+export function markDiskChanged(api: ApiReach, pod: Pod): Promise<ApiAnswer<unknown>> {
+  return patchPod(api, pod, { annotations: { [unchangedKey]: null } });
 }
 
 export function removeHold(api: ApiReach, pod: Pod): Promise<ApiAnswer<unknown>> {
   return patchPod(api, pod, {
     '$deleteFromPrimitiveList/finalizers': [holdKey],
-    annotations: { [holdKey]: null, [recoveryKey]: null },
+    annotations: { [holdKey]: null, [recoveryKey]: null, [unchangedKey]: null },
   });
 }
 

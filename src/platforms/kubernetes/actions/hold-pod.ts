@@ -12,8 +12,16 @@ import { removeDataLibrary } from '../../zookeeper/observe/host-script.js';
 import { kubectlLine } from '../api/kubectl.js';
 import type { Pod } from '../api/objects.js';
 import { isReady, podState } from '../observe/pod-state.js';
-import { addHold, deletePod, removeHold } from './end-pod.js';
-import { afterFailure, awaitPod, podLimitMs, type PodWork, type Unfinished, unfinished } from './pod-work.js';
+import { addHold, deletePod, markDiskChanged, removeHold } from './end-pod.js';
+import {
+  afterFailure,
+  awaitPod,
+  claimObstacle,
+  podLimitMs,
+  type PodWork,
+  type Unfinished,
+  unfinished,
+} from './pod-work.js';
 import { evict } from './replace-pod.js';
 import { createSecondPod, isSecondPodOf, readSecondPod, secondPodName } from './second-pod.js';
 
@@ -32,7 +40,9 @@ export async function holdPod(work: PodWork, pod: Pod): Promise<Unfinished | nul
   if (held.kind === 'failed') return afterFailure(held);
   // A pod that is deleted already keeps its finalizer, whatever fails: a part of its data can be erased.
   if (pod.metadata.deletionTimestamp !== undefined) return awaitHeld(work);
-  const refusal = isReady(pod) ? await evict(work, pod) : await deleted(work, pod);
+  const refusal = isReady(pod)
+    ? await evict(work, pod)
+    : ((await claimObstacle(work, pod)) ?? (await deleted(work, pod)));
   // The pod still runs, and a later eviction must not find the finalizer.
   if (refusal?.kind === 'failed') await removeHold(api, pod);
   return refusal ?? awaitHeld(work);
@@ -59,7 +69,8 @@ async function whyNotHeld({ hosts, address, context }: PodWork): Promise<string 
 
 /** The second pod ends first: a script that an earlier process has left in it must not run beside the server. */
 export async function releasePod(work: PodWork, pod: Pod): Promise<Unfinished | null> {
-  const obstacle = await removeSecondPod(work);
+  const hasEnded = pod.metadata.deletionTimestamp !== undefined;
+  const obstacle = (await removeSecondPod(work)) ?? (hasEnded ? await claimObstacle(work, pod) : null);
   if (obstacle !== null) return obstacle;
   const answer = await removeHold(work.api, pod);
   return answer.kind === 'failed' ? afterFailure(answer) : null;
@@ -96,6 +107,8 @@ export async function emptyDisk(
     // The second pod can have taken minutes.
     (await awaitPod(work, 'resume the run', () => whyNotHeld(work), 0));
   if (obstacle !== null) return obstacle;
+  const marked = await markDiskChanged(work.api, pod);
+  if (marked.kind === 'failed') return afterFailure(marked);
   const values = {
     data: servers.dataDirectory,
     log: servers.dataLogDirectory,
@@ -121,7 +134,8 @@ export async function renewSecondPod(
   use: 'write' | 'read',
 ): Promise<Unfinished | null> {
   const { hosts, api, address } = work;
-  const obstacle = await removeSecondPod(work);
+  // Kubernetes starts no pod on a deleted claim.
+  const obstacle = (await claimObstacle(work, pod)) ?? (await removeSecondPod(work));
   if (obstacle !== null) return obstacle;
   // A quota can demand requests.
   const small = use === 'read' ? await createSecondPod(hosts, pod, api, 'read-small') : null;

@@ -5,6 +5,8 @@ import type { ActionContext, Outcome } from '../../../engine/contract/platform.j
 import type { Address } from '../../../model/ensemble.js';
 import { pause } from '../../../remote/pause.js';
 import type { ApiFailure, ApiReach } from '../api/kubectl.js';
+import type { Pod } from '../api/objects.js';
+import { claimFaults } from '../examine/deleted-claims.js';
 import type { SetHosts } from '../observe/set-hosts.js';
 
 /** One action on the pod `address`. */
@@ -37,6 +39,12 @@ export function afterFailure(
     reason,
     remedy,
   );
+}
+
+/** The last question before a request that ends or releases `pod`: its claim can have been deleted since the gate. */
+export async function claimObstacle({ hosts, api }: PodWork, pod: Pod): Promise<Unfinished | null> {
+  const [fault] = await claimFaults(hosts, [pod], api.signal);
+  return fault === undefined ? null : failed(fault.seen, fault.remedy);
 }
 
 /** For a pod to end, or to get its node, volume and image. */

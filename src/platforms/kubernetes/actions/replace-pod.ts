@@ -10,7 +10,14 @@ import { setObstacles } from '../examine/set-obstacles.js';
 import { crashLoopRestarts } from '../observe/pod-conditions.js';
 import { podState } from '../observe/pod-state.js';
 import { evictionRemedy, evictPod, orderedReadyFault } from './end-pod.js';
-import { afterFailure, awaitPod, type PodWork, type Unfinished, unfinished } from './pod-work.js';
+import {
+  afterFailure,
+  awaitPod,
+  claimObstacle,
+  type PodWork,
+  type Unfinished,
+  unfinished,
+} from './pod-work.js';
 
 /**
  * The pod that the step has journalled, if it may end now. Null: it is gone already, or there was none. A chart can have been
@@ -42,6 +49,8 @@ export function evict(
   const { api } = work;
   const remedy = evictionRemedy(api.place, pod, { kind: 'failed', cause: 'too-many-requests', reason: '' });
   const attempt = async (): Promise<string | Unfinished | null> => {
+    const obstacle = await claimObstacle(work, pod);
+    if (obstacle !== null) return obstacle;
     const answer = await evictPod(api, pod, how);
     if (answer.kind === 'answered') return null;
     return answer.cause === 'too-many-requests'

@@ -68,7 +68,7 @@ export function isSecondPodOf({ metadata }: Pod, address: Address): boolean {
   return metadata.ownerReferences.some(({ kind, name }) => kind === 'Pod' && name === address);
 }
 
-function dataMounts(
+export function dataMounts(
   { found: { container, servers } }: SetCluster,
   { spec }: Pod,
 ): Pod['spec']['containers'][number]['volumeMounts'] {

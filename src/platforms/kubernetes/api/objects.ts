@@ -102,8 +102,21 @@ export const statefulSetSchema = z.object({
   status: z.object({ observedGeneration: z.int().default(0), updateRevision: z.string().default('') }),
 });
 
-export const claimListSchema = z.object({ items: z.array(z.object({ metadata })) });
+/** `spec` has what another claim on the same volume needs. */
+const claim = z.object({
+  metadata,
+  spec: z.object({
+    accessModes: listOf(z.string()),
+    resources: z.object({ requests: texts }).optional(),
+    storageClassName: z.string().default(''),
+    volumeMode: z.string().optional(),
+    volumeName: z.string().optional(),
+  }),
+});
 
+export const claimListSchema = z.object({ items: z.array(claim) });
+
+export type Claim = Readonly<z.infer<typeof claim>>;
 export type Pod = Readonly<z.infer<typeof podSchema>>;
 export type PodSpec = Pod['spec'];
 export type PodContainer = PodSpec['containers'][number];

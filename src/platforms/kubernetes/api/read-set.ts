@@ -2,7 +2,15 @@
 
 import type { Address } from '../../../model/ensemble.js';
 import { type ApiAnswer, apiPath, type ApiReach, askApi } from './kubectl.js';
-import { type Pod, podListSchema, type PodSpec, type StatefulSet, statefulSetSchema } from './objects.js';
+import {
+  type Claim,
+  claimListSchema,
+  type Pod,
+  podListSchema,
+  type PodSpec,
+  type StatefulSet,
+  statefulSetSchema,
+} from './objects.js';
 
 /** The StatefulSet and the pods that it owns, at one moment. */
 export interface SetView {
@@ -32,6 +40,12 @@ export async function readSet(api: ApiReach, uid?: string): Promise<ApiAnswer<Se
   );
   const pods = new Map(own.map((pod) => [pod.metadata.name, pod]));
   return { kind: 'answered', value: { set, pods, nowMs: Date.now() } };
+}
+
+/** All claims of the namespace. Read-only. */
+export async function readClaims(api: ApiReach): Promise<ApiAnswer<readonly Claim[]>> {
+  const answer = await askApi(api, 'get', apiPath(api.place, 'persistentvolumeclaims'), claimListSchema);
+  return answer.kind === 'failed' ? answer : { kind: 'answered', value: answer.value.items };
 }
 
 /** Returns a view that was asked for at most `maxAgeMs` ago. */

@@ -11,7 +11,7 @@ import { secondPodName, trySecondPod } from '../actions/second-pod.js';
 import { type ApiReach, askApi, kubectlLine } from '../api/kubectl.js';
 import { podsNamedIn, type SetView, wantedPods } from '../api/read-set.js';
 import type { SetCluster } from '../cluster-file.js';
-import { hasOldTemplate, isReady, podState } from '../observe/pod-state.js';
+import { hasOldTemplate, isReady, isReleasable, podState } from '../observe/pod-state.js';
 import { recoveryHoldFault } from '../recovery/recovery-hold.js';
 import { claimsOf } from './pod-findings.js';
 import { rebuildOf, spell } from '../../../engine/contract/next-command.js';
@@ -100,7 +100,8 @@ async function checkStop(
   if (state.kind === 'unreported') return [hostFault(address, state.reason, 'bring the node back first')];
   const ofRecovery = recoveryHoldFault(view, address);
   if (ofRecovery !== null) return [ofRecovery];
-  if (state.kind === 'held' && !isRebuilt)
+  const pod = view.pods.get(address);
+  if (pod !== undefined && state.kind === 'held' && !isRebuilt && !isReleasable(pod))
     return [
       hostFault(
         address,
@@ -110,7 +111,6 @@ async function checkStop(
     ];
   const order = isFirst ? orderedReadyFault(view, address) : null;
   if (order !== null) return [order];
-  const pod = view.pods.get(address);
   if (pod === undefined || (isRebuilt && !isReady(pod))) return [];
   const tried = await evictPod(api, pod, 'dry-run');
   if (tried.kind === 'answered' || (tried.cause === 'too-many-requests' && !isFirst)) return [];

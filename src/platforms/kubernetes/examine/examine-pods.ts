@@ -25,6 +25,7 @@ import { observeHost } from '../../zookeeper/observe/observe-host.js';
 import { observePod, sameMomentMs } from '../observe/observe-pod.js';
 import type { SetHosts } from '../observe/set-hosts.js';
 import { checkPodSteps } from './check-steps.js';
+import { checkClaims } from './deleted-claims.js';
 import { leftoverClaims, readyWithoutService, templateFindings, whyPodIsDown } from './pod-findings.js';
 import { errorsInLog } from './pod-log.js';
 import { remedyInPod, withPodRemedy } from './pod-remedies.js';
@@ -69,7 +70,10 @@ export async function examinePods(
   const own = [...[...causes, ofResize].filter((cause) => cause !== null), ...ofSet].map((finding) =>
     withClusterFile(finding, clusterFile),
   );
-  const findings = worstFirst([...own, ...checks.findings]);
+  const pods = members.flatMap((address) => view.pods.get(address) ?? []);
+  const ofClaims =
+    depth === 'causes' ? [] : await checkClaims(hosts, pods, isStatus ? 'status' : 'run', signal);
+  const findings = worstFirst([...ofClaims, ...own, ...checks.findings]);
   const examined = { ...nothingFound, checks: { ...checks, findings } };
   if (plan === undefined) return examined;
   // A finding without a host does not block a repair, but these must.

@@ -7,9 +7,9 @@ import { conditionOf } from '../../../model/member-condition.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { formatList } from '../../../model/wording.js';
 import { knownErrorFinding, knownErrorIn } from '../../../servers/examine/causes.js';
-import { type ApiAnswer, apiPath, kubectlLine, askApi } from '../api/kubectl.js';
-import { claimListSchema, type Pod } from '../api/objects.js';
-import { podInName, type SetView, wantedPods } from '../api/read-set.js';
+import { type ApiAnswer, kubectlLine } from '../api/kubectl.js';
+import type { Pod } from '../api/objects.js';
+import { podInName, readClaims, type SetView, wantedPods } from '../api/read-set.js';
 import type { SetCluster } from '../cluster-file.js';
 import {
   hasHold,
@@ -17,6 +17,7 @@ import {
   hasRecoveryHold,
   holdingRun,
   isReady,
+  isReleasable,
   type PodState,
   podState,
 } from '../observe/pod-state.js';
@@ -68,7 +69,13 @@ function heldFinding(pod: Pod, state: PodState): MemberFinding {
     state.kind === 'held'
       ? `${state.reason}, with a finalizer`
       : `run ${run} has given the pod a finalizer, so no new pod follows it`;
-  const remedy = `if no process works on that run, continue it: ${spell({ kind: 'resume', run })}. If the run has ended: ${spell(hasRecoveryHold(pod) ? { kind: 'recover', lost: [] } : rebuildOf([address]))}`;
+  const [rollback, restart] = isReleasable(pod)
+    ? [
+        `. Or release the pod with its data, which are unchanged: ${spell({ kind: 'rollback', run })}`,
+        `, or to keep the data: ${spell({ kind: 'restart', host: address })}`,
+      ]
+    : ['', ''];
+  const remedy = `if no process works on that run, continue it: ${spell({ kind: 'resume', run })}${rollback}. If the run has ended: ${spell(hasRecoveryHold(pod) ? { kind: 'recover', lost: [] } : rebuildOf([address]))}${restart}`;
   return memberFinding('pod-held', address, seen, remedy);
 }
 
@@ -131,14 +138,9 @@ export async function claimsOf(
   isMeant: (pod: Address) => boolean,
   signal: AbortSignal,
 ): Promise<ApiAnswer<readonly string[]>> {
-  const answer = await askApi(
-    { place, signal },
-    'get',
-    apiPath(place, 'persistentvolumeclaims'),
-    claimListSchema,
-  );
+  const answer = await readClaims({ place, signal });
   if (answer.kind === 'failed') return answer;
-  const value = answer.value.items
+  const value = answer.value
     .map(({ metadata }) => metadata.name)
     .filter((claim) =>
       set.spec.volumeClaimTemplates.some(({ metadata: { name } }) => {

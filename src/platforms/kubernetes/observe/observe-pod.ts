@@ -1,9 +1,9 @@
 // The state of a member, from its pod and, while its container runs, from its files.
 
-import type { HostObservation, HostUnknown } from '../../../engine/contract/observation.js';
+import type { HostInstance, HostObservation, HostUnknown } from '../../../engine/contract/observation.js';
 import type { Address } from '../../../model/ensemble.js';
-import { wantedPods } from '../api/read-set.js';
-import { hasOldTemplate, podState } from './pod-state.js';
+import { type SetView, wantedPods } from '../api/read-set.js';
+import { hasHold, hasOldTemplate, isReleasable, podState } from './pod-state.js';
 import type { SetHosts } from './set-hosts.js';
 
 /** The observations of one snapshot begin within this time. */
@@ -22,6 +22,13 @@ export async function observePod<Observed extends HostObservation>(
   return hasBroken ? observeOnce(hosts, address, signal, readFiles) : first;
 }
 
+function podInstance(view: SetView, address: Address): HostInstance {
+  const pod = view.pods.get(address);
+  const instance = { id: pod?.metadata.uid ?? '', isOutdated: hasOldTemplate(view, address) };
+  if (pod === undefined || !hasHold(pod)) return instance;
+  return { ...instance, hold: isReleasable(pod) ? 'disk-unchanged' : 'disk-changed' };
+}
+
 async function observeOnce<Observed extends HostObservation>(
   { view, found }: SetHosts,
   address: Address,
@@ -33,8 +40,7 @@ async function observeOnce<Observed extends HostObservation>(
   if (answer.kind === 'failed')
     return { ...unknown, obstacle: 'no-answer', cause: 'api', reason: answer.reason };
   const state = podState(answer.value, address, found.container);
-  const id = answer.value.pods.get(address)?.metadata.uid ?? '';
-  const instance = { id, isOutdated: hasOldTemplate(answer.value, address) };
+  const instance = podInstance(answer.value, address);
   switch (state.kind) {
     case 'changes':
       return { ...unknown, obstacle: 'busy', reason: state.reason };

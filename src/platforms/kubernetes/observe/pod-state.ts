@@ -11,6 +11,9 @@ export const holdKey = 'succession.local/hold';
 /** A further annotation, if the run that holds the pod is a recovery. Such a pod can have the only good data. */
 export const recoveryKey = 'succession.local/recovery';
 
+/** A further annotation, from the hold of a rebuild until just before that changes the disk. */
+export const unchangedKey = 'succession.local/disk-unchanged';
+
 export type PodState =
   /** The container of the server runs. */
   | { readonly kind: 'runs' }
@@ -148,6 +151,11 @@ export function hasHold({ metadata }: Pod): boolean {
 
 export function hasRecoveryHold(pod: Pod): boolean {
   return hasHold(pod) && pod.metadata.annotations[recoveryKey] !== undefined;
+}
+
+/** Whether the pod has a hold, and the next one could start with the data that it has left. */
+export function isReleasable(pod: Pod): boolean {
+  return hasHold(pod) && !hasRecoveryHold(pod) && pod.metadata.annotations[unchangedKey] !== undefined;
 }
 
 export function holdingRun({ metadata }: Pod): string {

@@ -11,11 +11,12 @@ import { onEachHost, runOn } from '../../zookeeper/recovery/host-work.js';
 import type { NewData, RecoverySite, SiteWork } from '../../zookeeper/recovery/recovery-site.js';
 import { addHold } from '../actions/end-pod.js';
 import { awaitHeld, deleted, releasePod } from '../actions/hold-pod.js';
-import { afterFailure, type PodWork, type Unfinished } from '../actions/pod-work.js';
+import { afterFailure, claimObstacle, type PodWork, type Unfinished } from '../actions/pod-work.js';
 import { awaitNewPod } from '../actions/replace-pod.js';
 import { kubectlLine } from '../api/kubectl.js';
 import type { Pod } from '../api/objects.js';
 import type { SetView } from '../api/read-set.js';
+import { claimFaults } from '../examine/deleted-claims.js';
 import { setObstacles } from '../examine/set-obstacles.js';
 import { hasHold, holdingRun, podState } from '../observe/pod-state.js';
 import type { SetHosts } from '../observe/set-hosts.js';
@@ -92,7 +93,10 @@ async function changedSet(hosts: SetHosts, work: SiteWork): Promise<Outcome | nu
   const answer = await hosts.view(work.hosts.signal, 0);
   if (answer.kind === 'failed') return afterFailure(answer);
   const view = answer.value;
-  const [obstacle] = setObstacles(hosts, view);
+  const [obstacle] = [
+    ...setObstacles(hosts, view),
+    ...(await claimFaults(hosts, [...view.pods.values()], work.hosts.signal)),
+  ];
   if (obstacle !== undefined) return failed(obstacle.seen, obstacle.remedy);
   return (
     work.targets.map((address) => whyNotStoppable(hosts, view, address)).find((end) => end !== null) ?? null
@@ -120,7 +124,10 @@ async function holdAll(hosts: SetHosts, platform: Platform, work: SiteWork): Pro
     const held = await onEachPod(hosts, work, group, async (podWork, pod) => {
       if (pod === undefined || !isHeldBy(pod, disks.run))
         return failed('somebody has removed the finalizer of the pod', 'leave the pods to the run');
-      const refusal = pod.metadata.deletionTimestamp === undefined ? await deleted(podWork, pod) : null;
+      const refusal =
+        pod.metadata.deletionTimestamp === undefined
+          ? ((await claimObstacle(podWork, pod)) ?? (await deleted(podWork, pod)))
+          : null;
       return refusal ?? awaitHeld(podWork);
     });
     if (held.kind !== 'done') return held;

@@ -26,6 +26,7 @@ import {
 import type { Pod } from '../api/objects.js';
 import { staleMs } from '../api/port-forward.js';
 import { ordinalOf, type SetView } from '../api/read-set.js';
+import { claimFaults } from '../examine/deleted-claims.js';
 import { hasHold, holdingRun, holdKey, podState } from '../observe/pod-state.js';
 import { newPodProblems, orderProblems, requestFaults, setFaults } from './check-pods.js';
 import { type DiskReaders, type SetWork, withDiskReaders } from './pod-disks.js';
@@ -52,7 +53,10 @@ export async function surveyPods(
   if (answer.kind === 'failed')
     return unready([hostFault('the StatefulSet', answer.reason, 'make kubectl work')]);
   const view = answer.value;
-  const ofSet = setFaults(set.hosts, view);
+  const ofSet = [
+    ...(await claimFaults(set.hosts, [...view.pods.values()], set.signal)),
+    ...setFaults(set.hosts, view),
+  ];
   const faults = ofSet.length > 0 ? ofSet : [...oddHolds(view), ...(await requestFaults(set, view))];
   if (faults.length > 0) return unready(faults);
   const holders = [...view.pods.values()].filter(hasHold).map(holdingRun);

@@ -38,7 +38,7 @@ spec:
           imagePullPolicy: Never
           securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           env:
-            - {name: WHITELIST, value: {{ quote .Values.whitelist }}}
+            - {name: WHITELIST, value: {{ printf "%s\n%s" .Values.whitelist .Values.settings | trim | quote }}} # the image copies it into zoo.cfg
             - {name: JDK_JAVA_OPTIONS, value: {{ quote .Values.javaOptions }}}
             - name: SERVERS
               value: "{{ range until (int (or .Values.listed .Values.replicas)) }}{{ $name }}-{{ . }}.{{ $name }}-headless.{{ $.Release.Namespace }}.svc.cluster.local {{ end }}"
