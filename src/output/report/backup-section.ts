@@ -6,6 +6,7 @@ import { formatList } from '../../model/wording.js';
 import { paragraph, type Section, section, verbatim } from '../text/document.js';
 import type { RunReport } from './report.js';
 import { removalCommand } from '../../engine/contract/kept-disk.js';
+import { traitsOf } from '../../planner/platform-traits.js';
 
 export function backupSection(report: RunReport): readonly Section[] {
   // The servers of a rehearsal are deleted with their backups.
@@ -63,21 +64,25 @@ function keptByRecoverySection(
   );
 }
 
-function keptByStepsSection({ keptDisks = [], clusterFile }: RunReport): readonly Section[] {
+function keptByStepsSection({ keptDisks = [], clusterFile, platform }: RunReport): readonly Section[] {
   if (keptDisks.length === 0) return [];
   return section(
     'Kept disks',
-    ...keptDisks.map(({ host, folder, history, reason }) =>
+    ...keptDisks.map(({ host, folder, logFolder, history, reason }) =>
       paragraph(
-        `The disk of ${host} ${history === 'other' ? 'had' : 'can have had'} writes that the ensemble lacks: ${reason}. Its files are in ${folder}, and no later run deletes them.`,
+        `The disk of ${host} ${history === 'other' ? 'had' : 'can have had'} writes that the ensemble lacks: ${reason}. Its files are in ${formatList([folder, logFolder ?? []].flat())}, and no later run deletes them.`,
       ),
     ),
-    paragraph('To give them to all servers, in place of the present data (the command asks first):'),
-    verbatim(
-      keptDisks.map(({ name, host, before }) =>
-        spell({ kind: 'restore-backup', run: name, host, before }, clusterFile),
-      ),
-    ),
+    ...(traitsOf(platform).capabilities.recovery
+      ? [
+          paragraph('To give them to all servers, in place of the present data (the command asks first):'),
+          verbatim(
+            keptDisks.map(({ name, host, before }) =>
+              spell({ kind: 'restore-backup', run: name, host, before }, clusterFile),
+            ),
+          ),
+        ]
+      : []),
     paragraph('When you no longer need them, free their space:'),
     verbatim(keptDisks.map((kept) => removalCommand(kept))),
   );

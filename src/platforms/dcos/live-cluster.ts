@@ -2,7 +2,7 @@ import { type ClientReach, plainAccess } from '../../clients/zookeeper/access.js
 import { observeService } from '../../clients/zookeeper/observe-service.js';
 import { roundTrip } from '../../clients/write-probe/round-trip.js';
 import type { Platform } from '../../engine/contract/platform.js';
-import { examineMasters } from './examine/examine-masters.js';
+import { examineMasters, masterDisk } from './examine/examine-masters.js';
 import { readMasterServices } from './observe/services/read-services.js';
 import { judgeMasters, openGates } from './observe/services/conditions.js';
 import { observeMaster } from './observe/observe-master.js';
@@ -30,6 +30,8 @@ import { clusterVersion } from './versions.js';
 import { connectorOver } from '../../servers/connections/cluster-connector.js';
 import type { Transport } from '../../remote/transport.js';
 import { clientPort } from './master-ports.js';
+import type { DiskSite } from '../../servers/history/served-history.js';
+import { guardDisk } from '../../servers/keep/guard-disk.js';
 
 /** `tickTime` in DC/OS (`packages/exhibitor/extra/start_exhibitor.py` in dcos/dcos). */
 const tickMs = 2000;
@@ -120,17 +122,23 @@ function dcosPlatform(hosts: DcosHosts): Platform {
   const reach = reachOver(transport);
   const observe: Platform['observeService'] = (address, signal) =>
     observeService(address, reach.clientPort(address), { signal, access: reach.access });
+  const siteFor = (signal: AbortSignal): DiskSite => ({
+    transport,
+    signal,
+    reach,
+    observeService: (address) => observe(address, signal),
+    ownerOf: masterDisk,
+    canRecover: false,
+  });
   return {
     observeService: observe,
     observeHost: (address, signal) => observeMaster({ transport, signal }, address),
-    examine: (request, signal) =>
-      examineMasters(
-        { ...hosts, signal, reach, observeService: (address) => observe(address, signal) },
-        request,
-      ),
+    examine: (request, signal) => examineMasters({ ...hosts, ...siteFor(signal) }, request),
     perform: (action, context) =>
-      withShortcuts({ ...hosts, reach, mesos }, action, context, () =>
-        performOnMaster(hosts, action, context),
+      guardDisk(siteFor(context.signal), action, context.disks, (freed) =>
+        withShortcuts({ ...hosts, reach, mesos }, action, context, () =>
+          performOnMaster(hosts, action, context, freed),
+        ),
       ),
     seeds: null,
     dependent: {

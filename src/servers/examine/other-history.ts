@@ -21,19 +21,18 @@ import { wasGivenUp } from '../keep/given-up.js';
 import type { CheckedMember } from './read-server.js';
 
 /** Where the writes are. `backup`: null for the disk of `host` itself. `before`: for `recover --before`. */
-export interface OtherData {
+interface OtherData {
   readonly host: Address;
   readonly backup: string | null;
   readonly before: string | undefined;
 }
 
-export interface HistoryPorts extends Omit<DiskSite, 'ownerOf'> {
-  /** What the operator can do about writes that `leader` lacks. */
-  readonly otherDataRemedy: (data: OtherData, leader: Address) => Remedy;
-}
+export type HistoryPorts = Omit<DiskSite, 'ownerOf'>;
 
-/** The remedy on a platform that has `succession recover`. */
-export function chooseDataRemedy({ host, backup, before }: OtherData, leader: Address): Remedy {
+/** What the operator can do about writes that the leader lacks. */
+function chooseDataRemedy({ ports, leader }: Search, { host, backup, before }: OtherData): Remedy {
+  if (!ports.canRecover)
+    return `do not restart or wipe ${host}, and read docs/how-to/lost-quorum-on-dcos.md. If the served data are right, let \`apply\` go on with --give-up-disk ${host}`;
   const commands =
     backup === null
       ? [
@@ -135,10 +134,7 @@ async function diskFindings(
   const answer = await compareHistory({ disk, served, mayBeAhead: serves, depth });
   if (answer.kind === 'unread') return [notCompared(host, serves, answer.reason)];
   if (answer.kind !== 'other-history' || wasGivenUp(disk, answer)) return [];
-  const remedy = search.ports.otherDataRemedy(
-    { host, backup: null, before: answer.before ?? undefined },
-    search.leader,
-  );
+  const remedy = chooseDataRemedy(search, { host, backup: null, before: answer.before ?? undefined });
   return [
     serves
       ? memberFinding(
@@ -158,11 +154,12 @@ async function diskFindings(
 
 /** The member itself is sound, so these findings have no host. */
 async function backupFindings(
-  { ports, leader, served, servedBackups }: Search,
+  search: Search,
   owner: DiskOwner,
   own: HostDisk,
   { name, isKept, givenUp }: HostDisk['backups'][number],
 ): Promise<readonly MemberFinding[]> {
+  const { ports, served, servedBackups } = search;
   const { address: host } = owner;
   if (givenUp !== null || (await servedBackups()).includes(backupLine(name, host))) return [];
   const notRead = (reason: string): readonly MemberFinding[] => [
@@ -189,5 +186,5 @@ async function backupFindings(
   if (answer.kind !== 'other-history') return [];
   const seen = `the ensemble has begun anew or gone back, and the backup ${disk.dataFolder}/${subfolder} on ${host} has its former data: ${answer.reason}`;
   const data = { host, backup: name, before: answer.before ?? undefined };
-  return [memberFinding('former-data', null, seen, ports.otherDataRemedy(data, leader))];
+  return [memberFinding('former-data', null, seen, chooseDataRemedy(search, data))];
 }

@@ -14,6 +14,8 @@ export interface DiskSite extends HostReach {
   readonly observeService: (address: Address) => Promise<ServiceObservation>;
   /** Undefined: no command can reach that host. */
   readonly ownerOf: (address: Address) => DiskOwner | undefined;
+  /** Whether the platform has `succession recover`. */
+  readonly canRecover: boolean;
   /** What the operator types before a command for this member. Absent: the operator logs in. */
   readonly commandPrefix?: ((address: Address) => string) | undefined;
 }

@@ -57,7 +57,14 @@ export type DiskFate =
   | { readonly kind: 'given-up'; readonly name: string; readonly reason: string }
   /** `givenUp`: see {@link historyMark}. Empty unless the operator has given up the disk. */
   | { readonly kind: 'keep'; readonly kept: KeptDisk; readonly givenUp: string }
-  | { readonly kind: 'refused' | 'unread'; readonly reason: string; readonly remedy: string };
+  /** The disk has another history, and the operator has not given it up. */
+  | {
+      readonly kind: 'needs-consent';
+      readonly reason: string;
+      readonly remedy: string;
+      readonly before: string | undefined;
+    }
+  | { readonly kind: 'not-kept' | 'unread'; readonly reason: string; readonly remedy: string };
 
 export interface DiskInStep {
   readonly owner: DiskOwner;
@@ -139,14 +146,14 @@ export function fateOfDoubt(kept: KeptDisk, givenUp: string, obstacle: string | 
     history === 'other' ? 'its disk has another history' : 'its disk can have the only copy of a write';
   const seen = `${subject}: ${kept.reason}`;
   if (history === 'other' && givenUp === '')
-    return { kind: 'refused', reason: seen, remedy: giveUpRemedy(host) };
+    return { kind: 'needs-consent', reason: seen, remedy: giveUpRemedy(host), before: kept.before };
   if (obstacle === null) return { kind: 'keep', kept, givenUp };
   const reason = `${seen}. Its files can't be kept: ${obstacle}`;
   const correct = `correct that, or move its version-2 folders to another disk while its server is stopped`;
-  if (history === 'other') return { kind: 'refused', reason, remedy: correct };
+  if (history === 'other') return { kind: 'not-kept', reason, remedy: correct };
   return givenUp === ''
     ? {
-        kind: 'refused',
+        kind: 'not-kept',
         reason,
         remedy: `${correct}. To go on without a copy, repeat the command with --give-up-disk ${host}`,
       }

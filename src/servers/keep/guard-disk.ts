@@ -74,7 +74,8 @@ export async function guardDisk(
     case 'keep':
       await disks.record(fate.kept);
       return act('');
-    case 'refused':
+    case 'needs-consent':
+    case 'not-kept':
       return failed(fate.reason, fate.remedy);
     case 'unread':
       // A host can be silent because an earlier attempt has rebooted it, and then its boot starts the server.
@@ -84,8 +85,11 @@ export async function guardDisk(
   }
 }
 
-/** A member that serves can have another history in its old logs, which autopurge deletes at a start. The operator has then named it. */
-async function diskInDanger(
+/**
+ * Null: the action needs no look at the disk. A member that serves needs one before its restart only if the operator has
+ * given it up: its old logs have another history, and autopurge runs at each start.
+ */
+export async function diskInDanger(
   site: DiskSite,
   action: Action,
   { served, givenUp }: RunDisks,

@@ -41,35 +41,38 @@ export async function plannedDiskProblems(
       !givenUp.includes(address) && findings.some((one) => one.host === address && hasOtherHistory(one));
     if (owner === undefined || isRefused) return [];
     const serves = (await site.observeService(address)).mode !== null;
-    return problemsOfFate(await diskFate(site, { owner, use, serves }, rules), {
-      address,
-      serves,
-      clusterFile,
-    });
+    const fate = await diskFate(site, { owner, use, serves }, rules);
+    return problemsOfFate(fate, { address, serves, clusterFile, canRecover: site.canRecover });
   });
   return (await Promise.all(problems)).flat();
 }
 
+interface PlannedDisk extends Pick<DiskSite, 'canRecover'> {
+  readonly address: Address;
+  readonly serves: boolean;
+  readonly clusterFile: string;
+}
+
 function problemsOfFate(
   fate: DiskFate,
-  {
-    address,
-    serves,
-    clusterFile,
-  }: { readonly address: Address; readonly serves: boolean; readonly clusterFile: string },
+  { address, serves, clusterFile, canRecover }: PlannedDisk,
 ): readonly HostProblem[] {
   switch (fate.kind) {
     case 'nothing-to-keep':
     case 'contained':
       return [];
-    case 'refused':
+    case 'needs-consent': {
+      const recovery = spell({ kind: 'recover-from-disk', host: address, before: fate.before }, clusterFile);
       return [
         hostFault(
           address,
           fate.reason,
-          `${fate.remedy}. \`${spell({ kind: 'explain', code: 'newer-data' })}\` has the other choices`,
+          canRecover ? `${fate.remedy}. If its data are right: ${recovery}` : fate.remedy,
         ),
       ];
+    }
+    case 'not-kept':
+      return [hostFault(address, fate.reason, fate.remedy)];
     case 'unread':
       return [hostHint(address, `was not fully checked: ${fate.reason}`, fate.remedy)];
     case 'given-up':
@@ -78,10 +81,8 @@ function problemsOfFate(
       const { kept } = fate;
       const seen = `${kept.history === 'other' ? 'has' : 'can have'} writes that the ensemble lacks: ${kept.reason}`;
       // The name of a kept disk changes with each write.
-      if (serves)
-        return [
-          hostHint(address, seen, 'the run keeps its files, and the report says how to bring them back'),
-        ];
+      if (serves) return [hostHint(address, seen, 'the run keeps its files, and the report says where')];
+      if (!canRecover) return [hostHint(address, seen, `the run keeps its files in ${kept.folder}`)];
       const restore = { kind: 'restore-backup', run: kept.name, host: address, before: kept.before } as const;
       const laterCommands = [
         offer(restore, `To serve the kept data of ${address} after the run`, clusterFile),

@@ -77,7 +77,8 @@ describe.skipIf(lacking !== null)(`a pod is rebuilt${lacking === null ? '' : ` (
     const pod = `zk-${(await zk.modes()).indexOf('leader')}`;
     const verdict = await zk.writer();
     // The script that erases the disk outlives the process.
-    zk.beforeKubectl(`case "$*" in *exec*${pod}-succession*) kill -9 $PPID;; esac`);
+    const isUnchanged = `PATH=\${PATH#*:} kubectl -n held get pod ${pod} -o yaml | grep -q disk-unchanged`;
+    zk.beforeKubectl(`case "$*" in *exec*${pod}-succession*) ${isUnchanged} || kill -9 $PPID;; esac`);
     await zk.run('apply', '--rebuild', pod, '--yes');
     zk.beforeKubectl('');
     expect(await zk.uids()).toHaveProperty(`${pod}-succession`);

@@ -21,6 +21,7 @@ import {
 import { configurationFor } from './activation.js';
 import { electingMembers } from './electing-members.js';
 import { runHostAction } from './run-action.js';
+import { setAsideLibrary } from '../../../servers/keep/set-aside.js';
 
 const wipe = shellFile(new URL('../shell/lib/wipe.sh', import.meta.url));
 const installerPreflight = shellFile(new URL('../shell/lib/installer-preflight.sh', import.meta.url));
@@ -30,6 +31,7 @@ const install = shellFile(new URL('../shell/actions/install.sh', import.meta.url
   'install_url',
   'stamp',
   'leftovers',
+  'freed',
   'electing_members',
   'authority_key',
   'moved_work_dir',
@@ -43,6 +45,7 @@ export const installLibraries: ShellPart = [
   stopLibrary,
   resolversLibrary,
   attributesLibrary,
+  setAsideLibrary,
   wipe({}),
   installerPreflight({}),
   ipDetectLibrary,
@@ -58,6 +61,7 @@ export async function installMaster(
   hosts: DcosHosts,
   { address, ensemble, stamp, leftovers }: InstallAction,
   context: ActionContext,
+  freed: string,
 ): Promise<Outcome> {
   const { cluster, transport } = hosts;
   const { bootstrap } = cluster;
@@ -90,6 +94,7 @@ export async function installMaster(
       stamp,
       // `keep` is for the data of an observer, and DC/OS has no observers.
       leftovers: leftovers === 'keep' ? 'refuse' : leftovers,
+      freed,
       electing_members: electing.members,
       authority_key: (outputs.authorityKey ?? null) === null ? '' : authorityKeyPath,
       moved_work_dir: mesosWorkDir(genconf.content, cluster.dcos.version),

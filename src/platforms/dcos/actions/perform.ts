@@ -10,8 +10,13 @@ import { startMaster } from './start.js';
 import { stopMaster } from './stop.js';
 import { switchMasterList } from './switch-list.js';
 
-/** Takes one action on one master. Each action can be killed at any point and repeated. Never throws. */
-export function performOnMaster(hosts: DcosHosts, action: Action, context: ActionContext): Promise<Outcome> {
+/** Takes one action on one master. Each action can be killed at any point and repeated. `freed`: see `guardDisk`. Never throws. */
+export function performOnMaster(
+  hosts: DcosHosts,
+  action: Action,
+  context: ActionContext,
+  freed = '',
+): Promise<Outcome> {
   switch (action.kind) {
     case 'stop':
     case 'retire':
@@ -22,7 +27,7 @@ export function performOnMaster(hosts: DcosHosts, action: Action, context: Actio
     case 'start':
       return startMaster(hosts, action, context);
     case 'install':
-      return installMaster(hosts, action, context);
+      return installMaster(hosts, action, context, freed);
     case 'switch-list':
       return switchMasterList(hosts, action, context);
     case 'restart':

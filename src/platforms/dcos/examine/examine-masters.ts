@@ -3,10 +3,10 @@
 
 import { type Examination, type ExamRequest, nothingFound } from '../../../engine/contract/examination.js';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
-import { idOf } from '../../../model/ensemble.js';
+import { idOf, type Address } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { checkMembers, type MemberSource } from '../../../servers/examine/check-members.js';
+import { checkMembers } from '../../../servers/examine/check-members.js';
 import {
   type CheckedMember,
   effectiveSettings,
@@ -23,7 +23,9 @@ import { operatorFileProblems } from '../tasks/operator-files/check-files.js';
 import { findUsedHosts } from './used-hosts.js';
 import { clientPort } from '../master-ports.js';
 import { conditionOf } from '../../../model/member-condition.js';
-import type { OtherData } from '../../../servers/examine/other-history.js';
+import type { DiskOwner } from '../../../servers/disk/host-disk.js';
+import type { DiskSite } from '../../../servers/history/served-history.js';
+import { plannedDiskProblems } from '../../../servers/keep/planned-disks.js';
 
 const readLogFile = shellFile(new URL('../shell/master/read-log.sh', import.meta.url));
 
@@ -38,18 +40,14 @@ const start = [masterLibrary, 'find_zookeeper; pid=$zookeeper_pid'];
 
 /** Read-only. */
 export async function examineMasters(
-  source: DcosHosts &
-    Omit<MemberSource<CheckedMember>, 'readMember' | 'peersOf' | 'rules' | 'otherDataRemedy'>,
+  source: DcosHosts & DiskSite,
   request: ExamRequest,
 ): Promise<Examination> {
   const { plan, added = [] } = request;
   const readMember = (service: ServiceObservation): ReturnType<typeof readMaster> =>
     readMaster(source, service);
   const peers = request.members.map((address) => ({ address, host: address, ...serverPorts }));
-  const checks = checkMembers(
-    { ...source, readMember, peersOf: () => peers, rules: [], otherDataRemedy },
-    request,
-  );
+  const checks = checkMembers({ ...source, readMember, peersOf: () => peers, rules: [] }, request);
   if (plan === undefined) return { ...nothingFound, checks: await checks };
   const newHosts = added.filter((address) => idOf(plan.from, address) === undefined);
   const [ofMembers, ofFiles, ofReboots, ofNewHosts] = await Promise.all([
@@ -59,11 +57,13 @@ export async function examineMasters(
     findUsedHosts(source, newHosts, plan.from),
   ]);
   const used = ofNewHosts.filter((finding) => finding.kind !== 'unknown');
-  return { checks: ofMembers, problems: [...ofFiles, ...ofReboots], used };
+  const ofDisks = await plannedDiskProblems(source, request, ofMembers.findings);
+  return { checks: ofMembers, problems: [...ofDisks, ...ofFiles, ...ofReboots], used };
 }
 
-function otherDataRemedy({ host: master }: OtherData): string {
-  return `do not restart or wipe ${master}, and read docs/how-to/lost-quorum-on-dcos.md. If the served data are right, let \`apply\` go on with --give-up-disk ${master}`;
+/** The ZooKeeper of a master, for `hostDisk`. */
+export function masterDisk(address: Address): DiskOwner {
+  return { address, dial: address, paths, script: (...parts) => shellScript(start, ...parts) };
 }
 
 async function readMaster(
@@ -84,6 +84,6 @@ async function readMaster(
     settings: effectiveSettings(host.options, []),
     paths,
     ports: { clientPort, ...serverPorts },
-    shell: { script: (...parts) => shellScript(start, ...parts), dial: address },
+    shell: masterDisk(address),
   };
 }

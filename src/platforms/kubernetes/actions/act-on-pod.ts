@@ -11,6 +11,7 @@ import { evictLeader } from './evict-leader.js';
 import { emptyDisk, holdPod, releasePod } from './hold-pod.js';
 import { type PodWork, type Unfinished, unfinished } from './pod-work.js';
 import { awaitNewPod, evict, journalledPod } from './replace-pod.js';
+import { keepBeforeStart } from './keep-pod-disks.js';
 
 export async function actOnPod(hosts: SetHosts, action: Action, context: ActionContext): Promise<Outcome> {
   const work = {
@@ -52,6 +53,7 @@ async function actOn(work: PodWork, pod: Pod, action: Action): Promise<Unfinishe
   // The next pod gets its server list from the template. A new member that is left to install has failed to start.
   if (['restart', 'start', 'switch-list', 'install'].includes(action.kind))
     return (
+      (await keepBeforeStart(work, action)) ??
       (hasHold(pod) ? await releasePod(work, pod) : null) ??
       (pod.metadata.deletionTimestamp === undefined ? await evictFor(work, pod, action) : null) ??
       awaitNewPod(work)

@@ -1,4 +1,4 @@
-// Keeps the pod of a member stopped, erases its data through a second pod, and lets it start again.
+// Keeps the pod of a member stopped, empties its disk through a second pod, and lets it start again.
 
 import type { InstallAction } from '../../../engine/contract/action.js';
 import { failed } from '../../../engine/contract/outcome.js';
@@ -24,6 +24,8 @@ import {
 } from './pod-work.js';
 import { evict } from './replace-pod.js';
 import { createSecondPod, isSecondPodOf, readSecondPod, secondPodName } from './second-pod.js';
+import { podDiskSite, throughSecondPods } from './pod-disk-site.js';
+import { guardDisk } from '../../../servers/keep/guard-disk.js';
 
 const emptyDiskFile = shellFile(new URL('./shell/empty-disk.sh', import.meta.url), [
   'data',
@@ -31,6 +33,7 @@ const emptyDiskFile = shellFile(new URL('./shell/empty-disk.sh', import.meta.url
   'server_id',
   'stamp',
   'leftovers',
+  'freed',
 ]);
 
 /** Returns when the node has reported that all containers have ended. A pod that is not Ready needs no leave of a budget. */
@@ -93,19 +96,32 @@ export function removeSecondPod(work: PodWork): Promise<Unfinished | null> {
   });
 }
 
-/** Erases the data on the claims of a held pod, unless this stage has done so. */
-export async function emptyDisk(
+/** Empties the claims of a held pod, unless this stage has done so. */
+export async function emptyDisk(work: PodWork, pod: Pod, action: InstallAction): Promise<Unfinished | null> {
+  const { hosts, address, context } = work;
+  const obstacle = await renewSecondPod(work, pod, 'write');
+  if (obstacle !== null) return obstacle;
+  const site = podDiskSite(hosts, throughSecondPods(hosts, new Set([address])), context.signal);
+  const outcome = await guardDisk(
+    site,
+    action,
+    context.disks,
+    async (freed) => (await removeFiles(work, pod, action, freed)) ?? { kind: 'done', evidence: [] },
+  );
+  return outcome.kind === 'done' ? null : outcome;
+}
+
+async function removeFiles(
   work: PodWork,
   pod: Pod,
   { ensemble, stamp, leftovers }: InstallAction,
+  freed: string,
 ): Promise<Unfinished | null> {
   const { hosts, address, context } = work;
   const [{ servers }, id] = [hosts.found, idOf(ensemble, address)];
   invariant(servers !== null && id !== undefined, `the folders and the id of ${address} are known`);
-  const obstacle =
-    (await renewSecondPod(work, pod, 'write')) ??
-    // The second pod can have taken minutes.
-    (await awaitPod(work, 'resume the run', () => whyNotHeld(work), 0));
+  // The second pod and the comparison can have taken minutes.
+  const obstacle = await awaitPod(work, 'resume the run', () => whyNotHeld(work), 0);
   if (obstacle !== null) return obstacle;
   const marked = await markDiskChanged(work.api, pod);
   if (marked.kind === 'failed') return afterFailure(marked);
@@ -115,6 +131,7 @@ export async function emptyDisk(
     server_id: String(id),
     stamp,
     leftovers,
+    freed,
   };
   const script = shellScript(serverLibrary, setAsideLibrary, emptyDiskFile(values));
   const reach = { transport: hosts.transport, signal: context.signal };
@@ -131,7 +148,7 @@ export async function emptyDisk(
 export async function renewSecondPod(
   work: PodWork,
   pod: Pod,
-  use: 'write' | 'read',
+  use: 'write' | 'read' | 'keep',
 ): Promise<Unfinished | null> {
   const { hosts, api, address } = work;
   // Kubernetes starts no pod on a deleted claim.

@@ -10,9 +10,9 @@ import { mountOf } from '../examine/set-obstacles.js';
 
 /**
  * `write`: the member's pod is held. `read`: it need not be, because the claims are mounted read-only. `read-small`: the same
- * without requests, so that the pod also fits on a full node.
+ * without requests, so that the pod also fits on a full node. `keep`: it need not be held either, because only a copy is written.
  */
-export type SecondPodUse = 'write' | 'read' | 'read-small';
+export type SecondPodUse = 'write' | 'read' | 'read-small' | 'keep';
 
 /** If this process dies, the pod ends by itself after this time. The copy of a recovery can take hours. */
 const lifeSeconds = { write: 24 * 3600, read: 3600 };
@@ -96,7 +96,7 @@ function secondPodFor(cluster: SetCluster, pod: Pod, use: SecondPodUse): object 
     tolerations,
   } = pod.spec;
   const own = containers.find((container) => container.name === cluster.found.container);
-  const readOnly = use !== 'write';
+  const readOnly = use === 'read' || use === 'read-small';
   const volumeMounts = dataMounts(cluster, pod).map((mount) => ({ ...mount, readOnly }));
   const claims = volumes
     .filter((volume) => volumeMounts.some((mount) => mount.name === volume.name))
@@ -115,7 +115,8 @@ function secondPodFor(cluster: SetCluster, pod: Pod, use: SecondPodUse): object 
       securityContext,
       tolerations,
       // Most volumes can be attached to only one node, and a pod that is not deleted keeps them there.
-      nodeName: readOnly && pod.metadata.deletionTimestamp === undefined ? pod.spec.nodeName : undefined,
+      nodeName:
+        use !== 'write' && pod.metadata.deletionTimestamp === undefined ? pod.spec.nodeName : undefined,
       volumes: claims,
       containers: [
         {

@@ -156,16 +156,7 @@ export async function checkRebuild(
         'ask for the rights of a rebuild in docs/how-to/kubernetes.md',
       ),
     ];
-  if (fault !== null) return [fault];
-  if (podState(view, address, cluster.found.container).kind === 'runs') return [];
-  const seen = 'is stopped, so its data were not compared with those of the leader';
-  return [
-    hostHint(
-      address,
-      seen,
-      'check that the ensemble serves the data that you expect: the rebuild keeps no copy',
-    ),
-  ];
+  return fault === null ? [] : [fault];
 }
 
 interface Right {

@@ -16,7 +16,6 @@ import { type Address, describeEnsemble, sameEnsemble } from '../../../model/ens
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { knownErrorFinding, knownErrorOf } from '../../../servers/examine/causes.js';
 import { checkMembers } from '../../../servers/examine/check-members.js';
-import { chooseDataRemedy } from '../../../servers/examine/other-history.js';
 import type { KnownHost } from '../../../servers/host/run-script.js';
 import { fileMismatches } from '../../zookeeper/examine/file-checks.js';
 import { type PlainMember, readMember } from '../../zookeeper/examine/read-member.js';
@@ -31,10 +30,15 @@ import { errorsInLog } from './pod-log.js';
 import { remedyInPod, withPodRemedy } from './pod-remedies.js';
 import { resizeObstacle, wrongPodFinding } from './resize-obstacles.js';
 import { setObstacles, sizeRemedy } from './set-obstacles.js';
+import { plannedPodDisks } from '../actions/keep-pod-disks.js';
+import { soleLeader } from '../../../servers/history/served-history.js';
+import { podState } from '../observe/pod-state.js';
+import type { SetView } from '../api/read-set.js';
+import { rebuildOf, spell } from '../../../engine/contract/next-command.js';
 
 type ObserveService = (address: Address) => Promise<ServiceObservation>;
 
-/** Changes nothing. */
+/** Changes no member. */
 export async function examinePods(
   hosts: SetHosts,
   request: ExamRequest,
@@ -59,6 +63,7 @@ export async function examinePods(
   const ofSet = isStatus
     ? [
         ...(obstacle === undefined ? templateFindings(view) : [obstacle]),
+        ...unreadDisks(hosts, view, [...services.values()]),
         ...readyWithoutService(view, services.values()),
         ...(await leftoverClaims(hosts, view, signal)),
       ]
@@ -77,11 +82,36 @@ export async function examinePods(
   const examined = { ...nothingFound, checks: { ...checks, findings } };
   if (plan === undefined) return examined;
   // A finding without a host does not block a repair, but these must.
-  return {
-    ...examined,
-    problems:
-      obstacle === undefined ? await checkPodSteps(hosts, view, plan, signal) : [defectFault(obstacle)],
-  };
+  const problems =
+    obstacle === undefined ? await checkPodSteps(hosts, view, plan, signal) : [defectFault(obstacle)];
+  if (problems.some(({ kind }) => kind !== 'hint')) return { ...examined, problems };
+  const ofDisks = await plannedPodDisks(
+    { hosts, signal, ...(request.say && { say: request.say }) },
+    request,
+    findings,
+  );
+  return { ...examined, problems: [...ofDisks, ...problems] };
+}
+
+/** `status` creates no second pod. */
+function unreadDisks(
+  { found }: SetHosts,
+  view: SetView,
+  services: readonly ServiceObservation[],
+): readonly MemberFinding[] {
+  if (soleLeader(services) === undefined) return [];
+  const seen =
+    'its container does not run, so its disk was not read. It can have writes that the ensemble lacks';
+  return services
+    .filter(({ address }) => ['crashed', 'stuck'].includes(podState(view, address, found.container).kind))
+    .map(({ address }) =>
+      unchecked(
+        'newer-data',
+        address,
+        seen,
+        `\`${spell(rebuildOf([address]))} --dry-run\` compares it through a second pod`,
+      ),
+    );
 }
 
 interface CheckedServers {
@@ -105,7 +135,7 @@ async function checkServers(
       signal,
       reach,
       observeService,
-      otherDataRemedy: chooseDataRemedy,
+      canRecover: true,
       readMember: async (service) => {
         const member = await readPodMember(hosts, service, signal);
         services.set(service.address, service);

@@ -9,6 +9,7 @@ import { isSecondPodOf, readSecondPod, secondPodName } from '../actions/second-p
 import type { Pod } from '../api/objects.js';
 import { hasHold, holdingRun, podState } from '../observe/pod-state.js';
 import type { SetHosts } from '../observe/set-hosts.js';
+import { podOf, throughSecondPods } from '../actions/pod-disk-site.js';
 
 /** The StatefulSet of some work of a recovery, until `signal` stops that. */
 export interface SetWork {
@@ -31,11 +32,6 @@ export function workOnPod({ hosts, signal, say }: SetWork, address: Address, pod
 
 export function isHeldBy(pod: Pod, run: string): boolean {
   return hasHold(pod) && holdingRun(pod) === run;
-}
-
-/** A host of a script is a pod, or a name that begins with it. */
-function podOf(host: string): Address {
-  return host.split('.')[0] ?? '';
 }
 
 /** The commands of one task begin together, and share a look at the pods. */
@@ -82,14 +78,14 @@ function withRemedy({ reason, remedy }: Unfinished): string {
   return `${reason} (${remedy})`;
 }
 
-/** The disks before a recovery. `transport` reaches the container of a member, or its second pod after `open`. */
+/** The disks of pods that no run need hold. `transport` reaches the container of a member, or its second pod after `open`. */
 export interface DiskReaders {
   readonly transport: Transport;
   /** Returns null when a second pod runs on the claims of this one, or else why none does. */
-  readonly open: (pod: Pod) => Promise<string | null>;
+  readonly open: (pod: Pod, use?: 'read' | 'keep') => Promise<string | null>;
 }
 
-/** Deletes the second pods that `read` has started, also if the operator stops it. They mount the claims read-only. */
+/** Deletes the second pods that `read` has started, also if the operator stops it. */
 export async function withDiskReaders<Result>(
   set: SetWork,
   read: (readers: DiskReaders) => Promise<Result>,
@@ -97,21 +93,17 @@ export async function withDiskReaders<Result>(
   const { hosts, signal, say } = set;
   const opened = new Set<Address>();
   const own: Pod[] = [];
-  const transport: Transport = {
-    run: (host, command, options) =>
-      hosts.transport.run(opened.has(podOf(host)) ? secondPodName(podOf(host)) : host, command, options),
-    close: () => Promise.resolve(),
-  };
-  const open = async (pod: Pod): Promise<string | null> => {
+  const transport = throughSecondPods(hosts, opened);
+  const open: DiskReaders['open'] = async (pod, use = 'read') => {
     const work = workOnPod({ hosts, signal }, pod.metadata.name, pod);
     opened.add(work.address);
     // The process of the run that holds the pod can still need its second pod.
-    if (hasHold(pod) && (await hasRunningSecondPod(work))) return null;
+    if (use === 'read' && hasHold(pod) && (await hasRunningSecondPod(work))) return null;
     own.push(pod);
     say?.(
       `The container of ${work.address} can't be read. The pod ${secondPodName(work.address)} reads its disk, and is then deleted.`,
     );
-    const obstacle = await renewSecondPod(work, pod, 'read');
+    const obstacle = await renewSecondPod(work, pod, use);
     return obstacle === null ? null : withRemedy(obstacle);
   };
   try {

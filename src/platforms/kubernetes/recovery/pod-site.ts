@@ -13,7 +13,6 @@ import { addHold } from '../actions/end-pod.js';
 import { awaitHeld, deleted, releasePod } from '../actions/hold-pod.js';
 import { afterFailure, claimObstacle, type PodWork, type Unfinished } from '../actions/pod-work.js';
 import { awaitNewPod } from '../actions/replace-pod.js';
-import { kubectlLine } from '../api/kubectl.js';
 import type { Pod } from '../api/objects.js';
 import type { SetView } from '../api/read-set.js';
 import { claimFaults } from '../examine/deleted-claims.js';
@@ -21,6 +20,7 @@ import { setObstacles } from '../examine/set-obstacles.js';
 import { hasHold, holdingRun, podState } from '../observe/pod-state.js';
 import type { SetHosts } from '../observe/set-hosts.js';
 import { heldDisks, isHeldBy, workOnPod } from './pod-disks.js';
+import { execPrefix } from '../actions/pod-disk-site.js';
 
 const replacePodDataFile = shellFile(new URL('./shell/replace-pod-data.sh', import.meta.url), [
   'server_id',
@@ -34,7 +34,7 @@ export function podSite(hosts: SetHosts, platform: Platform): RecoverySite {
     transport: hosts.transport,
     diskTransport: heldDisks(hosts),
     copiesEarly: false,
-    commandPrefix: (pod) => kubectlLine(hosts.kubernetes, 'exec', pod, '-c', hosts.found.container, '--'),
+    commandPrefix: (pod) => execPrefix(hosts, pod),
     claim: (work) => onEachPod(hosts, work, work.targets, (podWork, pod) => claimPod(work, podWork, pod)),
     stopObstacle: (work) => changedSet(hosts, work),
     stop: (work) => holdAll(hosts, platform, work),

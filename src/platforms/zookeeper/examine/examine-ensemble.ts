@@ -6,7 +6,6 @@ import type { KnownObserver } from '../../../engine/contract/observer.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { isPlainRestart } from '../../../planner/work/stage-work.js';
-import { chooseDataRemedy } from '../../../servers/examine/other-history.js';
 import { checkMembers } from '../../../servers/examine/check-members.js';
 import { isSettingOn } from '../../../servers/examine/read-server.js';
 import type { EnsembleRule } from '../../../servers/examine/rules.js';
@@ -79,7 +78,7 @@ async function checkPlainMembers(
       ...hosts,
       reach: clientReach(hosts.cluster),
       observeService,
-      otherDataRemedy: chooseDataRemedy,
+      canRecover: true,
       readMember: async (service, look) => {
         const { address } = service;
         const observed = await (look === 'first' ? observeOnce(address) : observeHost(hosts, address));

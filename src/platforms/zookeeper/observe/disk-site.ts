@@ -18,5 +18,5 @@ export function diskSiteOf(
     const view = hostView(cluster, address);
     return view && diskOwnerOf(view);
   };
-  return { transport, signal, reach: clientReach(cluster), observeService, ownerOf };
+  return { transport, signal, reach: clientReach(cluster), observeService, ownerOf, canRecover: true };
 }

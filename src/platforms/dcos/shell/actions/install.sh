@@ -16,6 +16,7 @@
 : "${install_url?}"      # The URL of dcos_install.sh.
 : "${stamp?}"            # Names the run and the stage.
 : "${leftovers?}"        # refuse or wipe: what happens to a DC/OS that this stage did not install.
+: "${freed?}"            # The name of ZooKeeper's files that may be deleted: see `empty_disk`. Empty: none.
 : "${electing_members?}" # The addresses of the members whose election port is open (a list).
 : "${authority_key?}"    # The path of the key of the operator's certificate authority; empty if DC/OS uses
                          # its own.
@@ -96,7 +97,7 @@ if has_data || [ -n "$earlier_paths" ]; then
     [ "$leftovers" = wipe ] || fail leftovers "${earlier_paths:-$data $log}"
     ! exhibitor_runs || fail installed-otherwise 'Exhibitor runs'
   fi
-  wipe "$moved_work_dir"
+  wipe "$moved_work_dir" "$freed"
 fi
 
 [ -z "$authority_key" ] || require_authority_key

@@ -1,6 +1,7 @@
 # Removes DC/OS and its data from a host, before a new install.
 
 . ../../../../servers/host/shell/attributes.sh
+. ../../../../servers/keep/shell/set-aside.sh
 . ./stop-units.sh
 . ./resolvers.sh
 
@@ -61,9 +62,41 @@ remove_units() {
   systemctl reset-failed 'dcos-*' >/dev/null 2>&1
 }
 
-# wipe [WORK_DIR]: stops DC/OS, and deletes what `dcos_leftovers WORK_DIR` lists. All other files stay where
-# they are, so an interrupted wipe loses nothing of the operator. A link among the data is deleted, and not
-# followed. `pkgpanda uninstall` is not needed: it would only remove the units and /opt/mesosphere.
+# Prints the replicated logs of Mesos, also the renamed ones. The argument is that of `state_paths`.
+mesos_logs() {
+  for mesos_log in /var/lib/dcos/mesos/master/*replicated_log*; do print_unless_empty "$mesos_log"; done
+  state_paths "$1" | grep '/replicated_log[^/]*$'
+}
+
+# set_data_aside WORK_DIR FREED: Mesos' logs go beside ZooKeeper's kept files. Nothing compares these logs, so they
+# are also kept if ZooKeeper's files may go, until the next such wipe.
+set_data_aside() {
+  logs_to_keep=$(mesos_logs "$1")
+  if [ "$2" = "$(disk_name)" ] && has_data; then
+    mesos_place=$kept_root/last-wipe
+    # An interrupted wipe must not delete the logs that it has moved already.
+    [ -z "$logs_to_keep" ] || [ ! -d "$mesos_place" ] ||
+      find "$mesos_place" -mindepth 1 -maxdepth 1 ! -name "mesos-$2.*" -exec rm -rf {} +
+  else
+    ! has_data || keep_disk "$(disk_name)" link
+    mesos_place=$(kept_place "$data" "$(disk_name)")
+  fi
+  while IFS= read -r mesos_log; do
+    [ -n "$mesos_log" ] || continue
+    output=$({ umask 077 && mkdir -p "$mesos_place" &&
+      own_place=$(mktemp -d "$mesos_place/mesos-$(disk_name).XXXXXX") && mv "$mesos_log" "$own_place/"; } 2>&1) ||
+      fail write "$output"
+    say did "kept $mesos_log in $mesos_place"
+  done <<END
+$logs_to_keep
+END
+  empty_disk "$2"
+}
+
+# wipe [WORK_DIR [FREED]]: stops DC/OS, sets the data of ZooKeeper and Mesos aside, and deletes the rest of what
+# `dcos_leftovers WORK_DIR` lists. All other files stay where they are, so an interrupted wipe loses nothing of
+# the operator. A link among that rest is deleted, and not followed. `pkgpanda uninstall` is not needed: it would
+# only remove the units and /opt/mesosphere.
 #
 # The order lets the next attempt finish an interrupted wipe. The units go first, so that a reboot starts
 # nothing. The data go before /opt/mesosphere, which says where they are. The stamp goes last, because it
@@ -73,6 +106,7 @@ wipe() {
   restore_resolvers
   remove_units
 
+  set_data_aside "${1-}" "${2-}"
   state_paths "${1-}" | while IFS= read -r wiped_path; do
     rm -rf "$wiped_path" 2>/dev/null
   done

@@ -1,0 +1,82 @@
+// Compares the disks of pods with the served history: for the plan, and before a step replaces a pod that does not serve.
+//
+// A restart needs no right to create pods, and Kubernetes starts a crashed container by itself anyway. So a restart goes
+// on if no second pod can run, and the plan says so. A rebuild always has its second pod: see hold-pod.ts.
+
+import type { Action } from '../../../engine/contract/action.js';
+import type { ExamRequest } from '../../../engine/contract/examination.js';
+import { hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
+import type { MemberFinding } from '../../../engine/contract/member-checks.js';
+import type { Address } from '../../../model/ensemble.js';
+import { diskInDanger, guardDisk } from '../../../servers/keep/guard-disk.js';
+import { plannedDiskProblems, plannedDiskUses } from '../../../servers/keep/planned-disks.js';
+import { hasJustRestarted, podState } from '../observe/pod-state.js';
+import { type DiskReaders, type SetWork, withDiskReaders } from '../recovery/pod-disks.js';
+import { podDiskSite } from './pod-disk-site.js';
+import type { PodWork, Unfinished } from './pod-work.js';
+
+/** Changes no disk. It starts and deletes a second pod for each stopped member of the plan. */
+export function plannedPodDisks(
+  set: SetWork,
+  request: ExamRequest,
+  findings: readonly MemberFinding[],
+): Promise<readonly HostProblem[]> {
+  const { plan, givenUpDisks = [] } = request;
+  return withDiskReaders(set, async (readers) => {
+    const closed: HostProblem[] = [];
+    for (const [address, use] of plan === undefined ? [] : plannedDiskUses(plan, givenUpDisks)) {
+      const obstacle = await openDisk(set, readers, address, 'read');
+      const remedy =
+        use === 'empty'
+          ? 'the run compares it before it empties it'
+          : 'check that the ensemble serves the data that you expect: the restart keeps no copy';
+      if (obstacle !== null)
+        closed.push(hostHint(address, `is stopped, and its disk was not read: ${obstacle}`, remedy));
+    }
+    const site = podDiskSite(set.hosts, readers.transport, set.signal);
+    const ownerOf: typeof site.ownerOf = (address) =>
+      closed.some(({ host }) => host === address) ? undefined : site.ownerOf(address);
+    return [...closed, ...(await plannedDiskProblems({ ...site, ownerOf }, request, findings))];
+  });
+}
+
+/** Null: the next pod may start on this disk. */
+export async function keepBeforeStart(
+  { hosts, address, context }: PodWork,
+  action: Action,
+): Promise<Unfinished | null> {
+  const { signal, disks } = context;
+  if (
+    disks === undefined ||
+    (await diskInDanger(podDiskSite(hosts, hosts.transport, signal), action, disks)) === null
+  )
+    return null;
+  return withDiskReaders({ hosts, signal }, async (readers) => {
+    const obstacle = await openDisk({ hosts, signal }, readers, address, 'keep');
+    if (obstacle !== null) {
+      context.request?.(`The files of ${address} are not kept before its start: ${obstacle}`);
+      return null;
+    }
+    const site = podDiskSite(hosts, readers.transport, signal);
+    const outcome = await guardDisk(site, action, disks, () =>
+      Promise.resolve({ kind: 'done', evidence: [] }),
+    );
+    return outcome.kind === 'done' ? null : outcome;
+  });
+}
+
+/** Returns why no command can reach the disk, or null. A second pod would be stuck for the same cause as the pod. */
+async function openDisk(
+  { hosts, signal }: SetWork,
+  readers: DiskReaders,
+  address: Address,
+  use: 'read' | 'keep',
+): Promise<string | null> {
+  const answer = await hosts.view(signal, 0);
+  if (answer.kind === 'failed') return answer.reason;
+  const [view, { container }] = [answer.value, hosts.found];
+  const [state, pod] = [podState(view, address, container), view.pods.get(address)];
+  if (state.kind !== 'runs' && state.kind !== 'crashed' && state.kind !== 'held') return state.reason;
+  const isSteady = state.kind === 'runs' && !hasJustRestarted(view, address, container);
+  return isSteady || pod === undefined ? null : readers.open(pod, use);
+}
