@@ -35,7 +35,12 @@ export interface Machine {
 const thisMachine: Machine = { environment: process.env, debianJars: '/usr/share/java' };
 
 /** Exact versions to fetch for versions without a patch number. */
-const newestOf: Readonly<Record<string, string>> = { '3.4': '3.4.14', '3.8': '3.8.4', '3.9': '3.9.5' };
+const newestOf: Readonly<Record<string, string>> = {
+  '3.4': '3.4.14',
+  '3.8': '3.8.4',
+  '3.9': '3.9.5',
+  '3.10': '3.10.0',
+};
 
 /**
  * Jars that a server needs but the project's own dependencies omit. `since`: the first minor version that
@@ -45,6 +50,9 @@ const unnamed = [
   { since: 6, group: 'io.dropwizard.metrics', artifact: 'metrics-core', version: '4.1.12.1' },
   { since: 6, group: 'org.xerial.snappy', artifact: 'snappy-java', version: '1.1.10.5' },
   { since: 9, group: 'ch.qos.logback', artifact: 'logback-classic', version: '1.3.15' },
+  // For TLS.
+  { since: 10, group: 'io.netty', artifact: 'netty-handler', version: '4.1.138.Final' },
+  { since: 10, group: 'io.netty', artifact: 'netty-transport-classes-epoll', version: '4.1.138.Final' },
 ] as const;
 
 /**
@@ -57,7 +65,7 @@ export async function findDistribution(
   machine: Machine = thisMachine,
 ): Promise<DistributionResult> {
   if (version !== null && !/^3\.\d+(?:\.\d+)?$/.test(version))
-    return missing(`'${version}' is not a ZooKeeper version`, 'use 3.4.8, 3.4.14, 3.8 or 3.9');
+    return missing(`'${version}' is not a ZooKeeper version`, 'use 3.4.8, 3.4.14, 3.8, 3.9 or 3.10');
   const java = findJava(machine.environment);
   if (java === undefined) return missing('no Java was found', 'apt-get install default-jre-headless');
   const local = [await inHome(machine, java), await inDebian(machine, java)].filter(
