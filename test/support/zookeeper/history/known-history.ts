@@ -31,7 +31,7 @@ export function pick<T>(dice: Dice, items: readonly T[]): T {
 }
 
 /** A program that answers each line with one line of JSON. It ends with the test. */
-function converse(program: string, args: readonly string[]): (request: string) => Promise<unknown> {
+export function converse(program: string, args: readonly string[]): (request: string) => Promise<unknown> {
   const child = spawn(program, args);
   onTestFinished(() => void child.kill('SIGKILL'));
   let errors = '';
