@@ -98,7 +98,7 @@ async function restoreKilledRun(release: string) {
   return { home, lab, acknowledged };
 }
 
-describe.each(releases.filter((release) => allCases || release !== 'ba62f26e'))(
+describe.each(releases.filter((release) => allCases || !['ba62f26e', '6cb56184'].includes(release)))(
   'a killed run of %s',
   (release) => {
     const ways = [
@@ -131,7 +131,9 @@ describe.each(releases.filter((release) => allCases || release !== 'ba62f26e'))(
 );
 
 const recoveries = samplesIn('runs').filter(
-  ([, name]) => name.startsWith('recovery-') && (allCases || !name.startsWith('recovery-copied')),
+  ([release, name]) =>
+    name.startsWith('recovery-') &&
+    (allCases || (release === 'ba62f26e' && !name.startsWith('recovery-copied'))),
 );
 
 test.each(recoveries)(
