@@ -53,7 +53,7 @@ import { searchRoute } from './route/search.js';
 import { seedFindings, seedObstacle } from './findings/seed-findings.js';
 import { pairFindings } from './findings/pair-findings.js';
 import { stepFindings } from './findings/step-findings.js';
-import { upgradeFindings, upgradeObstacles } from './findings/upgrade-findings.js';
+import { newerReleaseFindings, upgradeFindings, upgradeObstacles } from './findings/upgrade-findings.js';
 import { membershipChange } from './route/transition.js';
 import { unreachableFindings } from './route/unreachable.js';
 import { addedRestartFindings, hasRepairStage, withAddedRestarts } from './route/add-restarts.js';
@@ -139,6 +139,7 @@ function planFor(request: PlanRequest, change: Change): PlanResult {
         : halfDoneFindings({ ...request, from: current }, request.halfDone)),
       ...stepFindings(stages, awaitedMachines(settingOf(request)), settingOf(request).family),
       ...pairFindings(request, stages),
+      ...newerReleaseFindings(request.zookeeper, stages),
       ...upgradeFindings(stages),
       ...services,
       ...admissionFindings(stages),

@@ -2,6 +2,12 @@
 
 import { crosses, type VersionStep } from './upgrade.js';
 
+/** Whether the JAAS file of a server has logins with a password, which use DIGEST-MD5. */
+export type PasswordLogins = 'some' | 'none' | 'unknown';
+
+/** From this version on, a server in FIPS mode refuses DIGEST-MD5 (ZOOKEEPER-5043). 3.8.7 accepts it. */
+export const refusesPasswordsSince = '3.9.6';
+
 /** A default that changed. */
 interface ChangedDefault {
   /** The first version with the new default. */
@@ -12,7 +18,7 @@ interface ChangedDefault {
   /** What happens without the line. */
   readonly reason: string;
   /** Whether a server with these settings needs the line. Absent: each one that lacks the key. */
-  readonly isNeeded?: (settings: ReadonlyMap<string, string>) => boolean;
+  readonly isNeeded?: (settings: ReadonlyMap<string, string>, passwords: PasswordLogins) => boolean;
 }
 
 /** Sources: zookeeperAdmin.md at release-3.9.5, and the classes that each entry names. */
@@ -38,9 +44,34 @@ const changedDefaults: readonly ChangedDefault[] = [
     key: 'fips-mode',
     value: 'false',
     reason:
-      'From 3.9, servers with TLS between them do not verify host names, and DIGEST-MD5 between them fails. Only servers with sslQuorum or quorum.auth.enableSasl get the line.',
+      'From 3.9, servers with TLS between them do not verify host names. Only servers with sslQuorum or quorum.auth.enableSasl get the line.',
     isNeeded: (settings) =>
       ['sslQuorum', 'quorum.auth.enableSasl'].some((key) => settings.get(key)?.toLowerCase() === 'true'),
+  },
+  {
+    // ZOOKEEPER-4889.
+    since: '3.9.4',
+    key: 'fips-mode',
+    value: 'false',
+    reason:
+      'From 3.9.4, a server does not log in to other servers with a password. Only servers with such a login get the line.',
+    isNeeded: (settings, passwords) =>
+      passwords !== 'none' && settings.get('quorum.auth.enableSasl')?.toLowerCase() === 'true',
+  },
+  {
+    since: refusesPasswordsSince,
+    key: 'fips-mode',
+    value: 'false',
+    reason:
+      'From 3.9.6, a server refuses clients that log in with a password (SASL with DIGEST-MD5). Only servers whose JAAS file has such logins, or can’t be read, get the line.',
+    isNeeded: (_, passwords) => passwords !== 'none',
+  },
+  {
+    // `AdminServerFactory` of 3.10.0.
+    since: '3.10.0',
+    key: 'admin.enableServer',
+    value: 'true',
+    reason: 'From 3.10 a server opens no admin server, so monitoring and probes by HTTP fail.',
   },
 ];
 
@@ -55,17 +86,18 @@ export function defaultsChangedBy(step: VersionStep): readonly ChangedDefault[] 
 export function formerDefaults(
   step: VersionStep,
   settings: ReadonlyMap<string, string>,
+  passwords: PasswordLogins,
 ): Readonly<Record<string, string>> {
   return Object.fromEntries(
     defaultsChangedBy(step)
-      .filter(({ key, isNeeded }) => !settings.has(key) && isNeeded?.(settings) !== false)
+      .filter(({ key, isNeeded }) => !settings.has(key) && isNeeded?.(settings, passwords) !== false)
       .map(({ key, value }) => [key, value]),
   );
 }
 
 /**
  * Changes that no line of `zoo.cfg` undoes. Sources: zookeeper.apache.org/releases.html, and
- * `LeaderZooKeeperServer` at release-3.6.0.
+ * `LeaderZooKeeperServer` at release-3.6.0. From 3.9.7 on: the classes in the jars, and the administrator's guide.
  */
 const otherChanges = [
   {
@@ -82,6 +114,19 @@ const otherChanges = [
     since: '3.8.0',
     message: 'From 3.8, Apache’s releases read logback.xml instead of log4j.properties.',
     remedy: 'Let your command install a logback.xml with your log files and limits.',
+  },
+  {
+    since: '3.9.7',
+    message:
+      '3.9.7 limits a multi of reads to 1000 operations and 64 MiB, and takes the cipher suites of TLS from Java.',
+    remedy:
+      'If clients need other values, set multiRead.maxOps, multiRead.maxResponseBytes or ssl.ciphersuites.',
+  },
+  {
+    since: '3.10.0',
+    message:
+      'From 3.10, a server needs Java 17, deletes a container node that has had no child in its first 5 minutes, and obeys ssl.ocsp only with ssl.crl.',
+    remedy: 'To keep such nodes, add the Java option -Dznode.container.maxNeverUsedIntervalMs=0.',
   },
 ] as const;
 

@@ -11,19 +11,23 @@ export interface VersionStep {
 /**
  * Each series with its newest release, and the oldest version that can reach it one server at a time.
  * Sources: for 3.5, "Upgrading to 3.5.0" in zookeeperReconfig.md; for the others, the announcements of 3.6.0,
- * 3.7.0, 3.8.0 and 3.9.0 on zookeeper.apache.org/releases.html.
+ * 3.7.0, 3.8.0 and 3.9.0 on zookeeper.apache.org/releases.html. For 3.10, only the step from 3.9 is tested.
  */
 const knownSeries = [
   { newest: '3.4.14', since: '3.4.5' },
   { newest: '3.5.10', since: '3.4.6' },
   { newest: '3.6.4', since: '3.5.7' },
   { newest: '3.7.2', since: '3.6.0' },
-  { newest: '3.8.6', since: '3.6.0' },
-  { newest: '3.9.5', since: '3.7.0' },
+  { newest: '3.8.7', since: '3.6.0' },
+  { newest: '3.9.7', since: '3.7.0' },
+  { newest: '3.10.0', since: '3.9.0' },
 ] as const;
 
 /** The newest release of each known series, ascending. */
 export const newestReleases: readonly string[] = knownSeries.map(({ newest }) => newest);
+
+/** The releases that an upgrade passes through. They never change, because scripts put exactly these on the hosts. */
+const releasesOnTheWay: readonly string[] = ['3.4.14', '3.5.10', '3.6.4', '3.7.2', '3.8.6', '3.9.7'];
 
 /** Stands for a version in the command that installs it. `${version}` is a variable of the shell. */
 export const versionPlaceholder = /(?<!\$)\{version\}/g;
@@ -45,6 +49,14 @@ export function seriesName(version: string): string {
 
 function seriesWith(version: string): (typeof knownSeries)[number] | undefined {
   return knownSeries.find(({ newest }) => seriesName(newest) === seriesName(version));
+}
+
+/** If `version` is newer than our notes, the last release before it that they cover. Otherwise null. */
+export function lastKnownBefore(version: string): string | null {
+  const known = seriesWith(version)?.newest ?? newestReleases.at(-1) ?? '';
+  // A vendor can append its own numbers.
+  const release = /^\d+\.\d+(?:\.\d+)?/.exec(version)?.[0] ?? '';
+  return compareVersions(known, release) < 0 ? known : null;
 }
 
 /** Parses `3.9.5`. `3.9` and `3.9.x` are the newest known release of the series. */
@@ -104,7 +116,7 @@ function wayBack(step: VersionStep): string {
 
 function stepsBetween(from: string, to: string): Checked<readonly VersionStep[]> {
   if (!isDirect(from, to)) {
-    const next = newestReleases.findLast(
+    const next = releasesOnTheWay.findLast(
       (version) => compareVersions(from, version) < 0 && isDirect(from, version),
     );
     if (next === undefined || compareVersions(next, to) >= 0)

@@ -3,6 +3,7 @@
 import { editDistance } from '../edit-distance.js';
 import type { Fault } from '../fault.js';
 import { isReadBy, knownSetting, knownSettings, type ValueType } from './known-settings.js';
+import { compareVersions } from '../change/upgrade.js';
 
 const prefix = 'zookeeper.';
 
@@ -39,13 +40,22 @@ export function settingFault(key: string, value: string, version: string): Fault
           'Leave it out.',
         );
   const expected = expectedInstead(known.type, value);
-  if (expected === null) return null;
+  if (expected === null || isIntervalWithUnit(key, value, version)) return null;
   return {
     rule: 'setting-value',
     place,
     message: `'${value}' is no value for ${key}. A server would ignore it, or would not start.`,
     remedy: `Give ${expected}.`,
   };
+}
+
+/** From 3.10, the interval between two purges can have a unit. */
+function isIntervalWithUnit(key: string, value: string, version: string): boolean {
+  return (
+    key === 'autopurge.purgeInterval' &&
+    compareVersions(version, '3.10') >= 0 &&
+    /^\d{1,9}(?:ms|[smhd])$/.test(value)
+  );
 }
 
 /** Null if the value has the type. */

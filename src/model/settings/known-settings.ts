@@ -1,4 +1,5 @@
-// The settings of a ZooKeeper server, from the sources of all releases from 3.4.5 to 3.9.5.
+// The settings of a ZooKeeper server, from the sources of all releases from 3.4.5 to 3.9.5, and from the jars of
+// 3.8.7, 3.9.7 and 3.10.0. 3.9.6 was not read, so the keys of 3.9.7 are accepted for it.
 //
 // `QuorumPeerConfig.parseProperties` reads some keys of `zoo.cfg` itself, and turns each other key `X` into the
 // system property `zookeeper.X`. So a property without this prefix works only as a Java option.
@@ -84,7 +85,11 @@ const rows = `
 3.9.0 bool: admin.needClientAuth admin.restore.enabled admin.snapshot.enabled serializeLastProcessedZxid.enabled
 3.9.0 int: admin.rateLimiterIntervalInMS
 3.9.3 bool: IPAuthenticationProvider.usexforwardedfor
-3.9.4 bool: ssl~clientHostnameVerification`;
+3.9.4 bool: ssl~clientHostnameVerification
+3.9.6 int: multiRead.maxOps
+3.9.6 long: multiRead.maxResponseBytes kerberos.shutdownTimeoutMs
+3.10.0 text: ssl~client.keyStore.location ssl~client.keyStore.password ssl~client.keyStore.passwordPath ssl~server.trustStore.location ssl~server.trustStore.password ssl~server.trustStore.passwordPath
+3.10.0 JKS|PEM|PKCS12|BCFKS: ssl~client.keyStore.type ssl~server.trustStore.type`;
 
 export type ValueType =
   | { readonly kind: 'integer'; readonly least: number; readonly most: number }

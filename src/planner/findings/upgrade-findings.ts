@@ -3,7 +3,7 @@
 
 import { badRelease } from '../../model/change/bad-releases.js';
 import { changesToAdapt, defaultsChangedBy, trustsEmptyKey } from '../../model/change/release-notes.js';
-import { endsWayBack } from '../../model/change/upgrade.js';
+import { endsWayBack, lastKnownBefore } from '../../model/change/upgrade.js';
 import type { Fault } from '../../model/fault.js';
 import { formatList } from '../../model/wording.js';
 import type { Finding, Stage } from '../plan.js';
@@ -32,6 +32,19 @@ export function* upgradeObstacles(request: PlanRequest): Iterable<Fault> {
       message: `The version of ${formatList(down)} can't be checked: only a running server reports it.`,
       remedy: `First start it: succession apply --restart ${down.join()}. If its host is lost, replace it.`,
     };
+}
+
+/** A warning for each release that the servers run or will run, and that is newer than our notes. */
+export function newerReleaseFindings(running: string, stages: readonly Stage[]): readonly Finding[] {
+  const releases = new Set([running, ...upgradesIn(stages).map(({ versions }) => versions.to)]);
+  return [...releases].flatMap((release): readonly Finding[] => {
+    const known = lastKnownBefore(release);
+    if (known === null) return [];
+    const message = `ZooKeeper ${release} is newer than the releases that Succession knows. The plan assumes that it behaves like ${known}.`;
+    const remedy =
+      'Read its release notes, and test your clients with it: a changed default can lock them out.';
+    return [{ rule: 'newer-release', severity: 'warning', subject: release, message, remedy }];
+  });
 }
 
 /** Findings about the stages that change the version. Empty for other plans. */
@@ -65,7 +78,7 @@ export function* upgradeFindings(stages: readonly Stage[]): Iterable<Finding> {
       rule: 'upgrade-settings',
       severity: 'warning',
       subject: 'zoo.cfg',
-      message: `Defaults change. Where a server needs it, zoo.cfg gets ${formatList(added.map(({ key }) => key))}.`,
+      message: `Defaults change. Where a server needs it, zoo.cfg gets ${formatList([...new Set(added.map(({ key }) => key))])}.`,
       remedy: 'To choose another value, add --set KEY=VALUE.',
     };
   for (const { key, value, reason, number } of added)

@@ -88,3 +88,11 @@ test.each([
   const result = makePlan(upgradeRequest('3.9.5', to));
   expect(result.kind === 'invalid' && result.findings[0]?.remedy).toContain(way);
 });
+
+test.each([
+  ['3.9.7', []],
+  ['3.9.8', [{ severity: 'warning', subject: '3.9.8' }]],
+])('an upgrade to %s has these warnings of a newer release: %j', (to, expected) => {
+  const { findings } = planFrom(upgradeRequest('3.9.5', to));
+  expect(findings.filter(({ rule }) => rule === 'newer-release')).toMatchObject(expected);
+});

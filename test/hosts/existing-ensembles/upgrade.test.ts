@@ -15,7 +15,7 @@ const hosts = [first, ...others];
 
 test.skipIf(whyNoHosts() !== null)('servers with DIGEST-MD5 between them go from 3.4.14 to 3.9', async () => {
   const shared = [];
-  for (const version of ['3.4.14', '3.5.10', '3.6.4', '3.8.6', '3.9.5']) {
+  for (const version of ['3.4.14', '3.5.10', '3.6.4', '3.8.6', '3.9.7']) {
     const { here, there } = await jarsOf(version);
     shared.push({ here, there });
   }
@@ -54,11 +54,11 @@ test.skipIf(whyNoHosts() !== null)('servers with DIGEST-MD5 between them go from
     'ln -sfn /opt/zookeeper-{version} /opt/zookeeper',
   ];
   const plan = await lab.cli('plan', '--cluster', file, ...change);
-  expect(plan.out, plan.err).toContain('through 3.5.10, 3.6.4 and 3.8.6 to 3.9.5');
+  expect(plan.out, plan.err).toContain('through 3.5.10, 3.6.4 and 3.8.6 to 3.9.7');
   const end = await lab.cli('apply', '--cluster', file, ...change, '--yes');
 
   expect(end.status, end.err).toBe(0);
-  expect(end.out).toMatch(/all members run ZooKeeper\s+3\.9\.5[^]*No write lost/);
+  expect(end.out).toMatch(/all members run ZooKeeper\s+3\.9\.7[^]*No write lost/);
   // The Java option keeps its priority.
   expect(await lab.on(first, `cat ${configurationPath}`)).toBe(
     `${before}admin.enableServer=false\nsnapshot.trust.empty=false\nfips-mode=false\n`,

@@ -23,7 +23,7 @@ import { never } from '../../support/zookeeper/temporary-lab.js';
 const members = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
 const observer = '10.0.0.9';
 const all = [...members, observer];
-const path = ['3.4.14', '3.5.10', '3.6.4', '3.8.6', '3.9.5'];
+const path = ['3.4.14', '3.5.10', '3.6.4', '3.8.6', '3.9.7'];
 let lab: TestLab;
 /** Further clients. Unlike those of a run, they also write while it is stopped or dead. */
 let load: RunningWriteProbe;
@@ -177,12 +177,12 @@ describe('from 3.4 without snapshots', () => {
       expect((await beginKilled(lab.home, { begins }, ['resume']).end).signal).toBe('SIGKILL');
     const report = finished(await run(lab.home, 'resume', '-o', 'json'));
     expect(report.stages.map((stage) => stage.upgrade?.to)).toEqual(path.slice(1));
-    await expectAllOn('3.9.5');
+    await expectAllOn('3.9.7');
     const added =
       /^snapshot\.trust\.empty=false\n|^admin\.enableServer=false\n|^4lw\.commands\.whitelist=conf,.*\n/gm;
     for (const text of await files()) expect(text.match(added)).toHaveLength(3);
     expect((await files()).map((text) => text.replace(added, ''))).toEqual(before);
-    expect(await readFile(lab.lab.clusterFile, 'utf8')).toContain('version: "3.9.5"');
+    expect(await readFile(lab.lab.clusterFile, 'utf8')).toContain('version: "3.9.7"');
     const again = await run(lab.home, ...(await upgrade('3.9.x')));
     expect(again.out).toContain('Nothing to do');
   });
@@ -196,7 +196,7 @@ describe('from 3.5', long, () => {
   test.each([
     ['3.5.10', '3.6.4'],
     ['3.6.4', '3.8.6'],
-    ['3.8.6', '3.9.5'],
+    ['3.8.6', '3.9.7'],
   ])('all go back to %s although %s has led', async (from, to) => {
     const reached = await run(lab.home, ...(await upgrade(from)));
     expect(reached.status, reached.err).toBe(0);
@@ -212,7 +212,7 @@ describe('from 3.5', long, () => {
     finished(await run(lab.home, ...(await lab.plan('--restart', stopped)), '-o', 'json'));
     const report = finished(await run(lab.home, ...(await upgrade('3.9.x')), '-o', 'json'));
     expect(report.stages).toMatchObject([{ steps: { length: 2 } }]);
-    await expectAllOn('3.9.5');
+    await expectAllOn('3.9.7');
   });
 
   test('after a finished upgrade, restarts go back through each version', async () => {

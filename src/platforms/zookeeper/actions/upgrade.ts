@@ -8,6 +8,7 @@ import { settingsOfServer } from '../observe/java-options.js';
 import type { ChooseSettings } from './prepare-files.js';
 import { runRestart } from './restart.js';
 import type { ActionTarget } from './run-script.js';
+import { passwordLoginsOn } from '../security/password-logins.js';
 
 /** Restarts a server with another version of ZooKeeper, which the operator's command installs. */
 export function upgradeServer(target: ActionTarget, action: UpgradeAction): Promise<Outcome> {
@@ -35,6 +36,8 @@ function withFormerDefaults(
   return async (server) => {
     if (!server.running) return given;
     const effective = await settingsOfServer(hosts, host, server.settings, given);
-    return effective && { ...formerDefaults(versions, effective), ...given };
+    if (effective === null) return null;
+    const passwords = await passwordLoginsOn(hosts, host, effective);
+    return { ...formerDefaults(versions, effective, passwords), ...given };
   };
 }

@@ -66,7 +66,12 @@ function release({ address, service: { version } }: PlainMember): readonly Membe
 const manySnapshots = 20;
 
 function purging({ address, settings, host }: PlainMember): readonly MemberFinding[] {
-  if (Number(settings.get('autopurge.purgeInterval')) > 0 || host.snapshots < manySnapshots) return [];
+  // From 3.10, a unit can follow the number.
+  if (
+    Number.parseInt(settings.get('autopurge.purgeInterval') ?? '', 10) > 0 ||
+    host.snapshots < manySnapshots
+  )
+    return [];
   const seen = `nothing deletes old data: it has ${host.snapshots} snapshots (${bytesWords(host.allSnapshotBytes)}) and ${host.logs} logs`;
   const commands = [
     {

@@ -4,7 +4,7 @@ import * as z from 'zod';
 import type { PlannedSteps } from '../../../engine/contract/examination.js';
 import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { adminPlaceIn } from '../../../clients/zookeeper/admin-server.js';
-import { formerDefaults } from '../../../model/change/release-notes.js';
+import { formerDefaults, refusesPasswordsSince } from '../../../model/change/release-notes.js';
 import { crosses, type VersionStep } from '../../../model/change/upgrade.js';
 import { settingsOf, upgradesIn } from '../../../planner/work/stage-work.js';
 import { shellFile } from '../../../remote/shell-file.js';
@@ -19,6 +19,7 @@ import { settingsOfServer } from '../observe/java-options.js';
 import { connectorOver } from '../../../servers/connections/cluster-connector.js';
 import { repeatsCommandLine } from '../managers/by-hand.js';
 import { releaseFolderHints } from './release-folder.js';
+import { passwordLoginsOn } from '../security/password-logins.js';
 
 const readBeforeUpgradeFile = shellFile(new URL('../shell/read-before-upgrade.sh', import.meta.url));
 
@@ -50,6 +51,9 @@ export async function upgradeFaults(
     const effective = await settingsOfServer(hosts, host, server.settings, settingsOf(first.config));
     const upgrade = { host, step, reading, settings: effective ?? server.settings };
     return [
+      // The image of a container brings its own Java.
+      ...(host.container === null ? javaFaults(host.address, reading.java, step) : []),
+      ...(await passwordProblems(hosts, upgrade, 'fips-mode' in settingsOf(first.config))),
       ...(crosses(step, '3.5.0') ? await leaving34Problems(hosts, upgrade) : []),
       ...startProblems(upgrade),
       ...releaseFolderHints(host, reading.realConfiguration, step.from, first.whileStopped ?? ''),
@@ -70,16 +74,16 @@ interface ServerUpgrade {
 /** `QuorumPeerConfig` of 3.4 turns these keys into Java options that nothing reads. */
 const keysIgnoredBy34 = ['reconfigEnabled', 'dynamicConfigFile', 'sslQuorum', 'localSessionsEnabled'];
 
-/** What 3.5 needs and 3.4 did not: Java 8, a port for the admin server, and keys that mean what they say. */
+/** What 3.5 needs and 3.4 did not: a port for the admin server, and keys that mean what they say. */
 async function leaving34Problems(
   { transport, signal }: ClusterHosts,
-  { host, step, reading, settings }: ServerUpgrade,
+  { host, step, settings }: ServerUpgrade,
 ): Promise<readonly HostProblem[]> {
-  // The image of a container brings its own Java.
-  const problems = host.container === null ? [...javaFaults(host.address, reading.java)] : [];
+  const problems: HostProblem[] = [];
   const add = (found: string, remedy: string): void =>
     void problems.push(hostFault(host.address, found, remedy));
-  const admin = adminPlaceIn(new Map([...settings, ...Object.entries(formerDefaults(step, settings))]));
+  const added = formerDefaults({ ...step, to: '3.5.0' }, settings, 'none');
+  const admin = adminPlaceIn(new Map([...settings, ...Object.entries(added)]));
   if (
     admin !== null &&
     (await openPorts(connectorOver(transport), host.dial, [admin.port], signal)).length > 0
@@ -95,6 +99,25 @@ async function leaving34Problems(
         'remove the key until the upgrade is done',
       );
   return problems;
+}
+
+/** A run never overrides the operator's own `fips-mode=true`. `isChosen`: the plan itself sets that key. */
+async function passwordProblems(
+  hosts: ClusterHosts,
+  { host, step, settings }: ServerUpgrade,
+  isChosen: boolean,
+): Promise<readonly HostProblem[]> {
+  if (!crosses(step, refusesPasswordsSince) || !isSettingOn({ settings }, 'fips-mode')) return [];
+  const passwords = await passwordLoginsOn(hosts, host, settings);
+  if (passwords === 'none') return [];
+  const seen = `has fips-mode=true, with which ZooKeeper ${step.to} refuses logins with a password. Its JAAS file ${passwords === 'some' ? 'has such logins' : 'was not read'}`;
+  const remedy =
+    'plan it with --set fips-mode=false, or with --set fips-mode=true if nothing uses such a login';
+  return [
+    passwords === 'some' && !isChosen
+      ? hostFault(host.address, `it ${seen}`, remedy)
+      : hostHint(host.address, seen, remedy),
+  ];
 }
 
 /** Settings and files with which the new version would not start, or would not join the other members. */
@@ -123,14 +146,23 @@ function startProblems({ host, step, reading, settings }: ServerUpgrade): readon
 
 /**
  * From 3.5.5, ZooKeeper needs Java 8, and does not support 9 and 10 ("Required Software" in
- * zookeeperAdmin.md). `java` is a line such as `JAVA_VERSION="1.7.0_80"`, or a path such as
+ * zookeeperAdmin.md). 3.10.0 is compiled for Java 17. `java` is a line such as `JAVA_VERSION="1.7.0_80"`, or a path such as
  * `/usr/lib/jvm/java-7-openjdk-amd64/jre/bin/java`.
  */
-export function javaFaults(host: string, java: string): readonly HostProblem[] {
+export function javaFaults(host: string, java: string, step: VersionStep): readonly HostProblem[] {
+  const needs17 = crosses(step, '3.10.0');
+  if (!needs17 && !crosses(step, '3.5.0')) return [];
+  const [series, supported] = needs17 ? ['3.10', '17 or later'] : ['3.5', '8, 11 or later'];
   const major = Number(/(?:^JAVA_VERSION="|\/(?:java-|jdk-?|jre-?))(?:1\.)?(\d+)/.exec(java)?.[1]);
-  if (major === 8 || major >= 11) return [];
-  const remedy = `first install Java 8, 11 or later: succession apply --restart --while-stopped COMMAND`;
+  if (needs17 ? major >= 17 : major === 8 || major >= 11) return [];
+  const remedy = `first install Java ${supported}: succession apply --restart --while-stopped COMMAND`;
   return Number.isNaN(major)
-    ? [hostHint(host, 'runs a Java whose version is not known', 'check that it is 8, 11 or later')]
-    : [hostFault(host, `the server runs on Java ${major}, which ZooKeeper 3.5 does not support`, remedy)];
+    ? [hostHint(host, 'runs a Java whose version is not known', `check that it is ${supported}`)]
+    : [
+        hostFault(
+          host,
+          `the server runs on Java ${major}, which ZooKeeper ${series} does not support`,
+          remedy,
+        ),
+      ];
 }

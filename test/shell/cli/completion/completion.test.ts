@@ -84,7 +84,7 @@ const cases: readonly Case[] = [
   [['show', '2026'], ['20261123-063144-9f3a']],
   [['show', '-o', 'm'], ['markdown']],
   [['resume', '--ignore', 'a'], ['audit']],
-  [['apply', '--upgrade-to', '3.9'], ['3.9.5']],
+  [['apply', '--upgrade-to', '3.9'], ['3.9.7']],
   [['apply', 'pl'], ['plan.json']],
   [['explain', 'two'], ['two-leaders']],
   [

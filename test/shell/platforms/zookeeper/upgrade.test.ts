@@ -103,5 +103,15 @@ test.each([
   ['/usr/lib/jvm/java-1.8.0-openjdk-1.8.0.412/jre/bin/java', []],
   ['/opt/own/bin/java', [true]],
 ])('Java %s gives faults or hints: %j', (java, hints) => {
-  expect(javaFaults(address, java).map(({ kind }) => kind === 'hint')).toEqual(hints);
+  expect(javaFaults(address, java, action.versions).map(({ kind }) => kind === 'hint')).toEqual(hints);
+});
+
+test.each([
+  ['11.0.2', '3.10.0', 1],
+  ['1.8.0_292', '3.10.0', 1],
+  ['17.0.9', '3.10.0', 0],
+  ['11.0.2', '3.9.7', 0],
+])('Java %s before an upgrade to %s gives %i faults', (java, to, count) => {
+  const problems = javaFaults(address, `JAVA_VERSION="${java}"`, { from: '3.9.5', to });
+  expect(readinessOf(problems).faults).toHaveLength(count);
 });

@@ -389,7 +389,7 @@ export const zookeeperParsers: readonly Parser[] = [
     files: inZookeeper('observe/java-options', 'examine/upgrade-faults'),
     seeds: ['options=zookeeper.skipACL=yes␊jute.maxbuffer=9␊\nJAVA_VERSION="1.8.0" /jvm/java-11'],
     parse: async (text) => {
-      javaFaults('a', text);
+      javaFaults('a', text, { from: '3.4.14', to: '3.5.10' });
       const options = await javaOptions(hostsWith(text), host);
       return options && { lacking: lackingOptions(new Map(), new Map(), [options, options]) };
     },
