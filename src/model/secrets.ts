@@ -17,6 +17,11 @@ export function isSecretSetting(name: string, value: string): boolean {
   return isSecretByName(name, value) || hasSecret(value);
 }
 
+/** `KEY=VALUE` for people, or `KEY=…` if the value is secret. */
+export function shownSetting(name: string, value: string): string {
+  return `${name}=${isSecretSetting(name, value) ? '…' : value}`;
+}
+
 /** Whether a text, such as a command line or a URL, has a login or a secret `NAME=VALUE`. */
 export function hasSecret(text: string): boolean {
   const assignments = [...text.matchAll(/(?<![\w.-])([\w.-]+)=(?=(\S))/g)];

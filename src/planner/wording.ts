@@ -10,6 +10,7 @@ import { type RollingWork, settingsOf, workOf } from './work/stage-work.js';
 import { rebuiltHosts } from './stage-state.js';
 import { waitsForExhibitor } from './durations.js';
 import { recoverySourceWords } from './recovery/recovery-wording.js';
+import { shownSetting } from '../model/secrets.js';
 
 /** `replace 10.10.0.158 by 10.10.0.230, id 2`. */
 export function stageChange(stage: Stage): string {
@@ -70,7 +71,7 @@ function rollingWords({ servers, config, how }: RollingWork): string {
 
 /** ` with tickTime=3000`; empty without settings. */
 export function newSettingWords(settings: Readonly<Record<string, string>>): string {
-  const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}`);
+  const lines = Object.entries(settings).map(([key, value]) => shownSetting(key, value));
   return lines.length === 0 ? '' : ` with ${formatList(lines)}`;
 }
 

@@ -14,6 +14,25 @@ export function enablesReconfiguration(settings: Readonly<Record<string, string>
 
 /** Parses `KEY=VALUE`, a line for `zoo.cfg`. */
 export function parseSetting(text: string, place: string): Checked<readonly [key: string, value: string]> {
+  const parsed = parseStoredSetting(text, place);
+  if (!parsed.ok) return parsed;
+  const [key, value] = parsed.value;
+  if (isSecretSetting(key, value))
+    return refuse({
+      rule: 'secret-setting',
+      place,
+      message: `${key} is a secret, and plan and journal would show its value.`,
+      remedy:
+        'Let the command of --while-stopped copy it from a file on the host. For a key store or trust store, set its passwordPath key (ZooKeeper 3.8 or later).',
+    });
+  return parsed;
+}
+
+/** The same for a line of a plan file. It has only the rules that all releases had, so do not add one here. */
+export function parseStoredSetting(
+  text: string,
+  place: string,
+): Checked<readonly [key: string, value: string]> {
   const [, key = '', value = ''] = /^([\w.-]+)=([^\r\n]*)$/.exec(text) ?? [];
   if (key === '')
     return refuse({
@@ -35,14 +54,6 @@ export function parseSetting(text: string, place: string): Checked<readonly [key
       place,
       message: `A restart can only turn reconfiguration on, with ${key}=true.`,
       remedy: `To turn it off, write ${key}=false into each zoo.cfg, keep dynamicConfigFile, and then use --restart.`,
-    });
-  if (isSecretSetting(key, value.trim()))
-    return refuse({
-      rule: 'secret-setting',
-      place,
-      message: `${key} is a secret, and plan and journal would show its value.`,
-      remedy:
-        'Let the command of --while-stopped copy it from a file on the host. For a key store or trust store, set its passwordPath key (ZooKeeper 3.8 or later).',
     });
   return { ok: true, value: [key, value.trim()] };
 }

@@ -6,6 +6,7 @@ import type { Plan } from '../../planner/plan.js';
 import { calculating, type OperationContext } from '../operate.js';
 import { ProblemError } from '../problem.js';
 import { verifyPlan } from '../proof/verify-plan-file.js';
+import { laterRuleFindings } from '../../planner/verify/later-rules.js';
 
 /**
  * Proves a plan and returns it with newly derived values: failure tolerances, elections, times and verdict.
@@ -29,7 +30,10 @@ export function planToRun(
     given.proof.verdict === verdict
       ? []
       : [`proof: the verdict is ${verdict}, the file says ${given.proof.verdict}`];
-  for (const finding of differenceFindings([...otherVerdict, ...differences]))
+  for (const finding of [
+    ...differenceFindings([...otherVerdict, ...differences]),
+    ...laterRuleFindings(given),
+  ])
     context.emit({ kind: 'finding', finding });
   return otherVerdict.length === 0
     ? plan

@@ -14,6 +14,7 @@ import {
 import type { OnStage } from '../../planner/request.js';
 import type { StageVerification, Verification } from '../../planner/verify/verification.js';
 import { playSteps } from '../../planner/predict/predict.js';
+import { laterRuleFindings } from '../../planner/verify/later-rules.js';
 
 export interface ProofOptions {
   /** The file's name, for the document. */
@@ -47,7 +48,7 @@ export function verifyPlan(plan: Plan, options: ProofOptions): Verification {
   });
   const verdict = verdictOf(stages.map((stage) => stage.verdict));
   const wrong = findings.some((finding) => finding.severity === 'error');
-  findings.push(...differenceFindings(derivePlan(plan).differences));
+  findings.push(...differenceFindings(derivePlan(plan).differences), ...laterRuleFindings(plan));
   return {
     schema: 'succession.verification/1',
     plan: options.name,

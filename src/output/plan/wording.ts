@@ -23,6 +23,7 @@ import { stepsByTolerance } from './step-tolerance.js';
 import { gapTime } from './time-wording.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import { recoverySourceWords } from '../../planner/recovery/recovery-wording.js';
+import { shownSetting } from '../../model/secrets.js';
 
 /** The whole change: `replace 5 of 5 masters`, `add 2 masters`, `rebuild 1 of 3 servers`, `add the observer zk5`. */
 export function changeWords(plan: NamedChange): string {
@@ -121,7 +122,7 @@ function upgradeSettingWords(stages: Plan['stages']): string {
 /** All lines that the stages write into `zoo.cfg`, as `KEY=VALUE`. */
 export function settingLines(stages: Plan['stages']): readonly string[] {
   const lines = stages.flatMap((stage) =>
-    Object.entries(newSettingsOf(stage)).map(([key, value]) => `${key}=${value}`),
+    Object.entries(newSettingsOf(stage)).map(([key, value]) => shownSetting(key, value)),
   );
   return [...new Set(lines)];
 }

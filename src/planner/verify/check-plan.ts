@@ -14,7 +14,7 @@ import {
   sortedEnsemble,
 } from '../../model/ensemble.js';
 import { parseAddress } from '../../model/address.js';
-import { parseSetting } from '../../model/change/setting.js';
+import { parseStoredSetting } from '../../model/change/setting.js';
 import { upgradeSteps } from '../../model/change/upgrade.js';
 import { familyOf, hasRollingChangeBug } from '../../model/family.js';
 import { missingFrom } from '../../model/change.js';
@@ -32,7 +32,10 @@ import { refusalOfStage } from '../refused-work.js';
 /** A proof counts faults in 3 bits. */
 const maxFaults = 7;
 
-/** All reasons why the plan cannot be applied, in complete sentences. Empty for a valid plan. */
+/**
+ * All reasons why the plan cannot be applied, in complete sentences. Empty for a valid plan. A new rule that the plan of an
+ * earlier release can break belongs in later-rules.ts.
+ */
 export function checkPlan(plan: Plan): readonly string[] {
   if (plan.stages.some(({ kind, recovery }) => kind === 'recover' || recovery !== undefined))
     return ['This is the plan of a recovery. Only `succession recover` runs one, from the present disks.'];
@@ -63,7 +66,7 @@ export function halfDoneFaults({ schema, from, to, stages, halfDone }: Plan): re
   ];
 }
 
-/** Addresses and settings reach `zoo.cfg`. A file must not contain any that the options refuse. */
+/** Addresses and settings reach `zoo.cfg`. A file must not contain any that no release has planned. */
 function* forbiddenTexts({ from, to, observers, stages }: Plan): Iterable<string> {
   const changes = [observers, ...stages.map((stage) => stage.observers)].filter(
     (change) => change !== undefined,
@@ -80,7 +83,7 @@ function* forbiddenTexts({ from, to, observers, stages }: Plan): Iterable<string
       yield `${JSON.stringify(address)} is not an address.`;
   for (const { number, settings = {} } of stages) {
     for (const [key, value] of Object.entries(settings)) {
-      const setting = parseSetting(`${key}=${value}`, 'plan');
+      const setting = parseStoredSetting(`${key}=${value}`, 'plan');
       if (!setting.ok || setting.value[0] !== key)
         yield `Stage ${number} can't set ${JSON.stringify(key)} to this value.`;
     }

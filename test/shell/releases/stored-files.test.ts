@@ -76,6 +76,28 @@ describe('plans', () => {
     expect(status, err).toBe(0);
   });
 
+  test('values that count as secret since 0.3.0 give a warning, and no output has them', async () => {
+    const home = scratchFolder();
+    const plan = samplePath('ba62f26e', 'plans/later-rules.json');
+    const verified = await succession(home, 'verify', plan, '-o', 'json');
+    const warning = { rule: 'secret-setting', severity: 'warning' };
+    expect(jsonOf(verified.out)).toMatchObject({
+      verdict: 'safe',
+      findings: ['groupingKey', 'url'].map((key) => ({ ...warning, subject: `metricsProvider.${key}` })),
+    });
+    for (const args of [
+      ['verify', plan],
+      ['rehearse', plan, '--simulate', '--seed', '1', '--pause', '200'],
+      ['show', '--details'],
+      ...['json', 'markdown', 'html'].map((format) => ['show', '-o', format]),
+    ]) {
+      const { status, out, err } = await succession(home, ...args);
+      expect(status, err).toBe(0);
+      expect(out + err).toContain('metricsProvider.url');
+      expect(out + err).not.toContain('sample-word');
+    }
+  });
+
   test('a fault in a plan of the first release is reported with its place', async () => {
     const home = scratchFolder();
     const text = sampleText(firstRelease, 'plans/replace.json').replace('"kind":"fence"', '"kind":"fance"');

@@ -26,6 +26,7 @@ import type { ObservedServer } from '../observe/observe-host.js';
 import { certificateProblems } from './quorum-certificates.js';
 import { loginProblems } from './quorum-logins.js';
 import { reconfigurationProblems } from '../reconfiguration/check-members.js';
+import { shownSetting } from '../../../model/secrets.js';
 
 /** All running servers, each with the settings that it has before and after one stage. */
 interface Round {
@@ -89,7 +90,11 @@ function refusedLines(
   return Object.entries(newSettingsOf(stage))
     .filter(([key, value]) => settingFault(key, value, version) !== null)
     .map(([key, value]) =>
-      hostHint('The plan', `sets ${key}=${value}, which these servers can't use`, 'make it again to see why'),
+      hostHint(
+        'The plan',
+        `sets ${shownSetting(key, value)}, which these servers can't use`,
+        'make it again to see why',
+      ),
     );
 }
 

@@ -14,6 +14,7 @@ import { clientReach } from '../observe/host-view.js';
 import { observeHost } from '../observe/observe-host.js';
 import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
 import { reconfigKey } from '../../../model/change/setting.js';
+import { shownSetting } from '../../../model/secrets.js';
 
 /** `idle`: servers that the run does not restart although a stage names them. Read-only. */
 export function settingTasks(cluster: Cluster, transport: Transport, idle: readonly Address[]): RunTasks {
@@ -34,7 +35,7 @@ export function settingTasks(cluster: Cluster, transport: Transport, idle: reado
         responsible: 'operator',
         message: `a new setting is not in effect: ${seen[0]}`,
         seen,
-        expected: formatList(Object.entries(settings).map(([key, value]) => `${key}=${value}`)),
+        expected: formatList(Object.entries(settings).map(([key, value]) => shownSetting(key, value))),
         next: [
           'find what writes zoo.cfg, such as a configuration management or a start script, and make the change there too',
           'then roll back and apply again',
@@ -76,7 +77,7 @@ async function compareServer(
     if (comparable.some(([one]) => one === key) && Number(reported.get(key)) !== Number(value))
       return [`${address} reports ${key}=${reported.get(key)}`];
     if (host.kind === 'unknown' || host.settings.get(key) === value) return [];
-    return [`zoo.cfg on ${address} no longer has ${key}=${value}`];
+    return [`zoo.cfg on ${address} no longer has ${shownSetting(key, value)}`];
   });
   // key-tasks.ts checks the effect of `reconfigEnabled`.
   const unreported = lines
