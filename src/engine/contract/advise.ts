@@ -160,7 +160,8 @@ function repairs({ lost, findings, clusterFile }: Trouble): readonly OfferedComm
       : `. ${namesOf(uncompared)} can have data that the leader lacks, so first check that the ensemble serves your znodes`;
   const purposes = compact([
     gone.length > 0 && `${ifLost(gone)}, replace ${itOrThem(gone)}`,
-    down.length > 0 && `${rebuild}. A rebuild erases the data folder, and copies the leader's data${caution}`,
+    down.length > 0 &&
+      `${rebuild}. A rebuild empties the data folder, and copies the leader's data${caution}`,
   ]);
   const correction = correctionWords(
     findings.filter(({ host }) => down.some(({ address }) => address === host)),

@@ -67,11 +67,20 @@ export async function examineFor(
   );
   const { findings } = checks;
   return {
-    readiness: readinessOf([...problemsOf(plan, findings, added, request.givenUpDisks), ...problems]),
+    readiness: readinessOf([
+      ...problems.filter(isAboutKeptDisk),
+      ...problemsOf(plan, findings, added, request.givenUpDisks),
+      ...problems.filter((one) => !isAboutKeptDisk(one)),
+    ]),
     used,
     findings,
     withOtherData: findings.flatMap(({ effect, host }) => (effect === 'other-data' ? (host ?? []) : [])),
   };
+}
+
+/** Such a hint comes first, so that the summary of a plan has room for it. */
+function isAboutKeptDisk({ laterCommands }: HostProblem): boolean {
+  return laterCommands !== undefined;
 }
 
 /** Whether the voters change, and each server learns that by a restart. */

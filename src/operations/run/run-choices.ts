@@ -60,7 +60,7 @@ export const clientsReadyField = {
 };
 
 export const giveUpDiskField = {
-  /** Members whose disks the run may empty or start although they have another history, or although their files can't be kept. */
+  /** Members whose disks the run may empty or start although they have another history, or although there is no space to keep their files. */
   giveUpDisk: hostsList.default([]),
 };
 

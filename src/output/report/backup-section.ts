@@ -3,10 +3,11 @@
 import { spell } from '../../engine/contract/next-command.js';
 import type { Backup } from '../../engine/contract/task-data.js';
 import { formatList } from '../../model/wording.js';
-import { paragraph, type Section, section, verbatim } from '../text/document.js';
+import { paragraph, type Section, section, verbatim, type Block } from '../text/document.js';
 import type { RunReport } from './report.js';
 import { removalCommand } from '../../engine/contract/kept-disk.js';
 import { traitsOf } from '../../planner/platform-traits.js';
+import { missingFrom } from '../../model/change.js';
 
 export function backupSection(report: RunReport): readonly Section[] {
   // The servers of a rehearsal are deleted with their backups.
@@ -15,8 +16,7 @@ export function backupSection(report: RunReport): readonly Section[] {
 
 /** One backup restores every member: see docs/how-to/recover-a-lost-quorum.md. */
 function runBackupSection(report: RunReport): readonly Section[] {
-  const { run, clusterFile, tasks, lost, recovery } = report;
-  const restore = spell({ kind: 'restore-backup', run }, clusterFile);
+  const { tasks, lost, recovery } = report;
   const made = tasks.findLast(({ outputs }) => outputs.backups !== undefined)?.outputs.backups ?? [];
   const gone = (lost?.members ?? []).filter(({ condition }) => condition === 'gone');
   const backups = made.filter(({ host }) => gone.every(({ address }) => address !== host));
@@ -34,8 +34,22 @@ function runBackupSection(report: RunReport): readonly Section[] {
     paragraph(
       'Restore it only if the data are damaged: all servers stop, and all later writes are lost. The command asks first.',
     ),
-    verbatim([restore]),
+    restoreBlock(report, backups),
   );
+}
+
+/** `recover` looks for a backup on the members, and on the host that `--from-disk` names. */
+function restoreBlock(report: RunReport, backups: readonly Backup[]): Block {
+  const { run, clusterFile, stages } = report;
+  const holders = backups.map(({ host }) => host).filter((host) => machineOf(report, host) === host);
+  const [first] = holders;
+  if (first === undefined)
+    return paragraph(
+      'Copy its files from a former machine into one folder here, and name that with `recover --from-folder`.',
+    );
+  const [before, after] = [stages[0]?.from ?? [], stages.at(-1)?.ensemble ?? []];
+  const haveAllLeft = holders.every((host) => missingFrom(after, before).includes(host));
+  return verbatim([spell({ kind: 'restore-backup', run, ...(haveAllLeft && { host: first }) }, clusterFile)]);
 }
 
 /** A backup stays on the machine that a member has left. */

@@ -42,7 +42,7 @@ function chooseDataRemedy({ ports, leader }: Search, { host, backup, before }: O
           ),
           offer(
             { kind: 'recover-from-disk', host: leader },
-            `to keep those that are served now, let \`apply\` go on with --give-up-disk ${host}, or`,
+            `to keep those that are served now (\`apply\` with --give-up-disk ${host} does so without an outage)`,
           ),
         ]
       : [

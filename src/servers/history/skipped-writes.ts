@@ -18,8 +18,11 @@ export interface SkippedWrites {
   readonly areAcknowledged: boolean;
 }
 
-/** A leader without a quorum gives up after `syncLimit` ticks, usually 10 s. */
-const maxUnansweredSeconds = 60;
+/**
+ * A leader without a quorum gives up after `syncLimit` ticks, usually 10 s. One that was frozen can log requests once more when
+ * it wakes up. So it never logs them at three moments that are this far apart.
+ */
+const apartMs = 60_000;
 
 /** `ownNode`: the parent of Succession's own znodes. Throws as `open` does. */
 export async function skippedWrites(
@@ -28,9 +31,10 @@ export async function skippedWrites(
   ownNode: string,
 ): Promise<SkippedWrites> {
   const sessionStarts = new Map<bigint, number>();
-  const secondsWithWrites = new Set<number>();
+  const moments: number[] = [];
+  const snapshots = newestFirst(disk.listing.files, 'snapshot').map(({ zxid }) => zxid);
   const found = { writes: 0, areAcknowledged: false };
-  const seen: { shared?: TransactionMark; first?: bigint; epoch?: bigint } = {};
+  const seen: { shared?: TransactionMark; first?: bigint; previous?: bigint } = {};
   await visitRecords(disk, after, ({ zxid, at, content }) => {
     if (zxid >= next) return 'stop';
     if (zxid <= after) {
@@ -38,23 +42,23 @@ export async function skippedWrites(
       return 'next';
     }
     seen.first ??= zxid;
-    // A new leader commits all earlier transactions before its first own one.
-    found.areAcknowledged = found.writes > 0 && seen.epoch !== zxid >> 32n;
-    seen.epoch = zxid >> 32n;
+    const isWrite = isWriteOfApplication(content, ownNode);
+    if ((isWrite || found.writes > 0) && at > (moments.at(-1) ?? -Infinity) + apartMs) moments.push(at);
     if (opensSession(content)) sessionStarts.set(sessionIn(content), at);
-    if (isWriteOfApplication(content, ownNode)) {
-      found.writes += 1;
-      secondsWithWrites.add(Math.floor(at / 1000));
+    const { previous = zxid } = seen;
+    found.areAcknowledged =
+      moments.length >= 3 ||
       // A client writes only after the start of its session was committed.
-      const hasNewSession = (sessionStarts.get(sessionIn(content)) ?? at) < at;
-      found.areAcknowledged ||=
-        hasNewSession || after === 0n || secondsWithWrites.size > maxUnansweredSeconds;
-    }
+      (isWrite && (after === 0n || (sessionStarts.get(sessionIn(content)) ?? at) < at)) ||
+      // A new leader commits all earlier transactions, and a serving member takes snapshots only of committed ones.
+      (found.writes > 0 && (previous >> 32n !== zxid >> 32n || snapshots.includes(previous)));
+    found.writes += Number(isWrite);
+    seen.previous = zxid;
     return found.areAcknowledged ? 'stop' : 'next';
   });
   // Only committed transactions get into a snapshot whose logs the disk does not have.
-  const hasSnapshot = newestFirst(disk.listing.files, 'snapshot').some(
-    ({ zxid }) => counterOf(zxid) > 0n && zxid > after && zxid < (seen.first ?? 0n),
+  const hasSnapshot = snapshots.some(
+    (zxid) => counterOf(zxid) > 0n && zxid > after && zxid < (seen.first ?? 0n),
   );
   return {
     shared: seen.shared ?? null,

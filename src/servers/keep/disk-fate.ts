@@ -116,7 +116,7 @@ function unread(host: Address, reason: string): DiskFate {
   return {
     kind: 'unread',
     reason: `its disk can't be listed, so its files can't be kept: ${reason}`,
-    remedy: `let Succession's account read the data folders of ${host}, or add --give-up-disk ${host}`,
+    remedy: `let Succession's account read the data folders of ${host}`,
   };
 }
 
@@ -139,7 +139,7 @@ function keptDiskOf(
   };
 }
 
-/** `obstacle`: why the files can't be kept, or null. Pure. */
+/** `obstacle`: the lack of space for the files, or null. Pure. */
 export function fateOfDoubt(kept: KeptDisk, givenUp: string, obstacle: string | null): DiskFate {
   const { host, name, history } = kept;
   const subject =
@@ -149,7 +149,8 @@ export function fateOfDoubt(kept: KeptDisk, givenUp: string, obstacle: string | 
     return { kind: 'needs-consent', reason: seen, remedy: giveUpRemedy(host), before: kept.before };
   if (obstacle === null) return { kind: 'keep', kept, givenUp };
   const reason = `${seen}. Its files can't be kept: ${obstacle}`;
-  const correct = `correct that, or move its version-2 folders to another disk while its server is stopped`;
+  const correct =
+    'free space there, or move its version-2 folders to another disk while its server is stopped';
   if (history === 'other') return { kind: 'not-kept', reason, remedy: correct };
   return givenUp === ''
     ? {

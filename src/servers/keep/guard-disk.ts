@@ -79,8 +79,7 @@ export async function guardDisk(
       return failed(fate.reason, fate.remedy);
     case 'unread':
       // A host can be silent because an earlier attempt has rebooted it, and then its boot starts the server.
-      if (action.kind === 'reboot' || (decided.kind === 'unread' && disks.givenUp.includes(action.address)))
-        return actAfter('', fate.reason);
+      if (action.kind === 'reboot') return actAfter('', fate.reason);
       return { ...fate, kind: 'unknown', evidence: [] };
   }
 }
@@ -118,7 +117,13 @@ async function keepFiles(
     timeoutMs,
   });
   if (answer.kind === 'answered') return fate;
-  return answer.ran
-    ? fateOfDoubt(kept, givenUp, answer.reason)
-    : { kind: 'unread', reason: answer.reason, remedy: `let commands reach ${owner.address}` };
+  const { address } = owner;
+  if (!answer.ran) return { kind: 'unread', reason: answer.reason, remedy: `let commands reach ${address}` };
+  // A quota or a lack of inodes does not show in the free space.
+  if (/No space left|quota exceeded/i.test(answer.reason)) return fateOfDoubt(kept, givenUp, answer.reason);
+  return {
+    kind: 'not-kept',
+    reason: `its disk can have the only copy of a write, and its files can't be kept: ${answer.reason}`,
+    remedy: `let Succession's account read and write the data folders of ${address}`,
+  };
 }

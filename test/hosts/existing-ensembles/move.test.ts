@@ -107,16 +107,30 @@ describe.skipIf(lacking !== null)(`a member moves${lacking === null ? '' : ` (${
     await expectFollowed([...staying, 4], 4);
   });
 
-  test('all three, with Java’s usual cache: one election in all', long, async () => {
-    const members = await zk.start();
-    const clients = await zk.sessions(members, 2);
-    const end = succeeded(await zk.cli('apply', '--move', 'zk3=m6,zk1=m4,zk2=m5', '--yes', '-o', 'json'));
-    expect(electionsIn(end)).toBe(1);
-    await clients.untilWriting();
-    for (const session of await clients.stop()) expect(session).toMatchObject({ lost: 0, expired: false });
-    for (const machine of [1, 2, 3]) await expectFenced(machine);
-    await expectFollowed([4, 5, 6], 4);
-  });
+  test(
+    'all three, with Java’s usual cache: one election in all, and the backup can be restored',
+    long,
+    async () => {
+      const members = await zk.start();
+      const clients = await zk.sessions(members, 2);
+      const end = succeeded(await zk.cli('apply', '--move', 'zk3=m6,zk1=m4,zk2=m5', '--yes', '-o', 'json'));
+      expect(electionsIn(end)).toBe(1);
+      await clients.untilWriting();
+      for (const session of await clients.stop()) expect(session).toMatchObject({ lost: 0, expired: false });
+      for (const machine of [1, 2, 3]) await expectFenced(machine);
+
+      const keys = `${zk.home}/known_hosts`;
+      const known = readFileSync(keys, 'utf8').replaceAll(/^zk[123] .*\n/gm, '');
+      writeFileSync(
+        keys,
+        known.replaceAll(/^m([456]) /gm, (_, machine) => `zk${Number(machine) - 3} `),
+      );
+      const restore = /(?<=recover )--from-backup \S+/.exec((await zk.cli('show')).out)?.[0] ?? '';
+      const { cluster } = reportSchema.parse(JSON.parse(end.out));
+      succeeded(await zk.cli('recover', ...restore.split(' '), '--cluster', zk.file, '--confirm', cluster));
+      await expectFollowed([4, 5, 6], 4);
+    },
+  );
 
   test('one of five, by its address, on 3.4; the old machine is switched on again', long, async () => {
     const members = await zk.start({ size: 5, by: 'address', version: '3.4.14' });

@@ -11,7 +11,10 @@ export function logRecord(zxid: bigint, data: Buffer = Buffer.from('data')): Buf
   header.writeBigInt64BE(zxid, 12);
   header.writeBigInt64BE((zxid & 0xffff_ffffn) * 1000n, 20);
   header.writeInt32BE(-11, 28);
-  const content = Buffer.concat([header, data]);
+  return recordOf(Buffer.concat([header, data]));
+}
+
+export function recordOf(content: Buffer): Buffer {
   const prefix = Buffer.alloc(12);
   sumOf(content).copy(prefix);
   prefix.writeInt32BE(content.length, 8);

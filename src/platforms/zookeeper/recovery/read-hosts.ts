@@ -89,9 +89,11 @@ export async function findHosts(
     readonly gone: readonly Address[];
     readonly added: readonly PlannedHost[];
     readonly changed: readonly Address[];
+    /** Hosts that are only asked for their backups, such as a former member. */
+    readonly holders?: readonly Address[];
   },
 ): Promise<FoundHosts> {
-  const { gone, added, changed } = named;
+  const { gone, added, changed, holders = [] } = named;
   const states = new Map<Address, HostState>();
   let cluster = await addHosts(given.cluster, added);
   let ours = addressesIn(cluster.ensemble);
@@ -99,6 +101,7 @@ export async function findHosts(
     const wanted = [
       ...ours,
       ...changed,
+      ...holders,
       ...added.map(({ address }) => address),
       ...cluster.hosts.map(({ address }) => address),
     ];

@@ -33,7 +33,8 @@ export async function surveyEnsemble(
   const { gone } = asked;
   forgetReadings();
   const added = asked.replacements.map(({ lost, added: address }) => ({ address, replaces: lost }));
-  const found = await findHosts(given, addHosts, { gone, added, changed: history.changedHosts });
+  const holders = asked.source.kind === 'backup' && asked.source.host !== null ? [asked.source.host] : [];
+  const found = await findHosts(given, addHosts, { gone, added, holders, changed: history.changedHosts });
   const { cluster } = found;
   const hosts = { ...given, cluster };
   const answering = [...found.states.values()].filter((state) => state.kind === 'answers');

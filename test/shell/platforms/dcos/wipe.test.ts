@@ -123,14 +123,37 @@ test('a wipe deletes nothing else on a shared disk to which links lead', async (
 });
 
 test.each(['dcos-marathon.service', '/replicated_log', '/roles'])(
-  'a wipe that is killed before it deletes %s keeps the stamp, and the next one finishes it',
+  'a wipe that is killed before it removes %s keeps the stamp, and the next one finishes it',
   async (path) => {
     master();
-    const killing = `rm() { case "$*" in *${path}*) kill -9 $$; exit ;; esac; command rm "$@"; }`;
-    expect((await run(killing, 'wipe')).status).not.toBe(0);
+    const killing = ['rm', 'mv'].map(
+      (name) => `${name}() { case "$*" in *${path}*) kill -9 $$; exit ;; esac; command ${name} "$@"; }`,
+    );
+    expect((await run(...killing, 'wipe')).status).not.toBe(0);
     // Only its stamp lets an install wipe what it has left on a new host.
     expect(existing(['/var/lib/dcos/succession.stamp'])).toHaveLength(1);
     expect((await run('wipe')).status).toBe(0);
     expect(existing([...ofDcos, ...movedLogs, ...ofOperator])).toEqual(ofOperator);
   },
 );
+
+const keptNames = () =>
+  readdirSync(`${root}/var/lib/dcos/succession-backup`, { recursive: true, encoding: 'utf8' })
+    .flatMap((path) => /[^/]+\/(?:LOG|snapshot\.\d+)$/.exec(path) ?? [])
+    .sort();
+const mesosLogs = ['overlay_replicated_log/LOG', 'replicated_log.succession-1/LOG', 'replicated_log/LOG'];
+
+test('a wipe keeps the files of ZooKeeper and Mesos, and they are no leftovers', async () => {
+  master();
+  expect((await run('wipe')).status).toBe(0);
+  expect(keptNames()).toEqual([...mesosLogs, 'version-2/snapshot.1']);
+  expect(await leftovers()).toEqual([]);
+});
+
+test('wipes of freed disks keep only the last logs of Mesos', async () => {
+  for (let round = 0; round < 2; round += 1) {
+    master();
+    expect((await run(`wipe '' "$(disk_name)"`)).status).toBe(0);
+    expect(keptNames()).toEqual(mesosLogs);
+  }
+});

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, renameSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { backupTasks } from '../../../../src/platforms/zookeeper/tasks/backup/backup-task.js';
+import * as earlierBackups from '../../../../src/platforms/zookeeper/tasks/backup/earlier-backups.js';
 import { localTransport } from '../../../../src/remote/local.js';
 import { testTask } from '../../../support/dcos/task-context.js';
 import { fakePlatform, put, runningMember } from '../../../support/zookeeper/fake-host.js';
@@ -58,7 +59,24 @@ async function backUpBeside(earlier: readonly string[], freeKiB: number, further
   return { result: await task?.check(context), kept: readdirSync(join(home, 'data/succession-backup')) };
 }
 
+/** No server runs here. test/servers/zookeeper-runs/only-copy.test.ts asks real ones. */
+function assumeAllContained(): void {
+  const judge = vi
+    .spyOn(earlierBackups, 'judgeEarlierBackups')
+    .mockImplementation(async (...[, , , names]) => ({ contained: names, others: [] }));
+  onTestFinished(() => judge.mockRestore());
+}
+
+test('a backup stays, also on a full disk, unless the served history is shown to contain it', async () => {
+  expect(await backUpBeside(['0', '1'], 1000)).toMatchObject({
+    result: { evidence: [expect.stringContaining('kept the backup of 0 and 1')] },
+    kept: ['0', '1', '2'],
+  });
+  expect(await backUpBeside(['1'], 0)).toMatchObject({ result: { kind: 'refused' }, kept: ['1'] });
+});
+
 test('an earlier backup that takes the space for a new one is deleted, and the evidence says so', async () => {
+  assumeAllContained();
   expect(await backUpBeside(['1'], 0)).toMatchObject({
     result: { kind: 'done', evidence: [expect.stringContaining('deleted the backup of 1')] },
     kept: ['2'],
@@ -66,12 +84,14 @@ test('an earlier backup that takes the space for a new one is deleted, and the e
 });
 
 test('the new backup stays although a wrong clock has given earlier ones later names', async () => {
+  assumeAllContained();
   expect(await backUpBeside(['3', '4'], 1000)).toMatchObject({ result: { kind: 'done' }, kept: ['2', '4'] });
 });
 
 test.each(['kept-by-recovery', 'zoo.cfg', 'version-2/currentEpoch'])(
   'a disk that a recovery has kept, with the file %s, is never deleted',
   async (sign) => {
+    assumeAllContained();
     expect((await backUpBeside(['0', '1', '3'], 1000, [`0/${sign}`])).kept).toEqual(['0', '2', '3']);
     expect(await backUpBeside(['0'], 0, [`0/${sign}`])).toMatchObject({
       result: { kind: 'refused' },

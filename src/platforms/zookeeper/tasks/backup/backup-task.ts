@@ -12,7 +12,7 @@ import { hostDisk } from '../../../../servers/disk/host-disk.js';
 import { type DiskReading, readDisk } from '../../../../servers/disk/read-disk.js';
 import { spaceLibrary, spaceSchema } from '../../../../servers/examine/free-space.js';
 import { printed, readHost } from '../../../../servers/host/run-script.js';
-import type { Cluster } from '../../cluster-file/cluster-file.js';
+import type { Cluster, ClusterHosts } from '../../cluster-file/cluster-file.js';
 import { hostScript } from '../../observe/host-script.js';
 import { type HostView, hostView } from '../../observe/host-view.js';
 import { dataFile, filesToKeep, largerSnapshot, megabytes, roomFor } from './backup-files.js';
@@ -22,6 +22,9 @@ import { type DiskSite, soleLeader } from '../../../../servers/history/served-hi
 import { diskOwnerOf, diskSiteOf } from '../../observe/disk-site.js';
 import { zookeeperPlatform } from '../../platform.js';
 import { judgeEarlierBackups } from './earlier-backups.js';
+import { movesIn } from '../../../../planner/work/stage-work.js';
+import type { Move } from '../../../../planner/work/move.js';
+import { carryBackup } from './carry-backup.js';
 
 const listDataFiles = shellFile(new URL('./shell/list-data-files.sh', import.meta.url));
 const copyDataFiles = shellFile(new URL('./shell/copy-data-files.sh', import.meta.url), [
@@ -48,7 +51,7 @@ type Attempt =
 export function backupTasks(
   cluster: Cluster,
   transport: Transport,
-  { from, down, size }: Pick<Plan, 'from' | 'down' | 'size'>,
+  { from, down, size, stages = [] }: Pick<Plan, 'from' | 'down' | 'size'> & Partial<Pick<Plan, 'stages'>>,
 ): RunTasks {
   const members = from.map(({ address }) => address).filter((address) => !down.includes(address));
   let attempts: readonly Attempt[] | null = null;
@@ -82,11 +85,42 @@ export function backupTasks(
         made.push(await keepFiles(hosts, host, reading, { run: context.run, members }));
       }
       await listAsServed(hosts, members, made);
+      made.push(...(await onNewMachine({ cluster, transport, signal }, context.run, movesIn(stages), made)));
       attempts = made;
       return { kind: 'done', evidence: made.map(({ evidence }) => evidence) };
     },
   };
   return { beforeRun: () => [task], beforeStage: () => [], afterStage: () => [], afterRun: () => [] };
+}
+
+/** If each member with a backup moves, the first one takes a copy along. */
+async function onNewMachine(
+  hosts: ClusterHosts,
+  run: string,
+  moves: readonly Move[],
+  made: readonly Attempt[],
+): Promise<readonly Attempt[]> {
+  const backups = made.flatMap((attempt) => (attempt.kind === 'kept' ? [attempt.backup] : []));
+  const ofHolders = backups.map(({ host }) => moves.find(({ member }) => member === host));
+  const [[backup], [move]] = [backups, ofHolders];
+  if (backup === undefined || move === undefined || ofHolders.includes(undefined)) return [];
+  const { host } = move.to;
+  const outcome = await carryBackup(
+    hosts,
+    run,
+    viewOf(hosts.cluster, move.member),
+    viewOf(hosts.cluster, host),
+  );
+  return outcome.kind === 'done'
+    ? [
+        {
+          kind: 'kept',
+          backup: { ...backup, host },
+          runs: [],
+          evidence: `${host}: a copy of the backup of ${move.member}`,
+        },
+      ]
+    : [{ kind: 'failed', evidence: `${host}: no backup: ${outcome.reason}` }];
 }
 
 /** If this fails, later runs ask the logs, and keep each backup about which these say nothing. */

@@ -53,6 +53,8 @@ export const hostParsers: readonly Parser[] = [
     files: [
       'servers/host/run-script',
       'servers/host/blocked-ports',
+      'servers/keep/disk-fate',
+      'servers/keep/guard-disk',
       'servers/reboot/reboot-faults',
       'servers/reboot/reboot-host',
       ...inZookeeper(

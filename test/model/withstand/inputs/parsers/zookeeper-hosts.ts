@@ -1,6 +1,6 @@
 // What the scripts on ZooKeeper hosts print, and the files of the servers.
 
-import { examineMasters } from '../../../../../src/platforms/dcos/examine/examine-masters.js';
+import { examineMasters, masterDisk } from '../../../../../src/platforms/dcos/examine/examine-masters.js';
 import { plainRules } from '../../../../../src/platforms/zookeeper/examine/examine-ensemble.js';
 import {
   dataFile,
@@ -296,7 +296,14 @@ export const zookeeperParsers: readonly Parser[] = [
       const request = { depth: 'deep', members: ['a'], added: ['c'] } as const;
       const observeService = async (address: string) => notServing(address);
       await examineMasters(
-        { ...hosts, cluster: testCluster, reach: clientReach(cluster), observeService },
+        {
+          ...hosts,
+          cluster: testCluster,
+          reach: clientReach(cluster),
+          observeService,
+          ownerOf: masterDisk,
+          canRecover: false,
+        },
         { ...request, depth: 'causes' },
       );
       await withOwnUnits(

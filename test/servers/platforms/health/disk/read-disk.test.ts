@@ -46,6 +46,18 @@ const damaged = (zxid: string, kind: string, reason: RegExp, newest: string | nu
 type Files = Record<string, Buffer | string>;
 
 const cases: readonly (readonly [string, Files, object, needed: string])[] = [
+  [
+    'a later log that somebody has compressed',
+    { 'log.100000001': two, 'log.200000001.gz': gzipSync(two), 'log.1.bak': two },
+    { ...damaged('0x100000002', 'unproved', /log\.200000001\.gz can have later/), highestEpoch: 2 },
+    'log.100000001',
+  ],
+  [
+    'a later log without a byte',
+    { 'log.100000001': two, 'log.200000001': '' },
+    { ...whole('0x100000002'), laterFiles: ['log.200000001 (empty)'] },
+    'log.100000001',
+  ],
   ['no files', {}, { disk: { kind: 'empty' } }, ''],
   ['a new server', { 'snapshot.0': snapshot, currentEpoch: '4' }, { disk: { kind: 'empty' } }, 'snapshot.0'],
   [
@@ -260,4 +272,14 @@ test.each([
 ])('the end of the logs shows their newest transaction: %#', async (files, zxid) => {
   const data = folderWith(files);
   expect((await lastLogged(await stoppedDisk(data, data)))?.zxid ?? null).toBe(zxid && BigInt(zxid));
+});
+
+test('a later log among the snapshots is named', async () => {
+  const disk = await stoppedDisk(
+    folderWith({ 'snapshot.0': snapshot, 'log.200000001': two }),
+    folderWith({ 'log.100000001': two }),
+  );
+  expect(await readDisk(disk, { transfer: 'as-needed' })).toMatchObject(
+    damaged('0x100000002', 'unproved', /version-2\/log\.200000001 can/),
+  );
 });

@@ -1,0 +1,161 @@
+import { expect, test } from 'vitest';
+import { completeSnapshot as tree } from '../../../test/support/zookeeper/data-files.js';
+import {
+  dataFolderWith,
+  type Files,
+  logOf,
+  transaction,
+  writes,
+  zxid,
+} from '../../../test/support/zookeeper/history-files.js';
+import { diskBefore } from '../disk/disk-before.js';
+import { type DiskFiles, DiskUnknownError, logStartIn } from '../disk/disk-files.js';
+import { folderDisk } from '../disk/folder-disk.js';
+import { readDisk } from '../disk/read-disk.js';
+import { compareHistory, type HistoryQuestion } from './compare-history.js';
+
+async function diskWith(files: Files): Promise<DiskFiles> {
+  const disk = await folderDisk(dataFolderWith(files), new AbortController().signal);
+  if (disk.kind === 'unknown') throw new Error(disk.reason);
+  const logStarts = Object.entries(files).flatMap(([name, bytes]) => logStartIn(name, Buffer.from(bytes)));
+  return { ...disk, listing: { ...disk.listing, logStarts } };
+}
+
+function ask(disk: DiskFiles, leader: DiskFiles, depth: HistoryQuestion['depth'] = 'all-logs') {
+  const served = {
+    kind: 'served',
+    name: 'zk2',
+    epoch: 3,
+    zxid: zxid(3, 9),
+    disks: [leader],
+    ownNode: '/succession',
+  } as const;
+  return compareHistory({ disk, served: async () => served, mayBeAhead: false, depth });
+}
+
+const early = writes(1, 1, 10);
+const late = logOf(writes(3, 1, 9));
+const usual = { 'snapshot.0': tree, ...logOf(early), ...late };
+const anew = { 'snapshot.0': tree, ...logOf(writes(1, 1, 20, 2_000_000)), ...late };
+const tail = (...more: readonly (readonly [seconds: number, what: string])[]): Files =>
+  logOf(
+    early,
+    ...more.map(([seconds, what], index) =>
+      transaction(zxid(1, 11 + index), 1_001_000 + seconds * 1000, what),
+    ),
+  );
+
+const cases: readonly (readonly [string, disk: Files, leader: Files, kind: string, before?: string])[] = [
+  ['an earlier state', logOf(writes(1, 1, 7)), usual, 'contained'],
+  ['the state of the leader', usual, usual, 'contained'],
+  ['a higher acceptedEpoch', { ...usual, acceptedEpoch: '9' }, usual, 'contained'],
+  [
+    'a clock that was set back',
+    { ...logOf(early), ...logOf(writes(3, 1, 9, 5)) },
+    { ...logOf(early), ...logOf(writes(3, 1, 9, 5)) },
+    'contained',
+  ],
+  [
+    'a skipped end without a write of an application',
+    tail([0, 'open'], [1, '/succession/writes/1'], [2, 'close']),
+    usual,
+    'contained',
+  ],
+  [
+    'a gap that a snapshot of the leader has filled',
+    { ...logOf(writes(1, 1, 4)), 'snapshot.300000004': tree, ...logOf(writes(3, 5, 9)) },
+    usual,
+    'contained',
+  ],
+  ['the unanswered writes of a crashed leader', logOf(writes(1, 1, 900)), usual, 'unconfirmed'],
+  ['those of a leader that was frozen', tail([0, '/a'], [3600, '/b']), usual, 'unconfirmed'],
+  ['a time that the leader has purged', logOf(early), { 'snapshot.300000002': tree, ...late }, 'unknown'],
+  [
+    'a time that the leader has got as a snapshot',
+    logOf(writes(1, 1, 15)),
+    { ...usual, 'snapshot.300000000': tree },
+    'unknown',
+  ],
+  [
+    'a log that the leader has too, but has left behind',
+    logOf(early),
+    { ...logOf(early), 'snapshot.300000004': tree, ...logOf(writes(3, 5, 9)) },
+    'unknown',
+  ],
+  ['a snapshot after its logs', { ...logOf(early), 'snapshot.300000004': tree }, usual, 'unknown'],
+  ['a compressed log', { ...usual, 'log.200000001.gz': 'x' }, usual, 'unknown'],
+  ['rubbish at the end of a log', logOf(early, Buffer.alloc(12), Buffer.from('rubbish')), usual, 'unread'],
+  ['a higher currentEpoch', { ...usual, currentEpoch: '4' }, usual, 'other-history'],
+  ['a later transaction', logOf(writes(3, 1, 10)), usual, 'other-history'],
+  ['a later snapshot', { ...usual, 'snapshot.300000020': tree }, usual, 'other-history'],
+  ['the zxids of a leader that has begun anew', logOf(early), anew, 'other-history'],
+  ['more of these zxids than that leader', logOf(writes(1, 1, 30)), anew, 'other-history'],
+  ['a skipped session that has written', tail([0, 'open'], [1, '/a']), usual, 'other-history'],
+  ['skipped writes of several minutes', tail([0, '/a'], [90, '/b'], [180, '/c']), usual, 'other-history'],
+  ['skipped writes of two epochs', { ...tail([0, '/a']), ...logOf(writes(2, 1, 1)) }, usual, 'other-history'],
+  [
+    'a snapshot among its skipped writes',
+    { ...logOf(writes(1, 1, 30)), 'snapshot.100000014': tree },
+    usual,
+    'other-history',
+  ],
+  [
+    'the log of its time as a standalone server',
+    { ...logOf(writes(0, 1, 5)), 'snapshot.300000000': tree, ...late },
+    usual,
+    'other-history',
+    '0x6',
+  ],
+  [
+    'the new history right behind its own',
+    { ...logOf(early), ...logOf(writes(1, 11, 20, 2_000_000)) },
+    anew,
+    'other-history',
+    '0x10000000b',
+  ],
+];
+
+test.for(cases)('a disk with %s', async ([, own, served, kind, before = null]) => {
+  const [disk, leader] = await Promise.all([diskWith(own), diskWith(served)]);
+  expect(await ask(disk, leader)).toMatchObject(kind === 'contained' ? { kind } : { kind, before });
+  expect((await ask(disk, leader, 'last-transaction')).kind === 'other-history').toBe(
+    kind === 'other-history',
+  );
+});
+
+test.for(cases.filter(([, , , kind]) => kind !== 'contained'))(
+  'no lost answer frees a disk with %s',
+  async ([, own, served]) => {
+    const [disk, leader] = await Promise.all([diskWith(own), diskWith(served)]);
+    for (let [lost, asked] = [0, 1]; lost < asked; lost += 1) {
+      let count = 0;
+      const flaky = (one: DiskFiles): DiskFiles => ({
+        ...one,
+        open: (file, range) => {
+          if (count++ === lost) throw new DiskUnknownError('no answer');
+          return one.open(file, range);
+        },
+      });
+      expect((await ask(flaky(disk), flaky(leader))).kind).not.toBe('contained');
+      asked = count + 1;
+    }
+  },
+);
+
+test.each([1, 700, 1200])('transaction %i is found in a log of 12 MB', async (counter) => {
+  const large = (from: number, to: number) => logOf(writes(1, from, to, 0, `/${'x'.repeat(10_000)}`));
+  expect(await ask(await diskWith(large(counter, counter)), await diskWith(large(1, 1200)))).toEqual({
+    kind: 'contained',
+  });
+});
+
+test.each([5, 11])('a disk before its transaction %i is whole without the later files', async (counter) => {
+  const disk = await diskWith({
+    'snapshot.0': tree,
+    ...logOf(early, writes(3, 5, 9)),
+    'snapshot.300000004': tree,
+  });
+  expect(await readDisk(await diskBefore(disk, zxid(1, counter)), { transfer: 'as-needed' })).toMatchObject({
+    disk: { kind: 'data', last: { zxid: `0x${zxid(1, counter - 1).toString(16)}` } },
+  });
+});

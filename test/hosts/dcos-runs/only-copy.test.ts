@@ -1,0 +1,44 @@
+// Two masters lose ZooKeeper's data while the third is stopped. The files on its disk are the judge.
+// @module-tag long
+
+import { expect, onTestFinished, test } from 'vitest';
+import { reportSchema } from '../../../src/output/report/report.js';
+import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
+import { dcosLab } from '../../support/dcos-lab/dcos-lab.js';
+
+const masters = ['172.31.16.60', '172.31.18.152', '172.31.29.145'] as const;
+const [survivor, ...emptied] = masters;
+const folders = '/var/lib/dcos/exhibitor/zookeeper/*/version-2';
+
+test.skipIf(whyNoHosts() !== null)(
+  'the rebuild of the only master with data needs a consent, and keeps its files',
+  async () => {
+    const lab = await dcosLab({ version: '2.2.0', variant: 'open', profile: 'centos7', masters });
+    onTestFinished(() => lab.end());
+    await lab.on(survivor, "systemctl stop 'dcos-*'");
+    const checksums = async (paths: string) =>
+      (await lab.on(survivor, `find ${paths} -type f -exec cksum {} + | cut -d ' ' -f 1,2`))
+        .trim()
+        .split('\n');
+    const before = await checksums(`${folders} /var/lib/dcos/mesos/master/replicated_log`);
+    for (const command of [
+      'systemctl stop dcos-exhibitor dcos-mesos-master',
+      `rm ${folders}/*`,
+      'systemctl start --no-block dcos-exhibitor dcos-mesos-master',
+    ])
+      await Promise.all(emptied.map((master) => lab.on(master, command)));
+    await expect
+      .poll(async () => (await lab.cli('status')).out, { timeout: 180_000, interval: 3000 })
+      .toContain('Defect (newer-data)');
+
+    const rebuild = ['apply', '--rebuild', survivor, '--yes', '--confirm', 'test', '--ignore', 'audit'];
+    const refused = await lab.cli(...rebuild);
+    expect([refused.status, refused.err]).toEqual([5, expect.stringContaining('--give-up-disk')]);
+    const end = await lab.cli(...rebuild, '--give-up-disk', survivor, '-o', 'json');
+    expect(end.status, end.err).toBe(0);
+
+    const [kept] = reportSchema.parse(JSON.parse(end.out)).keptDisks ?? [];
+    expect(kept).toMatchObject({ host: survivor, history: 'other' });
+    expect(await checksums(`${kept?.folder} ${kept?.logFolder}`)).toEqual(expect.arrayContaining(before));
+  },
+);
