@@ -8,13 +8,13 @@ const journalled = {
   plan: `--platform --current --ensemble --target --replace --replicas --move --add --remove --rebuild --restart --upgrade-to --while-stopped --run-while-stopped --set
     --add-observer --promote --demote --down --gone --leader --spare --candidate --zookeeper --dcos --allow-rebuild --allow-renumber
     --allow-outage --reconfig --faults --recover --from-disk --from-backup --from-folder --take-over --reboot --reboot-limit
-    --allow-damaged-source --no-shortcuts`,
+    --allow-damaged-source --before --no-shortcuts`,
   clusterFile: '--cluster',
   settings: '--tick',
   approvals: '--approve',
   simulation: '--simulate --seed --simulate-faults',
   options:
-    '--no-backup --ignore --clients --pause --notify-command --notify-url --soak --allow-task-loss --clients-ready',
+    '--no-backup --ignore --clients --pause --notify-command --notify-url --soak --allow-task-loss --clients-ready --give-up-disk',
   force: '--force',
 };
 

@@ -66,13 +66,17 @@ function keptByRecoverySection(
   backups: readonly Backup[],
   places: readonly string[],
 ): readonly Section[] {
-  const sources = [...backups.map(({ host }) => ({ host })), ...(recovery?.formerLogs ?? [])];
+  const sources = [...backups.map(({ host }) => ({ host, run })), ...(recovery?.formerData ?? [])];
   return section(
     'Kept disks',
     paragraph(
       `The disks from before the recovery are in ${formatList(places)}. They can have writes that no server has now, so no later run deletes them. To go back to one of them:`,
     ),
-    verbatim(sources.map((source) => spell({ kind: 'restore-backup', run, ...source }, clusterFile))),
+    verbatim(
+      sources.map((source) =>
+        spell({ kind: 'restore-backup', ...source, run: source.run ?? run }, clusterFile),
+      ),
+    ),
     paragraph('When you no longer need them, free their space:'),
     verbatim(backups.map((backup) => removalCommand(backup))),
   );

@@ -69,7 +69,7 @@ function dataAnswer({ verifiedWrites, total, keptDisks = [] }: RunReport): Answe
       more: 'Keep every disk, also of removed members.',
       tone: 'bad',
     };
-  const lookedUp = `${countWords(acknowledged, 'write')} of the run's own probe looked up on ${countWords(members.length, 'member')}.`;
+  const lookedUp = `${countWords(acknowledged, 'write')} of the run’s own probe looked up on ${countWords(members.length, 'member')}.`;
   if (keptDisks.length > 0 && total.acknowledged <= acknowledged) {
     const hosts = formatList([...new Set(keptDisks.map(({ host }) => host))]);
     const isCertain = keptDisks.some(({ history }) => history === 'other');

@@ -98,9 +98,9 @@ export const recoverySchema = z.object({
   leftOut: addresses,
   /** The disks of the survivors when the plan was made. */
   disks: z.array(diskSchema).readonly(),
-  /** The survivors whose older logs have another history, with the value of `--before` that chooses it. Absent: none. */
-  formerLogs: z
-    .array(z.object({ host: address, before: zxidSchema }))
+  /** Backups and older logs with writes that the source lacks, as the values of `--from-disk`, `--from-backup` and `--before`. Absent: none. */
+  formerData: z
+    .array(z.object({ host: address, run: runNameSchema.optional(), before: zxidSchema.optional() }))
     .readonly()
     .optional(),
   /** The leaders when the plan was made. Empty: the quorum was lost. */

@@ -11,13 +11,12 @@ import {
 import { offer } from '../../engine/contract/next-command.js';
 import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
-import { hasRecoveryBetween } from '../../planner/recovery/choose-disk.js';
 import { backupsFolder, backupSubfolder } from '../disk/backups.js';
 import { type DiskOwner, type HostDisk, hostDisk } from '../disk/host-disk.js';
 import { compareHistory } from '../history/compare-history.js';
 import { backupLine, readServedBackups } from '../history/served-backups.js';
 import { type DiskSite, readServedHistory, soleLeader } from '../history/served-history.js';
-import { wasGivenUp } from '../keep/given-up.js';
+import { wasGivenUp, isFromBeforeRecovery } from '../keep/given-up.js';
 import type { CheckedMember } from './read-server.js';
 
 /** Where the writes are. `backup`: null for the disk of `host` itself. `before`: for `recover --before`. */
@@ -173,9 +172,9 @@ async function backupFindings(
   const subfolder = backupSubfolder(name);
   const disk = await hostDisk(ports, owner, subfolder);
   if (disk.kind === 'unknown') return notRead(disk.reason);
-  const epoch = disk.listing.files.reduce((most, { zxid }) => Math.max(most, Number(zxid >> 32n)), 0);
-  // With a recovery, the operator has chosen the data.
-  if (hasRecoveryBetween(epoch, own.listing.currentEpoch)) return [];
+  const history = await served();
+  const present = history.kind === 'served' ? (history.disks[0] ?? own) : own;
+  if (isFromBeforeRecovery(disk, present)) return [];
   const answer = await compareHistory({
     disk,
     served,

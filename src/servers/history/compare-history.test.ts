@@ -90,6 +90,12 @@ const cases: readonly (readonly [string, disk: Files, leader: Files, kind: strin
   ['a later snapshot', { ...usual, 'snapshot.300000020': tree }, usual, 'other-history'],
   ['the zxids of a leader that has begun anew', logOf(early), anew, 'other-history'],
   ['more of these zxids than that leader', logOf(writes(1, 1, 30)), anew, 'other-history'],
+  [
+    'a skipped write before the session of a run',
+    tail([0, '/a'], [1, 'open'], [2, '/succession/lock']),
+    usual,
+    'other-history',
+  ],
   ['a skipped session that has written', tail([0, 'open'], [1, '/a']), usual, 'other-history'],
   ['skipped writes of several minutes', tail([0, '/a'], [90, '/b'], [180, '/c']), usual, 'other-history'],
   ['skipped writes of two epochs', { ...tail([0, '/a']), ...logOf(writes(2, 1, 1)) }, usual, 'other-history'],

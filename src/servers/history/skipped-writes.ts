@@ -42,14 +42,16 @@ export async function skippedWrites(
       return 'next';
     }
     seen.first ??= zxid;
-    const isWrite = isWriteOfApplication(content, ownNode);
+    const paths = writtenPaths(content);
+    const isWrite = paths.some((path) => !`${path}/`.startsWith(`${ownNode}/`));
     if ((isWrite || found.writes > 0) && at > (moments.at(-1) ?? -Infinity) + apartMs) moments.push(at);
     if (opensSession(content)) sessionStarts.set(sessionIn(content), at);
     const { previous = zxid } = seen;
+    // A client writes only after the start of its session, and all before that, was committed.
+    const hasNewSession = paths.length > 0 && (sessionStarts.get(sessionIn(content)) ?? at) < at;
     found.areAcknowledged =
       moments.length >= 3 ||
-      // A client writes only after the start of its session was committed.
-      (isWrite && (after === 0n || (sessionStarts.get(sessionIn(content)) ?? at) < at)) ||
+      ((isWrite || found.writes > 0) && (hasNewSession || after === 0n)) ||
       // A new leader commits all earlier transactions, and a serving member takes snapshots only of committed ones.
       (found.writes > 0 && (previous >> 32n !== zxid >> 32n || snapshots.includes(previous)));
     found.writes += Number(isWrite);
@@ -67,10 +69,9 @@ export async function skippedWrites(
   };
 }
 
-function isWriteOfApplication(content: Buffer, ownNode: string): boolean {
-  return znodeChanges(content).some(
-    (change) =>
-      !(change.kind === 'count' && change.counter === 'children') &&
-      !`${change.path}/`.startsWith(`${ownNode}/`),
+/** Without the parent of a new znode. */
+function writtenPaths(content: Buffer): readonly string[] {
+  return znodeChanges(content).flatMap((change) =>
+    change.kind === 'count' && change.counter === 'children' ? [] : [change.path],
   );
 }

@@ -4,7 +4,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { logFile, recordOf } from './data-files.js';
+import { recordOf } from './data-files.js';
+import { logHeader } from '../../../src/servers/disk/formats/log-format.js';
 
 export type Files = Record<string, Buffer | string>;
 
@@ -36,7 +37,13 @@ export function writes(
 
 /** A log with the name that its first record demands. */
 export function logOf(...records: readonly Buffer[]): Files {
-  return { [`log.${Buffer.concat(records).readBigInt64BE(24).toString(16)}`]: logFile(...records) };
+  return {
+    [`log.${Buffer.concat(records).readBigInt64BE(24).toString(16)}`]: Buffer.concat([
+      logHeader,
+      ...records,
+      Buffer.alloc(100),
+    ]),
+  };
 }
 
 /** A `dataDir` that ends with the test. */

@@ -25,7 +25,7 @@ import {
 } from '../../contract/recovery-request.js';
 import type { AnsweringHost } from './read-hosts.js';
 import { readFolder, type ReadingHosts, readOnHost, sourceFacts } from './read-sources.js';
-import { findPassedOver, type PassedOver } from './passed-over.js';
+import { findPassedOver, type PassedOver, holderWords } from './passed-over.js';
 
 type FoundSource =
   | { readonly kind: 'found'; readonly source: RecoverySource; readonly content: DiskContent }
@@ -55,13 +55,18 @@ export async function findSource(
   const { source } = found;
   if (source.integrity?.kind === 'damaged' && !search.request.overrides.includes('--allow-damaged-source'))
     return damagedSource(search, found, source.integrity.damage);
-  const passedOver = await findPassedOver(hosts.cluster, source, search.survivors);
+  const passedOver = await findPassedOver(hosts, source, search.survivors);
   const rival = passedOver.find(({ kind }) => kind === 'other-history');
   if (source.kind !== 'best-disk' || rival === undefined) return { ...found, passedOver };
-  const message = `the disk of ${source.host} ranks first, but ${rival.host} has another history: ${rival.reason}. So you must choose the disk`;
-  const older = passedOver.flatMap(({ host, before }) =>
-    before === null ? [] : [option(search, { kind: 'disk', host, before }, `use the older logs of ${host}`)],
-  );
+  const message = `the disk of ${source.host} ranks first, but ${holderWords(rival)} has another history: ${rival.reason}. So you must choose the disk`;
+  const older = passedOver.flatMap((passed) => {
+    const part = { host: passed.host, before: passed.before ?? undefined };
+    if (passed.backup !== null)
+      return [option(search, { kind: 'backup', run: passed.backup, ...part }, `use ${holderWords(passed)}`)];
+    return passed.before === null
+      ? []
+      : [option(search, { kind: 'disk', ...part }, `use the older logs of ${passed.host}`)];
+  });
   return refusal(search, message, [], [...older, ...sourceOptions(search)]);
 }
 

@@ -1,22 +1,31 @@
-// Finds the transactions of the survivors that the source of a recovery lacks, although its last zxid is not lower.
+// Finds the transactions of the survivors and their backups that the source of a recovery lacks.
 //
 // Example: zk2 and zk3 were reverted to 0x100000067, and have begun epoch 2. zk1 has 0x100000260. The disk of zk2 is whole
 // and ranks first, but lacks 505 transactions.
 
 import { ownNode } from '../../../clients/zookeeper/access.js';
 import type { Address } from '../../../model/ensemble.js';
-import { isUsable } from '../../../planner/recovery/choose-disk.js';
+import { isUsable, maxRecoveryEpoch } from '../../../planner/recovery/choose-disk.js';
 import type { RecoverySource } from '../../../planner/recovery/recovery.js';
-import { recoverySourceWords } from '../../../planner/recovery/recovery-wording.js';
 import { newestFirst, sizeOf } from '../../../servers/disk/disk-files.js';
-import { compareHistory, type NotContained } from '../../../servers/history/compare-history.js';
-import { wasGivenUp } from '../../../servers/keep/given-up.js';
-import type { Cluster } from '../cluster-file/cluster-file.js';
+import {
+  compareHistory,
+  type NotContained,
+  type HistoryQuestion,
+} from '../../../servers/history/compare-history.js';
+import { wasGivenUp, isFromBeforeRecovery } from '../../../servers/keep/given-up.js';
+import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { clientReach } from '../observe/host-view.js';
 import type { AnsweringHost } from './read-hosts.js';
+import { hostDisk } from '../../../servers/disk/host-disk.js';
+import { backupSubfolder } from '../../../servers/disk/backups.js';
+import { diskOwnerOf } from '../observe/disk-site.js';
+import { compact } from '../../../model/compact.js';
 
 export interface PassedOver extends NotContained {
   readonly host: Address;
+  /** The name of a backup on `host`. Null: its disk. */
+  readonly backup: string | null;
 }
 
 /** Clients wait meanwhile, and the recovery keeps every file anyway. */
@@ -24,7 +33,7 @@ const maxReadBytes = 256 * 1024 ** 2;
 
 /** Read-only; never throws because of a host. */
 export async function findPassedOver(
-  cluster: Cluster,
+  hosts: ClusterHosts,
   source: RecoverySource,
   survivors: readonly AnsweringHost[],
 ): Promise<readonly PassedOver[]> {
@@ -32,39 +41,85 @@ export async function findPassedOver(
   const isPresentDisk =
     (source.kind === 'disk' || source.kind === 'best-disk') && source.before === undefined;
   const chosen = isPresentDisk ? usable.find(({ address }) => address === source.host) : undefined;
-  const answers = survivors.map(async (survivor): Promise<readonly PassedOver[]> => {
+  const ofDisks = survivors.map(async (survivor): Promise<readonly PassedOver[]> => {
     const disk = survivor.content.at;
     // Otherwise the question is only whether its own older logs lead to the tree of the others.
     const isRival = chosen !== undefined && chosen !== survivor;
     const others = isRival ? [chosen] : usable.filter((other) => other !== survivor);
-    if (others.length === 0) return [];
-    const served = {
-      kind: 'served',
-      name: recoverySourceWords(source),
-      epoch: null,
-      zxid: 0n,
-      disks: others.map(({ content }) => content.at),
-      ownNode: ownNode(clientReach(cluster)),
-    } as const;
+    const isSource = source.kind === 'disk' && source.host === survivor.address && !isPresentDisk;
+    if (others.length === 0 || isSource) return [];
     const depth =
       sizeOf(newestFirst(disk.listing.files, 'log')) > maxReadBytes ? 'last-transaction' : 'all-logs';
     const answer = await compareHistory({
       disk,
-      served: () => Promise.resolve(served),
+      served: historyOn(hosts, others, 0),
       mayBeAhead: true,
       depth,
     });
     if (answer.kind === 'contained' || answer.kind === 'unknown' || wasGivenUp(disk, answer)) return [];
     // The plan names the damage of a disk already.
     if (answer.kind === 'unread' && survivor.content.damage !== null) return [];
-    return isRival || answer.before !== null ? [{ ...answer, host: survivor.address }] : [];
+    return isRival || answer.before !== null ? [{ ...answer, host: survivor.address, backup: null }] : [];
   });
-  return (await Promise.all(answers)).flat();
+  // The refusal of a damaged source has offered all backups.
+  const ofBackups =
+    chosen?.content.damage === null ? passedOverBackups(hosts, chosen, survivors) : Promise.resolve([]);
+  return (await Promise.all([...ofDisks, ofBackups])).flat();
+}
+
+/** `epoch`: the one that follows their last transaction. With 0, a later transaction than theirs gets no answer. */
+function historyOn(
+  { cluster }: ClusterHosts,
+  holders: readonly AnsweringHost[],
+  epoch: number,
+): HistoryQuestion['served'] {
+  const disks = holders.map(({ content }) => content.at);
+  return () =>
+    Promise.resolve({
+      kind: 'served',
+      name: 'the source',
+      epoch,
+      zxid: BigInt(epoch) << 32n,
+      disks,
+      ownNode: ownNode(clientReach(cluster)),
+    });
+}
+
+/** Reads each backup on one host. */
+async function passedOverBackups(
+  hosts: ClusterHosts,
+  chosen: AnsweringHost,
+  survivors: readonly AnsweringHost[],
+): Promise<readonly PassedOver[]> {
+  const holders = new Map(
+    survivors.flatMap(({ content, view }) =>
+      content.at.backups.flatMap(({ name, givenUp }) => (givenUp === null ? [[name, view] as const] : [])),
+    ),
+  );
+  const served = historyOn(hosts, [chosen], maxRecoveryEpoch);
+  const found: PassedOver[] = [];
+  for (const [backup, view] of holders) {
+    const disk = await hostDisk(hosts, diskOwnerOf(view), backupSubfolder(backup));
+    if (disk.kind === 'unknown' || isFromBeforeRecovery(disk, chosen.content.at)) continue;
+    const answer = await compareHistory({ disk, served, mayBeAhead: true, depth: 'last-transaction' });
+    if (answer.kind === 'other-history') found.push({ ...answer, host: view.address, backup });
+  }
+  return found;
+}
+
+/** `zk1`, `the backup RUN on zk1`. */
+export function holderWords({ host, backup }: PassedOver): string {
+  return backup === null ? host : `the backup ${backup} on ${host}`;
 }
 
 /** A sentence for the plan. */
-export function passedOverNote({ host, kind, reason, before }: PassedOver): string {
-  const option = `--from-disk ${host}${before === null ? '' : ` --before ${before}`}`;
+export function passedOverNote(passed: PassedOver): string {
+  const { host, backup, kind, reason, before } = passed;
+  const options = compact([
+    backup !== null && `--from-backup ${backup}`,
+    `--from-disk ${host}`,
+    before !== null && `--before ${before}`,
+  ]);
   const has = kind === 'other-history' ? 'has another history' : 'can have further writes';
-  return `The disk of ${host} ${has}${before === null ? '' : ' in its older logs'}: ${reason}. The source for these data is ${option}.`;
+  return `Not recovered: ${holderWords(passed)} ${has}${before === null ? '' : ' in its older logs'}: ${reason}. The source for these data is ${options.join(' ')}.`;
 }

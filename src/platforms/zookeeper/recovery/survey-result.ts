@@ -49,14 +49,18 @@ export function surveyResult(
   const { faults, hints } = readinessOf([...epochFaults(highestEpoch), ...problems]);
   if (faults.length > 0)
     return withDisks(notReady(faults, 'hosts that are ready for the recovery'), survivors);
-  const formerLogs = passedOver.flatMap(({ host, before }) => (before === null ? [] : [{ host, before }]));
+  const formerData = passedOver.flatMap(({ host, backup, before }) =>
+    before === null && backup === null
+      ? []
+      : [{ host, ...(backup !== null && { run: backup }), ...(before !== null && { before }) }],
+  );
   const recovery = {
     source,
     gone,
     survivors: survivors.map(({ address }) => address),
     leftOut,
     disks: survivors.map((host) => host.content.disk),
-    ...(formerLogs.length > 0 && { formerLogs }),
+    ...(formerData.length > 0 && { formerData }),
     leaders,
     highestEpoch,
     takesOver,
