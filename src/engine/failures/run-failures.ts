@@ -92,11 +92,17 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
     ],
   },
   'wrong-member': {
-    meaning: 'A running server reports another id or server list than this stage gave it.',
-    cause: 'It was started with another file, or it did not read the new one.',
+    meaning:
+      'A running server reports another id or server list than this stage gave it. If the run has started that server with a wrong list, it stops the server, and says so. It does not stop a pod, a member that the quorum needs, or one that has the list from before the stage.',
+    cause:
+      'It was started with another file, or it did not read the new one. Or its start writes `zoo.cfg`, as a new container does from `ZOO_SERVERS`.',
     responsible: 'cluster',
     evidence: 'The id or the list that the server reports.',
-    remedy: ['Find out what started it, and with which file.', 'Start it with the right file, and resume.'],
+    remedy: [
+      'Find out what started it, and with which file.',
+      'Start it with the right file, and resume.',
+      'If it can have served alone or in another ensemble, rebuild it instead: its data can have writes that the other members lack.',
+    ],
   },
   'wrong-version': {
     meaning: 'In an upgrade, a server reports another version of ZooKeeper than the stage expects.',

@@ -56,6 +56,7 @@ import { rollbackObstacle } from './rollback-obstacle.js';
 import { planRollback } from './undo-stage.js';
 import { emptyMemory } from '../loop/memory.js';
 import { holdDuringFirstTasks } from '../loop/overlap.js';
+import { stopWrongServers } from '../loop/stop-wrong-servers.js';
 
 /** What the caller provides for a run. The lifecycle adds the journal and takes the lock. */
 export interface RunPorts extends Omit<Run, 'log' | 'lock'> {
@@ -321,8 +322,28 @@ function reopen(
   return withUnfinishedRun(ports, folder, async (before) => {
     const mark = await readMark(folder);
     const isUnbegun = mark === 'none' && !hasChangedCluster(before);
-    const early = isUnbegun ? await unbegun(before) : null;
+    const early = isUnbegun ? await unbegun(before) : await stopWrongStart(ports, { folder, before, mark });
     return early ?? retakeLock(ports, { folder, before, mark }, work);
+  });
+}
+
+/**
+ * The last process can have died after it started a server with a wrong server list. This comes before the lock and the write
+ * probe, because both could talk to that server. Null: there is none.
+ */
+async function stopWrongStart(
+  ports: RunPorts,
+  { folder, before, mark }: StoredRun,
+): Promise<LifecycleEnd | null> {
+  // With a copy of the folder, another process can be working on the run.
+  if (mark !== 'own') return null;
+  const { lock: _, ...withoutLock } = ports;
+  const failure = await stopWrongServers(withoutLock, before);
+  if (failure === null) return null;
+  const { journal, log } = await openLog(ports, folder.journal, before);
+  return withJournalClosed(journal, async () => {
+    await log.append({ kind: 'run-resumed', ...aboutProcess(ports) });
+    return stopBeforeLock(log, await withWaysOn(ports, log.state(), failure));
   });
 }
 

@@ -30,6 +30,7 @@ import { runStage } from './run-stage.js';
 import { watchingDependent } from './watch-dependent.js';
 import { withWaysOn } from './ways-on.js';
 import { withFormerMachine } from '../observe/move-state.js';
+import { stopWrongServers } from './stop-wrong-servers.js';
 
 const finished: RunEnd = { kind: 'finished' };
 
@@ -77,6 +78,17 @@ async function runAndVerify(run: Run, memory: Memory): Promise<RunEnd> {
   return lock.kind === 'finished' ? verifyWrites(run) : lock;
 }
 
+/** A run that does not finish leaves no server running that it has started with a wrong server list. */
+export async function withoutWrongServers(run: Run, end: RunEnd): Promise<RunEnd> {
+  if (end.kind === 'finished' || end.kind === 'lock-lost') return end;
+  const failure = await stopWrongServers(
+    run,
+    run.log.state(),
+    end.kind === 'stopped' ? end.failure : undefined,
+  );
+  return failure === null ? end : { kind: 'stopped', failure };
+}
+
 async function runStages(run: Run, memory: Memory): Promise<RunEnd> {
   const { plan, undoes } = run.log.state();
   // A stage that a rollback undoes gets no further steps and no tasks.
@@ -109,14 +121,17 @@ async function runWithTasks(
   const prepared: Prepared = isOpen
     ? await prepareStage(given, stage, memory)
     : { kind: 'ready', run: given };
-  if (prepared.kind === 'ended') return prepared.end;
+  if (prepared.kind === 'ended') return withoutWrongServers(given, prepared.end);
   const { run } = prepared;
   const tasksAfter = run.runTasks?.afterStage(stage, next?.ensemble ?? null) ?? [];
   const defersStability = tasksAfter.every((task) => task.isAboutClients) && beginsWithCopy(next);
   return checkDuringLastGate(run, tasksAfter, async ({ tasks, lastGateRun }) => {
     const end = isOpen ? await runStage(run, { stage, memory, lastGateRun, defersStability }) : finished;
-    if (end.kind !== 'finished') return explained(run, stage, end);
-    return runTasks(run, stage, { when: 'after-stage', stage: stage.number }, tasks);
+    if (end.kind !== 'finished') return explained(run, stage, await withoutWrongServers(run, end));
+    return withoutWrongServers(
+      run,
+      await runTasks(run, stage, { when: 'after-stage', stage: stage.number }, tasks),
+    );
   });
 }
 

@@ -13,7 +13,7 @@ import { type GateResult, waitForGate } from '../gate/wait-for-gate.js';
 import { writing } from '../journal/journal.js';
 import { areWritesVerified, hasBegunToStop } from '../journal/run-state.js';
 import { describeHolder, heldLock, unanswered } from '../lock/held-lock.js';
-import { leaveCluster, runTasks } from '../loop/run-plan.js';
+import { leaveCluster, runTasks, withoutWrongServers } from '../loop/run-plan.js';
 import { withCauses } from '../observe/failure-causes.js';
 import { pausedBy, recordEnd, type Run, type RunEnd } from '../run/run.js';
 import { verifyWrites } from '../tasks/verify-writes.js';
@@ -37,7 +37,10 @@ export async function executeRecovery(run: RecoveryRun): Promise<RunEnd> {
     { when: 'before-stage', stage: stage.number },
     await tasksUntilStart(run, stage),
   );
-  const end = started.kind === 'finished' ? await afterStart(run, stage) : started;
+  const end = await withoutWrongServers(
+    run,
+    started.kind === 'finished' ? await afterStart(run, stage) : started,
+  );
   if (end.kind === 'finished' || end.kind === 'lock-lost') return end;
   return recordEnd(
     run,

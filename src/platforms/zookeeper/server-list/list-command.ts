@@ -116,6 +116,7 @@ function differenceIn(
 ): string | null {
   const list = listOf(cluster, address, files);
   if (list.kind !== 'list') return list.reason;
+  if (list.servers.length === 0 && planned.length > 0) return `${address} has no server list`;
   const roles = ['participant', 'observer'] as const;
   if (!roles.every((role) => sameEnsemble(withRole(list.servers, role), withRole(planned, role))))
     return `${address} has the server list ${describeEnsemble(list.servers)}, not ${describeEnsemble(planned)}`;
