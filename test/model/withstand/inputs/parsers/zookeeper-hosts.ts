@@ -42,6 +42,7 @@ import {
   formerFiles,
   readSaved,
 } from '../../../../../src/platforms/zookeeper/reconfiguration/restart-server.js';
+import { passwordLoginsOn } from '../../../../../src/platforms/zookeeper/security/password-logins.js';
 
 const file = parseClusterFile(
   JSON.stringify({
@@ -383,6 +384,12 @@ export const zookeeperParsers: readonly Parser[] = [
     files: inZookeeper('observe/ownership'),
     seeds: [linesOf('configurationFolder=a:b 755', 'configuration=a:b 644', 'data=a:b 700', 'log=')],
     parse: async (text) => quote(...Object.values(await ownershipOn(hostsWith(text), ['a']))),
+  },
+  {
+    name: 'passwords in a JAAS file',
+    files: inZookeeper('security/password-logins'),
+    seeds: [linesOf('options+=java.security.auth.login.config=/jaas␊', 'hasPasswords=yes')],
+    parse: (text) => passwordLoginsOn(hostsWith(text), host, new Map()),
   },
   {
     name: 'options and version of Java',
