@@ -16,6 +16,7 @@ import { zooCfgOf } from '../../support/zookeeper/observer.js';
 const members = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
 const folder = mkdtempSync(join(tmpdir(), 'succession-logins-'));
 const jaas = `-Djava.security.auth.login.config=${folder}/jaas.conf`;
+const java = execFileSync('sh', ['-c', 'command -v java'], { encoding: 'utf8' }).trim();
 let place: TestLab;
 
 /** What ZooKeeper's own client prints. Debian's package has the jars of its command line. */
@@ -23,7 +24,7 @@ async function client(member: string, ...command: readonly string[]): Promise<st
   const { classPath } = await distributionFor(null);
   const server = ['-server', clientReach(place.lab.cluster).dial(member)];
   const words = [jaas, '-cp', classPath, 'org.apache.zookeeper.ZooKeeperMain', ...server, ...command];
-  return execFileSync('java', words, { encoding: 'utf8', stdio: 'pipe', timeout: 60_000 });
+  return execFileSync(java, words, { encoding: 'utf8', stdio: 'pipe', timeout: 60_000 });
 }
 
 beforeAll(async () => {
@@ -32,7 +33,6 @@ beforeAll(async () => {
     join(folder, 'jaas.conf'),
     `Server { ${module} user_kafka="word"; };\nClient { ${module} username="kafka" password="word"; };\n`,
   );
-  const java = execFileSync('sh', ['-c', 'command -v java'], { encoding: 'utf8' }).trim();
   const provider = '-Dzookeeper.authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider';
   mkdirSync(join(folder, 'bin'));
   writeFileSync(join(folder, 'bin/java'), `#!/bin/sh\nexec ${java} ${jaas} ${provider} "$@"\n`, {
