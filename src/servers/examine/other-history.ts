@@ -158,7 +158,7 @@ async function backupFindings(
   own: HostDisk,
   { name, isKept, givenUp }: HostDisk['backups'][number],
 ): Promise<readonly MemberFinding[]> {
-  const { ports, served, servedBackups } = search;
+  const { ports, served, servedNow, servedBackups } = search;
   const { address: host } = owner;
   if (givenUp !== null || (await servedBackups()).includes(backupLine(name, host))) return [];
   const notRead = (reason: string): readonly MemberFinding[] => [
@@ -175,12 +175,11 @@ async function backupFindings(
   const history = await served();
   const present = history.kind === 'served' ? (history.disks[0] ?? own) : own;
   if (isFromBeforeRecovery(disk, present)) return [];
-  const answer = await compareHistory({
-    disk,
-    served,
-    mayBeAhead: false,
-    depth: isKept ? 'listing' : 'last-transaction',
-  });
+  // A run can be writing its backup now.
+  const question = isKept
+    ? ({ served, depth: 'listing' } as const)
+    : ({ served: servedNow, depth: 'last-transaction' } as const);
+  const answer = await compareHistory({ disk, mayBeAhead: false, ...question });
   if (answer.kind === 'unread') return notRead(answer.reason);
   if (answer.kind !== 'other-history') return [];
   const seen = `the ensemble has begun anew or gone back, and the backup ${disk.dataFolder}/${subfolder} on ${host} has its former data: ${answer.reason}`;

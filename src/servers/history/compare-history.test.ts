@@ -68,6 +68,7 @@ const cases: readonly (readonly [string, disk: Files, leader: Files, kind: strin
     'contained',
   ],
   ['the unanswered writes of a crashed leader', logOf(writes(1, 1, 900)), usual, 'unconfirmed'],
+  ['a skipped write of an application beside our znodes', tail([0, '/succession/app']), usual, 'unconfirmed'],
   ['those of a leader that was frozen', tail([0, '/a'], [3600, '/b']), usual, 'unconfirmed'],
   ['a time that the leader has purged', logOf(early), { 'snapshot.300000002': tree, ...late }, 'unknown'],
   [

@@ -43,7 +43,7 @@ export async function skippedWrites(
     }
     seen.first ??= zxid;
     const paths = writtenPaths(content);
-    const isWrite = paths.some((path) => !`${path}/`.startsWith(`${ownNode}/`));
+    const isWrite = paths.some((path) => !isOwnPath(path, ownNode));
     if ((isWrite || found.writes > 0) && at > (moments.at(-1) ?? -Infinity) + apartMs) moments.push(at);
     if (opensSession(content)) sessionStarts.set(sessionIn(content), at);
     const { previous = zxid } = seen;
@@ -67,6 +67,14 @@ export async function skippedWrites(
     writes: found.writes,
     areAcknowledged: found.areAcknowledged || hasSnapshot,
   };
+}
+
+/** `security.node` can name a parent that applications use too. */
+function isOwnPath(path: string, ownNode: string): boolean {
+  return (
+    path.startsWith(ownNode) &&
+    /^\/(?:lock$|backups$|writes(?:\/|$)|process-|round-trip-)|^$/.test(path.slice(ownNode.length))
+  );
 }
 
 /** Without the parent of a new znode. */
