@@ -15,7 +15,7 @@ test.skipIf(whyNoHosts() !== null)(
   async () => {
     const lab = await dcosLab({ version: '2.2.0', variant: 'open', profile: 'centos7', masters });
     onTestFinished(() => lab.end());
-    await lab.on(survivor, "systemctl stop 'dcos-*'");
+    await lab.on(survivor, 'systemctl stop dcos-exhibitor dcos-mesos-master');
     const checksums = async (paths: string) =>
       (await lab.on(survivor, `find ${paths} -type f -exec cksum {} + | cut -d ' ' -f 1,2`))
         .trim()
