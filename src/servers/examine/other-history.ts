@@ -15,7 +15,7 @@ import { backupsFolder, backupSubfolder } from '../disk/backups.js';
 import { type DiskOwner, type HostDisk, hostDisk } from '../disk/host-disk.js';
 import { compareHistory } from '../history/compare-history.js';
 import { backupLine, readServedBackups } from '../history/served-backups.js';
-import { type DiskSite, readServedHistory, soleLeader } from '../history/served-history.js';
+import { type DiskSite, readServedHistory, servingLeader } from '../history/served-history.js';
 import { wasGivenUp, isFromBeforeRecovery } from '../keep/given-up.js';
 import type { CheckedMember } from './read-server.js';
 
@@ -70,7 +70,7 @@ export async function otherHistoryFindings(
   services: readonly ServiceObservation[],
   depth: ExamRequest['depth'],
 ): Promise<readonly MemberFinding[]> {
-  const leader = soleLeader(services)?.address;
+  const leader = servingLeader(services)?.address;
   if (leader === undefined) return [];
   const owners = new Map(members.map((member) => [member.address, ownerOf(member)]));
   const site = { ...ports, ownerOf: (address: Address) => owners.get(address) };

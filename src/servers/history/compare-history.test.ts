@@ -120,6 +120,13 @@ const cases: readonly (readonly [string, disk: Files, leader: Files, kind: strin
     'other-history',
     '0x10000000b',
   ],
+  [
+    'both histories in one log',
+    logOf(early, writes(1, 11, 20, 2_000_000)),
+    anew,
+    'other-history',
+    '0x10000000b',
+  ],
 ];
 
 test.for(cases)('a disk with %s', async ([, own, served, kind, before = null]) => {
@@ -149,8 +156,9 @@ test.for(cases.filter(([, , , kind]) => kind !== 'contained'))(
   },
 );
 
+const large = (from: number, to: number) => logOf(writes(1, from, to, 0, `/${'x'.repeat(10_000)}`));
+
 test.each([1, 700, 1200])('transaction %i is found in a log of 12 MB', async (counter) => {
-  const large = (from: number, to: number) => logOf(writes(1, from, to, 0, `/${'x'.repeat(10_000)}`));
   expect(await ask(await diskWith(large(counter, counter)), await diskWith(large(1, 1200)))).toEqual({
     kind: 'contained',
   });

@@ -10,7 +10,7 @@ import { countWords } from '../../model/wording.js';
 import { transactionWords } from '../../planner/recovery/recovery-wording.js';
 import { isEmptyTree } from '../disk/disk-content.js';
 import { type DiskFiles, newestFirst, zxidText } from '../disk/disk-files.js';
-import type { TransactionMark } from '../disk/formats/log-format.js';
+import type { TransactionMark, RecordRun } from '../disk/formats/log-format.js';
 import { lastLogged } from '../disk/log-ends.js';
 import { type DiskUnknown, unknownBecause } from '../disk/read-disk.js';
 import { counterOf } from '../disk/transaction-chain.js';
@@ -18,6 +18,7 @@ import { findTransaction, hasNeverHadZnodes, type Skipped } from './find-transac
 import type { ServedHistory } from './served-history.js';
 import { skippedWrites } from './skipped-writes.js';
 import { type LogOutline, outlineOf, type Stretch } from './stretches.js';
+import { visitRecords } from '../disk/log-records.js';
 
 export interface NotContained {
   /**
@@ -161,9 +162,27 @@ async function stretchAnswer(comparison: Comparison, { last, runs }: Stretch): P
   const suspects = runs.filter(({ first }) => isSuspect(first, comparison.served));
   for (const run of suspects.toReversed().slice(0, maxSuspectRuns)) {
     const answer = await transactionAnswer(comparison, run.first);
-    if (answer.kind === 'other-history' || answer.kind === 'unread') return { ...answer, last: run.last };
+    if (answer.kind === 'unread') return { ...answer, last: run.last };
+    if (answer.kind === 'other-history') return { ...answer, last: await lastOfOwnHistory(comparison, run) };
   }
   return ofEnd;
+}
+
+/** A server that has joined without a restart goes on in the same log. Its own history ends where the time of the other one begins. */
+async function lastOfOwnHistory(
+  { disk, served }: Comparison,
+  { first, last }: RecordRun,
+): Promise<TransactionMark> {
+  const ofFirst = await findTransaction(served, first, 'logged');
+  if (ofFirst.kind !== 'differs' || (await findTransaction(served, last, 'logged')).kind !== 'found')
+    return last;
+  let own = first;
+  await visitRecords(disk, first.zxid, ({ zxid, at }) => {
+    if (zxid > first.zxid && at >= ofFirst.other.at) return 'stop';
+    own = { zxid, at };
+    return 'next';
+  });
+  return own;
 }
 
 async function transactionAnswer(comparison: Comparison, mark: TransactionMark): Promise<HistoryAnswer> {

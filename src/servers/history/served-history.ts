@@ -35,7 +35,7 @@ export interface ServedHistory<Files extends DiskFiles = DiskFiles> {
 }
 
 /** The one leader, or the server of an ensemble of one. A member of a larger one that runs standalone serves nobody's history. */
-export function soleLeader(services: readonly ServiceObservation[]): ServiceObservation | undefined {
+export function servingLeader(services: readonly ServiceObservation[]): ServiceObservation | undefined {
   const leaders = services.filter(
     ({ mode }) => mode === 'leader' || (mode === 'standalone' && services.length === 1),
   );
@@ -48,7 +48,7 @@ export async function readServedHistory(
   members: readonly Address[],
 ): Promise<ServedHistory<HostDisk> | DiskUnknown> {
   const services = await Promise.all(members.map(site.observeService));
-  const leader = soleLeader(services);
+  const leader = servingLeader(services);
   if (leader?.zxid == null) return { kind: 'unknown', reason: 'no single leader answers' };
   const voters = [leader, ...services.filter(({ mode }) => mode === 'follower')];
   const owners = voters.flatMap(({ address }) => site.ownerOf(address) ?? []);

@@ -12,7 +12,7 @@ import { type DiskFate, diskFate, type DiskInStep, fateOfDoubt } from './disk-fa
 import { setAsideLibrary } from './set-aside.js';
 
 const keepFilesFile = shellFile(new URL('./shell/keep-files.sh', import.meta.url), [
-  'name',
+  'disk',
   'how',
   'given_up',
 ]);
@@ -110,7 +110,7 @@ async function keepFiles(
   fate: Extract<DiskFate, { readonly kind: 'keep' }>,
 ): Promise<DiskFate> {
   const { kept, givenUp } = fate;
-  const inputs = { name: kept.name, how: use === 'empty' ? 'link' : 'copy', given_up: givenUp };
+  const inputs = { disk: kept.name, how: use === 'empty' ? 'link' : 'copy', given_up: givenUp };
   // Two minutes, and 10 MB/s.
   const timeoutMs = 120_000 + kept.bytes / 10_000;
   const answer = await runHostScript(site, owner.dial, owner.script(setAsideLibrary, keepFilesFile(inputs)), {

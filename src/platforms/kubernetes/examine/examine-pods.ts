@@ -31,7 +31,7 @@ import { remedyInPod, withPodRemedy } from './pod-remedies.js';
 import { resizeObstacle, wrongPodFinding } from './resize-obstacles.js';
 import { setObstacles, sizeRemedy } from './set-obstacles.js';
 import { plannedPodDisks } from '../actions/keep-pod-disks.js';
-import { soleLeader } from '../../../servers/history/served-history.js';
+import { servingLeader } from '../../../servers/history/served-history.js';
 import { podState } from '../observe/pod-state.js';
 import type { SetView } from '../api/read-set.js';
 import { rebuildOf, spell } from '../../../engine/contract/next-command.js';
@@ -99,7 +99,7 @@ function unreadDisks(
   view: SetView,
   services: readonly ServiceObservation[],
 ): readonly MemberFinding[] {
-  if (soleLeader(services) === undefined) return [];
+  if (servingLeader(services) === undefined) return [];
   const seen =
     'its container does not run, so its disk was not read. It can have writes that the ensemble lacks';
   return services

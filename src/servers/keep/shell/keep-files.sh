@@ -3,7 +3,7 @@
 
 . ./set-aside.sh
 
-: "${name?}"     # What `disk_name` has printed.
+: "${disk?}"     # What `disk_name` has printed.
 : "${how?}"      # link or copy.
 : "${given_up?}" # Names the history that the operator has given up. Empty: none.
 
@@ -12,5 +12,5 @@ if command -v flock >/dev/null 2>&1 && [ -r "$data" ]; then
   exec 9<"$data"
   flock -w 100 9 || fail 'an earlier script of Succession still runs'
 fi
-keep_disk "$name" "$how"
-[ -z "$given_up" ] || text=$({ echo "$given_up" >"$(kept_place "$data" "$name")/$given_up_mark"; } 2>&1) || fail write "$text"
+keep_disk "$disk" "$how"
+[ -z "$given_up" ] || text=$({ echo "$given_up" >"$(kept_place "$data" "$disk")/$given_up_mark"; } 2>&1) || fail write "$text"

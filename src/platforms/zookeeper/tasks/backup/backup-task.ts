@@ -18,7 +18,7 @@ import { type HostView, hostView } from '../../observe/host-view.js';
 import { dataFile, filesToKeep, largerSnapshot, megabytes, roomFor } from './backup-files.js';
 import { backupsFolder, backupsLibrary } from '../../../../servers/disk/backups.js';
 import { addServedBackups, backupLine } from '../../../../servers/history/served-backups.js';
-import { type DiskSite, soleLeader } from '../../../../servers/history/served-history.js';
+import { type DiskSite, servingLeader } from '../../../../servers/history/served-history.js';
 import { diskOwnerOf, diskSiteOf } from '../../observe/disk-site.js';
 import { zookeeperPlatform } from '../../platform.js';
 import { judgeEarlierBackups } from './earlier-backups.js';
@@ -130,7 +130,7 @@ async function listAsServed(
   made: readonly Attempt[],
 ): Promise<void> {
   const services = await Promise.all(members.map(site.observeService));
-  const leader = soleLeader(services);
+  const leader = servingLeader(services);
   const serving = services.flatMap((one) => (one === leader || one.mode === 'follower' ? [one.address] : []));
   const lines = made.flatMap((attempt) =>
     attempt.kind === 'kept' && serving.includes(attempt.backup.host)

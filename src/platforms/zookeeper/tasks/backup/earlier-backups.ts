@@ -6,7 +6,11 @@ import { backupSubfolder } from '../../../../servers/disk/backups.js';
 import { type DiskOwner, hostDisk } from '../../../../servers/disk/host-disk.js';
 import { compareHistory } from '../../../../servers/history/compare-history.js';
 import { backupLine, readServedBackups } from '../../../../servers/history/served-backups.js';
-import { type DiskSite, readServedHistory, soleLeader } from '../../../../servers/history/served-history.js';
+import {
+  type DiskSite,
+  readServedHistory,
+  servingLeader,
+} from '../../../../servers/history/served-history.js';
 
 /** Names of runs, the oldest first. */
 export interface EarlierBackups {
@@ -24,7 +28,7 @@ export async function judgeEarlierBackups(
 ): Promise<EarlierBackups> {
   const runs = [...new Set(names)].filter((name) => runNameSchema.safeParse(name).success).sort();
   const leader =
-    runs.length === 0 ? undefined : soleLeader(await Promise.all(members.map(site.observeService)));
+    runs.length === 0 ? undefined : servingLeader(await Promise.all(members.map(site.observeService)));
   const listed = leader === undefined ? [] : await readServedBackups(site, leader.address);
   const isContained = async (run: string): Promise<boolean> => {
     if (listed.includes(backupLine(run, owner.address))) return true;
