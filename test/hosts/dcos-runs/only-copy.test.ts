@@ -13,7 +13,8 @@ const folders = '/var/lib/dcos/exhibitor/zookeeper/*/version-2';
 test.skipIf(whyNoHosts() !== null)(
   'the rebuild of the only master with data needs a consent, and keeps its files',
   async () => {
-    const lab = await dcosLab({ version: '2.2.0', variant: 'open', profile: 'centos7', masters });
+    // This version has no CockroachDB, whose stand-in would lose its nodes with ZooKeeper's data.
+    const lab = await dcosLab({ version: '1.9.10', variant: 'open', profile: 'centos7', masters });
     onTestFinished(() => lab.end());
     await lab.on(survivor, 'systemctl stop dcos-exhibitor dcos-mesos-master');
     const checksums = async (paths: string) =>

@@ -106,8 +106,10 @@ wipe() {
   restore_resolvers
   remove_units
 
+  # Listed first, because a folder without files is not listed.
+  wiped_paths=$(state_paths "${1-}")
   set_data_aside "${1-}" "${2-}"
-  state_paths "${1-}" | while IFS= read -r wiped_path; do
+  printf '%s\n' "$wiped_paths" | while IFS= read -r wiped_path; do
     rm -rf "$wiped_path" 2>/dev/null
   done
   remaining=$(state_paths "${1-}")

@@ -95,7 +95,7 @@ test('a wipe empties /var/lib/dcos on another disk, and keeps the link and the k
   symlinkSync(join(folder, 'disk'), join(folder, 'var/lib/dcos'));
   expect((await wipe()).status).toBe(0);
   expect(lstatSync(join(folder, 'var/lib/dcos')).isSymbolicLink()).toBe(true);
-  expect(readdirSync(join(folder, 'disk'))).toEqual(['pki']);
+  expect(readdirSync(join(folder, 'disk'))).toEqual(['pki', 'succession-backup']);
 });
 
 test.each([
