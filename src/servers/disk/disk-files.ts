@@ -34,19 +34,19 @@ export function parseFileName(name: string): Pick<DiskFile, 'name' | 'kind' | 'z
   return { name, kind: log === undefined ? 'snapshot' : 'log', zxid: BigInt(`0x${zxid}`) };
 }
 
-/** A file that is named like a snapshot or log, but that no server reads: `log.200000001.gz`, or a log among the snapshots. */
+/** A file in `version-2` that no server reads: `log.200000001.gz`, or a log among the snapshots. */
 export interface StrayFile {
   readonly path: string;
+  /** The zxid in its name, or 0. */
   readonly zxid: bigint;
   readonly size: number;
 }
 
-/** Empty for a file of `used`, for a name without a zxid, and for the draft of a snapshot. */
+/** Empty for a file of `used`, for an epoch file, and for the draft of a snapshot. */
 export function strayFileAt(path: string, size: number, used: readonly DiskFile[]): readonly StrayFile[] {
   const name = path.slice(path.lastIndexOf('/') + 1);
-  const zxid = /(?:log|snapshot)\.([\da-f]{1,16})(?![\da-z])/.exec(name)?.[1];
-  if (zxid === undefined || /^snapshot\..*\.tmp$/.test(name) || used.some((file) => file.name === name))
-    return [];
+  const zxid = /(?:log|snapshot)\.([\da-f]{1,16})(?![\da-z])/.exec(name)?.[1] ?? '0';
+  if (/^snapshot\..*\.tmp$|Epoch/.test(name) || used.some((file) => file.name === name)) return [];
   return [{ path, zxid: BigInt(`0x${zxid}`), size }];
 }
 

@@ -33,7 +33,7 @@ export async function folderDisk(
     }
     const strayFiles: StrayFile[] = [];
     for (const stray of names.flatMap((name) => strayFileAt(join(folder, name), 0, files)))
-      strayFiles.push({ ...stray, size: (await stat(stray.path)).size });
+      if (stray.zxid > 0n) strayFiles.push({ ...stray, size: (await stat(stray.path)).size });
     const epoch = async (name: string): Promise<number> =>
       names.includes(name) ? epochIn(await readFile(join(folder, name), 'utf8')) : 0;
     const listing = {

@@ -41,7 +41,7 @@ function chooseDataRemedy({ ports, leader }: Search, { host, backup, before }: O
           ),
           offer(
             { kind: 'recover-from-disk', host: leader },
-            `to keep those that are served now (\`apply\` with --give-up-disk ${host} does so without an outage)`,
+            `to keep those that are served now (a rebuild with --give-up-disk ${host} does so without an outage)`,
           ),
         ]
       : [

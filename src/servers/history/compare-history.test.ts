@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { completeSnapshot as tree } from '../../../test/support/zookeeper/data-files.js';
+import { completeSnapshot as tree, logRecord } from '../../../test/support/zookeeper/data-files.js';
 import {
   dataFolderWith,
   type Files,
@@ -173,4 +173,24 @@ test.each([5, 11])('a disk before its transaction %i is whole without the later 
   expect(await readDisk(await diskBefore(disk, zxid(1, counter)), { transfer: 'as-needed' })).toMatchObject({
     disk: { kind: 'data', last: { zxid: `0x${zxid(1, counter - 1).toString(16)}` } },
   });
+});
+
+test('a snapshot has the writes that a shortened log has lost', async () => {
+  const disk = await diskWith({ ...usual, 'snapshot.100000014': tree });
+  expect(await ask(disk, await diskWith(usual))).toMatchObject({
+    kind: 'other-history',
+    before: '0x100000015',
+  });
+});
+
+test.each([
+  [5, 'contained'],
+  [6, 'unknown'],
+])('a snapshot with the digest %i, where the leader has logged 5, is %s', async (value, kind) => {
+  const [logged, own] = [5, value].map((one) => `00000002${String(one).padStart(16, '0')}`);
+  const log = logOf(logRecord(zxid(3, 1), Buffer.from(`${logged}`, 'hex')));
+  const snapshot = Buffer.concat([tree, Buffer.from(`0000000300000001${own}`, 'hex'), tree.subarray(-13)]);
+  expect(
+    await ask(await diskWith({ ...log, 'snapshot.300000001': snapshot }), await diskWith(log)),
+  ).toMatchObject({ kind });
 });

@@ -4,7 +4,7 @@
 // 1. A disk that is ahead of the leader has another history.
 // 2. The last transaction of each stretch of its logs must be in the logs of a serving member.
 // 3. If the served history has skipped it, the skipped transactions decide: see skipped-writes.ts.
-// 4. Each file that these stretches do not account for makes the answer `unknown`.
+// 4. The stretches must account for all other files: see other-files.ts.
 
 import { countWords } from '../../model/wording.js';
 import { transactionWords } from '../../planner/recovery/recovery-wording.js';
@@ -14,29 +14,13 @@ import type { TransactionMark, RecordRun } from '../disk/formats/log-format.js';
 import { lastLogged } from '../disk/log-ends.js';
 import { type DiskUnknown, unknownBecause } from '../disk/read-disk.js';
 import { counterOf } from '../disk/transaction-chain.js';
-import { findTransaction, hasNeverHadZnodes, type Skipped } from './find-transaction.js';
+import { findTransaction, type Skipped } from './find-transaction.js';
 import type { ServedHistory } from './served-history.js';
 import { skippedWrites } from './skipped-writes.js';
 import { type LogOutline, outlineOf, type Stretch } from './stretches.js';
 import { visitRecords } from '../disk/log-records.js';
-
-export interface NotContained {
-  /**
-   * - `other-history`: the disk has acknowledged writes that are not served.
-   * - `unconfirmed`: it has writes that are not served, but a crash of the leader can have left them.
-   * - `unknown`: the files do not tell.
-   * - `unread`: a disk or the leader could not be asked.
-   */
-  readonly kind: 'other-history' | 'unconfirmed' | 'unknown' | 'unread';
-  /** A clause about the disk, which it calls "it". */
-  readonly reason: string;
-  /** The last transaction of the part in question. Null: the disk shows none. */
-  readonly last: TransactionMark | null;
-  /** The value of `recover --before` that chooses this part. Null: it is the newest part of the disk. */
-  readonly before: string | null;
-}
-
-export type HistoryAnswer = { readonly kind: 'contained' } | NotContained;
+import { type HistoryAnswer, type NotContained, notContained } from './history-answer.js';
+import { doubtsAboutOtherFiles } from './other-files.js';
 
 export interface HistoryQuestion {
   readonly disk: DiskFiles;
@@ -52,14 +36,6 @@ export interface HistoryQuestion {
 }
 
 const contained: HistoryAnswer = { kind: 'contained' };
-
-export function notContained(
-  kind: NotContained['kind'],
-  reason: string,
-  last: TransactionMark | null = null,
-): NotContained {
-  return { kind, reason, last, before: null };
-}
 
 /** Never throws because of a host or a file. */
 export async function compareHistory(question: HistoryQuestion): Promise<HistoryAnswer> {
@@ -95,14 +71,18 @@ async function fullAnswer(question: HistoryQuestion): Promise<HistoryAnswer> {
   const doubts: NotContained[] = [];
   for (const stretch of outline.stretches.toReversed()) {
     const answer = await stretchAnswer({ disk, served, outline }, stretch);
-    if (answer.kind === 'contained') continue;
-    const doubt = { ...answer, before: zxidBehind(answer.last, disk, outline) };
-    if (doubt.kind === 'other-history') return doubt;
-    doubts.push(doubt);
+    if (answer.kind !== 'contained') doubts.push(answer);
+    if (answer.kind === 'other-history') break;
   }
-  const [flaw] = outline.flaws;
-  if (flaw !== undefined) doubts.push(notContained('unread', flaw));
-  return doubts.find(({ kind }) => kind !== 'unknown') ?? doubts[0] ?? otherFilesAnswer(disk, outline);
+  if (doubts.at(-1)?.kind !== 'other-history')
+    doubts.push(
+      ...outline.flaws.map((flaw) => notContained('unread', flaw)),
+      ...(await doubtsAboutOtherFiles(disk, outline.stretches, served)),
+    );
+  const [worst] = (['other-history', 'unconfirmed', 'unread', 'unknown'] as const).flatMap((kind) =>
+    doubts.filter((doubt) => doubt.kind === kind),
+  );
+  return worst === undefined ? contained : { ...worst, before: zxidBehind(worst.last, disk, outline) };
 }
 
 /** The served history, unless the answer is clear without a search in it. `last`: the newest transaction in the disk's logs. */
@@ -250,25 +230,6 @@ function zxidBehind(
 ): string | null {
   const later = [...listing.files, ...stretches.map((stretch) => stretch.last)];
   return last !== null && later.some(({ zxid }) => zxid > last.zxid) ? zxidText(last.zxid + 1n) : null;
-}
-
-/** All stretches are contained. So is a snapshot within one, and the snapshot from which one starts. */
-async function otherFilesAnswer(disk: DiskFiles, { stretches }: LogOutline): Promise<HistoryAnswer> {
-  const { files, strayFiles } = disk.listing;
-  const stray = strayFiles.find(({ size }) => size > 0);
-  if (stray !== undefined)
-    return notContained('unknown', `it has the file ${stray.path}, which was not read`);
-  const snapshots = newestFirst(files, 'snapshot');
-  for (const snapshot of snapshots) {
-    const isCovered = stretches.some(({ first, last }) =>
-      counterOf(first.zxid) === 1n && snapshot.zxid < first.zxid
-        ? snapshot === snapshots.find(({ zxid }) => zxid < first.zxid)
-        : first.zxid - 1n <= snapshot.zxid && snapshot.zxid <= last.zxid,
-    );
-    if (!isCovered && !(await hasNeverHadZnodes(disk, snapshot)))
-      return notContained('unknown', `no log shows to which history its ${snapshot.name} belongs`);
-  }
-  return contained;
 }
 
 function markWords({ zxid, at }: TransactionMark): string {

@@ -26,12 +26,14 @@ import {
   type Space,
   type SpaceUse,
 } from '../examine/free-space.js';
-import { compareHistory, type NotContained, notContained } from '../history/compare-history.js';
-import { type DiskSite, readServedHistory } from '../history/served-history.js';
+import { compareHistory } from '../history/compare-history.js';
+import { type DiskSite, readServedHistory, type ServedHistory } from '../history/served-history.js';
 import { printed, readHost } from '../host/run-script.js';
 import { historyMark, wasGivenUp } from './given-up.js';
 import { setAsideLibrary } from './set-aside.js';
 import { isKeptDiskName } from '../../planner/recovery/choose-disk.js';
+import { type NotContained, notContained } from '../history/history-answer.js';
+import { rebuildOf, spell } from '../../engine/contract/next-command.js';
 
 const readKeepingFile = shellFile(new URL('./shell/read-keeping.sh', import.meta.url));
 
@@ -64,7 +66,7 @@ export type DiskFate =
       readonly remedy: string;
       readonly before: string | undefined;
     }
-  | { readonly kind: 'not-kept' | 'unread'; readonly reason: string; readonly remedy: string };
+  | { readonly kind: 'refused' | 'unread'; readonly reason: string; readonly remedy: string };
 
 export interface DiskInStep {
   readonly owner: DiskOwner;
@@ -90,10 +92,10 @@ export async function diskFate(site: DiskSite, step: DiskInStep, rules: DiskRule
   const { files, strayFiles } = disk.listing;
   if (files.length + strayFiles.length === 0) return { kind: 'contained', name: keeping.name };
 
-  let servedFiles = files;
+  const seen: { served?: ServedHistory } = {};
   const served = async (): ReturnType<typeof readServedHistory> => {
     const history = await readServedHistory(site, rules.members);
-    if (history.kind === 'served') servedFiles = history.disks[0]?.listing.files ?? files;
+    if (history.kind === 'served') seen.served = history;
     return history;
   };
   const answer = await compareHistory({ disk, served, mayBeAhead: serves, depth: 'all-logs' });
@@ -105,11 +107,22 @@ export async function diskFate(site: DiskSite, step: DiskInStep, rules: DiskRule
       : answer;
   const kept = keptDiskOf(site, disk, keeping, doubt);
   const hasConsent = rules.givenUp.includes(owner.address) || wasGivenUp(disk, doubt);
+  if (hasConsent && step.use === 'start' && disk.listing.acceptedEpoch > (seen.served?.epoch ?? Infinity))
+    return unableToJoin(owner.address);
+  const servedFiles = seen.served?.disks[0]?.listing.files ?? files;
   return fateOfDoubt(
     kept,
     hasConsent ? historyMark(doubt) : '',
     lackOfSpace(step.use, keeping, files, servedFiles),
   );
+}
+
+function unableToJoin(host: Address): DiskFate {
+  return {
+    kind: 'refused',
+    reason: "it can't join with its present data, because its epoch is above the leader's",
+    remedy: `rebuild it, which keeps its files: ${spell(rebuildOf([host]))} --give-up-disk ${host}`,
+  };
 }
 
 function unread(host: Address, reason: string): DiskFate {
@@ -151,10 +164,10 @@ export function fateOfDoubt(kept: KeptDisk, givenUp: string, obstacle: string | 
   const reason = `${seen}. Its files can't be kept: ${obstacle}`;
   const correct =
     'free space there, or move its version-2 folders to another disk while its server is stopped';
-  if (history === 'other') return { kind: 'not-kept', reason, remedy: correct };
+  if (history === 'other') return { kind: 'refused', reason, remedy: correct };
   return givenUp === ''
     ? {
-        kind: 'not-kept',
+        kind: 'refused',
         reason,
         remedy: `${correct}. To go on without a copy, repeat the command with --give-up-disk ${host}`,
       }

@@ -2,7 +2,7 @@
 
 import { zxidText } from '../disk/disk-files.js';
 import type { HostDisk } from '../disk/host-disk.js';
-import type { NotContained } from '../history/compare-history.js';
+import type { NotContained } from '../history/history-answer.js';
 import { hasRecoveryBetween } from '../../planner/recovery/choose-disk.js';
 
 /** The content of the file `given-up` of a kept disk. */

@@ -75,7 +75,7 @@ export async function guardDisk(
       await disks.record(fate.kept);
       return act('');
     case 'needs-consent':
-    case 'not-kept':
+    case 'refused':
       return failed(fate.reason, fate.remedy);
     case 'unread':
       // A host can be silent because an earlier attempt has rebooted it, and then its boot starts the server.
@@ -122,7 +122,7 @@ async function keepFiles(
   // A quota or a lack of inodes does not show in the free space.
   if (/No space left|quota exceeded/i.test(answer.reason)) return fateOfDoubt(kept, givenUp, answer.reason);
   return {
-    kind: 'not-kept',
+    kind: 'refused',
     reason: `its disk can have the only copy of a write, and its files can't be kept: ${answer.reason}`,
     remedy: `let Succession's account read and write the data folders of ${address}`,
   };

@@ -71,7 +71,7 @@ function problemsOfFate(
         ),
       ];
     }
-    case 'not-kept':
+    case 'refused':
       return [hostFault(address, fate.reason, fate.remedy)];
     case 'unread':
       return [hostHint(address, `was not fully checked: ${fate.reason}`, fate.remedy)];

@@ -136,6 +136,13 @@ test('an answer does not free files that have changed since', async () => {
   expect([zk.copies(), existsSync(zk.logPath)]).toEqual([1, false]);
 });
 
+test.each(['saved.tgz', 'bad'])('a disk with the file %s of the operator is kept', async (name) => {
+  const zk = ensembleWith('contained');
+  appendFileSync(join(zk.logPath, '..', name), 'archive');
+  await zk.guard(install, {}, (freed) => zk.shell(`empty_disk '${freed}'`));
+  expect(readdirSync(`${zk.recorded[0]?.logFolder}/version-2`)).toContain(name);
+});
+
 test('a member that has served other data is kept although its logs are equal', async () => {
   const zk = ensembleWith('contained');
   await zk.guard(install, { differing: ['zk1'] }, (freed) => zk.shell(`empty_disk '${freed}'`));

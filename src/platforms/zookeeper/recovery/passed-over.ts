@@ -8,11 +8,7 @@ import type { Address } from '../../../model/ensemble.js';
 import { isUsable, maxRecoveryEpoch } from '../../../planner/recovery/choose-disk.js';
 import type { RecoverySource } from '../../../planner/recovery/recovery.js';
 import { newestFirst, sizeOf } from '../../../servers/disk/disk-files.js';
-import {
-  compareHistory,
-  type NotContained,
-  type HistoryQuestion,
-} from '../../../servers/history/compare-history.js';
+import { compareHistory, type HistoryQuestion } from '../../../servers/history/compare-history.js';
 import { wasGivenUp, isFromBeforeRecovery } from '../../../servers/keep/given-up.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { clientReach } from '../observe/host-view.js';
@@ -21,6 +17,7 @@ import { hostDisk } from '../../../servers/disk/host-disk.js';
 import { backupSubfolder } from '../../../servers/disk/backups.js';
 import { diskOwnerOf } from '../observe/disk-site.js';
 import { compact } from '../../../model/compact.js';
+import type { NotContained } from '../../../servers/history/history-answer.js';
 
 export interface PassedOver extends NotContained {
   readonly host: Address;

@@ -107,7 +107,7 @@ export async function scanLog(chunks: AsyncIterable<Buffer>, start = 0): Promise
   return { kind: 'log', hasHeader, runs, ...end };
 }
 
-function digestIn(content: Buffer): string | null {
+export function digestIn(content: Buffer): string | null {
   const at = content.length - digestBytes;
   return at >= transactionHeaderBytes && content.readInt32BE(at) === digestVersion
     ? content.readBigInt64BE(at + 4).toString()

@@ -20,14 +20,14 @@ export type SnapshotScan =
 const sealBytes = 13;
 const digestPartBytes = 20;
 const zxidPartBytes = 8;
-const tailBytes = 3 * sealBytes + digestPartBytes + zxidPartBytes;
+export const snapshotTailBytes: number = 3 * sealBytes + digestPartBytes + zxidPartBytes;
 
 export async function scanSnapshot(name: string, chunks: AsyncIterable<Buffer>): Promise<SnapshotScan> {
   let [sum, tail]: [number, Buffer] = [1, Buffer.alloc(0)];
   try {
     for await (const chunk of uncompressed(name, chunks)) {
       const bytes = Buffer.concat([tail, chunk]);
-      tail = bytes.subarray(-tailBytes);
+      tail = bytes.subarray(-snapshotTailBytes);
       sum = adler32(bytes.subarray(0, bytes.length - tail.length), sum);
     }
   } catch (error) {

@@ -27,11 +27,12 @@ list_files() {
 
 # list_others FOLDER KIND: prints the files of which the server reads none, because they are no snapshot or log of this folder.
 list_others() {
-  for other in "$1"/*log.* "$1"/*snapshot.*; do
+  for other in "$1"/*; do
     other_name=${other##*/}
     [ "$data" != "$log" ] || other_name=${other_name#log.}
     case ${other_name#"$2".} in
-      *[!0-9a-f]*) [ ! -f "$other" ] || say other "$(stat -L -c %s "$other") $other" ;;
+      *Epoch) ;;
+      *[!0-9a-f]* | "${other##*/}") [ ! -f "$other" ] || say other "$(stat -L -c %s "$other") $other" ;;
     esac
   done
 }

@@ -73,11 +73,11 @@ keep_disk() {
   keep_folder "$data" "$1" "$2"
 }
 
-# The version-2 folders stay, with their owners and modes. Of a link to a file, only the link goes.
+# The version-2 folders stay, with their owners, modes and hidden files. Of a link to a file, only the link goes.
 delete_data() {
   for emptied in "$data/version-2" "$log/version-2"; do
     [ ! -d "$emptied" ] ||
-      text=$(find "$emptied/" -maxdepth 1 ! -type d -exec rm -f {} + 2>&1 && sync "$emptied/" 2>&1) || fail write "$text"
+      text=$(find "$emptied/" -maxdepth 1 ! -type d ! -name '.*' -exec rm -f {} + 2>&1 && sync "$emptied/" 2>&1) || fail write "$text"
   done
   text=$(rm -f "$data/initialize" 2>&1) || fail write "$text"
 }
