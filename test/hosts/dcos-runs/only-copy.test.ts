@@ -1,4 +1,4 @@
-// Two masters lose ZooKeeper's data while the third is stopped. The files on its disk are the judge.
+// Two masters get an older copy of ZooKeeper's data while the third is stopped. The files on its disk are the judge.
 // @module-tag long
 
 import { expect, onTestFinished, test } from 'vitest';
@@ -7,15 +7,23 @@ import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
 import { dcosLab } from '../../support/dcos-lab/dcos-lab.js';
 
 const masters = ['172.31.16.60', '172.31.18.152', '172.31.29.145'] as const;
-const [survivor, ...emptied] = masters;
+const [survivor, ...reverted] = masters;
 const folders = '/var/lib/dcos/exhibitor/zookeeper/*/version-2';
 
 test.skipIf(whyNoHosts() !== null)(
   'the rebuild of the only master with data needs a consent, and keeps its files',
   async () => {
-    // This version has no CockroachDB, whose stand-in would lose its nodes with ZooKeeper's data.
     const lab = await dcosLab({ version: '1.9.10', variant: 'open', profile: 'centos7', masters });
     onTestFinished(() => lab.end());
+    await Promise.all(
+      reverted.map((master) => lab.on(master, `mkdir /root/copy && cp -a --parents ${folders} /root/copy`)),
+    );
+    // A Mesos master that starts opens a session, and creates a znode.
+    const contenders = async () =>
+      Number(await lab.on(survivor, `cat ${folders}/log.* | tr -d '\\0' | grep -a -o json.info_ | wc -l`));
+    const copied = await contenders();
+    await lab.on(survivor, 'systemctl restart dcos-mesos-master');
+    await expect.poll(contenders, { timeout: 120_000, interval: 1000 }).toBeGreaterThan(copied);
     await lab.on(survivor, 'systemctl stop dcos-exhibitor dcos-mesos-master');
     const checksums = async (paths: string) =>
       (await lab.on(survivor, `find ${paths} -type f -exec cksum {} + | cut -d ' ' -f 1,2`))
@@ -24,10 +32,10 @@ test.skipIf(whyNoHosts() !== null)(
     const before = await checksums(`${folders} /var/lib/dcos/mesos/master/replicated_log`);
     for (const command of [
       'systemctl stop dcos-exhibitor dcos-mesos-master',
-      `rm ${folders}/*`,
+      `for folder in ${folders}; do rm $folder/* && cp -a /root/copy$folder/* $folder; done`,
       'systemctl start --no-block dcos-exhibitor dcos-mesos-master',
     ])
-      await Promise.all(emptied.map((master) => lab.on(master, command)));
+      await Promise.all(reverted.map((master) => lab.on(master, command)));
     await expect
       .poll(async () => (await lab.cli('status')).out, { timeout: 180_000, interval: 3000 })
       .toContain('Defect (newer-data)');
