@@ -16,7 +16,9 @@ test.skipIf(whyNoHosts() !== null)(
     const lab = await dcosLab({ version: '1.9.10', variant: 'open', profile: 'centos7', masters });
     onTestFinished(() => lab.end());
     await Promise.all(
-      reverted.map((master) => lab.on(master, `mkdir /root/copy && cp -a --parents ${folders} /root/copy`)),
+      reverted.map((master) =>
+        lab.on(master, `cd / && mkdir /root/copy && cp -a --parents ${folders} /root/copy`),
+      ),
     );
     // A Mesos master that starts opens a session, and creates a znode.
     const contenders = async () =>
