@@ -83,7 +83,8 @@ async function trialOf(change: Partial<Edits>): Promise<ObserverTrial> {
   const trial = await trials.of(plan);
   const { platform } = trial.cluster;
   const simulated = { ...platform };
-  const platformOf = (address: Address): Platform => (address === second ? work.platform : simulated);
+  const platformOf = (address: Address): Platform =>
+    [first, second].includes(address) ? work.platform : simulated;
   Object.assign(platform, {
     observeHost: (address: Address, signal: AbortSignal) => platformOf(address).observeHost(address, signal),
     observeService: (address: Address, signal: AbortSignal) =>
