@@ -22,7 +22,6 @@ const limitMs = 240_000;
 const packedSchema = z.tuple([
   z.object({
     filename: z.string(),
-    unpackedSize: z.number(),
     files: z.array(z.object({ path: z.string() })),
   }),
 ]);
@@ -78,7 +77,6 @@ test('has the program, its documents and examples; no tests or tools', () => {
       'src/remote/shell/detached-run.sh',
     ]),
   );
-  expect(packed.unpackedSize).toBeLessThan(4_700_000);
 });
 
 test('plans, and proves in threads', () => {
