@@ -23,6 +23,8 @@ const callers = new Set([
   'platforms/kubernetes/actions/hold-pod',
   // It checks one name of a run, which the parser of pods has read.
   'platforms/kubernetes/recovery/survey-pods',
+  // It checks names of runs, which the backup task has read.
+  'platforms/zookeeper/tasks/backup/earlier-backups',
   // It checks the arguments of a program, which are no text.
   'operations/operate',
   'compat/library',

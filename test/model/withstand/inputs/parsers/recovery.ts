@@ -14,6 +14,8 @@ import { readPlace } from '../../../../../src/platforms/zookeeper/recovery/read-
 import { viewOf } from '../../../../../src/platforms/zookeeper/tasks/backup/backup-task.js';
 import { completeSnapshot, logRecord } from '../../../../support/zookeeper/data-files.js';
 import { type Parser, printing } from '../parser.js';
+import { sourceOf } from '../../../../../src/operations/recovery/recovery-fields.js';
+import { ProblemError } from '../../../../../src/operations/problem.js';
 
 const file = parseClusterFile(
   JSON.stringify({
@@ -57,6 +59,19 @@ export const recoveryParsers: readonly Parser[] = [
     files: [],
     seeds: [`${'\0'.repeat(31)}\u0005\0\0\0\u0002/a\0\0\0\u0001x\0\0\0\u0007`],
     parse: (text) => znodeChanges(Buffer.from(text, 'latin1')),
+  },
+  {
+    name: 'the zxid of --before',
+    files: ['operations/recovery/recovery-fields'],
+    seeds: ['0x100000261', ' 0X3EB000000B5 '],
+    parse: (before) => {
+      try {
+        return sourceOf({ fromDisk: 'a', before });
+      } catch (error) {
+        if (error instanceof ProblemError) return false;
+        throw error;
+      }
+    },
   },
   {
     name: 'the scan of a file by Java',
