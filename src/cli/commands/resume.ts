@@ -28,7 +28,7 @@ interface ContinueOptions extends FurtherChoices, ConsentOptions {
 
 export function resumeCommand(program: Program): Command {
   return continuing(program, 'resume', resume)
-    .description('Continue a run that was paused, stopped or killed. The run checks the cluster first.')
+    .description('Check the cluster, and continue a run that was paused, stopped or killed.')
     .example('Continue the newest run', 'succession resume')
     .example('Continue without the rest of the soak', 'succession resume --soak 0')
     .example(

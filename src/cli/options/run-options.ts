@@ -47,8 +47,5 @@ export function clientsReadyOption(): Option {
 }
 
 export function giveUpDiskOption(): Option {
-  return repeatable(
-    '--give-up-disk <A>',
-    'go on although this member can have writes that the ensemble lacks; not part of --yes or --confirm',
-  );
+  return repeatable('--give-up-disk <A>', 'give up writes that only A has');
 }
