@@ -194,3 +194,27 @@ test.each([
     await ask(await diskWith({ ...log, 'snapshot.300000001': snapshot }), await diskWith(log)),
   ).toMatchObject({ kind });
 });
+
+test('one member does not free a disk while the logs of another one are not read', async () => {
+  const [disk, follower, leader] = await Promise.all([
+    diskWith(logOf(early)),
+    diskWith(usual),
+    diskWith(anew),
+  ]);
+  const silent: DiskFiles = {
+    ...leader,
+    open: () => {
+      throw new DiskUnknownError('no answer');
+    },
+  };
+  const served = {
+    kind: 'served',
+    name: 'zk2',
+    epoch: 3,
+    zxid: zxid(3, 9),
+    disks: [silent, follower],
+    ownNode: '/succession',
+  } as const;
+  const question = { disk, served: async () => served, mayBeAhead: false, depth: 'all-logs' } as const;
+  expect(await compareHistory(question)).toMatchObject({ kind: 'unread' });
+});

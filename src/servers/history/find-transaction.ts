@@ -61,7 +61,8 @@ export async function findTransaction(
   const any = (wanted: Lookup['kind']): Lookup | undefined => answers.find(({ kind }) => kind === wanted);
   // Somebody can have deleted a log on one member.
   const conflict = proof === 'served' && any('found') && any('skipped') ? noLog : undefined;
-  return any('differs') ?? conflict ?? any('skipped') ?? any('found') ?? any('unread') ?? noLog;
+  // A member whose logs were not read can have another transaction under that zxid.
+  return any('differs') ?? conflict ?? any('skipped') ?? any('unread') ?? any('found') ?? noLog;
 }
 
 async function findOn(disk: DiskFiles, mark: TransactionMark, servedZxid: bigint): Promise<Lookup> {
