@@ -5,8 +5,7 @@ import { clusterOptionFor, spell } from '../engine/contract/next-command.js';
 import { readableRun, listRuns, runFolder } from '../engine/journal/run-folder.js';
 import type { RunState } from '../engine/journal/run-state.js';
 import { type AbandonPorts, abandonRun } from '../engine/lifecycle/abandon.js';
-import { discardSeeds } from '../engine/lifecycle/remove-seeds.js';
-import { formatList } from '../model/wording.js';
+import { discardSeeds, type DiscardedSeed } from '../engine/lifecycle/remove-seeds.js';
 import type { LiveCluster } from '../platforms/contract/live-cluster.js';
 import { zookeeperLock } from '../servers/nodes/cluster-lock.js';
 import { pause } from '../remote/pause.js';
@@ -20,6 +19,7 @@ import { badInput, type Failed, notAsExpected, ProblemError } from './problem.js
 import { didYouMean } from './suggestions.js';
 import { clusterFileOfRun } from './trusted-files.js';
 import { machinesNow } from '../engine/journal/moves.js';
+import { removalCommand } from '../engine/contract/kept-disk.js';
 
 /** The lock of a simulation ended with its process. */
 const noLock: AbandonPorts['lock'] = {
@@ -103,11 +103,20 @@ async function abandonRequested(
       if (cluster !== null) await clearWrites(cluster.reach, addresses, { run }, deadline(30_000));
       if (cluster !== null && state !== null) {
         const emptied = await discardSeeds(cluster.platformFor(state.observers), state, deadline(60_000));
-        if (emptied.length > 0)
-          context.say(`The copy of the data on ${formatList(emptied)} is removed. It never had a vote.`);
+        for (const seed of emptied) context.say(discardWords(seed, clusterFile ?? ''));
       }
       return { kind: 'abandoned', state };
   }
+}
+
+function discardWords({ address, kept }: DiscardedSeed, clusterFile: string): string {
+  if (kept === null) return `The copy of the data on ${address} is removed. It never had a vote.`;
+  const restore = { kind: 'restore-backup', run: kept.name, host: address, before: kept.before } as const;
+  return [
+    `The copy of the data on ${address} is kept, because it can have writes that the ensemble lacks: ${kept.reason}.`,
+    `  To give it to all servers: ${spell(restore, clusterFile)}`,
+    `  To free its space: ${removalCommand(kept)}`,
+  ].join('\n');
 }
 
 async function hasRun(

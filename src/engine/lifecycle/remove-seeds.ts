@@ -5,11 +5,13 @@ import { conditionOf } from '../../model/member-condition.js';
 import { seedContext, seedState } from '../observe/seed-state.js';
 import type { PauseWatch } from '../../time/pause-watch.js';
 import type { Stage } from '../../planner/plan.js';
+import type { KeptDisk } from '../contract/kept-disk.js';
 import type { Failure } from '../contract/failure.js';
 import { type Run, recordEnd, type RunEnd } from '../run/run.js';
 import type { Platform } from '../contract/platform.js';
 import { plannedStage, type RunState } from '../journal/run-state.js';
 import { emptyHostsOf, moveOf } from '../../planner/work/stage-work.js';
+import { diskRulesOf, runDisks } from '../run/run-disks.js';
 
 /**
  * Removes the seeds on the hosts `copies` and the seeds beside members, before a rollback. Returns the end of the run if that
@@ -35,7 +37,7 @@ async function remove(
 ): Promise<Failure | null> {
   for (const address of copies) {
     check();
-    const context = { id: `${log.state().run}-copy`, outputs: {}, signal };
+    const context = { id: `${log.state().run}-copy`, outputs: {}, signal, disks: runDisks({ log }) };
     const outcome = await platform.perform({ kind: 'discard-seed', address }, context);
     if (outcome.kind !== 'done')
       return {
@@ -57,6 +59,12 @@ async function removeSecondServers(platform: Platform, state: RunState, signal: 
   for (const address of withSecondServer(state)) await platform.seeds?.removeBeside(address, signal);
 }
 
+/** `kept`: the files that stay beside the empty disk. Null: the ensemble has all their writes. */
+export interface DiscardedSeed {
+  readonly address: Address;
+  readonly kept: KeptDisk | null;
+}
+
 /**
  * Removes the seeds of an abandoned run, and returns the new members that are empty again. Otherwise their copies would stand
  * in the way of the next plan. A host is changed only if it shows this run's stamp and the id of a seed.
@@ -65,17 +73,19 @@ export async function discardSeeds(
   platform: Platform,
   state: RunState,
   signal: AbortSignal,
-): Promise<readonly Address[]> {
+): Promise<readonly DiscardedSeed[]> {
   await removeSecondServers(platform, state, signal);
   const stage = plannedStage(state, state.undoes ?? state.stages.at(-1)?.number);
   if (stage === undefined) return [];
-  const discarded: Address[] = [];
+  const discarded: DiscardedSeed[] = [];
   for (const address of await seedsOn(platform, state, stage, signal)) {
+    const kept: KeptDisk[] = [];
+    const record = (disk: KeptDisk): Promise<void> => Promise.resolve(void kept.push(disk));
     const outcome = await platform.perform(
       { kind: 'discard-seed', address },
-      { id: `${state.run}-copy`, outputs: {}, signal },
+      { id: `${state.run}-copy`, outputs: {}, signal, disks: { ...diskRulesOf(state), served: [], record } },
     );
-    if (outcome.kind === 'done') discarded.push(address);
+    if (outcome.kind === 'done') discarded.push({ address, kept: kept[0] ?? null });
   }
   return discarded;
 }

@@ -28,6 +28,7 @@ function ask(disk: DiskFiles, leader: DiskFiles, depth: HistoryQuestion['depth']
     epoch: 3,
     zxid: zxid(3, 9),
     disks: [leader],
+    unlisted: [],
     ownNode: '/succession',
   } as const;
   return compareHistory({ disk, served: async () => served, mayBeAhead: false, depth });
@@ -213,6 +214,7 @@ test('one member does not free a disk while the logs of another one are not read
     epoch: 3,
     zxid: zxid(3, 9),
     disks: [silent, follower],
+    unlisted: [],
     ownNode: '/succession',
   } as const;
   const question = { disk, served: async () => served, mayBeAhead: false, depth: 'all-logs' } as const;

@@ -78,6 +78,9 @@ async function fullAnswer(question: HistoryQuestion): Promise<HistoryAnswer> {
     doubts.push(
       ...outline.flaws.map((flaw) => notContained('unread', flaw)),
       ...(await doubtsAboutOtherFiles(disk, outline.stretches, served)),
+      ...served.unlisted.map((host) =>
+        notContained('unknown', `it was not compared with ${host}, whose disk can't be listed`),
+      ),
     );
   const [worst] = (['other-history', 'unconfirmed', 'unread', 'unknown'] as const).flatMap((kind) =>
     doubts.filter((doubt) => doubt.kind === kind),

@@ -30,6 +30,8 @@ export interface ServedHistory<Files extends DiskFiles = DiskFiles> {
   readonly zxid: bigint;
   /** The disks that have this history. They were listed after `zxid` was read. */
   readonly disks: readonly Files[];
+  /** The serving voters whose disks were not listed. One of them can have another transaction under the same zxid. */
+  readonly unlisted: readonly Address[];
   /** The parent of Succession's own znodes. */
   readonly ownNode: string;
 }
@@ -52,13 +54,17 @@ export async function readServedHistory(
   if (leader?.zxid == null) return { kind: 'unknown', reason: 'no single leader answers' };
   const voters = [leader, ...services.filter(({ mode }) => mode === 'follower')];
   const owners = voters.flatMap(({ address }) => site.ownerOf(address) ?? []);
-  const disks = await Promise.all(owners.map((owner) => hostDisk(site, owner)));
+  const answers = await Promise.all(owners.map((owner) => hostDisk(site, owner)));
+  const disks = answers.filter((disk) => disk.kind === 'listed');
   return {
     kind: 'served',
     name: `the leader ${leader.address}`,
     epoch: leader.mode === 'leader' ? leader.epoch : null,
     zxid: BigInt(leader.zxid),
-    disks: disks.filter((disk) => disk.kind === 'listed'),
+    disks,
+    unlisted: voters
+      .map(({ address }) => address)
+      .filter((address) => disks.every(({ name }) => name !== address)),
     ownNode: ownNode(site.reach),
   };
 }

@@ -70,7 +70,8 @@ export type DiskFate =
 
 export interface DiskInStep {
   readonly owner: DiskOwner;
-  readonly use: DiskUse;
+  /** `discard`: the disk of a seed. No server follows it, so keeping its files needs neither space nor a consent. */
+  readonly use: DiskUse | 'discard';
   readonly serves: boolean;
   /** The stamp with which the step leaves the data on the disk. */
   readonly stamp?: string | undefined;
@@ -106,6 +107,7 @@ export async function diskFate(site: DiskSite, step: DiskInStep, rules: DiskRule
       ? notContained('unknown', 'it has served other data than the other members')
       : answer;
   const kept = keptDiskOf(site, disk, keeping, doubt);
+  if (step.use === 'discard') return { kind: 'keep', kept, givenUp: '' };
   const hasConsent = rules.givenUp.includes(owner.address) || wasGivenUp(disk, doubt);
   if (hasConsent && step.use === 'start' && disk.listing.acceptedEpoch > (seen.served?.epoch ?? Infinity))
     return unableToJoin(owner.address);

@@ -17,7 +17,7 @@ const keepFilesFile = shellFile(new URL('./shell/keep-files.sh', import.meta.url
   'given_up',
 ]);
 
-/** Null: the action leaves the snapshots and logs of a member alone. */
+/** Null: the action leaves the snapshots and logs of a member alone. `discard-seed` asks by itself, after the seed's stop. */
 function diskUseOf(action: Action): DiskUse | null {
   switch (action.kind) {
     case 'seed':
@@ -78,8 +78,6 @@ export async function guardDisk(
     case 'refused':
       return failed(fate.reason, fate.remedy);
     case 'unread':
-      // A host can be silent because an earlier attempt has rebooted it, and then its boot starts the server.
-      if (action.kind === 'reboot') return actAfter('', fate.reason);
       return { ...fate, kind: 'unknown', evidence: [] };
   }
 }

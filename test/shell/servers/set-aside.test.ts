@@ -27,7 +27,7 @@ const install: Action = {
 const fullDisk =
   'stat() { if [ "$1" = -f ]; then echo 0 99999 1024 999 999 ext4; else command stat "$@"; fi; }';
 
-/** zk1 is stopped, and has a `dataLogDir`. zk2 leads. */
+/** zk1 is stopped, and has a `dataLogDir`. zk2 leads. zk3 follows, and no script works there. */
 function ensembleWith(history: keyof typeof histories, prelude = '') {
   const paths = {
     data: dataFolderWith({ currentEpoch: '1' }),
@@ -36,7 +36,7 @@ function ensembleWith(history: keyof typeof histories, prelude = '') {
   const leader = dataFolderWith({ ...logOf(writes(1, 1, 10)), ...logOf(writes(2, 1, 3)) });
   const ownerOf = (address: string) => {
     const { data, log } = address === 'zk1' ? paths : { data: leader, log: leader };
-    const variables = `data=${quote(data)}; log=${quote(log)}; pid=; stamp_file=$data/stamp`;
+    const variables = `data=${quote(data)}; log=${quote(log)}; pid=; stamp_file=$data/stamp; [ ${address} != zk3 ] || exit 1`;
     return {
       address,
       dial: address,
@@ -60,7 +60,7 @@ function ensembleWith(history: keyof typeof histories, prelude = '') {
       ...unasked,
       address,
       port: 'open',
-      mode: address === 'zk2' ? 'leader' : null,
+      mode: address === 'zk2' ? 'leader' : address === 'zk3' ? 'follower' : null,
       epoch: 2,
       zxid: '0x200000003',
       evidence: '',
@@ -77,6 +77,7 @@ function ensembleWith(history: keyof typeof histories, prelude = '') {
     shell,
     recorded,
     logPath,
+    paths,
     /** How many complete kept disks have the transactions of zk1. */
     copies: () =>
       (existsSync(backups) ? readdirSync(backups) : []).filter((name) => {
@@ -85,7 +86,7 @@ function ensembleWith(history: keyof typeof histories, prelude = '') {
       }).length,
     guard: (
       action: Action,
-      rules: { givenUp?: string[]; differing?: string[] },
+      rules: { givenUp?: string[]; differing?: string[]; members?: string[] },
       act: (freed: string) => unknown,
     ) =>
       guardDisk(
@@ -147,6 +148,30 @@ test('a member that has served other data is kept although its logs are equal', 
   const zk = ensembleWith('contained');
   await zk.guard(install, { differing: ['zk1'] }, (freed) => zk.shell(`empty_disk '${freed}'`));
   expect(zk.copies()).toBe(1);
+});
+
+test('a disk is kept while that of a serving member is not listed', async () => {
+  const zk = ensembleWith('contained');
+  await zk.guard(install, { members: ['zk1', 'zk2', 'zk3'] }, (freed) => zk.shell(`empty_disk '${freed}'`));
+  expect([zk.copies(), zk.recorded[0]?.reason]).toEqual([1, expect.stringContaining('zk3')]);
+});
+
+test('a reboot does not start a stopped member whose disk is not listed', async () => {
+  const reboot = { kind: 'reboot', address: 'zk1', stamp: 'run/1', whileStopped: null, limitMs: 1 } as Action;
+  const outcome = await ensembleWith('other', 'exit 1').guard(reboot, {}, () =>
+    expect.fail('it has rebooted'),
+  );
+  expect(outcome.kind).toBe('unknown');
+});
+
+test("a member with an epoch above the leader's is not started, but sent to a rebuild", async () => {
+  const zk = ensembleWith('other');
+  appendFileSync(join(zk.paths.data, 'version-2/acceptedEpoch'), '9');
+  const start = { kind: 'start', address: 'zk1', replicas: 'keep' } as const;
+  expect(await zk.guard(start, { givenUp: ['zk1'] }, () => expect.fail('it has started'))).toMatchObject({
+    kind: 'failed',
+    remedy: expect.stringContaining('--rebuild zk1 --give-up-disk zk1') as string,
+  });
 });
 
 test('a server that shortens its log at its start does not change the kept one, also after a rebuild was rolled back', async () => {

@@ -1,13 +1,39 @@
+import { observeService } from '../../../clients/zookeeper/observe-service.js';
 import type { Outcome } from '../../../engine/contract/platform.js';
 import { shellFile } from '../../../remote/shell-file.js';
+import { type DiskFate, diskFate } from '../../../servers/keep/disk-fate.js';
+import { diskOwnerOf, diskSiteOf } from '../observe/disk-site.js';
+import { clientReach } from '../observe/host-view.js';
 import { checkPortsClosed } from './fence.js';
 import { type ActionTarget, runScript } from './run-script.js';
-import { firstSeedId } from '../../../engine/contract/action.js';
+import { stopServer } from './stop.js';
 
-const discardSeedFile = shellFile(new URL('../shell/discard-seed.sh', import.meta.url), ['first_seed_id']);
+const discardSeedFile = shellFile(new URL('../shell/discard-seed.sh', import.meta.url));
 
-/** Stops a seed, deletes the data that it copied, and fences the host. */
+/**
+ * Stops a seed, empties its disk, and fences the host. The members can have lost the data since the seed copied them, so its
+ * files are kept like those of a member.
+ */
 export async function discardSeed(target: ActionTarget): Promise<Outcome> {
-  const outcome = await runScript(target, discardSeedFile({ first_seed_id: firstSeedId }));
-  return outcome.kind === 'done' ? checkPortsClosed(target, outcome.evidence) : outcome;
+  const stop = await stopServer(target, { kind: 'stop', address: target.host.address, isInUse: false });
+  if (stop.kind !== 'done') return stop;
+  const fate = await fateOfSeed(target);
+  if (fate.kind === 'unread') return { ...fate, kind: 'unknown', evidence: stop.evidence };
+  // Before the script: after it, a repeated action finds an empty disk.
+  if (fate.kind === 'keep') await target.disks?.record(fate.kept);
+  const freed = fate.kind === 'contained' ? fate.name : '';
+  const outcome = await runScript({ ...target, freed }, discardSeedFile({}));
+  return outcome.kind === 'done'
+    ? checkPortsClosed(target, [...stop.evidence, ...outcome.evidence])
+    : outcome;
+}
+
+function fateOfSeed({ hosts, host, disks }: ActionTarget): Promise<DiskFate> {
+  const { dial, clientPort, access } = clientReach(hosts.cluster);
+  const site = diskSiteOf(hosts, async (address) => ({
+    ...(await observeService(dial(address), clientPort(address), { signal: hosts.signal, access })),
+    address,
+  }));
+  const rules = { members: disks?.members ?? [], givenUp: [], differing: [] };
+  return diskFate(site, { owner: diskOwnerOf(host), use: 'discard', serves: false }, rules);
 }

@@ -31,21 +31,22 @@ import { restartFor } from '../reconfiguration/restart-server.js';
  * if nothing shows whether the action has ended.
  *
  * @param knownObservers the observers at the start of the run. They can be the target of an action too.
- * @param waiting for an action that waits long.
  * @param freed see {@link ActionTarget.freed}.
  */
 export function perform(
   hosts: ClusterHosts,
   action: Action,
   knownObservers: readonly ListedObserver[],
-  waiting: Pick<ActionContext, 'say' | 'pauseRequested'> = {},
+  context: Pick<ActionContext, 'say' | 'pauseRequested' | 'disks'> = {},
   freed = '',
 ): Promise<Outcome> {
   const onHost = <Variant extends Action>(
     act: (target: ActionTarget, action: Variant) => Promise<Outcome>,
     variant: Variant,
   ): Promise<Outcome> =>
-    withHost(hosts, variant, (host) => act({ hosts, host, knownObservers, freed }, variant));
+    withHost(hosts, variant, (host) =>
+      act({ hosts, host, knownObservers, freed, disks: context.disks }, variant),
+    );
   switch (action.kind) {
     case 'stop':
       return onHost(stopServer, action);
@@ -66,7 +67,7 @@ export function perform(
     case 'seed-moving':
       return onHost(seedMoving, action);
     case 'move':
-      return moveName(hosts, action, waiting);
+      return moveName(hosts, action, context);
     case 'install-moved':
       return onHost(installMoved, action);
     case 'join':
@@ -80,7 +81,7 @@ export function perform(
     case 'upgrade':
       return onHost(upgradeServer, action);
     case 'reboot':
-      return onHost((target, reboot) => rebootServer(target, reboot, waiting.say), action);
+      return onHost((target, reboot) => rebootServer(target, reboot, context.say), action);
     case 'add-voter':
     case 'change-observers':
       return changeList(hosts, action);

@@ -23,6 +23,7 @@ import type { ServerFiles } from '../server-list/server-files.js';
 import { awaitSuccessor } from './await-successor.js';
 import { explainScriptFailure } from './explain-failure.js';
 import { setAsideLibrary } from '../../../servers/keep/set-aside.js';
+import type { RunDisks } from '../../../engine/contract/kept-disk.js';
 
 const lockFile = shellFile(new URL('../shell/lock.sh', import.meta.url));
 const serverReadsFile = shellFile(new URL('../shell/server-reads.sh', import.meta.url));
@@ -54,6 +55,8 @@ export interface ActionTarget {
   readonly knownObservers: readonly ListedObserver[];
   /** The files that the action may delete: see `empty_disk` of set-aside.sh. Absent: none. */
   readonly freed?: string;
+  /** Absent: no files are compared with the ensemble, so all are kept. */
+  readonly disks?: RunDisks | undefined;
 }
 
 /** What `read_new_files` of files.sh reads from the standard input. */

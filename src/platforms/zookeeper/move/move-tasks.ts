@@ -144,12 +144,12 @@ function seedRemoval(hostsFor: HostsFor, { number }: Stage, { to }: Move): Task 
         evidence: [],
       };
     },
-    perform: async ({ signal }) => {
+    perform: async ({ signal, disks }) => {
       const hosts = hostsFor(signal);
       const host = hostView(hosts.cluster, to.host);
       return host === undefined
         ? { kind: 'done', evidence: [] }
-        : discardSeed({ hosts, host, knownObservers: [] });
+        : discardSeed({ hosts, host, knownObservers: [], disks });
     },
   };
 }

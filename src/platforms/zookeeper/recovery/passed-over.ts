@@ -17,7 +17,7 @@ import { hostDisk } from '../../../servers/disk/host-disk.js';
 import { backupSubfolder } from '../../../servers/disk/backups.js';
 import { diskOwnerOf } from '../observe/disk-site.js';
 import { compact } from '../../../model/compact.js';
-import type { NotContained } from '../../../servers/history/history-answer.js';
+import { type NotContained, notContained } from '../../../servers/history/history-answer.js';
 
 export interface PassedOver extends NotContained {
   readonly host: Address;
@@ -78,6 +78,7 @@ function historyOn(
       epoch,
       zxid: BigInt(epoch) << 32n,
       disks,
+      unlisted: [],
       ownNode: ownNode(clientReach(cluster)),
     });
 }
@@ -97,9 +98,13 @@ async function passedOverBackups(
   const found: PassedOver[] = [];
   for (const [backup, view] of holders) {
     const disk = await hostDisk(hosts, diskOwnerOf(view), backupSubfolder(backup));
-    if (disk.kind === 'unknown' || isFromBeforeRecovery(disk, chosen.content.at)) continue;
-    const answer = await compareHistory({ disk, served, mayBeAhead: true, depth: 'last-transaction' });
-    if (answer.kind === 'other-history') found.push({ ...answer, host: view.address, backup });
+    if (disk.kind === 'listed' && isFromBeforeRecovery(disk, chosen.content.at)) continue;
+    const answer =
+      disk.kind === 'listed'
+        ? await compareHistory({ disk, served, mayBeAhead: true, depth: 'last-transaction' })
+        : notContained('unread', `its files can't be listed: ${disk.reason}`);
+    if (answer.kind === 'other-history' || answer.kind === 'unread')
+      found.push({ ...answer, host: view.address, backup });
   }
   return found;
 }

@@ -69,14 +69,11 @@ mesos_logs() {
 }
 
 # set_data_aside WORK_DIR FREED: Mesos' logs go beside ZooKeeper's kept files. Nothing compares these logs, so they
-# are also kept if ZooKeeper's files may go, until the next such wipe.
+# are also kept if ZooKeeper's files may go.
 set_data_aside() {
   logs_to_keep=$(mesos_logs "$1")
   if [ "$2" = "$(disk_name)" ] && has_data; then
-    mesos_place=$kept_root/last-wipe
-    # An interrupted wipe must not delete the logs that it has moved already.
-    [ -z "$logs_to_keep" ] || [ ! -d "$mesos_place" ] ||
-      find "$mesos_place" -mindepth 1 -maxdepth 1 ! -name "mesos-$2.*" -exec rm -rf {} +
+    mesos_place=$kept_root/mesos-logs
   else
     ! has_data || keep_disk "$(disk_name)" link
     mesos_place=$(kept_place "$data" "$(disk_name)")
