@@ -16,7 +16,14 @@ const mocking = 'test/model/conformance/mutants.test.ts';
 const common = {
   setupFiles: ['src/platforms/registry.ts', 'test/support/property-seed.ts', 'test/support/limited-path.ts'],
   runner: 'test/support/deadline-runner.ts',
-  tags: [{ name: 'long', description: 'Only `npm run test:all` runs it.' }],
+  tags: [
+    { name: 'long', description: '`.ci/run` leaves it to `npm run test:all`.' },
+    {
+      name: 'sweep',
+      description: 'Only `npm run test:withstand` runs it.',
+      ...(process.env['SUCCESSION_SWEEP'] === undefined && { skip: true }),
+    },
+  ],
 };
 /** Without isolation, the next file finds the modules loaded: a third less processor time. */
 const light = { ...common, isolate: false, testTimeout: 60_000, hookTimeout: 60_000 };
