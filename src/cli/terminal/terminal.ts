@@ -45,8 +45,6 @@ export function processTerminal(): Terminal {
     rows: stderr.rows || 24,
   });
   const area = liveArea((bytes) => void stderr.write(bytes), size);
-  // After Ctrl-Z and `fg`, the output of the shell is below the area.
-  process.on('SIGCONT', area.restart);
   return {
     out: (text, readBy) =>
       void stdout.write(readBy === 'person' || stdout.isTTY ? forPerson(text) : terminalText(text)),
@@ -54,8 +52,15 @@ export function processTerminal(): Terminal {
     err: (text) => area.print(forPerson(text)),
     size,
     area: {
-      show: (lines) => area.show(lines.map((line) => forPerson(oneLine(line)))),
-      end: (lines) => area.end(lines.map((line) => forPerson(oneLine(line)))),
+      show: (lines) => {
+        // After Ctrl-Z and `fg`, the output of the shell is below the area.
+        if (!process.listeners('SIGCONT').includes(area.restart)) process.on('SIGCONT', area.restart);
+        area.show(lines.map((line) => forPerson(oneLine(line))));
+      },
+      end: (lines) => {
+        process.off('SIGCONT', area.restart);
+        area.end(lines.map((line) => forPerson(oneLine(line))));
+      },
     },
     env,
     // `isTTY` is undefined for a pipe, whatever its type says, and an operator without `canAnswer` counts as present.
