@@ -1,5 +1,6 @@
 // One project for each tier of tests. A test's folder says what it needs: see CONTRIBUTING.md.
 
+import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 
 /** One replacement on real ZooKeeper servers. Projects start in the order of their names, so it runs beside `unit`. */
@@ -15,7 +16,6 @@ const mocking = 'test/model/conformance/mutants.test.ts';
 
 const common = {
   setupFiles: ['src/platforms/registry.ts', 'test/support/property-seed.ts', 'test/support/limited-path.ts'],
-  runner: 'test/support/deadline-runner.ts',
   tags: [
     { name: 'long', description: '`.ci/run` leaves it to `npm run test:all`.' },
     {
@@ -30,7 +30,13 @@ const light = { ...common, isolate: false, testTimeout: 60_000, hookTimeout: 60_
 const real = { ...common, testTimeout: 1_200_000, hookTimeout: 900_000 };
 const withLab = { globalSetup: 'scripts/build-lab.mjs' };
 /** Real servers mostly wait for elections and boots. They start after the light tiers, which need the whole processor. */
-const waiting = { ...real, ...withLab, exclude: [mainJob, ...alone], sequence: { groupOrder: 1 } };
+const waiting = {
+  ...real,
+  ...withLab,
+  exclude: [mainJob, ...alone],
+  maxWorkers: availableParallelism() + 1,
+  sequence: { groupOrder: 1 },
+};
 
 export default defineConfig({
   test: {

@@ -1,38 +1,49 @@
 // Starts Vitest, and returns what it has found.
 
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, relative } from 'node:path';
+import { execFileSync, spawn } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { mkdirSync, rmSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
 import process from 'node:process';
 import { root } from './checkout.mjs';
-import { run } from './jobs.mjs';
+import { endProcesses } from './end-processes.mjs';
 import { readResults } from './test-reporter.mjs';
 
-/** @typedef {{ status: number, files: readonly import('./test-reporter.mjs').FileResult[] }} VitestRun */
+/** @typedef {{ status: number | 'time-over', files: readonly import('./test-reporter.mjs').FileResult[] }} VitestRun */
 
 const vitest = join(root, 'node_modules', '.bin', 'vitest');
 
-/** The arguments that leave out the long tests. */
-export const withoutLong = ['--tags-filter', '!long'];
-
-/** Adds the results to the file `results`. Returns the exit status. @param {readonly string[]} args @param {string} results */
-export function recordVitest(args, results) {
-  process.env['SUCCESSION_TEST_RESULTS'] = results;
-  return run(vitest, ['run', '--reporter=default', '--reporter=./scripts/test-reporter.mjs', ...args], 1);
+/** The file with the results and the seconds of each test. Those of an earlier call are deleted. @param {string} name */
+export function newResults(name) {
+  const path = join(root, '.test-results', `${name}.jsonl`);
+  mkdirSync(dirname(path), { recursive: true });
+  rmSync(path, { force: true });
+  return path;
 }
 
-/** @param {readonly string[]} args @returns {VitestRun} */
-export function runVitest(args) {
-  const folder = mkdtempSync(join(tmpdir(), 'succession-test-'));
-  const results = join(folder, 'results.jsonl');
-  const status = recordVitest(args, results);
-  const files = [...new Map(readResults(results).map((file) => [file.name, file])).values()];
-  rmSync(folder, { recursive: true, force: true });
-  return { status, files };
+/**
+ * @param {readonly string[]} args
+ * @param {string} results a file that does not exist yet
+ * @param {import('node:child_process').SpawnOptions & { timeOver?: Promise<unknown> }} options
+ * @returns {Promise<VitestRun>}
+ */
+export async function runVitest(args, results, { timeOver, env = process.env, ...options } = {}) {
+  const id = randomUUID();
+  const reporters = ['--reporter=default', `--reporter=${join(root, 'scripts', 'test-reporter.mjs')}`];
+  const child = spawn(vitest, ['run', ...reporters, ...args], {
+    cwd: root,
+    stdio: ['ignore', 1, 2],
+    ...options,
+    env: { ...env, SUCCESSION_TEST_RESULTS: results, SUCCESSION_TEST_RUN: id },
+  });
+  await Promise.race([once(child, 'exit'), ...(timeOver === undefined ? [] : [timeOver])]);
+  const status = child.exitCode ?? (child.signalCode === null ? 'time-over' : 1);
+  if (status === 'time-over') await endProcesses(`SUCCESSION_TEST_RUN=${id}`);
+  return { status, files: readResults(results) };
 }
 
-/** The test files whose paths contain one of these texts, or all. @param {readonly string[]} filters */
+/** The test files that these arguments of Vitest choose. @param {readonly string[]} filters */
 export function testFiles(filters = []) {
   const json = execFileSync(vitest, ['list', ...filters, '--filesOnly', '--json'], {
     cwd: root,

@@ -20,32 +20,21 @@ export const types = ['types', ['tsc', '-b']];
 export const lint = ['lint', ['oxlint', '--deny-warnings']];
 /** @type {readonly Check[]} */
 export const furtherChecks = [
-  // First, because it is slow: ShellCheck analyses a library again for each file that uses it.
   ['shell', ['shellcheck', ...shellFiles]],
   ['format', ['prettier', '--check', '--log-level', 'warn', '.']],
   ['unused code', ['knip', '--no-progress']],
   ['exported names', ['node', 'scripts/check-exports.mjs']],
 ];
 
-/**
- * Runs two checks at a time, then prints their outputs in the order of the list. Returns the names of the failed ones.
- *
- * @param {readonly Check[]} list
- */
+/** Runs one after the other, and prints their outputs. Returns the names of the failed ones. @param {readonly Check[]} list */
 export async function runChecks(list) {
-  /** @type {Map<string, { isFailed: boolean, output: string }>} */
-  const ends = new Map();
-  // Both workers take the next check from the same iterator.
-  const waiting = list.values();
-  const work = async () => {
-    for (const [name, command] of waiting) ends.set(name, await runCheck(command));
-  };
-  await Promise.all([work(), work()]);
-  return list.flatMap(([name]) => {
-    const { isFailed = true, output = '' } = ends.get(name) ?? {};
+  const failed = [];
+  for (const [name, command] of list) {
+    const { isFailed, output } = await runCheck(command);
     if (output !== '') process.stderr.write(`--- ${name}\n${output}`);
-    return isFailed ? [name] : [];
-  });
+    if (isFailed) failed.push(name);
+  }
+  return failed;
 }
 
 /** @param {readonly string[]} command @returns {Promise<{ isFailed: boolean, output: string }>} */

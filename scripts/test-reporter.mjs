@@ -1,4 +1,4 @@
-// A reporter for Vitest that adds one line to a file whenever a test file ends, so that a killed run keeps its results.
+// A reporter for Vitest that adds one line to a file whenever a test or a test file ends, so that a killed run keeps its results.
 // Vitest's own JSON comes only at the end, and leaves out the time of hooks, in which tests start their servers.
 
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
@@ -8,8 +8,8 @@ import process from 'node:process';
 /** @typedef {import('vitest/node').TestModule} TestModule */
 /** @typedef {import('vitest/node').SerializedError} TestError */
 /** @typedef {'passed' | 'failed' | 'skipped'} Status */
-/** @typedef {{ name: string, status: Status, isLong: boolean, error?: string, details?: string, tally?: Tally | undefined }} TestResult */
-/** @typedef {{ name: string, commit: string, seconds: number, tests: readonly TestResult[] }} FileResult */
+/** @typedef {{ name: string, status: Status, tags: readonly string[], seconds: number, error?: string, details?: string, tally?: Tally | undefined }} TestResult */
+/** @typedef {{ name: string, tier: string, hasEnded: boolean, seconds: number, tests: readonly TestResult[] }} FileResult */
 
 /** An error of an import or of a hook counts as a failed test with this name. */
 const outside = '(outside of its tests)';
@@ -21,6 +21,13 @@ export default class ResultsReporter {
   /** @param {import('vitest/node').Vitest} vitest */
   onInit(vitest) {
     vitest.onCancel(() => void (this.isCancelled = true));
+  }
+
+  /** @param {import('vitest/node').TestCase} test */
+  onTestCaseResult(test) {
+    const result = resultOf(test);
+    if (result.status !== 'skipped')
+      append(test.module, { hasEnded: false, seconds: result.seconds, tests: [result] });
   }
 
   /** @param {TestModule} file */
@@ -38,40 +45,58 @@ export default class ResultsReporter {
   }
 }
 
-/** @param {TestModule} file @param {readonly TestError[]} uncaught */
-function record(file, uncaught) {
-  /** @type {TestResult[]} */
-  const tests = [...file.children.allTests()].map((test) => {
-    const result = test.result();
-    const status = result.state === 'pending' ? 'failed' : result.state;
-    const note = result.state === 'skipped' ? result.note : undefined;
-    const errors = note === undefined ? (result.errors ?? []) : [{ message: note }];
-    const { tally } = test.meta();
-    return { name: test.fullName, status, isLong: test.tags.includes('long'), tally, ...errorOf(errors) };
-  });
-  const errors = [...[file, ...file.children.allSuites()].flatMap((suite) => suite.errors()), ...uncaught];
-  if (errors.length > 0) tests.push({ name: outside, status: 'failed', isLong: false, ...errorOf(errors) });
-  if (tests.length === 0) return;
-  const { collectDuration, duration } = file.diagnostic();
-  /** @type {FileResult} */
-  const result = {
-    name: file.relativeModuleId,
-    commit: process.env['SUCCESSION_TEST_COMMIT'] ?? '',
-    seconds: Math.round((collectDuration + duration) / 100) / 10,
-    tests,
-  };
-  appendFileSync(process.env['SUCCESSION_TEST_RESULTS'] ?? '', `\n${JSON.stringify(result)}`);
+/** @param {import('vitest/node').TestCase} test @returns {TestResult} */
+function resultOf(test) {
+  const result = test.result();
+  const { duration = 0, flaky = false } = test.diagnostic() ?? {};
+  // A test that passes only on a second try has failed.
+  const status = result.state === 'pending' || flaky ? 'failed' : result.state;
+  const note = result.state === 'skipped' ? result.note : undefined;
+  const errors = note === undefined ? (result.errors ?? []) : [{ message: note }];
+  const { fullName: name, tags } = test;
+  return { name, status, tags, seconds: secondsOf(duration), tally: test.meta().tally, ...errorOf(errors) };
 }
 
-/** What the reporter has written, the oldest first, without a line that a kill has cut. @param {string} path @returns {FileResult[]} */
+/** @param {TestModule} file @param {readonly TestError[]} uncaught */
+function record(file, uncaught) {
+  const tests = [...file.children.allTests()].map(resultOf);
+  const errors = [...[file, ...file.children.allSuites()].flatMap((suite) => suite.errors()), ...uncaught];
+  if (errors.length > 0)
+    tests.push({ name: outside, status: 'failed', tags: [], seconds: 0, ...errorOf(errors) });
+  const { collectDuration, duration } = file.diagnostic();
+  append(file, { hasEnded: true, seconds: secondsOf(collectDuration + duration), tests });
+}
+
+/** @param {TestModule} file @param {Pick<FileResult, 'hasEnded' | 'seconds' | 'tests'>} result */
+function append({ relativeModuleId: name, project }, result) {
+  /** @type {FileResult} */
+  const line = { name, tier: project.name, ...result };
+  appendFileSync(process.env['SUCCESSION_TEST_RESULTS'] ?? '', `\n${JSON.stringify(line)}`);
+}
+
+/** @param {number} ms */
+function secondsOf(ms) {
+  return Math.round(ms / 100) / 10;
+}
+
+/** One result for each file. One that has not ended has the tests that have. @param {string} path @returns {FileResult[]} */
 export function readResults(path) {
-  return (existsSync(path) ? readFileSync(path, 'utf8').split('\n') : []).flatMap((line) => {
-    try {
-      return [JSON.parse(line)];
-    } catch {
-      return [];
-    }
-  });
+  /** @type {Map<string, FileResult>} */
+  const files = new Map();
+  for (const line of (existsSync(path) ? readFileSync(path, 'utf8').split('\n') : []).flatMap(parsed)) {
+    const { seconds = 0, tests = [] } = line.hasEnded ? {} : (files.get(line.name) ?? {});
+    files.set(line.name, { ...line, seconds: seconds + line.seconds, tests: [...tests, ...line.tests] });
+  }
+  return [...files.values()];
+}
+
+/** A kill can cut a line. @param {string} line @returns {FileResult[]} */
+function parsed(line) {
+  try {
+    return [JSON.parse(line)];
+  } catch {
+    return [];
+  }
 }
 
 /** Vitest prints the details only at its end, which can be hours later. @param {readonly Partial<TestError>[]} errors */

@@ -3,45 +3,63 @@
 /** @typedef {import('./test-reporter.mjs').FileResult} FileResult */
 /** @typedef {import('./test-reporter.mjs').TestResult} TestResult */
 
-const slowestShown = 15;
-
 /**
- * A test that is skipped, and not because it is long, lacks something on this machine.
- *
- * @param {readonly import('./run-vitest.mjs').VitestRun[]} runs
- * @param {{ hasLong: boolean, mayLack: boolean }} suite whether it has the long tests, and whether a test may be skipped
+ * @typedef {object} Suite
+ * @property {readonly string[]} leftOut the tags of the tests that it leaves to other suites
+ * @property {boolean} mayLack whether another test may be skipped, because this machine lacks something
+ * @property {number} seconds how long it took
+ * @property {readonly string[]} [expected] the files that must have run to their end
+ * @property {readonly string[]} [failedChecks]
+ * @property {readonly string[]} [notes] lines before the failures
  */
-export function summaryOf(runs, { hasLong, mayLack }) {
+
+const slowestShown = 10;
+
+/** @param {readonly import('./run-vitest.mjs').VitestRun[]} runs @param {Suite} suite */
+export function summaryOf(runs, { leftOut, mayLack, seconds, expected = [], failedChecks = [], notes = [] }) {
   const files = runs.flatMap((run) => run.files);
   /** @param {TestResult} test */
-  const isLeftOut = ({ status, isLong }) => status === 'skipped' && isLong && !hasLong;
-  const long = testsIn(files, isLeftOut).length;
+  const isLeftOut = ({ status, tags }) => status === 'skipped' && tags.some((tag) => leftOut.includes(tag));
+  const left = testsIn(files, isLeftOut).length;
+  const sweeps = testsIn(files, (test) => isLeftOut(test) && test.tags.includes('sweep')).length;
   const lacking = testsIn(files, (test) => test.status === 'skipped' && !isLeftOut(test));
+  const ended = new Set(files.flatMap(({ name, hasEnded }) => (hasEnded ? [name] : [])));
+  const missing = expected.filter((name) => !ended.has(name));
   const failures = [
+    ...(mayLack ? [] : lacking.map((test) => `${test}: it did not run, and this suite allows no such skip`)),
+    ...(missing.length === 0
+      ? []
+      : [`${missing.length} files have not run to their end, such as ${missing[0]}`]),
     ...testsIn(files, ({ status }) => status === 'failed'),
     ...runs.flatMap(failureOfVitest),
-    ...(mayLack ? [] : lacking.map((test) => `${test}: it did not run, and CI allows no such skip`)),
+    ...failedChecks.map((check) => `the check of ${check}: see "--- ${check}" above`),
   ];
   const passed = testsIn(files, ({ status }) => status === 'passed').length;
+  if (passed + failures.length === 0) failures.push('no test has run to its end');
   const text = [
-    ...slowestOf(files),
-    ...(long === 0 ? [] : [`${long} long tests are left to \`npm run test:all\`.`, '']),
+    ...[...new Set(files.map(({ tier }) => tier))].flatMap((tier) => slowestOf(tier, files)),
+    ...(left === sweeps ? [] : [`${left - sweeps} long tests are left to \`npm run test:all\`.`]),
+    ...(sweeps === 0 ? [] : [`${sweeps} tests are left to \`npm run test:withstand\`.`]),
+    ...notes,
+    `Time: ${timeWords(seconds)}`,
+    '',
     ...section('Left out, because this machine lacks what they need:', mayLack ? lacking : []),
     ...section('Failed:', failures),
-    `${passed} passed, ${failures.length} failed, ${long + (mayLack ? lacking.length : 0)} skipped\n`,
+    `${passed} passed, ${failures.length} failed, ${left + (mayLack ? lacking.length : 0)} skipped\n`,
   ].join('\n');
   return { text, hasFailed: failures.length > 0 };
 }
 
 /** Vitest can fail outside of all files. @param {import('./run-vitest.mjs').VitestRun} run */
 function failureOfVitest({ status, files }) {
+  if (status === 'time-over') return [];
   if (files.length === 0) return ['Vitest has run no test: see above'];
   const isExplained = testsIn(files, (test) => test.status === 'failed').length > 0;
   return status === 0 || isExplained ? [] : [`Vitest has ended with status ${status}: see above`];
 }
 
 /** One line for each chosen test. @param {readonly FileResult[]} files @param {(test: TestResult) => boolean} isChosen */
-export function testsIn(files, isChosen) {
+function testsIn(files, isChosen) {
   return files.flatMap((file) =>
     file.tests
       .filter(isChosen)
@@ -49,13 +67,19 @@ export function testsIn(files, isChosen) {
   );
 }
 
-/** @param {readonly FileResult[]} files */
-export function slowestOf(files) {
-  const slowest = [...files].sort((a, b) => b.seconds - a.seconds).slice(0, slowestShown);
+/** @param {string} tier @param {readonly FileResult[]} files */
+function slowestOf(tier, files) {
+  const own = files.filter((file) => file.tier === tier).sort((a, b) => b.seconds - a.seconds);
+  const total = own.reduce((sum, { seconds }) => sum + seconds, 0);
   return section(
-    'Slowest files:',
-    slowest.map(({ seconds, name }) => `${seconds.toFixed(0).padStart(4)} s  ${name}`),
+    `Tier ${tier}: its files add up to ${timeWords(total)}. The slowest:`,
+    own.slice(0, slowestShown).map(({ seconds, name }) => `${seconds.toFixed(0).padStart(4)} s  ${name}`),
   );
+}
+
+/** @param {number} seconds */
+function timeWords(seconds) {
+  return `${Math.floor(seconds / 60)} min ${Math.floor(seconds % 60)} s`;
 }
 
 /** @param {string} title @param {readonly string[]} lines */

@@ -1,95 +1,80 @@
-// `npm test`, `npm run test:system` and `npm run test:withstand`: set-up, then checks and tests. vitest.config.ts has the tiers.
+// The suites: set-up, then checks and tests. CONTRIBUTING.md says what each has, and vitest.config.ts has the tiers.
 
-import { randomInt } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import process from 'node:process';
-import { root } from './checkout.mjs';
-import { run } from './jobs.mjs';
-import { runVitest, testFiles, withoutLong } from './run-vitest.mjs';
+import { doubtAboutCommit, treeState } from './tested-commit.mjs';
+import { newResults, runVitest, testFiles } from './run-vitest.mjs';
 import { setUp } from './setup.mjs';
 import { furtherChecks, lint, runChecks, types } from './static-checks.mjs';
 import { summaryOf } from './test-summary.mjs';
-import { campaignOf, campaignTable } from './withstand.mjs';
 
-const usages = {
-  fast: 'npm test\nTypes, lint, the tests in src/, and one replacement on real servers.',
-  system:
-    'npm run test:system [-- --all]\nThe other checks and tiers, without the long tests. --all is `npm run test:all -- --restart`.',
+const suites = {
+  fast: {
+    usage: 'npm test\nTypes, lint, the tests in src/, and one replacement on real servers.',
+    checks: [lint],
+    projects: ['main-job', 'unit'],
+    leftOut: ['long', 'sweep'],
+  },
+  system: {
+    usage: 'npm run test:system\nThe checks and tiers that `npm test` lacks, without the long tests.',
+    checks: furtherChecks,
+    projects: ['model', 'model-isolated', 'shell', 'servers', 'hosts', 'alone'],
+    leftOut: ['long', 'sweep'],
+  },
+  all: {
+    usage: `npm run test:all
+All checks and all tests but the sweeps, each once.
+Exit status: 0 all has passed on the present commit, 1 something has failed or has not run, 3 the files are not those of one commit.`,
+    checks: [lint, ...furtherChecks],
+    projects: [],
+    leftOut: ['sweep'],
+  },
 };
-/** The projects of `npm test`. */
-const first = ['main-job', 'unit'];
+
+const [name, ...options] = process.argv.slice(2);
+if (name !== 'fast' && name !== 'system' && name !== 'all') throw new Error(`there is no suite ${name}`);
+const { usage, checks, projects, leftOut } = suites[name];
+if (options.length > 0) {
+  process.stderr.write(`Usage: ${usage}\nFor single files: npx vitest run FILE...\n`);
+  process.exit(options[0] === '--help' ? 0 : 2);
+}
 const isCi = !['', 'false', '0'].includes(process.env['CI'] ?? '');
 
-const [suite = '', ...options] = process.argv.slice(2);
-if (suite === 'withstand') await testWithstand();
-else if (suite === 'fast' && options.length === 0) await testFast();
-else if (suite === 'system' && options.length === 0) await testSystem();
-else if (suite === 'system' && options.join() === '--all')
-  process.exitCode = run(process.execPath, [join(root, 'scripts', 'test-all.mjs'), '--restart'], 1);
-else {
-  const usage = suite === 'system' ? usages.system : usages.fast;
-  process.stderr.write(`Usage: ${usage}\nFor single files: npx vitest run FILE...\n`);
-  process.exitCode = options[0] === '--help' ? 0 : 2;
+const tree = name === 'all' ? treeState() : null;
+if (tree !== null) {
+  say(doubtAboutCommit(tree, tree) ?? `commit ${tree.commit}`);
+  // They would choose other cases, or write the expected results.
+  for (const key of Object.keys(process.env))
+    if (/^SUCCESSION_(?:SWEEP|WRITE_.*|.*_SEEDS?)$/.test(key)) delete process.env[key];
 }
-
-async function testFast() {
-  await setUp('test');
-  await check([types], [lint]);
-  say('the tests in src/, and one replacement on real ZooKeeper servers');
-  finish([runVitest([...first.map((name) => `--project=${name}`), ...withoutLong])], false);
-}
-
-async function testSystem() {
-  await setUp('system');
-  await check([types], furtherChecks);
-  say('the tiers model, shell, servers and hosts');
-  finish([runVitest([...first.map((name) => `--project=!${name}`), ...withoutLong])], false);
-}
-
-async function testWithstand() {
-  const { parts, propertyRounds, environment } = campaignOf(options);
-  await setUp('system');
-  Object.assign(process.env, environment);
-  if (parts.length > 0) say(`campaign: ${parts.join(', ')}`);
-  const campaign = parts.length === 0 ? [] : [runVitest(parts)];
-  const withProperties = testFiles()
-    .filter((file) => !file.includes('/withstand/'))
-    .filter((file) => readFileSync(join(root, file), 'utf8').includes('fc.assert('));
-  const properties = Array.from({ length: propertyRounds }, () => {
-    process.env['SUCCESSION_PROPERTY_SEED'] = String(randomInt(2, 1e9));
-    say(
-      `${withProperties.length} files with property tests, SUCCESSION_PROPERTY_SEED=${process.env['SUCCESSION_PROPERTY_SEED']}`,
-    );
-    return runVitest(withProperties);
-  });
-  const runs = [...campaign, ...properties];
-  process.stdout.write(campaignTable(runs.flatMap(({ files }) => files)));
-  finish(runs, true);
-}
-
-/** Runs one group after the other. Ends the process if a check fails. @param {readonly Parameters<typeof runChecks>[0][]} groups */
-async function check(...groups) {
-  const failed = [];
-  for (const group of groups) {
-    say(group.map(([name]) => name).join(', '));
-    failed.push(...(await runChecks(group)));
-  }
-  if (failed.length === 0) return;
-  say(`failed: ${failed.join(', ')}. No test has run`);
-  process.stdout.write(`0 passed, ${failed.length} failed, 0 skipped\n`);
+await setUp(name === 'fast' ? 'test' : 'system');
+say('types');
+if ((await runChecks([types])).length > 0) {
+  say('failed: types. No test has run');
+  process.stdout.write('0 passed, 1 failed, 0 skipped\n');
   process.exit(1);
 }
 
-/** @param {Parameters<typeof summaryOf>[0]} runs @param {boolean} hasLong */
-function finish(runs, hasLong) {
-  const { text, hasFailed } = summaryOf(runs, { hasLong, mayLack: !isCi });
-  say('finished');
-  process.stdout.write(text);
-  process.exitCode = hasFailed ? 1 : 0;
-}
+say(`the tests, and beside them: ${checks.map(([check]) => check).join(', ')}`);
+const choice = projects.map((project) => `--project=${project}`);
+const expected = testFiles(choice);
+const filter = ['--tags-filter', leftOut.map((tag) => `!${tag}`).join(' && ')];
+const [failedChecks, run] = await Promise.all([
+  runChecks(checks),
+  runVitest([...choice, ...filter, '--allowOnly=false'], newResults(name)),
+]);
+const doubt = tree && doubtAboutCommit(tree, treeState());
+const { text, hasFailed } = summaryOf([run], {
+  leftOut,
+  mayLack: name !== 'all' && !isCi,
+  expected,
+  failedChecks,
+  seconds: performance.now() / 1000,
+  notes: tree === null ? [] : [doubt ?? `Commit: ${tree.commit}`],
+});
+process.stdout.write(text);
+process.exitCode = hasFailed ? 1 : doubt === null ? 0 : 3;
 
-/** @param {string} text */
-function say(text) {
-  process.stderr.write(`test: ${text} (${Math.round(performance.now() / 1000)} s)\n`);
+/** @param {string} message */
+function say(message) {
+  process.stderr.write(`test: ${message} (${Math.round(performance.now() / 1000)} s)\n`);
 }

@@ -1,62 +1,99 @@
-// The options and the table of `npm run test:withstand`.
+// `npm run test:withstand`: one file after the other, in a random order and each with a new seed, until the time is over.
 
+import { randomInt } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import process from 'node:process';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
+import { campaignTable } from './campaign-table.mjs';
+import { root } from './checkout.mjs';
+import { endingMs } from './end-processes.mjs';
+import { newResults, runVitest, testFiles } from './run-vitest.mjs';
+import { setUp } from './setup.mjs';
+import { section, summaryOf } from './test-summary.mjs';
 
-const usage = `Usage: npm run test:withstand [-- OPTION... PART...]
-Crashes, faults, two operators, mutated inputs, and all property tests with new seeds. Tests on real hosts need root.
-  PART               a part of the campaign, such as crash or faults/hosts, or properties; default: all
-  --short            the short form
-  --rounds N         N times as many seeds; default: 1
-  --first-round N    begin with the seeds of this round; default: 1
+const usage = `Usage: npm run test:withstand [-- [--minutes N] PATH...]
+Sweeps, faults, mutated inputs and property tests, with new seeds. Tests on real hosts need root.
+  --minutes N   end after N minutes, from 1 to 10000; default: 60
+  PATH          only the files whose paths contain this text, such as faults/hosts or kubernetes
 `;
 
-/**
- * The filters for Vitest, the number of seeds for the property tests, and the variables for the tests. Ends the process for a wrong option.
- *
- * @param {readonly string[]} args
- */
-export function campaignOf(args) {
-  const once = /** @type {const} */ ({ type: 'string', default: '1' });
+const { minutes, paths } = optionsOf(process.argv.slice(2));
+await setUp('system');
+const files = testFiles(paths).filter(hasSweep);
+for (const path of paths)
+  if (!files.some((file) => file.includes(path)))
+    refuse(`No file with sweeps or seeds has ${path} in its path.`);
+
+const deadlineMs = minutes * 60_000 - endingMs;
+const timeOver = sleep(Math.max(0, deadlineMs - performance.now()), null, { ref: false });
+const runs = [];
+/** @type {string[]} */
+const waiting = [];
+while (performance.now() < deadlineMs) {
+  if (waiting.length === 0) waiting.push(...files);
+  const [file = ''] = waiting.splice(randomInt(waiting.length), 1);
+  const seed = String(randomInt(2, 1e6));
+  const command = `SUCCESSION_SWEEP=${seed} npx vitest run ${file}`;
+  process.stderr.write(`test: ${command}\n`);
+  const env = { ...process.env, SUCCESSION_SWEEP: seed };
+  runs.push({ ...(await runVitest([file], newResults('withstand'), { env, timeOver })), file, command });
+}
+
+const ended = new Set(runs.flatMap(({ status, file }) => (status === 'time-over' ? [] : [file])));
+const notes = [
+  ...section(
+    'Seeds:',
+    runs.map((run) => `${run.command}${remarkOn(run)}`),
+  ),
+  `${ended.size} of ${files.length} files have run to their end.`,
+];
+const { text, hasFailed } = summaryOf(runs, {
+  leftOut: [],
+  mayLack: true,
+  seconds: performance.now() / 1000,
+  notes,
+});
+process.stdout.write(`\n${campaignTable(runs.flatMap((run) => run.files))}${text}`);
+process.exitCode = hasFailed ? 1 : 0;
+
+/** @param {import('./run-vitest.mjs').VitestRun} run */
+function remarkOn({ status }) {
+  return status === 0 ? '' : status === 'time-over' ? '  # ended when the time was over' : '  # FAILED';
+}
+
+/** Whether a sweep gives the file other seeds or more cases. @param {string} file */
+function hasSweep(file) {
+  const signs = /\b(?:sweep|isSweep|sweepSeed)\b|\b(?:cases|seeds|runKilled|fc\.assert)\(/;
+  return (
+    /\/withstand\/|servers\/conformance\//.test(file) || signs.test(readFileSync(join(root, file), 'utf8'))
+  );
+}
+
+/** @param {readonly string[]} args */
+function optionsOf(args) {
+  if (args.includes('--help')) {
+    process.stdout.write(usage);
+    process.exit(0);
+  }
   try {
     const { values, positionals } = parseArgs({
       args: [...args],
-      options: { short: { type: 'boolean' }, rounds: once, 'first-round': once },
+      options: { minutes: { type: 'string', default: '60' } },
       allowPositionals: true,
     });
-    const { short, rounds, 'first-round': first } = values;
-    if (![rounds, first].every((text) => /^[1-9]\d{0,4}$/.test(text))) throw new Error('no number');
-    const everything = short === true ? [''] : ['', 'properties'];
-    const chosen = positionals.length === 0 ? everything : positionals;
-    return {
-      parts: chosen.filter((part) => part !== 'properties').map((part) => `/withstand/${part}`),
-      propertyRounds: chosen.includes('properties') ? Number(rounds) : 0,
-      environment: short === true ? {} : { SUCCESSION_ROUNDS: rounds, SUCCESSION_FIRST_ROUND: first },
-    };
-  } catch {
-    process.stderr.write(usage);
-    return process.exit(args[0] === '--help' ? 0 : 2);
+    const given = Number(values.minutes);
+    if (!(given >= 1 && given <= 10_000))
+      throw new Error(`--minutes needs a number from 1 to 10000, not '${values.minutes}'.`);
+    return { minutes: given, paths: positionals };
+  } catch (error) {
+    return refuse(error instanceof Error ? error.message : String(error));
   }
 }
 
-/** @typedef {import('./test-reporter.mjs').Tally} Tally */
-/** @typedef {{ status: string, tally?: Tally | undefined }} Result */
-
-/** A test that has failed has at least one failure. @param {Result} result @returns {Tally | []} */
-function tallyOf({ status, tally }) {
-  if (status !== 'failed') return tally ?? [];
-  const { row = 'Other tests that failed', tries = 1, failures = 0, lostWrites = 0 } = tally ?? {};
-  return { row, tries, failures: Math.max(1, failures), lostWrites };
-}
-
-/** Adds up what the tests have counted (`judge` in test/support/withstand/campaign.ts). @param {readonly import('./test-reporter.mjs').FileResult[]} files */
-export function campaignTable(files) {
-  const tallies = files.flatMap(({ tests }) => tests.flatMap(tallyOf));
-  const rows = [...new Set(tallies.map(({ row }) => row))].sort().map((row) => {
-    /** @param {'tries' | 'failures' | 'lostWrites'} key */
-    const sum = (key) => tallies.reduce((total, one) => total + (one.row === row ? one[key] : 0), 0);
-    return `| ${row} | ${sum('tries')} | ${sum('failures')} | ${sum('lostWrites')} |\n`;
-  });
-  if (rows.length === 0) return '';
-  return `| part | tries | failures | lost writes |\n| --- | --- | --- | --- |\n${rows.join('')}\n`;
+/** @param {string} message @returns {never} */
+function refuse(message) {
+  process.stderr.write(`${message}\n\n${usage}`);
+  process.exit(2);
 }

@@ -1,85 +1,104 @@
-// The summaries of the suites say what a real Vitest has found.
+// The suites say what a real Vitest has found, for one commit, and end in time.
 
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import {
+  closeSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  openSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { withoutLong } from '../../scripts/run-vitest.mjs';
-import { notStarted, passSummaryOf, worthAnotherTry } from '../../scripts/test-pass.mjs';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { runVitest } from '../../scripts/run-vitest.mjs';
 import { readResults } from '../../scripts/test-reporter.mjs';
 import { summaryOf } from '../../scripts/test-summary.mjs';
+import { doubtAboutCommit, treeState } from '../../scripts/tested-commit.mjs';
+import { processesOf } from '../support/zookeeper/temporary-lab.js';
 
 const root = join(import.meta.dirname, '../..');
 const folder = mkdtempSync(join(tmpdir(), 'succession-suites-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const settings = {
+  name: 'samples',
   setupFiles: `${root}/test/support/property-seed.ts`,
-  runner: `${root}/test/support/deadline-runner.ts`,
-  tags: [{ name: 'long' }],
+  tags: [{ name: 'long' }, { name: 'sweep' }],
 };
 const samples = {
   'broken.test.ts': `throw new Error('does not load');`,
   'flaky.test.ts': `
     import { test } from 'vitest';
+    let tries = 0;
     test('steady', () => {});
-    test('unsteady', () => { if (process.env.FIRST_TRY) throw new Error('too slow'); });`,
+    test('unsteady', { retry: 1 }, () => { if (tries++ === 0) throw new Error('too slow'); });`,
   'mixed.test.ts': `
     import fc from 'fast-check';
     import { test } from 'vitest';
     test('passes', () => {});
     test('needs a program', ({ skip }) => skip('no Java'));
     test('is slow', { tags: ['long'] }, () => {});
+    test('is slower', { tags: ['long', 'sweep'] }, () => {});
     test('a false property', () => fc.assert(fc.property(fc.nat(), (number) => number < 5)));`,
+  'endless.test.ts': `
+    import { spawn } from 'node:child_process';
+    import { test } from 'vitest';
+    test('finds a fault', () => {
+      spawn('tail', ['-f', '${folder}/endless.test.ts']);
+      spawn('sh', ['-c', 'cat; touch ${folder}/removed'], { detached: true });
+      throw new Error('a write is lost');
+    });
+    test('never ends', { timeout: 60_000 }, () => new Promise(() => {}));`,
 };
-const files = Object.keys(samples);
 symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'));
 writeFileSync(join(folder, 'vitest.config.mjs'), `export default ${JSON.stringify({ test: settings })};`);
 for (const [name, text] of Object.entries(samples)) writeFileSync(join(folder, name), text);
 
-/** Adds its results to those in the file `results`. */
-function vitest(results: string, args: readonly string[], env: Record<string, string> = {}) {
-  const reporters = ['--reporter=default', `--reporter=${root}/scripts/test-reporter.mjs`];
-  const end = spawnSync(
-    join(root, 'node_modules/.bin/vitest'),
-    ['run', '--no-cache', ...reporters, ...args],
-    {
-      cwd: folder,
-      env: {
-        PATH: process.env['PATH'],
-        NO_COLOR: '1',
-        SUCCESSION_PROPERTY_SEED: '77',
-        SUCCESSION_TEST_RESULTS: join(folder, results),
-        SUCCESSION_TEST_COMMIT: 'a',
-        ...env,
-      },
-      encoding: 'utf8',
-      timeout: 55_000,
-    },
-  );
-  return {
-    status: end.status ?? 1,
-    output: end.stdout + end.stderr,
-    files: readResults(join(folder, results)),
-  };
+async function vitest(results: string, args: readonly string[], more: { timeOver?: Promise<unknown> } = {}) {
+  const output = openSync(join(folder, 'output'), 'w');
+  const env = { PATH: process.env['PATH'], NO_COLOR: '1', SUCCESSION_SWEEP: '77' };
+  const run = await runVitest(['--no-cache', ...args], join(folder, results), {
+    cwd: folder,
+    env,
+    stdio: ['ignore', output, output],
+    ...more,
+  });
+  closeSync(output);
+  return { ...run, output: readFileSync(join(folder, 'output'), 'utf8') };
 }
 
-describe('a suite without the long tests', () => {
-  let run: ReturnType<typeof vitest>;
-  beforeAll(() => void (run = vitest('suite', withoutLong)));
+const suite = { leftOut: ['long', 'sweep'], mayLack: true, seconds: 61 };
 
-  test('names what the machine lacks, and ends with the failures', () => {
-    const { text } = summaryOf([run], { hasLong: false, mayLack: true });
-    expect(text).toMatch(/1 long tests[^]*needs a program: no Java\n\nFailed:\n/);
+describe('a suite without the long tests', () => {
+  let run: Awaited<ReturnType<typeof vitest>>;
+  beforeAll(
+    async () => void (run = await vitest('suite', ['broken', 'flaky', 'mixed', '--tags-filter', '!long'])),
+  );
+
+  test('names its time and what the machine lacks, and ends with the failures', () => {
+    const { text } = summaryOf([run], suite);
+    expect(text).toMatch(
+      /^Tier samples: [^]*\n1 long tests.*\n1 tests.*withstand.*\nTime: 1 min 1 s[^]*needs a program: no Java\n\nFailed:\n/,
+    );
     expect(text).toContain('broken.test.ts > (outside of its tests): does not load');
-    expect(text).toMatch(/\n3 passed, 2 failed, 2 skipped\n$/);
+    expect(text).toMatch(/\n2 passed, 3 failed, 3 skipped\n$/);
   });
 
-  test('in CI, counts a test that lacks a program as failed', () => {
-    expect(summaryOf([run], { hasLong: false, mayLack: false }).text).toMatch(
-      /\n3 passed, 3 failed, 1 skipped\n$/,
-    );
+  test('counts a test that passes on a second try as failed', () => {
+    expect(summaryOf([run], suite).text).toContain('flaky.test.ts > unsteady: too slow');
+  });
+
+  test.each([
+    ['a test that lacks a program', { mayLack: false }],
+    ['a file without a result', { expected: Object.keys(samples) }],
+    ['a check beside the tests', { failedChecks: ['shell'] }],
+  ])('can fail because of %s', (_, more) => {
+    expect(summaryOf([run], { ...suite, ...more }).text).toContain('\n2 passed, 4 failed, ');
   });
 
   test('has used the seed for a false property, and tells how to repeat it', () => {
@@ -88,25 +107,34 @@ describe('a suite without the long tests', () => {
   });
 });
 
-test('a Vitest that ends without results has failed', () => {
-  expect(summaryOf([{ status: 0, files: [] }], { hasLong: false, mayLack: true }).hasFailed).toBe(true);
+test.each([0, 'time-over'] as const)('a Vitest that ends without results has failed: %s', (status) => {
+  expect(summaryOf([{ status, files: [] }], suite).hasFailed).toBe(true);
 });
 
-test('a pass continues after its deadline, and tries a failed file twice on each commit', () => {
-  const first = vitest('pass', ['flaky'], { FIRST_TRY: 'yes' });
-  expect(worthAnotherTry(files, first.files, 'a')).toEqual(['flaky.test.ts']);
+test('when the time is over, a found fault counts, guards do their work, and no process remains', async () => {
+  const timeOver = vi.waitUntil(() => readResults(join(folder, 'late')).length > 0, 50_000);
+  const run = await vitest('late', ['endless'], { timeOver });
+  expect(summaryOf([run], suite).text).toMatch(/a write is lost\n\n0 passed, 1 failed, 0 skipped\n$/);
+  expect([run.status, existsSync(join(folder, 'removed')), await processesOf(folder)]).toEqual([
+    'time-over',
+    true,
+    [],
+  ]);
+});
 
-  const late = vitest('pass', ['--passWithNoTests', 'broken', 'mixed'], { SUCCESSION_TEST_DEADLINE: '1' });
-  expect(notStarted(files, late.files)).toEqual(['broken.test.ts', 'mixed.test.ts']);
-
-  vitest('pass', ['broken', 'mixed']);
-  const { files: results } = vitest('pass', []);
-  expect(worthAnotherTry(files, results, 'a')).toEqual([]);
-  expect(worthAnotherTry(files, results, 'b')).toEqual(['broken.test.ts', 'mixed.test.ts']);
-  const { text, status } = passSummaryOf(files, results, 'a');
-  expect(status).toBe(1);
-  expect(text).toContain('flaky.test.ts > unsteady: too slow');
-  expect(text).toMatch(
-    /\n3 passed, 2 failed, 1 passed only on a second try, not run: 1 tests and 0 of 3 files\n$/,
-  );
+test('only unchanged files of one commit give a result of that commit', () => {
+  const cwd = join(folder, 'checkout');
+  mkdirSync(cwd);
+  const after = (command: string) => {
+    execFileSync('sh', ['-ec', command], { cwd, stdio: 'pipe' });
+    return treeState(cwd);
+  };
+  const commit =
+    'git -c user.name=test -c user.email=test@example.com commit --allow-empty --no-gpg-sign -m test';
+  const first = after(`git init; echo 1 >code; touch -d 2020-01-01 code; git add code; ${commit}`);
+  expect(doubtAboutCommit(first, after(':'))).toBeNull();
+  expect(doubtAboutCommit(after('touch new'), after('rm new'))).toContain('new is not committed');
+  expect(doubtAboutCommit(first, after('echo 2 >code'))).toContain('code is not committed');
+  expect(doubtAboutCommit(first, after('echo 1 >code'))).toContain('have changed');
+  expect(doubtAboutCommit(after(':'), after(commit))).toContain('have changed');
 });
