@@ -76,7 +76,7 @@ export async function installRelease(
     kubectl,
     status,
     begin: (...args: string[]) => node([bin, ...args]),
-    /** For `runKilledAtEachRecord`. The end of `nsenter` is that of the command. */
+    /** For `runKilled`. The end of `nsenter` is that of the command. */
     killed: (_: string, point: object, args: readonly string[]) =>
       node([killedCommand, JSON.stringify(point), ...args]),
     helm: (changed: object, ...options: string[]) => lab.helm(namespace, changed, ...options),

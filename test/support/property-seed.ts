@@ -1,10 +1,10 @@
-// Gives all property tests one seed, so that a commit that passes once passes always. The campaign sets other seeds.
+// Gives all property tests one seed, so that a commit that passes once passes always. A sweep has its own seed.
 
 import { relative } from 'node:path';
 import fc from 'fast-check';
 import { beforeEach } from 'vitest';
 
-const given = process.env['SUCCESSION_PROPERTY_SEED'] ?? '1';
+const given = process.env['SUCCESSION_PROPERTY_SEED'] ?? process.env['SUCCESSION_SWEEP'] ?? '1';
 if (!/^\d{1,9}$/.test(given))
   throw new Error(`SUCCESSION_PROPERTY_SEED must be a number of up to nine digits, not '${given}'`);
 

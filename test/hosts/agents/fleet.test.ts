@@ -1,4 +1,5 @@
 // The agents' script and `succession agents` on hosts with a real sshd.
+// @module-tag long
 
 import { execFileSync } from 'node:child_process';
 import { chmodSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -9,7 +10,7 @@ import { agentsReportSchema } from '../../../src/output/status/agents.js';
 import { roundWithFaults } from '../../../tools/bench/fleet/fleet-faults.js';
 import { prepareRound, runOnFleet } from '../../../tools/bench/fleet/fleet-run.js';
 import { type Fleet, startFleet } from '../../../tools/bench/fleet/fleet.js';
-import { long } from '../../support/all-cases.js';
+import { cases } from '../../support/all-cases.js';
 
 const program = fileURLToPath(new URL('../../../bin/succession', import.meta.url));
 let fleet: Fleet;
@@ -130,7 +131,7 @@ describe.skipIf(process.getuid?.() !== 0)('a fleet of agents', { timeout: 300_00
     expect(fleet.agents.map(fleet.upgrades)).toEqual([1, 1, 1, 1, 1]);
   });
 
-  test('a canary that loses its tasks after a kill of `agents` stops the round', long, async () => {
+  test('a canary that loses its tasks after a kill of `agents` stops the round', async () => {
     fleet = await startFleet(2);
     const [canary = ''] = fleet.agents;
     fleet.release(waiting);
@@ -142,7 +143,7 @@ describe.skipIf(process.getuid?.() !== 0)('a fleet of agents', { timeout: 300_00
     expect(fleet.agents.map(fleet.upgrades)).toEqual([1, 0]);
   });
 
-  test('a killed `agents` keeps an agent of its rack that Mesos forgets', long, async () => {
+  test('a killed `agents` keeps an agent of its rack that Mesos forgets', async () => {
     fleet = await startFleet(1);
     const [agent = ''] = fleet.agents;
     fleet.release(waiting);
@@ -154,29 +155,25 @@ describe.skipIf(process.getuid?.() !== 0)('a fleet of agents', { timeout: 300_00
     expect(await agents('--check')).toMatchObject({ status: 2 });
   });
 
-  test(
-    '`agents` remembers a dead agent until a run finishes it, and refuses a damaged journal',
-    long,
-    async () => {
-      fleet = await startFleet(1);
-      fleet.release();
-      fleet.clusterFile();
-      for (const agent of fleet.agents) fleet.harm(agent, 'dead');
-      expect(await agents('--yes')).toMatchObject({ status: 5, left: fleet.agents });
-      fleet.register([]);
-      expect(await agents('--check')).toMatchObject({ status: 5, left: fleet.agents });
-      fleet.heal();
-      fleet.register(fleet.agents);
-      expect(await runOnFleet(fleet, (await prepareRound(fleet, {})).command)).toMatchObject({ status: 0 });
-      fleet.register([]);
-      for (const agent of fleet.agents) fleet.harm(agent, 'dead');
-      expect(await agents('--check')).toMatchObject({ status: 0, left: [] });
-      writeFileSync(join(fleet.folder, 'home/agents/fleet/journal.jsonl'), 'no record\n');
-      const refused = await agents('--yes');
-      expect(refused.status).toBe(2);
-      expect(refused.output).toContain('journal.jsonl, line 1');
-    },
-  );
+  test('`agents` remembers a dead agent until a run finishes it, and refuses a damaged journal', async () => {
+    fleet = await startFleet(1);
+    fleet.release();
+    fleet.clusterFile();
+    for (const agent of fleet.agents) fleet.harm(agent, 'dead');
+    expect(await agents('--yes')).toMatchObject({ status: 5, left: fleet.agents });
+    fleet.register([]);
+    expect(await agents('--check')).toMatchObject({ status: 5, left: fleet.agents });
+    fleet.heal();
+    fleet.register(fleet.agents);
+    expect(await runOnFleet(fleet, (await prepareRound(fleet, {})).command)).toMatchObject({ status: 0 });
+    fleet.register([]);
+    for (const agent of fleet.agents) fleet.harm(agent, 'dead');
+    expect(await agents('--check')).toMatchObject({ status: 0, left: [] });
+    writeFileSync(join(fleet.folder, 'home/agents/fleet/journal.jsonl'), 'no record\n');
+    const refused = await agents('--yes');
+    expect(refused.status).toBe(2);
+    expect(refused.output).toContain('journal.jsonl, line 1');
+  });
 
   test('a failed upgrade after a lost connection is not repeated; an agent of another cluster is refused', async () => {
     fleet = await startFleet(3);
@@ -195,7 +192,7 @@ describe.skipIf(process.getuid?.() !== 0)('a fleet of agents', { timeout: 300_00
     expect(fleet.agents.map(fleet.upgrades)).toEqual([1, 1, 0]);
   });
 
-  test('a second script prints the state before the upgrade, and runs the node checks', long, async () => {
+  test('a second script prints the state before the upgrade, and runs the node checks', async () => {
     fleet = await startFleet(1);
     const [agent = ''] = fleet.agents;
     fleet.release();
@@ -223,49 +220,48 @@ describe.skipIf(process.getuid?.() !== 0)('a fleet of agents', { timeout: 300_00
     expect(fleet.agents.map(fleet.logins)).toEqual([0]);
   });
 
-  test(
-    '`agents` finds the masters of an unfinished run, which the cluster file does not have yet',
-    long,
-    async () => {
-      fleet = await startFleet(1);
-      // The run shares two masters with the file, so it is of this cluster. Only the run names the leader, 127.2.0.2.
-      const keys = { masters: ['127.2.0.1', '127.2.0.4', '127.2.0.5'] };
-      for (const master of keys.masters) fleet.harm(master, 'refuses');
+  test('`agents` finds the masters of an unfinished run, which the cluster file does not have yet', async () => {
+    fleet = await startFleet(1);
+    // The run shares two masters with the file, so it is of this cluster. Only the run names the leader, 127.2.0.2.
+    const keys = { masters: ['127.2.0.1', '127.2.0.4', '127.2.0.5'] };
+    for (const master of keys.masters) fleet.harm(master, 'refuses');
+    fleet.release();
+    fleet.clusterFile(keys);
+    expect(await agents('--yes')).toMatchObject({ status: 5, left: undefined });
+    await prepareRound(fleet, keys);
+    const end = await agents('--yes');
+    expect(end, end.output).toMatchObject({ status: 0, left: [] });
+  });
+
+  test.each(cases(['ansible-playbook'], ['clush']))(
+    '%s runs the export as the how-to says',
+    async (engine) => {
+      fleet = await startFleet(4);
+      const page = readFileSync(new URL('../../../docs/how-to/update-agents.md', import.meta.url), 'utf8');
+      writeFileSync(join(fleet.folder, 'agents.yml'), /^```yaml\n(- hosts[^]*?)^```/m.exec(page)?.[1] ?? '');
+      const line = new RegExp(`^${engine} .*`, 'm').exec(page)?.[0] ?? 'false';
+      // The hosts have only root, and the operator's ssh_config is elsewhere.
+      const ssh = engine === 'clush' ? `-o '-F ${fleet.sshConfig}'` : '-e ansible_become=false';
+      const command = ['sh', '-c', line.replace(engine, `${engine} ${ssh}`).replace('sudo ', '')];
+      const env = { ANSIBLE_SSH_ARGS: `-F ${fleet.sshConfig}`, ANSIBLE_HOME: join(fleet.folder, 'ansible') };
       fleet.release();
-      fleet.clusterFile(keys);
-      expect(await agents('--yes')).toMatchObject({ status: 5, left: undefined });
-      await prepareRound(fleet, keys);
-      const end = await agents('--yes');
-      expect(end, end.output).toMatchObject({ status: 0, left: [] });
+      fleet.clusterFile();
+      expect(await agents('--export', 'agents')).toMatchObject({ status: 0 });
+      expect(fleet.agents.map(fleet.logins)).toEqual([0, 0, 0, 0]);
+      const broken = fleet.agents.slice(3);
+      for (const agent of broken) fleet.harm(agent, 'upgrade-fails');
+      const first = await runOnFleet(fleet, command, { env });
+      expect(first.status, first.output).not.toBe(0);
+      expect(await agents('--check'), first.output).toMatchObject({ status: 5, left: broken });
+      fleet.heal();
+      const second = await runOnFleet(fleet, command, { env });
+      expect(second.status, second.output).toBe(0);
+      expect(await agents('--check')).toMatchObject({ status: 0, left: [] });
+      expect(fleet.agents.map(fleet.upgrades)).toEqual([1, 1, 1, 1]);
     },
   );
 
-  test.each(['ansible-playbook', 'clush'])('%s runs the export as the how-to says', long, async (engine) => {
-    fleet = await startFleet(4);
-    const page = readFileSync(new URL('../../../docs/how-to/update-agents.md', import.meta.url), 'utf8');
-    writeFileSync(join(fleet.folder, 'agents.yml'), /^```yaml\n(- hosts[^]*?)^```/m.exec(page)?.[1] ?? '');
-    const line = new RegExp(`^${engine} .*`, 'm').exec(page)?.[0] ?? 'false';
-    // The hosts have only root, and the operator's ssh_config is elsewhere.
-    const ssh = engine === 'clush' ? `-o '-F ${fleet.sshConfig}'` : '-e ansible_become=false';
-    const command = ['sh', '-c', line.replace(engine, `${engine} ${ssh}`).replace('sudo ', '')];
-    const env = { ANSIBLE_SSH_ARGS: `-F ${fleet.sshConfig}`, ANSIBLE_HOME: join(fleet.folder, 'ansible') };
-    fleet.release();
-    fleet.clusterFile();
-    expect(await agents('--export', 'agents')).toMatchObject({ status: 0 });
-    expect(fleet.agents.map(fleet.logins)).toEqual([0, 0, 0, 0]);
-    const broken = fleet.agents.slice(3);
-    for (const agent of broken) fleet.harm(agent, 'upgrade-fails');
-    const first = await runOnFleet(fleet, command, { env });
-    expect(first.status, first.output).not.toBe(0);
-    expect(await agents('--check'), first.output).toMatchObject({ status: 5, left: broken });
-    fleet.heal();
-    const second = await runOnFleet(fleet, command, { env });
-    expect(second.status, second.output).toBe(0);
-    expect(await agents('--check')).toMatchObject({ status: 0, left: [] });
-    expect(fleet.agents.map(fleet.upgrades)).toEqual([1, 1, 1, 1]);
-  });
-
-  test('with hosts that refuse, hang and drop, `resume` touches only what is left', long, async () => {
+  test('with hosts that refuse, hang and drop, `resume` touches only what is left', async () => {
     fleet = await startFleet(100);
     expect(await roundWithFaults(fleet)).toContainEqual(
       expect.stringContaining('94 done, 1 failed, 5 unknown'),

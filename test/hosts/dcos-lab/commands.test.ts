@@ -1,5 +1,5 @@
 // A lab of hosts, through its command line.
-// @module-tag long
+// @module-tag sweep
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

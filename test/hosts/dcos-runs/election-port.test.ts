@@ -1,5 +1,5 @@
 // A master of DC/OS loses its election port while it serves. A change restarts it first.
-// @module-tag long
+// @module-tag sweep
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type ClusterStatus, statusSchema } from '../../../src/output/status/status-schema.js';

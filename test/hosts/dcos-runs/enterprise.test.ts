@@ -12,6 +12,7 @@ import {
   exhibitorArtifacts,
   presharedKeyPath,
 } from '../../../src/platforms/dcos/enterprise-places.js';
+import { sweep } from '../../support/all-cases.js';
 import { bootstrap, type DcosLab, dcosLab } from '../../support/dcos-lab/dcos-lab.js';
 import { figures } from '../../support/dcos-lab/lab-figures.js';
 
@@ -144,7 +145,7 @@ describe.skipIf(lacking !== null)('a closed cluster of 2.1.2', () => {
     for (const pattern of patterns.split('\n')) expect(end.out + end.err).not.toContain(pattern);
   });
 
-  test('gives a master that lost its disk the preshared key and a certificate again', async () => {
+  test('gives a master that lost its disk the preshared key and a certificate again', sweep, async () => {
     await lab.order('wipe', newMember);
     await lab.order('start', newMember);
     const rebuild = await lab.plan('--gone', newMember, '--rebuild', newMember);

@@ -1,5 +1,5 @@
 // Five masters and three agents: a lost machine, one replacement, a rebuild, and five replacements in a row.
-// @module-tag long
+// @module-tag sweep
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { reportSchema } from '../../../src/output/report/report.js';

@@ -1,5 +1,5 @@
 // The operator of a DC/OS cluster reaches only the bootstrap node, which is the jump host and the DNS server.
-// @module-tag long
+// @module-tag sweep
 
 import { describe, expect, test } from 'vitest';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';

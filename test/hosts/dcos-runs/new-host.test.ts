@@ -5,6 +5,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
+import { sweep } from '../../support/all-cases.js';
 import { type DcosLab, dcosLab } from '../../support/dcos-lab/dcos-lab.js';
 import { dockerRuns, freshHost } from '../../support/dcos-lab/dcos-trouble.js';
 
@@ -73,7 +74,7 @@ describe.skipIf(lacking !== null)('new hosts of DC/OS 1.9.10', () => {
     expect(await processes()).toEqual(before);
   });
 
-  test('a living master is rebuilt, although closed connections use its ports', async () => {
+  test('a living master is rebuilt, although closed connections use its ports', sweep, async () => {
     // In DC/OS a timer writes this file.
     await lab.on(two, "printf 'nameserver 198.51.100.1\\n' >/etc/resolv.conf");
     const apply = ['apply', await lab.plan('--rebuild', two), '--yes', '--ignore', 'audit'];

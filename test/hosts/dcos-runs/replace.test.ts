@@ -138,9 +138,9 @@ describe.skipIf(lacking !== null)(
         expect(asked.map(({ kind }) => kind)).toEqual(['install', 'update', 'update']);
       });
 
-      test('ZooKeeper has started long before the first check of Exhibitor', long, async () => {
+      test('ZooKeeper has started before the first check of Exhibitor', long, async () => {
         for (const master of [one, two, newMember])
-          expect(Number.parseInt(await lab.on(master, startDelay))).toBeLessThan(8);
+          expect(Number.parseInt(await lab.on(master, startDelay))).toBeLessThan(exhibitorCheckMs / 1000);
       });
 
       test('ZooKeeper, Mesos and its overlay have recovered on all masters', async () => {

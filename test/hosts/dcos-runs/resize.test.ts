@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
-import { long } from '../../support/all-cases.js';
+import { long, sweep } from '../../support/all-cases.js';
 import { type DcosLab, dcosLab } from '../../support/dcos-lab/dcos-lab.js';
 import { figures } from '../../support/dcos-lab/lab-figures.js';
 import { expectRunbookEnding } from '../../support/dcos-lab/runbook-ending.js';
@@ -75,7 +75,7 @@ describe.skipIf(lacking !== null)('three masters of DC/OS 1.9.10', () => {
     await settledOn(masters);
   });
 
-  test("to five, with the runbook's addresses", long, async () => {
+  test("to five, with the runbook's addresses", sweep, async () => {
     await apply('3 to 5, rebuild', ...between.flatMap((address) => ['--add', address]), '--allow-rebuild');
     await settledOn([...masters, ...between]);
     await quorumRaisedFirst([masters[0], masters[1], between[0]], [between[1], masters[2]]);

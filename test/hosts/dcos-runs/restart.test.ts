@@ -7,6 +7,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } fr
 import type { z } from 'zod';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
+import { sweep } from '../../support/all-cases.js';
 import type { CommandEnd } from '../../support/commands/command.js';
 import { bootstrap, type DcosLab, dcosLab } from '../../support/dcos-lab/dcos-lab.js';
 import { innerProcess } from '../../support/dcos-lab/hosts-lab.js';
@@ -98,7 +99,7 @@ describe.skipIf(lacking !== null)('restarts on DC/OS 1.9.10', () => {
   test('a changed config.yaml reaches all hosts, the leader last, although the run is killed', () =>
     rollsOutDespiteKill('config.yaml rolled out, killed and resumed'));
 
-  test('with the same config.yaml, one master restarts and no other host changes', async () => {
+  test('with the same config.yaml, one master restarts and no other host changes', sweep, async () => {
     const [before, started] = [await packages(), await processes()];
     finished('one master restarted', await lab.cli('apply', '--restart', masters[0], '--yes', '-o', 'json'));
     expect(await packages()).toEqual(before);
@@ -136,7 +137,7 @@ describe.skipIf(lacking !== null)('restarts on DC/OS 1.9.10', () => {
       expect(await processes()).toEqual(started);
     });
 
-    test('is rolled back when Mesos does not start with it on the first master', async () => {
+    test('is rolled back when Mesos does not start with it on the first master', sweep, async () => {
       const unit = '/etc/systemd/system/dcos-mesos-master.service.d';
       const refusal = `[Service]\\nExecStartPre=/bin/sh -c "! grep -q bad.example /opt/mesosphere/etc/user.config.yaml"\\n`;
       await onEach(
@@ -157,7 +158,7 @@ describe.skipIf(lacking !== null)('restarts on DC/OS 1.9.10', () => {
       await onEach(masters, `rm -r ${unit}; systemctl daemon-reload`);
     });
 
-    test('is rolled back on masters and agents after the second agent failed', async () => {
+    test('is rolled back on masters and agents after the second agent failed', sweep, async () => {
       const command = lab.begin('apply', '--restart', '--yes');
       await command.says(' 1.1 restart ');
       await lab.on(agents[1], 'systemctl mask --now docker.socket docker.service');
@@ -173,7 +174,7 @@ describe.skipIf(lacking !== null)('restarts on DC/OS 1.9.10', () => {
   });
 });
 
-describe.skipIf(lacking !== null)('restarts on DC/OS 2.1.2', () => {
+describe.skipIf(lacking !== null)('restarts on DC/OS 2.1.2', sweep, () => {
   onLab('2.1.2', 'centos7');
 
   test('a changed config.yaml reaches all hosts, the leader last, although the run is killed', () =>

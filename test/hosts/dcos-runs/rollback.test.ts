@@ -1,9 +1,10 @@
 // A replacement on DC/OS is rolled back after the first update. The masters are as before, and no write is lost.
+// @module-tag long
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
-import { long } from '../../support/all-cases.js';
+import { sweep } from '../../support/all-cases.js';
 import type { RunningCommand } from '../../support/commands/command.js';
 import { bootstrap, type DcosLab, dcosLab } from '../../support/dcos-lab/dcos-lab.js';
 import { innerProcess } from '../../support/dcos-lab/hosts-lab.js';
@@ -96,7 +97,7 @@ describe.skipIf(lacking !== null)('a replacement on DC/OS 1.9.10 is rolled back'
 
   test(
     'kill -9 during the last update, after the new member has joined, and it is rolled back',
-    long,
+    sweep,
     async () => {
       const command = await replaceUntilUpgrade(newMembers[1], masters[0]);
       process.kill(innerProcess(command), 'SIGKILL');

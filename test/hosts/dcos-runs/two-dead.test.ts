@@ -13,6 +13,7 @@ import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
 import { cockroachLibrary } from '../../../src/platforms/dcos/shell-libraries.js';
 import { shellScript } from '../../../src/remote/shell-file.js';
 import { dcosVersion } from '../../../src/platforms/dcos/versions.js';
+import { sweep } from '../../support/all-cases.js';
 import { type DcosLab, dcosLab } from '../../support/dcos-lab/dcos-lab.js';
 import { figures } from '../../support/dcos-lab/lab-figures.js';
 
@@ -118,19 +119,23 @@ describe.skipIf(whyNoHosts() !== null)(`two of five masters of DC/OS ${version} 
     }
   });
 
-  test("a living master is rebuilt with the operator's files, and without its old log of Mesos", async () => {
-    const log = `${workDir}/replicated_log`;
-    await lab.on(
-      booted,
-      `ls -d ${log} && mkdir ${log}.succession-1 && touch ${log}.succession-1/LOG /data/mesos/notes`,
-    );
-    const { stages } = await lab.change('--rebuild', booted);
-    expect(stages.flatMap(({ steps }) => steps.flatMap((step) => step.evidence)).join()).not.toContain(
-      'Traceback',
-    );
-    await expectAddedFiles(booted);
-    expect(await lab.on(booted, `cat ${ofOneHost}; ls ${workDir}`)).toBe(
-      `HOST=${booted}\nnotes\nreplicated_log\n`,
-    );
-  });
+  test(
+    "a living master is rebuilt with the operator's files, and without its old log of Mesos",
+    sweep,
+    async () => {
+      const log = `${workDir}/replicated_log`;
+      await lab.on(
+        booted,
+        `ls -d ${log} && mkdir ${log}.succession-1 && touch ${log}.succession-1/LOG /data/mesos/notes`,
+      );
+      const { stages } = await lab.change('--rebuild', booted);
+      expect(stages.flatMap(({ steps }) => steps.flatMap((step) => step.evidence)).join()).not.toContain(
+        'Traceback',
+      );
+      await expectAddedFiles(booted);
+      expect(await lab.on(booted, `cat ${ofOneHost}; ls ${workDir}`)).toBe(
+        `HOST=${booted}\nnotes\nreplicated_log\n`,
+      );
+    },
+  );
 });

@@ -1,7 +1,7 @@
 // The same replacement on versions whose services wait for all masters, for a majority, or for their own ZooKeeper. The
 // position in the middle is the difficult one: its new member joins only after members with higher ids have the new
 // list. If the services wait for all masters, none of them starts before.
-// @module-tag long
+// @module-tag sweep
 
 import { afterEach, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';

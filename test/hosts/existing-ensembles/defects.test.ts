@@ -8,6 +8,7 @@ import type { MemberFinding } from '../../../src/engine/contract/member-checks.j
 import { type ClusterStatus, statusSchema } from '../../../src/output/status/status-schema.js';
 import { quote } from '../../../src/remote/quote.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
+import { cases, isSweep } from '../../support/all-cases.js';
 import type { CommandEnd } from '../../support/commands/command.js';
 import { bareHosts, type HostsLab } from '../../support/dcos-lab/hosts-lab.js';
 import { jarsOf, startEnsemble, waitServing } from '../../support/existing-ensembles/ensemble.js';
@@ -101,10 +102,13 @@ printf '%s\\n' log4j.rootLogger=INFO,out log4j.appender.out=org.apache.log4j.Con
       repair: 'cat /root/hosts >/etc/hosts',
     } as const;
 
-    test.each<[string, HiddenDefect]>([
+    const defects: [string, HiddenDefect][] = [
       ...Object.entries(hiddenDefects),
       ['its name is 127.0.1.1', ownAddress],
-    ])(
+    ];
+    const oneOfEachCode = [...new Map(defects.map((defect) => [defect[1].code, defect])).values()];
+
+    test.each(isSweep ? defects : oneOfEachCode)(
       '%s: status names it, apply stops no member, and the remedy helps',
       async (_, { code, cause, repair, isDeep }) => {
         const repairNow = await damage('zk1', cause, () =>
@@ -257,11 +261,15 @@ systemctl daemon-reload; systemctl start zookeeper`,
       await passes('--rebuild', 'zk1');
     });
 
-    test.each([
-      ['zoo.cfg', configurationPath, 'is missing'],
-      ['the data', files, 'has no data'],
-      ['myid', `${dataFolder}/myid`, 'is missing or has another id'],
-    ])('a command that takes %s away stops the run before the start', async (_, path, words) => {
+    test.each(
+      cases(
+        [['the data', files, 'has no data']],
+        [
+          ['zoo.cfg', configurationPath, 'is missing'],
+          ['myid', `${dataFolder}/myid`, 'is missing or has another id'],
+        ],
+      ),
+    )('a command that takes %s away stops the run before the start', async (_, path, words) => {
       const command = `[ -e /root/taken.once ] || { touch /root/taken.once; mv ${path} /root/taken; }`;
       const end = await cli('apply', '--restart', 'zk1', '--while-stopped', command, '--yes', '--no-backup');
       expect(end.status, end.err).toBe(4);

@@ -8,9 +8,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
-import { type CommandEnd } from '../../support/commands/command.js';
 import { type HostsLab, hostsLab } from '../../support/dcos-lab/hosts-lab.js';
-import { type Jars, jarsOf } from '../../support/existing-ensembles/ensemble.js';
+import { type Jars, jarsOf, waitServing } from '../../support/existing-ensembles/ensemble.js';
 import {
   addLines,
   type InputServers,
@@ -32,8 +31,11 @@ function stores(folder: string): string {
   execFileSync('keytool', trust.split(' '), { cwd: folder, stdio: 'pipe' });
   const write = (name: string): string =>
     `echo ${readFileSync(join(folder, name), 'base64')} | base64 -d >/etc/zookeeper/${name}`;
-  return ['ks.p12', 'ts.p12'].map(write).join('\n');
+  return ['ks.p12', 'ts.p12', 'operator.pem', 'operator.key'].map(write).join('\n');
 }
+
+const askWithCertificate =
+  'printf srvr | timeout 10 openssl s_client -quiet -cert /etc/zookeeper/operator.pem -key /etc/zookeeper/operator.key -connect 127.0.0.1:2182';
 
 const lacking = whyNoHosts();
 /** Three ensembles with a new member and a further host, for three tests at a time. */
@@ -80,7 +82,11 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
     const hosts = groups.pop();
     if (hosts === undefined) throw new Error('no free hosts');
     try {
-      const { file } = await startInput(hosts, input, servers);
+      const { file, cluster } = await startInput(hosts, input, servers);
+      const serves = input === 'tls-only' ? waitServing(askWithCertificate) : waitServing();
+      await Promise.all(
+        [...cluster.ensemble, ...(servers.observers ?? [])].map(({ address }) => hosts.on(address, serves)),
+      );
       await use({ hosts, file });
     } finally {
       await stopServers(hosts);
@@ -88,10 +94,9 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
     }
   }
 
-  async function untilServing({ hosts, file }: Started): Promise<void> {
-    let end: CommandEnd;
-    do end = await hosts.cli('status', '--cluster', file);
-    while (end.status !== 0);
+  async function expectHealthy({ hosts, file }: Started): Promise<void> {
+    const { status, out, err } = await hosts.cli('status', '--cluster', file);
+    expect(status, out + err).toBe(0);
   }
 
   async function replace({ hosts, file }: Started, newMember = 'zk4'): Promise<void> {
@@ -140,7 +145,7 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
   // `new-member-files.test.ts` reads them without hosts, and ensembles of `matrix.test.ts` have wildcards and TLS.
   test.concurrent.each(replacements)('$input: $expected', ({ input, files }) =>
     onHosts(input, input === 'newcomer-lacks-settings' ? secured : debian, async (started) => {
-      await untilServing(started);
+      await expectHealthy(started);
       await replace(started);
       for (const [host = '', path = '', line] of files)
         expect((await started.hosts.on(host, `cat ${path}`)).split('\n')).toContain(line);
@@ -149,7 +154,7 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
 
   test.concurrent('observer-lost: the observer gets the new list and serves', () =>
     onHosts('observer-lost', { ...debian, observers: [{ id: 4, address: 'zk4' }] }, async (started) => {
-      await untilServing(started);
+      await expectHealthy(started);
       await replace(started, 'zk5');
       const { hosts, file } = started;
       for (const host of ['zk4', 'zk5'])
@@ -167,9 +172,9 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
   test.concurrent('tls-only: status names the missing setting, and with it a member is replaced', () =>
     onHosts('tls-only', secured, async (started) => {
       const { hosts, file } = started;
-      let status: CommandEnd;
-      do status = await hosts.cli('status', '--cluster', file);
-      while (!/speaks TLS[^]*security\.authorityFile/.test(status.out));
+      expect((await hosts.cli('status', '--cluster', file)).out).toMatch(
+        /speaks TLS[^]*security\.authorityFile/,
+      );
       addLines(
         file,
         'security:',
@@ -177,7 +182,7 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
         `  certificateFile: ${lab.home}/operator.pem`,
         `  keyFile: ${lab.home}/operator.key`,
       );
-      await untilServing(started);
+      await expectHealthy(started);
       await replace(started);
     }),
   );
@@ -188,7 +193,7 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
     return onHosts('acl-locked-root', { ...debian, javaOptions }, async (started) => {
       const { hosts } = started;
       writeFileSync(join(hosts.home, 'super'), 'super:secret-of-super\n', { mode: 0o600 });
-      await untilServing(started);
+      await expectHealthy(started);
       const client = `java -cp /etc/zookeeper/conf:${debian.classPath} org.apache.zookeeper.ZooKeeperMain -server zk1`;
       await hosts.on('zk1', `${client} setAcl / world:anyone:r`);
       await replace(started);
@@ -197,7 +202,7 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
 
   test.concurrent('data-folder-owned-by-root: the new folder belongs to the account of the server', () =>
     onHosts('data-folder-owned-by-root', debian, async (started) => {
-      await untilServing(started);
+      await expectHealthy(started);
       await replace(started);
       expect(await started.hosts.on('zk4', 'stat -c %U /var/lib/zookeeper/data')).toBe('zookeeper\n');
     }),
@@ -207,7 +212,7 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
     'rollback-dead-end: a rollback stops the new member that never serves, and can be repeated',
     () =>
       onHosts('newcomer-lacks-settings', secured, async (started) => {
-        await untilServing(started);
+        await expectHealthy(started);
         const { hosts, file } = started;
         const apply = hosts.begin('apply', '--cluster', file, '--replace', 'zk2=zk4', '--yes');
         await apply.says('stop zk2');

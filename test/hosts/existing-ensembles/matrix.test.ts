@@ -9,17 +9,18 @@ import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { serverListValues } from '../../../src/output/report/server-list-values.js';
 import { statusSchema } from '../../../src/output/status/status-schema.js';
-import { allCases } from '../../support/all-cases.js';
-import type { CommandEnd } from '../../support/commands/command.js';
+import { allCases, cases } from '../../support/all-cases.js';
 import { type HostsLab, hostsLab } from '../../support/dcos-lab/hosts-lab.js';
 import {
-  allCombinations,
+  combinations as product,
+  rareCombinations,
   type Combination,
   pairwise,
 } from '../../support/existing-ensembles/combinations.js';
 import { commitToCompose } from '../../support/existing-ensembles/containers.js';
 import { debianPackages } from '../../support/existing-ensembles/debian-packages.js';
 import {
+  awaitServing,
   type Jars,
   jarsOf,
   startEnsemble,
@@ -42,7 +43,7 @@ const keepRunning = `systemd-run --quiet --unit keeper sh -c \
 const endKeeper = `systemctl is-active keeper
 systemctl stop keeper
 ! bash -c 'exec 3<>/dev/tcp/127.0.0.1/2181' 2>/dev/null`;
-const everyOne = [...new Set([...allCombinations, ...pairwise])];
+const everyOne = cases([...pairwise, ...rareCombinations], product);
 /** One test of each row runs at a time, on three members and a new host. Rare managers are the last ones of their row. */
 const allRows = (
   [
@@ -131,11 +132,7 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
     if (isStopped) await startMembers(lab, members, combination);
     if (secured.client === null) expect(init.status, init.err).toBe(isStopped ? 5 : 0);
     else appendFileSync(file, stringify(secured.client));
-    // A server that has just started can miss the time limit of an answer, above all over TLS.
-    let status: CommandEnd;
-    do status = await lab.cli('status', '--cluster', file);
-    while (status.status !== 0);
-    expect(status.out).toContain(' leads');
+    await expectHealthy(file);
     await expectNoFalseAlarm(file);
     if (combination.manager === 'zkServer.sh') await lab.on(old, keepRunning);
     if (combination.manager === 'Kafka') await lab.on(first, startKafkaAtBoot);
@@ -173,8 +170,14 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
       await lab.on(host, commitToCompose(line));
       await startMembers(lab, [host], combination);
     }
-    do status = await lab.cli('status', '--cluster', file);
-    while (status.status !== 0);
+    // The last container can have been the leader.
+    await awaitServing(lab, [first, third, fresh], combination);
+    await expectHealthy(file);
+  }
+
+  async function expectHealthy(file: string): Promise<void> {
+    const { status, out, err } = await lab.cli('status', '--cluster', file);
+    expect([status, out], out + err).toEqual([0, expect.stringContaining(' leads')]);
   }
 
   /** Two kinds of advice are true: the members differ in their service manager, and the certificates last 20 days. */

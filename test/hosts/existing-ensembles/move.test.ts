@@ -4,8 +4,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
-import { long } from '../../support/all-cases.js';
-import { type CommandEnd, runKilledAtEachRecord } from '../../support/commands/command.js';
+import { cases, long } from '../../support/all-cases.js';
+import { type CommandEnd } from '../../support/commands/command.js';
 import {
   type MovingEnsemble,
   movingEnsemble,
@@ -14,6 +14,7 @@ import {
 import { securityFolder } from '../../support/existing-ensembles/security.js';
 import { configurationPath, dataFolder } from '../../support/existing-ensembles/service.js';
 import { certificatesIn } from '../../support/network/certificates.js';
+import { runKilled } from '../../support/commands/run-killed.js';
 
 const lacking = whyNoHosts();
 const unfence = 'rm -r /etc/systemd/system/zookeeper.service.d; systemctl daemon-reload';
@@ -206,7 +207,7 @@ describe.skipIf(lacking !== null)(`a member moves${lacking === null ? '' : ` (${
     await expectFollowed([...staying, 4], 4);
   });
 
-  test('kill -9 at each record, although known_hosts accepts both machines', long, async () => {
+  test('it survives kill -9, although known_hosts accepts both machines', long, async () => {
     await zk.start({ javaOptions: shortCache });
     const { moving, staying } = await lowFollower();
     const keys = `${zk.home}/known_hosts`;
@@ -214,7 +215,12 @@ describe.skipIf(lacking !== null)(`a member moves${lacking === null ? '' : ` (${
     writeFileSync(keys, `zk${moving} ${key}\n`, { flag: 'a' });
     const others = await zk.sessions(staying.map(zk.address));
     const args = ['apply', '--cluster', zk.file, '--move', `zk${moving}=m4`, '--yes'];
-    const { end, records } = await runKilledAtEachRecord(zk.state, args, '', zk.beginKilled);
+    const { end, records } = await runKilled(
+      zk.state,
+      args,
+      { chosen: ['step-intent move', 'step-acted move', 'step-acted install'], each: '' },
+      zk.beginKilled,
+    );
     succeeded(end);
     expect(records).toEqual(
       expect.arrayContaining(['intent', 'acted'].map((kind) => `step-${kind} move zk${moving}`)),
@@ -224,13 +230,17 @@ describe.skipIf(lacking !== null)(`a member moves${lacking === null ? '' : ` (${
     expect(await zk.modeOf(4)).toBe('follower');
   });
 
-  test.for([
-    ['name', 'step-done seed'],
-    ['name', 'step-done fence'],
-    ['name', 'step-acted move'],
-    ['name', 'step-acted install'],
-    ['address', 'step-acted install'],
-  ] as const)('by its %s, a rollback after %s brings the old machine back', long, async ([by, begins]) => {
+  test.for(
+    cases(
+      [['name', 'step-acted move']],
+      [
+        ['name', 'step-done seed'],
+        ['name', 'step-done fence'],
+        ['name', 'step-acted install'],
+        ['address', 'step-acted install'],
+      ],
+    ),
+  )('by its %s, a rollback after %s brings the old machine back', long, async ([by, begins]) => {
     const members = await zk.start({ by, javaOptions: shortCache });
     const { moving, staying } = await lowFollower();
     const others = await zk.sessions(staying.map(zk.address));

@@ -3,6 +3,7 @@
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
+import { cases } from '../../support/all-cases.js';
 import { debianPackages } from '../../support/existing-ensembles/debian-packages.js';
 import {
   type ExaminedEnsemble,
@@ -123,11 +124,15 @@ describe.skipIf(lacking !== null)(`the next start${lacking === null ? '' : ` (${
   });
 
   // Each is from a public report: prometheus/jmx_exporter 639 and 402, and TOSIT-IO/tdp-collection 234.
-  test.each([
-    ['its settings file is gone', '/opt/agent.jar', 'rm /opt/agent.yaml'],
-    ['its jar has a relative path, and is gone', './opt/agent.jar', 'rm /opt/agent.jar'],
-    ['the link to its jar leads nowhere', '/opt/agent.jar', 'ln -sf /opt/newer.jar /opt/agent.jar'],
-  ])(
+  test.each(
+    cases(
+      [['its settings file is gone', '/opt/agent.jar', 'rm /opt/agent.yaml']],
+      [
+        ['its jar has a relative path, and is gone', './opt/agent.jar', 'rm /opt/agent.jar'],
+        ['the link to its jar leads nowhere', '/opt/agent.jar', 'ln -sf /opt/newer.jar /opt/agent.jar'],
+      ],
+    ),
+  )(
     "Prometheus' agent, %s: that is a defect, and then the cause of the failed start",
     async (_, jar, cause) => {
       await zk.onEach(

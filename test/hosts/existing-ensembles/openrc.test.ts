@@ -8,6 +8,7 @@ import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
 import { readServers } from '../../../src/platforms/zookeeper/discover/read-servers.js';
 import { commandsFor, detectService } from '../../../src/platforms/zookeeper/managers/registry.js';
 import type { Transport } from '../../../src/remote/transport.js';
+import { cases } from '../../support/all-cases.js';
 import { type HostsLab, hostsLab } from '../../support/dcos-lab/hosts-lab.js';
 import { debianPackages } from '../../support/existing-ensembles/debian-packages.js';
 import { jarsOf, startEnsemble } from '../../support/existing-ensembles/ensemble.js';
@@ -62,7 +63,7 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
   const statusOf = async (host: string, command: string) =>
     Number(await lab.on(host, `(${command}\n) >/dev/null 2>&1 && echo 0 || echo $?`));
 
-  test.each(['OpenRC', 'OpenRC with supervise-daemon'] as const)('%s', async (manager) => {
+  test.each(cases(['OpenRC'], ['OpenRC with supervise-daemon']))('%s', async (manager) => {
     const combination = { manager, version: '3.8', security: 'plain' } as const;
     const folder = mkdtempSync(join(lab.home, 'combination-'));
     await startEnsemble(lab, hosts, combination, await jarsOf('3.8'), secure('plain', folder, hosts));

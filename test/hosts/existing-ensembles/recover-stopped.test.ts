@@ -5,6 +5,7 @@ import { appendFileSync, readdirSync, readFileSync, rmSync, statSync } from 'nod
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
+import { cases } from '../../support/all-cases.js';
 import { bareHosts } from '../../support/dcos-lab/hosts-lab.js';
 import { debianPackages } from '../../support/existing-ensembles/debian-packages.js';
 import { jarsOf, startEnsemble, startMembers } from '../../support/existing-ensembles/ensemble.js';
@@ -112,10 +113,12 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
     expect(restarted.status, restarted.err).toBe(0);
   }, 900_000);
 
-  test.each([
-    ['supervisord', 'supervisorctl status zookeeper'],
-    ['runit', 'sv status zookeeper | grep ^run'],
-  ] as const)('%s: from init, and from its files', { timeout: 900_000 }, async (manager, isManaged) => {
+  test.each(
+    cases(
+      [['supervisord', 'supervisorctl status zookeeper']],
+      [['runit', 'sv status zookeeper | grep ^run']],
+    ),
+  )('%s: from init, and from its files', { timeout: 900_000 }, async (manager, isManaged) => {
     const ensemble = await ensembleOf(manager);
     await ensemble.init();
     await ensemble.breakDown(services[manager].stop);

@@ -1,17 +1,18 @@
 // `apply --restart --set reconfigEnabled=true` on real hosts. The judges are kazoo, and members that start or die afterwards.
+// @module-tag long
 
 import { writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
-import { long } from '../../support/all-cases.js';
-import { runKilledAtEachRecord } from '../../support/commands/command.js';
+import { cases } from '../../support/all-cases.js';
 import {
   type MovingEnsemble,
   movingEnsemble,
   succeeded,
 } from '../../support/existing-ensembles/moving-ensemble.js';
 import { configurationPath } from '../../support/existing-ensembles/service.js';
+import { runKilled } from '../../support/commands/run-killed.js';
 
 const lacking = whyNoHosts();
 const turnOn = ['--restart', '--set', 'reconfigEnabled=true', '--yes'];
@@ -83,41 +84,45 @@ describe.skipIf(lacking !== null)(
         expect(session).toMatchObject({ lost: 0, lostConnections: 0 });
     });
 
-    test(
-      'the leader dies after the first restart, and can join a leader that has the key',
-      long,
-      async () => {
-        await zk.start({ settings: ['skipACL=yes'] });
-        const leader = await zk.leaderAmong(machines);
-        await killedAt('step-done restart');
-        // The member that has not restarted misses a write, so the one with the key wins.
-        const started = await onAll('ls /etc/zookeeper/conf');
-        const first = started.findIndex((text) => text.includes('zoo.cfg.bak')) + 1;
-        const behind = machines.find((number) => number !== first && number !== leader) ?? 0;
-        await kill(behind);
-        await (await zk.sessions([zk.address(first)])).stop();
-        await kill(leader);
-        await zk.startServer(behind);
-        expect(await zk.modeOf(first)).toBe('leader');
-        await zk.startServer(leader);
-        succeeded(await zk.cli('resume'));
-        await expectElections();
-      },
-    );
+    test('the leader dies after the first restart, and can join a leader that has the key', async () => {
+      await zk.start({ settings: ['skipACL=yes'] });
+      const leader = await zk.leaderAmong(machines);
+      await killedAt('step-done restart');
+      // The member that has not restarted misses a write, so the one with the key wins.
+      const started = await onAll('ls /etc/zookeeper/conf');
+      const first = started.findIndex((text) => text.includes('zoo.cfg.bak')) + 1;
+      const behind = machines.find((number) => number !== first && number !== leader) ?? 0;
+      await kill(behind);
+      await (await zk.sessions([zk.address(first)])).stop();
+      await kill(leader);
+      await zk.startServer(behind);
+      expect(await zk.modeOf(first)).toBe('leader');
+      await zk.startServer(leader);
+      succeeded(await zk.cli('resume'));
+      await expectElections();
+    });
 
-    test('kill -9 at each record', long, async () => {
+    test('it survives kill -9', async () => {
       const members = await zk.start({ settings: ['skipACL=yes'] });
       const clients = await zk.sessions(members);
       const args = ['apply', '--cluster', zk.file, ...turnOn];
-      succeeded((await runKilledAtEachRecord(zk.state, args, '', zk.beginKilled)).end);
+      succeeded(
+        (
+          await runKilled(
+            zk.state,
+            args,
+            { chosen: ['task-acted 1.write-key', 'step-acted restart', 'stage-done'], each: '' },
+            zk.beginKilled,
+          )
+        ).end,
+      );
       expect(await clients.stop()).toMatchObject([{ lost: 0, expired: false }]);
       for (const text of await onAll(`cat ${configurationPath}`))
         expect(text).toMatch(/^dynamicConfigFile=/m);
     });
 
-    test.for(['task-acted 1.write-key', 'step-done restart'])(
+    test.for(cases(['step-done restart'], ['task-acted 1.write-key']))(
       'a rollback after %s restores each byte, without an election',
-      long,
       async (point) => {
         await zk.start({ settings: ['skipACL=yes'] });
         const before = await onAll(`cat ${configurationPath}`);
@@ -133,7 +138,7 @@ describe.skipIf(lacking !== null)(
       },
     );
 
-    test('a rollback after a member with the key has led keeps the version of the list', long, async () => {
+    test('a rollback after a member with the key has led keeps the version of the list', async () => {
       await zk.start({ settings: ['skipACL=yes'] });
       const leader = await zk.leaderAmong(machines);
       await killedAt(`step-intent restart zk${leader}`);

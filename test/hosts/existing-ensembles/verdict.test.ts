@@ -4,6 +4,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { randomFrom } from '../../../src/lab/simulation/random.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
+import { cases } from '../../support/all-cases.js';
 import { waitServing } from '../../support/existing-ensembles/ensemble.js';
 import {
   type ExaminedEnsemble,
@@ -63,7 +64,7 @@ describe.skipIf(lacking !== null)(
       return null;
     }
 
-    const scenarios = seeds(causes.size, causes.size).map((seed) => {
+    const scenarios = seeds(1, causes.size).map((seed) => {
       const host = oneOf(randomFrom(seed, 'verdict'), members);
       return { seed, host, change: inTurn([...causes.keys()], seed) };
     });
@@ -126,11 +127,15 @@ describe.skipIf(lacking !== null)(
         expect(await firstHarm(['zk1', 'zk2'])).toBeNull();
       });
 
-      test.each([
-        ['--gone, and Java keeps addresses for ever', forEver, ['--gone', 'zk3']],
-        ['--gone, and Java keeps addresses for 30 s', '', ['--gone', 'zk3']],
-        ['no --gone, and Java keeps addresses for ever', forEver, []],
-      ])('in a run with %s: the leader can fail right afterwards', async (_, option, gone) => {
+      test.each(
+        cases(
+          [['--gone, and Java keeps addresses for ever', forEver, ['--gone', 'zk3']]],
+          [
+            ['--gone, and Java keeps addresses for 30 s', '', ['--gone', 'zk3']],
+            ['no --gone, and Java keeps addresses for ever', forEver, []],
+          ],
+        ),
+      )('in a run with %s: the leader can fail right afterwards', async (_, option, gone) => {
         await moveName(option);
         const end = await zk.cli('apply', ...gone, ...rebuild);
         expect(end.status, end.err).toBe(0);

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
+import { sweep } from '../../support/all-cases.js';
 import { expectStatus, installRelease, labOfFile } from '../../support/kubernetes-release.js';
 
 const lacking = whyNoKubernetes();
@@ -57,7 +58,7 @@ describe.skipIf(lacking !== null)(`a deleted claim${lacking === null ? '' : ` ($
     expect(await zk.count('/kept', ['zk-0'])).toEqual([50]);
   });
 
-  test('is lost, and the copy of the manual brings its data back', async () => {
+  test('is lost, and the copy of the manual brings its data back', sweep, async () => {
     const zk = await install('copy');
     await zk.kubectl('delete', 'pvc', 'data-zk-0', '--wait=false');
     const page = readFileSync(new URL('../../../docs/how-to/kubernetes.md', import.meta.url), 'utf8');
@@ -72,7 +73,7 @@ describe.skipIf(lacking !== null)(`a deleted claim${lacking === null ? '' : ` ($
     expect(await zk.count('/kept', ['zk-0'])).toEqual([50]);
   });
 
-  test('stops a recovery before it ends the pod, and before it releases the pod', async () => {
+  test('stops a recovery before it ends the pod, and before it releases the pod', sweep, async () => {
     const zk = await install('recover');
     const uids = await zk.uids();
     zk.deleteClaimAt('"task-intent".*"stop-all"');

@@ -3,8 +3,9 @@
 
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
-import { runKilledAtEachRecord } from '../../support/commands/command.js';
+import { cases, sweep } from '../../support/all-cases.js';
 import { expectStatus, installRelease, labOfFile, soon } from '../../support/kubernetes-release.js';
+import { runKilled } from '../../support/commands/run-killed.js';
 
 const lacking = whyNoKubernetes();
 const mark = '/data/zookeeper/version-2/mark';
@@ -17,16 +18,16 @@ describe.skipIf(lacking !== null)(`a pod is rebuilt${lacking === null ? '' : ` (
     return zk;
   };
 
-  test.for(['Parallel', 'OrderedReady'])('with kill -9 at each record: %s', async (policy) => {
+  test.for(cases(['Parallel'], ['OrderedReady']))('with kill -9: %s', async (policy) => {
     const zk = await install(`killed-${policy.toLowerCase()}`, { podManagementPolicy: policy });
     const pod = await zk.follower();
     await zk.inPod(pod, `touch ${mark}`);
     const verdict = await zk.writer();
 
-    const { end, records } = await runKilledAtEachRecord(
+    const { end, records } = await runKilled(
       zk.home,
       ['apply', '--rebuild', pod, '--yes'],
-      '',
+      { chosen: ['step-acted stop', 'step-intent install', 'step-acted install'], each: '' },
       zk.killed,
     );
 
@@ -104,22 +105,26 @@ describe.skipIf(lacking !== null)(`a pod is rebuilt${lacking === null ? '' : ` (
     await zk.expectAsInstalled();
   });
 
-  test('under OrderedReady, two of five pods in a crash loop are rebuilt, the lower one first', async () => {
-    const zk = await install('ordered', { podManagementPolicy: 'OrderedReady', replicas: 5 });
-    await zk.inPod('zk-0', 'echo rubbish >/data/zookeeper/version-2/currentEpoch; kill 1');
-    await zk.inPod('zk-3', 'echo rubbish >/data/zookeeper/version-2/currentEpoch; kill 1');
-    await expect
-      .poll(() => zk.kubectl('get', 'pods'), soon)
-      .toMatch(/zk-0 +0\/1 +CrashLoop[^]*zk-3 +0\/1 +CrashLoop/);
-    const uids = await zk.uids();
+  test(
+    'under OrderedReady, two of five pods in a crash loop are rebuilt, the lower one first',
+    sweep,
+    async () => {
+      const zk = await install('ordered', { podManagementPolicy: 'OrderedReady', replicas: 5 });
+      await zk.inPod('zk-0', 'echo rubbish >/data/zookeeper/version-2/currentEpoch; kill 1');
+      await zk.inPod('zk-3', 'echo rubbish >/data/zookeeper/version-2/currentEpoch; kill 1');
+      await expect
+        .poll(() => zk.kubectl('get', 'pods'), soon)
+        .toMatch(/zk-0 +0\/1 +CrashLoop[^]*zk-3 +0\/1 +CrashLoop/);
+      const uids = await zk.uids();
 
-    expect(expectStatus(await zk.run('apply', '--rebuild', 'zk-3', '--yes'), 5)).toContain(
-      'use --rebuild zk-0',
-    );
-    expect(await zk.uids()).toEqual(uids);
+      expect(expectStatus(await zk.run('apply', '--rebuild', 'zk-3', '--yes'), 5)).toContain(
+        'use --rebuild zk-0',
+      );
+      expect(await zk.uids()).toEqual(uids);
 
-    const { cluster } = await zk.status();
-    expectStatus(await zk.run('apply', '--rebuild', 'zk-0,zk-3', '--yes', '--confirm', cluster), 0);
-    expect(await zk.modes(Object.keys(uids))).not.toContain('none');
-  });
+      const { cluster } = await zk.status();
+      expectStatus(await zk.run('apply', '--rebuild', 'zk-0,zk-3', '--yes', '--confirm', cluster), 0);
+      expect(await zk.modes(Object.keys(uids))).not.toContain('none');
+    },
+  );
 });

@@ -5,8 +5,9 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { onChartRequests, whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
-import { runKilledAtEachRecord } from '../../support/commands/command.js';
+import { cases, sweep } from '../../support/all-cases.js';
 import { expectStatus, installRelease, labOfFile, soon } from '../../support/kubernetes-release.js';
+import { runKilled } from '../../support/commands/run-killed.js';
 
 const lacking = whyNoKubernetes();
 const all = ['zk-0', 'zk-1', 'zk-2'];
@@ -107,14 +108,19 @@ describe.skipIf(lacking !== null)(
       expect(await zk.count('/meanwhile')).toEqual([50, 50, 50]);
     });
 
-    test.for(['Parallel', 'OrderedReady'])('with kill -9 at each record: %s', async (policy) => {
+    test.for(cases(['OrderedReady'], ['Parallel']))('with kill -9: %s', async (policy) => {
       const zk = await install(`killed-${policy.toLowerCase()}`, { podManagementPolicy: policy });
       await zk.write('/before', 200);
       await zk.loseTwoClaims();
       await zk.write('/meanwhile', 50, ['zk-1', 'zk-2']);
 
       const args = ['recover', '--from-disk', 'zk-0', ...zk.confirm];
-      const { end, records } = await runKilledAtEachRecord(zk.home, args, '', zk.killed);
+      const { end, records } = await runKilled(
+        zk.home,
+        args,
+        { chosen: ['task-acted copy-data', 'task-acted replace-data', 'task-done replace-data'], each: '' },
+        zk.killed,
+      );
 
       expectStatus(end, 0);
       expect(records).toContain('task-acted replace-data');
@@ -151,7 +157,7 @@ describe.skipIf(lacking !== null)(
       await zk.expectAsInstalled();
     });
 
-    test('a copy on the machine of the operator is restored after all claims are lost', async () => {
+    test('a copy on the machine of the operator is restored after all claims are lost', sweep, async () => {
       const zk = await install('folder');
       await zk.write('/before', 100, ['zk-0'], 50_000);
       const copy = join(zk.home, '../copy of zk-0');
@@ -167,7 +173,7 @@ describe.skipIf(lacking !== null)(
       await zk.expectAsInstalled();
     });
 
-    test('five pods that a run has grown from three, while no container runs', async () => {
+    test('five pods that a run has grown from three, while no container runs', sweep, async () => {
       const five = [...all, 'zk-3', 'zk-4'];
       const zk = await install('grown');
       await zk.write('/before', 100);

@@ -4,7 +4,7 @@
 import { execFileSync } from 'node:child_process';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { type ChartSize, onChartRequests, whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
-import { runKilledAtEachRecord } from '../../support/commands/command.js';
+import { cases, sweep } from '../../support/all-cases.js';
 import {
   expectStatus,
   installRelease,
@@ -12,6 +12,7 @@ import {
   type Release,
   soon,
 } from '../../support/kubernetes-release.js';
+import { runKilled } from '../../support/commands/run-killed.js';
 
 const lacking = whyNoKubernetes();
 const pods = (length: number) => Array.from({ length }, (_, n) => `zk-${n}`);
@@ -56,20 +57,31 @@ describe.skipIf(lacking !== null)(`the size changes${lacking === null ? '' : ` (
     return zk;
   };
 
-  test.for([
-    [1, 3, 'Parallel'],
-    [3, 5, 'Parallel'],
-    [5, 3, 'Parallel'],
-    [1, 3, 'OrderedReady'],
-    [3, 5, 'OrderedReady'],
-    [5, 3, 'OrderedReady'],
-  ] as const)('from %i to %i, with kill -9 at each step: %s', async ([from, to, policy]) => {
+  test.for(
+    cases(
+      [
+        [1, 3, 'Parallel'],
+        [5, 3, 'OrderedReady'],
+      ],
+      [
+        [3, 5, 'Parallel'],
+        [5, 3, 'Parallel'],
+        [1, 3, 'OrderedReady'],
+        [3, 5, 'OrderedReady'],
+      ],
+    ),
+  )('from %i to %i, with kill -9: %s', async ([from, to, policy]) => {
     const values = { replicas: from, podManagementPolicy: policy };
     const zk = await install(`killed-${from}-${policy.toLowerCase()}`, values);
     const verdict = await zk.writer(Math.min(from, to), to);
     const requests = operate(zk);
 
-    const { end, records } = await runKilledAtEachRecord(zk.home, await resize(zk, to), 'step-', zk.killed);
+    const { end, records } = await runKilled(
+      zk.home,
+      await resize(zk, to),
+      { chosen: ['step-intent', 'step-done', 'step-acted update zk-0'], each: 'step-' },
+      zk.killed,
+    );
 
     expectStatus(end, 0);
     expect(records).toContain('step-acted update zk-0');
@@ -101,23 +113,27 @@ describe.skipIf(lacking !== null)(`the size changes${lacking === null ? '' : ` (
     await expectSize(zk, 5);
   });
 
-  test('a pod that is evicted before the new one has joined gets the new list, and no write is lost', async () => {
-    const zk = await install('evicted');
-    const verdict = await zk.writer();
-    const args = await resize(zk, 5);
-    await zk.killed(zk.home, { begins: 'step-intent' }, args).end;
-    await zk.helm({ listed: 5, updateStrategy: 'OnDelete' });
-    const pod = await zk.follower();
-    await zk.kubectl('delete', 'pod', pod);
-    await expect.poll(() => zk.inPod(pod, 'cat /tmp/zoo.cfg').catch(String), soon).toContain('server.5');
-    operate(zk);
+  test(
+    'a pod that is evicted before the new one has joined gets the new list, and no write is lost',
+    sweep,
+    async () => {
+      const zk = await install('evicted');
+      const verdict = await zk.writer();
+      const args = await resize(zk, 5);
+      await zk.killed(zk.home, { begins: 'step-intent' }, args).end;
+      await zk.helm({ listed: 5, updateStrategy: 'OnDelete' });
+      const pod = await zk.follower();
+      await zk.kubectl('delete', 'pod', pod);
+      await expect.poll(() => zk.inPod(pod, 'cat /tmp/zoo.cfg').catch(String), soon).toContain('server.5');
+      operate(zk);
 
-    expect(expectStatus(await zk.run('resume'), 4)).toContain('succession rollback');
-    expectStatus(await zk.run('rollback', '--yes'), 0);
+      expect(expectStatus(await zk.run('resume'), 4)).toContain('succession rollback');
+      expectStatus(await zk.run('rollback', '--yes'), 0);
 
-    expect(await verdict()).toMatchObject({ lost: noLoss(3) });
-    await expectSize(zk, 3);
-  });
+      expect(await verdict()).toMatchObject({ lost: noLoss(3) });
+      await expectSize(zk, 3);
+    },
+  );
 
   test('status repeats the request of a waiting run, and tells when its lock is lost with the data', async () => {
     const zk = await install('waiting', { replicas: 1 });
@@ -149,44 +165,48 @@ describe.skipIf(lacking !== null)(`the size changes${lacking === null ? '' : ` (
     [3, 5, 'step-done update'],
     [5, 3, 'step-done update'],
     [1, 3, 'step-acted install'],
-  ] as const)('the manual leads on from an abandoned run from %i to %i', async ([from, to, begins]) => {
-    const zk = await install(`abandoned-${from}`, { replicas: from });
-    const large = Math.max(from, to);
-    const verdict = await zk.writer(Math.min(from, to), large);
-    operate(zk);
-    const args = await resize(zk, to);
-    await zk.killed(zk.home, { begins }, args).end;
-    expectStatus(await zk.run('runs', '--abandon', (await zk.status()).run ?? ''), 0);
+  ] as const)(
+    'the manual leads on from an abandoned run from %i to %i',
+    sweep,
+    async ([from, to, begins]) => {
+      const zk = await install(`abandoned-${from}`, { replicas: from });
+      const large = Math.max(from, to);
+      const verdict = await zk.writer(Math.min(from, to), large);
+      operate(zk);
+      const args = await resize(zk, to);
+      await zk.killed(zk.home, { begins }, args).end;
+      expectStatus(await zk.run('runs', '--abandon', (await zk.status()).run ?? ''), 0);
 
-    const refusal = expectStatus(await zk.run(...args), 5);
-    expect(refusal).not.toContain('--target');
-    expect(refusal).toContain('succession status');
-    const { out } = await zk.run('status');
-    expect(out).toContain('kubernetes.md#without-the-run');
-    expect(out).not.toMatch(/--target|--add|than the cluster file/);
-    expect(out.includes('Do not restart zk-0')).toBe(from === 1);
+      const refusal = expectStatus(await zk.run(...args), 5);
+      expect(refusal).not.toContain('--target');
+      expect(refusal).toContain('succession status');
+      const { out } = await zk.run('status');
+      expect(out).toContain('kubernetes.md#without-the-run');
+      expect(out).not.toMatch(/--target|--add|than the cluster file/);
+      expect(out.includes('Do not restart zk-0')).toBe(from === 1);
 
-    await zk.helm({ listed: large });
-    const present = pods(large - 1);
-    const { lists = [] } = await zk.status();
-    const done = lists.flatMap(({ list, holders }) => (list.length === large ? holders : []));
-    const leader = `zk-${(await zk.modes(present)).indexOf('leader')}`;
-    const lacks = present.filter((pod) => !done.includes(pod));
-    expect(lacks).toHaveLength(from === 3 ? 2 : 1);
-    for (const pod of lacks.toSorted((a, b) => Number(a === leader) - Number(b === leader))) {
-      await zk.kubectl('delete', 'pod', pod);
-      await zk.whenWhole(present);
-    }
-    if (from === large) {
-      expect(JSON.stringify(await zk.findings())).toContain('data-zk-4');
-      await zk.kubectl('delete', 'pvc', 'data-zk-4');
-    }
-    await zk.helm({ replicas: large });
-    await zk.whenWhole(pods(large));
+      await zk.helm({ listed: large });
+      const present = pods(large - 1);
+      const { lists = [] } = await zk.status();
+      const done = lists.flatMap(({ list, holders }) => (list.length === large ? holders : []));
+      const leader = `zk-${(await zk.modes(present)).indexOf('leader')}`;
+      const lacks = present.filter((pod) => !done.includes(pod));
+      expect(lacks).toHaveLength(from === 3 ? 2 : 1);
+      for (const pod of lacks.toSorted((a, b) => Number(a === leader) - Number(b === leader))) {
+        await zk.kubectl('delete', 'pod', pod);
+        await zk.whenWhole(present);
+      }
+      if (from === large) {
+        expect(JSON.stringify(await zk.findings())).toContain('data-zk-4');
+        await zk.kubectl('delete', 'pvc', 'data-zk-4');
+      }
+      await zk.helm({ replicas: large });
+      await zk.whenWhole(pods(large));
 
-    expect(await verdict()).toMatchObject({ lost: noLoss(large) });
-    await expectSize(zk, large);
-  });
+      expect(await verdict()).toMatchObject({ lost: noLoss(large) });
+      await expectSize(zk, large);
+    },
+  );
 
   test('a growth is rolled back, and the next one is refused until the claim that it has left is deleted', async () => {
     const zk = await install('back');

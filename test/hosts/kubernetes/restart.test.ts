@@ -2,8 +2,7 @@
 
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
-import { long } from '../../support/all-cases.js';
-import { runKilledAtEachRecord } from '../../support/commands/command.js';
+import { cases, long } from '../../support/all-cases.js';
 import {
   expectStatus,
   installRelease,
@@ -12,6 +11,7 @@ import {
   soon,
   switchContext,
 } from '../../support/kubernetes-release.js';
+import { runKilled } from '../../support/commands/run-killed.js';
 
 const lacking = whyNoKubernetes();
 const restart = ['apply', '--restart', '--yes'];
@@ -69,8 +69,8 @@ describe.skipIf(lacking !== null)(`pods restart${lacking === null ? '' : ` (${la
     },
   );
 
-  test.for(['Parallel', 'OrderedReady'])(
-    'after kill -9 at each record, no pod has ended twice: %s',
+  test.for(cases(['OrderedReady'], ['Parallel']))(
+    'after kill -9, no pod has ended twice: %s',
     long,
     async (policy) => {
       const zk = await install(`killed-${policy.toLowerCase()}`, { podManagementPolicy: policy });
@@ -80,7 +80,12 @@ describe.skipIf(lacking !== null)(`pods restart${lacking === null ? '' : ` (${la
           .split('\n');
       const verdict = await zk.writer();
 
-      const { end, records } = await runKilledAtEachRecord(zk.home, restart, '', zk.killed);
+      const { end, records } = await runKilled(
+        zk.home,
+        restart,
+        { chosen: ['step-acted', 'step-acted', 'step-acted'], each: '' },
+        zk.killed,
+      );
 
       expectStatus(end, 0);
       expect(records.filter((record) => record.startsWith('step-acted'))).toHaveLength(3);

@@ -3,6 +3,7 @@
 
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { whyNoKubernetes, type Rights } from '../../../tools/kubernetes-lab/lab.js';
+import { sweep } from '../../support/all-cases.js';
 import { expectStatus, installRelease, labOfFile, soon } from '../../support/kubernetes-release.js';
 
 const lacking = whyNoKubernetes();
@@ -94,29 +95,33 @@ describe.skipIf(lacking !== null)(`a StatefulSet${lacking === null ? '' : ` (${l
     await expect.poll(zk.findings, soon).toContainEqual(left);
   });
 
-  test('after two lost volumes, the member with the data is found behind the empty majority', async () => {
-    const zk = await install('lost', 'rebuild');
-    await (
-      await zk.writer()
-    )();
-    const zxidOf = async (pod: string) =>
-      Number(/Zxid: (\w+)/.exec(await zk.inPod(pod, 'printf srvr | nc -w 2 127.0.0.1 2181'))?.[1]);
-    const lastZxid = await zxidOf('zk-0');
-    // The survivor must not vote first.
-    const address = await zk.kubectl('get', 'pod', 'zk-0', '-o', 'jsonpath={.status.podIP}');
-    const rules = `table bridge cut { chain cut { type filter hook forward priority 0; ip saddr ${address} drop; ip daddr ${address} drop; }; }`;
-    await lab().admin(['nft', '-f', '-'], rules);
-    await zk.kubectl('delete', 'pvc', 'data-zk-1', 'data-zk-2', '--wait=false');
-    await zk.kubectl('delete', 'pod', 'zk-1', 'zk-2');
-    await expect.poll(() => zk.modes(), soon).toEqual(['none', 'follower', 'leader']);
-    // Each `status` opens sessions, and so raises the zxid of the empty majority.
-    await expect.poll(() => zk.status().then(() => zxidOf('zk-2')), soon).toBeGreaterThan(lastZxid);
+  test(
+    'after two lost volumes, the member with the data is found behind the empty majority',
+    sweep,
+    async () => {
+      const zk = await install('lost', 'rebuild');
+      await (
+        await zk.writer()
+      )();
+      const zxidOf = async (pod: string) =>
+        Number(/Zxid: (\w+)/.exec(await zk.inPod(pod, 'printf srvr | nc -w 2 127.0.0.1 2181'))?.[1]);
+      const lastZxid = await zxidOf('zk-0');
+      // The survivor must not vote first.
+      const address = await zk.kubectl('get', 'pod', 'zk-0', '-o', 'jsonpath={.status.podIP}');
+      const rules = `table bridge cut { chain cut { type filter hook forward priority 0; ip saddr ${address} drop; ip daddr ${address} drop; }; }`;
+      await lab().admin(['nft', '-f', '-'], rules);
+      await zk.kubectl('delete', 'pvc', 'data-zk-1', 'data-zk-2', '--wait=false');
+      await zk.kubectl('delete', 'pod', 'zk-1', 'zk-2');
+      await expect.poll(() => zk.modes(), soon).toEqual(['none', 'follower', 'leader']);
+      // Each `status` opens sessions, and so raises the zxid of the empty majority.
+      await expect.poll(() => zk.status().then(() => zxidOf('zk-2')), soon).toBeGreaterThan(lastZxid);
 
-    expect(await zk.findings()).toContainEqual(
-      finding({ code: 'newer-data', host: 'zk-0', effect: 'other-data' }),
-    );
-    expect(expectStatus(await zk.run('apply', '--rebuild', 'zk-0', '--yes'), 5)).toContain('newer-data');
-  });
+      expect(await zk.findings()).toContainEqual(
+        finding({ code: 'newer-data', host: 'zk-0', effect: 'other-data' }),
+      );
+      expect(expectStatus(await zk.run('apply', '--rebuild', 'zk-0', '--yes'), 5)).toContain('newer-data');
+    },
+  );
 
   test('a member with other data is found', async () => {
     const zk = await install('differ', 'rebuild');

@@ -1,6 +1,7 @@
 // ZooKeeper judges the reader of disks. Real servers write a known history, and copies of their disks are damaged.
 // Whatever the reader then calls usable up to a transaction, ZooKeeper's own classes must load with every write up to it.
 // At the end, `recover` meets such disks, and kazoo reads the result.
+// @module-tag long
 
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
@@ -9,7 +10,6 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isUsable } from '../../../src/planner/recovery/choose-disk.js';
 import { readDisk } from '../../../src/servers/disk/read-disk.js';
-import { isFullCampaign } from '../../support/withstand/campaign.js';
 import { stoppedDisk } from '../../support/zookeeper/folder-host.js';
 import { damageOnce } from '../../support/zookeeper/history/damage.js';
 import {
@@ -21,11 +21,12 @@ import {
   seededDice,
 } from '../../support/zookeeper/history/known-history.js';
 import { finishedReport } from '../../support/zookeeper/lost-quorum.js';
+import { isSweep } from '../../support/all-cases.js';
 
 type History = Awaited<ReturnType<typeof knownHistory>>;
 
 const firstSeed = fc.readConfigureGlobal().seed ?? 1;
-const { histories, damages, recoveries } = isFullCampaign
+const { histories, damages, recoveries } = isSweep
   ? { histories: 2, damages: 170, recoveries: 5 }
   : { histories: 1, damages: 20, recoveries: 1 };
 const cases = ['3.4', '3.8', '3.9'].flatMap((version, place) =>
@@ -106,7 +107,7 @@ test.for(cases)(
   { timeout: 3_600_000 },
   async ([version, seed]) => {
     const dice = seededDice(seed);
-    const further = isFullCampaign ? Array.from({ length: 5 }, () => pick(dice, events)) : [];
+    const further = isSweep ? Array.from({ length: 5 }, () => pick(dice, events)) : [];
     const history = await knownHistory(version, seed, [...further, ...events]);
     const { lab, disks } = history;
     for (const disk of disks) expect(await judge(history, disk, disk), disk).toBe('data');

@@ -58,7 +58,8 @@ test('a member with a damaged log: the failed restart, status, runs and apply pr
   const stopped = await cli('apply', '--restart', broken, '--yes', '--no-backup');
   expect(stopped.status, stopped.err).toBe(4);
   expect(stopped.err.match(/invalid magic number/g)).toHaveLength(1);
-  expect(stopped.err).not.toContain('stop its service');
+  // A second, earlier advice to rebuild would be refused, because the run holds the lock.
+  expect(stopped.err.slice(stopped.err.lastIndexOf('Stopped (')).match(/apply --rebuild/g)).toHaveLength(1);
   const ways = commandsIn(stopped.err.slice(stopped.err.lastIndexOf('Stopped (')));
   expect(ways.slice(0, 2)).toEqual([
     expect.stringMatching(/^succession runs --abandon \d\S+$/),

@@ -1,4 +1,5 @@
 // Real servers that run but do not serve, changes that were left half done, and the ways on from there.
+// @module-tag long
 
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -9,7 +10,6 @@ import { reportSchema, type RunReport } from '../../../src/output/report/report.
 import { type ClusterStatus, statusSchema } from '../../../src/output/status/status-schema.js';
 import { hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { localTransport } from '../../../src/remote/local.js';
-import { long } from '../../support/all-cases.js';
 import { begin, beginKilled, type CommandEnd, run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { zooCfgOf } from '../../support/zookeeper/observer.js';
@@ -121,7 +121,7 @@ test('a half-done replacement is shown, and the printed command finishes it', as
   expect(late.err).toContain(`succession apply --replace ${zk4}=${zk2}`);
 });
 
-test('a half-done replacement is undone, and the former member returns with its data', long, async () => {
+test('a half-done replacement is undone, and the former member returns with its data', async () => {
   const args = ['apply', ...cluster(), '--replace', `${zk4}=${zk5}`, '--yes', '--no-backup'];
   await beginKilled(lab.home, { begins: 'step-done install' }, args).end;
   await run(lab.home, 'runs', '--abandon', (await listRuns(lab.home)).at(-1) ?? '');
@@ -130,7 +130,7 @@ test('a half-done replacement is undone, and the former member returns with its 
   await shell(`rm -rf ${view(zk5).dataDirectory}/* ${view(zk5).configurationPath}`);
 });
 
-test('a rollback brings back the zoo.cfg that the command has removed', long, async () => {
+test('a rollback brings back the zoo.cfg that the command has removed', async () => {
   const file = view(zk1).configurationPath.slice(view(zk1).directory.length + 1);
   const stopped = await apply('--restart', zk1, '--while-stopped', `rm {directory}/${file}`);
   expect(stopped.status, stopped.err).toBe(4);
@@ -138,7 +138,7 @@ test('a rollback brings back the zoo.cfg that the command has removed', long, as
   expect(await status()).toMatchObject({ failureTolerance: 1 });
 });
 
-test('a command that still runs is named, with the way to end it', long, async () => {
+test('a command that still runs is named, with the way to end it', async () => {
   const started = join(lab.home, 'started');
   const hanging = begin(lab.home, [
     'apply',
@@ -169,32 +169,28 @@ test('a command that still runs is named, with the way to end it', long, async (
   finished(await run(lab.home, 'rollback', '-o', 'json'));
 });
 
-test(
-  'a run goes on without a member that can’t be repaired, and its report names the rebuild',
-  long,
-  async () => {
-    await beginKilled(lab.home, { begins: 'step-done restart' }, [
-      'apply',
-      ...cluster(),
-      '--restart',
-      '--yes',
-      '--no-backup',
-    ]).end;
-    const { stages } = reportSchema.parse(JSON.parse((await run(lab.home, 'show', '-o', 'json')).out));
-    const lost = stages[0]?.steps[0]?.host ?? '';
-    await shell(`${view(lost).commands.stop}; rm -rf ${view(lost).dataDirectory}/version-2`);
-    const stopped = await run(lab.home, 'resume', '-o', 'json');
-    const [back, way] = reportSchema.parse(JSON.parse(stopped.out)).failure?.commands ?? [];
-    // Restarts can wait until the ensemble is whole, so the rollback comes first.
-    expect(back?.command).toMatch(new RegExp(`^succession rollback \\S+ --down ${lost}$`));
-    expect(way?.command).toMatch(new RegExp(`^succession resume \\S+ --down ${lost}$`));
-    // With three members, each further restart is an outage.
-    const unconfirmed = await run(lab.home, 'resume', '--down', lost, '--yes');
-    expect([unconfirmed.status, unconfirmed.err]).toEqual([2, expect.stringContaining('--confirm')]);
-    const notGone = await run(lab.home, 'resume', '--gone', lost);
-    expect([notGone.status, notGone.err]).toEqual([5, expect.stringContaining('but it answers')]);
-    const report = finished(await type(way?.command));
-    finished(await type(report.lost?.commands[0]?.command));
-    expect(await waitServing(lab.lab.cluster, [zk1, zk3, zk4])).toEqual([]);
-  },
-);
+test('a run goes on without a member that can’t be repaired, and its report names the rebuild', async () => {
+  await beginKilled(lab.home, { begins: 'step-done restart' }, [
+    'apply',
+    ...cluster(),
+    '--restart',
+    '--yes',
+    '--no-backup',
+  ]).end;
+  const { stages } = reportSchema.parse(JSON.parse((await run(lab.home, 'show', '-o', 'json')).out));
+  const lost = stages[0]?.steps[0]?.host ?? '';
+  await shell(`${view(lost).commands.stop}; rm -rf ${view(lost).dataDirectory}/version-2`);
+  const stopped = await run(lab.home, 'resume', '-o', 'json');
+  const [back, way] = reportSchema.parse(JSON.parse(stopped.out)).failure?.commands ?? [];
+  // Restarts can wait until the ensemble is whole, so the rollback comes first.
+  expect(back?.command).toMatch(new RegExp(`^succession rollback \\S+ --down ${lost}$`));
+  expect(way?.command).toMatch(new RegExp(`^succession resume \\S+ --down ${lost}$`));
+  // With three members, each further restart is an outage.
+  const unconfirmed = await run(lab.home, 'resume', '--down', lost, '--yes');
+  expect([unconfirmed.status, unconfirmed.err]).toEqual([2, expect.stringContaining('--confirm')]);
+  const notGone = await run(lab.home, 'resume', '--gone', lost);
+  expect([notGone.status, notGone.err]).toEqual([5, expect.stringContaining('but it answers')]);
+  const report = finished(await type(way?.command));
+  finished(await type(report.lost?.commands[0]?.command));
+  expect(await waitServing(lab.lab.cluster, [zk1, zk3, zk4])).toEqual([]);
+});

@@ -1,4 +1,5 @@
 // Members that serve, while this machine does not reach their client ports.
+// @module-tag long
 
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -25,7 +25,7 @@ import {
   scratchFolder,
   unpack,
 } from '../../shell/releases/samples.js';
-import { allCases, long } from '../../support/all-cases.js';
+import { allCases, isSweep, long } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
 import { temporaryLab } from '../../support/zookeeper/temporary-lab.js';
 
@@ -98,7 +98,7 @@ async function restoreKilledRun(release: string) {
   return { home, lab, acknowledged };
 }
 
-describe.each(releases.filter((release) => allCases || !['ba62f26e', '6cb56184'].includes(release)))(
+describe.each(releases.filter((release) => allCases || release === firstRelease))(
   'a killed run of %s',
   (release) => {
     const ways = [
@@ -106,7 +106,7 @@ describe.each(releases.filter((release) => allCases || !['ba62f26e', '6cb56184']
       ['rollback', before],
     ] as const;
 
-    test.each(ways.filter(([command]) => allCases || release !== firstRelease || command === 'resume'))(
+    test.each(ways.filter(([command]) => isSweep || command === 'resume' || release === releases.at(-1)))(
       'ends with `%s`, and no write is lost',
       async (command, members) => {
         const { home, lab, acknowledged } = await restoreKilledRun(release);

@@ -10,13 +10,14 @@ import { shellScript } from '../../../src/remote/shell-file.js';
 import { portLibrary, portsScript } from '../../../src/servers/host/blocked-ports.js';
 import { runHostScript } from '../../../src/servers/host/run-script.js';
 import { outputLibrary } from '../../../src/servers/host/shell-report.js';
+import { cases } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
 import { testLab } from '../../support/zookeeper/lab.js';
 import { never } from '../../support/zookeeper/temporary-lab.js';
 
 const three = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
 
-test.each(['3.4.6', '3.4.14', '3.5.9', '3.9'])(
+test.each(cases(['3.4.14', '3.9'], ['3.4.6', '3.5.9']))(
   'after 20 tests of each port, ZooKeeper %s has its leader, and then elects another one',
   async (version) => {
     const { lab, home, end } = await testLab(three, [], version, 500);

@@ -1,4 +1,5 @@
 // A voter that serves without its election port (ZOOKEEPER-3320). After its repair, the test kills the leader.
+// @module-tag long
 
 import { once } from 'node:events';
 import { createServer } from 'node:net';
@@ -12,7 +13,6 @@ import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { never } from '../../support/zookeeper/temporary-lab.js';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { typeOffered } from '../../support/commands/offered.js';
-import { long } from '../../support/all-cases.js';
 import { labInstallCommand, offerVersions } from '../../../src/lab/processes/lab-versions.js';
 import { distributionFor } from '../../../src/operations/rehearsal/rehearsal-lab.js';
 
@@ -96,7 +96,7 @@ test('a plan restarts it first', async () => {
   await survivesKillOfLeader(1);
 });
 
-test('an upgrade restarts it first', long, async () => {
+test('an upgrade restarts it first', async () => {
   await begin(three);
   await offerVersions(lab.lab.directory, [await distributionFor('3.5.10')]);
   await closePorts(zk3);
@@ -106,7 +106,7 @@ test('an upgrade restarts it first', long, async () => {
   await survivesKillOfLeader(1);
 });
 
-test('two of five restart in turn', long, async () => {
+test('two of five restart in turn', async () => {
   await begin([...three, '10.0.0.4', '10.0.0.5']);
   expect(await closePorts('10.0.0.4', '10.0.0.5')).toEqual(['election-port-closed', 'election-port-closed']);
   await apply('--restart', zk3);

@@ -1,4 +1,5 @@
 // Faults during a run: the run stops where it must, reports what it observed, and can be resumed.
+// @module-tag long
 
 import { execFile } from 'node:child_process';
 import { appendFile, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';

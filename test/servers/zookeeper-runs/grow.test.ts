@@ -4,6 +4,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { afterEach, expect, test } from 'vitest';
 import { orderServer, waitServing } from '../../../src/lab/processes/lab.js';
+import { cases } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { zooCfgOf } from '../../support/zookeeper/observer.js';
@@ -27,11 +28,15 @@ async function restartWith(settings: string): Promise<void> {
   expect(await waitServing(cluster, [first])).toEqual([]);
 }
 
-test.each([
-  { version: '3.9.5', standalone: false },
-  { version: '3.8', standalone: true },
-  { version: '3.5.9', standalone: false },
-])('$version, standaloneEnabled=$standalone: no write is lost', async ({ version, standalone }) => {
+test.each(
+  cases(
+    [
+      { version: '3.9.5', standalone: false },
+      { version: '3.8', standalone: true },
+    ],
+    [{ version: '3.5.9', standalone: false }],
+  ),
+)('$version, standaloneEnabled=$standalone: no write is lost', async ({ version, standalone }) => {
   const ensemble = [{ id: 3, address: first }];
   lab = await testLab([first], [second, third], version, 200, { idPolicy: 'explicit', ensemble });
   await restartWith(`standaloneEnabled=${standalone}\n4lw.commands.whitelist=srvr`);

@@ -1,4 +1,5 @@
 // All three members are replaced under sessions of kazoo that know only the old members.
+// @module-tag long
 
 import { expect, onTestFinished, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';

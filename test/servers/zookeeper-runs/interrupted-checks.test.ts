@@ -1,4 +1,5 @@
 // Empty members serve, and the member with the data can't join. Checks that end early must not hide that.
+// @module-tag long
 
 import { expect, test } from 'vitest';
 import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js';

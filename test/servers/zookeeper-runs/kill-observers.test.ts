@@ -3,6 +3,7 @@
 
 import { afterEach, expect, test } from 'vitest';
 import { orderServer, waitServing } from '../../../src/lab/processes/lab.js';
+import { cases } from '../../support/all-cases.js';
 import { beginKilled, run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { rolesIn } from '../../support/zookeeper/observer.js';
@@ -52,7 +53,7 @@ function changesBy(method: 'restart' | 'reconfigure'): readonly Change[] {
   ];
 }
 
-test.each(['restart', 'reconfigure'] as const)(
+test.each(cases(['restart'], ['reconfigure']))(
   'by %s, observers are changed although the run dies',
   async (method) => {
     const observers = [{ id: 4, address: first }];

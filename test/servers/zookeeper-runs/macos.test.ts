@@ -1,4 +1,5 @@
 // The commands with a stand-in for macOS as the operator's machine (as-macos.mjs), against real servers over real SSH.
+// @module-tag long
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,7 +8,6 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 
 import { listRuns, runFolder } from '../../../src/engine/journal/run-folder.js';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
-import { long } from '../../support/all-cases.js';
 import { start } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { sshdMissing, testSshd, type TestSshd } from '../../support/zookeeper/ssh-server.js';
@@ -52,55 +52,51 @@ describe.skipIf(sshdMissing !== null)('on macOS', { timeout: 180_000 }, () => {
     expect(end.status, end.err).toBe(0);
   });
 
-  test(
-    'a replacement is watched, approved, killed and resumed, and no second process can drive it',
-    long,
-    async () => {
-      const clusterFile = join(lab.home, 'over-ssh.yaml');
-      const access = { transport: 'ssh', ssh: { configFile: sshd.configFile, sudo: 'none' } } as const;
-      writeFileSync(clusterFile, renderClusterFile({ ...lab.lab.cluster, ...access }));
-      expect((await run('status', '--cluster', clusterFile)).status).toBe(0);
+  test('a replacement is watched, approved, killed and resumed, and no second process can drive it', async () => {
+    const clusterFile = join(lab.home, 'over-ssh.yaml');
+    const access = { transport: 'ssh', ssh: { configFile: sshd.configFile, sudo: 'none' } } as const;
+    writeFileSync(clusterFile, renderClusterFile({ ...lab.lab.cluster, ...access }));
+    expect((await run('status', '--cluster', clusterFile)).status).toBe(0);
 
-      const apply = begin(
-        'apply',
-        '--cluster',
-        clusterFile,
-        '--replace',
-        '10.0.0.2=10.0.0.25',
-        '--yes',
-        '--approve',
-        'stages',
-      );
-      onTestFinished(() => void apply.child.kill('SIGKILL'));
-      await apply.says('succession approve');
-      const watch = begin('watch');
-      onTestFinished(() => void watch.child.kill('SIGKILL'));
-      const url = await Promise.race([
-        watch.tells(/(http:\S+)/),
-        new Promise<string>((resolve) =>
-          watch.child.stdout?.on('data', (text: Buffer) => resolve(/http:\S+/.exec(String(text))?.[0] ?? '')),
-        ),
-      ]);
-      expect((await fetch(url, { redirect: 'manual' })).status).toBeLessThan(400);
-      expect((await run('resume')).status).toBe(6);
-      expect((await run('approve', '--yes')).status).toBe(0);
+    const apply = begin(
+      'apply',
+      '--cluster',
+      clusterFile,
+      '--replace',
+      '10.0.0.2=10.0.0.25',
+      '--yes',
+      '--approve',
+      'stages',
+    );
+    onTestFinished(() => void apply.child.kill('SIGKILL'));
+    await apply.says('succession approve');
+    const watch = begin('watch');
+    onTestFinished(() => void watch.child.kill('SIGKILL'));
+    const url = await Promise.race([
+      watch.tells(/(http:\S+)/),
+      new Promise<string>((resolve) =>
+        watch.child.stdout?.on('data', (text: Buffer) => resolve(/http:\S+/.exec(String(text))?.[0] ?? '')),
+      ),
+    ]);
+    expect((await fetch(url, { redirect: 'manual' })).status).toBeLessThan(400);
+    expect((await run('resume')).status).toBe(6);
+    expect((await run('approve', '--yes')).status).toBe(0);
 
-      const { journal } = runFolder(home, (await listRuns(home)).at(-1) ?? '');
-      await expect
-        .poll(() => readFileSync(journal, 'utf8'), { timeout: 60_000 })
-        .toMatch(/"step-intent".*"kind":"stop"/);
-      apply.child.kill('SIGKILL');
-      await apply.end;
-      const killed = reportSchema.parse(JSON.parse((await run('show', '-o', 'json')).out));
-      expect(killed.status).toBe('interrupted');
+    const { journal } = runFolder(home, (await listRuns(home)).at(-1) ?? '');
+    await expect
+      .poll(() => readFileSync(journal, 'utf8'), { timeout: 60_000 })
+      .toMatch(/"step-intent".*"kind":"stop"/);
+    apply.child.kill('SIGKILL');
+    await apply.end;
+    const killed = reportSchema.parse(JSON.parse((await run('show', '-o', 'json')).out));
+    expect(killed.status).toBe('interrupted');
 
-      const resume = begin('resume', '-o', 'json');
-      onTestFinished(() => void resume.child.kill('SIGKILL'));
-      const resumed = await resume.end;
-      expect(resumed.status, resumed.err).toBe(0);
-      const { verifiedWrites, total } = reportSchema.parse(JSON.parse(resumed.out));
-      // In a folder that counts as a copy, the writes of the killed process would not be verified.
-      expect(verifiedWrites).toMatchObject({ lost: 0, acknowledged: total.acknowledged });
-    },
-  );
+    const resume = begin('resume', '-o', 'json');
+    onTestFinished(() => void resume.child.kill('SIGKILL'));
+    const resumed = await resume.end;
+    expect(resumed.status, resumed.err).toBe(0);
+    const { verifiedWrites, total } = reportSchema.parse(JSON.parse(resumed.out));
+    // In a folder that counts as a copy, the writes of the killed process would not be verified.
+    expect(verifiedWrites).toMatchObject({ lost: 0, acknowledged: total.acknowledged });
+  });
 });

@@ -1,4 +1,5 @@
 // An observer of a real ensemble serves after the server list has changed.
+// @module-tag long
 
 import { readFile } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';

@@ -1,4 +1,5 @@
 // The options of `apply` and `rehearse` still hold after `kill -9` and `resume`, on real servers.
+// @module-tag long
 
 import { existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -8,7 +9,6 @@ import { readJournal } from '../../../src/engine/journal/read-journal.js';
 import { listRuns, runFolder } from '../../../src/engine/journal/run-folder.js';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
-import { long } from '../../support/all-cases.js';
 import { beginKilled, run } from '../../support/commands/command.js';
 import { listening } from '../../support/network/local-servers.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
@@ -80,7 +80,7 @@ test('a resumed run makes no backup, and notifies the same recipients', async ()
   }
 });
 
-test('a resumed rehearsal has the same clients', long, async () => {
+test('a resumed rehearsal has the same clients', async () => {
   const change = ['--platform', 'zookeeper', '--ensemble', '1:a,2:b,3:c', '--restart', 'a'];
   const folder = await killedAtStart(
     'rehearse',

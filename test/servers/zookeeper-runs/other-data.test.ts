@@ -1,4 +1,5 @@
 // A member that serves an empty tree at the zxid of the others does not block the change that repairs or removes it.
+// @module-tag long
 
 import { readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,7 +11,6 @@ import { waitServing } from '../../../src/lab/processes/lab.js';
 import { clientReach, hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../../src/remote/local.js';
-import { long } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { never } from '../../support/zookeeper/temporary-lab.js';
@@ -82,12 +82,12 @@ test('a follower is rebuilt, and no other change begins before that', async () =
   await expectRepair('--rebuild', zk1);
 });
 
-test('a follower is replaced', long, async () => {
+test('a follower is replaced', async () => {
   await startWithEmptyFollower(zk1);
   await expectRepair('--replace', `${zk1}=${before}`);
 });
 
-test('the leader is rebuilt, and no new member copies its data', long, async () => {
+test('the leader is rebuilt, and no new member copies its data', async () => {
   await startWithEmptyFollower(zk3);
   await restartLeader();
   expect(await observe(zk3)).toMatchObject({ mode: 'leader' });

@@ -5,7 +5,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { orderServer } from '../../../src/lab/processes/lab.js';
-import { allCases, long } from '../../support/all-cases.js';
+import { allCases, cases, long } from '../../support/all-cases.js';
 import { begin, run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 
@@ -60,7 +60,7 @@ async function rebuildWithKill(lab: TestLab, member: string): Promise<string> {
   return end.err;
 }
 
-test.each(allCases ? kinds : kinds.slice(0, 1))(
+test.each(cases(kinds.slice(0, allCases ? 3 : 1), kinds.slice(3)))(
   'a follower is rebuilt with the copied data, also if the run is killed while they are copied: %j',
   async ({ version, reconfig }) => {
     const lab = await testLab(members, [], version, 300, { reconfig });
@@ -78,7 +78,7 @@ test.each(allCases ? kinds : kinds.slice(0, 1))(
   },
 );
 
-test.each(kinds.slice(0, 3))(
+test.each(cases(kinds.slice(0, 1), kinds.slice(1, 3)))(
   'the leader tests its host first, and keeps no copy of its own data: %j',
   long,
   async ({ version, reconfig }) => {

@@ -9,7 +9,8 @@ import { statusSchema } from '../../../src/output/status/status-schema.js';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { orderServer } from '../../../src/lab/processes/lab.js';
 import { long } from '../../support/all-cases.js';
-import { begin, type CommandEnd, run, runKilledAtEachRecord } from '../../support/commands/command.js';
+import { begin, type CommandEnd, run } from '../../support/commands/command.js';
+import { runKilled } from '../../support/commands/run-killed.js';
 
 let home: string;
 
@@ -113,22 +114,17 @@ describe('on a running lab', () => {
     expect(report.total.elections).toBeGreaterThanOrEqual(1);
   });
 
-  test(
-    'the leader is replaced, with a kill at every record of a step, and resume completes it',
-    long,
-    async () => {
-      const [leader = ''] = await members();
-      const { end, records } = await runKilledAtEachRecord(
-        home,
-        await apply('--replace', `${leader}=zk6`),
-        'step-',
-      );
-      expect(end.status, end.err).toBe(0);
-      const report = reportOf(await run(home, 'show', '-o', 'json'));
-      expect(report.resumes).toBe(records.length);
-      expect(report.to.map((member) => member.address)).not.toContain(leader);
-    },
-  );
+  test('the leader is replaced, with kills in its steps, and resume completes it', long, async () => {
+    const [leader = ''] = await members();
+    const { end, records } = await runKilled(home, await apply('--replace', `${leader}=zk6`), {
+      chosen: ['step-acted add', 'step-intent remove', 'step-acted remove'],
+      each: 'step-',
+    });
+    expect(end.status, end.err).toBe(0);
+    const report = reportOf(await run(home, 'show', '-o', 'json'));
+    expect(report.resumes).toBe(records.length);
+    expect(report.to.map((member) => member.address)).not.toContain(leader);
+  });
 
   test('a half-done change is rolled back by reconfiguration: the old member returns with its data', async () => {
     const [, old = ''] = await members();

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { statusSchema } from '../../../src/output/status/status-schema.js';
 import { renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
+import { cases } from '../../support/all-cases.js';
 import { finishedReport, losingLab } from '../../support/zookeeper/lost-quorum.js';
 
 const three = ['zk1', 'zk2', 'zk3'];
@@ -19,7 +20,7 @@ async function findingsOf(lab: Lab): Promise<readonly string[]> {
   return (checks?.findings ?? []).map(({ code, host }) => `${code} ${host}`);
 }
 
-test.each([1, 3])('two empty members, and a survivor with epoch %i', async (epoch) => {
+test.each(cases([3], [1]))('two empty members, and a survivor with epoch %i', async (epoch) => {
   const lab = await losingLab(three);
   await lab.elect(epoch - 1, ...three);
   await lab.write('zk3', '/before', 100);

@@ -1,4 +1,5 @@
 // `succession recover` and `status --deep` meet disks of real servers that lack transactions, or only seem to.
+// @module-tag long
 
 import { execFileSync } from 'node:child_process';
 import {
@@ -23,7 +24,6 @@ import { recoverySchema } from '../../../src/planner/recovery/recovery.js';
 import { adler32 } from '../../../src/servers/disk/formats/adler32.js';
 import { viewOf } from '../../../src/platforms/zookeeper/tasks/backup/backup-task.js';
 import { renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
-import { long } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
 import { finishedReport, losingLab } from '../../support/zookeeper/lost-quorum.js';
 
@@ -129,38 +129,33 @@ test('an intact disk wins against one with a hole, a damaged source needs a cons
   expect(existsSync(kept)).toBe(true);
 });
 
-test(
-  'later transactions of a damaged disk are named before they are given up, and missing logs are found',
-  long,
-  async () => {
-    const lab = await labWith(['snapCount=150']);
-    await lab.write('zk1', '/before', 100);
-    await lab.order('kill', 'zk2');
-    await lab.serving('zk1', 'zk3');
-    await lab.write('zk1', '/later', 500);
-    await lab.order('kill', ...members);
-    await lab.lose('zk3');
-    const folder = join(lab.home, 'saved');
-    cpSync(lab.snapshotsOf('zk1'), folder, { recursive: true });
-    for (const snapshot of lab.filesOf('zk1', 'snapshot').slice(1)) rmSync(snapshot);
-    rmSync(lab.filesOf('zk1', 'log').at(-2) ?? '');
-    const plan = await lab.command('recover', '--dry-run');
-    expect(oneLine(plan.out), plan.err).toMatch(
-      /from the disk of zk2.*Its transactions after 0x\w+, up to 0x\w+, are given up/,
-    );
-    expect(await lab.refused('--from-folder', lab.snapshotsOf('zk1'))).toMatch(
-      /the transactions 0x\w+ to 0x\w+ are missing/,
-    );
+test('later transactions of a damaged disk are named before they are given up, and missing logs are found', async () => {
+  const lab = await labWith(['snapCount=150']);
+  await lab.write('zk1', '/before', 100);
+  await lab.order('kill', 'zk2');
+  await lab.serving('zk1', 'zk3');
+  await lab.write('zk1', '/later', 500);
+  await lab.order('kill', ...members);
+  await lab.lose('zk3');
+  const folder = join(lab.home, 'saved');
+  cpSync(lab.snapshotsOf('zk1'), folder, { recursive: true });
+  for (const snapshot of lab.filesOf('zk1', 'snapshot').slice(1)) rmSync(snapshot);
+  rmSync(lab.filesOf('zk1', 'log').at(-2) ?? '');
+  const plan = await lab.command('recover', '--dry-run');
+  expect(oneLine(plan.out), plan.err).toMatch(
+    /from the disk of zk2.*Its transactions after 0x\w+, up to 0x\w+, are given up/,
+  );
+  expect(await lab.refused('--from-folder', lab.snapshotsOf('zk1'))).toMatch(
+    /the transactions 0x\w+ to 0x\w+ are missing/,
+  );
 
-    for (const name of readdirSync(folder).filter((one) => one.startsWith('log.')))
-      rmSync(join(folder, name));
-    expect(await lab.refused('--from-folder', folder)).toMatch(/no transaction log.*can have parts of them/);
-    rmSync(lab.filesOf('zk1', 'log')[0] ?? '');
-    expect(await lab.deepStatus()).toMatch(/damaged-data.*zk1.*the transactions before 0x\w+ are missing/);
-  },
-);
+  for (const name of readdirSync(folder).filter((one) => one.startsWith('log.'))) rmSync(join(folder, name));
+  expect(await lab.refused('--from-folder', folder)).toMatch(/no transaction log.*can have parts of them/);
+  rmSync(lab.filesOf('zk1', 'log')[0] ?? '');
+  expect(await lab.deepStatus()).toMatch(/damaged-data.*zk1.*the transactions before 0x\w+ are missing/);
+});
 
-test('cut compressed snapshots are passed over, in a recovery and in the backup of a run', long, async () => {
+test('cut compressed snapshots are passed over, in a recovery and in the backup of a run', async () => {
   const lab = await labWith(['snapCount=150', 'snapshot.compression.method=gz']);
   const cutTwo = (member: string): void => {
     for (const snapshot of lab.filesOf(member, 'snapshot').slice(-2)) truncateSync(snapshot, 200);
@@ -181,7 +176,7 @@ test('cut compressed snapshots are passed over, in a recovery and in the backup 
   await lab.expectNodes(members, '/before', 600);
 });
 
-test('logs alone from a later epoch never win against a disk with its snapshot', long, async () => {
+test('logs alone from a later epoch never win against a disk with its snapshot', async () => {
   const lab = await labWith(['dataLogDir'], '3.4');
   await lab.write('zk1', '/before', 300);
   await lab.elect(1, ...members);
@@ -201,7 +196,7 @@ test('logs alone from a later epoch never win against a disk with its snapshot',
   await lab.expectNodes(members, '/before', 300);
 });
 
-test('two small histories, a log disk that is not mounted, and logs behind links', long, async () => {
+test('two small histories, a log disk that is not mounted, and logs behind links', async () => {
   const lab = await labWith(['snapCount=150', 'dataLogDir']);
   await lab.write('zk1', '/before', 400);
   await lab.order('kill', ...members);
@@ -295,27 +290,22 @@ function withoutFirstDigest(log: Buffer): Buffer {
   return log;
 }
 
-test(
-  'a transaction that is too large is no damage, and no disk is replaced while it would keep the servers down',
-  long,
-  async () => {
-    const lab = await labWith([]);
-    await lab
-      .on('zk1', async (connection) => {
-        for (let index = 0; index < 25; index += 1)
-          await createNode(connection, `/${index}${'x'.repeat(100_000)}`, Buffer.alloc(0), 'ephemeral');
-      })
-      .catch(() => undefined);
-    await expect.poll(async () => lab.leaderOf(members), { timeout: 60_000 }).toBe('none');
-    await lab.order('kill', ...members);
-    await lab.order('start', ...members);
-    const refusal = async (): Promise<string> => oneLine((await lab.command('recover', '--dry-run')).err);
-    await expect.poll(refusal, { timeout: 60_000 }).toMatch(/-Djute\.maxbuffer=25\d{5}/);
-    expect(await lab.deepStatus()).not.toContain('damaged-data');
-    const [first] =
-      statusSchema.parse(JSON.parse((await lab.command('status', '-o', 'json')).out)).next ?? [];
-    expect(first?.purpose).toMatch(/^first correct the cause: .*-Djute\.maxbuffer/);
-    // Two members can lack that transaction, and serve again. The command is then the rebuild of the third.
-    expect(first?.command).toMatch(/^succession (?:status|apply --rebuild) /);
-  },
-);
+test('a transaction that is too large is no damage, and no disk is replaced while it would keep the servers down', async () => {
+  const lab = await labWith([]);
+  await lab
+    .on('zk1', async (connection) => {
+      for (let index = 0; index < 25; index += 1)
+        await createNode(connection, `/${index}${'x'.repeat(100_000)}`, Buffer.alloc(0), 'ephemeral');
+    })
+    .catch(() => undefined);
+  await expect.poll(async () => lab.leaderOf(members), { timeout: 60_000 }).toBe('none');
+  await lab.order('kill', ...members);
+  await lab.order('start', ...members);
+  const refusal = async (): Promise<string> => oneLine((await lab.command('recover', '--dry-run')).err);
+  await expect.poll(refusal, { timeout: 60_000 }).toMatch(/-Djute\.maxbuffer=25\d{5}/);
+  expect(await lab.deepStatus()).not.toContain('damaged-data');
+  const [first] = statusSchema.parse(JSON.parse((await lab.command('status', '-o', 'json')).out)).next ?? [];
+  expect(first?.purpose).toMatch(/^first correct the cause: .*-Djute\.maxbuffer/);
+  // Two members can lack that transaction, and serve again. The command is then the rebuild of the third.
+  expect(first?.command).toMatch(/^succession (?:status|apply --rebuild) /);
+});

@@ -4,9 +4,10 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { listRuns } from '../../../src/engine/journal/run-folder.js';
-import { long } from '../../support/all-cases.js';
-import { beginKilled, run, runKilledAtEachRecord } from '../../support/commands/command.js';
+import { cases, long } from '../../support/all-cases.js';
+import { beginKilled, run } from '../../support/commands/command.js';
 import { finishedReport, losingLab } from '../../support/zookeeper/lost-quorum.js';
+import { runKilled } from '../../support/commands/run-killed.js';
 
 const members = ['zk1', 'zk2', 'zk3'];
 const twoLost = ['--gone', 'zk1', '--gone', 'zk2', '--replace', 'zk1=zk4', '--replace', 'zk2=zk5'];
@@ -51,19 +52,22 @@ test('the survivor’s data reach two new hosts, after refusals and a kill -9', 
   expect(await lab.namesOn('zk3', '/succession')).not.toContain('lock');
 });
 
-test('it survives kill -9 at every record', long, async () => {
+test('it survives kill -9 after the copy, and at its end', long, async () => {
   const lab = await losingLab(members, ['zk4', 'zk5']);
   await lab.write('zk3', '/before', 100);
   await lab.order('kill', 'zk1', 'zk2');
   const args = ['recover', '--cluster', lab.lab.clusterFile, ...twoLost, '--confirm', 'test'];
-  const { end, records } = await runKilledAtEachRecord(lab.home, args);
+  const { end, records } = await runKilled(lab.home, args, {
+    chosen: ['task-acted copy-data', 'stage-done', 'run-finished'],
+    each: '',
+  });
   expect(end.status, end.err).toBe(0);
   expect(records).toEqual(expect.arrayContaining(['task-acted copy-data', 'stage-done', 'run-finished']));
   await lab.expectNodes(after, '/before', 100);
   expect((await lab.command('status')).status).toBe(0);
 });
 
-test.each(['3.4.14', '3.9'])('ZooKeeper %s is recovered', long, async (version) => {
+test.each(cases(['3.4.14'], ['3.9']))('ZooKeeper %s is recovered', long, async (version) => {
   const lab = await losingLab(members, ['zk4', 'zk5'], { version });
   await lab.write('zk3', '/before', 100);
   await lab.order('kill', 'zk1', 'zk2');
@@ -71,7 +75,7 @@ test.each(['3.4.14', '3.9'])('ZooKeeper %s is recovered', long, async (version) 
   await lab.expectNodes(after, '/before', 100);
 });
 
-test.each([null, '3.9'])(
+test.each(cases(['3.9'], [null]))(
   'with reconfigEnabled, a later reconfiguration works (version %s)',
   long,
   async (version) => {

@@ -10,10 +10,11 @@ import { clientReach } from '../../../src/platforms/zookeeper/observe/host-view.
 import { observeHost } from '../../../src/platforms/zookeeper/observe/observe-host.js';
 import { transportFor } from '../../../src/servers/connections/transport-for.js';
 import { long } from '../../support/all-cases.js';
-import { run, runKilledAtEachRecord } from '../../support/commands/command.js';
+import { run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { addObserver, zooCfgOf } from '../../support/zookeeper/observer.js';
 import { never } from '../../support/zookeeper/temporary-lab.js';
+import { runKilled } from '../../support/commands/run-killed.js';
 
 const members = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
 const observer = '10.0.0.9';
@@ -83,8 +84,11 @@ test('five members restart with one election, and a failure is tolerated all the
 });
 
 /** `test/servers/withstand/crash/servers.test.ts` ends a process at each record of another change. */
-test('each member restarts once although a process dies at every record of a step', long, async () => {
-  const { end, records } = await runKilledAtEachRecord(lab.home, await lab.plan('--restart'), 'step-');
+test('each member restarts once although processes die in its steps', long, async () => {
+  const { end, records } = await runKilled(lab.home, await lab.plan('--restart'), {
+    chosen: members.map(() => 'step-acted restart'),
+    each: 'step-',
+  });
   expect(end.status, end.err).toBe(0);
   expect(records.filter((record) => record.startsWith('step-acted restart'))).toHaveLength(members.length);
   const report = reportSchema.parse(JSON.parse((await run(lab.home, 'show', '-o', 'json')).out));

@@ -8,6 +8,7 @@ import { orderServer, waitServing } from '../../../src/lab/processes/lab.js';
 import { renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../../src/remote/local.js';
+import { cases } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { allowTlsOnly } from '../../support/zookeeper/tls-lab.js';
@@ -20,11 +21,15 @@ let lab: TestLab;
 
 afterEach(() => lab.end());
 
-test.each([
-  { version: '3.8', lines: 'no client port', client: '' },
-  { version: '3.9', lines: 'no client port', client: '' },
-  { version: '3.8', lines: 'another port without TLS', client: `;${plainPort}` },
-])('$version, $lines in the list: a member is replaced, and the new one can start again', async (one) => {
+test.each(
+  cases(
+    [
+      { version: '3.9', lines: 'no client port', client: '' },
+      { version: '3.8', lines: 'another port without TLS', client: `;${plainPort}` },
+    ],
+    [{ version: '3.8', lines: 'no client port', client: '' }],
+  ),
+)('$version, $lines in the list: a member is replaced, and the new one can start again', async (one) => {
   const members = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
   lab = await testLab(members, [newMember], one.version, 1000, { reconfig: true, idPolicy: 'explicit' });
   const { cluster, security } = await allowTlsOnly(lab, (text, dial) =>

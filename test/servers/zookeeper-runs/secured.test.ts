@@ -1,5 +1,6 @@
 // Replaces a member of a hardened ensemble: clients need TLS with a certificate, only one user can create nodes below the root, and the
 // only command is `srvr`.
+// @module-tag long
 
 import { createHash } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';

@@ -1,4 +1,5 @@
 // A replacement over real SSH connections, which are cut in the middle of a step.
+// @module-tag long
 
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';

@@ -13,17 +13,12 @@ import { transportFor } from '../../../src/servers/connections/transport-for.js'
 import { trialTasks } from '../../../src/platforms/zookeeper/tasks/trial-task.js';
 import { renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
-import { long } from '../../support/all-cases.js';
-import {
-  begin,
-  beginKilled,
-  type CommandEnd,
-  run,
-  runKilledAtEachRecord,
-} from '../../support/commands/command.js';
+import { cases, long } from '../../support/all-cases.js';
+import { begin, beginKilled, type CommandEnd, run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { statusIn } from '../../support/zookeeper/observer.js';
 import { never } from '../../support/zookeeper/temporary-lab.js';
+import { runKilled } from '../../support/commands/run-killed.js';
 
 const [zk1, zk2, zk3] = ['10.0.0.1', '10.0.0.2', '10.0.0.3'] as const;
 const nodes = 50;
@@ -117,7 +112,7 @@ test('init accepts it, and it grows with all its data, but only with consent', a
 });
 
 describe('further cases', long, () => {
-  test.each(['3.4.8', '3.5.9', '3.9.5'])('version %s, without tickTime', async (version) => {
+  test.each(cases(['3.4.8'], ['3.5.9', '3.9.5']))('version %s, without tickTime', async (version) => {
     await startStandalone(version, '');
     await expectFinished(await run(lab.home, ...grow()), zk1, zk2, zk3);
   });
@@ -128,9 +123,12 @@ describe('further cases', long, () => {
     expect(configurationOf(zk1)).not.toContain('localhost');
   });
 
-  test('kill -9 after each record of the journal', async () => {
+  test('it survives kill -9', async () => {
     await startStandalone(null);
-    const { end, records } = await runKilledAtEachRecord(lab.home, grow());
+    const { end, records } = await runKilled(lab.home, grow(), {
+      chosen: ['step-acted update', 'step-acted install', 'run-finished'],
+      each: '',
+    });
     expect(records).toContain(`step-acted update ${zk1}`);
     // The last process finds the run finished, and prints no report.
     expect(end.status, end.err).toBe(0);
@@ -218,12 +216,12 @@ describe('further cases', long, () => {
     expect(await task?.check({ signal: never } as TaskContext)).toMatchObject({ kind: 'done' });
   });
 
-  test.each([
-    'task-done 1.trial',
-    `step-acted update ${zk1}`,
-    `step-acted install ${zk2}`,
-    `step-acted install ${zk3}`,
-  ])('a rollback after %s returns to a standalone server', async (record) => {
+  test.each(
+    cases(
+      [`step-acted install ${zk2}`],
+      ['task-done 1.trial', `step-acted update ${zk1}`, `step-acted install ${zk3}`],
+    ),
+  )('a rollback after %s returns to a standalone server', async (record) => {
     await startStandalone(null);
     await killAt(record);
     await expectFinished(await run(lab.home, 'rollback', '-o', 'json'), zk1);

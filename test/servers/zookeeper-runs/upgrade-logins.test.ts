@@ -9,6 +9,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { labInstallCommand, offerVersions } from '../../../src/lab/processes/lab-versions.js';
 import { distributionFor } from '../../../src/operations/rehearsal/rehearsal-lab.js';
 import { clientReach } from '../../../src/platforms/zookeeper/observe/host-view.js';
+import { cases } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { zooCfgOf } from '../../support/zookeeper/observer.js';
@@ -73,7 +74,7 @@ test('a server with its own fips-mode=true prevents the upgrade, unless its JAAS
   expect(planned.out + planned.err).not.toContain('fips-mode=true');
 });
 
-test.each(['3.9.7', '3.10.0'])(
+test.each(cases(['3.10.0'], ['3.9.7']))(
   'the client reads its znode on each member after the upgrade to %s',
   async (version) => {
     await offerVersions(place.lab.directory, [await distributionFor(version)]);

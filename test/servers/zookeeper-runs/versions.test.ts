@@ -2,6 +2,7 @@
 // @module-tag long
 
 import { expect, test } from 'vitest';
+import { cases } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
 import { testLab } from '../../support/zookeeper/lab.js';
 
@@ -13,7 +14,7 @@ const changes: readonly (readonly [version: string, change: readonly string[]])[
   // Its list can't be changed while servers run (ZOOKEEPER-3829). A rebuild changes no list.
   ['3.5.5', ['--rebuild', '10.0.0.2']],
   ['3.5.8', [...replace, '--allow-outage']],
-  ...['3.4.6', '3.5.10', '3.6.4', '3.7.2'].map((version) => [version, replace] as const),
+  ...cases(['3.4.6'], ['3.5.10', '3.6.4', '3.7.2']).map((version) => [version, replace] as const),
 ];
 
 test.each(changes)('ZooKeeper %s: %j loses no write', async (version, change) => {

@@ -1,4 +1,5 @@
 // Digest counts of real servers distinguish a replica with different data from one that reads transactions twice.
+// @module-tag long
 
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

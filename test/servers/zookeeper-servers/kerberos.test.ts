@@ -1,4 +1,5 @@
 // SASL with Kerberos, against a real key server and a real server that requires a login from every client.
+// @module-tag long
 
 import { execFileSync } from 'node:child_process';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';

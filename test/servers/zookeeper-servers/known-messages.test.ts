@@ -1,4 +1,5 @@
 // Provokes each known message on a real server, and asks for the cause with its whole output.
+// @module-tag long
 
 import { type ChildProcess, execFile, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';

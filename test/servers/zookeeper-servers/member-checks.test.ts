@@ -1,4 +1,5 @@
 // The checks of the members on busy servers, and on versions without digests.
+// @module-tag long
 
 import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +13,7 @@ import { orderServer, waitServing } from '../../../src/lab/processes/lab.js';
 import { clientReach, type HostView, hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../../src/remote/local.js';
-import { allCases, long } from '../../support/all-cases.js';
+import { cases } from '../../support/all-cases.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { never } from '../../support/zookeeper/temporary-lab.js';
 
@@ -48,7 +49,7 @@ async function restartFirst(whileStopped: () => Promise<unknown>): Promise<void>
   expect(await waitServing(place.lab.cluster, three)).toEqual([]);
 }
 
-test.each(allCases ? ['3.4.8', '3.5.10', '3.8', '3.9.5'] : ['3.9.5'])(
+test.each(cases(['3.4.8', '3.9.5'], ['3.5.10', '3.8']))(
   'ZooKeeper %s under heavy writes has no defect, also after a member has caught up',
   async (version) => {
     place = await testLab(three, [], version, 1000);
@@ -115,7 +116,7 @@ test('edits of zoo.cfg, lost snapshots, a stop and a suspension are named for th
   expect(await causes()).toContain('not-serving: a signal has suspended its process');
 });
 
-test('without digests, the number of nodes is compared', long, async () => {
+test('without digests, the number of nodes is compared', async () => {
   place = await testLab(three, [], '3.5.10');
   await write((connection) => createNode(connection, '/one', Buffer.alloc(0), 'persistent'));
   // Without `conf`, each observation of a follower opens a session.
@@ -134,7 +135,7 @@ test('without digests, the number of nodes is compared', long, async () => {
   );
 });
 
-test('a bad release, four voters, data in /tmp and a small heap are advice', long, async () => {
+test('a bad release, four voters, data in /tmp and a small heap are advice', async () => {
   const four = [...three, '10.0.0.4'];
   place = await testLab(four, [], '3.9.3', 2000);
   await write(async (connection) => {

@@ -1,4 +1,5 @@
 // Servers that allow no command, and have no admin server.
+// @module-tag long
 
 import { afterEach, expect, test } from 'vitest';
 import { observeService } from '../../../src/clients/zookeeper/observe-service.js';

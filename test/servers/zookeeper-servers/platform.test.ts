@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ensembleOf, sortedEnsemble } from '../../../src/model/ensemble.js';
 import type { Ensemble } from '../../../src/model/ensemble.js';

@@ -1,4 +1,5 @@
 // Compares our parser of server lists with ZooKeeper's own.
+// @module-tag long
 
 import { writeFileSync } from 'node:fs';
 import fc from 'fast-check';

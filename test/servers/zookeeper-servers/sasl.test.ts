@@ -1,4 +1,5 @@
 // SASL with DIGEST-MD5, against a real server that requires it from every client.
+// @module-tag long
 
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

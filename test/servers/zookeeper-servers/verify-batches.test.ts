@@ -1,4 +1,5 @@
 // Writes are verified with two requests for each batch, and no kind of loss escapes that.
+// @module-tag long
 
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

@@ -1,3 +1,5 @@
+// @module-tag long
+
 import { appendFile, mkdtemp, readFile, rm, stat, truncate } from 'node:fs/promises';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -8,7 +10,7 @@ import { type WriteProbeOptions, RunningWriteProbe } from '../../../src/clients/
 import { measureLedger } from '../../support/measure-ledger.js';
 import { serverReach } from '../../../src/clients/zookeeper/access.js';
 import { removeTree } from '../../../src/clients/zookeeper/node-tree.js';
-import { allCases } from '../../support/all-cases.js';
+import { isSweep } from '../../support/all-cases.js';
 import { distributions, type Servers, startServers } from '../../support/zookeeper/zookeeper-servers.js';
 
 const everAfter = { fromMs: 0, toMs: Infinity };
@@ -21,7 +23,7 @@ async function writes(writeProbe: RunningWriteProbe, count: number): Promise<voi
 }
 
 /** The probe uses nothing that differs between versions. Complete runs on 3.4.8 use it too. */
-const versions = (await distributions()).filter(({ version }) => allCases || version.startsWith('3.8'));
+const versions = (await distributions()).filter(({ version }) => isSweep || version.startsWith('3.8'));
 
 describe.each(versions)('a write probe over three servers of $version', (distribution) => {
   const addresses = ['127.201.2.1', '127.201.2.2', '127.201.2.3'];

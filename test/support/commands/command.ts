@@ -2,7 +2,6 @@
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { listRuns } from '../../../src/engine/journal/run-folder.js';
 
 /** Result of a command. `status` is null when a signal ended it. */
 export interface CommandEnd {
@@ -31,39 +30,15 @@ export function begin(home: string, args: readonly string[]): RunningCommand {
   return start([bin, ...args], home);
 }
 
-/** A journal record: the first that begins with this text, such as `step-acted install`, and is not among those that were survived. */
+/** A journal record: the first that begins with this text or one of these, such as `step-acted install`, and is not among those that were survived. */
 interface KillPoint {
-  readonly begins: string;
+  readonly begins: string | readonly string[];
   readonly survived?: readonly string[];
 }
 
 /** Starts it so that `kill -9` ends it right after a journal record. */
 export function beginKilled(home: string, point: KillPoint, args: readonly string[]): RunningCommand {
   return start([killedCommand, JSON.stringify(point), ...args], home);
-}
-
-/**
- * Runs a change to its end although `kill -9` ends each process right after its first new record, so a process dies at
- * every record. Returns these records, such as `step-done stop zk2`, and the result of the last process. `begins`: only at records that
- * begin with this text.
- */
-export async function runKilledAtEachRecord(
-  home: string,
-  args: readonly string[],
-  begins = '',
-  launch = beginKilled,
-): Promise<{ readonly end: CommandEnd; readonly records: readonly string[] }> {
-  const records: string[] = [];
-  let name: string | undefined;
-  let end = await launch(home, { begins, survived: records }, args).end;
-  // In a lab, the command that enters its network reports the signal as a status.
-  while (end.signal === 'SIGKILL' || end.status === 137) {
-    records.push(end.out.split('\n').at(-1) ?? '');
-    // Without a name, `resume` continues an earlier unfinished run as soon as this one is finished.
-    name ??= (await listRuns(home)).at(-1) ?? '';
-    end = await launch(home, { begins, survived: records }, ['resume', name, '-o', 'json']).end;
-  }
-  return { end, records };
 }
 
 export function run(home: string, ...args: readonly string[]): Promise<CommandEnd> {

@@ -8,7 +8,7 @@ const built = new URL('../../../dist/main.js', import.meta.url).href;
 const { main, processTerminal } = await import(built);
 
 const [, , point = '{}', ...args] = process.argv;
-/** @type {{ readonly begins: string, readonly survived?: readonly string[] }} */
+/** @type {{ readonly begins: string | string[], readonly survived?: readonly string[] }} */
 const { begins, survived = [] } = JSON.parse(point);
 /** Steps by id. A resumed run gives the same step a new id. @type {Map<string, string>} */
 const steps = new Map();
@@ -17,7 +17,7 @@ const onRecord = (record) => {
   if (record.kind === 'step-intent') steps.set(record.step.id, `${record.step.kind} ${record.step.host}`);
   const id = 'step' in record ? record.step.id : 'id' in record ? record.id : '';
   const name = `${record.kind} ${steps.get(id) ?? id}`.trim();
-  if (!name.startsWith(begins) || survived.includes(name)) return;
+  if (![begins].flat().some((text) => name.startsWith(text)) || survived.includes(name)) return;
   writeSync(1, `\n${name}`);
   process.kill(process.pid, 'SIGKILL');
 };

@@ -15,8 +15,8 @@ export interface Combination {
   readonly security: Security;
 }
 
-/** 3.4 has no TLS. */
-const combinations: readonly Combination[] = serviceManagers.flatMap((manager) =>
+/** Each usual service manager with each version and security. 3.4 has no TLS. */
+export const combinations: readonly Combination[] = serviceManagers.flatMap((manager) =>
   versions.flatMap((version) =>
     securities
       .filter((security) => version !== '3.4.14' || !security.endsWith('TLS'))
@@ -27,9 +27,8 @@ const combinations: readonly Combination[] = serviceManagers.flatMap((manager) =
 /** With the file of the how-to page. */
 const compose: Combination = { manager: 'docker-compose', version: '3.9', security: 'plain' };
 
-/** Every one, each rare service manager once, and the version of CDH 5, whose servers can't share a machine. */
-export const allCombinations: readonly Combination[] = [
-  ...combinations,
+/** Each rare service manager once, and the version of CDH 5, whose servers can't share a machine. */
+export const rareCombinations: readonly Combination[] = [
   { manager: 'Confluent', version: '3.8', security: 'plain' },
   { manager: 'Kafka', version: '3.8', security: 'plain' },
   { manager: 'runit', version: '3.9', security: 'quorum TLS' },
@@ -37,7 +36,6 @@ export const allCombinations: readonly Combination[] = [
   { manager: 'podman', version: '3.9', security: 'plain' },
   { manager: 'docker run in a unit', version: '3.9', security: 'plain' },
   { manager: 'zkServer.sh', version: '3.4.5', security: 'plain' },
-  compose,
   { manager: 'docker with published ports', version: '3.9', security: 'plain' },
 ];
 

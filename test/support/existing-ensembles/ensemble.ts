@@ -78,13 +78,29 @@ ${writing(configurationOf(members, settings, wildcard), configuration)}`;
 }
 
 /** Resolves when the members serve. */
-export function startMembers(
+export async function startMembers(
   lab: HostsLab,
   members: readonly Address[],
   combination: Combination,
 ): Promise<void> {
-  const waiting = waitServing(combination.security === 'client TLS' ? askSecurely : ask);
-  return onEach(lab, members, combination, (manager) => `${services[manager].start}\n${waiting}`);
+  await onEach(
+    lab,
+    members,
+    combination,
+    (manager) => `${services[manager].start}\n${servingWith(combination)}`,
+  );
+}
+
+export function awaitServing(
+  lab: HostsLab,
+  members: readonly Address[],
+  combination: Combination,
+): Promise<void> {
+  return onEach(lab, members, combination, () => servingWith(combination));
+}
+
+function servingWith({ security }: Combination): string {
+  return waitServing(security === 'client TLS' ? askSecurely : ask);
 }
 
 /** Other service managers can use the hosts then. */

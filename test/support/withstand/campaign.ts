@@ -2,11 +2,7 @@
 
 import { expect, type TestContext } from 'vitest';
 import { type Random, wholeBetween } from '../../../src/lab/simulation/random.js';
-
-const { SUCCESSION_FIRST_ROUND = '1', SUCCESSION_ROUNDS } = process.env;
-
-/** Whether `npm run test:withstand` runs without `--short`. Each other suite has the short form. */
-export const isFullCampaign = SUCCESSION_ROUNDS !== undefined;
+import { sweepSeed } from '../all-cases.js';
 
 /** The result of one try. */
 export interface Tried {
@@ -37,15 +33,16 @@ export function judge({ task }: Pick<TestContext, 'task'>, row: string, tries: r
   expect(failed).toEqual([]);
 }
 
-/** The seeds of a part: `short` ones in the short form. The full campaign has `full` in each of its rounds. */
+/** The seeds of a part: the first `short` ones, and in a sweep `full` ones that no other sweep has. */
 export function seeds(short: number, full: number): readonly number[] {
-  const before = isFullCampaign ? (Number(SUCCESSION_FIRST_ROUND) - 1) * full : 0;
-  const length = isFullCampaign ? Number(SUCCESSION_ROUNDS) * full : short;
-  return Array.from({ length }, (_, index) => before + index + 1);
+  return Array.from(
+    { length: sweepSeed === null ? short : full },
+    (_, index) => (sweepSeed ?? 0) * full + index + 1,
+  );
 }
 
-/** Options of a test with many tries. Its time grows with the rounds and with the load of the machine. */
-export const slow = { timeout: 600_000 * seeds(1, 1).length };
+/** Options of a test with many tries. */
+export const slow = { timeout: 600_000 };
 
 /** The choice at this place. After the last one, the first follows. */
 export function inTurn<Choice>(choices: readonly Choice[], place: number): Choice {

@@ -1,5 +1,5 @@
 // Hidden defects before a run on real hosts. No run stops a member that then can't start for a reason that existed before.
-// @module-tag long
+// @module-tag sweep
 
 import { describe } from 'vitest';
 import { randomFrom } from '../../../../src/lab/simulation/random.js';

@@ -45,6 +45,6 @@ const found: Readonly<Record<string, Scenario>> = {
 };
 
 describe('faults', () => {
-  const seeded = seeds(1, 12).map((seed) => [`seed ${seed}`, scenarioOf(seed)] as const);
+  const seeded = seeds(0, 12).map((seed) => [`seed ${seed}`, scenarioOf(seed)] as const);
   testOnHosts('Faults: real hosts', [...Object.entries(found), ...seeded], attempt);
 });

@@ -2,6 +2,7 @@
 // @module-tag long
 
 import { describe } from 'vitest';
+import { isSweep } from '../../../support/all-cases.js';
 import { seeds } from '../../../support/withstand/campaign.js';
 import { testOnHosts } from '../../../support/withstand/rig/hosts-test.js';
 import { type Takeover, takeOver, takeoverOf } from '../../../support/withstand/operators/takeover.js';
@@ -17,12 +18,14 @@ const fixed: Readonly<Record<string, Takeover>> = {
     place: 'a copied folder',
     hasRivals: true,
   },
-  'a holder that returns after minutes starts no second server with an id': {
-    ...late,
-    place: 'another machine with a second mount',
-    record: 'step-intent install',
-    pausedMs: 125_000,
-  },
+  ...(isSweep && {
+    'a holder that returns after minutes starts no second server with an id': {
+      ...late,
+      place: 'another machine with a second mount',
+      record: 'step-intent install',
+      pausedMs: 125_000,
+    },
+  }),
   // These two have found a fault. They are written out, because a new place changes the meaning of each seed.
   'a holder that returns does not start the seed again': {
     ...early,

@@ -14,9 +14,10 @@ import {
 } from '../../../support/run-model/model-plans.js';
 import { stepInFlight } from '../../../../src/engine/journal/run-state.js';
 import { standing, standingAt, type Trial, trialsFolder } from '../../../support/run-model/model-run.js';
-import { isFullCampaign, judge, seeds, slow, type Tried } from '../../../support/withstand/campaign.js';
+import { judge, seeds, slow, type Tried } from '../../../support/withstand/campaign.js';
 import { triedBy } from '../../../support/withstand/rig/simulated.js';
 import { bundleEngine, inProcesses } from '../../../support/withstand/crash/in-processes.js';
+import { isSweep } from '../../../support/all-cases.js';
 
 const trials = trialsFolder();
 const folder = mkdtempSync(join(tmpdir(), 'succession-engine-'));
@@ -87,7 +88,7 @@ describe.each<readonly [ExampleName, string]>([
 ])('%s on %s', (name, version) => {
   /** Each example takes other ones, so that all kinds of records occur. */
   const share = (points: readonly Point[], every: number): readonly Point[] =>
-    points.filter((_, index) => isFullCampaign || (index + name.length) % every === 0);
+    points.filter((_, index) => isSweep || (index + name.length) % every === 0);
   const straight = async (): Promise<Trial> => {
     const trial = await exampleTrial(trials, name, version);
     expect(await trial.start()).toEqual({ kind: 'finished' });

@@ -1,13 +1,14 @@
 // Each parser of external input gets mutated inputs. It must return a result or a refusal, within limits of time and memory.
 
 import { afterAll, expect, test } from 'vitest';
-import { isFullCampaign } from '../../../support/withstand/campaign.js';
 import { foundInputs } from './found.js';
 import { limitedThread } from './limited.js';
 import { mutatedInput } from './mutate.js';
 import { parsers } from './parsers/all.js';
+import { isSweep, sweepSeed } from '../../../support/all-cases.js';
 
-const inputs = isFullCampaign ? 1_000_000 : 4000;
+const inputs = isSweep ? 20_000 : 500;
+const first = (sweepSeed ?? 0) * inputs;
 
 /** Long repetitions are written as `«piece»×count`. */
 function shortened(text: string): string {
@@ -29,14 +30,16 @@ export async function testMutations(title: string, half: 0 | 1): Promise<void> {
   test.for([...own])(
     title,
     // The limits are those of the thread. This one only ends a parser that waits for ever.
-    { timeout: inputs * 30 },
+    { timeout: 600_000 },
     async ([name, parser], { annotate, task }) => {
       const { seeds } = parser;
       expect(await thread.run({ name, inputs: seeds })).toMatchObject({ faults: [], accepted: seeds.length });
-      const { tried, accepted, faults, processorMs } = await thread.run({ name, inputs });
+      const { tried, accepted, faults, processorMs } = await thread.run({ name, inputs, first });
       task.meta.tally = { row: 'Inputs', tries: tried, failures: faults.length, lostWrites: 0 };
       expect(
-        faults.map(({ number, error }) => `${error}: ${number} ${shortened(mutatedInput(parser, number))}`),
+        faults.map(
+          ({ number, error }) => `${error}: ${number} ${shortened(mutatedInput(parser, first + number))}`,
+        ),
       ).toEqual([]);
       expect(tried).toBe(inputs);
       // Otherwise the inputs would test only the first check of the parser.

@@ -5,10 +5,11 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { mutatedInput } from './mutate.js';
 import { isAccepted, type Parser } from './parser.js';
 
-/** `inputs`: texts, or how many mutated ones. */
+/** `inputs`: texts, or how many mutated ones, beginning with the number `first`. */
 export interface Order {
   readonly name: string;
   readonly inputs: number | readonly string[];
+  readonly first?: number;
 }
 
 /** `faults`: the first inputs that threw. `externalBytes`: the most memory outside the heap. */
@@ -19,7 +20,7 @@ export interface Tally {
   readonly externalBytes: number;
 }
 
-async function work(parsers: readonly Parser[], { name, inputs }: Order): Promise<Tally> {
+async function work(parsers: readonly Parser[], { name, inputs, first = 0 }: Order): Promise<Tally> {
   // The number of the present input.
   const progress = workerData as Int32Array;
   const parser = parsers.find((one) => one.name === name);
@@ -29,7 +30,7 @@ async function work(parsers: readonly Parser[], { name, inputs }: Order): Promis
   let [tried, accepted, externalBytes] = [0, 0, 0];
   for (; tried < count && faults.length < 3; tried += 1) {
     Atomics.store(progress, 0, tried);
-    const text = typeof inputs === 'number' ? mutatedInput(parser, tried) : (inputs[tried] ?? '');
+    const text = typeof inputs === 'number' ? mutatedInput(parser, first + tried) : (inputs[tried] ?? '');
     try {
       if (isAccepted(await parser.parse(text))) accepted += 1;
     } catch (error) {

@@ -24,14 +24,15 @@ import {
   trialsFolder,
 } from '../../../support/run-model/model-run.js';
 import { edits, planFrom, zookeeperRequest } from '../../../support/run-model/plan-request.js';
-import { isFullCampaign, judge, slow, type Tried } from '../../../support/withstand/campaign.js';
+import { judge, slow, type Tried } from '../../../support/withstand/campaign.js';
 import { triedBy } from '../../../support/withstand/rig/simulated.js';
 import { type Answer, followAdvice, valuesOf } from '../../../support/withstand/losses/advice.js';
 import { planWithUnstartable } from '../../../../src/planner/unstartable-members.js';
 import { unstartableMembers } from '../../../../src/engine/observe/server-lists.js';
+import { isSweep } from '../../../support/all-cases.js';
 
 const trials = trialsFolder();
-const share = isFullCampaign ? 1 : 101;
+const share = isSweep ? 1 : 101;
 const spare = host(99);
 const { signal } = new AbortController();
 

@@ -1,10 +1,12 @@
 // `kill -9` at any journal record: `resume` reaches the same ensemble with every acknowledged write.
+// @module-tag long
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { reportSchema } from '../../../../src/output/report/report.js';
-import { run, runKilledAtEachRecord } from '../../../support/commands/command.js';
+import { run } from '../../../support/commands/command.js';
 import { type TestLab, testLab } from '../../../support/zookeeper/lab.js';
 import { judge } from '../../../support/withstand/campaign.js';
+import { runKilled } from '../../../support/commands/run-killed.js';
 
 let lab: TestLab;
 
@@ -15,10 +17,9 @@ beforeAll(async () => {
 afterAll(() => lab.end());
 
 test('a replacement completes although a process dies at every record', async (context) => {
-  const { end, records } = await runKilledAtEachRecord(
-    lab.home,
-    await lab.plan('--replace', '10.0.0.2=10.0.0.25'),
-  );
+  const { end, records } = await runKilled(lab.home, await lab.plan('--replace', '10.0.0.2=10.0.0.25'), {
+    each: '',
+  });
   const report = reportSchema.parse(JSON.parse((await run(lab.home, 'show', '-o', 'json')).out));
   // Each process but the last has reached a new record.
   const last = { faults: end.status === 0 ? [] : [end.err], lostWrites: report.verifiedWrites?.lost ?? 0 };

@@ -2,10 +2,11 @@
 
 import { afterAll, beforeAll, describe, test } from 'vitest';
 import { whyNoHosts } from '../../../../tools/dcos-lab/lab/requirements.js';
-import { isFullCampaign, judge, type Tried } from '../campaign.js';
+import { judge, type Tried } from '../campaign.js';
 import { type Hosts, startHosts } from './hosts.js';
+import { isSweep } from '../../all-cases.js';
 
-/** One test for each named scenario, one after the other on the same hosts. The full campaign has two labs at once, because tries mostly wait. A failed one prints its scenario and its `log`. */
+/** One test for each named scenario, one after the other on the same hosts. A sweep has two labs at once, because tries mostly wait. A failed one prints its scenario and its `log`. */
 export function testOnHosts<Scenario>(
   row: string,
   scenarios: readonly (readonly [name: string, Scenario])[],
@@ -13,7 +14,7 @@ export function testOnHosts<Scenario>(
   furtherHosts: readonly string[] = [],
 ): void {
   const lacking = whyNoHosts();
-  const labs = isFullCampaign ? [0, 1] : [0];
+  const labs = isSweep ? [0, 1] : [0];
   const title = `on real hosts${lacking === null ? '' : ` (${lacking.reason})`}`;
   describe.skipIf(lacking !== null).concurrent.each(labs)(title, (lab) => {
     let hosts: Hosts;
