@@ -103,14 +103,23 @@ describe.skipIf(lacking !== null)(`pods restart${lacking === null ? '' : ` (${la
       const zk = await install('broken', { updateStrategy: 'OnDelete' });
       const before = await zk.uids();
       const verdict = await zk.writer();
+      // No comparison accounts for this file, so the crashed pod is saved before its next start.
+      for (const pod of Object.keys(before))
+        await zk.inPod(pod, 'echo unknown >/data/zookeeper/version-2/saved.tgz');
       await zk.helm({ javaOptions: '-XX:+NoSuchOption' });
 
       const stopped = expectStatus(await zk.run(...restart), 4);
 
       expect(stopped).toContain('Java refuses one of its options');
-      expect(Object.entries(await zk.uids()).filter(([pod, uid]) => before[pod] !== uid)).toHaveLength(1);
+      const crashed = Object.entries(await zk.uids()).flatMap(([pod, uid]) =>
+        before[pod] === uid ? [] : [pod],
+      );
+      expect(crashed).toHaveLength(1);
       await zk.helm({ javaOptions: `${shortCache} -Xss512k` });
       expectStatus(await zk.run('resume'), 0);
+      expect(
+        await zk.inPod(crashed[0] ?? '', 'ls /data/zookeeper/succession-backup/disk-*/version-2'),
+      ).toMatch(/log\.[^]*saved\.tgz/);
       expect(await verdict()).toMatchObject({ lost: [0, 0, 0], elections: 1 });
       expect(await zk.findings()).not.toContainEqual(expect.objectContaining({ code: 'new-template' }));
     },

@@ -26,6 +26,7 @@ import { networkFaults } from './check-network.js';
 import { contradictions, type FilesOfHosts, listFaults, membersWith } from './file-faults.js';
 import {
   accountOf,
+  asEmptied,
   hostFaults,
   type HostReading,
   newMemberFaults,
@@ -246,12 +247,14 @@ async function checkResources(subject: Subject): Promise<CheckResult> {
     accountOf(modelsOf(subject.hosts.cluster, address, running)),
   );
   const problems = [...current.problems, ...added.problems];
-  for (const reading of added.readings)
-    problems.push(...(await newMemberProblems(subject, reading, running)));
-  const written = [
-    ...current.readings.filter(({ address }) => !fresh.includes(address)),
-    ...added.readings,
-  ].filter(({ address }) => changed.includes(address) || observers.includes(address));
+  // A member that serves gets its copy of the data beside its own files.
+  const empty = added.readings.map((reading) =>
+    subject.plan.down.includes(reading.address) ? asEmptied(reading) : reading,
+  );
+  for (const reading of empty) problems.push(...(await newMemberProblems(subject, reading, running)));
+  const written = [...current.readings.filter(({ address }) => !fresh.includes(address)), ...empty].filter(
+    ({ address }) => changed.includes(address) || observers.includes(address),
+  );
   const leaving = running.filter(({ address }) => outgoing.includes(address));
   return checked([...problems, ...written.flatMap(hostFaults), ...leaving.flatMap(outgoingFaults)]);
 }

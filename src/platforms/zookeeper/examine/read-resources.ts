@@ -84,6 +84,8 @@ const answerSchema = z.object({
   boots: names,
   /** The size of the largest snapshot. */
   snapshotBytes: printed.count,
+  /** `DEVICE BYTES` for each `version-2` folder: what emptying the disk would free. */
+  ownFiles: printed.texts.pipe(z.array(z.string().regex(/^\d+ \d{1,16}$/))),
   /** The folder in which Succession keeps backups, if there is one. */
   backups: printed.texts,
 });
@@ -121,6 +123,19 @@ function script(host: HostView, account: string): string {
       is_by_hand: isByHand === true,
     }),
   );
+}
+
+/** The host without its snapshots and logs. If they must be kept, `diskFate` demands the space beside them. */
+export function asEmptied(reading: HostReading): HostReading {
+  const folders = reading.ownFiles.map((line) => line.split(' '));
+  const emptied = (place: Place): Place => ({
+    ...place,
+    freeBytes: folders
+      .filter(([device]) => device === place.device)
+      .reduce((sum, [, bytes]) => sum + Number(bytes), place.freeBytes),
+  });
+  const { configuration, data, log } = reading;
+  return { ...reading, configuration: emptied(configuration), data: emptied(data), log: emptied(log) };
 }
 
 const MiB = 1024 ** 2;

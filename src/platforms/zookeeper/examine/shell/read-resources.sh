@@ -95,4 +95,12 @@ if [ "$is_by_hand" = yes ]; then say boots "$({ boot_services "$configuration"; 
 else say boots ''
 fi
 say snapshotBytes "$(find "$data/version-2/" -name 'snapshot.*' -exec stat -c %s {} + 2>/dev/null | sort -n | tail -n 1 | grep . || echo 0)"
+# A file that also has a name in a backup frees nothing.
+for folder in "$data" "$log"; do
+  if device=$(stat -L -c %d "$folder/version-2" 2>/dev/null); then
+    say ownFiles "$device $(find "$folder/version-2/" -maxdepth 1 -type f -exec stat -c '%h %b %B' {} + 2>/dev/null |
+      awk '$1 == 1 { sum += $2 * $3 } END { printf "%.0f", sum }')"
+  fi
+  [ "$log" != "$data" ] || break
+done
 say_backups "$data"

@@ -277,6 +277,7 @@ export const zookeeperParsers: readonly Parser[] = [
         'restarts=',
         'boots=',
         'snapshotBytes=1',
+        'ownFiles=2049 4096',
       ),
     ],
     parse: async (text) => {
