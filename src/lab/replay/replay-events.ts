@@ -117,6 +117,9 @@ function actionsOf(
       return wakeAndWait(compiled, 'serve', 1 << event.server);
     case 'elect':
       return electActions(compiled, at(trace, index));
+    // The race inside a follower can't be forced. A leader that stalls at once leaves the same data.
+    case 'false-start':
+      return [...electActions(compiled, at(trace, index)), { kind: 'stall', host }];
     // A trace with an eviction is never replayed.
     case 'evict':
     case 'crash':

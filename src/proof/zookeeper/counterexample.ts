@@ -57,6 +57,8 @@ export function describeTraceStep(
       return `${host} starts again with ${listAt(compiled, before, server)}.`;
     case 'elect':
       return `${electionClause(topology, event)}, with ${listAt(compiled, before, server)}.`;
+    case 'false-start':
+      return `${host} is elected and copies its data to ${nameServers(topology, event.servers)}, but never serves (ZOOKEEPER-4685).`;
     case 'gate':
       return null;
     case 'stop':

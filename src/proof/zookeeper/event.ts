@@ -1,4 +1,4 @@
-/** The first five are faults, the next three happen at any time, the last ones belong to the script. */
+/** The first five are faults, the next four happen at any time, the last ones belong to the script. */
 export type EnsembleEventKind =
   /** A process ends. It can restart later or never. */
   | 'crash'
@@ -13,6 +13,8 @@ export type EnsembleEventKind =
   | 'restart'
   | 'join'
   | 'elect'
+  /** `server` is elected and never serves, but the blank server in `servers` gets its data. */
+  | 'false-start'
   | 'gate'
   | 'stop'
   | 'fence'

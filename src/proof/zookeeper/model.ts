@@ -12,10 +12,12 @@ import {
   type ProtocolModel,
 } from '../explorer/protocol-model.js';
 import { compileSchedule, type CompiledSchedule, type Point } from './compiled-schedule.js';
+import { hasFalseStarts } from './election/false-starts.js';
 import { mayJoin } from './election/hearing.js';
 import type { EnsembleEventKind } from './event.js';
 import {
   cutsFor,
+  falseStartsFor,
   outcomesFor,
   searchTables,
   tablesOf,
@@ -141,6 +143,7 @@ function expandState(expansion: EnsembleExpansion, table: PointTables): BrokenRu
   scriptEvent(expansion, table.point);
   joins(expansion, table);
   restarts(expansion, table.point);
+  falseStarts(expansion, table);
   if (state.faults < options.faults) faults(expansion, table);
   return options.canFinish(state) ? null : 'stuck';
 }
@@ -184,6 +187,20 @@ function lead({ state, after, event, emit }: EnsembleExpansion, point: Point): v
   after.holdersList = (point.to & (1 << leader)) === 0 ? 0 : 1;
   after.blank &= ~group;
   emit();
+}
+
+/**
+ * Emits a state for each blank server that can get the data of a leader that never serves (M.8). Such a
+ * leader acknowledges no write, so the holders stay. Followers that had data could win an election already.
+ */
+function falseStarts({ state, after, begin, emit }: EnsembleExpansion, table: PointTables): void {
+  const outside = state.up & ~state.group;
+  if ((outside & state.blank) === 0 || !hasFalseStarts(table.hearing.family)) return;
+  for (const { leader, participants, synced } of falseStartsFor(table, outside, state.blank)) {
+    begin('false-start', leader, 1 << synced, participants);
+    after.blank &= ~(1 << synced);
+    emit();
+  }
 }
 
 /**

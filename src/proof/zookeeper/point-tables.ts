@@ -4,6 +4,7 @@ import { count, has, membersOf, type ServerSet } from '../../model/bit-set.js';
 import { at } from '../../model/invariant.js';
 import { sharingId, type CompiledSchedule, type Point } from './compiled-schedule.js';
 import { countedBy, hearingAt, isQuorumFor, mayJoin, type Hearing } from './election/hearing.js';
+import { possibleFalseStarts, type FalseStart } from './election/false-starts.js';
 import { electionOptions, type ElectionOption } from './election/possible-elections.js';
 import { canonicalise, hasFirstOf, type Symmetry } from '../explorer/symmetry.js';
 import { encoded } from '../explorer/protocol-model.js';
@@ -51,6 +52,8 @@ interface SharedTables {
   readonly lists: readonly [ListQuorum, ListQuorum];
   /** By looking servers. */
   readonly options: Map<ServerSet, readonly ElectionOption[]>;
+  /** By looking servers, and the blank ones among them. */
+  readonly falseStarts: Map<number, readonly FalseStart[]>;
 }
 
 export interface ElectionOutcomes {
@@ -85,6 +88,7 @@ function sharedTables({ topology, start, points }: CompiledSchedule, to: ServerS
     initialSharedIds,
     lists: [listQuorum(topology, 'from'), listQuorum(topology, 'to')],
     options: new Map(),
+    falseStarts: new Map(),
   };
 }
 
@@ -130,6 +134,20 @@ export function outcomesFor(
   const all = [...outcomes.values()];
   const found = { all, fewest: Math.min(...all.flatMap(({ voterSets }) => voterSets.map(count))) };
   alike.set(key, found);
+  return found;
+}
+
+/** `possibleFalseStarts`, computed once. */
+export function falseStartsFor(
+  table: PointTables,
+  looking: ServerSet,
+  blank: ServerSet,
+): readonly FalseStart[] {
+  const key = (looking << 14) | (looking & blank);
+  const found =
+    table.falseStarts.get(key) ??
+    possibleFalseStarts(table.hearing, optionsFor(table, looking), looking, blank);
+  table.falseStarts.set(key, found);
   return found;
 }
 

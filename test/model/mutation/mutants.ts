@@ -160,6 +160,7 @@ export const mutants: readonly Mutant[] = [
     '  after.group &= after.up;\n',
     '  after.group &= after.up;\n  after.holders &= after.up;\n',
   ),
+  mutant(model, 'each elected leader serves', '  falseStarts(expansion, table);\n', ''),
   mutant(model, 'a joining server has no writes', '    after.holders |= 1 << server;\n', ''),
   mutant(model, 'a joining server stays without data', '    after.blank &= ~(1 << server);\n', ''),
   mutant(

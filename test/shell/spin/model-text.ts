@@ -95,6 +95,19 @@ inline take_over() {
   blank = blank & ~chosen
 }
 
+/* l never serves: more servers can join it, and a blank one keeps its data */
+#define ENTERING(j) (MAY_ENTER(j) -> BIT(j) : 0)
+inline false_start() {
+  do
+  :: i < N -> chosen = chosen${union((j) => `ENTERING(${j})`)}; i++
+  :: else -> i = 0; break
+  od;
+  if
+${options((j) => `HAS(chosen & blank, ${j}) -> blank = blank & ~BIT(${j})`)}
+    :: else
+  fi
+}
+
 /* an election among voters; no effect if it fails */
 inline elect() {
   if
@@ -108,7 +121,12 @@ ${options((j) => `HAS(voters, ${j}) -> l = ${j}; d_step { spread(); follow() }`)
       if
       :: MAY_MISS_A_WRITE && leader == NONE -> lost_write = true; assert(!lost_write); false
       :: MAY_MISS_A_WRITE && leader != NONE -> split_brain = true; assert(!split_brain); false
-      :: else -> take_over(); break
+      :: else ->
+        if
+        :: take_over()
+        :: FALSE_STARTS && !HAS(blank, l) && (up & blank) -> false_start()
+        fi;
+        break
       fi
 ${options((j) => `COUNT(chosen & ELECTORS(l)) < quorum[l] && MAY_ENTER(${j}) -> chosen = chosen | BIT(${j}); voters = voters | BIT(${j})`)}
     :: else -> break

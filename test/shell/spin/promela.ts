@@ -45,6 +45,7 @@ function constants(script: Script, servers: readonly Address[], faults: number):
     `#define CLASH (${clashes(script, servers).join(' || ') || 'false'})`,
     `#define ACKS(i) ${script.family === '3.5.4' ? 'knows[i]' : 'ALL'}`,
     `#define ELECTORS(i) ${script.family === '3.4.6' ? 'ALL' : 'knows[i]'}`,
+    `#define FALSE_STARTS ${script.family === '3.5.4' ? 'true' : 'false'}`,
     `#define ADOPTS(i, l) ${script.family === '3.4.6' ? 'true' : 'HAS(knows[i], l)'}`,
   ];
 }

@@ -250,7 +250,22 @@ function ownEvents({ lists, holds, due }: Facts, state: State): readonly State[]
     };
   });
   const restarted = without(due, up).map((server) => ({ ...state, up: serversOf([...up, server]) }));
-  return [...joined, ...elected, ...restarted];
+  return [...joined, ...elected, ...restarted, ...falseStarts(lists, state)];
+}
+
+function falseStarts(lists: Lists, state: State): readonly State[] {
+  const looking = without(state.up, state.group);
+  if (lists.family !== '3.5.4' || !looking.some((server) => state.blank.includes(server))) return [];
+  const following = (leader: Address, group: Servers): Servers => {
+    const next = without(looking, group).find((server) => mayJoin(lists, server, leader, group));
+    return next === undefined ? group : following(leader, serversOf([...group, next]));
+  };
+  const synced = outcomesOf(lists, looking, state.blank)
+    .filter(({ leader }) => !state.blank.includes(leader))
+    .flatMap(({ leader, group }) => following(leader, group));
+  return state.blank
+    .filter((server) => synced.includes(server))
+    .map((server) => ({ ...state, blank: without(state.blank, [server]) }));
 }
 
 function faultsFrom(facts: Facts, before: State): readonly State[] {

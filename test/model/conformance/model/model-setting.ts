@@ -1,8 +1,10 @@
 // Successors of a state, by the proof's model of an ensemble.
 
-import { membersOf, type ServerSet } from '../../../../src/model/bit-set.js';
+import { growSet, has, membersOf, type ServerSet } from '../../../../src/model/bit-set.js';
 import { stateWords } from '../../../../src/proof/explorer/state-store.js';
 import { decoded, type ModelEvent } from '../../../../src/proof/explorer/protocol-model.js';
+import { hasFalseStarts } from '../../../../src/proof/zookeeper/election/false-starts.js';
+import { hearingAt, mayJoin } from '../../../../src/proof/zookeeper/election/hearing.js';
 import type { EnsembleEventKind } from '../../../../src/proof/zookeeper/event.js';
 import { ensembleModel, type BrokenRule, type EnsembleModel } from '../../../../src/proof/zookeeper/model.js';
 import {
@@ -47,16 +49,23 @@ const models = new WeakMap<StageEnsembles, Map<string, EnsembleModel>>();
 const noHolders: World['past'] = { holders: 0, holdersList: 0 };
 const pointOf = { done: 1, act: 1, down: 2 };
 
-/** Successors by spontaneous changes: a server joins, is elected, or drops a hanging server. */
+/** Successors by spontaneous changes: a server joins, is elected with or without success, or drops a hanging server. */
 export function followersOf(setting: Setting, world: World): readonly World[] {
   const projections = world.sides.length === 0 ? [null] : world.sides;
   return projections.flatMap((side, index) => {
     const emitted = expand(setting, world, side, null);
+    const stillBlank = emitted
+      .filter(({ event }) => event.kind === 'false-start')
+      .reduce((blank, { after }) => blank & after.blank, world.blank);
     return [
       ...emitted.flatMap((one) => {
         if (one.event.kind === 'join' && side !== null) return joined(world, side, one);
         // The searching servers are the same for both sides.
-        return one.event.kind === 'elect' && index === 0 ? elected(setting, world, one) : [];
+        if (one.event.kind !== 'elect' || index > 0) return [];
+        return elected(setting, world, one).flatMap((won) => [
+          won,
+          ...falseStarts(setting, world, won, one.event, stillBlank),
+        ]);
       }),
       ...(side === null || (side.group & setting.hung) === 0 ? [] : [withoutHung(setting, world, side)]),
     ];
@@ -189,6 +198,35 @@ function elected(setting: Setting, world: World, { event, after, broken }: Emitt
       loss: broken === null ? world.loss : misses ? 2 : world.loss === 0 ? 1 : world.loss,
     },
   ];
+}
+
+/**
+ * The election that leads to `won`, if its leader never serves (M.8): a follower that was behind has caught up, and can win
+ * the next election. The proof's model says which servers are `stillBlank` in any case. The unused epoch is not counted,
+ * because there is no limit to the number of false starts.
+ */
+function falseStarts(
+  { topology, to, awake }: Setting,
+  world: World,
+  won: World,
+  { server: leader, servers: group }: Emitted['event'],
+  stillBlank: ServerSet,
+): readonly World[] {
+  if (!hasFalseStarts(topology.family)) return [];
+  const hearing = hearingAt(topology, to);
+  const disk = world.disks[leader] ?? emptyDisk;
+  const following = growSet(group, awake & ~servingIn(world), (server, others) =>
+    mayJoin(hearing, server, leader, others),
+  );
+  return membersOf(following & ~stillBlank)
+    .filter((server) => isBetter(disk, world.disks[server] ?? emptyDisk))
+    .map((server) => ({
+      ...world,
+      blank: world.blank & ~(1 << server),
+      disks: world.disks.with(server, disk),
+      complete: has(won.complete, leader) ? world.complete | (1 << server) : world.complete & ~(1 << server),
+      loss: won.loss,
+    }));
 }
 
 /** Whether no participant is known to have priority over this leader. Among empty disks, only the id counts. */
