@@ -104,19 +104,16 @@ export function compareOutcomes(real: RealOutcome, model: ModelOutcome): readonl
   ];
 }
 
-function compareMoments(real: RealMoment, model: ModelMoment): readonly Disagreement[] {
+export function compareMoments(real: RealMoment, model: ModelMoment): readonly Disagreement[] {
   // An outcome that still changes cannot be compared.
   if (real.restless) return [];
   const missing = model.mustServe.filter((server) => !real.serving.includes(server));
-  const extra = real.serving.filter((server) => !model.mayServe.includes(server));
-  const usurpers = real.leaders.filter((server) => !model.mayLead.includes(server));
   const found: Disagreement[] = [
     ...missing.map((server): Disagreement => {
       const text = `after '${real.after}' ${server} must serve, and did not`;
       return { kind: real.asleep.includes(server) ? 'sleep' : 'contradiction', text };
     }),
-    ...extra.map((server) => contradiction(`after '${real.after}' ${server} served, and can't`)),
-    ...usurpers.map((server) => contradiction(`after '${real.after}' ${server} led, and can't`)),
+    ...forbiddenIn(real, model),
   ];
   if (real.leaders.length === 0 && !model.mayBeLeaderless) {
     found.push({
@@ -142,6 +139,16 @@ function compareMoments(real: RealMoment, model: ModelMoment): readonly Disagree
     );
   }
   return found;
+}
+
+/** The servers that serve or lead, and can't. */
+export function forbiddenIn(real: RealMoment, model: ModelMoment): readonly Disagreement[] {
+  const extra = real.serving.filter((server) => !model.mayServe.includes(server));
+  const usurpers = real.leaders.filter((server) => !model.mayLead.includes(server));
+  return [
+    ...extra.map((server) => contradiction(`after '${real.after}' ${server} served, and can't`)),
+    ...usurpers.map((server) => contradiction(`after '${real.after}' ${server} led, and can't`)),
+  ];
 }
 
 function compareLikelihood(what: string, seen: boolean, model: Likelihood): readonly Disagreement[] {

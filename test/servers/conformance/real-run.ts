@@ -7,6 +7,7 @@ import type { Distribution } from '../../../src/lab/processes/zookeeper-distribu
 import { addressOf, quorumOf } from '../../../src/model/ensemble.js';
 import { invariant } from '../../../src/model/invariant.js';
 import { inspectReplicas } from './final-state.js';
+import type { Standing } from '../../model/conformance/judge.js';
 import type { RealMoment, RealOutcome } from '../../model/conformance/outcome.js';
 import { type RealServers, realServers } from './real-servers.js';
 import { Sampler } from './sampler.js';
@@ -29,11 +30,15 @@ const firstWrites = 10;
 const ballastBytes = 900_000;
 const ballastNodes = 25;
 
+/** Judges the last of the moments so far. */
+type Judge = (seen: readonly RealMoment[]) => Standing;
+
 /** Runs a scenario with each letter at `127.<subnet>.<run>.<n>`, and removes everything afterwards. */
 export async function runScenario(
   scenario: Scenario,
   distribution: Distribution,
   place: { readonly subnet: number; readonly run: number },
+  judge: Judge,
 ): Promise<RealOutcome> {
   const startedAt = performance.now();
   const letters = lettersOf(scenario);
@@ -49,10 +54,12 @@ export async function runScenario(
       await waitUntil(`writes on ${scenario.name}`, () =>
         scenario.from.every(({ address }) => countVia(writers, address) >= firstWrites),
       );
-      const moments = await playScenario(scenario, stage);
+      const moments = await playScenario(scenario, stage, judge);
       await writers.stop();
       const { acknowledged } = writers;
-      const replicas = await inspectReplicas(at, sampler.serving, letters, acknowledged);
+      // One late answer to the sampler must not leave out a member that lacks writes.
+      const serving = new Set([...(moments.at(-1)?.serving ?? []), ...sampler.serving]);
+      const replicas = await inspectReplicas(at, [...serving], letters, acknowledged);
       const end = {
         acknowledged: acknowledged.length,
         collisions: collisionsAmong(acknowledged),
@@ -93,7 +100,7 @@ async function startEnsemble(scenario: Scenario, servers: RealServers, sampler: 
   invariant(sampler.leaders.join() === leader, `${leader} leads at first, not ${sampler.leaders.join()}`);
 }
 
-async function playScenario(scenario: Scenario, stage: Stage): Promise<readonly RealMoment[]> {
+async function playScenario(scenario: Scenario, stage: Stage, judge: Judge): Promise<readonly RealMoment[]> {
   const moments: RealMoment[] = [];
   let group: Event[] = [];
   for (const [index, event] of scenario.events.entries()) {
@@ -109,6 +116,7 @@ async function playScenario(scenario: Scenario, stage: Stage): Promise<readonly 
         touched,
         previous: moments.at(-1),
         last: index === scenario.events.length - 1,
+        judge: (moment) => judge([...moments, moment]),
       }),
     );
     group = [];

@@ -1,7 +1,10 @@
-// Waits until nothing changes any more, and observes the result.
+// Waits for a state in which the model can rest, and observes it.
+//
+// The quiet times only give the servers time to do what the model forbids. What it requires is awaited.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { quorumOf, sameEnsemble } from '../../../src/model/ensemble.js';
+import type { Standing } from '../../model/conformance/judge.js';
 import type { RealMoment } from '../../model/conformance/outcome.js';
 import { tickMs } from '../../support/zookeeper/loopback-servers.js';
 import type { RealServers } from './real-servers.js';
@@ -26,6 +29,7 @@ export interface Expectation {
   readonly previous: RealMoment | undefined;
   /** Whether each server gets time for a further attempt (M.2). */
   readonly last: boolean;
+  readonly judge: (moment: RealMoment) => Standing;
 }
 
 /** When all servers serve and each has acknowledged a write, with one leader or in a permanent split. */
@@ -47,23 +51,53 @@ const leaderlessTicks = 24;
 const agreeingTicks = 40;
 const longestSleepMs = 60_000;
 const joiningMs = 1500;
-const limitMs = 30_000;
-const lastLimitMs = 90_000;
+/** Longer than the longest pause between two attempts of a server. */
+const limitMs = 90_000;
 const lookEveryMs = 25;
 
-/** Resolves when nothing has changed for long enough, or at the time limit. */
-export async function settle(stage: Stage, expectation: Expectation): Promise<RealMoment> {
-  const until = performance.now() + (expectation.last ? lastLimitMs : limitMs);
+/** What `settle` reads of a scenario in progress. */
+export interface Watched {
+  readonly letters: Stage['letters'];
+  readonly servers: Pick<RealServers, 'awake' | 'isSeed' | 'heldBy'>;
+  readonly sampler: Omit<Sampler, 'twoLeadersMs' | 'touch' | 'stop'>;
+  readonly writers: Pick<Writers, 'latestSent'>;
+}
+
+/**
+ * Resolves with the first quiet state that the model allows or forbids. At the time limit it resolves with the present
+ * state, and the comparison with the model reports what is missing.
+ */
+export async function settle(stage: Watched, expectation: Expectation): Promise<RealMoment> {
+  const until = performance.now() + limitMs;
+  const judge = remembering(expectation.judge);
   for (;;) {
     const now = performance.now();
-    const quietMs = now - stage.sampler.changedAt;
-    if (quietMs >= quietMsWanted(stage, expectation)) return momentOf(stage, expectation, 'settled');
-    if (now > until) return momentOf(stage, expectation, 'restless');
+    const isQuiet = now - stage.sampler.changedAt >= quietMsWanted(stage, expectation);
+    const moment = momentOf(stage, expectation);
+    if (now > until) return { ...moment, restless: !isQuiet && judge(moment) === 'allowed' };
+    if (isQuiet) {
+      if (judge(moment) === 'forbidden') return moment;
+      // A slow start of Java looks like a long search for a leader, but is no reason to go on without that server.
+      const asleep = moment.asleep.filter((letter) => !expectation.touched.includes(letter));
+      // The model assumes that each serving member has acknowledged a write. A certain loss depends on it.
+      if (moment.silent.length === 0 && judge({ ...moment, asleep }) !== 'unfinished') return moment;
+    }
     await sleep(lookEveryMs);
   }
 }
 
-function quietMsWanted(stage: Stage, { touched, previous, last }: Expectation): number {
+/** The model's search blocks the samplers and writers of all scenarios, so it runs once for each state. */
+function remembering(judge: Expectation['judge']): Expectation['judge'] {
+  const known = new Map<string, Standing>();
+  return (moment) => {
+    const key = JSON.stringify(moment);
+    const standing = known.get(key) ?? judge(moment);
+    known.set(key, standing);
+    return standing;
+  };
+}
+
+function quietMsWanted(stage: Watched, { touched, previous, last }: Expectation): number {
   const { sampler } = stage;
   if (sampler.starting) return Infinity;
   const idle = idleOf(stage);
@@ -90,7 +124,7 @@ function quietMsWanted(stage: Stage, { touched, previous, last }: Expectation): 
   return (familiar ? familiarTicks : unfamiliarTicks) * tickMs;
 }
 
-function momentOf(stage: Stage, { after }: Expectation, how: 'settled' | 'restless'): RealMoment {
+function momentOf(stage: Watched, { after }: Expectation): RealMoment {
   const { sampler } = stage;
   const quietMs = performance.now() - sampler.changedAt;
   return {
@@ -100,12 +134,12 @@ function momentOf(stage: Stage, { after }: Expectation, how: 'settled' | 'restle
     observing: sampler.observing,
     silent: silentOf(stage),
     asleep: idleOf(stage).filter((letter) => lookedMs(sampler, letter) + joiningMs > quietMs),
-    restless: how === 'restless',
+    restless: false,
   };
 }
 
 /** Whether the members among these have the same list and are a quorum of it. */
-function agree({ servers }: Stage, letters: readonly Letter[]): boolean {
+function agree({ servers }: Watched, letters: readonly Letter[]): boolean {
   const held = letters.flatMap((letter) => (servers.isSeed(letter) ? [] : [servers.heldBy(letter)]));
   const [list] = held;
   return (
@@ -116,12 +150,12 @@ function agree({ servers }: Stage, letters: readonly Letter[]): boolean {
 }
 
 /** Running servers that do not serve. */
-function idleOf({ letters, servers, sampler }: Stage): readonly Letter[] {
+function idleOf({ letters, servers, sampler }: Watched): readonly Letter[] {
   return letters.filter((letter) => servers.awake(letter) && !sampler.serves(letter));
 }
 
 /** Serving members without an acknowledgement since the last change. */
-function silentOf({ sampler, writers }: Stage): readonly Letter[] {
+function silentOf({ sampler, writers }: Watched): readonly Letter[] {
   return sampler.serving.filter((letter) => writers.latestSent(letter) <= sampler.changedAt);
 }
 
@@ -129,6 +163,6 @@ function silentOf({ sampler, writers }: Stage): readonly Letter[] {
  * Time for which a server had searched for a leader at the last change. The pauses between its attempts double, so its
  * next attempt comes after the same time again at the latest.
  */
-function lookedMs(sampler: Sampler, letter: Letter): number {
+function lookedMs(sampler: Watched['sampler'], letter: Letter): number {
   return Math.max(0, sampler.changedAt - (sampler.idleSince(letter) ?? sampler.changedAt));
 }

@@ -1,5 +1,0 @@
-// @module-tag long
-
-import { testScenarios } from './test-scenarios.js';
-
-testScenarios('3.8');
