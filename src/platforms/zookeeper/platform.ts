@@ -20,6 +20,7 @@ import { namesFor } from './server-list/server-names.js';
 import { watchCaches } from './move/watch-caches.js';
 import { diskSiteOf } from './observe/disk-site.js';
 import { guardDisk } from '../../servers/keep/guard-disk.js';
+import { awaitIdle } from './actions/run-script.js';
 
 /** The engine's port for a plain ensemble. `observers`: the server lists of new members contain them. */
 export function zookeeperPlatform(
@@ -73,8 +74,11 @@ export function zookeeperPlatform(
       const site = diskSiteOf(hosts, (address) =>
         observe(address, hosts.signal, () => platform.observeHost(address, hosts.signal)),
       );
-      const outcome = await guardDisk(site, action, context.disks, (freed) =>
-        perform(hosts, action, observers, context, freed),
+      const outcome = await guardDisk(
+        { ...site, awaitIdle: (address) => awaitIdle(hosts, address) },
+        action,
+        context.disks,
+        (freed) => perform(hosts, action, observers, context, freed),
       );
       caches.notice(action);
       return outcome;

@@ -1,6 +1,7 @@
 // Finds the members that serve, and lists their disks.
 
 import { type ClientReach, ownNode } from '../../clients/zookeeper/access.js';
+import type { Outcome } from '../../engine/contract/platform.js';
 import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import type { DiskFiles } from '../disk/disk-files.js';
@@ -16,6 +17,8 @@ export interface DiskSite extends HostReach {
   readonly ownerOf: (address: Address) => DiskOwner | undefined;
   /** Whether the platform has `succession recover`. */
   readonly canRecover: boolean;
+  /** Waits for an earlier script or `--while-stopped` on that host. A failure says how to end it. */
+  readonly awaitIdle?: (address: Address) => Promise<Outcome | undefined>;
   /** What the operator types before a command for this member. Absent: the operator logs in. */
   readonly commandPrefix?: ((address: Address) => string) | undefined;
 }

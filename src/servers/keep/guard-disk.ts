@@ -59,6 +59,8 @@ export async function guardDisk(
   const step = disks && (await diskInDanger(site, action, disks));
   if (!step) return act('');
   const decided = await diskFate(site, step, disks);
+  const idle = decided.kind === 'keep' ? await site.awaitIdle?.(action.address) : undefined;
+  if (idle !== undefined && idle.kind !== 'done') return idle;
   const fate = decided.kind === 'keep' ? await keepFiles(site, step, decided) : decided;
   const actAfter = async (freed: string, evidence: string): Promise<Outcome> => {
     const outcome = await act(freed);

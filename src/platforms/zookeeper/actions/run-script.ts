@@ -16,7 +16,7 @@ import {
   secondServerLibrary,
   serverLogLibrary,
 } from '../observe/host-script.js';
-import { clientReach, type HostView } from '../observe/host-view.js';
+import { clientReach, type HostView, hostView } from '../observe/host-view.js';
 import { type Ownership, unknownOwnership } from '../observe/ownership.js';
 import { checkListAfterStart } from '../server-list/list-command.js';
 import type { ServerFiles } from '../server-list/server-files.js';
@@ -106,6 +106,12 @@ export async function runAndCheckList(
   if (outcome.kind !== 'done' && failureCode !== 'start' && failureCode !== 'not-running') return outcome;
   const { hosts, host } = target;
   return (await checkListAfterStart(hosts, host, options.newFiles.files, outcome.evidence)) ?? outcome;
+}
+
+/** Only takes the lock of lock.sh. Undefined: the cluster file has no such host. */
+export async function awaitIdle(hosts: ClusterHosts, address: Address): Promise<Outcome | undefined> {
+  const host = hostView(hosts.cluster, address);
+  return host && runScript({ hosts, host }, ':');
 }
 
 /** Nothing shows what has happened on the host. */
