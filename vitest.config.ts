@@ -38,6 +38,9 @@ const waiting = {
   sequence: { groupOrder: 1 },
 };
 
+/** Each backup reads the zeros at the end of a log, by default 64 MB. The other tiers have that size. */
+const smallLogs = { JAVA_TOOL_OPTIONS: '-Dzookeeper.preAllocSize=1024' };
+
 export default defineConfig({
   test: {
     // Vitest leaves one core free, which is half of two.
@@ -50,7 +53,7 @@ export default defineConfig({
       { test: { ...light, name: 'model', include: ['test/model/**/*.test.ts'], exclude: [mocking] } },
       { test: { ...light, name: 'model-isolated', include: [mocking], isolate: true } },
       { test: { ...light, name: 'shell', include: ['{test/shell,tools}/**/*.test.ts'] } },
-      { test: { ...waiting, name: 'servers', include: ['test/servers/**/*.test.ts'] } },
+      { test: { ...waiting, name: 'servers', env: smallLogs, include: ['test/servers/**/*.test.ts'] } },
       { test: { ...waiting, name: 'hosts', include: ['test/hosts/**/*.test.ts'] } },
       { test: { ...real, ...withLab, name: 'alone', include: alone, fileParallelism: false } },
     ],

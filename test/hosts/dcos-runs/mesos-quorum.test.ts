@@ -1,10 +1,9 @@
 // Mesos keeps its quorum while one of five masters is replaced. The judge is the journal of each Mesos master.
-// @module-tag long
+// @module-tag sweep
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
-import { sweep } from '../../support/all-cases.js';
 import { type DcosLab, dcosLab } from '../../support/dcos-lab/dcos-lab.js';
 import { dieHard } from '../../support/dcos-lab/dcos-trouble.js';
 import { figures } from '../../support/dcos-lab/lab-figures.js';
@@ -89,7 +88,7 @@ describe.skipIf(whyNoHosts() !== null)('one of five masters of DC/OS 1.9.10 is r
     for (const master of staying) expect(await lab.on(master, `ls ${mark}*`)).toBe(`${mark}\n`);
   });
 
-  test('a run is killed in its second update and rolled back, with the quorum', sweep, async () => {
+  test('a run is killed in its second update and rolled back, with the quorum', async () => {
     const command = lab.begin('apply', await lab.plan('--replace', `${present}=${third[2]}`), ...agreed);
     await command.tells(/ update (?:\S+):[^]* update (\S+):/);
     await dieHard(command);
@@ -100,36 +99,32 @@ describe.skipIf(whyNoHosts() !== null)('one of five masters of DC/OS 1.9.10 is r
     expect(report.mesos?.unknownMs).toBeGreaterThan(0);
   });
 
-  test(
-    'a lost master: routes come and go, also after kill -9, and a master without the mark only waits',
-    sweep,
-    async () => {
-      const lost = present;
-      await lab.order('kill', lost);
-      await expect
-        .poll(async () => (await Promise.all(staying.map(leadsMesos))).includes(true), {
-          timeout: 90_000,
-          interval: 1000,
-        })
-        .toBe(true);
-      await lab.on(m1, `ip route add unreachable ${lost}`);
-      // It is updated before the install, so its gate stays closed.
-      await lab.on(m4, `rm ${mark}`);
-      const plan = await lab.plan('--gone', lost, '--replace', `${lost}=${third[3]}`);
-      const command = lab.begin('apply', plan, ...agreed);
-      const ownRoutes = async (): Promise<string> => (await Promise.all(staying.map(routesOn))).join('');
-      await expect.poll(ownRoutes, { timeout: 600_000, interval: 500 }).toContain('metric 4242');
-      await dieHard(command);
-      const report = await finish('resume');
-      figures('lost master', report);
-      expect(evidenceOf(report)).toContain(
-        `the services of ${m4} wait for the other masters, as usual: its gate has not written`,
-      );
-      // If the killed step was not repeated, its routes go by themselves.
-      await expect.poll(ownRoutes, { timeout: 200_000, interval: 5000 }).not.toContain('metric 4242');
-      expect(await routesOn(m1)).toContain(`unreachable ${lost}`);
-      for (const master of staying)
-        expect(await lab.on(master, "systemctl list-units --all --no-legend 'unreachable-*'")).toBe('');
-    },
-  );
+  test('a lost master: routes come and go, also after kill -9, and a master without the mark only waits', async () => {
+    const lost = present;
+    await lab.order('kill', lost);
+    await expect
+      .poll(async () => (await Promise.all(staying.map(leadsMesos))).includes(true), {
+        timeout: 90_000,
+        interval: 1000,
+      })
+      .toBe(true);
+    await lab.on(m1, `ip route add unreachable ${lost}`);
+    // It is updated before the install, so its gate stays closed.
+    await lab.on(m4, `rm ${mark}`);
+    const plan = await lab.plan('--gone', lost, '--replace', `${lost}=${third[3]}`);
+    const command = lab.begin('apply', plan, ...agreed);
+    const ownRoutes = async (): Promise<string> => (await Promise.all(staying.map(routesOn))).join('');
+    await expect.poll(ownRoutes, { timeout: 600_000, interval: 500 }).toContain('metric 4242');
+    await dieHard(command);
+    const report = await finish('resume');
+    figures('lost master', report);
+    expect(evidenceOf(report)).toContain(
+      `the services of ${m4} wait for the other masters, as usual: its gate has not written`,
+    );
+    // If the killed step was not repeated, its routes go by themselves.
+    await expect.poll(ownRoutes, { timeout: 200_000, interval: 5000 }).not.toContain('metric 4242');
+    expect(await routesOn(m1)).toContain(`unreachable ${lost}`);
+    for (const master of staying)
+      expect(await lab.on(master, "systemctl list-units --all --no-legend 'unreachable-*'")).toBe('');
+  });
 });

@@ -84,7 +84,7 @@ describe.skipIf(lacking !== null)('new hosts of DC/OS 1.9.10', () => {
     expect(await lab.on(two, 'cat /etc/resolv.conf')).toBe('nameserver 172.31.16.198\n');
   });
 
-  test('a used host is refused once, and the printed command makes it ready', async () => {
+  test('a used host is refused once, and the printed command makes it ready', sweep, async () => {
     // As after an install by hand that was given up: DC/OS runs, with a server list that lacks the host.
     await freshHost(lab, newHost);
     await lab.on(newHost, 'mkdir -p /var/lib/dcos && echo key >/var/lib/dcos/.dcos-bootstrap-ca-psk');

@@ -1,12 +1,11 @@
 // On DC/OS, a half-done replacement is finished and undone, and a run goes on without a master that has lost its power.
-// @module-tag long
+// @module-tag sweep
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { listRuns } from '../../../src/engine/journal/run-folder.js';
 import { reportSchema, type RunReport } from '../../../src/output/report/report.js';
 import { statusSchema } from '../../../src/output/status/status-schema.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
-import { sweep } from '../../support/all-cases.js';
 import { type DcosLab, dcosLab } from '../../support/dcos-lab/dcos-lab.js';
 import { innerProcess } from '../../support/dcos-lab/hosts-lab.js';
 
@@ -56,7 +55,7 @@ describe.skipIf(lacking !== null)('no dead end on DC/OS 1.9.10', () => {
     expect(JSON.parse(await lab.on(agent, 'cat /opt/mesosphere/etc/master_list'))).toEqual(members);
   }
 
-  test('a replacement that was abandoned after its first update is undone', sweep, async () => {
+  test('a replacement that was abandoned after its first update is undone', async () => {
     await killedAfter('1.3', second, spares[0]);
     await abandon();
     await finishes('apply', '--target', masters.join());
@@ -70,18 +69,14 @@ describe.skipIf(lacking !== null)('no dead end on DC/OS 1.9.10', () => {
     await expectWhole(first, spares[1], third);
   });
 
-  test(
-    'a run goes on without a master that is gone, and its report names the replacement',
-    sweep,
-    async () => {
-      await killedAfter('1.4', spares[1], spares[2]);
-      await lab.order('kill', first);
-      const stopped = await lab.cli('resume', '--output', 'json');
-      expect(stopped.err).toMatch(new RegExp(`succession resume \\S+ --gone ${first}\n`));
-      const { lost } = await finishes('resume', '--gone', first);
-      const repair = lost?.commands[0]?.command.replace('NEW_HOST', spares[3]) ?? '';
-      await finishes(...repair.split(' ').slice(1));
-      await expectWhole(spares[3], spares[2], third);
-    },
-  );
+  test('a run goes on without a master that is gone, and its report names the replacement', async () => {
+    await killedAfter('1.4', spares[1], spares[2]);
+    await lab.order('kill', first);
+    const stopped = await lab.cli('resume', '--output', 'json');
+    expect(stopped.err).toMatch(new RegExp(`succession resume \\S+ --gone ${first}\n`));
+    const { lost } = await finishes('resume', '--gone', first);
+    const repair = lost?.commands[0]?.command.replace('NEW_HOST', spares[3]) ?? '';
+    await finishes(...repair.split(' ').slice(1));
+    await expectWhole(spares[3], spares[2], third);
+  });
 });

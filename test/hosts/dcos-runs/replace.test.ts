@@ -8,7 +8,7 @@ import { reportSchema } from '../../../src/output/report/report.js';
 import { statusSchema } from '../../../src/output/status/status-schema.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
 import { parseDcosClusterFile } from '../../../src/platforms/dcos/cluster-file.js';
-import { allCases, long } from '../../support/all-cases.js';
+import { allCases, long, sweep } from '../../support/all-cases.js';
 import type { CommandEnd } from '../../support/commands/command.js';
 import { offeredIn } from '../../support/commands/offered.js';
 import { bootstrap, type DcosLab, dcosLab } from '../../support/dcos-lab/dcos-lab.js';
@@ -211,14 +211,14 @@ describe.skipIf(lacking !== null)(
       });
     });
 
-    test('a master is rebuilt at its address after its machine and disk were lost', long, async () => {
+    test('a master is rebuilt at its address after its machine and disk were lost', sweep, async () => {
       await lab.order('wipe', two);
       await lab.order('start', two);
       const { stages } = await lab.change('--gone', two, '--rebuild', two);
       expect(stages.map((stage) => stage.steps.map((step) => step.kind))).toEqual([['install']]);
     });
 
-    test('the rebuild of a running master does not wait for closed connections', long, async () => {
+    test('the rebuild of a running master does not wait for closed connections', sweep, async () => {
       const { stages } = await lab.change('--rebuild', two);
       const install = stages.flatMap((stage) => stage.steps).find(({ kind }) => kind === 'install');
       expect(install?.evidence).toEqual(

@@ -8,7 +8,7 @@ import type { MemberFinding } from '../../../src/engine/contract/member-checks.j
 import { type ClusterStatus, statusSchema } from '../../../src/output/status/status-schema.js';
 import { quote } from '../../../src/remote/quote.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
-import { cases, isSweep } from '../../support/all-cases.js';
+import { cases, isSweep, sweep } from '../../support/all-cases.js';
 import type { CommandEnd } from '../../support/commands/command.js';
 import { bareHosts, type HostsLab } from '../../support/dcos-lab/hosts-lab.js';
 import { jarsOf, startEnsemble, waitServing } from '../../support/existing-ensembles/ensemble.js';
@@ -195,7 +195,7 @@ echo 'zookeeper ALL=(root) NOPASSWD: /usr/bin/systemctl * zookeeper.service' >/e
       }
     });
 
-    test('advice changes neither the exit status nor the verdict of a plan', async () => {
+    test('advice changes neither the exit status nor the verdict of a plan', sweep, async () => {
       const certificates = certificatesIn(mkdtempSync(join(lab.home, 'certificates-')));
       certificates.authority('ca');
       certificates.certificate('server', 'DNS:zk1');
@@ -221,24 +221,28 @@ ${leaveFree(`$(df -B1 --output=size ${files} | tail -n 1) * 9 / 100`)}`,
       expect(plan.out).toMatch(/^Safe: [^]*certificate-ends/);
     });
 
-    test('a failed start names its cause, also while systemd starts the server again and again', async () => {
-      const end = await cli(
-        'apply',
-        '--restart',
-        'zk1',
-        '--while-stopped',
-        `[ -e /root/once ] || { touch /root/once; chown root: ${files}; }`,
-        '--yes',
-      );
-      expect(end.status, end.err).toBe(4);
-      expect(end.err).toContain("Cause on zk1: its account can't use its data folder");
-      expect(end.err).not.toMatch(/ INFO |firewall/);
-      expect(await findings()).toContainEqual(
-        expect.objectContaining({ code: 'not-serving', log: [expect.stringContaining('Cannot write to')] }),
-      );
-      await hosts.on('zk1', `chown -R zookeeper ${files}; systemctl reset-failed zookeeper`);
-      expect(await hosts.cli('resume')).toMatchObject({ status: 0 });
-    });
+    test(
+      'a failed start names its cause, also while systemd starts the server again and again',
+      sweep,
+      async () => {
+        const end = await cli(
+          'apply',
+          '--restart',
+          'zk1',
+          '--while-stopped',
+          `[ -e /root/once ] || { touch /root/once; chown root: ${files}; }`,
+          '--yes',
+        );
+        expect(end.status, end.err).toBe(4);
+        expect(end.err).toContain("Cause on zk1: its account can't use its data folder");
+        expect(end.err).not.toMatch(/ INFO |firewall/);
+        expect(await findings()).toContainEqual(
+          expect.objectContaining({ code: 'not-serving', log: [expect.stringContaining('Cannot write to')] }),
+        );
+        await hosts.on('zk1', `chown -R zookeeper ${files}; systemctl reset-failed zookeeper`);
+        expect(await hosts.cli('resume')).toMatchObject({ status: 0 });
+      },
+    );
 
     test('while systemd starts a damaged member again and again, status is consistent, and its rebuild works', async () => {
       const dropIn = '/etc/systemd/system/zookeeper.service.d';
@@ -281,7 +285,7 @@ systemctl daemon-reload; systemctl start zookeeper`,
       await hosts.on('zk1', 'rm /root/taken.once');
     });
 
-    test('a command that takes only the logs away stops the run too', async () => {
+    test('a command that takes only the logs away stops the run too', sweep, async () => {
       const command = `[ -e /root/logs ] || { mkdir /root/logs; mv ${files}/log.* /root/logs; }`;
       const end = await cli('apply', '--restart', 'zk1', '--while-stopped', command, '--yes', '--no-backup');
       expect(end.status, end.err).toBe(4);
@@ -301,11 +305,14 @@ systemctl daemon-reload; systemctl start zookeeper`,
       await hosts.on('zk4', ownAddress.repair);
     });
 
-    test("Kafka's script starts the server again with the new Java, and its successor uses its own unit", async () => {
-      const classPath = (await jarsOf('3.8')).classPath;
-      await hosts.on(
-        'zk2',
-        `set -e; systemctl disable --now --quiet zookeeper
+    test(
+      "Kafka's script starts the server again with the new Java, and its successor uses its own unit",
+      sweep,
+      async () => {
+        const classPath = (await jarsOf('3.8')).classPath;
+        await hosts.on(
+          'zk2',
+          `set -e; systemctl disable --now --quiet zookeeper
 ln -s ${java.replace('/bin/java', '')} /opt/jdk-17.0.9
 install -d /opt/kafka/bin /opt/kafka/libs; ln -s /usr/share/java/log4j-1.2.jar /opt/kafka/libs/
 cat >/opt/kafka/bin/zookeeper-server-start.sh <<'END'
@@ -317,24 +324,25 @@ END
 chmod +x /opt/kafka/bin/*; cd /
 JAVA_HOME=/opt/jdk-17.0.9 /opt/kafka/bin/zookeeper-server-start.sh -daemon ${configurationPath}; ${serves}
 rm /opt/jdk-17.0.9`,
-      );
-      expect((await findings()).map(({ code, seen }) => `${code}: ${seen}`).join('\n')).toMatch(
-        /^program-missing: \/opt\/jdk-17\.0\.9 .*\nmembers-differ: it runs as root.*\nmembers-differ: .*by hand/,
-      );
-      await isRefused('program-missing');
-      await hosts.on(
-        'zk2',
-        `ln -s ${java.replace('/bin/java', '')} /opt/jdk-17.0.15; echo 'export JAVA_HOME=/opt/jdk-17.0.15' >/etc/profile.d/java.sh`,
-      );
-      expect(await findings()).toContainEqual(
-        expect.objectContaining({ code: 'program-changed', effect: 'advice' }),
-      );
-      await passes('--restart', 'zk2');
-      expect(await hosts.on('zk2', "pgrep -af '[Q]uorumPeerMain'")).toContain('/opt/jdk-17.0.15/bin/java');
-      await passes('--replace', 'zk2=zk4');
-      expect(await hosts.on('zk4', `systemctl is-active zookeeper; stat -c %U ${files}`)).toBe(
-        'active\nzookeeper\n',
-      );
-    });
+        );
+        expect((await findings()).map(({ code, seen }) => `${code}: ${seen}`).join('\n')).toMatch(
+          /^program-missing: \/opt\/jdk-17\.0\.9 .*\nmembers-differ: it runs as root.*\nmembers-differ: .*by hand/,
+        );
+        await isRefused('program-missing');
+        await hosts.on(
+          'zk2',
+          `ln -s ${java.replace('/bin/java', '')} /opt/jdk-17.0.15; echo 'export JAVA_HOME=/opt/jdk-17.0.15' >/etc/profile.d/java.sh`,
+        );
+        expect(await findings()).toContainEqual(
+          expect.objectContaining({ code: 'program-changed', effect: 'advice' }),
+        );
+        await passes('--restart', 'zk2');
+        expect(await hosts.on('zk2', "pgrep -af '[Q]uorumPeerMain'")).toContain('/opt/jdk-17.0.15/bin/java');
+        await passes('--replace', 'zk2=zk4');
+        expect(await hosts.on('zk4', `systemctl is-active zookeeper; stat -c %U ${files}`)).toBe(
+          'active\nzookeeper\n',
+        );
+      },
+    );
   },
 );

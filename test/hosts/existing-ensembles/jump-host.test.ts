@@ -7,6 +7,7 @@ import { stringify } from 'yaml';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
+import { sweep } from '../../support/all-cases.js';
 import type { CommandEnd } from '../../support/commands/command.js';
 import { dieHard } from '../../support/dcos-lab/dcos-trouble.js';
 import { type HostsLab, hostsLab } from '../../support/dcos-lab/hosts-lab.js';
@@ -143,7 +144,7 @@ describe.skipIf(lacking !== null)(
       expect(apply.err + apply.out).toContain('forbids forwarding');
     });
 
-    test('a member with client TLS is replaced, although all SSH connections end', async () => {
+    test('a member with client TLS is replaced, although all SSH connections end', sweep, async () => {
       await takeOver('client TLS');
       await healthy();
       const apply = beginReplacement();
@@ -158,7 +159,7 @@ describe.skipIf(lacking !== null)(
       expect(report).toMatchObject({ status: 'finished', verifiedWrites: { lost: 0 } });
     });
 
-    test('a member whose host is dead is replaced', async () => {
+    test('a member whose host is dead is replaced', sweep, async () => {
       await takeOver('plain');
       await lab.order('kill', old);
       const change = ['--replace', `${old}=${fresh}`, '--gone', old, '--yes', '--confirm', 'test'];

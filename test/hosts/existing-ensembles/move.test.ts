@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
-import { cases, long } from '../../support/all-cases.js';
+import { cases, long, sweep } from '../../support/all-cases.js';
 import { type CommandEnd } from '../../support/commands/command.js';
 import {
   type MovingEnsemble,
@@ -156,7 +156,7 @@ describe.skipIf(lacking !== null)(`a member moves${lacking === null ? '' : ` (${
 
   test(
     'with TLS between the servers, a certificate without the member’s name stops the run before any member',
-    long,
+    sweep,
     async () => {
       const made = certificatesIn(zk.home);
       made.authority('ca');
@@ -192,7 +192,7 @@ describe.skipIf(lacking !== null)(`a member moves${lacking === null ? '' : ` (${
     },
   );
 
-  test('members whose Java never resolves a name again restart after the move', long, async () => {
+  test('members whose Java never resolves a name again restart after the move', sweep, async () => {
     await zk.start({ javaOptions: '-Dsun.net.inetaddr.ttl=-1' });
     const { moving, staying } = await lowFollower();
     const end = succeeded(
@@ -253,7 +253,7 @@ describe.skipIf(lacking !== null)(`a member moves${lacking === null ? '' : ` (${
     succeeded(await zk.cli('status'));
   });
 
-  test('the name moves too early, and the run still ends', long, async () => {
+  test('the name moves too early, and the run still ends', sweep, async () => {
     await zk.start({ javaOptions: shortCache });
     const { moving, staying } = await lowFollower();
     const others = await zk.sessions(staying.map(zk.address));
@@ -268,7 +268,7 @@ describe.skipIf(lacking !== null)(`a member moves${lacking === null ? '' : ` (${
 
   test(
     'a hook fails, the old machine starts again meanwhile, and the operator moves the name',
-    long,
+    sweep,
     async () => {
       await zk.start({ javaOptions: shortCache });
       const { moving, staying } = await lowFollower();

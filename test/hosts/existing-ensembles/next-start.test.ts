@@ -3,7 +3,7 @@
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
-import { cases } from '../../support/all-cases.js';
+import { cases, sweep } from '../../support/all-cases.js';
 import { debianPackages } from '../../support/existing-ensembles/debian-packages.js';
 import {
   type ExaminedEnsemble,
@@ -77,7 +77,7 @@ describe.skipIf(lacking !== null)(`the next start${lacking === null ? '' : ` (${
   });
 
   // saltstack-formulas/zookeeper-formula 8: a template has written an empty value as None.
-  test('a word among the options is a defect, and then the cause of the failed start', async () => {
+  test('a word among the options is a defect, and then the cause of the failed start', sweep, async () => {
     await zk.start('zkServer.sh');
     await zk.init();
     await zk.hosts.on('zk1', `echo 'export SERVER_JVMFLAGS="-Xmx128m None"' >>${settings}`);
@@ -88,7 +88,7 @@ describe.skipIf(lacking !== null)(`the next start${lacking === null ? '' : ` (${
       .toMatchObject([{ code: 'not-serving', seen: expect.stringContaining('is no option') as string }]);
   });
 
-  test('a run gives up a member that hears nobody, and reads its standard output', async () => {
+  test('a run gives up a member that hears nobody, and reads its standard output', sweep, async () => {
     await zk.start();
     await zk.init();
     const output = `sed -i 's|^User=|StandardOutput=append:/var/tmp/output\\n&|' ${unit}; systemctl daemon-reload`;
@@ -109,7 +109,7 @@ describe.skipIf(lacking !== null)(`the next start${lacking === null ? '' : ` (${
     expect(end.err).toContain('Cannot open channel');
   });
 
-  test('a unit without its account is named as the cause', async () => {
+  test('a unit without its account is named as the cause', sweep, async () => {
     await zk.start();
     await zk.init();
     await zk.hosts.on(
@@ -153,28 +153,32 @@ describe.skipIf(lacking !== null)(`the next start${lacking === null ? '' : ` (${
   );
 
   // bitnami/charts 8538 and 24639.
-  test("a load balancer's checks of the quorum port are not quoted, and Java's own failure is", async () => {
-    await zk.start();
-    await zk.init();
-    const leader = (await zk.status()).leader ?? expect.fail('no leader');
-    await zk.hosts.on('zk4', `bash -c ': >/dev/tcp/${leader}/2888'`);
-    await expect
-      .poll(() => zk.hosts.on(leader, 'journalctl -u zookeeper -n 200'), { timeout: 20_000 })
-      .toContain('Unexpected exception in LearnerHandler');
-    await zk.hosts.on(
-      leader,
-      `mkdir -p ${unit}.d; printf '[Service]\\nRestart=no\\nSystemCallFilter=~clone3\\nSystemCallErrorNumber=EPERM\\n' >${unit}.d/limit.conf
+  test(
+    "a load balancer's checks of the quorum port are not quoted, and Java's own failure is",
+    sweep,
+    async () => {
+      await zk.start();
+      await zk.init();
+      const leader = (await zk.status()).leader ?? expect.fail('no leader');
+      await zk.hosts.on('zk4', `bash -c ': >/dev/tcp/${leader}/2888'`);
+      await expect
+        .poll(() => zk.hosts.on(leader, 'journalctl -u zookeeper -n 200'), { timeout: 20_000 })
+        .toContain('Unexpected exception in LearnerHandler');
+      await zk.hosts.on(
+        leader,
+        `mkdir -p ${unit}.d; printf '[Service]\\nRestart=no\\nSystemCallFilter=~clone3\\nSystemCallErrorNumber=EPERM\\n' >${unit}.d/limit.conf
 systemctl daemon-reload; systemctl kill -s KILL zookeeper`,
-    );
-    const causeOf = async () =>
-      (await zk.findings()).find(({ host, effect }) => host === leader && effect === 'cause');
-    expect(await causeOf()).toMatchObject({ code: 'cause-unknown' });
-    expect((await causeOf())?.log.join()).not.toContain('LearnerHandler');
-    await zk.hosts.on(leader, 'systemctl start zookeeper || :');
-    await expect.poll(async () => (await causeOf())?.log.join(), { timeout: 20_000 }).toMatch(/thread/i);
-  });
+      );
+      const causeOf = async () =>
+        (await zk.findings()).find(({ host, effect }) => host === leader && effect === 'cause');
+      expect(await causeOf()).toMatchObject({ code: 'cause-unknown' });
+      expect((await causeOf())?.log.join()).not.toContain('LearnerHandler');
+      await zk.hosts.on(leader, 'systemctl start zookeeper || :');
+      await expect.poll(async () => (await causeOf())?.log.join(), { timeout: 20_000 }).toMatch(/thread/i);
+    },
+  );
 
-  test('the errors that a port check causes on the only survivor are not its cause', async () => {
+  test('the errors that a port check causes on the only survivor are not its cause', sweep, async () => {
     await zk.start();
     await zk.init();
     const store = `cd /etc/zookeeper; openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=zk -keyout key -out trust.pem 2>/dev/null

@@ -1,6 +1,6 @@
 // Two set-ups in which a usual command could leave a member down: `conf` inside the folder of the release, and a release
 // that never resolves a name again.
-// @module-tag long
+// @module-tag sweep
 
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';

@@ -4,6 +4,7 @@
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
+import { sweep } from '../../support/all-cases.js';
 import type { RunningCommand } from '../../support/commands/command.js';
 import { debianPackages, unpack } from '../../support/existing-ensembles/debian-packages.js';
 import { waitServing } from '../../support/existing-ensembles/ensemble.js';
@@ -114,31 +115,35 @@ printf '%s\\n' ${exhibitorSettings.join(' ')} >/etc/exhibitor/exhibitor.properti
       await isRefused(/stop Exhibitor on each host/, '--restart', '--set', 'maxClientCnxns=9', '--yes');
     });
 
-    test('if it returns during a run, the run stops before it gives the id away, and finishes once it is paused', async () => {
-      await zk.onEach(members, stop);
-      const running = zk.hosts.begin('apply', '--cluster', zk.file, ...replace, '--approve', 'steps');
-      const idOn = (name: string): Promise<string> =>
-        zk.hosts.on(name, `cat ${dataFolder}/myid 2>/dev/null || :`);
-      await approveUntil(running, async () => (await idOn('zk2')).includes('removed'));
-      await startExhibitor('zk2');
-      await zk.hosts.on('zk2', `until ${processOf}; do sleep 0.2; done`);
-      await approveUntil(running);
-      const end = await running.end;
-      expect([end.status, end.err]).toEqual([4, expect.stringMatching(/such\s+as\s+Exhibitor/)]);
-      expect(end.err).not.toContain('--down');
-      expect([await idOn('zk2'), await idOn('zk4')]).toEqual([
-        expect.stringMatching(/^2\s*$/),
-        expect.not.stringMatching(/^2\s*$/),
-      ]);
+    test(
+      'if it returns during a run, the run stops before it gives the id away, and finishes once it is paused',
+      sweep,
+      async () => {
+        await zk.onEach(members, stop);
+        const running = zk.hosts.begin('apply', '--cluster', zk.file, ...replace, '--approve', 'steps');
+        const idOn = (name: string): Promise<string> =>
+          zk.hosts.on(name, `cat ${dataFolder}/myid 2>/dev/null || :`);
+        await approveUntil(running, async () => (await idOn('zk2')).includes('removed'));
+        await startExhibitor('zk2');
+        await zk.hosts.on('zk2', `until ${processOf}; do sleep 0.2; done`);
+        await approveUntil(running);
+        const end = await running.end;
+        expect([end.status, end.err]).toEqual([4, expect.stringMatching(/such\s+as\s+Exhibitor/)]);
+        expect(end.err).not.toContain('--down');
+        expect([await idOn('zk2'), await idOn('zk4')]).toEqual([
+          expect.stringMatching(/^2\s*$/),
+          expect.not.stringMatching(/^2\s*$/),
+        ]);
 
-      await zk.hosts.on('zk2', stop);
-      const resuming = zk.hosts.begin('resume');
-      await approveUntil(resuming);
-      const resumed = await resuming.end;
-      expect(resumed.status, resumed.err).toBe(0);
-      expect(await zk.hosts.on('zk2', `${processOf} || :`)).toBe('');
-      expect(await zk.canWrite(15)).toBe(true);
-    });
+        await zk.hosts.on('zk2', stop);
+        const resuming = zk.hosts.begin('resume');
+        await approveUntil(resuming);
+        const resumed = await resuming.end;
+        expect(resumed.status, resumed.err).toBe(0);
+        expect(await zk.hosts.on('zk2', `${processOf} || :`)).toBe('');
+        expect(await zk.canWrite(15)).toBe(true);
+      },
+    );
   });
 
   test('Cloudera Manager: a setting is refused, and a restart uses the supervisorctl beside its supervisord', async () => {

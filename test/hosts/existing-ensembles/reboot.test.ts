@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
+import { sweep } from '../../support/all-cases.js';
 import type { CommandEnd } from '../../support/commands/command.js';
 import { bareHosts, type HostsLab, innerProcess } from '../../support/dcos-lab/hosts-lab.js';
 import { jarsOf, startEnsemble } from '../../support/existing-ensembles/ensemble.js';
@@ -82,43 +83,51 @@ describe.skipIf(whyNoHosts() !== null)('reboots of real hosts', () => {
     expect(await onEach('cat /root/patches')).toEqual(['patched', 'patched', 'patched']);
   });
 
-  test('a host that does not return stops the run, and `resume` does not reboot it again', async () => {
-    const before = await boots();
-    const neverBack =
-      'ln -sf /lib/systemd/system/poweroff.target /run/systemd/system/reboot.target; systemctl daemon-reload';
-    await onEach(neverBack);
-    const command = lab.begin('apply', ...cluster, '--reboot', '--reboot-limit', '20s', '--yes');
-    const lost = await command.tells(/ 1\.1 \w+ (\S+):/);
-    const stopped = await command.end;
-    expect(stopped.status, stopped.err).toBe(4);
-    expect(stopped.out + stopped.err).toContain(`${lost} has not returned within 20 s`);
-    expect(stopped.err).not.toContain(' 1.2 ');
+  test(
+    'a host that does not return stops the run, and `resume` does not reboot it again',
+    sweep,
+    async () => {
+      const before = await boots();
+      const neverBack =
+        'ln -sf /lib/systemd/system/poweroff.target /run/systemd/system/reboot.target; systemctl daemon-reload';
+      await onEach(neverBack);
+      const command = lab.begin('apply', ...cluster, '--reboot', '--reboot-limit', '20s', '--yes');
+      const lost = await command.tells(/ 1\.1 \w+ (\S+):/);
+      const stopped = await command.end;
+      expect(stopped.status, stopped.err).toBe(4);
+      expect(stopped.out + stopped.err).toContain(`${lost} has not returned within 20 s`);
+      expect(stopped.err).not.toContain(' 1.2 ');
 
-    for (const host of hosts.filter((other) => other !== lost))
-      await lab.on(host, 'rm /run/systemd/system/reboot.target; systemctl daemon-reload');
-    await lab.order('start', lost);
-    finished(await lab.cli('resume', '--output', 'json'));
-    expect(await boots()).toEqual(before.map((count) => count + 1));
-  });
+      for (const host of hosts.filter((other) => other !== lost))
+        await lab.on(host, 'rm /run/systemd/system/reboot.target; systemctl daemon-reload');
+      await lab.order('start', lost);
+      finished(await lab.cli('resume', '--output', 'json'));
+      expect(await boots()).toEqual(before.map((count) => count + 1));
+    },
+  );
 
-  test('a command that fails keeps the host from its reboot, and a rollback starts the server', async () => {
-    const before = await boots();
-    const stopped = await lab.cli(
-      'apply',
-      ...cluster,
-      '--reboot',
-      '--while-stopped',
-      'echo no mirror; exit 3',
-      '--yes',
-    );
-    expect(stopped.status, stopped.err).toBe(4);
-    expect(stopped.out + stopped.err).toContain('status 3: no mirror');
+  test(
+    'a command that fails keeps the host from its reboot, and a rollback starts the server',
+    sweep,
+    async () => {
+      const before = await boots();
+      const stopped = await lab.cli(
+        'apply',
+        ...cluster,
+        '--reboot',
+        '--while-stopped',
+        'echo no mirror; exit 3',
+        '--yes',
+      );
+      expect(stopped.status, stopped.err).toBe(4);
+      expect(stopped.out + stopped.err).toContain('status 3: no mirror');
 
-    const undone = await lab.cli('rollback', '--yes');
-    expect(undone.status, undone.err).toBe(0);
-    expect(await boots()).toEqual(before);
-    expect((await lab.cli('status', ...cluster)).status).toBe(0);
-  });
+      const undone = await lab.cli('rollback', '--yes');
+      expect(undone.status, undone.err).toBe(0);
+      expect(await boots()).toEqual(before);
+      expect((await lab.cli('status', ...cluster)).status).toBe(0);
+    },
+  );
 
   test('a server that reads zoo.cfg by an access list returns with a new setting and from a reboot', async () => {
     // The hosts have no setfacl.

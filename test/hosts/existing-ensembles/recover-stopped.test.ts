@@ -5,7 +5,7 @@ import { appendFileSync, readdirSync, readFileSync, rmSync, statSync } from 'nod
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
-import { cases } from '../../support/all-cases.js';
+import { cases, sweep } from '../../support/all-cases.js';
 import { bareHosts } from '../../support/dcos-lab/hosts-lab.js';
 import { debianPackages } from '../../support/existing-ensembles/debian-packages.js';
 import { jarsOf, startEnsemble, startMembers } from '../../support/existing-ensembles/ensemble.js';
@@ -118,7 +118,7 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
       [['supervisord', 'supervisorctl status zookeeper']],
       [['runit', 'sv status zookeeper | grep ^run']],
     ),
-  )('%s: from init, and from its files', { timeout: 900_000 }, async (manager, isManaged) => {
+  )('%s: from init, and from its files', { ...sweep, timeout: 900_000 }, async (manager, isManaged) => {
     const ensemble = await ensembleOf(manager);
     await ensemble.init();
     await ensemble.breakDown(services[manager].stop);
@@ -142,26 +142,30 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
     await ensemble.onMembers('docker top zookeeper');
   }, 900_000);
 
-  test('an init script is registered on a new host, and a server starts even if that fails', async () => {
-    const { lab, init, recover, client } = await ensembleOf('/etc/init.d', all);
-    await init();
-    for (const host of [fourth, fifth]) await lab.on(host, 'update-rc.d -f zookeeper remove');
-    // update-rc.d refuses a script without run levels.
-    await lab.on(fifth, `sed -i 's/^# Default-Start:.*/# Default-Start:/' /etc/init.d/zookeeper`);
-    await Promise.all([first, second].map((host) => lab.order('kill', host)));
-    const end = await recover(
-      '--gone',
-      `${first},${second}`,
-      '--replace',
-      `${first}=${fourth},${second}=${fifth}`,
-    );
-    expect(end.status, end.err).toBe(0);
-    expect(await client(fifth, 'get /before')).toContain('precious');
-    await lab.on(fourth, 'ls /etc/rc2.d/S*zookeeper');
-    const report = finishedReport(await lab.cli('show', '-o', 'json'));
-    const notEnabled = report.tasks.flatMap(({ outputs }) => outputs.notEnabled ?? []);
-    expect(notEnabled.map(({ host }) => host)).toEqual([fifth]);
-    expect(notEnabled[0]?.reason).toContain('update-rc.d');
-    expect(end.out.replaceAll(/\s+/g, ' ')).toMatch(new RegExp(`To do.*${fifth} start after a reboot`));
-  }, 900_000);
+  test(
+    'an init script is registered on a new host, and a server starts even if that fails',
+    { ...sweep, timeout: 900_000 },
+    async () => {
+      const { lab, init, recover, client } = await ensembleOf('/etc/init.d', all);
+      await init();
+      for (const host of [fourth, fifth]) await lab.on(host, 'update-rc.d -f zookeeper remove');
+      // update-rc.d refuses a script without run levels.
+      await lab.on(fifth, `sed -i 's/^# Default-Start:.*/# Default-Start:/' /etc/init.d/zookeeper`);
+      await Promise.all([first, second].map((host) => lab.order('kill', host)));
+      const end = await recover(
+        '--gone',
+        `${first},${second}`,
+        '--replace',
+        `${first}=${fourth},${second}=${fifth}`,
+      );
+      expect(end.status, end.err).toBe(0);
+      expect(await client(fifth, 'get /before')).toContain('precious');
+      await lab.on(fourth, 'ls /etc/rc2.d/S*zookeeper');
+      const report = finishedReport(await lab.cli('show', '-o', 'json'));
+      const notEnabled = report.tasks.flatMap(({ outputs }) => outputs.notEnabled ?? []);
+      expect(notEnabled.map(({ host }) => host)).toEqual([fifth]);
+      expect(notEnabled[0]?.reason).toContain('update-rc.d');
+      expect(end.out.replaceAll(/\s+/g, ' ')).toMatch(new RegExp(`To do.*${fifth} start after a reboot`));
+    },
+  );
 });

@@ -5,7 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
-import { cases } from '../../support/all-cases.js';
+import { cases, sweep } from '../../support/all-cases.js';
 import {
   type MovingEnsemble,
   movingEnsemble,
@@ -84,23 +84,27 @@ describe.skipIf(lacking !== null)(
         expect(session).toMatchObject({ lost: 0, lostConnections: 0 });
     });
 
-    test('the leader dies after the first restart, and can join a leader that has the key', async () => {
-      await zk.start({ settings: ['skipACL=yes'] });
-      const leader = await zk.leaderAmong(machines);
-      await killedAt('step-done restart');
-      // The member that has not restarted misses a write, so the one with the key wins.
-      const started = await onAll('ls /etc/zookeeper/conf');
-      const first = started.findIndex((text) => text.includes('zoo.cfg.bak')) + 1;
-      const behind = machines.find((number) => number !== first && number !== leader) ?? 0;
-      await kill(behind);
-      await (await zk.sessions([zk.address(first)])).stop();
-      await kill(leader);
-      await zk.startServer(behind);
-      expect(await zk.modeOf(first)).toBe('leader');
-      await zk.startServer(leader);
-      succeeded(await zk.cli('resume'));
-      await expectElections();
-    });
+    test(
+      'the leader dies after the first restart, and can join a leader that has the key',
+      sweep,
+      async () => {
+        await zk.start({ settings: ['skipACL=yes'] });
+        const leader = await zk.leaderAmong(machines);
+        await killedAt('step-done restart');
+        // The member that has not restarted misses a write, so the one with the key wins.
+        const started = await onAll('ls /etc/zookeeper/conf');
+        const first = started.findIndex((text) => text.includes('zoo.cfg.bak')) + 1;
+        const behind = machines.find((number) => number !== first && number !== leader) ?? 0;
+        await kill(behind);
+        await (await zk.sessions([zk.address(first)])).stop();
+        await kill(leader);
+        await zk.startServer(behind);
+        expect(await zk.modeOf(first)).toBe('leader');
+        await zk.startServer(leader);
+        succeeded(await zk.cli('resume'));
+        await expectElections();
+      },
+    );
 
     test('it survives kill -9', async () => {
       const members = await zk.start({ settings: ['skipACL=yes'] });
@@ -138,7 +142,7 @@ describe.skipIf(lacking !== null)(
       },
     );
 
-    test('a rollback after a member with the key has led keeps the version of the list', async () => {
+    test('a rollback after a member with the key has led keeps the version of the list', sweep, async () => {
       await zk.start({ settings: ['skipACL=yes'] });
       const leader = await zk.leaderAmong(machines);
       await killedAt(`step-intent restart zk${leader}`);

@@ -1,5 +1,5 @@
 // The commands of docs/how-to/upgrade.md on real hosts with systemd and SSH.
-// @module-tag long
+// @module-tag sweep
 
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';

@@ -3,6 +3,7 @@
 
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
+import { sweep } from '../../support/all-cases.js';
 import { expectStatus, installRelease, labOfFile, soon } from '../../support/kubernetes-release.js';
 
 const lacking = whyNoKubernetes();
@@ -44,7 +45,7 @@ describe.skipIf(lacking !== null)(`a rebuild${lacking === null ? '' : ` (${lacki
     await zk.expectAsInstalled();
   });
 
-  test('that dies before the eviction, or gets no second pod, releases its pod', async () => {
+  test('that dies before the eviction, or gets no second pod, releases its pod', sweep, async () => {
     const zk = await install('released');
     const pod = await zk.follower();
     await zk.inPod(pod, `touch ${mark}`);

@@ -59,7 +59,7 @@ describe.skipIf(lacking !== null)(`a pod is rebuilt${lacking === null ? '' : ` (
     await zk.expectAsInstalled();
   });
 
-  test('a `kubectl port-forward` that hangs does not stop the run', async () => {
+  test('a `kubectl port-forward` that hangs does not stop the run', sweep, async () => {
     const zk = await install('hanging');
     const pod = await zk.follower();
     const verdict = await zk.writer();
@@ -73,37 +73,41 @@ describe.skipIf(lacking !== null)(`a pod is rebuilt${lacking === null ? '' : ` (
     await zk.expectAsInstalled();
   });
 
-  test('if the process dies beside the second pod, status explains the held leader, also after the run is abandoned', async () => {
-    const zk = await install('held');
-    const pod = `zk-${(await zk.modes()).indexOf('leader')}`;
-    const verdict = await zk.writer();
-    // The script that erases the disk outlives the process.
-    const isUnchanged = `PATH=\${PATH#*:} kubectl -n held get pod ${pod} -o yaml | grep -q disk-unchanged`;
-    zk.beforeKubectl(`case "$*" in *exec*${pod}-succession*) ${isUnchanged} || kill -9 $PPID;; esac`);
-    await zk.run('apply', '--rebuild', pod, '--yes');
-    zk.beforeKubectl('');
-    expect(await zk.uids()).toHaveProperty(`${pod}-succession`);
+  test(
+    'if the process dies beside the second pod, status explains the held leader, also after the run is abandoned',
+    sweep,
+    async () => {
+      const zk = await install('held');
+      const pod = `zk-${(await zk.modes()).indexOf('leader')}`;
+      const verdict = await zk.writer();
+      // The script that erases the disk outlives the process.
+      const isUnchanged = `PATH=\${PATH#*:} kubectl -n held get pod ${pod} -o yaml | grep -q disk-unchanged`;
+      zk.beforeKubectl(`case "$*" in *exec*${pod}-succession*) ${isUnchanged} || kill -9 $PPID;; esac`);
+      await zk.run('apply', '--rebuild', pod, '--yes');
+      zk.beforeKubectl('');
+      expect(await zk.uids()).toHaveProperty(`${pod}-succession`);
 
-    const held = await zk.status();
-    const run = held.openRun?.run ?? '';
-    const finding = {
-      code: 'pod-held',
-      host: pod,
-      remedy: expect.stringContaining(`succession resume ${run}`) as unknown,
-    };
-    expect(held.checks?.findings).toContainEqual(expect.objectContaining(finding));
-    expect(held.members.find(({ address }) => address === pod)).toMatchObject({ running: false });
-    expect(held.members.some(({ empty }) => empty === true)).toBe(false);
+      const held = await zk.status();
+      const run = held.openRun?.run ?? '';
+      const finding = {
+        code: 'pod-held',
+        host: pod,
+        remedy: expect.stringContaining(`succession resume ${run}`) as unknown,
+      };
+      expect(held.checks?.findings).toContainEqual(expect.objectContaining(finding));
+      expect(held.members.find(({ address }) => address === pod)).toMatchObject({ running: false });
+      expect(held.members.some(({ empty }) => empty === true)).toBe(false);
 
-    expect(expectStatus(await zk.run('rollback', '--yes'), 5)).toContain(`succession resume ${run}`);
-    expectStatus(await zk.run('runs', '--abandon', run), 0);
-    expect(expectStatus(await zk.run('apply', '--restart', pod, '--yes'), 5)).toContain(
-      `succession apply --rebuild ${pod}`,
-    );
-    expectStatus(await zk.run('apply', '--rebuild', pod, '--yes'), 0);
-    expect(await verdict()).toMatchObject({ lost: [0, 0, 0], elections: 1 });
-    await zk.expectAsInstalled();
-  });
+      expect(expectStatus(await zk.run('rollback', '--yes'), 5)).toContain(`succession resume ${run}`);
+      expectStatus(await zk.run('runs', '--abandon', run), 0);
+      expect(expectStatus(await zk.run('apply', '--restart', pod, '--yes'), 5)).toContain(
+        `succession apply --rebuild ${pod}`,
+      );
+      expectStatus(await zk.run('apply', '--rebuild', pod, '--yes'), 0);
+      expect(await verdict()).toMatchObject({ lost: [0, 0, 0], elections: 1 });
+      await zk.expectAsInstalled();
+    },
+  );
 
   test(
     'under OrderedReady, two of five pods in a crash loop are rebuilt, the lower one first',

@@ -128,34 +128,38 @@ describe.skipIf(lacking !== null)(
       await zk.expectAsInstalled();
     });
 
-    test('the newest data are on a pod in a crash loop, beside a damaged disk and a member that is behind', async () => {
-      const zk = await install('damaged');
-      await zk.write('/before', 100);
-      const reconnect = await zk.cutOff('zk-0');
-      await expect
-        .poll(() => zk.modes().then((modes) => modes.toSorted()), soon)
-        .toEqual(['follower', 'leader', 'none']);
-      await zk.write('/later', 100, ['zk-1', 'zk-2']);
-      await zk.crash({ 'zk-1': `${badLog}; ${badEpoch}`, 'zk-2': badEpoch });
-      await reconnect();
-      const uids = await zk.uids();
-      expect((await zk.status()).next).toContainEqual(finding({ command: 'succession recover' }));
+    test(
+      'the newest data are on a pod in a crash loop, beside a damaged disk and a member that is behind',
+      sweep,
+      async () => {
+        const zk = await install('damaged');
+        await zk.write('/before', 100);
+        const reconnect = await zk.cutOff('zk-0');
+        await expect
+          .poll(() => zk.modes().then((modes) => modes.toSorted()), soon)
+          .toEqual(['follower', 'leader', 'none']);
+        await zk.write('/later', 100, ['zk-1', 'zk-2']);
+        await zk.crash({ 'zk-1': `${badLog}; ${badEpoch}`, 'zk-2': badEpoch });
+        await reconnect();
+        const uids = await zk.uids();
+        expect((await zk.status()).next).toContainEqual(finding({ command: 'succession recover' }));
 
-      await zk.kubectl('create', 'quota', 'full', '--hard=pods=3');
-      await expect.poll(() => zk.kubectl('get', 'quota'), soon).toContain('3/3');
-      expect(expectStatus(await zk.run('recover', ...zk.confirm), 5)).toContain('exceeded quota');
-      await zk.kubectl('delete', 'quota', 'full');
-      const plan = expectStatus(await zk.run('recover', '--dry-run'), 0);
-      expect(plan).toContain('from the disk of zk-2');
-      expect(plan).toContain('The disk of zk-1 is damaged');
-      expect(await zk.uids()).toEqual(uids);
+        await zk.kubectl('create', 'quota', 'full', '--hard=pods=3');
+        await expect.poll(() => zk.kubectl('get', 'quota'), soon).toContain('3/3');
+        expect(expectStatus(await zk.run('recover', ...zk.confirm), 5)).toContain('exceeded quota');
+        await zk.kubectl('delete', 'quota', 'full');
+        const plan = expectStatus(await zk.run('recover', '--dry-run'), 0);
+        expect(plan).toContain('from the disk of zk-2');
+        expect(plan).toContain('The disk of zk-1 is damaged');
+        expect(await zk.uids()).toEqual(uids);
 
-      expectStatus(await zk.run('recover', ...zk.confirm), 0);
+        expectStatus(await zk.run('recover', ...zk.confirm), 0);
 
-      expect(await zk.count('/before')).toEqual([100, 100, 100]);
-      expect(await zk.count('/later')).toEqual([100, 100, 100]);
-      await zk.expectAsInstalled();
-    });
+        expect(await zk.count('/before')).toEqual([100, 100, 100]);
+        expect(await zk.count('/later')).toEqual([100, 100, 100]);
+        await zk.expectAsInstalled();
+      },
+    );
 
     test('a copy on the machine of the operator is restored after all claims are lost', sweep, async () => {
       const zk = await install('folder');
@@ -189,40 +193,46 @@ describe.skipIf(lacking !== null)(
       await zk.expectAsInstalled();
     });
 
-    test('status explains the pods of a killed recovery, and another one takes them over', async () => {
-      const zk = await install('held');
-      await zk.write('/before', 100);
-      const args = ['recover', '--from-disk', 'zk-0', ...zk.confirm];
-      const uids = await zk.uids();
-      await zk.killed('', { begins: 'task-done claim-hosts' }, args).end;
-      expect(await zk.findings()).toContainEqual(finding({ code: 'pod-held' }));
-      expectStatus(await zk.run('rollback', '--yes'), 0);
-      expect(await zk.uids()).toEqual(uids);
-      await zk.expectAsInstalled();
+    test(
+      'status explains the pods of a killed recovery, and another one takes them over',
+      sweep,
+      async () => {
+        const zk = await install('held');
+        await zk.write('/before', 100);
+        const args = ['recover', '--from-disk', 'zk-0', ...zk.confirm];
+        const uids = await zk.uids();
+        await zk.killed('', { begins: 'task-done claim-hosts' }, args).end;
+        expect(await zk.findings()).toContainEqual(finding({ code: 'pod-held' }));
+        expectStatus(await zk.run('rollback', '--yes'), 0);
+        expect(await zk.uids()).toEqual(uids);
+        await zk.expectAsInstalled();
 
-      await zk.killed('', { begins: 'task-done copy-data' }, args).end;
+        await zk.killed('', { begins: 'task-done copy-data' }, args).end;
 
-      const held = await zk.status();
-      const run = held.openRun?.run ?? '';
-      expect(held.next?.[0]?.command).toBe(`succession resume ${run}`);
-      for (const host of all)
-        expect(held.checks?.findings).toContainEqual(
-          finding({
-            code: 'pod-held',
-            host,
-            remedy: expect.stringMatching(/succession recover$/) as unknown,
-          }),
+        const held = await zk.status();
+        const run = held.openRun?.run ?? '';
+        expect(held.next?.[0]?.command).toBe(`succession resume ${run}`);
+        for (const host of all)
+          expect(held.checks?.findings).toContainEqual(
+            finding({
+              code: 'pod-held',
+              host,
+              remedy: expect.stringMatching(/succession recover$/) as unknown,
+            }),
+          );
+        expect(held.members.some(({ empty }) => empty === true)).toBe(false);
+        expect(expectStatus(await zk.run('rollback', '--yes'), 5)).toContain(`succession resume ${run}`);
+        const elsewhere = ['--home', join(zk.home, '..', 'other-home')];
+        expect(expectStatus(await zk.run('recover', ...zk.confirm, ...elsewhere), 5)).toContain(
+          'state folder',
         );
-      expect(held.members.some(({ empty }) => empty === true)).toBe(false);
-      expect(expectStatus(await zk.run('rollback', '--yes'), 5)).toContain(`succession resume ${run}`);
-      const elsewhere = ['--home', join(zk.home, '..', 'other-home')];
-      expect(expectStatus(await zk.run('recover', ...zk.confirm, ...elsewhere), 5)).toContain('state folder');
 
-      expectStatus(await zk.run('recover', ...zk.confirm), 0);
+        expectStatus(await zk.run('recover', ...zk.confirm), 0);
 
-      expect(await zk.count('/before')).toEqual([100, 100, 100]);
-      await zk.expectAsInstalled();
-    });
+        expect(await zk.count('/before')).toEqual([100, 100, 100]);
+        await zk.expectAsInstalled();
+      },
+    );
 
     test('under OrderedReady, a probe that needs a quorum and a missing pod are refused, and the remedy works', async () => {
       // The first pod of a release could never pass the strict probe.

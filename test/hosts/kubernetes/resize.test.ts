@@ -90,7 +90,7 @@ describe.skipIf(lacking !== null)(`the size changes${lacking === null ? '' : ` (
     await expectSize(zk, to);
   });
 
-  test('a wrong change stops the run, and its correction lets it go on', async () => {
+  test('a wrong change stops the run, and its correction lets it go on', sweep, async () => {
     const zk = await install('wrong');
     const verdict = await zk.writer(3, 5);
     const before = await zk.uids();
@@ -135,31 +135,35 @@ describe.skipIf(lacking !== null)(`the size changes${lacking === null ? '' : ` (
     },
   );
 
-  test('status repeats the request of a waiting run, and tells when its lock is lost with the data', async () => {
-    const zk = await install('waiting', { replicas: 1 });
-    const args = await resize(zk, 3);
-    const command = zk.begin(...args);
-    const printed = async () => expectStatus(await zk.run('status'), 0);
-    const request = 'change the chart: set OnDelete, replicas: 2';
-    await expect.poll(printed, soon).toContain(request);
-    expect(expectStatus(await zk.run(...args), 6)).toContain(request);
+  test(
+    'status repeats the request of a waiting run, and tells when its lock is lost with the data',
+    sweep,
+    async () => {
+      const zk = await install('waiting', { replicas: 1 });
+      const args = await resize(zk, 3);
+      const command = zk.begin(...args);
+      const printed = async () => expectStatus(await zk.run('status'), 0);
+      const request = 'change the chart: set OnDelete, replicas: 2';
+      await expect.poll(printed, soon).toContain(request);
+      expect(expectStatus(await zk.run(...args), 6)).toContain(request);
 
-    // The command is a child of `nsenter`, which passes no signal on.
-    execFileSync('pkill', ['-KILL', '-P', String(command.child.pid)]);
-    await command.end;
-    const { run, openRun, lostLock } = await zk.status();
-    expect(openRun).toEqual({ run, state: 'interrupted', isRecovery: false });
-    expect(lostLock).toBeUndefined();
+      // The command is a child of `nsenter`, which passes no signal on.
+      execFileSync('pkill', ['-KILL', '-P', String(command.child.pid)]);
+      await command.end;
+      const { run, openRun, lostLock } = await zk.status();
+      expect(openRun).toEqual({ run, state: 'interrupted', isRecovery: false });
+      expect(lostLock).toBeUndefined();
 
-    await zk.kubectl('delete', 'pvc', 'data-zk-0', '--wait=false');
-    await zk.kubectl('delete', 'pod', 'zk-0');
-    await zk.whenWhole(pods(1));
-    const next = [{ command: `succession runs --abandon ${run}` }];
-    expect(await zk.status()).toMatchObject({ run: null, lostLock: run, next });
-    expect(await printed()).toContain('lost its data');
-    expectStatus(await zk.run('runs', '--abandon', run ?? ''), 0);
-    expect(await zk.status()).not.toHaveProperty('lostLock');
-  });
+      await zk.kubectl('delete', 'pvc', 'data-zk-0', '--wait=false');
+      await zk.kubectl('delete', 'pod', 'zk-0');
+      await zk.whenWhole(pods(1));
+      const next = [{ command: `succession runs --abandon ${run}` }];
+      expect(await zk.status()).toMatchObject({ run: null, lostLock: run, next });
+      expect(await printed()).toContain('lost its data');
+      expectStatus(await zk.run('runs', '--abandon', run ?? ''), 0);
+      expect(await zk.status()).not.toHaveProperty('lostLock');
+    },
+  );
 
   test.for([
     [3, 5, 'step-done update'],
@@ -208,18 +212,22 @@ describe.skipIf(lacking !== null)(`the size changes${lacking === null ? '' : ` (
     },
   );
 
-  test('a growth is rolled back, and the next one is refused until the claim that it has left is deleted', async () => {
-    const zk = await install('back');
-    const verdict = await zk.writer();
-    const requests = operate(zk);
-    const args = await resize(zk, 5);
-    await zk.killed(zk.home, { begins: 'step-done update' }, args).end;
+  test(
+    'a growth is rolled back, and the next one is refused until the claim that it has left is deleted',
+    sweep,
+    async () => {
+      const zk = await install('back');
+      const verdict = await zk.writer();
+      const requests = operate(zk);
+      const args = await resize(zk, 5);
+      await zk.killed(zk.home, { begins: 'step-done update' }, args).end;
 
-    expectStatus(await zk.run('rollback', '--yes'), 0);
+      expectStatus(await zk.run('rollback', '--yes'), 0);
 
-    expect(requests).toEqual(['4 of 5', '4 of 3', '3 of 3']);
-    expect(await verdict()).toMatchObject({ lost: noLoss(3) });
-    await expectSize(zk, 3);
-    expect(expectStatus(await zk.run(...args), 5)).toContain('delete pvc data-zk-3');
-  });
+      expect(requests).toEqual(['4 of 5', '4 of 3', '3 of 3']);
+      expect(await verdict()).toMatchObject({ lost: noLoss(3) });
+      await expectSize(zk, 3);
+      expect(expectStatus(await zk.run(...args), 5)).toContain('delete pvc data-zk-3');
+    },
+  );
 });

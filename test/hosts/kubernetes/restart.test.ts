@@ -2,7 +2,7 @@
 
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
-import { cases, long } from '../../support/all-cases.js';
+import { cases, long, sweep } from '../../support/all-cases.js';
 import {
   expectStatus,
   installRelease,
@@ -127,7 +127,7 @@ describe.skipIf(lacking !== null)(`pods restart${lacking === null ? '' : ` (${la
 
   test(
     'a run ends no further pod after the size was changed, or the StatefulSet was created again',
-    long,
+    sweep,
     async () => {
       const zk = await install('changed', { updateStrategy: 'OnDelete' });
       await zk.killed(zk.home, { begins: 'step-done' }, restart).end;
@@ -143,7 +143,7 @@ describe.skipIf(lacking !== null)(`pods restart${lacking === null ? '' : ` (${la
     },
   );
 
-  test('a pod that is Ready but does not serve is found, and restarts first', long, async () => {
+  test('a pod that is Ready but does not serve is found, and restarts first', sweep, async () => {
     const zk = await install('idle');
     const pod = await zk.follower();
     // Its election port stays open, but it reaches nobody, and nobody reaches it.

@@ -51,7 +51,7 @@ describe.skipIf(lacking !== null)(`a StatefulSet${lacking === null ? '' : ` (${l
     expect(expectStatus(await zk.run('recover', '--dry-run'), 5)).toContain('no-claim');
   });
 
-  test('in a container without a shell, the ports still tell the roles', async () => {
+  test('in a container without a shell, the ports still tell the roles', sweep, async () => {
     const zk = await install('no-shell', 'restart', { exporter: true });
     const file = ['--cluster', 'exporter.yaml'];
     await zk.run(
@@ -78,22 +78,26 @@ describe.skipIf(lacking !== null)(`a StatefulSet${lacking === null ? '' : ` (${l
     expect(expectStatus(await zk.run('recover', '--dry-run', ...file), 5)).toContain('no-shell');
   });
 
-  test('a growth by Helm that has left two leaders is found, and then the claims that remain', async () => {
-    const zk = await install('split', 'restart', { replicas: 1, updateStrategy: 'OnDelete' });
-    await zk.helm({ replicas: 3 });
-    await expect
-      .poll(() => zk.modes().then((modes) => modes.toSorted()), soon)
-      .toEqual(['follower', 'leader', 'standalone']);
-    expect((await zk.status()).conflicts).toContainEqual(finding({ kind: 'two-leaders' }));
-    expectStatus(await zk.run('apply', '--restart', '--yes'), 5);
+  test(
+    'a growth by Helm that has left two leaders is found, and then the claims that remain',
+    sweep,
+    async () => {
+      const zk = await install('split', 'restart', { replicas: 1, updateStrategy: 'OnDelete' });
+      await zk.helm({ replicas: 3 });
+      await expect
+        .poll(() => zk.modes().then((modes) => modes.toSorted()), soon)
+        .toEqual(['follower', 'leader', 'standalone']);
+      expect((await zk.status()).conflicts).toContainEqual(finding({ kind: 'two-leaders' }));
+      expectStatus(await zk.run('apply', '--restart', '--yes'), 5);
 
-    await zk.helm({ replicas: 1 });
-    const left = finding({
-      code: 'leftover-claim',
-      seen: expect.stringContaining('data-zk-1 and data-zk-2') as unknown,
-    });
-    await expect.poll(zk.findings, soon).toContainEqual(left);
-  });
+      await zk.helm({ replicas: 1 });
+      const left = finding({
+        code: 'leftover-claim',
+        seen: expect.stringContaining('data-zk-1 and data-zk-2') as unknown,
+      });
+      await expect.poll(zk.findings, soon).toContainEqual(left);
+    },
+  );
 
   test(
     'after two lost volumes, the member with the data is found behind the empty majority',
@@ -123,7 +127,7 @@ describe.skipIf(lacking !== null)(`a StatefulSet${lacking === null ? '' : ` (${l
     },
   );
 
-  test('a member with other data is found', async () => {
+  test('a member with other data is found', sweep, async () => {
     const zk = await install('differ', 'rebuild');
     const pod = await zk.follower();
     await (

@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag sweep
 
 import { afterEach, expect, test } from 'vitest';
 import {

@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag sweep
 
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';

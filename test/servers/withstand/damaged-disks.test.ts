@@ -21,7 +21,7 @@ import {
   seededDice,
 } from '../../support/zookeeper/history/known-history.js';
 import { finishedReport } from '../../support/zookeeper/lost-quorum.js';
-import { isSweep } from '../../support/all-cases.js';
+import { isSweep, cases } from '../../support/all-cases.js';
 
 type History = Awaited<ReturnType<typeof knownHistory>>;
 
@@ -29,7 +29,7 @@ const firstSeed = fc.readConfigureGlobal().seed ?? 1;
 const { histories, damages, recoveries } = isSweep
   ? { histories: 2, damages: 170, recoveries: 5 }
   : { histories: 1, damages: 20, recoveries: 1 };
-const cases = ['3.4', '3.8', '3.9'].flatMap((version, place) =>
+const tries = cases(['3.4', '3.8'], ['3.9']).flatMap((version, place) =>
   Array.from({ length: histories }, (_, index) => [version, firstSeed + 10 * place + index] as const),
 );
 
@@ -102,7 +102,7 @@ async function recoverDamaged(
   for (const member of members) expect(lacking(await served(member), kept).slice(0, 3), story).toEqual([]);
 }
 
-test.for(cases)(
+test.for(tries)(
   'ZooKeeper %s loads what the reader calls whole, with the seed %i',
   { timeout: 3_600_000 },
   async ([version, seed]) => {

@@ -10,6 +10,7 @@ import { reportSchema, type RunReport } from '../../../src/output/report/report.
 import { type ClusterStatus, statusSchema } from '../../../src/output/status/status-schema.js';
 import { hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { localTransport } from '../../../src/remote/local.js';
+import { sweep } from '../../support/all-cases.js';
 import { begin, beginKilled, type CommandEnd, run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { zooCfgOf } from '../../support/zookeeper/observer.js';
@@ -121,7 +122,7 @@ test('a half-done replacement is shown, and the printed command finishes it', as
   expect(late.err).toContain(`succession apply --replace ${zk4}=${zk2}`);
 });
 
-test('a half-done replacement is undone, and the former member returns with its data', async () => {
+test('a half-done replacement is undone, and the former member returns with its data', sweep, async () => {
   const args = ['apply', ...cluster(), '--replace', `${zk4}=${zk5}`, '--yes', '--no-backup'];
   await beginKilled(lab.home, { begins: 'step-done install' }, args).end;
   await run(lab.home, 'runs', '--abandon', (await listRuns(lab.home)).at(-1) ?? '');
@@ -130,7 +131,7 @@ test('a half-done replacement is undone, and the former member returns with its 
   await shell(`rm -rf ${view(zk5).dataDirectory}/* ${view(zk5).configurationPath}`);
 });
 
-test('a rollback brings back the zoo.cfg that the command has removed', async () => {
+test('a rollback brings back the zoo.cfg that the command has removed', sweep, async () => {
   const file = view(zk1).configurationPath.slice(view(zk1).directory.length + 1);
   const stopped = await apply('--restart', zk1, '--while-stopped', `rm {directory}/${file}`);
   expect(stopped.status, stopped.err).toBe(4);

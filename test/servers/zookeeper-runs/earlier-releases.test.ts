@@ -25,7 +25,7 @@ import {
   scratchFolder,
   unpack,
 } from '../../shell/releases/samples.js';
-import { allCases, isSweep, long } from '../../support/all-cases.js';
+import { allCases, isSweep, long, cases } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
 import { temporaryLab } from '../../support/zookeeper/temporary-lab.js';
 
@@ -164,24 +164,28 @@ test.each(recoveries)(
   },
 );
 
-test.each(releases)('a plan file of %s is applied', long, async (release) => {
-  const home = scratchFolder();
-  const lab = await startLab(home);
-  expect(await waitServing(lab.cluster, before)).toEqual([]);
-  cpSync(samplePath(release, 'plans/plain-lab.json'), join(home, 'plan.json'));
-  const ended = await run(
-    home,
-    'apply',
-    join(home, 'plan.json'),
-    '--cluster',
-    lab.clusterFile,
-    '--yes',
-    '-o',
-    'json',
-  );
-  expect(ended.status, ended.err).toBe(0);
-  expect(reportSchema.parse(jsonOf(ended.out))).toMatchObject({
-    status: 'finished',
-    verifiedWrites: { lost: 0 },
-  });
-});
+test.each(cases(releases.slice(0, 1), releases.slice(1)))(
+  'a plan file of %s is applied',
+  long,
+  async (release) => {
+    const home = scratchFolder();
+    const lab = await startLab(home);
+    expect(await waitServing(lab.cluster, before)).toEqual([]);
+    cpSync(samplePath(release, 'plans/plain-lab.json'), join(home, 'plan.json'));
+    const ended = await run(
+      home,
+      'apply',
+      join(home, 'plan.json'),
+      '--cluster',
+      lab.clusterFile,
+      '--yes',
+      '-o',
+      'json',
+    );
+    expect(ended.status, ended.err).toBe(0);
+    expect(reportSchema.parse(jsonOf(ended.out))).toMatchObject({
+      status: 'finished',
+      verifiedWrites: { lost: 0 },
+    });
+  },
+);

@@ -8,6 +8,7 @@ import { orderServer, waitServing } from '../../../src/lab/processes/lab.js';
 import { type ClusterStatus, statusSchema } from '../../../src/output/status/status-schema.js';
 import { hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { localTransport } from '../../../src/remote/local.js';
+import { sweep } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { never } from '../../support/zookeeper/temporary-lab.js';
@@ -96,7 +97,7 @@ test('a plan restarts it first', async () => {
   await survivesKillOfLeader(1);
 });
 
-test('an upgrade restarts it first', async () => {
+test('an upgrade restarts it first', sweep, async () => {
   await begin(three);
   await offerVersions(lab.lab.directory, [await distributionFor('3.5.10')]);
   await closePorts(zk3);
@@ -106,7 +107,7 @@ test('an upgrade restarts it first', async () => {
   await survivesKillOfLeader(1);
 });
 
-test('two of five restart in turn', async () => {
+test('two of five restart in turn', sweep, async () => {
   await begin([...three, '10.0.0.4', '10.0.0.5']);
   expect(await closePorts('10.0.0.4', '10.0.0.5')).toEqual(['election-port-closed', 'election-port-closed']);
   await apply('--restart', zk3);

@@ -15,6 +15,7 @@ import {
 } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { dialAddress } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { reportSchema } from '../../../src/output/report/report.js';
+import { sweep } from '../../support/all-cases.js';
 import { begin, run } from '../../support/commands/command.js';
 import { type KerberosRealm, startRealm } from '../../support/network/kerberos-realm.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
@@ -110,23 +111,23 @@ describe.each([
   });
 
   if (!reconfig)
-    test('a member is rebuilt with a seed: its host is on the list', async () => {
+    test('a member is rebuilt with a seed: its host is on the list', sweep, async () => {
       const end = await run(lab.home, ...(await lab.plan('--rebuild', '10.0.0.1')), '-o', 'json');
       expect(end.status, end.err).toBe(0);
       expect(end.err).toContain('started a second server');
     });
 
-  test('an observer is added', async () => {
+  test('an observer is added', sweep, async () => {
     await apply('--add-observer', observer);
   });
 
   if (!reconfig)
-    test('the observer, which has all data, replaces a member', async () => {
+    test('the observer, which has all data, replaces a member', sweep, async () => {
       await apply('--replace', `10.0.0.1=${observer}`);
     });
 
   if (reconfig)
-    test('a member that was removed returns by a rollback', async () => {
+    test('a member that was removed returns by a rollback', sweep, async () => {
       const running = begin(lab.home, await lab.plan('--replace', `10.0.0.1=${another}`));
       await running.says('stop 10.0.0.1');
       running.child.kill('SIGKILL');
@@ -143,7 +144,7 @@ describe.each([
     });
 
   if (reconfig)
-    test('a member that is down is replaced', async () => {
+    test('a member that is down is replaced', sweep, async () => {
       await orderServer(lab.lab.directory, 'kill', '10.0.0.3');
       const applies = await lab.plan('--replace', `10.0.0.3=${last}`);
       // The two members that are left restart one after the other.

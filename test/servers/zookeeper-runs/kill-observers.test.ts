@@ -3,7 +3,7 @@
 
 import { afterEach, expect, test } from 'vitest';
 import { orderServer, waitServing } from '../../../src/lab/processes/lab.js';
-import { cases } from '../../support/all-cases.js';
+import { cases, isSweep } from '../../support/all-cases.js';
 import { beginKilled, run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { rolesIn } from '../../support/zookeeper/observer.js';
@@ -60,7 +60,7 @@ test.each(cases(['restart'], ['reconfigure']))(
     const reconfig = method === 'reconfigure';
     lab = await testLab(members, [first, second], null, 300, { observers, reconfig, idPolicy: 'explicit' });
     expect(await waitServing(lab.lab.cluster, [first])).toEqual([]);
-    for (const { options, dies, by, after } of changesBy(method)) {
+    for (const { options, dies, by, after } of changesBy(method).slice(0, isSweep ? undefined : 2)) {
       const name = `${options.join(' ')}, ${by}`;
       const death = await beginKilled(lab.home, { begins: dies }, await lab.plan(...options)).end;
       expect(death.signal, `${name}: ${death.err}`).toBe('SIGKILL');

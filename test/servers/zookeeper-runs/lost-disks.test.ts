@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { reportSchema, type RunReport } from '../../../src/output/report/report.js';
 import { type HostView, hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { localTransport } from '../../../src/remote/local.js';
+import { sweep } from '../../support/all-cases.js';
 import { beginKilled, run } from '../../support/commands/command.js';
 import { typeOffered } from '../../support/commands/offered.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
@@ -76,51 +77,63 @@ describe('lost disks', () => {
     expect(await rolesIn(lab)).toContain(`9 ${observer} observer`);
   });
 
-  test('two members that were given up with the old server list are rebuilt by the printed command', async () => {
-    const { members: all } = await statusIn(lab);
-    const [old, ...staying] = all.filter(({ mode }) => mode === 'follower').map(({ address }) => address);
-    const change = [
-      'apply',
-      '--cluster',
-      lab.lab.clusterFile,
-      '--replace',
-      `${old}=${first}`,
-      '--yes',
-      '--no-backup',
-    ];
-    await beginKilled(lab.home, { begins: 'step-done install' }, change).end;
-    const lost = staying.slice(-2);
-    for (const address of lost) await on(address, ({ commands }) => commands.stop);
-    const report = await finishes(`succession resume --down ${lost.join(' --down ')}`);
-    await finishes(report.lost?.commands[0]?.command);
-    expect(await statusIn(lab)).toMatchObject({ failureTolerance: 2 });
-  });
+  test(
+    'two members that were given up with the old server list are rebuilt by the printed command',
+    sweep,
+    async () => {
+      const { members: all } = await statusIn(lab);
+      const [old, ...staying] = all.filter(({ mode }) => mode === 'follower').map(({ address }) => address);
+      const change = [
+        'apply',
+        '--cluster',
+        lab.lab.clusterFile,
+        '--replace',
+        `${old}=${first}`,
+        '--yes',
+        '--no-backup',
+      ];
+      await beginKilled(lab.home, { begins: 'step-done install' }, change).end;
+      const lost = staying.slice(-2);
+      for (const address of lost) await on(address, ({ commands }) => commands.stop);
+      const report = await finishes(`succession resume --down ${lost.join(' --down ')}`);
+      await finishes(report.lost?.commands[0]?.command);
+      expect(await statusIn(lab)).toMatchObject({ failureTolerance: 2 });
+    },
+  );
 
-  test('a run that leaves a stage out after a loss offers the repair, and its own report', async () => {
-    const followers = (await statusIn(lab)).members.filter(({ mode }) => mode === 'follower');
-    const [one, two, lost = ''] = followers.map(({ address }) => address);
-    const change = ['apply', '--cluster', lab.lab.clusterFile, '--rebuild', `${one},${two}`, '--no-backup'];
-    await beginKilled(lab.home, { begins: 'step-done install' }, [...change, '--yes']).end;
-    await on(lost, ({ commands }) => commands.stop);
-    const [repair, rest] = (await finishes(`succession resume --down ${lost}`)).lost?.commands ?? [];
-    await finishes(repair?.command);
-    await typeOffered(lab.home, rest?.command ?? '', 'show');
-  });
+  test(
+    'a run that leaves a stage out after a loss offers the repair, and its own report',
+    sweep,
+    async () => {
+      const followers = (await statusIn(lab)).members.filter(({ mode }) => mode === 'follower');
+      const [one, two, lost = ''] = followers.map(({ address }) => address);
+      const change = ['apply', '--cluster', lab.lab.clusterFile, '--rebuild', `${one},${two}`, '--no-backup'];
+      await beginKilled(lab.home, { begins: 'step-done install' }, [...change, '--yes']).end;
+      await on(lost, ({ commands }) => commands.stop);
+      const [repair, rest] = (await finishes(`succession resume --down ${lost}`)).lost?.commands ?? [];
+      await finishes(repair?.command);
+      await typeOffered(lab.home, rest?.command ?? '', 'show');
+    },
+  );
 
-  test('a member that runs but never joins is restarted, replaced and removed without a wait', async () => {
-    const apply = (change: string) =>
-      finishes(`succession apply --cluster ${lab.lab.clusterFile} --no-backup ${change}`);
-    const restarted = await breakLast();
-    const { dataDirectory } = hostView(lab.lab.cluster, restarted) ?? expect.fail(restarted);
-    await on(
-      restarted,
-      () => `cp ${dataDirectory}/version-2/currentEpoch ${dataDirectory}/version-2/acceptedEpoch`,
-    );
-    await apply(`--restart ${restarted}`);
-    await apply(`--replace ${await breakLast()}=${second}`);
-    const removed = await breakLast();
-    const { reached } = await apply(`--remove ${removed}`);
-    expect(reached.map(({ address }) => address)).not.toContain(removed);
-    expect(reached).toHaveLength(4);
-  });
+  test(
+    'a member that runs but never joins is restarted, replaced and removed without a wait',
+    sweep,
+    async () => {
+      const apply = (change: string) =>
+        finishes(`succession apply --cluster ${lab.lab.clusterFile} --no-backup ${change}`);
+      const restarted = await breakLast();
+      const { dataDirectory } = hostView(lab.lab.cluster, restarted) ?? expect.fail(restarted);
+      await on(
+        restarted,
+        () => `cp ${dataDirectory}/version-2/currentEpoch ${dataDirectory}/version-2/acceptedEpoch`,
+      );
+      await apply(`--restart ${restarted}`);
+      await apply(`--replace ${await breakLast()}=${second}`);
+      const removed = await breakLast();
+      const { reached } = await apply(`--remove ${removed}`);
+      expect(reached.map(({ address }) => address)).not.toContain(removed);
+      expect(reached).toHaveLength(4);
+    },
+  );
 });

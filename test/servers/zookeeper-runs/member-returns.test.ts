@@ -1,6 +1,6 @@
 // A member that crashes and returns with the old list can be unable to join beside a new member that is not in its
 // list.
-// @module-tag long
+// @module-tag sweep
 
 import { describe, expect, test } from 'vitest';
 import { orderServer } from '../../../src/lab/processes/lab.js';

@@ -9,6 +9,7 @@ import { withConnection } from '../../../src/clients/zookeeper/connection.js';
 import { clientReach } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { kazoo, startSessions } from '../../../tools/clients/sessions.js';
+import { sweep } from '../../support/all-cases.js';
 import { begin, run } from '../../support/commands/command.js';
 import { typeOffered } from '../../support/commands/offered.js';
 import { connectionStringOf } from '../../support/zookeeper/connection-string.js';
@@ -47,42 +48,55 @@ test('a majority of sessions that stays away stops the run, and a rollback bring
   await stranded.untilWriting();
 });
 
-test('a run that has stopped for such sessions explains its failure, and goes on as it offers', async () => {
-  await connect([former[2]], 10_000);
-  const stopped = await run(lab.home, ...(await lab.plan(...replaceOne)));
-  expect(stopped.status, stopped.err).toBe(4);
-  await typeOffered(lab.home, (await run(lab.home, 'show', '-o', 'markdown')).out, 'explain');
-  expect(stopped.err).toMatch(/succession resume \S+ --ignore clients$/m);
-  await typeOffered(lab.home, stopped.err, 'resume');
-});
+test(
+  'a run that has stopped for such sessions explains its failure, and goes on as it offers',
+  sweep,
+  async () => {
+    await connect([former[2]], 10_000);
+    const stopped = await run(lab.home, ...(await lab.plan(...replaceOne)));
+    expect(stopped.status, stopped.err).toBe(4);
+    await typeOffered(lab.home, (await run(lab.home, 'show', '-o', 'markdown')).out, 'explain');
+    expect(stopped.err).toMatch(/succession resume \S+ --ignore clients$/m);
+    await typeOffered(lab.home, stopped.err, 'resume');
+  },
+);
 
-test('with --ignore clients, a run goes on without its only client, and names that client', async () => {
-  const apply = await lab.plan(...replaceOne, '--replace', `${former[1]}=${fresh[1]}`);
-  // A client of this process, which does not connect again.
-  const member = serverReach(clientReach(lab.lab.cluster), former[1]);
-  const end = await withConnection(member, () =>
-    run(lab.home, ...apply, '--ignore', 'clients', '-o', 'json'),
-  );
-  expect(end.status, end.err).toBe(0);
-  expect(end.err).toMatch(/connected to 10\.0\.0\.2: 127\.0\.0\.1\. Change\s+their connection strings/);
-  const { tasks } = reportSchema.parse(JSON.parse(end.out));
-  const clients = [{ address: '127.0.0.1', connections: 1 }];
-  expect(tasks.find(({ id }) => id === 'end.clients')?.outputs.formerClients).toEqual([
-    { member: former[1], clients, connections: 1, lost: ['127.0.0.1'] },
-    { member: former[2], clients: [], connections: 0, lost: [] },
-  ]);
-});
+test(
+  'with --ignore clients, a run goes on without its only client, and names that client',
+  sweep,
+  async () => {
+    const apply = await lab.plan(...replaceOne, '--replace', `${former[1]}=${fresh[1]}`);
+    // A client of this process, which does not connect again.
+    const member = serverReach(clientReach(lab.lab.cluster), former[1]);
+    const end = await withConnection(member, () =>
+      run(lab.home, ...apply, '--ignore', 'clients', '-o', 'json'),
+    );
+    expect(end.status, end.err).toBe(0);
+    expect(end.err).toMatch(/connected to 10\.0\.0\.2: 127\.0\.0\.1\. Change\s+their connection strings/);
+    const { tasks } = reportSchema.parse(JSON.parse(end.out));
+    const clients = [{ address: '127.0.0.1', connections: 1 }];
+    expect(tasks.find(({ id }) => id === 'end.clients')?.outputs.formerClients).toEqual([
+      { member: former[1], clients, connections: 1, lost: ['127.0.0.1'] },
+      { member: former[2], clients: [], connections: 0, lost: [] },
+    ]);
+  },
+);
 
-test('a minority is a warning in the terminal and in the report, which also names short timeouts', async () => {
-  await connect([former[2]], 1500);
-  await connect(former, 10_000, 10_000);
-  const end = await run(lab.home, ...(await lab.plan(...replaceOne)));
-  expect(end.status, end.err).toBe(0);
-  const [err, out] = [end.err, end.out].map((printed) => printed.replaceAll(/\s+/g, ' '));
-  expect(err).toContain('1 of 3 client connections did not come back after stage 1');
-  expect(out).toContain('1 of 3 client sessions did not survive, from 127.0.0.1');
-  for (const text of [err, out]) expect(text).toMatch(/1 session can expire.*1 of 127\.0\.0\.1 with 1\.5 s/);
-});
+test(
+  'a minority is a warning in the terminal and in the report, which also names short timeouts',
+  sweep,
+  async () => {
+    await connect([former[2]], 1500);
+    await connect(former, 10_000, 10_000);
+    const end = await run(lab.home, ...(await lab.plan(...replaceOne)));
+    expect(end.status, end.err).toBe(0);
+    const [err, out] = [end.err, end.out].map((printed) => printed.replaceAll(/\s+/g, ' '));
+    expect(err).toContain('1 of 3 client connections did not come back after stage 1');
+    expect(out).toContain('1 of 3 client sessions did not survive, from 127.0.0.1');
+    for (const text of [err, out])
+      expect(text).toMatch(/1 session can expire.*1 of 127\.0\.0\.1 with 1\.5 s/);
+  },
+);
 
 test('the report has the sessions that kazoo has lost, although all clients are connected again', async () => {
   const [follower] = former;
@@ -112,7 +126,7 @@ test('before the only known member restarts, a script is warned and runs on', as
   );
 });
 
-test('before the only known member restarts, a hook gets the string that lasts', async () => {
+test('before the only known member restarts, a hook gets the string that lasts', sweep, async () => {
   const said = join(lab.home, 'said');
   appendFileSync(
     lab.lab.clusterFile,
@@ -126,26 +140,30 @@ test('before the only known member restarts, a hook gets the string that lasts',
   expect(readFileSync(said, 'utf8')).toMatch(/^handover (\S+?,){4}\S+\nend (\S+?,){2}\S+\n$/);
 });
 
-test('in the second of two runs, an operator who attends it is asked before the only known member restarts', async () => {
-  await connect(former, 10_000);
-  const options = { home: lab.home, cluster: lab.lab.clusterFile, askAboutClients: true };
-  const questions: string[] = [];
-  const operator: Operator = {
-    confirm: () => true,
-    approve: ({ about }) => questions.push(about.join(' ')) > 0,
-  };
-  expect((await applyChange({ ...options, replace: [`${former[0]}=${fresh[0]}`] }, operator)).kind).toBe(
-    'finished',
-  );
-  expect(questions).toEqual([]);
-  expect((await applyChange({ ...options, replace: [`${former[2]}=${fresh[2]}`] }, operator)).kind).toBe(
-    'finished',
-  );
-  expect(questions).toHaveLength(1);
-  expect(questions[0]).toContain(`restarts ${former[1]}`);
-});
+test(
+  'in the second of two runs, an operator who attends it is asked before the only known member restarts',
+  sweep,
+  async () => {
+    await connect(former, 10_000);
+    const options = { home: lab.home, cluster: lab.lab.clusterFile, askAboutClients: true };
+    const questions: string[] = [];
+    const operator: Operator = {
+      confirm: () => true,
+      approve: ({ about }) => questions.push(about.join(' ')) > 0,
+    };
+    expect((await applyChange({ ...options, replace: [`${former[0]}=${fresh[0]}`] }, operator)).kind).toBe(
+      'finished',
+    );
+    expect(questions).toEqual([]);
+    expect((await applyChange({ ...options, replace: [`${former[2]}=${fresh[2]}`] }, operator)).kind).toBe(
+      'finished',
+    );
+    expect(questions).toHaveLength(1);
+    expect(questions[0]).toContain(`restarts ${former[1]}`);
+  },
+);
 
-test('the hook of the cluster file takes the place of the operator', async () => {
+test('the hook of the cluster file takes the place of the operator', sweep, async () => {
   const said = join(lab.home, 'said');
   appendFileSync(
     lab.lab.clusterFile,

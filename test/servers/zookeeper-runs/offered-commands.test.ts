@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { listRuns } from '../../../src/engine/journal/run-folder.js';
 import { statusSchema } from '../../../src/output/status/status-schema.js';
+import { cases, sweep } from '../../support/all-cases.js';
 import { begin, beginKilled, run } from '../../support/commands/command.js';
 import { offeredIn, typeOffered } from '../../support/commands/offered.js';
 import { finishedReport, losingLab } from '../../support/zookeeper/lost-quorum.js';
@@ -76,7 +77,7 @@ test('without a quorum, the start that status names first brings all data back',
   await lab.expectNodes(['zk2', 'zk3'], '/before', 10);
 });
 
-test('a run whose lock was released elsewhere offers status, and goes on by force', async () => {
+test('a run whose lock was released elsewhere offers status, and goes on by force', sweep, async () => {
   const lab = await losingLab(members);
   const change = ['apply', '--cluster', lab.lab.clusterFile, '--restart', '--yes', '--no-backup'];
   await beginKilled(lab.home, { begins: 'step-done restart' }, change).end;
@@ -89,10 +90,9 @@ test('a run whose lock was released elsewhere offers status, and goes on by forc
   finishedReport(await typeOffered(lab.home, refused.err, 'resume', '-o', 'json'));
 });
 
-test.each([
-  ['resume --down', ['resume', '--down', 'zk1', '--yes']],
-  ['its end', ['runs', '--abandon']],
-])('a rebuild that is left as a seed by %s is repeated with the printed command', async (_, words) => {
+test.each(
+  cases([['resume --down', ['resume', '--down', 'zk1', '--yes']]], [['its end', ['runs', '--abandon']]]),
+)('a rebuild that is left as a seed by %s is repeated with the printed command', async (_, words) => {
   const lab = await losingLab(members);
   await lab.write('zk2', '/before', 10);
   await lab.emptyDisks('zk1');

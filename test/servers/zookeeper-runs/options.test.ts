@@ -9,6 +9,7 @@ import { readJournal } from '../../../src/engine/journal/read-journal.js';
 import { listRuns, runFolder } from '../../../src/engine/journal/run-folder.js';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
+import { sweep } from '../../support/all-cases.js';
 import { beginKilled, run } from '../../support/commands/command.js';
 import { listening } from '../../support/network/local-servers.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
@@ -80,7 +81,7 @@ test('a resumed run makes no backup, and notifies the same recipients', async ()
   }
 });
 
-test('a resumed rehearsal has the same clients', async () => {
+test('a resumed rehearsal has the same clients', sweep, async () => {
   const change = ['--platform', 'zookeeper', '--ensemble', '1:a,2:b,3:c', '--restart', 'a'];
   const folder = await killedAtStart(
     'rehearse',

@@ -11,6 +11,7 @@ import { waitServing } from '../../../src/lab/processes/lab.js';
 import { clientReach, hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../../src/remote/local.js';
+import { sweep } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { never } from '../../support/zookeeper/temporary-lab.js';
@@ -82,7 +83,7 @@ test('a follower is rebuilt, and no other change begins before that', async () =
   await expectRepair('--rebuild', zk1);
 });
 
-test('a follower is replaced', async () => {
+test('a follower is replaced', sweep, async () => {
   await startWithEmptyFollower(zk1);
   await expectRepair('--replace', `${zk1}=${before}`);
 });

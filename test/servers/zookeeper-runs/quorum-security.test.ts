@@ -12,6 +12,7 @@ import { transportFor } from '../../../src/servers/connections/transport-for.js'
 import { dialAddress } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { observeHost } from '../../../src/platforms/zookeeper/observe/observe-host.js';
 import { settingsIn } from '../../../src/servers/zoo-cfg/properties.js';
+import { sweep } from '../../support/all-cases.js';
 import { beginKilled, type CommandEnd, run } from '../../support/commands/command.js';
 import { certificatesIn } from '../../support/network/certificates.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
@@ -153,23 +154,36 @@ test(
   },
 );
 
+test('one command turns on SASL, and one turns it off', { timeout }, async () => {
+  expectFinished(await run(place.home, ...apply('quorum.auth.serverRequireSasl=true')), 3);
+  expectKeysOn('quorum.auth.enableSasl', 'quorum.auth.learnerRequireSasl', 'quorum.auth.serverRequireSasl');
+  for (const member of members)
+    expect(logOf(member)).toContain('Successfully completed the authentication using SASL');
+  expectFinished(await run(place.home, ...apply('quorum.auth.enableSasl=false')), 3);
+  expectKeysOn();
+});
+
 test('one command turns on TLS', { timeout }, async () => {
   expectFinished(await run(place.home, ...apply(...tlsOn)), 3);
   expectKeysOn('sslQuorum');
   for (const member of members) expect(logOf(member)).toContain('Creating TLS-only quorum server socket');
 });
 
-test('one command turns off TLS, and resumes after kill -9 in its second stage', { timeout }, async () => {
-  const killed = await beginKilled(place.home, { begins: 'stage-done' }, apply('sslQuorum=false')).end;
-  expect(killed.signal, killed.err).toBe('SIGKILL');
-  expect((await beginKilled(place.home, { begins: 'step-acted' }, ['resume']).end).signal).toBe('SIGKILL');
-  expectFinished(await run(place.home, 'resume', '-o', 'json'), 3);
-  expectKeysOn();
-});
+test(
+  'one command turns off TLS, and resumes after kill -9 in its second stage',
+  { ...sweep, timeout },
+  async () => {
+    const killed = await beginKilled(place.home, { begins: 'stage-done' }, apply('sslQuorum=false')).end;
+    expect(killed.signal, killed.err).toBe('SIGKILL');
+    expect((await beginKilled(place.home, { begins: 'step-acted' }, ['resume']).end).signal).toBe('SIGKILL');
+    expectFinished(await run(place.home, 'resume', '-o', 'json'), 3);
+    expectKeysOn();
+  },
+);
 
 test(
   'a rollback returns to the stage before, and the opposite command needs only one stage',
-  { timeout },
+  { ...sweep, timeout },
   async () => {
     await beginKilled(place.home, { begins: 'stage-done' }, apply('sslQuorum=true')).end;
     await beginKilled(place.home, { begins: 'step-acted' }, ['resume']).end;
@@ -180,18 +194,9 @@ test(
   },
 );
 
-test('one command turns on SASL, and one turns it off', { timeout }, async () => {
-  expectFinished(await run(place.home, ...apply('quorum.auth.serverRequireSasl=true')), 3);
-  expectKeysOn('quorum.auth.enableSasl', 'quorum.auth.learnerRequireSasl', 'quorum.auth.serverRequireSasl');
-  for (const member of members)
-    expect(logOf(member)).toContain('Successfully completed the authentication using SASL');
-  expectFinished(await run(place.home, ...apply('quorum.auth.enableSasl=false')), 3);
-  expectKeysOn();
-});
-
 test(
   'a run reports the value that the servers have, and stops if something has overwritten it',
-  { timeout },
+  { ...sweep, timeout },
   async () => {
     await expectRefusal(apply('minSessionTimeout=90000'), 'would be above maxSessionTimeout');
     const end = await run(place.home, ...apply('maxClientCnxns=70'));

@@ -60,7 +60,7 @@ async function rebuildWithKill(lab: TestLab, member: string): Promise<string> {
   return end.err;
 }
 
-test.each(cases(kinds.slice(0, allCases ? 3 : 1), kinds.slice(3)))(
+test.each(cases(kinds.slice(0, allCases ? 2 : 1), kinds.slice(2)))(
   'a follower is rebuilt with the copied data, also if the run is killed while they are copied: %j',
   async ({ version, reconfig }) => {
     const lab = await testLab(members, [], version, 300, { reconfig });
@@ -110,7 +110,7 @@ test('with reconfiguration, a dead member copies the data as an observer before 
   }
 });
 
-test.each(['rollback', 'abandon'])('%s removes the second server', long, async (way) => {
+test.each(cases(['abandon'], ['rollback']))('%s removes the second server', long, async (way) => {
   const lab = await testLab(members, []);
   try {
     const follower = await followerOf(lab);

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { statusSchema } from '../../../src/output/status/status-schema.js';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { orderServer } from '../../../src/lab/processes/lab.js';
-import { long } from '../../support/all-cases.js';
+import { long, sweep } from '../../support/all-cases.js';
 import { begin, type CommandEnd, run } from '../../support/commands/command.js';
 import { runKilled } from '../../support/commands/run-killed.js';
 
@@ -73,7 +73,7 @@ const three = '1:zk1,2:zk2,3:zk3';
 
 test(
   'a rehearsal replaces a follower and the leader under load; no other member restarts, no write is lost',
-  long,
+  sweep,
   async () => {
     const change = ['--replace', 'zk1=zk4', '--replace', 'zk3=zk5'];
     const args = ['--platform', 'zookeeper', '--ensemble', three, ...change, '--reconfig', '--tick', '200'];

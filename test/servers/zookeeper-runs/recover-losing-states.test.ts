@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { statusSchema } from '../../../src/output/status/status-schema.js';
 import { renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
-import { cases } from '../../support/all-cases.js';
+import { cases, sweep } from '../../support/all-cases.js';
 import { finishedReport, losingLab } from '../../support/zookeeper/lost-quorum.js';
 
 const three = ['zk1', 'zk2', 'zk3'];
@@ -30,7 +30,7 @@ test.each(cases([3], [1]))('two empty members, and a survivor with epoch %i', as
   await lab.expectNodes(three, '/before', 100);
 });
 
-test('two empty members, and a survivor that stalls', async () => {
+test('two empty members, and a survivor that stalls', sweep, async () => {
   const lab = await losingLab(three);
   await lab.write('zk3', '/before', 100);
   await lab.emptyDisks('zk1', 'zk2');
@@ -116,7 +116,7 @@ test('empty members have reached a higher epoch and have stopped: the operator m
   await lab.expectNodes(three, '/before', 100);
 });
 
-test('a member with only a higher acceptedEpoch is no finding', async () => {
+test('a member with only a higher acceptedEpoch is no finding', sweep, async () => {
   const lab = await losingLab(three);
   await lab.write('zk1', '/before', 10);
   await lab.order('kill', 'zk1');
@@ -140,7 +140,7 @@ test('a member with only a higher acceptedEpoch is no finding', async () => {
   await lab.expectNodes(three, '/before', 10);
 });
 
-test('a standalone server is named as one of three, and the other two are empty', async () => {
+test('a standalone server is named as one of three, and the other two are empty', sweep, async () => {
   const lab = await losingLab(['zk3'], ['zk1', 'zk2']);
   await lab.write('zk3', '/before', 100);
   const ensemble = [
@@ -185,7 +185,7 @@ async function restartLeader(lab: Lab, members: readonly string[]): Promise<void
   await lab.serving(...members);
 }
 
-test('a lost disk with a higher epoch returns at its address, and the leader restarts', async () => {
+test('a lost disk with a higher epoch returns at its address, and the leader restarts', sweep, async () => {
   const lab = await withOutdatedSurvivor([]);
   const [disk, saved] = [join(lab.dataOf('zk1'), 'version-2'), join(lab.home, 'lost-disk')];
   cpSync(disk, saved, { recursive: true });

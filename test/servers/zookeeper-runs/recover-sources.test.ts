@@ -24,6 +24,7 @@ import { recoverySchema } from '../../../src/planner/recovery/recovery.js';
 import { adler32 } from '../../../src/servers/disk/formats/adler32.js';
 import { viewOf } from '../../../src/platforms/zookeeper/tasks/backup/backup-task.js';
 import { renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
+import { sweep } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
 import { finishedReport, losingLab } from '../../support/zookeeper/lost-quorum.js';
 
@@ -129,54 +130,63 @@ test('an intact disk wins against one with a hole, a damaged source needs a cons
   expect(existsSync(kept)).toBe(true);
 });
 
-test('later transactions of a damaged disk are named before they are given up, and missing logs are found', async () => {
-  const lab = await labWith(['snapCount=150']);
-  await lab.write('zk1', '/before', 100);
-  await lab.order('kill', 'zk2');
-  await lab.serving('zk1', 'zk3');
-  await lab.write('zk1', '/later', 500);
-  await lab.order('kill', ...members);
-  await lab.lose('zk3');
-  const folder = join(lab.home, 'saved');
-  cpSync(lab.snapshotsOf('zk1'), folder, { recursive: true });
-  for (const snapshot of lab.filesOf('zk1', 'snapshot').slice(1)) rmSync(snapshot);
-  rmSync(lab.filesOf('zk1', 'log').at(-2) ?? '');
-  const plan = await lab.command('recover', '--dry-run');
-  expect(oneLine(plan.out), plan.err).toMatch(
-    /from the disk of zk2.*Its transactions after 0x\w+, up to 0x\w+, are given up/,
-  );
-  expect(await lab.refused('--from-folder', lab.snapshotsOf('zk1'))).toMatch(
-    /the transactions 0x\w+ to 0x\w+ are missing/,
-  );
+test(
+  'later transactions of a damaged disk are named before they are given up, and missing logs are found',
+  sweep,
+  async () => {
+    const lab = await labWith(['snapCount=150']);
+    await lab.write('zk1', '/before', 100);
+    await lab.order('kill', 'zk2');
+    await lab.serving('zk1', 'zk3');
+    await lab.write('zk1', '/later', 500);
+    await lab.order('kill', ...members);
+    await lab.lose('zk3');
+    const folder = join(lab.home, 'saved');
+    cpSync(lab.snapshotsOf('zk1'), folder, { recursive: true });
+    for (const snapshot of lab.filesOf('zk1', 'snapshot').slice(1)) rmSync(snapshot);
+    rmSync(lab.filesOf('zk1', 'log').at(-2) ?? '');
+    const plan = await lab.command('recover', '--dry-run');
+    expect(oneLine(plan.out), plan.err).toMatch(
+      /from the disk of zk2.*Its transactions after 0x\w+, up to 0x\w+, are given up/,
+    );
+    expect(await lab.refused('--from-folder', lab.snapshotsOf('zk1'))).toMatch(
+      /the transactions 0x\w+ to 0x\w+ are missing/,
+    );
 
-  for (const name of readdirSync(folder).filter((one) => one.startsWith('log.'))) rmSync(join(folder, name));
-  expect(await lab.refused('--from-folder', folder)).toMatch(/no transaction log.*can have parts of them/);
-  rmSync(lab.filesOf('zk1', 'log')[0] ?? '');
-  expect(await lab.deepStatus()).toMatch(/damaged-data.*zk1.*the transactions before 0x\w+ are missing/);
-});
+    for (const name of readdirSync(folder).filter((one) => one.startsWith('log.')))
+      rmSync(join(folder, name));
+    expect(await lab.refused('--from-folder', folder)).toMatch(/no transaction log.*can have parts of them/);
+    rmSync(lab.filesOf('zk1', 'log')[0] ?? '');
+    expect(await lab.deepStatus()).toMatch(/damaged-data.*zk1.*the transactions before 0x\w+ are missing/);
+  },
+);
 
-test('cut compressed snapshots are passed over, in a recovery and in the backup of a run', async () => {
-  const lab = await labWith(['snapCount=150', 'snapshot.compression.method=gz']);
-  const cutTwo = (member: string): void => {
-    for (const snapshot of lab.filesOf(member, 'snapshot').slice(-2)) truncateSync(snapshot, 200);
-  };
-  await lab.write('zk1', '/before', 600);
-  await lab.order('kill', ...members);
-  await lab.start(...members);
-  await lab.write('zk1', '/later', 1);
-  cutTwo('zk1');
-  const change = finishedReport(await lab.command('apply', '--restart', 'zk2', '--yes', '-o', 'json'));
-  await lab.order('kill', ...members);
-  await lab.lose('zk2', 'zk3');
-  expect((await lab.planned('--from-backup', change.run, '--from-disk', 'zk1')).source.integrity?.kind).toBe(
-    'whole',
-  );
-  cutTwo('zk1');
-  await lab.recover();
-  await lab.expectNodes(members, '/before', 600);
-});
+test(
+  'cut compressed snapshots are passed over, in a recovery and in the backup of a run',
+  sweep,
+  async () => {
+    const lab = await labWith(['snapCount=150', 'snapshot.compression.method=gz']);
+    const cutTwo = (member: string): void => {
+      for (const snapshot of lab.filesOf(member, 'snapshot').slice(-2)) truncateSync(snapshot, 200);
+    };
+    await lab.write('zk1', '/before', 600);
+    await lab.order('kill', ...members);
+    await lab.start(...members);
+    await lab.write('zk1', '/later', 1);
+    cutTwo('zk1');
+    const change = finishedReport(await lab.command('apply', '--restart', 'zk2', '--yes', '-o', 'json'));
+    await lab.order('kill', ...members);
+    await lab.lose('zk2', 'zk3');
+    expect(
+      (await lab.planned('--from-backup', change.run, '--from-disk', 'zk1')).source.integrity?.kind,
+    ).toBe('whole');
+    cutTwo('zk1');
+    await lab.recover();
+    await lab.expectNodes(members, '/before', 600);
+  },
+);
 
-test('logs alone from a later epoch never win against a disk with its snapshot', async () => {
+test('logs alone from a later epoch never win against a disk with its snapshot', sweep, async () => {
   const lab = await labWith(['dataLogDir'], '3.4');
   await lab.write('zk1', '/before', 300);
   await lab.elect(1, ...members);

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { listRuns, readableRun, runFolder } from '../../../src/engine/journal/run-folder.js';
 import { renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
+import { sweep } from '../../support/all-cases.js';
 import { beginKilled, run } from '../../support/commands/command.js';
 import { finishedReport, losingLab } from '../../support/zookeeper/lost-quorum.js';
 
@@ -72,7 +73,7 @@ test('a rollback ends a recovery before its first stop, and later names another 
   expect(await statusOf(lab, late)).toBe('abandoned');
 });
 
-test('a recovery that finds a quorum again offers its rollback, which works', async () => {
+test('a recovery that finds a quorum again offers its rollback, which works', sweep, async () => {
   const lab = await withTwoLost();
   const name = await killedAt(lab, 'task-done claim-hosts', 'recover');
   await lab.order('start', 'zk1', 'zk2');
@@ -105,7 +106,7 @@ test('a second operator is refused, and can take over a dead recovery, which the
   await lab.expectNodes(after, '/after', 1);
 });
 
-test('a new host with data is refused, and a failed start leads on with resume', async () => {
+test('a new host with data is refused, and a failed start leads on with resume', sweep, async () => {
   const lab = await withTwoLost();
   const leftover = join(lab.dataOf('zk4'), 'version-2');
   mkdirSync(leftover);
@@ -142,16 +143,20 @@ test('resume starts a server again that has ended after its start', async () => 
   await lab.expectNodes(after, '/before', 100);
 });
 
-test('the same command replaces an unfinished recovery whose server list is known already', async () => {
-  const lab = await withTwoLost();
-  await killedAt(lab, 'task-done replace-data', 'recover', ...twoLost);
-  // A cluster file without ids gets these members from the hosts.
-  const { cluster, clusterFile } = lab.lab;
-  const ensemble = ['zk4', 'zk5', 'zk3'].map((address, index) => ({ id: index + 1, address }));
-  const hosts = cluster.hosts.filter(({ address }) => after.includes(address));
-  const gone = cluster.hosts.filter((host) => !hosts.includes(host)).map(({ standIn = '' }) => standIn);
-  writeFileSync(clusterFile, renderClusterFile({ ...cluster, ensemble, hosts }));
-  const report = await lab.recover('--gone', gone.join(), '--replace', `${gone[0]}=zk4,${gone[1]}=zk5`);
-  expect(report.reached).toEqual(ensemble);
-  await lab.expectNodes(after, '/before', 100);
-});
+test(
+  'the same command replaces an unfinished recovery whose server list is known already',
+  sweep,
+  async () => {
+    const lab = await withTwoLost();
+    await killedAt(lab, 'task-done replace-data', 'recover', ...twoLost);
+    // A cluster file without ids gets these members from the hosts.
+    const { cluster, clusterFile } = lab.lab;
+    const ensemble = ['zk4', 'zk5', 'zk3'].map((address, index) => ({ id: index + 1, address }));
+    const hosts = cluster.hosts.filter(({ address }) => after.includes(address));
+    const gone = cluster.hosts.filter((host) => !hosts.includes(host)).map(({ standIn = '' }) => standIn);
+    writeFileSync(clusterFile, renderClusterFile({ ...cluster, ensemble, hosts }));
+    const report = await lab.recover('--gone', gone.join(), '--replace', `${gone[0]}=zk4,${gone[1]}=zk5`);
+    expect(report.reached).toEqual(ensemble);
+    await lab.expectNodes(after, '/before', 100);
+  },
+);

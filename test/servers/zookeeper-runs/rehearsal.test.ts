@@ -11,6 +11,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { sortedEnsemble } from '../../../src/model/ensemble.js';
 import { begin, run } from '../../support/commands/command.js';
+import { cases } from '../../support/all-cases.js';
 
 const execute = promisify(execFile);
 let home: string;
@@ -121,7 +122,7 @@ describe('rehearse', () => {
     ['from one to three', ['--platform', 'zookeeper', '--ensemble', '1:zk1', '--add', 'zk2', '--add', 'zk3']],
   ];
   // The first changes every member.
-  test.each(kinds)('%s', async (_name, change) => {
+  test.each(cases(kinds.slice(0, 1), kinds.slice(1)))('%s', async (_name, change) => {
     const end = await run(home, 'rehearse', ...change, '--tick', '300', '-o', 'json');
     expect(end.status, end.err).toBe(0);
     checkReport(end.out, null);

@@ -9,7 +9,7 @@ import { zookeeperLock } from '../../../src/servers/nodes/cluster-lock.js';
 import { clientReach } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { observeHost } from '../../../src/platforms/zookeeper/observe/observe-host.js';
 import { transportFor } from '../../../src/servers/connections/transport-for.js';
-import { long } from '../../support/all-cases.js';
+import { long, sweep } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { addObserver, zooCfgOf } from '../../support/zookeeper/observer.js';
@@ -67,7 +67,7 @@ test('a command restarts all members, the leader last, and loses no write', asyn
   }
 });
 
-test('five members restart with one election, and a failure is tolerated all the time', long, async () => {
+test('five members restart with one election, and a failure is tolerated all the time', sweep, async () => {
   const five = ['--platform', 'zookeeper', '--current', 'zk1,zk2,zk3,zk4,zk5', '--tick', '1000'];
   const end = await run(lab.home, 'rehearse', ...five, '--restart', '-o', 'json');
   expect(end.status, end.err).toBe(0);

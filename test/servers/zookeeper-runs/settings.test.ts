@@ -9,6 +9,7 @@ import { type Connection, withConnection } from '../../../src/clients/zookeeper/
 import { waitServing } from '../../../src/lab/processes/lab.js';
 import { clientReach, hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { localTransport } from '../../../src/remote/local.js';
+import { cases } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { never } from '../../support/zookeeper/temporary-lab.js';
@@ -49,10 +50,12 @@ function asClient(work: (connection: Connection) => Promise<unknown>): Promise<u
   return withConnection({ ...serverReach(clientReach(place.lab.cluster), first), signal: never }, work);
 }
 
-test.each([
-  ['observerMasterPort=2191', 'datadir.autocreate=false', 'readonlymode.enabled=true'],
-  ['localSessionsEnabled=true', 'localSessionsUpgradingEnabled=true', '4lw.commands.whitelist=srvr'],
-])('status and a rebuild work with %s, %s and %s', async (...lines) => {
+test.each(
+  cases(
+    [['observerMasterPort=2191', 'datadir.autocreate=false', 'readonlymode.enabled=true']],
+    [['localSessionsEnabled=true', 'localSessionsUpgradingEnabled=true', '4lw.commands.whitelist=srvr']],
+  ),
+)('status and a rebuild work with %s, %s and %s', async (...lines) => {
   await startWith(...lines);
   const status = await cli('status');
   expect(status.status, status.out).toBe(0);

@@ -13,7 +13,7 @@ import { transportFor } from '../../../src/servers/connections/transport-for.js'
 import { trialTasks } from '../../../src/platforms/zookeeper/tasks/trial-task.js';
 import { renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
-import { cases, long } from '../../support/all-cases.js';
+import { cases, long, sweep } from '../../support/all-cases.js';
 import { begin, beginKilled, type CommandEnd, run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { statusIn } from '../../support/zookeeper/observer.js';
@@ -112,12 +112,12 @@ test('init accepts it, and it grows with all its data, but only with consent', a
 });
 
 describe('further cases', long, () => {
-  test.each(cases(['3.4.8'], ['3.5.9', '3.9.5']))('version %s, without tickTime', async (version) => {
+  test.each(['3.4.8', '3.5.9', '3.9.5'])('version %s, without tickTime', sweep, async (version) => {
     await startStandalone(version, '');
     await expectFinished(await run(lab.home, ...grow()), zk1, zk2, zk3);
   });
 
-  test('one server line with localhost, and no myid', async () => {
+  test('one server line with localhost, and no myid', sweep, async () => {
     await startStandalone(null, 'tickTime=300\nserver.1=localhost:2888:3888\n');
     await expectFinished(await run(lab.home, ...grow()), zk1, zk2, zk3);
     expect(configurationOf(zk1)).not.toContain('localhost');
@@ -136,7 +136,7 @@ describe('further cases', long, () => {
     await expectFinished(await run(lab.home, 'show', name, '-o', 'json'), zk1, zk2, zk3);
   });
 
-  test('a restart leaves its file as it is, and members can be added one by one', async () => {
+  test('a restart leaves its file as it is, and members can be added one by one', sweep, async () => {
     await startStandalone(null);
     await expectFinished(await run(lab.home, ...apply('--restart', ...consent)), zk1);
     expect(configurationOf(zk1)).toBe(kafkaFile(zk1, 'tickTime=300\n'));
@@ -147,7 +147,7 @@ describe('further cases', long, () => {
     await expectFinished(await run(lab.home, ...apply('--add', zk3, ...consent)), zk1, zk2, zk3);
   });
 
-  test('a replacement with a spare host', async () => {
+  test('a replacement with a spare host', sweep, async () => {
     await startStandalone(null);
     const refused = await run(lab.home, ...apply('--replace', `${zk1}=${zk2}`, ...consent));
     expect(refused.status).toBe(3);
@@ -155,41 +155,49 @@ describe('further cases', long, () => {
     await expectFinished(await run(lab.home, ...change), zk2);
   });
 
-  test('a new host whose server ends at its start stops the run while the old server still serves', async () => {
-    await startStandalone(null);
-    const classPath = join(view(zk3).directory, 'classpath');
-    writeFileSync(classPath, join(lab.home, 'missing.jar'));
-    const stopped = await run(lab.home, ...grow());
-    expect(stopped.status, stopped.err).toBe(4);
-    expect(configurationOf(zk1)).toBe(kafkaFile(zk1, 'tickTime=300\n'));
-    await expectNodesOn(zk1);
-    rmSync(classPath);
-    await expectFinished(await resume(), zk1, zk2, zk3);
-  });
+  test(
+    'a new host whose server ends at its start stops the run while the old server still serves',
+    sweep,
+    async () => {
+      await startStandalone(null);
+      const classPath = join(view(zk3).directory, 'classpath');
+      writeFileSync(classPath, join(lab.home, 'missing.jar'));
+      const stopped = await run(lab.home, ...grow());
+      expect(stopped.status, stopped.err).toBe(4);
+      expect(configurationOf(zk1)).toBe(kafkaFile(zk1, 'tickTime=300\n'));
+      await expectNodesOn(zk1);
+      rmSync(classPath);
+      await expectFinished(await resume(), zk1, zk2, zk3);
+    },
+  );
 
-  test('a list that was added by hand: the printed way leads on, and prepared hosts are no quorum', async () => {
-    await startStandalone(null);
-    addListByHand();
-    const ofOne = readFileSync(lab.lab.clusterFile, 'utf8');
-    const ensemble = [zk1, zk2, zk3].map((address, index) => ({ id: index + 1, address }));
-    writeFileSync(lab.lab.clusterFile, renderClusterFile({ ...lab.lab.cluster, ensemble }));
-    const status = await run(lab.home, 'status', '--cluster', lab.lab.clusterFile);
-    const refused = await run(lab.home, ...apply('--rebuild', zk2, ...consent));
-    expect(refused.status).toBe(5);
-    for (const text of [status.out, refused.err])
-      expect(text.replace(/\s+/g, ' ')).toContain(`succession apply --add ${zk2} --add ${zk3}`);
+  test(
+    'a list that was added by hand: the printed way leads on, and prepared hosts are no quorum',
+    sweep,
+    async () => {
+      await startStandalone(null);
+      addListByHand();
+      const ofOne = readFileSync(lab.lab.clusterFile, 'utf8');
+      const ensemble = [zk1, zk2, zk3].map((address, index) => ({ id: index + 1, address }));
+      writeFileSync(lab.lab.clusterFile, renderClusterFile({ ...lab.lab.cluster, ensemble }));
+      const status = await run(lab.home, 'status', '--cluster', lab.lab.clusterFile);
+      const refused = await run(lab.home, ...apply('--rebuild', zk2, ...consent));
+      expect(refused.status).toBe(5);
+      for (const text of [status.out, refused.err])
+        expect(text.replace(/\s+/g, ' ')).toContain(`succession apply --add ${zk2} --add ${zk3}`);
 
-    writeFileSync(view(zk1).configurationPath, configurationOf(zk1).replace(/^server\..*\n/gm, ''));
-    writeFileSync(lab.lab.clusterFile, ofOne);
-    await killAt(`step-acted update ${zk1}`);
-    // Both new hosts boot while the old server stalls.
-    await orderServer(lab.lab.directory, 'pause', zk1);
-    for (const address of [zk2, zk3]) await orderServer(lab.lab.directory, 'start', address);
-    for (const address of [zk2, zk3])
-      expect(configurationOf(address)).toMatch(/^server\.2\d\d=.*:observer$/m);
-    await orderServer(lab.lab.directory, 'continue', zk1);
-    await expectFinished(await resume(), zk1, zk2, zk3);
-  });
+      writeFileSync(view(zk1).configurationPath, configurationOf(zk1).replace(/^server\..*\n/gm, ''));
+      writeFileSync(lab.lab.clusterFile, ofOne);
+      await killAt(`step-acted update ${zk1}`);
+      // Both new hosts boot while the old server stalls.
+      await orderServer(lab.lab.directory, 'pause', zk1);
+      for (const address of [zk2, zk3]) await orderServer(lab.lab.directory, 'start', address);
+      for (const address of [zk2, zk3])
+        expect(configurationOf(address)).toMatch(/^server\.2\d\d=.*:observer$/m);
+      await orderServer(lab.lab.directory, 'continue', zk1);
+      await expectFinished(await resume(), zk1, zk2, zk3);
+    },
+  );
 
   test('the old server stalls while the first new member starts: the second one gets no vote', async () => {
     await startStandalone(null);

@@ -13,7 +13,7 @@ import { reportSchema, type RunReport } from '../../../src/output/report/report.
 import { clientReach } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../../src/remote/local.js';
-import { long } from '../../support/all-cases.js';
+import { long, sweep } from '../../support/all-cases.js';
 import { beginKilled, type CommandEnd, run } from '../../support/commands/command.js';
 import { offeredIn, typeOffered } from '../../support/commands/offered.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
@@ -190,7 +190,7 @@ describe('from 3.4 without snapshots', () => {
   test('no write of the further clients is lost', expectNoLostWrite);
 });
 
-describe('from 3.5', long, () => {
+describe('from 3.5', sweep, () => {
   beforeAll(() => startWith('3.5.10'));
 
   test.each([

@@ -7,6 +7,7 @@ import { afterEach, expect, test } from 'vitest';
 import { hostDirectory } from '../../../src/lab/processes/lab-files.js';
 import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../../src/remote/local.js';
+import { cases, sweep } from '../../support/all-cases.js';
 import { begin, type CommandEnd, run } from '../../support/commands/command.js';
 import { offeredIn, typeOffered } from '../../support/commands/offered.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
@@ -48,10 +49,7 @@ async function expectRebuilt({ err }: CommandEnd): Promise<void> {
   expect(await run(place.home, 'status', '--cluster', place.lab.clusterFile)).toMatchObject({ status: 0 });
 }
 
-test.each([
-  ['no list', '3.4.14', '/^server/d'],
-  ['only its own line', '3.10.0', '/^server.[23]/d'],
-])(
+test.each(cases([['no list', '3.4.14', '/^server/d']], [['only its own line', '3.10.0', '/^server.[23]/d']]))(
   'a server that starts with %s is stopped, and the printed commands repair it: %s',
   async (_, version, edit) => {
     place = await testLab(members, [], version, 500);
@@ -63,18 +61,22 @@ test.each([
   },
 );
 
-test('a server that starts with another list is stopped, and the run goes on with the right list', async () => {
-  place = await testLab(members, [], null, 500);
-  const zooCfg = join(hostDirectory(place.lab.directory, first), 'conf/zoo.cfg');
-  const right = readFileSync(zooCfg);
-  const correct = editAtStart('/^server.2/d');
-  const end = await run(place.home, ...(await place.plan('--restart', first)));
-  await expectStopped(end);
-  correct();
-  writeFileSync(zooCfg, right);
-  const resumed = await run(place.home, 'resume');
-  expect(resumed.status, resumed.err).toBe(0);
-});
+test(
+  'a server that starts with another list is stopped, and the run goes on with the right list',
+  sweep,
+  async () => {
+    place = await testLab(members, [], null, 500);
+    const zooCfg = join(hostDirectory(place.lab.directory, first), 'conf/zoo.cfg');
+    const right = readFileSync(zooCfg);
+    const correct = editAtStart('/^server.2/d');
+    const end = await run(place.home, ...(await place.plan('--restart', first)));
+    await expectStopped(end);
+    correct();
+    writeFileSync(zooCfg, right);
+    const resumed = await run(place.home, 'resume');
+    expect(resumed.status, resumed.err).toBe(0);
+  },
+);
 
 test('`resume` stops the standalone server that a killed run has started', async () => {
   place = await testLab(members, [], null, 500);
@@ -92,14 +94,17 @@ test('`resume` stops the standalone server that a killed run has started', async
   await expectRebuilt(end);
 });
 
-test.each(['a new member', 'an observer'])('%s that starts without a list is stopped', async (role) => {
-  const further = '10.0.0.4';
-  place = await testLab(members, [further], null, 500);
-  if (role === 'an observer') await addObserver(place.lab, further, 4);
-  editAtStart('/^server/d', ':', further);
-  const change = role === 'an observer' ? ['--restart', further] : ['--replace', `10.0.0.3=${further}`];
-  const end = await run(place.home, ...(await place.plan(...change)));
-  expect(end.err).toContain(`has stopped ${further}`);
-  const hosts = await Promise.all([...members, further].map((one) => platform().observeHost(one, never)));
-  expect(hosts).toMatchObject([true, true, true, false].map((running) => ({ running })));
-});
+test.each(cases(['a new member'], ['an observer']))(
+  '%s that starts without a list is stopped',
+  async (role) => {
+    const further = '10.0.0.4';
+    place = await testLab(members, [further], null, 500);
+    if (role === 'an observer') await addObserver(place.lab, further, 4);
+    editAtStart('/^server/d', ':', further);
+    const change = role === 'an observer' ? ['--restart', further] : ['--replace', `10.0.0.3=${further}`];
+    const end = await run(place.home, ...(await place.plan(...change)));
+    expect(end.err).toContain(`has stopped ${further}`);
+    const hosts = await Promise.all([...members, further].map((one) => platform().observeHost(one, never)));
+    expect(hosts).toMatchObject([true, true, true, false].map((running) => ({ running })));
+  },
+);

@@ -1,5 +1,5 @@
 // Faults that never heal, during a replacement on real hosts. The operator types only the commands that Succession prints.
-// @module-tag long
+// @module-tag sweep
 
 import { describe } from 'vitest';
 import { statusSchema } from '../../../../src/output/status/status-schema.js';
