@@ -102,14 +102,16 @@ async function abandonRequested(
       if (end.was === 'over') return { kind: 'already-over' };
       if (cluster !== null) await clearWrites(cluster.reach, addresses, { run }, deadline(30_000));
       if (cluster !== null && state !== null) {
-        const emptied = await discardSeeds(cluster.platformFor(state.observers), state, deadline(60_000));
-        for (const seed of emptied) context.say(discardWords(seed, clusterFile ?? ''));
+        const seeds = await discardSeeds(cluster.platformFor(state.observers), state, deadline(300_000));
+        for (const seed of seeds) context.say(discardWords(seed, clusterFile ?? ''));
       }
       return { kind: 'abandoned', state };
   }
 }
 
-function discardWords({ address, kept }: DiscardedSeed, clusterFile: string): string {
+function discardWords({ address, outcome, kept }: DiscardedSeed, clusterFile: string): string {
+  if (outcome.kind !== 'done')
+    return `The copy of the data on ${address} was not removed: ${outcome.reason}. Stop and disable the server there.`;
   if (kept === null) return `The copy of the data on ${address} is removed. It never had a vote.`;
   const restore = { kind: 'restore-backup', run: kept.name, host: address, before: kept.before } as const;
   return [

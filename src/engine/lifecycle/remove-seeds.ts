@@ -8,7 +8,7 @@ import type { Stage } from '../../planner/plan.js';
 import type { KeptDisk } from '../contract/kept-disk.js';
 import type { Failure } from '../contract/failure.js';
 import { type Run, recordEnd, type RunEnd } from '../run/run.js';
-import type { Platform } from '../contract/platform.js';
+import type { Outcome, Platform } from '../contract/platform.js';
 import { plannedStage, type RunState } from '../journal/run-state.js';
 import { emptyHostsOf, moveOf } from '../../planner/work/stage-work.js';
 import { diskRulesOf, runDisks } from '../run/run-disks.js';
@@ -62,11 +62,12 @@ async function removeSecondServers(platform: Platform, state: RunState, signal: 
 /** `kept`: the files that stay beside the empty disk. Null: the ensemble has all their writes. */
 export interface DiscardedSeed {
   readonly address: Address;
+  readonly outcome: Outcome;
   readonly kept: KeptDisk | null;
 }
 
 /**
- * Removes the seeds of an abandoned run, and returns the new members that are empty again. Otherwise their copies would stand
+ * Removes the seeds of an abandoned run. Otherwise their copies would stand
  * in the way of the next plan. A host is changed only if it shows this run's stamp and the id of a seed.
  */
 export async function discardSeeds(
@@ -85,7 +86,7 @@ export async function discardSeeds(
       { kind: 'discard-seed', address },
       { id: `${state.run}-copy`, outputs: {}, signal, disks: { ...diskRulesOf(state), served: [], record } },
     );
-    if (outcome.kind === 'done') discarded.push({ address, kept: kept[0] ?? null });
+    discarded.push({ address, outcome, kept: kept[0] ?? null });
   }
   return discarded;
 }

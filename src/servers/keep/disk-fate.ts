@@ -70,7 +70,7 @@ export type DiskFate =
 
 export interface DiskInStep {
   readonly owner: DiskOwner;
-  /** `discard`: the disk of a seed. No server follows it, so keeping its files needs neither space nor a consent. */
+  /** `discard`: the disk of a seed. No server follows it, so keeping its files needs no consent, and space only for a folder. */
   readonly use: DiskUse | 'discard';
   readonly serves: boolean;
   /** The stamp with which the step leaves the data on the disk. */
@@ -107,16 +107,13 @@ export async function diskFate(site: DiskSite, step: DiskInStep, rules: DiskRule
       ? notContained('unknown', 'it has served other data than the other members')
       : answer;
   const kept = keptDiskOf(site, disk, keeping, doubt);
-  if (step.use === 'discard') return { kind: 'keep', kept, givenUp: '' };
   const hasConsent = rules.givenUp.includes(owner.address) || wasGivenUp(disk, doubt);
   if (hasConsent && step.use === 'start' && disk.listing.acceptedEpoch > (seen.served?.epoch ?? Infinity))
     return unableToJoin(owner.address);
   const servedFiles = seen.served?.disks[0]?.listing.files ?? files;
-  return fateOfDoubt(
-    kept,
-    hasConsent ? historyMark(doubt) : '',
-    lackOfSpace(step.use, keeping, files, servedFiles),
-  );
+  const obstacle = lackOfSpace(step.use, keeping, files, servedFiles);
+  if (step.use === 'discard' && obstacle === null) return { kind: 'keep', kept, givenUp: '' };
+  return fateOfDoubt(kept, hasConsent ? historyMark(doubt) : '', obstacle);
 }
 
 function unableToJoin(host: Address): DiskFate {
@@ -176,14 +173,17 @@ export function fateOfDoubt(kept: KeptDisk, givenUp: string, obstacle: string | 
     : { kind: 'given-up', name, reason };
 }
 
+const folderBytes = 512 * 1024;
+
 /** Beside the kept files, the server needs room for the leader's snapshot and for a new log. Hard links need none. */
 function lackOfSpace(
-  use: DiskUse,
+  use: DiskInStep['use'],
   keeping: Keeping,
   own: readonly DiskFile[],
   served: readonly DiskFile[],
 ): string | null {
-  const newestBytes = (kind: DiskFile['kind']): number => newestFirst(served, kind)[0]?.size ?? 0;
+  const newestBytes = (kind: DiskFile['kind']): number =>
+    use === 'discard' ? folderBytes : (newestFirst(served, kind)[0]?.size ?? 0);
   const copies = (kind: DiskFile['kind'], from: Space, to: Space): SpaceUse => ({
     ...to,
     bytes: use === 'start' || from.device !== to.device ? sizeOf(newestFirst(own, kind)) : 0,

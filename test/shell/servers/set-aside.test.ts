@@ -14,6 +14,7 @@ import { serverLibrary } from '../../../src/servers/host/shell-report.js';
 import { guardDisk } from '../../../src/servers/keep/guard-disk.js';
 import { setAsideLibrary } from '../../../src/servers/keep/set-aside.js';
 import { dataFolderWith, logOf, writes } from '../../support/zookeeper/history-files.js';
+import { diskFate } from '../../../src/servers/keep/disk-fate.js';
 
 const histories = { contained: writes(1, 1, 5), unknown: writes(1, 1, 12), other: writes(1, 1, 5, 7) };
 const install: Action = {
@@ -77,6 +78,12 @@ function ensembleWith(history: keyof typeof histories, prelude = '') {
     shell,
     recorded,
     logPath,
+    fateAsSeed: (givenUp: string) =>
+      diskFate(
+        site,
+        { owner: ownerOf('zk1'), use: 'discard', serves: false },
+        { members: ['zk2'], givenUp: [givenUp], differing: [] },
+      ),
     paths,
     /** How many complete kept disks have the transactions of zk1. */
     copies: () =>
@@ -127,6 +134,21 @@ test.each([
   );
   expect([zk.copies(), zk.recorded.length]).toEqual(fate === 'kept' ? [1, 1] : [0, 0]);
 });
+
+test.each([
+  ['contained', 'full', '', 'contained'],
+  ['other', 'roomy', '', 'keep'],
+  ['unknown', 'full', '', 'refused'],
+  ['unknown', 'full', 'zk1', 'given-up'],
+  ['other', 'full', 'zk1', 'refused'],
+] as const)(
+  'a seed with the history %s, a %s disk, --give-up-disk %j: %s',
+  async (history, space, givenUp, kind) => {
+    expect(await ensembleWith(history, space === 'full' ? fullDisk : '').fateAsSeed(givenUp)).toMatchObject({
+      kind,
+    });
+  },
+);
 
 test('an answer does not free files that have changed since', async () => {
   const zk = ensembleWith('contained');

@@ -7,6 +7,7 @@ import { clientReach } from '../observe/host-view.js';
 import { checkPortsClosed } from './fence.js';
 import { type ActionTarget, runScript } from './run-script.js';
 import { stopServer } from './stop.js';
+import { failed } from '../../../engine/contract/outcome.js';
 
 const discardSeedFile = shellFile(new URL('../shell/discard-seed.sh', import.meta.url));
 
@@ -19,9 +20,11 @@ export async function discardSeed(target: ActionTarget): Promise<Outcome> {
   if (stop.kind !== 'done') return stop;
   const fate = await fateOfSeed(target);
   if (fate.kind === 'unread') return { ...fate, kind: 'unknown', evidence: stop.evidence };
+  if (fate.kind === 'refused' || fate.kind === 'needs-consent')
+    return failed(fate.reason, fate.remedy, stop.evidence);
   // Before the script: after it, a repeated action finds an empty disk.
   if (fate.kind === 'keep') await target.disks?.record(fate.kept);
-  const freed = fate.kind === 'contained' ? fate.name : '';
+  const freed = fate.kind === 'contained' || fate.kind === 'given-up' ? fate.name : '';
   const outcome = await runScript({ ...target, freed }, discardSeedFile({}));
   return outcome.kind === 'done'
     ? checkPortsClosed(target, [...stop.evidence, ...outcome.evidence])
@@ -34,6 +37,6 @@ function fateOfSeed({ hosts, host, disks }: ActionTarget): Promise<DiskFate> {
     ...(await observeService(dial(address), clientPort(address), { signal: hosts.signal, access })),
     address,
   }));
-  const rules = { members: disks?.members ?? [], givenUp: [], differing: [] };
+  const rules = disks ?? { members: [], givenUp: [], differing: [] };
   return diskFate(site, { owner: diskOwnerOf(host), use: 'discard', serves: false }, rules);
 }
