@@ -11,8 +11,10 @@ import process from 'node:process';
 /** @typedef {{ name: string, status: Status, tags: readonly string[], seconds: number, error?: string, details?: string, tally?: Tally | undefined }} TestResult */
 /** @typedef {{ name: string, tier: string, hasEnded: boolean, seconds: number, tests: readonly TestResult[] }} FileResult */
 
-/** An error of an import or of a hook counts as a failed test with this name. */
-const outside = '(outside of its tests)';
+/** An error of an import or of a hook counts as a failed test. @param {readonly TestError[]} errors @returns {TestResult} */
+function failureOutside(errors) {
+  return { name: '(outside of its tests)', status: 'failed', tags: [], seconds: 0, ...errorOf(errors) };
+}
 
 // oxlint-disable-next-line import/no-default-export -- Vitest requires it
 export default class ResultsReporter {
@@ -28,6 +30,13 @@ export default class ResultsReporter {
     const result = resultOf(test);
     if (result.status !== 'skipped')
       append(test.module, { hasEnded: false, seconds: result.seconds, tests: [result] });
+  }
+
+  /** @param {import('vitest/node').TestSuite} group */
+  onTestSuiteResult(group) {
+    const errors = group.errors();
+    if (errors.length > 0)
+      append(group.module, { hasEnded: false, seconds: 0, tests: [failureOutside(errors)] });
   }
 
   /** @param {TestModule} file */
@@ -61,8 +70,7 @@ function resultOf(test) {
 function record(file, uncaught) {
   const tests = [...file.children.allTests()].map(resultOf);
   const errors = [...[file, ...file.children.allSuites()].flatMap((suite) => suite.errors()), ...uncaught];
-  if (errors.length > 0)
-    tests.push({ name: outside, status: 'failed', tags: [], seconds: 0, ...errorOf(errors) });
+  if (errors.length > 0) tests.push(failureOutside(errors));
   const { collectDuration, duration } = file.diagnostic();
   append(file, { hasEnded: true, seconds: secondsOf(collectDuration + duration), tests });
 }

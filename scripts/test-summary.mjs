@@ -39,7 +39,9 @@ export function summaryOf(runs, { leftOut, mayLack, seconds, expected = [], fail
   const text = [
     ...[...new Set(files.map(({ tier }) => tier))].flatMap((tier) => slowestOf(tier, files)),
     ...(left === sweeps ? [] : [`${left - sweeps} long tests are left to \`npm run test:all\`.`]),
-    ...(sweeps === 0 ? [] : [`${sweeps} tests are left to \`npm run test:withstand\`.`]),
+    ...(sweeps === 0
+      ? []
+      : [`${sweeps} tests, and further cases of others, are left to \`npm run test:withstand\`.`]),
     ...notes,
     `Time: ${timeWords(seconds)}`,
     '',

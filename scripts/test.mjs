@@ -44,7 +44,7 @@ if (tree !== null) {
   say(doubtAboutCommit(tree, tree) ?? `commit ${tree.commit}`);
   // They would choose other cases, or write the expected results.
   for (const key of Object.keys(process.env))
-    if (/^SUCCESSION_(?:SWEEP|WRITE_.*|.*_SEEDS?)$/.test(key)) delete process.env[key];
+    if (/^SUCCESSION_(?:SWEEP|WRITE_.*|TEST_.*|.*SEEDS?)$/.test(key)) delete process.env[key];
 }
 await setUp(name === 'fast' ? 'test' : 'system');
 say('types');

@@ -65,7 +65,7 @@ function remarkOn({ status }) {
 
 /** Whether a sweep gives the file other seeds or more cases. @param {string} file */
 function hasSweep(file) {
-  const signs = /\b(?:sweep|isSweep|sweepSeed)\b|\b(?:cases|seeds|runKilled|fc\.assert)\(/;
+  const signs = /\b(?:sweep|isSweep|sweepSeed)\b|\b(?:cases|seeds|runKilled|fc\.assert|fc\.sample)\(/;
   return (
     /\/withstand\/|servers\/conformance\//.test(file) || signs.test(readFileSync(join(root, file), 'utf8'))
   );

@@ -1,11 +1,10 @@
 // A broken new host stops a run before any master is stopped. A rebuilt master keeps its name resolution.
 // The command that a refusal prints empties a used host.
-// @module-tag long
+// @module-tag sweep
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
-import { sweep } from '../../support/all-cases.js';
 import { type DcosLab, dcosLab } from '../../support/dcos-lab/dcos-lab.js';
 import { dockerRuns, freshHost } from '../../support/dcos-lab/dcos-trouble.js';
 
@@ -74,7 +73,7 @@ describe.skipIf(lacking !== null)('new hosts of DC/OS 1.9.10', () => {
     expect(await processes()).toEqual(before);
   });
 
-  test('a living master is rebuilt, although closed connections use its ports', sweep, async () => {
+  test('a living master is rebuilt, although closed connections use its ports', async () => {
     // In DC/OS a timer writes this file.
     await lab.on(two, "printf 'nameserver 198.51.100.1\\n' >/etc/resolv.conf");
     const apply = ['apply', await lab.plan('--rebuild', two), '--yes', '--ignore', 'audit'];
@@ -84,7 +83,7 @@ describe.skipIf(lacking !== null)('new hosts of DC/OS 1.9.10', () => {
     expect(await lab.on(two, 'cat /etc/resolv.conf')).toBe('nameserver 172.31.16.198\n');
   });
 
-  test('a used host is refused once, and the printed command makes it ready', sweep, async () => {
+  test('a used host is refused once, and the printed command makes it ready', async () => {
     // As after an install by hand that was given up: DC/OS runs, with a server list that lacks the host.
     await freshHost(lab, newHost);
     await lab.on(newHost, 'mkdir -p /var/lib/dcos && echo key >/var/lib/dcos/.dcos-bootstrap-ca-psk');

@@ -268,7 +268,7 @@ describe.skipIf(lacking !== null)(`a member moves${lacking === null ? '' : ` (${
 
   test(
     'a hook fails, the old machine starts again meanwhile, and the operator moves the name',
-    sweep,
+    long,
     async () => {
       await zk.start({ javaOptions: shortCache });
       const { moving, staying } = await lowFollower();

@@ -64,7 +64,8 @@ describe.skipIf(lacking !== null)(
       return null;
     }
 
-    const scenarios = seeds(1, causes.size).map((seed) => {
+    // Seed 1 is harmless, and seed 6 is a firewall.
+    const scenarios = cases([1, 6], seeds(0, causes.size)).map((seed) => {
       const host = oneOf(randomFrom(seed, 'verdict'), members);
       return { seed, host, change: inTurn([...causes.keys()], seed) };
     });

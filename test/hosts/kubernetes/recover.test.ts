@@ -161,7 +161,7 @@ describe.skipIf(lacking !== null)(
       },
     );
 
-    test('a copy on the machine of the operator is restored after all claims are lost', sweep, async () => {
+    test('a copy on the machine of the operator is restored after all claims are lost', async () => {
       const zk = await install('folder');
       await zk.write('/before', 100, ['zk-0'], 50_000);
       const copy = join(zk.home, '../copy of zk-0');

@@ -44,7 +44,7 @@ describe.skipIf(lacking !== null)(`a StatefulSet${lacking === null ? '' : ` (${l
     expect(await zk.uids()).toEqual(uids);
   });
 
-  test('data on an emptyDir allow no change', async () => {
+  test('data on an emptyDir allow no change', sweep, async () => {
     const zk = await install('empty-dir', 'rebuild', { persistence: false });
     expect(expectStatus(await zk.run('apply', '--restart', '--yes'), 5)).toContain('no-claim');
     expect(expectStatus(await zk.run('apply', '--rebuild', 'zk-0', '--yes'), 5)).toContain('no-claim');

@@ -131,7 +131,7 @@ test('a half-done replacement is undone, and the former member returns with its 
   await shell(`rm -rf ${view(zk5).dataDirectory}/* ${view(zk5).configurationPath}`);
 });
 
-test('a rollback brings back the zoo.cfg that the command has removed', sweep, async () => {
+test('a rollback brings back the zoo.cfg that the command has removed', async () => {
   const file = view(zk1).configurationPath.slice(view(zk1).directory.length + 1);
   const stopped = await apply('--restart', zk1, '--while-stopped', `rm {directory}/${file}`);
   expect(stopped.status, stopped.err).toBe(4);

@@ -106,7 +106,7 @@ describe.each(releases.filter((release) => allCases || release === firstRelease)
       ['rollback', before],
     ] as const;
 
-    test.each(ways.filter(([command]) => isSweep || command === 'resume' || release === releases.at(-1)))(
+    test.each(ways.filter(([command]) => isSweep || command === 'resume' || release === '6cb56184'))(
       'ends with `%s`, and no write is lost',
       async (command, members) => {
         const { home, lab, acknowledged } = await restoreKilledRun(release);

@@ -89,7 +89,7 @@ test('it does not count for the failure tolerance, and the printed restart repai
   await survivesKillOfLeader(1);
 });
 
-test('a plan restarts it first', async () => {
+test('a plan restarts it first', sweep, async () => {
   await begin(three);
   await closePorts(zk3);
   const { leader } = await status();

@@ -60,7 +60,7 @@ test.each(cases(['restart'], ['reconfigure']))(
     const reconfig = method === 'reconfigure';
     lab = await testLab(members, [first, second], null, 300, { observers, reconfig, idPolicy: 'explicit' });
     expect(await waitServing(lab.lab.cluster, [first])).toEqual([]);
-    for (const { options, dies, by, after } of changesBy(method).slice(0, isSweep ? undefined : 2)) {
+    for (const { options, dies, by, after } of changesBy(method).slice(...(isSweep ? [0] : [1, 4]))) {
       const name = `${options.join(' ')}, ${by}`;
       const death = await beginKilled(lab.home, { begins: dies }, await lab.plan(...options)).end;
       expect(death.signal, `${name}: ${death.err}`).toBe('SIGKILL');

@@ -1,5 +1,5 @@
 // A replacement on real servers, with hosts and a cluster file as people paste and save them.
-// @module-tag long
+// @module-tag sweep
 
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

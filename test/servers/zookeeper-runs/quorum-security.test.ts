@@ -154,6 +154,10 @@ test(
   },
 );
 
+test('a minSessionTimeout above the maximum stops no member', { timeout }, () =>
+  expectRefusal(apply('minSessionTimeout=90000'), 'would be above maxSessionTimeout'),
+);
+
 test('one command turns on SASL, and one turns it off', { timeout }, async () => {
   expectFinished(await run(place.home, ...apply('quorum.auth.serverRequireSasl=true')), 3);
   expectKeysOn('quorum.auth.enableSasl', 'quorum.auth.learnerRequireSasl', 'quorum.auth.serverRequireSasl');
@@ -198,7 +202,6 @@ test(
   'a run reports the value that the servers have, and stops if something has overwritten it',
   { ...sweep, timeout },
   async () => {
-    await expectRefusal(apply('minSessionTimeout=90000'), 'would be above maxSessionTimeout');
     const end = await run(place.home, ...apply('maxClientCnxns=70'));
     expectFinished(end, 1);
     expect(end.out).toContain('the server reports maxClientCnxns=70');

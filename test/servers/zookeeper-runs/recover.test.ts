@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { listRuns } from '../../../src/engine/journal/run-folder.js';
-import { cases, long, sweep } from '../../support/all-cases.js';
+import { cases, long } from '../../support/all-cases.js';
 import { beginKilled, run } from '../../support/commands/command.js';
 import { finishedReport, losingLab } from '../../support/zookeeper/lost-quorum.js';
 import { runKilled } from '../../support/commands/run-killed.js';
@@ -105,7 +105,7 @@ test('an observer gets the data and the list, and a gone one leaves', long, asyn
     expect(await lab.hostOf(host)).toMatchObject({ observers: [observers[0]] });
 });
 
-test('without replacements the survivor serves alone, and can grow again', sweep, async () => {
+test('without replacements the survivor serves alone, and can grow again', long, async () => {
   const lab = await losingLab(members, ['zk4', 'zk5']);
   await lab.write('zk3', '/before', 100);
   await lab.order('kill', 'zk1', 'zk2');

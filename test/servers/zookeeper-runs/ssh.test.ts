@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
+import { sweep } from '../../support/all-cases.js';
 import { begin, type CommandEnd, run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { sshdMissing, testSshd, type TestSshd } from '../../support/zookeeper/ssh-server.js';
@@ -45,7 +46,7 @@ describe.skipIf(sshdMissing !== null)('a run over SSH', () => {
     return end;
   }
 
-  test('completes although all connections are cut in the middle of a step', async () => {
+  test('completes although all connections are cut in the middle of a step', sweep, async () => {
     const { home } = lab;
     const { commands, ...cluster } = lab.lab.cluster;
     // Every stop waits until the test releases it.
