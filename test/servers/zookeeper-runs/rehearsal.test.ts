@@ -11,7 +11,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { sortedEnsemble } from '../../../src/model/ensemble.js';
 import { begin, run } from '../../support/commands/command.js';
-import { cases } from '../../support/all-cases.js';
+import { cases, sweepSeed } from '../../support/all-cases.js';
 
 const execute = promisify(execFile);
 let home: string;
@@ -57,7 +57,7 @@ function randomOf(seed: number): () => number {
 describe('rehearse', () => {
   // `test/servers/withstand/crash/servers.test.ts` ends a process at each record.
   test('on 3.4.8, killed at random moments and resumed, reaches the target with every write, and leaves no process', async () => {
-    const seed = Number(process.env['SUCCESSION_SEED'] ?? Date.now() % 1_000_000);
+    const seed = sweepSeed ?? 1;
     const random = randomOf(seed);
     const target = ['10.0.0.1', '10.0.0.25', '10.0.0.33', '10.0.0.4', '10.0.0.5'];
     const change = [
@@ -76,7 +76,7 @@ describe('rehearse', () => {
       expect(end.signal ?? end.status, `seed ${seed}: ${end.err}`).toSatisfy(
         (how) => how === 'SIGKILL' || how === 0,
       );
-      if (end.status === 0) return;
+      if (end.status === 0) break;
       victim = begin(home, ['resume', '-o', 'json']);
     }
     const end = await victim.end;

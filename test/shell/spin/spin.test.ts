@@ -3,13 +3,13 @@
 
 import process from 'node:process';
 import { describe, expect, test } from 'vitest';
-import { allCases } from '../../support/all-cases.js';
+import { allCases, sweepSeed } from '../../support/all-cases.js';
 import { balancedSamples, compareModels, disagreements, type Comparison } from './compare-models.js';
 import { promelaOf } from './promela.js';
 import { readVerdict, runSpin, spinRules } from './run-spin.js';
 
-/** Another sample: `SUCCESSION_SEED=7 npx vitest run test/shell/spin`. */
-const seed = Number(process.env['SUCCESSION_SEED'] ?? '20');
+/** Another sample: `SUCCESSION_SWEEP=7 npx vitest run test/shell/spin`. */
+const seed = sweepSeed ?? 20;
 /** gcc compiles each script for half a second. */
 const howMany = allCases ? 220 : 80;
 const unsafeOnes = allCases ? 100 : 36;
