@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { measured as measuredRun } from '../../../test/support/run-model/sample-run.js';
 import { live, records } from '../../../test/support/run-model/watched-run.js';
 import type { ApprovalDecision } from '../../engine/contract/approvals.js';
+import { soakRequestId } from '../../engine/journal/soak-state.js';
 import { pageApp } from './page-app.js';
 import type { PageMoment } from './page-source.js';
 
@@ -130,6 +131,24 @@ describe('/api/approve', () => {
     expect(decisions).toEqual([
       { id: 'stage-1', approved: true, by: 'Ada', via: 'dashboard', from: '127.0.0.1' },
     ]);
+  });
+
+  test('ends the soak, but not before that has begun', async () => {
+    const { ask, become, decisions } = served();
+    const end = async () =>
+      (await ask('/api/approve', bearer, post({ id: soakRequestId, by: 'Ada' }))).status;
+    expect(await end()).toBe(404);
+    const event = {
+      kind: 'approval-requested',
+      id: soakRequestId,
+      subject: { kind: 'quiet-time', stage: 1, step: '1.1' },
+      question: 'end the soak?',
+      about: [],
+      until: 1_800_000_900_000,
+    } as const;
+    become({ records: [...records, { ...event, seq: 6, at: records[5]?.at ?? '', previous: '0' }] });
+    expect(await end()).toBe(200);
+    expect(decisions).toMatchObject([{ id: soakRequestId, approved: true, via: 'dashboard' }]);
   });
 
   test('refuses unknown approvals, missing names, and read-only pages', async () => {

@@ -79,3 +79,35 @@ test.each([
   };
   expect(whyNotServing(member as unknown as CheckedMember)?.code).toBe(code);
 });
+
+test("a load balancer's check of the quorum port is no error, and Java's own failure is one", () => {
+  const check = [
+    'ERROR [LearnerHandler-/10.0.0.9:40000] - Unexpected exception in LearnerHandler: ',
+    'java.io.EOFException',
+    'WARN  [LearnerHandler-/10.0.0.9:40000] - ******* GOODBYE /10.0.0.9:40000 ********',
+  ];
+  const noThread =
+    '[0.003s][warning][os,thread] Failed to start thread "GC Thread#0" - pthread_create failed (EPERM)';
+  expect(errorsIn(start, ...check, noThread)).toEqual([noThread]);
+});
+
+test.each([
+  ['waits-for-others', 'Exception reading or writing challenge'],
+  ['waits-for-others', 'Exception handling connection, addr: /10.0.0.9:40000, closing server connection'],
+  ['not-serving', 'Exception when following the leader'],
+])('the only survivor has the finding %s after a failed handshake in "%s"', (code, message) => {
+  const handshake = 'javax.net.ssl.SSLHandshakeException: Remote host terminated the handshake';
+  const member = {
+    address: 'zk1',
+    service: { port: 'open', mode: null },
+    host: {
+      account: 'zookeeper',
+      error: errorsIn(start, ...refused, `WARN  - ${message}`, handshake),
+      listens: ['00000000:0885', '00000000:0F30'],
+    },
+    ports: { clientPort: 2181, electionPort: 3888 },
+    settings: new Map(),
+    paths: { configuration: 'zoo.cfg' },
+  };
+  expect(whyNotServing(member as unknown as CheckedMember)?.code).toBe(code);
+});

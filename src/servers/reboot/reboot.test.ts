@@ -100,3 +100,35 @@ test('a host that refuses fails the action, and this machine is never asked', as
   expect(await rebootWith(bootOf(1), '', true)).toEqual(['failed', 'stop, patch', 'request']);
   expect(await rebootWith((await ownBootId()) ?? '', '')).toEqual(['failed']);
 });
+
+test('a host that does not return within the limit fails the action, and is not rebooted again', async () => {
+  const did: string[] = [];
+  let boot: string | null = bootOf(1);
+  let record = '';
+  const reach = reachOf((_, command) => {
+    if (boot === null) return { kind: 'unknown', cause: 'timeout', reason: 'no answer' };
+    if (!command.includes('former_boot=')) return printing(`boot=${boot}\nrecord=${record}\nstate=running\n`);
+    did.push('request');
+    boot = null;
+    return printing('');
+  });
+  const done = async (what: string) => ({ kind: 'done', evidence: [String(did.push(what))] }) as const;
+  const shutDown = (written: string) => {
+    record = written;
+    return done('stop');
+  };
+  const reboot = () =>
+    rebootHost(
+      reach,
+      { dial: 'zk1', script, shutDown, bringUp: () => done('start') },
+      { ...action, limitMs: 900 },
+    );
+  expect(await reboot()).toMatchObject({
+    kind: 'failed',
+    reason: expect.stringContaining('zk1 has not returned within') as unknown,
+  });
+  expect(did).toEqual(['stop', 'request']);
+  boot = bootOf(2);
+  expect(await reboot()).toMatchObject({ kind: 'done' });
+  expect(did).toEqual(['stop', 'request', 'start']);
+});

@@ -26,3 +26,11 @@ test('members that keep an address for ever would not find a new pod', () => {
   const [obstacle] = setObstacles({ ...cluster, found: { ...cluster.found, servers } }, viewOf());
   expect(obstacle).toMatchObject({ effect: 'no-run', seen: expect.stringContaining('for ever') as unknown });
 });
+
+test('no run begins if no server could be read in its container', () => {
+  const cluster = storedSet();
+  const found = { ...cluster.found, servers: null, unread: 'it has no /bin/sh' };
+  expect(setObstacles({ ...cluster, found }, viewOf())).toMatchObject([
+    { code: 'no-shell', effect: 'no-run', seen: expect.stringContaining(found.unread) as unknown },
+  ]);
+});

@@ -28,6 +28,7 @@ test.each([
 });
 
 test.each([
+  ['ExecStart=/usr/bin/java -Xmx1gb -cp /a.jar', 'refuses the option -Xmx1gb'],
   ['JVMFLAGS="-Xmx96"', 'refuses the option -Xmx96'],
   ['JVMFLAGS="-XX:+UseG1GC -XX:+UseSerialGC"', '-XX:+UseG1GC with -XX:+UseSerialGC'],
   ['JVMFLAGS="-Xmx1g Dfoo=bar"', 'word 2 of JVMFLAGS is no option'],

@@ -1,5 +1,12 @@
 import { expect, test } from 'vitest';
-import { lastingCount } from './session-tasks.js';
+import { exampleTrial } from '../../../../../test/support/run-model/model-plans.js';
+import { trialsFolder } from '../../../../../test/support/run-model/model-run.js';
+import { clusterOf } from '../../../../../test/support/zookeeper/plain-cluster.js';
+import type { Task } from '../../../../engine/contract/task.js';
+import { eventMessage } from '../../../../engine/journal/event-registry.js';
+import { resumeRun } from '../../../../engine/lifecycle/lifecycle.js';
+import type { Transport } from '../../../../remote/transport.js';
+import { lastingCount, sessionTasks } from './session-tasks.js';
 
 test.each([
   [[], undefined],
@@ -9,4 +16,57 @@ test.each([
   [[5, 3], 3],
 ])('after the counts %j, %s connections must return', (counts, expected) => {
   expect(lastingCount(counts)).toBe(expected);
+});
+
+const trials = trialsFolder();
+const firstCount: Task = {
+  id: 'sessions',
+  kind: 'checks',
+  sentence: 'count',
+  check: async () => ({
+    kind: 'done',
+    evidence: [],
+    outputs: { clientSessions: { connections: 3, missing: 0 } },
+  }),
+  perform: async () => ({ kind: 'done', evidence: [] }),
+};
+
+/** A simulated replacement, after which `back` of 3 clients are connected. */
+async function trialWith(back: number) {
+  const trial = await exampleTrial(trials, 'one of three replaced', '3.8.0');
+  const hosts = trial.plan.stages.flatMap(({ ensemble }) => ensemble.map(({ address }) => address));
+  const transport: Transport = {
+    run: async (host) => ({
+      kind: 'exited',
+      status: 0,
+      stdout: hosts.indexOf(host) < back ? 'client=6300000A:9C40\n' : '',
+      stderr: '',
+    }),
+    close: async () => undefined,
+  };
+  trial.runTasks = {
+    ...sessionTasks(clusterOf(hosts), transport, trial.plan),
+    beforeRun: () => [firstCount],
+  };
+  return trial;
+}
+
+test('a missing majority of the clients stops the run, until it is resumed with --ignore clients', async () => {
+  const trial = await trialWith(1);
+  const stopped = { kind: 'stopped', failure: { code: 'checks', ignoredAs: 'clients' } };
+  const resume = (name: 'settings' | 'clients') =>
+    resumeRun({ ...trial.session()[0], ignored: [name] }, trial.folder);
+  expect(await trial.start()).toMatchObject(stopped);
+  expect(await resume('settings')).toMatchObject(stopped);
+  expect(await resume('clients')).toEqual({ kind: 'finished' });
+});
+
+test.each([
+  [3, /done .*3 connections/],
+  [2, /^Warning: 1 of 3 client connections/],
+])('with %i of 3 clients back, the run finishes and says %s', async (back, message) => {
+  const trial = await trialWith(back);
+  expect(await trial.start()).toEqual({ kind: 'finished' });
+  const done = trial.records.findLast((record) => record.kind === 'task-done');
+  expect(done && eventMessage(done, { run: 'r1', plan: trial.plan })).toMatch(message);
 });
