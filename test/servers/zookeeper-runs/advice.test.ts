@@ -53,7 +53,10 @@ test('a member with a damaged log: the failed restart, status, runs and apply pr
   const files = join(hostView(lab.lab.cluster, broken)?.dataDirectory ?? '', 'version-2');
   for (const name of await readdir(files))
     if (name.startsWith('log.')) await writeFile(join(files, name), 'no transaction log, but text');
-  expect(findingsOf(await status('--deep'), broken)).toMatchObject([{ code: 'damaged-data' }]);
+  expect(findingsOf(await status('--deep'), broken)).toMatchObject([
+    { code: 'damaged-data' },
+    { code: 'newer-data', effect: 'unchecked' },
+  ]);
 
   const stopped = await cli('apply', '--restart', broken, '--yes', '--no-backup');
   expect(stopped.status, stopped.err).toBe(4);

@@ -99,7 +99,7 @@ test.each(
   await lab.serving('zk2', 'zk3');
   const change = ['apply', '--cluster', lab.lab.clusterFile, '--rebuild', 'zk1', '--yes', '--no-backup'];
   await beginKilled(lab.home, { begins: 'step-done seed' }, change).end;
-  if (words.includes('--down')) {
+  if (words[0] === 'resume') {
     await lab.order('kill', 'zk1');
     const { err } = await run(lab.home, 'rollback');
     expect(err).toMatch(/resume \S+ --down zk1/);
