@@ -103,22 +103,24 @@ async function abandonRequested(
       if (cluster !== null) await clearWrites(cluster.reach, addresses, { run }, deadline(30_000));
       if (cluster !== null && state !== null) {
         const seeds = await discardSeeds(cluster.platformFor(state.observers), state, deadline(300_000));
-        for (const seed of seeds) context.say(discardWords(seed, clusterFile ?? ''));
+        for (const line of seeds.flatMap((seed) => discardLines(seed, clusterFile ?? ''))) context.say(line);
       }
       return { kind: 'abandoned', state };
   }
 }
 
-function discardWords({ address, outcome, kept }: DiscardedSeed, clusterFile: string): string {
+function discardLines({ address, outcome, kept }: DiscardedSeed, clusterFile: string): readonly string[] {
   if (outcome.kind !== 'done')
-    return `The copy of the data on ${address} was not removed: ${outcome.reason}. Stop and disable the server there.`;
-  if (kept === null) return `The copy of the data on ${address} is removed. It never had a vote.`;
+    return [
+      `The copy of the data on ${address} was not removed: ${outcome.reason}. Stop and disable the server there.`,
+    ];
+  if (kept === null) return [`The copy of the data on ${address} is removed. It never had a vote.`];
   const restore = { kind: 'restore-backup', run: kept.name, host: address, before: kept.before } as const;
   return [
     `The copy of the data on ${address} is kept, because it can have writes that the ensemble lacks: ${kept.reason}.`,
     `  To give it to all servers: ${spell(restore, clusterFile)}`,
     `  To free its space: ${removalCommand(kept)}`,
-  ].join('\n');
+  ];
 }
 
 async function hasRun(
