@@ -1,7 +1,7 @@
 // `apply --restart` on a real Kubernetes cluster, with real Helm. kazoo is the judge.
 
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
+import { whyNoKubernetes, type Rights } from '../../../tools/kubernetes-lab/lab.js';
 import { cases, long, sweep } from '../../support/all-cases.js';
 import {
   expectStatus,
@@ -18,8 +18,8 @@ const restart = ['apply', '--restart', '--yes'];
 
 describe.skipIf(lacking !== null)(`pods restart${lacking === null ? '' : ` (${lacking})`}`, () => {
   const lab = labOfFile();
-  const install = async (namespace: string, values: object = {}) => {
-    const zk = await installRelease(lab(), namespace, 'restart', values);
+  const install = async (namespace: string, values: object = {}, rights: Rights = 'restart') => {
+    const zk = await installRelease(lab(), namespace, rights, values);
     onTestFinished(async () => void (await zk.remove()));
     return zk;
   };
@@ -96,11 +96,11 @@ describe.skipIf(lacking !== null)(`pods restart${lacking === null ? '' : ` (${la
     },
   );
 
-  test(
-    'a template that does not start stops the run at one pod, and its correction lets it go on',
+  test.each(cases(['rebuild'], ['restart']))(
+    'a template that does not start stops the run at one pod, and its correction lets it go on, with the rights of a %s',
     long,
-    async () => {
-      const zk = await install('broken', { updateStrategy: 'OnDelete' });
+    async (rights) => {
+      const zk = await install(`broken-${rights}`, { updateStrategy: 'OnDelete' }, rights);
       const before = await zk.uids();
       const verdict = await zk.writer();
       // No comparison accounts for this file, so the crashed pod is saved before its next start.
@@ -116,10 +116,12 @@ describe.skipIf(lacking !== null)(`pods restart${lacking === null ? '' : ` (${la
       );
       expect(crashed).toHaveLength(1);
       await zk.helm({ javaOptions: `${shortCache} -Xss512k` });
-      expectStatus(await zk.run('resume'), 0);
-      expect(
-        await zk.inPod(crashed[0] ?? '', 'ls /data/zookeeper/succession-backup/disk-*/version-2'),
-      ).toMatch(/log\.[^]*saved\.tgz/);
+      const resumed = expectStatus(await zk.run('resume'), 0);
+      expect(resumed.includes('are not kept before its start'), resumed).toBe(rights === 'restart');
+      if (rights === 'rebuild')
+        expect(
+          await zk.inPod(crashed[0] ?? '', 'ls /data/zookeeper/succession-backup/disk-*/version-2'),
+        ).toMatch(/log\.[^]*saved\.tgz/);
       expect(await verdict()).toMatchObject({ lost: [0, 0, 0], elections: 1 });
       expect(await zk.findings()).not.toContainEqual(expect.objectContaining({ code: 'new-template' }));
     },
