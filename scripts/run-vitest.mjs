@@ -3,7 +3,7 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdirSync, rmSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import process from 'node:process';
 import { root } from './checkout.mjs';
@@ -52,4 +52,9 @@ export function testFiles(filters = []) {
   /** @type {{ file: string }[]} */
   const listed = JSON.parse(json);
   return listed.map(({ file }) => relative(root, file));
+}
+
+/** The tag that all tests of this file have, or ''. @param {string} file */
+export function moduleTagOf(file) {
+  return /^\/\/ @module-tag (\w+)$/m.exec(readFileSync(join(root, file), 'utf8'))?.[1] ?? '';
 }

@@ -2,7 +2,7 @@
 
 import process from 'node:process';
 import { doubtAboutCommit, treeState } from './tested-commit.mjs';
-import { newResults, runVitest, testFiles } from './run-vitest.mjs';
+import { moduleTagOf, newResults, runVitest, testFiles } from './run-vitest.mjs';
 import { setUp } from './setup.mjs';
 import { furtherChecks, lint, runChecks, types } from './static-checks.mjs';
 import { summaryOf } from './test-summary.mjs';
@@ -56,11 +56,13 @@ if ((await runChecks([types])).length > 0) {
 
 say(`the tests, and beside them: ${checks.map(([check]) => check).join(', ')}`);
 const choice = projects.map((project) => `--project=${project}`);
-const expected = testFiles(choice);
+const listed = testFiles(choice);
+// Vitest would load each of the others, only to skip its tests.
+const expected = listed.filter((file) => !leftOut.includes(moduleTagOf(file)));
 const filter = ['--tags-filter', leftOut.map((tag) => `!${tag}`).join(' && ')];
 const [failedChecks, run] = await Promise.all([
   runChecks(checks),
-  runVitest([...choice, ...filter, '--allowOnly=false'], newResults(name)),
+  runVitest([...choice, ...filter, '--allowOnly=false', ...expected], newResults(name)),
 ]);
 const doubt = tree && doubtAboutCommit(tree, treeState());
 const { text, hasFailed } = summaryOf([run], {
@@ -69,7 +71,14 @@ const { text, hasFailed } = summaryOf([run], {
   expected,
   failedChecks,
   seconds: performance.now() / 1000,
-  notes: tree === null ? [] : [doubt ?? `Commit: ${tree.commit}`],
+  notes: [
+    ...(listed.length === expected.length
+      ? []
+      : [
+          `${listed.length - expected.length} whole files are left out for their tag: ${leftOut.join(' or ')}.`,
+        ]),
+    ...(tree === null ? [] : [doubt ?? `Commit: ${tree.commit}`]),
+  ],
 });
 process.stdout.write(text);
 process.exitCode = hasFailed ? 1 : doubt === null ? 0 : 3;

@@ -1,9 +1,10 @@
 // From three masters to five and back: with addresses that sort last, and with the runbook's addresses.
+// @module-tag long
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
-import { long, sweep } from '../../support/all-cases.js';
+import { sweep } from '../../support/all-cases.js';
 import { type DcosLab, dcosLab } from '../../support/dcos-lab/dcos-lab.js';
 import { figures } from '../../support/dcos-lab/lab-figures.js';
 import { expectRunbookEnding } from '../../support/dcos-lab/runbook-ending.js';
@@ -70,7 +71,7 @@ describe.skipIf(lacking !== null)('three masters of DC/OS 1.9.10', () => {
     await quorumRaisedFirst(masters, last);
   });
 
-  test('back to three', long, async () => {
+  test('back to three', async () => {
     await apply('5 to 3', ...last.flatMap((address) => ['--remove', address]));
     await settledOn(masters);
   });
@@ -81,7 +82,7 @@ describe.skipIf(lacking !== null)('three masters of DC/OS 1.9.10', () => {
     await quorumRaisedFirst([masters[0], masters[1], between[0]], [between[1], masters[2]]);
   });
 
-  test('Mesos never had two leaders', long, async () => {
+  test('Mesos never had two leaders', async () => {
     expect(overlaps(await mesosHistory(lab, [...masters, ...last, ...between]))).toEqual([]);
   });
 });

@@ -12,6 +12,8 @@ import {
 } from '../../support/existing-ensembles/examined-ensemble.js';
 import { dataFolder } from '../../support/existing-ensembles/service.js';
 
+const files = (pattern: string): string => `/var/lib/docker/volumes/*/_data/${pattern}`;
+
 describe.skipIf(whyNoHosts() !== null)('a rebuild', () => {
   let zk: ExaminedEnsemble;
   beforeAll(async () => void (zk = await examinedEnsemble('10.77.9')));
@@ -36,7 +38,6 @@ fallocate --keep-size --length 100G "$log"; df --output=avail . | tail -n 1`;
   test('keeps the only copy in a container, and the printed commands bring it back and free its space', async () => {
     await zk.start('docker');
     expect(await zk.init()).toMatchObject({ status: 0 });
-    const files = (pattern: string): string => `/var/lib/docker/volumes/*/_data/${pattern}`;
     const holders = async (): Promise<number> =>
       (await zk.onEach(members, `grep -ls /judge- ${files('version-2/*')} || true`)).filter(
         (found) => found !== '',

@@ -126,22 +126,26 @@ describe('on a running lab', () => {
     expect(report.to.map((member) => member.address)).not.toContain(leader);
   });
 
-  test('a half-done change is rolled back by reconfiguration: the old member returns with its data', async () => {
-    const [, old = ''] = await members();
-    const fresh = await cleanHost();
-    const running = begin(home, [...(await apply('--replace', `${old}=${fresh}`)), '-o', 'text']);
-    await running.says(`stop ${old}`);
-    running.child.kill('SIGKILL');
-    await running.end;
-    const report = reportOf(await run(home, 'rollback', '-o', 'json'));
-    expect(report.to.map((member) => member.address)).toContain(old);
-    const undone = report.stages.at(-1)?.steps.map((step) => `${step.kind} ${step.host}`);
-    expect(undone).toEqual(
-      expect.arrayContaining([`add ${old}`, `remove ${fresh}`, `stop ${fresh}`, `fence ${fresh}`]),
-    );
-  });
+  test(
+    'a half-done change is rolled back by reconfiguration: the old member returns with its data',
+    long,
+    async () => {
+      const [, old = ''] = await members();
+      const fresh = await cleanHost();
+      const running = begin(home, [...(await apply('--replace', `${old}=${fresh}`)), '-o', 'text']);
+      await running.says(`stop ${old}`);
+      running.child.kill('SIGKILL');
+      await running.end;
+      const report = reportOf(await run(home, 'rollback', '-o', 'json'));
+      expect(report.to.map((member) => member.address)).toContain(old);
+      const undone = report.stages.at(-1)?.steps.map((step) => `${step.kind} ${step.host}`);
+      expect(undone).toEqual(
+        expect.arrayContaining([`add ${old}`, `remove ${fresh}`, `stop ${fresh}`, `fence ${fresh}`]),
+      );
+    },
+  );
 
-  test('a dead member is replaced', async () => {
+  test('a dead member is replaced', long, async () => {
     const [, dead = ''] = await members();
     const fresh = await cleanHost();
     await orderServer(standing(), 'kill', dead);

@@ -96,7 +96,7 @@ test('each member restarts once although processes die in its steps', long, asyn
 });
 
 // A restore from the backup of a run brings its lock back.
-test('plan and apply agree that the lock of a finished run is no obstacle', async () => {
+test('plan and apply agree that the lock of a finished run is no obstacle', long, async () => {
   const { cluster, clusterFile } = lab.lab;
   const lock = zookeeperLock(clientReach(cluster), members);
   const leaveLock = async (id: string, from: string | null): Promise<void> => {
@@ -123,33 +123,37 @@ test('plan and apply agree that the lock of a finished run is no obstacle', asyn
   expect(end.status, end.err).toBe(0);
 });
 
-test('a command that fails on the second member leaves only that one down, and resume continues with the new setting', async () => {
-  const before = await servers();
-  const log = join(lab.home, 'hosts');
-  // It fails on its second call.
-  const command = `echo {address} >>'${log}'; [ "$(wc -l <'${log}')" != 2 ] || { echo no space left; exit 3; }`;
-  const apply = await run(
-    lab.home,
-    ...(await lab.plan('--restart', '--set', 'tickTime=1200', '--while-stopped', command)),
-  );
-  expect(apply.status, apply.err).toBe(4);
-  expect(apply.err).toContain('no space left');
-  expect((await servers()).filter(([process]) => process === null)).toHaveLength(1);
-  // The run has stopped that member on purpose.
-  const status = await run(lab.home, 'status', '--cluster', lab.lab.clusterFile);
-  expect(status.out).toContain("holds the cluster's lock");
-  expect(status.out).not.toContain('start it');
-  const end = await run(lab.home, 'resume', '-o', 'json');
-  expect(end.status, end.err).toBe(0);
-  expect(JSON.parse(end.out)).toMatchObject({ status: 'finished', verifiedWrites: { lost: 0 } });
-  const changed = before.map(([, zooCfg]) => zooCfg.replace('tickTime=1000', 'tickTime=1200'));
-  expect((await servers()).map(([, zooCfg]) => zooCfg)).toEqual(changed);
-  const calls = (await readFile(log, 'utf8')).trim().split('\n');
-  expect(calls).toHaveLength(all.length + 1);
-  expect(new Set(calls).size).toBe(all.length);
-});
+test(
+  'a command that fails on the second member leaves only that one down, and resume continues with the new setting',
+  long,
+  async () => {
+    const before = await servers();
+    const log = join(lab.home, 'hosts');
+    // It fails on its second call.
+    const command = `echo {address} >>'${log}'; [ "$(wc -l <'${log}')" != 2 ] || { echo no space left; exit 3; }`;
+    const apply = await run(
+      lab.home,
+      ...(await lab.plan('--restart', '--set', 'tickTime=1200', '--while-stopped', command)),
+    );
+    expect(apply.status, apply.err).toBe(4);
+    expect(apply.err).toContain('no space left');
+    expect((await servers()).filter(([process]) => process === null)).toHaveLength(1);
+    // The run has stopped that member on purpose.
+    const status = await run(lab.home, 'status', '--cluster', lab.lab.clusterFile);
+    expect(status.out).toContain("holds the cluster's lock");
+    expect(status.out).not.toContain('start it');
+    const end = await run(lab.home, 'resume', '-o', 'json');
+    expect(end.status, end.err).toBe(0);
+    expect(JSON.parse(end.out)).toMatchObject({ status: 'finished', verifiedWrites: { lost: 0 } });
+    const changed = before.map(([, zooCfg]) => zooCfg.replace('tickTime=1000', 'tickTime=1200'));
+    expect((await servers()).map(([, zooCfg]) => zooCfg)).toEqual(changed);
+    const calls = (await readFile(log, 'utf8')).trim().split('\n');
+    expect(calls).toHaveLength(all.length + 1);
+    expect(new Set(calls).size).toBe(all.length);
+  },
+);
 
-test('a server that ends after its start stops the run with the error of its log', async () => {
+test('a server that ends after its start stops the run with the error of its log', long, async () => {
   const command = 'echo damaged >{directory}/data/version-2/currentEpoch';
   const apply = await run(lab.home, ...(await lab.plan('--restart', '--while-stopped', command)));
   expect(apply.status, apply.err).toBe(4);
