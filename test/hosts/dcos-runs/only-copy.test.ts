@@ -15,6 +15,12 @@ test.skipIf(whyNoHosts() !== null)(
   async () => {
     const lab = await dcosLab({ version: '1.9.10', variant: 'open', profile: 'centos7', masters });
     onTestFinished(() => lab.end());
+    // A master that has joined last has only a snapshot until the next write, such as the test write of `status`.
+    await lab.cli('status');
+    for (const master of masters)
+      await expect
+        .poll(() => lab.on(master, `ls ${folders}`), { timeout: 60_000, interval: 1000 })
+        .toContain('log.');
     await Promise.all(
       reverted.map((master) =>
         lab.on(master, `cd / && mkdir /root/copy && cp -a --parents ${folders} /root/copy`),

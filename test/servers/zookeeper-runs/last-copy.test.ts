@@ -2,7 +2,7 @@
 // @module-tag long
 
 import { execFileSync } from 'node:child_process';
-import { existsSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { listRuns } from '../../../src/engine/journal/run-folder.js';
@@ -45,11 +45,20 @@ test('an abandoned run deletes its seed only while the ensemble has the data', a
   expect(readdirSync(kept)).toEqual([]);
 });
 
-test('the backup on a replaced member restores the ensemble', async () => {
+test('a backup that is not read is named, and the one on a replaced member restores the ensemble', async () => {
   const lab = await losingLab(members, ['zk4']);
   await lab.write('zk1', '/precious', 20);
   const { run } = finishedReport(await lab.command('apply', '--replace', 'zk1=zk4', '--yes', '-o', 'json'));
   const now = ['zk4', 'zk2', 'zk3'];
+  await lab.order('kill', ...now);
+  const broken = join(lab.dataOf('zk2'), 'succession-backup/20200101-000000-0000/version-2');
+  mkdirSync(broken, { recursive: true });
+  // Not even root can list a link to itself.
+  symlinkSync('log.100000001', join(broken, 'log.100000001'));
+  expect((await lab.command('recover', '--dry-run')).out).toMatch(
+    /Not\s+recovered:\s+the\s+backup\s+20200101-000000-0000/,
+  );
+
   await lab.emptyDisks(...now);
   for (const host of now)
     rmSync(join(lab.dataOf(host), 'succession-backup'), { recursive: true, force: true });
