@@ -82,7 +82,7 @@ function connectDirectly(
     const stop = (): void => settle({ kind: 'silent', reason: 'stopped' });
     const fail = ({ code, message }: NodeJS.ErrnoException): void => {
       // A reset: the server has accepted the connection, and has closed it before Node reported it.
-      if (code === 'ECONNRESET') open(endedStream());
+      if (code === 'ECONNRESET' || code === 'EPIPE') open(endedStream());
       // For a name with several addresses, Node's error has no message.
       else settle({ kind: code === 'ECONNREFUSED' ? 'refused' : 'silent', reason: message || `${code}` });
     };

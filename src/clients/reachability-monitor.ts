@@ -84,7 +84,7 @@ function tryPort(host: string, port: number, limitMs: number, stop: AbortSignal)
       // ZooKeeper logs a warning for a connection without a request.
       socket.once('connect', () => socket.end(port === sshPort ? '' : 'srvr', () => resolve('answers')));
       socket.on('error', ({ code }: NodeJS.ErrnoException) => {
-        if (code === 'ECONNREFUSED' || code === 'ECONNRESET') resolve('answers');
+        if (code === 'ECONNREFUSED' || code === 'ECONNRESET' || code === 'EPIPE') resolve('answers');
         else if (code !== 'EHOSTUNREACH' && code !== 'ENETUNREACH') resolve('unknown');
       });
     });
