@@ -92,6 +92,8 @@ export function readResults(path) {
   /** @type {Map<string, FileResult>} */
   const files = new Map();
   for (const line of (existsSync(path) ? readFileSync(path, 'utf8').split('\n') : []).flatMap(parsed)) {
+    // Vitest can report a test after the end of its file, whose line has that test already.
+    if (!line.hasEnded && files.get(line.name)?.hasEnded === true) continue;
     const { seconds = 0, tests = [] } = line.hasEnded ? {} : (files.get(line.name) ?? {});
     files.set(line.name, { ...line, seconds: seconds + line.seconds, tests: [...tests, ...line.tests] });
   }

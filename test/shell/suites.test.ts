@@ -111,6 +111,15 @@ test.each([0, 'time-over'] as const)('a Vitest that ends without results has fai
   expect(summaryOf([{ status, files: [] }], suite).hasFailed).toBe(true);
 });
 
+test('a test that is reported after the end of its file counts once', () => {
+  const file = { name: 'a.test.ts', hasEnded: true, seconds: 1, tests: [{ name: 'a', status: 'passed' }] };
+  writeFileSync(
+    join(folder, 'order'),
+    [file, { ...file, hasEnded: false }].map((line) => JSON.stringify(line)).join('\n'),
+  );
+  expect(readResults(join(folder, 'order'))).toEqual([file]);
+});
+
 test('when the time is over, a found fault counts, guards do their work, and no process remains', async () => {
   const timeOver = vi.waitUntil(() => readResults(join(folder, 'late')).length > 0, 50_000);
   const run = await vitest('late', ['endless'], { timeOver });
