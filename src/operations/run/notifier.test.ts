@@ -172,15 +172,16 @@ describe('a command', () => {
   });
 
   test('that hangs delays the end of the run up to the limit', async () => {
+    const begun = Date.now();
     const people = notifier([{ kind: 'command', command: 'sleep 600' }], 'ada@bastion', warn, {
       ...patience,
       attemptMs: 600_000,
       lingerMs: 300,
     });
     play(people);
-    // Neither command has been given up, so the run has not waited. The limit of this test is below theirs.
-    expect(warnings).toEqual([]);
+    expect(Date.now() - begun).toBeLessThan(1000);
     await people.end(stopped);
+    expect(Date.now() - begun).toBeLessThan(30_000);
     expect(warnings).toEqual([expect.stringMatching(/^'started'/), expect.stringMatching(/^'stopped'/)]);
   });
 

@@ -18,7 +18,7 @@ const lacking = whyNoHosts();
 const [one, two, three] = ['172.31.27.182', '172.31.27.57', '172.31.31.133'] as const;
 const newMember = '172.31.31.150';
 const agent = '172.31.20.11';
-/** With `--all`, the real interval. The short one still leaves the time to ask Exhibitor before its check. */
+/** With the long tests, the real interval. The short one still leaves the time to ask Exhibitor before its check. */
 const exhibitorCheckMs = allCases ? 30_000 : 6000;
 const askedToStart = 'asked the new Exhibitor to start ZooKeeper at once';
 
@@ -138,9 +138,9 @@ describe.skipIf(lacking !== null)(
         expect(asked.map(({ kind }) => kind)).toEqual(['install', 'update', 'update']);
       });
 
-      test('ZooKeeper has started before the first check of Exhibitor', long, async () => {
+      test('ZooKeeper has started long before the first check of Exhibitor', long, async () => {
         for (const master of [one, two, newMember])
-          expect(Number.parseInt(await lab.on(master, startDelay))).toBeLessThan(exhibitorCheckMs / 1000);
+          expect(Number.parseInt(await lab.on(master, startDelay))).toBeLessThan(8);
       });
 
       test('ZooKeeper, Mesos and its overlay have recovered on all masters', async () => {

@@ -60,7 +60,9 @@ test.each(cases(['restart'], ['reconfigure']))(
     const reconfig = method === 'reconfigure';
     lab = await testLab(members, [first, second], null, 300, { observers, reconfig, idPolicy: 'explicit' });
     expect(await waitServing(lab.lab.cluster, [first])).toEqual([]);
-    for (const { options, dies, by, after } of changesBy(method).slice(...(isSweep ? [0] : [1, 4]))) {
+    // Outside sweeps: a resumed promotion, then a demotion that is rolled back and one that is resumed.
+    const changes = isSweep ? changesBy(method) : changesBy(method).slice(1, 4);
+    for (const { options, dies, by, after } of changes) {
       const name = `${options.join(' ')}, ${by}`;
       const death = await beginKilled(lab.home, { begins: dies }, await lab.plan(...options)).end;
       expect(death.signal, `${name}: ${death.err}`).toBe('SIGKILL');
