@@ -1,10 +1,9 @@
 // Servers of 3.4.14 lose their election ports while they serve. kazoo judges whether they can write afterwards.
-// @module-tag long
+// @module-tag sweep
 
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
-import { sweep } from '../../support/all-cases.js';
 import { closeElectionPort } from '../../support/existing-ensembles/close-election-port.js';
 import { waitServing } from '../../support/existing-ensembles/ensemble.js';
 import {
@@ -63,7 +62,7 @@ describe.skipIf(lacking !== null)(
       await survivesKillOfLeader();
     });
 
-    test('a reboot of the leader restarts the follower first', sweep, async () => {
+    test('a reboot of the leader restarts the follower first', async () => {
       await zk.hosts.on(followers[0] ?? '', closeElectionPort);
       const end = await zk.cli('apply', '--reboot', leader, '--yes', '--no-backup', '-o', 'json');
       expect(end.status, end.err).toBe(0);
@@ -72,7 +71,7 @@ describe.skipIf(lacking !== null)(
       await survivesKillOfLeader();
     });
 
-    test('the leader restarts before a follower is replaced', sweep, async () => {
+    test('the leader restarts before a follower is replaced', async () => {
       await zk.hosts.on(leader, closeElectionPort);
       const end = await zk.cli(
         'apply',

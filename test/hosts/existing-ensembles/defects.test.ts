@@ -107,18 +107,33 @@ printf '%s\\n' log4j.rootLogger=INFO,out log4j.appender.out=org.apache.log4j.Con
       ['its name is 127.0.1.1', ownAddress],
     ];
     const oneOfEachCode = [...new Map(defects.map((defect) => [defect[1].code, defect])).values()];
+    const withRuns = oneOfEachCode.filter(([, { code }]) =>
+      ['data-unwritable', 'damaged-data'].includes(code),
+    );
+    const withoutRuns = oneOfEachCode.filter((one) => !withRuns.includes(one) && one[1].repair !== 'rebuild');
 
-    test.each(isSweep ? defects : oneOfEachCode)(
+    const isNamed = async ({ code, isDeep }: HiddenDefect) => {
+      const { checks, failureTolerance } = await status(...(isDeep ? ['--deep'] : []));
+      // A further line in zoo.cfg also makes the member differ from the others.
+      const found = checks?.findings.filter((finding) => finding.code !== 'members-differ');
+      expect(found).toMatchObject([{ code, host: 'zk1' }]);
+      expect(failureTolerance).toBe(code === 'unsupported-setting' ? 1 : 0);
+      return checks;
+    };
+
+    test.each(withoutRuns)('%s: status names it', async (_, defect) => {
+      await damage('zk1', defect.cause, () => hosts.on('zk1', defect.repair));
+      await isNamed(defect);
+    });
+
+    test.each(isSweep ? defects : withRuns)(
       '%s: status names it, apply stops no member, and the remedy helps',
-      async (_, { code, cause, repair, isDeep }) => {
+      async (_, defect) => {
+        const { code, cause, repair } = defect;
         const repairNow = await damage('zk1', cause, () =>
           repair === 'rebuild' ? passes('--rebuild', 'zk1') : hosts.on('zk1', repair),
         );
-        const { checks, failureTolerance } = await status(...(isDeep ? ['--deep'] : []));
-        // A further line in zoo.cfg also makes the member differ from the others.
-        const found = checks?.findings.filter((finding) => finding.code !== 'members-differ');
-        expect(found).toMatchObject([{ code, host: 'zk1' }]);
-        expect(failureTolerance).toBe(code === 'unsupported-setting' ? 1 : 0);
+        const checks = await isNamed(defect);
         await isRefused(code);
         if (repair === 'rebuild')
           expect(checks?.findings[0]?.remedy).toContain('succession apply --rebuild zk1');
@@ -127,18 +142,22 @@ printf '%s\\n' log4j.rootLogger=INFO,out log4j.appender.out=org.apache.log4j.Con
       },
     );
 
-    test('the space for the next log follows preAllocSize, and a lack of it names our backups', async () => {
-      const restart = `systemctl restart zookeeper; ${serves}`;
-      await damage('zk1', `echo preAllocSize=256 >>${configurationPath}; ${restart}`, () =>
-        hosts.on('zk1', `rm -f /var/lib/filler; sed -i /^preAllocSize/d ${configurationPath}; ${restart}`),
-      );
-      expect(await cli('apply', '--restart', 'zk1', '--yes')).toMatchObject({ status: 0 });
-      await hosts.on('zk1', leaveFree('30000000'));
-      await passes('--restart', 'zk1');
-      await hosts.on('zk1', `rm /var/lib/filler; ${leaveFree('100000')}`);
-      const full = (await findings()).find(({ code }) => code === 'disk-full');
-      expect(full?.remedy).toContain(`${dataFolder}/succession-backup`);
-    });
+    test(
+      'the space for the next log follows preAllocSize, and a lack of it names our backups',
+      sweep,
+      async () => {
+        const restart = `systemctl restart zookeeper; ${serves}`;
+        await damage('zk1', `echo preAllocSize=256 >>${configurationPath}; ${restart}`, () =>
+          hosts.on('zk1', `rm -f /var/lib/filler; sed -i /^preAllocSize/d ${configurationPath}; ${restart}`),
+        );
+        expect(await cli('apply', '--restart', 'zk1', '--yes')).toMatchObject({ status: 0 });
+        await hosts.on('zk1', leaveFree('30000000'));
+        await passes('--restart', 'zk1');
+        await hosts.on('zk1', `rm /var/lib/filler; ${leaveFree('100000')}`);
+        const full = (await findings()).find(({ code }) => code === 'disk-full');
+        expect(full?.remedy).toContain(`${dataFolder}/succession-backup`);
+      },
+    );
 
     test('`recover` refuses a member whose name is 127.0.1.1, and shows the disks', async () => {
       await damage('zk1', ownAddress.cause, () => hosts.on('zk1', ownAddress.repair));
@@ -244,26 +263,32 @@ ${leaveFree(`$(df -B1 --output=size ${files} | tail -n 1) * 9 / 100`)}`,
       },
     );
 
-    test('while systemd starts a damaged member again and again, status is consistent, and its rebuild works', async () => {
-      const dropIn = '/etc/systemd/system/zookeeper.service.d';
-      await damage(
-        'zk1',
-        `set -e; systemctl stop zookeeper; mkdir -p ${dropIn}
+    test(
+      'while systemd starts a damaged member again and again, status is consistent, and its rebuild works',
+      sweep,
+      async () => {
+        const dropIn = '/etc/systemd/system/zookeeper.service.d';
+        await damage(
+          'zk1',
+          `set -e; systemctl stop zookeeper; mkdir -p ${dropIn}
 printf '[Unit]\\nStartLimitIntervalSec=0\\n[Service]\\nRestart=always\\nRestartSec=1\\n' >${dropIn}/loop.conf
 for file in ${files}/log.*; do echo 'no transaction log, but text' >$file; done
 systemctl daemon-reload; systemctl start zookeeper`,
-        () => hosts.on('zk1', `rm ${dropIn}/loop.conf; systemctl daemon-reload`),
-      );
-      await expect
-        .poll(findings, { timeout: 60_000 })
-        .toContainEqual(expect.objectContaining({ code: 'not-serving' }));
-      for (let look = 0; look < 5; look += 1) {
-        const { out } = await cli('status');
-        expect(out).toMatch(/zk1 +(?:stopped|not serving) [^]*log is damaged[^]*What to do[^]*--rebuild zk1/);
-        expect(out).not.toMatch(/unknown|reach the port/);
-      }
-      await passes('--rebuild', 'zk1');
-    });
+          () => hosts.on('zk1', `rm ${dropIn}/loop.conf; systemctl daemon-reload`),
+        );
+        await expect
+          .poll(findings, { timeout: 60_000 })
+          .toContainEqual(expect.objectContaining({ code: 'not-serving' }));
+        for (let look = 0; look < 5; look += 1) {
+          const { out } = await cli('status');
+          expect(out).toMatch(
+            /zk1 +(?:stopped|not serving) [^]*log is damaged[^]*What to do[^]*--rebuild zk1/,
+          );
+          expect(out).not.toMatch(/unknown|reach the port/);
+        }
+        await passes('--rebuild', 'zk1');
+      },
+    );
 
     test.each(
       cases(

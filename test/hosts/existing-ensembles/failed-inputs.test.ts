@@ -1,6 +1,6 @@
 // Inputs that once had a wrong result, on real hosts with the files, names and commands of each input. Their list:
 // `test/fixtures/failed-inputs/README.md`.
-// @module-tag long
+// @module-tag sweep
 
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';

@@ -65,6 +65,13 @@ const rows = (allCases ? allRows : shortRows).map((combinations, index) => ({
   combinations,
 }));
 const chosen = rows.flatMap(({ combinations }) => combinations);
+/** Outside sweeps, one ensemble in containers and one with TLS between its members also rebuild a follower. */
+const rebuilt = allCases
+  ? cases(
+      [chosen.find((one) => one.manager === 'podman'), chosen.find((one) => one.security === 'quorum TLS')],
+      chosen,
+    )
+  : [];
 
 describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${lacking.reason})`}`, () => {
   let lab: HostsLab;
@@ -151,7 +158,7 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
       const next = await lab.cli('plan', '--cluster', file, '--remove', third);
       expect(next.status, next.err).toBe(0);
     }
-    if (allCases) await rebuildFollower(file, [fresh, first]);
+    if (rebuilt.includes(combination)) await rebuildFollower(file, [fresh, first]);
     // Kafka still runs, and its start does not start the old server, as it would after a reboot.
     if (combination.manager === 'systemd')
       expect(

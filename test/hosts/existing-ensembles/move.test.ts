@@ -110,7 +110,7 @@ describe.skipIf(lacking !== null)(`a member moves${lacking === null ? '' : ` (${
 
   test(
     'all three, with Java’s usual cache: one election in all, and the backup can be restored',
-    long,
+    sweep,
     async () => {
       const members = await zk.start();
       const clients = await zk.sessions(members, 2);
@@ -207,7 +207,7 @@ describe.skipIf(lacking !== null)(`a member moves${lacking === null ? '' : ` (${
     await expectFollowed([...staying, 4], 4);
   });
 
-  test('it survives kill -9, although known_hosts accepts both machines', long, async () => {
+  test('it survives kill -9, although known_hosts accepts both machines', sweep, async () => {
     await zk.start({ javaOptions: shortCache });
     const { moving, staying } = await lowFollower();
     const keys = `${zk.home}/known_hosts`;
@@ -268,7 +268,7 @@ describe.skipIf(lacking !== null)(`a member moves${lacking === null ? '' : ` (${
 
   test(
     'a hook fails, the old machine starts again meanwhile, and the operator moves the name',
-    long,
+    sweep,
     async () => {
       await zk.start({ javaOptions: shortCache });
       const { moving, staying } = await lowFollower();

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { formatList } from '../../../src/model/wording.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
+import { sweep } from '../../support/all-cases.js';
 import type { CommandEnd } from '../../support/commands/command.js';
 import { type HostsLab, hostsLab } from '../../support/dcos-lab/hosts-lab.js';
 import { type Jars, jarsOf, startEnsemble } from '../../support/existing-ensembles/ensemble.js';
@@ -142,38 +143,41 @@ nft flush ruleset`);
   });
 
   /** Only the start of the server shows these. */
-  test('a wrong Java, a wrong certificate and a firewall that refuses stop the run at the seed; then it finishes without a lost write', async () => {
-    // Java 14 and later refuse to start with this option for Java 8.
-    await onNew(`sed -i 's/-Xmx128m/& -XX:+UseConcMarkSweepGC/' ${unit}; systemctl daemon-reload`);
-    const java = await lab.cli('resume');
-    expect(java.status, java.err).toBe(4);
-    expect(java.err).toMatch(new RegExp(`${newMember}.*Unrecognized VM option`));
-    expect(await states()).toEqual(before);
+  test(
+    'a wrong Java, a wrong certificate and a firewall that refuses stop the run at the seed; then it finishes without a lost write',
+    sweep,
+    async () => {
+      // Java 14 and later refuse to start with this option for Java 8.
+      await onNew(`sed -i 's/-Xmx128m/& -XX:+UseConcMarkSweepGC/' ${unit}; systemctl daemon-reload`);
+      const java = await lab.cli('resume');
+      expect(java.status, java.err).toBe(4);
+      expect(java.err).toMatch(new RegExp(`${newMember}.*Unrecognized VM option`));
+      expect(await states()).toEqual(before);
 
-    const other = mkdtempSync(join(lab.home, 'other-'));
-    const made = certificatesIn(other);
-    made.authority('ca');
-    await onNew(`sed -i 's/ -XX:+UseConcMarkSweepGC//' ${unit}; systemctl daemon-reload
+      const other = mkdtempSync(join(lab.home, 'other-'));
+      const made = certificatesIn(other);
+      made.authority('ca');
+      await onNew(`sed -i 's/ -XX:+UseConcMarkSweepGC//' ${unit}; systemctl daemon-reload
 cp -p ${securityFolder}/server.pem ${securityFolder}/right.pem
 printf %s '${made.text('ca.key')}${made.text('ca.pem')}' >${securityFolder}/server.pem`);
-    const certificate = await lab.cli('resume');
-    expect(certificate.status, certificate.err).toBe(4);
-    expect(certificate.err).toMatch(/its TLS handshake with 10\.77\.2\.1[123] fails/);
-    expect(certificate.err).toContain(
-      `correct the certificate or the trust store of ZooKeeper on ${newMember}`,
-    );
-    // The line of the leader. The errors of the new member differ: with TLS 1.3, the leader can close the connection at any moment.
-    expect(certificate.err).toMatch(new RegExp(`Accepted TLS connection from /${newMember}:\\d+ - NONE`));
-    expect(await states()).toEqual(before);
+      const certificate = await lab.cli('resume');
+      expect(certificate.status, certificate.err).toBe(4);
+      expect(certificate.err).toMatch(/its TLS handshake with 10\.77\.2\.1[123] fails/);
+      expect(certificate.err).toContain(
+        `correct the certificate or the trust store of ZooKeeper on ${newMember}`,
+      );
+      // The line of the leader. The errors of the new member differ: with TLS 1.3, the leader can close the connection at any moment.
+      expect(certificate.err).toMatch(new RegExp(`Accepted TLS connection from /${newMember}:\\d+ - NONE`));
+      expect(await states()).toEqual(before);
 
-    await onNew(`mv ${securityFolder}/right.pem ${securityFolder}/server.pem`);
-    // 20 MB over a link with 1 MB/s.
-    const client = `/usr/lib/jvm/java-17-openjdk-amd64/bin/java -cp ${jars.classPath} org.apache.zookeeper.ZooKeeperMain`;
-    const text = 'head -c 900000 /dev/zero | tr "\\0" x';
-    const lines = `for n in $(seq 22); do printf 'create /n%s ' $n; ${text}; echo; done`;
-    await lab.on(members[0], `{ ${lines}; echo quit; } | ${client} -server 127.0.0.1 >/dev/null 2>&1`);
-    // A reset and an ICMP message look like a port without a server.
-    await onNew(`set -e
+      await onNew(`mv ${securityFolder}/right.pem ${securityFolder}/server.pem`);
+      // 20 MB over a link with 1 MB/s.
+      const client = `/usr/lib/jvm/java-17-openjdk-amd64/bin/java -cp ${jars.classPath} org.apache.zookeeper.ZooKeeperMain`;
+      const text = 'head -c 900000 /dev/zero | tr "\\0" x';
+      const lines = `for n in $(seq 22); do printf 'create /n%s ' $n; ${text}; echo; done`;
+      await lab.on(members[0], `{ ${lines}; echo quit; } | ${client} -server 127.0.0.1 >/dev/null 2>&1`);
+      // A reset and an ICMP message look like a port without a server.
+      await onNew(`set -e
 nft add table inet slow
 nft add chain inet slow in '{ type filter hook input priority 0; }'
 nft add rule inet slow in tcp sport 2888 limit rate over 1000 kbytes/second drop
@@ -181,38 +185,39 @@ nft add table inet closed
 nft add chain inet closed in '{ type filter hook input priority 0; }'
 nft add rule inet closed in ip saddr ${members[0]} tcp dport 2888 reject with tcp reset
 nft add rule inet closed in tcp dport 2888 reject with icmpx type port-unreachable`);
-    const firewall = await lab.cli('resume');
-    expect(firewall.status, firewall.err).toBe(4);
-    expect(firewall.err).toContain(`${formatList(members)} can't reach port 2888 of ${newMember}`);
-    expect(await states()).toEqual(before);
-    expect(await onNew(`grep -lsE 'Registry''Impl' /proc/[0-9]*/cmdline || :`)).toBe('');
+      const firewall = await lab.cli('resume');
+      expect(firewall.status, firewall.err).toBe(4);
+      expect(firewall.err).toContain(`${formatList(members)} can't reach port 2888 of ${newMember}`);
+      expect(await states()).toEqual(before);
+      expect(await onNew(`grep -lsE 'Registry''Impl' /proc/[0-9]*/cmdline || :`)).toBe('');
 
-    await onNew('nft delete table inet closed');
-    // No follower listens on this port now, but each one can be the next leader.
-    const modes = await Promise.all(
-      members.map((member) => lab.on(member, `ss -ltn | grep -c ':2888 ' || :`)),
-    );
-    const followers = members.filter((_, index) => modes[index]?.trim() === '0');
-    for (const [index, follower] of followers.entries())
-      await lab.on(
-        follower,
-        `nft add table inet closed
+      await onNew('nft delete table inet closed');
+      // No follower listens on this port now, but each one can be the next leader.
+      const modes = await Promise.all(
+        members.map((member) => lab.on(member, `ss -ltn | grep -c ':2888 ' || :`)),
+      );
+      const followers = members.filter((_, index) => modes[index]?.trim() === '0');
+      for (const [index, follower] of followers.entries())
+        await lab.on(
+          follower,
+          `nft add table inet closed
 nft add chain inet closed in '{ type filter hook input priority 0; }'
 nft add rule inet closed in ip saddr ${newMember} tcp dport 2888 reject with ${index === 0 ? 'tcp reset' : 'icmpx type port-unreachable'}`,
-      );
-    const refused = await lab.cli('resume');
-    expect(refused.status, refused.err).toBe(4);
-    expect(followers).toHaveLength(2);
-    for (const follower of followers)
-      expect(refused.err).toContain(`${newMember} can't reach port 2888 of ${follower}`);
-    expect(await states()).toEqual(before);
+        );
+      const refused = await lab.cli('resume');
+      expect(refused.status, refused.err).toBe(4);
+      expect(followers).toHaveLength(2);
+      for (const follower of followers)
+        expect(refused.err).toContain(`${newMember} can't reach port 2888 of ${follower}`);
+      expect(await states()).toEqual(before);
 
-    for (const follower of followers) await lab.on(follower, 'nft delete table inet closed');
-    // The alarms have hidden the progress of the copy, so it begins again.
-    await onNew(`systemctl stop zookeeper; rm -f ${dataFolder}/version-2/*`);
-    const end = await lab.cli('resume', '--output', 'json');
-    expect(end.status, end.err).toBe(0);
-    expect(end.err).toMatch(/\d of about \d+ MB/);
-    expect(JSON.parse(end.out)).toMatchObject({ status: 'finished', verifiedWrites: { lost: 0 } });
-  });
+      for (const follower of followers) await lab.on(follower, 'nft delete table inet closed');
+      // The alarms have hidden the progress of the copy, so it begins again.
+      await onNew(`systemctl stop zookeeper; rm -f ${dataFolder}/version-2/*`);
+      const end = await lab.cli('resume', '--output', 'json');
+      expect(end.status, end.err).toBe(0);
+      expect(end.err).toMatch(/\d of about \d+ MB/);
+      expect(JSON.parse(end.out)).toMatchObject({ status: 'finished', verifiedWrites: { lost: 0 } });
+    },
+  );
 });

@@ -61,7 +61,7 @@ describe.skipIf(lacking !== null)(`the next start${lacking === null ? '' : ` (${
     );
   });
 
-  test('an edit is a defect if the server then stays down', async () => {
+  test('an edit is a defect if the server then stays down', sweep, async () => {
     await zk.start('zkServer.sh');
     await zk.init();
     await zk.hosts.on('zk1', `cp ${settings} /root/good`);
@@ -134,6 +134,7 @@ describe.skipIf(lacking !== null)(`the next start${lacking === null ? '' : ` (${
     ),
   )(
     "Prometheus' agent, %s: that is a defect, and then the cause of the failed start",
+    sweep,
     async (_, jar, cause) => {
       await zk.onEach(
         members,

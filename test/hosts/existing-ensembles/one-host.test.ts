@@ -12,6 +12,7 @@ import { commandsFor, detectService } from '../../../src/platforms/zookeeper/man
 import type { ServerProcess } from '../../../src/platforms/zookeeper/managers/server-process.js';
 import { rewriteFault } from '../../../src/platforms/zookeeper/discover/settings-writer.js';
 import type { Transport } from '../../../src/remote/transport.js';
+import { sweep } from '../../support/all-cases.js';
 import { type HostsLab, hostsLab } from '../../support/dcos-lab/hosts-lab.js';
 import { ensembleOnOneMachine } from '../../support/existing-ensembles/containers.js';
 import { debianPackages, unpack } from '../../support/existing-ensembles/debian-packages.js';
@@ -168,7 +169,7 @@ grep Umask "/proc/$pid/status"; stat -c %U "/proc/$pid"; readlink "/proc/$pid/cw
     await stopEnsemble(lab, [host], { manager: 'Kafka', version: '3.8', security: 'plain' });
   });
 
-  test('three servers on localhost, as in the guide of ZooKeeper, are found and changed', async () => {
+  test('three servers on localhost, as in the guide of ZooKeeper, are found and changed', sweep, async () => {
     await startAnd('zkServer.sh', 'runuser -u zookeeper -- /usr/share/zookeeper/bin/zkServer.sh stop');
     const ids = [1, 2, 3];
     const lines = ids.map((id) => `server.${id}=localhost:${2887 + id}:${3887 + id}\n`).join('');

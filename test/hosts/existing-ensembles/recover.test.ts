@@ -1,5 +1,5 @@
 // Recovers ensembles that `succession` did not create, on real hosts: two of three machines lose their power for good.
-// @module-tag long
+// @module-tag sweep
 
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,5 +1,5 @@
 // A container is created again during a restart, with the variables from the time when it was the only server.
-// @module-tag long
+// @module-tag sweep
 
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';

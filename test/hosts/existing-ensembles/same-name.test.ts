@@ -1,5 +1,5 @@
 // Two ensembles on SSH hosts have one name and one state folder. No command for staging may touch production.
-// @module-tag long
+// @module-tag sweep
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

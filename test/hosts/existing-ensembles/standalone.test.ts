@@ -1,5 +1,5 @@
 // A standalone server under systemd, with the file of Kafka's release, becomes an ensemble over SSH.
-// @module-tag long
+// @module-tag sweep
 
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';

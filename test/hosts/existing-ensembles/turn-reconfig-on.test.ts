@@ -106,7 +106,7 @@ describe.skipIf(lacking !== null)(
       },
     );
 
-    test('it survives kill -9', async () => {
+    test('it survives kill -9', sweep, async () => {
       const members = await zk.start({ settings: ['skipACL=yes'] });
       const clients = await zk.sessions(members);
       const args = ['apply', '--cluster', zk.file, ...turnOn];
@@ -127,6 +127,7 @@ describe.skipIf(lacking !== null)(
 
     test.for(cases(['step-done restart'], ['task-acted 1.write-key']))(
       'a rollback after %s restores each byte, without an election',
+      sweep,
       async (point) => {
         await zk.start({ settings: ['skipACL=yes'] });
         const before = await onAll(`cat ${configurationPath}`);

@@ -1,10 +1,10 @@
 // "Tolerates 1 failure" is tested by the failure itself: each member is killed in turn, and kazoo must still write.
-// @module-tag long
+// @module-tag sweep
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { randomFrom } from '../../../src/lab/simulation/random.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
-import { cases, sweep } from '../../support/all-cases.js';
+import { cases } from '../../support/all-cases.js';
 import { waitServing } from '../../support/existing-ensembles/ensemble.js';
 import {
   type ExaminedEnsemble,
@@ -83,7 +83,7 @@ describe.skipIf(lacking !== null)(
       }
     });
 
-    test('the judge notices a firewall that spares old connections', sweep, async () => {
+    test('the judge notices a firewall that spares old connections', async () => {
       await begin();
       await zk.hosts.on('zk1', hiddenDefects['a firewall drops new connections to it'].cause);
       expect(await zk.findings()).toMatchObject([{ code: 'peer-unreachable', host: 'zk1' }]);
@@ -109,28 +109,24 @@ describe.skipIf(lacking !== null)(
       const rebuild = ['--rebuild', 'zk3', '--yes', '--confirm', 'test'];
       const forEver = '-Dsun.net.inetaddr.ttl=-1';
 
-      test(
-        'by hand: status names the members with the old address, and a plan restarts them first',
-        sweep,
-        async () => {
-          await moveName(forEver);
-          const zooCfg = await zk.hosts.on('zk1', `cat ${configurationPath}`);
-          await zk.hosts.on(
-            'zk4',
-            `sleep 3; cat >${configurationPath} <<'END'\n${zooCfg}END\necho 3 >${dataFolder}/myid; systemctl enable --now zookeeper; ${serves}`,
-          );
-          const { failureTolerance, checks } = await zk.status();
-          expect(failureTolerance).toBe(0);
-          expect(checks?.findings.filter(({ code }) => code === 'old-address')).toMatchObject([
-            { host: 'zk1' },
-            { host: 'zk2' },
-          ]);
-          const end = await zk.cli('apply', '--restart', (await zk.status()).leader ?? '', '--yes');
-          expect(end.status, end.err).toBe(0);
-          expect((await zk.status()).failureTolerance).toBe(1);
-          expect(await firstHarm(['zk1', 'zk2'])).toBeNull();
-        },
-      );
+      test('by hand: status names the members with the old address, and a plan restarts them first', async () => {
+        await moveName(forEver);
+        const zooCfg = await zk.hosts.on('zk1', `cat ${configurationPath}`);
+        await zk.hosts.on(
+          'zk4',
+          `sleep 3; cat >${configurationPath} <<'END'\n${zooCfg}END\necho 3 >${dataFolder}/myid; systemctl enable --now zookeeper; ${serves}`,
+        );
+        const { failureTolerance, checks } = await zk.status();
+        expect(failureTolerance).toBe(0);
+        expect(checks?.findings.filter(({ code }) => code === 'old-address')).toMatchObject([
+          { host: 'zk1' },
+          { host: 'zk2' },
+        ]);
+        const end = await zk.cli('apply', '--restart', (await zk.status()).leader ?? '', '--yes');
+        expect(end.status, end.err).toBe(0);
+        expect((await zk.status()).failureTolerance).toBe(1);
+        expect(await firstHarm(['zk1', 'zk2'])).toBeNull();
+      });
 
       test.each(
         cases(

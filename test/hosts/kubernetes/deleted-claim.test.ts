@@ -73,7 +73,7 @@ describe.skipIf(lacking !== null)(`a deleted claim${lacking === null ? '' : ` ($
     expect(await zk.count('/kept', ['zk-0'])).toEqual([50]);
   });
 
-  test('stops a recovery before it ends the pod, and before it releases the pod', async () => {
+  test('stops a recovery before it ends the pod, and before it releases the pod', sweep, async () => {
     const zk = await install('recover');
     const uids = await zk.uids();
     zk.deleteClaimAt('"task-intent".*"stop-all"');

@@ -3,6 +3,7 @@
 
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
+import { sweep } from '../../support/all-cases.js';
 import { expectStatus, installRelease, labOfFile, soon } from '../../support/kubernetes-release.js';
 
 const lacking = whyNoKubernetes();
@@ -44,22 +45,29 @@ describe.skipIf(lacking !== null)(
       await zk.expectAsInstalled();
     });
 
-    test('after a plain upgrade from one to three, status finds the former data in an old log', async () => {
-      const zk = await installRelease(lab(), 'grown', 'rebuild', { replicas: 1, updateStrategy: 'OnDelete' });
-      onTestFinished(async () => void (await zk.remove()));
-      await zk.write('/precious', 50, ['zk-0']);
-      await zk.helm({ replicas: 3 });
-      await expect.poll(() => zk.modes(['zk-1', 'zk-2']), soon).toEqual(['follower', 'leader']);
-      await zk.kubectl('delete', 'pod', 'zk-0');
-      await zk.whenWhole();
-      expect(await zk.count('/precious')).toEqual([0, 0, 0]);
+    test(
+      'after a plain upgrade from one to three, status finds the former data in an old log',
+      sweep,
+      async () => {
+        const zk = await installRelease(lab(), 'grown', 'rebuild', {
+          replicas: 1,
+          updateStrategy: 'OnDelete',
+        });
+        onTestFinished(async () => void (await zk.remove()));
+        await zk.write('/precious', 50, ['zk-0']);
+        await zk.helm({ replicas: 3 });
+        await expect.poll(() => zk.modes(['zk-1', 'zk-2']), soon).toEqual(['follower', 'leader']);
+        await zk.kubectl('delete', 'pod', 'zk-0');
+        await zk.whenWhole();
+        expect(await zk.count('/precious')).toEqual([0, 0, 0]);
 
-      const { cluster, checks } = await zk.status();
-      const [restore] = checks?.findings.find(({ code }) => code === 'former-data')?.commands ?? [];
-      expect(restore?.command).toContain('--from-disk zk-0 --before');
-      expectStatus(await zk.run(...(restore?.command.split(' ').slice(1) ?? []), '--confirm', cluster), 0);
-      expect(await zk.count('/precious')).toEqual([50, 50, 50]);
-      expectStatus(await zk.run('status'), 0);
-    });
+        const { cluster, checks } = await zk.status();
+        const [restore] = checks?.findings.find(({ code }) => code === 'former-data')?.commands ?? [];
+        expect(restore?.command).toContain('--from-disk zk-0 --before');
+        expectStatus(await zk.run(...(restore?.command.split(' ').slice(1) ?? []), '--confirm', cluster), 0);
+        expect(await zk.count('/precious')).toEqual([50, 50, 50]);
+        expectStatus(await zk.run('status'), 0);
+      },
+    );
   },
 );

@@ -18,7 +18,7 @@ describe.skipIf(lacking !== null)(`a pod is rebuilt${lacking === null ? '' : ` (
     return zk;
   };
 
-  test.for(cases(['Parallel'], ['OrderedReady']))('with kill -9: %s', async (policy) => {
+  test.for(cases(['Parallel'], ['OrderedReady']))('with kill -9: %s', sweep, async (policy) => {
     const zk = await install(`killed-${policy.toLowerCase()}`, { podManagementPolicy: policy });
     const pod = await zk.follower();
     await zk.inPod(pod, `touch ${mark}`);

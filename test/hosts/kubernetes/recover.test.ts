@@ -108,7 +108,7 @@ describe.skipIf(lacking !== null)(
       expect(await zk.count('/meanwhile')).toEqual([50, 50, 50]);
     });
 
-    test.for(cases(['OrderedReady'], ['Parallel']))('with kill -9: %s', async (policy) => {
+    test.for(cases(['OrderedReady'], ['Parallel']))('with kill -9: %s', sweep, async (policy) => {
       const zk = await install(`killed-${policy.toLowerCase()}`, { podManagementPolicy: policy });
       await zk.write('/before', 200);
       await zk.loseTwoClaims();
@@ -161,7 +161,7 @@ describe.skipIf(lacking !== null)(
       },
     );
 
-    test('a copy on the machine of the operator is restored after all claims are lost', async () => {
+    test('a copy on the machine of the operator is restored after all claims are lost', sweep, async () => {
       const zk = await install('folder');
       await zk.write('/before', 100, ['zk-0'], 50_000);
       const copy = join(zk.home, '../copy of zk-0');

@@ -212,18 +212,22 @@ describe.skipIf(lacking !== null)(`the size changes${lacking === null ? '' : ` (
     },
   );
 
-  test('a growth is rolled back, and the next one is refused until the claim that it has left is deleted', async () => {
-    const zk = await install('back');
-    const verdict = await zk.writer();
-    const requests = operate(zk);
-    const args = await resize(zk, 5);
-    await zk.killed(zk.home, { begins: 'step-done update' }, args).end;
+  test(
+    'a growth is rolled back, and the next one is refused until the claim that it has left is deleted',
+    sweep,
+    async () => {
+      const zk = await install('back');
+      const verdict = await zk.writer();
+      const requests = operate(zk);
+      const args = await resize(zk, 5);
+      await zk.killed(zk.home, { begins: 'step-done update' }, args).end;
 
-    expectStatus(await zk.run('rollback', '--yes'), 0);
+      expectStatus(await zk.run('rollback', '--yes'), 0);
 
-    expect(requests).toEqual(['4 of 5', '4 of 3', '3 of 3']);
-    expect(await verdict()).toMatchObject({ lost: noLoss(3) });
-    await expectSize(zk, 3);
-    expect(expectStatus(await zk.run(...args), 5)).toContain('delete pvc data-zk-3');
-  });
+      expect(requests).toEqual(['4 of 5', '4 of 3', '3 of 3']);
+      expect(await verdict()).toMatchObject({ lost: noLoss(3) });
+      await expectSize(zk, 3);
+      expect(expectStatus(await zk.run(...args), 5)).toContain('delete pvc data-zk-3');
+    },
+  );
 });

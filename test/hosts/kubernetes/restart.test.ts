@@ -71,7 +71,7 @@ describe.skipIf(lacking !== null)(`pods restart${lacking === null ? '' : ` (${la
 
   test.for(cases(['OrderedReady'], ['Parallel']))(
     'after kill -9, no pod has ended twice: %s',
-    long,
+    sweep,
     async (policy) => {
       const zk = await install(`killed-${policy.toLowerCase()}`, { podManagementPolicy: policy });
       const creations = async () =>

@@ -11,6 +11,7 @@ import { readJournal } from '../../../src/engine/journal/read-journal.js';
 import { runFolder, type RunFolder } from '../../../src/engine/journal/run-folder.js';
 import { foldJournal } from '../../../src/engine/journal/fold-journal.js';
 import { recordLine } from '../../../src/cli/run/run-display.js';
+import { long } from '../../support/all-cases.js';
 import { accessibilityFaults } from '../../support/commands/accessibility.js';
 import { begin, run, type RunningCommand } from '../../support/commands/command.js';
 import { dcosRun } from '../../support/dcos/dcos-run.js';
@@ -155,108 +156,114 @@ async function cutFirstStream(page: Page, url: string): Promise<void> {
 }
 
 describe('succession watch', () => {
-  test('shows a run live, takes a refusal and an approval, and loses no event over reloads and restarts', async () => {
-    const change = ['--current', here.join(','), '--replace', '10.0.0.2=10.0.0.25'];
-    const version = ['--zookeeper', lab.lab.cluster.zookeeper.version];
-    const planned = await run(lab.home, 'plan', ...change, ...version, '-o', 'json');
-    expect(planned.status, planned.err).toBe(0);
-    const plan = join(lab.home, 'plan.json');
-    await writeFile(plan, planned.out);
-    const apply = ['apply', plan, '--cluster', lab.lab.clusterFile, '--approve', 'stages', '--yes'];
-    const asking = begin(lab.home, apply);
-    await asking.says('succession approve');
-    const listed = await run(lab.home, 'runs', '-o', 'json');
-    const { runs } = JSON.parse(listed.out) as { readonly runs: readonly { readonly run: string }[] };
-    const folder = runFolder(lab.home, runs[0]?.run ?? '');
-    const url = await watch(folder.run);
+  test(
+    'shows a run live, takes a refusal and an approval, and loses no event over reloads and restarts',
+    long,
+    async () => {
+      const change = ['--current', here.join(','), '--replace', '10.0.0.2=10.0.0.25'];
+      const version = ['--zookeeper', lab.lab.cluster.zookeeper.version];
+      const planned = await run(lab.home, 'plan', ...change, ...version, '-o', 'json');
+      expect(planned.status, planned.err).toBe(0);
+      const plan = join(lab.home, 'plan.json');
+      await writeFile(plan, planned.out);
+      const apply = ['apply', plan, '--cluster', lab.lab.clusterFile, '--approve', 'stages', '--yes'];
+      const asking = begin(lab.home, apply);
+      await asking.says('succession approve');
+      const listed = await run(lab.home, 'runs', '-o', 'json');
+      const { runs } = JSON.parse(listed.out) as { readonly runs: readonly { readonly run: string }[] };
+      const folder = runFolder(lab.home, runs[0]?.run ?? '');
+      const url = await watch(folder.run);
 
-    const { page, asked, troubles } = await openedPage(url);
-    const approve = page.getByRole('button', { name: 'Approve' });
-    await approve.waitFor(patience);
-    expect(await accessibilityFaults(page)).toEqual([]);
-    const requested = page.getByText(/^Requested \d+ s ago/);
-    const age = await requested.textContent();
-    await expect.poll(() => requested.textContent(), patience).not.toBe(age);
-    const above = await heightAbove(page);
-    expect(above).toBeGreaterThan(100);
+      const { page, asked, troubles } = await openedPage(url);
+      const approve = page.getByRole('button', { name: 'Approve' });
+      await approve.waitFor(patience);
+      expect(await accessibilityFaults(page)).toEqual([]);
+      const requested = page.getByText(/^Requested \d+ s ago/);
+      const age = await requested.textContent();
+      await expect.poll(() => requested.textContent(), patience).not.toBe(age);
+      const above = await heightAbove(page);
+      expect(above).toBeGreaterThan(100);
 
-    // The approval shows the state of the ensemble.
-    for (const address of here)
-      await roleOf(page, address)
+      // The approval shows the state of the ensemble.
+      for (const address of here)
+        await roleOf(page, address)
+          .getByText(/follower|leader/)
+          .waitFor(patience);
+
+      // A viewer without the approval address has no button and gets no access.
+      const shared = await watch(folder.run, '--read-only');
+      const { page: reader } = await openedPage(shared);
+      await reader.getByText('succession approve').waitFor(patience);
+      expect(await reader.getByRole('button', { name: /Approve|Decline/ }).count()).toBe(0);
+      const token = new URL(shared).searchParams.get('token') ?? '';
+      const decide = (at: string) =>
+        fetch(new URL('/api/approve', at), {
+          method: 'POST',
+          headers: { authorization: `Bearer ${token}` },
+          body: JSON.stringify({ id: 'stage-1', by: 'Eve' }),
+        });
+      for (const at of [shared, url]) expect((await decide(at)).status).toBe(403);
+      await reader.context().close();
+
+      // A refusal pauses the run without a change. After a resume it requests the approval again.
+      await page.getByLabel('Your name').fill('Bo');
+      await page.getByRole('button', { name: 'Decline' }).click();
+      expect((await asking.end).status).toBe(4);
+      await page.getByRole('heading', { name: /Bo .*stage 1/ }).waitFor(patience);
+      expect(await approve.count()).toBe(0);
+      expect(await heightAbove(page)).toBe(above);
+      expect(await page.getByText(`succession resume ${folder.run}`).count()).toBe(1);
+      expect((await recordsOf(folder)).map(({ kind }) => kind)).not.toContain('step-intent');
+      const running = begin(lab.home, ['resume', folder.run]);
+      await approve.waitFor(patience);
+
+      await page.getByLabel('Your name').fill('Ada');
+      await page.keyboard.press('Enter');
+      await approve.waitFor({ state: 'detached', ...patience });
+
+      await roleOf(page, '10.0.0.2').getByText('stopped').waitFor(patience);
+      await endWatching();
+      const silent = page.getByText('The server of the dashboard does not answer');
+      await silent.waitFor(patience);
+      expect(await watch(folder.run)).toBe(url);
+      const others = Array.from({ length: 10 }, () => readToEnd(url));
+      await silent.waitFor({ state: 'detached', ...patience });
+      await page.reload();
+      // The run can have ended meanwhile. Then the new member has won the election.
+      await roleOf(page, '10.0.0.25')
         .getByText(/follower|leader/)
         .waitFor(patience);
+      await page
+        .getByRole('heading', { name: 'Done: replace 10.0.0.2 by 10.0.0.25, id 2' })
+        .waitFor(patience);
+      expect((await running.end).status).toBe(0);
+      expect(await heightAbove(page)).toBe(above);
+      const records = await recordsOf(folder);
+      for (const seqs of await Promise.all(others)) expect(seqs).toEqual(records.map(({ seq }) => seq));
+      const state = foldJournal(records);
+      const lines = records.filter((record) => state !== null && recordLine(record, state) !== null);
+      expect(await page.locator('.log > ol > li').count()).toBe(lines.length);
+      const journal = await readFile(folder.journal, 'utf8');
+      expect(journal).toContain(
+        '"kind":"approval-given","id":"stage-1","by":"Ada","via":"dashboard","from":"127.0.0.1"',
+      );
+      await walkByKeyboard(page);
+      expect(await readFile(folder.live, 'utf8').catch(() => 'gone')).toBe('gone');
+      expect([...asked]).toEqual([new URL(url).origin]);
+      expect(troubles).toEqual([]);
 
-    // A viewer without the approval address has no button and gets no access.
-    const shared = await watch(folder.run, '--read-only');
-    const { page: reader } = await openedPage(shared);
-    await reader.getByText('succession approve').waitFor(patience);
-    expect(await reader.getByRole('button', { name: /Approve|Decline/ }).count()).toBe(0);
-    const token = new URL(shared).searchParams.get('token') ?? '';
-    const decide = (at: string) =>
-      fetch(new URL('/api/approve', at), {
-        method: 'POST',
-        headers: { authorization: `Bearer ${token}` },
-        body: JSON.stringify({ id: 'stage-1', by: 'Eve' }),
-      });
-    for (const at of [shared, url]) expect((await decide(at)).status).toBe(403);
-    await reader.context().close();
-
-    // A refusal pauses the run without a change. After a resume it requests the approval again.
-    await page.getByLabel('Your name').fill('Bo');
-    await page.getByRole('button', { name: 'Decline' }).click();
-    expect((await asking.end).status).toBe(4);
-    await page.getByRole('heading', { name: /Bo .*stage 1/ }).waitFor(patience);
-    expect(await approve.count()).toBe(0);
-    expect(await heightAbove(page)).toBe(above);
-    expect(await page.getByText(`succession resume ${folder.run}`).count()).toBe(1);
-    expect((await recordsOf(folder)).map(({ kind }) => kind)).not.toContain('step-intent');
-    const running = begin(lab.home, ['resume', folder.run]);
-    await approve.waitFor(patience);
-
-    await page.getByLabel('Your name').fill('Ada');
-    await page.keyboard.press('Enter');
-    await approve.waitFor({ state: 'detached', ...patience });
-
-    await roleOf(page, '10.0.0.2').getByText('stopped').waitFor(patience);
-    await endWatching();
-    const silent = page.getByText('The server of the dashboard does not answer');
-    await silent.waitFor(patience);
-    expect(await watch(folder.run)).toBe(url);
-    const others = Array.from({ length: 10 }, () => readToEnd(url));
-    await silent.waitFor({ state: 'detached', ...patience });
-    await page.reload();
-    // The run can have ended meanwhile. Then the new member has won the election.
-    await roleOf(page, '10.0.0.25')
-      .getByText(/follower|leader/)
-      .waitFor(patience);
-    await page.getByRole('heading', { name: 'Done: replace 10.0.0.2 by 10.0.0.25, id 2' }).waitFor(patience);
-    expect((await running.end).status).toBe(0);
-    expect(await heightAbove(page)).toBe(above);
-    const records = await recordsOf(folder);
-    for (const seqs of await Promise.all(others)) expect(seqs).toEqual(records.map(({ seq }) => seq));
-    const state = foldJournal(records);
-    const lines = records.filter((record) => state !== null && recordLine(record, state) !== null);
-    expect(await page.locator('.log > ol > li').count()).toBe(lines.length);
-    const journal = await readFile(folder.journal, 'utf8');
-    expect(journal).toContain(
-      '"kind":"approval-given","id":"stage-1","by":"Ada","via":"dashboard","from":"127.0.0.1"',
-    );
-    await walkByKeyboard(page);
-    expect(await readFile(folder.live, 'utf8').catch(() => 'gone')).toBe('gone');
-    expect([...asked]).toEqual([new URL(url).origin]);
-    expect(troubles).toEqual([]);
-
-    for (const look of [
-      { colorScheme: 'dark', viewport: { width: 1280, height: 900 } },
-      { colorScheme: 'light', viewport: { width: 390, height: 844 } },
-    ] as const) {
-      await page.emulateMedia({ colorScheme: look.colorScheme });
-      await page.setViewportSize(look.viewport);
-      expect(await accessibilityFaults(page)).toEqual([]);
-      expect(await page.evaluate('document.documentElement.scrollWidth <= innerWidth')).toBe(true);
-    }
-    await page.context().close();
-  });
+      for (const look of [
+        { colorScheme: 'dark', viewport: { width: 1280, height: 900 } },
+        { colorScheme: 'light', viewport: { width: 390, height: 844 } },
+      ] as const) {
+        await page.emulateMedia({ colorScheme: look.colorScheme });
+        await page.setViewportSize(look.viewport);
+        expect(await accessibilityFaults(page)).toEqual([]);
+        expect(await page.evaluate('document.documentElement.scrollWidth <= innerWidth')).toBe(true);
+      }
+      await page.context().close();
+    },
+  );
 
   test('shows a plan before the run, its steps without failure tolerance, and the counterexample', async () => {
     const url = await watch(

@@ -1,5 +1,5 @@
 // The soak on real servers: `status` during the run, Ctrl-C, `resume`, `approve` and the dashboard's button.
-// @module-tag long
+// @module-tag sweep
 
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -8,7 +8,6 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { statusSchema } from '../../../src/output/status/status-schema.js';
 import { planSchema } from '../../../src/planner/plan.js';
-import { sweep } from '../../support/all-cases.js';
 import { accessibilityFaults } from '../../support/commands/accessibility.js';
 import { begin, run, type RunningCommand } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
@@ -71,7 +70,7 @@ test('a soak from a plan file is paused, resumed and ended, and status shows the
   expect(approvals).toMatchObject([{ id: 'soak', given: { via: 'command' } }]);
 });
 
-test('a button of the dashboard ends the soak', sweep, async () => {
+test('a button of the dashboard ends the soak', async () => {
   const applying = started('apply', ...cluster, '--restart', '10.0.0.1', '--soak', '15m', '--yes');
   const browser = await chromium.launch({ executablePath: '/usr/bin/chromium', args: ['--no-sandbox'] });
   onTestFinished(() => browser.close());

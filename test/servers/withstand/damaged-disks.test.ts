@@ -29,7 +29,7 @@ const firstSeed = fc.readConfigureGlobal().seed ?? 1;
 const { histories, damages, recoveries } = isSweep
   ? { histories: 2, damages: 170, recoveries: 5 }
   : { histories: 1, damages: 20, recoveries: 1 };
-const tries = cases(['3.4', '3.8'], ['3.9']).flatMap((version, place) =>
+const tries = cases(['3.4'], ['3.8', '3.9']).flatMap((version, place) =>
   Array.from({ length: histories }, (_, index) => [version, firstSeed + 10 * place + index] as const),
 );
 

@@ -7,6 +7,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { orderServer } from '../../../src/lab/processes/lab.js';
 import { type ClusterStatus, statusSchema } from '../../../src/output/status/status-schema.js';
 import { hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
+import { sweep } from '../../support/all-cases.js';
 import { type CommandEnd, run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 
@@ -40,53 +41,57 @@ async function type(command: string | undefined, ...consent: readonly string[]):
   return end;
 }
 
-test('a member with a damaged log: the failed restart, status, runs and apply print the same way on', async () => {
-  const broken = (await status()).members.find(({ mode }) => mode === 'follower')?.address ?? '';
-  await orderServer(lab.lab.directory, 'kill', broken);
-  // The warnings of a healthy server are no cause.
-  const killed = await status();
-  expect(findingsOf(killed, broken)).toMatchObject([{ code: 'cause-unknown', log: [] }]);
-  expect(killed.next?.[0]?.command).toBe(
-    `succession apply --restart ${broken} --cluster ${lab.lab.clusterFile}`,
-  );
+test(
+  'a member with a damaged log: the failed restart, status, runs and apply print the same way on',
+  sweep,
+  async () => {
+    const broken = (await status()).members.find(({ mode }) => mode === 'follower')?.address ?? '';
+    await orderServer(lab.lab.directory, 'kill', broken);
+    // The warnings of a healthy server are no cause.
+    const killed = await status();
+    expect(findingsOf(killed, broken)).toMatchObject([{ code: 'cause-unknown', log: [] }]);
+    expect(killed.next?.[0]?.command).toBe(
+      `succession apply --restart ${broken} --cluster ${lab.lab.clusterFile}`,
+    );
 
-  const files = join(hostView(lab.lab.cluster, broken)?.dataDirectory ?? '', 'version-2');
-  for (const name of await readdir(files))
-    if (name.startsWith('log.')) await writeFile(join(files, name), 'no transaction log, but text');
-  expect(findingsOf(await status('--deep'), broken)).toMatchObject([
-    { code: 'damaged-data' },
-    { code: 'newer-data', effect: 'unchecked' },
-  ]);
+    const files = join(hostView(lab.lab.cluster, broken)?.dataDirectory ?? '', 'version-2');
+    for (const name of await readdir(files))
+      if (name.startsWith('log.')) await writeFile(join(files, name), 'no transaction log, but text');
+    expect(findingsOf(await status('--deep'), broken)).toMatchObject([
+      { code: 'damaged-data' },
+      { code: 'newer-data', effect: 'unchecked' },
+    ]);
 
-  const stopped = await cli('apply', '--restart', broken, '--yes', '--no-backup');
-  expect(stopped.status, stopped.err).toBe(4);
-  expect(stopped.err.match(/invalid magic number/g)).toHaveLength(1);
-  // A second, earlier advice to rebuild would be refused, because the run holds the lock.
-  expect(stopped.err.slice(stopped.err.lastIndexOf('Stopped (')).match(/apply --rebuild/g)).toHaveLength(1);
-  const ways = commandsIn(stopped.err.slice(stopped.err.lastIndexOf('Stopped (')));
-  expect(ways.slice(0, 2)).toEqual([
-    expect.stringMatching(/^succession runs --abandon \d\S+$/),
-    `succession apply --rebuild ${broken} --cluster ${lab.lab.clusterFile}`,
-  ]);
-  expect((await status()).next?.map(({ command }) => command)).toEqual(ways);
-  expect(commandsIn((await run(lab.home, 'runs')).out)).toEqual(ways);
-  const locked = await cli('apply', '--rebuild', broken, '--yes');
-  expect([locked.status, commandsIn(locked.err.slice(locked.err.indexOf('Locked')))]).toEqual([6, ways]);
-  const elsewhere = await run(
-    join(lab.home, 'other'),
-    'apply',
-    '--rebuild',
-    broken,
-    '--yes',
-    '--cluster',
-    lab.lab.clusterFile,
-  );
-  expect(commandsIn(elsewhere.err)).toContain(`${ways[0]} --cluster ${lab.lab.clusterFile}`);
+    const stopped = await cli('apply', '--restart', broken, '--yes', '--no-backup');
+    expect(stopped.status, stopped.err).toBe(4);
+    expect(stopped.err.match(/invalid magic number/g)).toHaveLength(1);
+    // A second, earlier advice to rebuild would be refused, because the run holds the lock.
+    expect(stopped.err.slice(stopped.err.lastIndexOf('Stopped (')).match(/apply --rebuild/g)).toHaveLength(1);
+    const ways = commandsIn(stopped.err.slice(stopped.err.lastIndexOf('Stopped (')));
+    expect(ways.slice(0, 2)).toEqual([
+      expect.stringMatching(/^succession runs --abandon \d\S+$/),
+      `succession apply --rebuild ${broken} --cluster ${lab.lab.clusterFile}`,
+    ]);
+    expect((await status()).next?.map(({ command }) => command)).toEqual(ways);
+    expect(commandsIn((await run(lab.home, 'runs')).out)).toEqual(ways);
+    const locked = await cli('apply', '--rebuild', broken, '--yes');
+    expect([locked.status, commandsIn(locked.err.slice(locked.err.indexOf('Locked')))]).toEqual([6, ways]);
+    const elsewhere = await run(
+      join(lab.home, 'other'),
+      'apply',
+      '--rebuild',
+      broken,
+      '--yes',
+      '--cluster',
+      lab.lab.clusterFile,
+    );
+    expect(commandsIn(elsewhere.err)).toContain(`${ways[0]} --cluster ${lab.lab.clusterFile}`);
 
-  await type(ways[0]);
-  await type(ways[1], '--yes');
-  expect(await status()).toMatchObject({ failureTolerance: 1 });
-});
+    await type(ways[0]);
+    await type(ways[1], '--yes');
+    expect(await status()).toMatchObject({ failureTolerance: 1 });
+  },
+);
 
 test('two lost disks: status names the empty folders and the recovery, and runs calls it one', async () => {
   await Promise.all([zk1, zk2].map((address) => orderServer(lab.lab.directory, 'wipe', address)));

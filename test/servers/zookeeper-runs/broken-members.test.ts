@@ -81,7 +81,7 @@ test('the command that status prints rebuilds a member that runs but does not se
   expect(await status()).toMatchObject({ failureTolerance: 1 });
 });
 
-test('a rollback does not wait for the member that its setting keeps out', async () => {
+test('a rollback does not wait for the member that its setting keeps out', sweep, async () => {
   const change = [
     'apply',
     ...cluster(),
@@ -131,7 +131,7 @@ test('a half-done replacement is undone, and the former member returns with its 
   await shell(`rm -rf ${view(zk5).dataDirectory}/* ${view(zk5).configurationPath}`);
 });
 
-test('a rollback brings back the zoo.cfg that the command has removed', async () => {
+test('a rollback brings back the zoo.cfg that the command has removed', sweep, async () => {
   const file = view(zk1).configurationPath.slice(view(zk1).directory.length + 1);
   const stopped = await apply('--restart', zk1, '--while-stopped', `rm {directory}/${file}`);
   expect(stopped.status, stopped.err).toBe(4);
@@ -139,7 +139,7 @@ test('a rollback brings back the zoo.cfg that the command has removed', async ()
   expect(await status()).toMatchObject({ failureTolerance: 1 });
 });
 
-test('a command that still runs is named, with the way to end it', async () => {
+test('a command that still runs is named, with the way to end it', sweep, async () => {
   const started = join(lab.home, 'started');
   const hanging = begin(lab.home, [
     'apply',
@@ -170,28 +170,32 @@ test('a command that still runs is named, with the way to end it', async () => {
   finished(await run(lab.home, 'rollback', '-o', 'json'));
 });
 
-test('a run goes on without a member that can’t be repaired, and its report names the rebuild', async () => {
-  await beginKilled(lab.home, { begins: 'step-done restart' }, [
-    'apply',
-    ...cluster(),
-    '--restart',
-    '--yes',
-    '--no-backup',
-  ]).end;
-  const { stages } = reportSchema.parse(JSON.parse((await run(lab.home, 'show', '-o', 'json')).out));
-  const lost = stages[0]?.steps[0]?.host ?? '';
-  await shell(`${view(lost).commands.stop}; rm -rf ${view(lost).dataDirectory}/version-2`);
-  const stopped = await run(lab.home, 'resume', '-o', 'json');
-  const [back, way] = reportSchema.parse(JSON.parse(stopped.out)).failure?.commands ?? [];
-  // Restarts can wait until the ensemble is whole, so the rollback comes first.
-  expect(back?.command).toMatch(new RegExp(`^succession rollback \\S+ --down ${lost}$`));
-  expect(way?.command).toMatch(new RegExp(`^succession resume \\S+ --down ${lost}$`));
-  // With three members, each further restart is an outage.
-  const unconfirmed = await run(lab.home, 'resume', '--down', lost, '--yes');
-  expect([unconfirmed.status, unconfirmed.err]).toEqual([2, expect.stringContaining('--confirm')]);
-  const notGone = await run(lab.home, 'resume', '--gone', lost);
-  expect([notGone.status, notGone.err]).toEqual([5, expect.stringContaining('but it answers')]);
-  const report = finished(await type(way?.command));
-  finished(await type(report.lost?.commands[0]?.command));
-  expect(await waitServing(lab.lab.cluster, [zk1, zk3, zk4])).toEqual([]);
-});
+test(
+  'a run goes on without a member that can’t be repaired, and its report names the rebuild',
+  sweep,
+  async () => {
+    await beginKilled(lab.home, { begins: 'step-done restart' }, [
+      'apply',
+      ...cluster(),
+      '--restart',
+      '--yes',
+      '--no-backup',
+    ]).end;
+    const { stages } = reportSchema.parse(JSON.parse((await run(lab.home, 'show', '-o', 'json')).out));
+    const lost = stages[0]?.steps[0]?.host ?? '';
+    await shell(`${view(lost).commands.stop}; rm -rf ${view(lost).dataDirectory}/version-2`);
+    const stopped = await run(lab.home, 'resume', '-o', 'json');
+    const [back, way] = reportSchema.parse(JSON.parse(stopped.out)).failure?.commands ?? [];
+    // Restarts can wait until the ensemble is whole, so the rollback comes first.
+    expect(back?.command).toMatch(new RegExp(`^succession rollback \\S+ --down ${lost}$`));
+    expect(way?.command).toMatch(new RegExp(`^succession resume \\S+ --down ${lost}$`));
+    // With three members, each further restart is an outage.
+    const unconfirmed = await run(lab.home, 'resume', '--down', lost, '--yes');
+    expect([unconfirmed.status, unconfirmed.err]).toEqual([2, expect.stringContaining('--confirm')]);
+    const notGone = await run(lab.home, 'resume', '--gone', lost);
+    expect([notGone.status, notGone.err]).toEqual([5, expect.stringContaining('but it answers')]);
+    const report = finished(await type(way?.command));
+    finished(await type(report.lost?.commands[0]?.command));
+    expect(await waitServing(lab.lab.cluster, [zk1, zk3, zk4])).toEqual([]);
+  },
+);

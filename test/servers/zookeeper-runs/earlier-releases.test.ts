@@ -25,7 +25,7 @@ import {
   scratchFolder,
   unpack,
 } from '../../shell/releases/samples.js';
-import { allCases, isSweep, long, cases } from '../../support/all-cases.js';
+import { allCases, cases, isSweep, sweep } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
 import { temporaryLab } from '../../support/zookeeper/temporary-lab.js';
 
@@ -133,7 +133,8 @@ describe.each(releases.filter((release) => allCases || release === firstRelease)
 const recoveries = samplesIn('runs').filter(
   ([release, name]) =>
     name.startsWith('recovery-') &&
-    (allCases || (release === 'ba62f26e' && !name.startsWith('recovery-copied'))),
+    (allCases || release === 'ba62f26e') &&
+    (isSweep || !name.startsWith('recovery-copied')),
 );
 
 test.each(recoveries)(
@@ -166,7 +167,7 @@ test.each(recoveries)(
 
 test.each(cases(releases.slice(0, 1), releases.slice(1)))(
   'a plan file of %s is applied',
-  long,
+  sweep,
   async (release) => {
     const home = scratchFolder();
     const lab = await startLab(home);

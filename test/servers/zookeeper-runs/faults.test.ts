@@ -8,6 +8,7 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { labStatus, orderServer } from '../../../src/lab/processes/lab.js';
 import { describeEnsemble, sortedEnsemble } from '../../../src/model/ensemble.js';
+import { sweep } from '../../support/all-cases.js';
 import { begin, type CommandEnd, run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 
@@ -60,25 +61,29 @@ async function downServers(): Promise<readonly string[]> {
 }
 
 describe('during a run', () => {
-  test('a member that dies stops the run at its gate; no second member is stopped; resume continues once it is back', async () => {
-    const { apply, target } = await planChange();
-    const running = begin(lab.home, apply);
-    await running.says('install 10.0.0.25');
-    await orderServer(lab.lab.directory, 'kill', '10.0.0.1');
-    const end = await running.end;
-    expect(end.status, end.err).toBe(4);
-    expect(end.err).toMatch(/Stopped \(member-down\).*10\.0\.0\.1/);
-    expect(end.err).toMatch(/succession resume /);
-    expect(await downServers()).toEqual(['10.0.0.1', '10.0.0.2']);
+  test(
+    'a member that dies stops the run at its gate; no second member is stopped; resume continues once it is back',
+    sweep,
+    async () => {
+      const { apply, target } = await planChange();
+      const running = begin(lab.home, apply);
+      await running.says('install 10.0.0.25');
+      await orderServer(lab.lab.directory, 'kill', '10.0.0.1');
+      const end = await running.end;
+      expect(end.status, end.err).toBe(4);
+      expect(end.err).toMatch(/Stopped \(member-down\).*10\.0\.0\.1/);
+      expect(end.err).toMatch(/succession resume /);
+      expect(await downServers()).toEqual(['10.0.0.1', '10.0.0.2']);
 
-    const stillDown = await run(lab.home, 'resume');
-    expect(stillDown.status, stillDown.err).toBe(4);
-    expect(stillDown.err).toMatch(/Stopped \(member-down\).*10\.0\.0\.1/);
-    expect(await downServers()).toEqual(['10.0.0.1', '10.0.0.2']);
+      const stillDown = await run(lab.home, 'resume');
+      expect(stillDown.status, stillDown.err).toBe(4);
+      expect(stillDown.err).toMatch(/Stopped \(member-down\).*10\.0\.0\.1/);
+      expect(await downServers()).toEqual(['10.0.0.1', '10.0.0.2']);
 
-    await orderServer(lab.lab.directory, 'start', '10.0.0.1');
-    await finish(target);
-  });
+      await orderServer(lab.lab.directory, 'start', '10.0.0.1');
+      await finish(target);
+    },
+  );
 
   test('Ctrl-C pauses between two steps; a journal with an incomplete last line can be resumed', async () => {
     const { apply, target } = await planChange();

@@ -15,7 +15,7 @@ import {
 } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { dialAddress } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { reportSchema } from '../../../src/output/report/report.js';
-import { sweep } from '../../support/all-cases.js';
+import { cases, sweep } from '../../support/all-cases.js';
 import { begin, run } from '../../support/commands/command.js';
 import { type KerberosRealm, startRealm } from '../../support/network/kerberos-realm.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
@@ -98,10 +98,9 @@ async function finishes(...command: readonly string[]): Promise<void> {
   expect(JSON.parse(end.out)).toMatchObject({ status: 'finished', verifiedWrites: { lost: 0 } });
 }
 
-describe.each([
-  { method: 'restarts', reconfig: false },
-  { method: 'reconfiguration', reconfig: true },
-])('by $method', ({ reconfig }) => {
+describe.each(
+  cases([{ method: 'reconfiguration', reconfig: true }], [{ method: 'restarts', reconfig: false }]),
+)('by $method', ({ reconfig }) => {
   beforeAll(() => startSecured(reconfig));
   afterAll(() => lab.end());
 

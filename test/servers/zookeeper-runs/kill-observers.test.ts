@@ -1,5 +1,5 @@
 // `kill -9` in the middle of each change of an observer: `rollback` undoes the stage, and `resume` reaches the target.
-// @module-tag long
+// @module-tag sweep
 
 import { afterEach, expect, test } from 'vitest';
 import { orderServer, waitServing } from '../../../src/lab/processes/lab.js';

@@ -33,20 +33,24 @@ async function connect(members: readonly string[], ...timeoutsMs: readonly numbe
   return sessions;
 }
 
-test('a majority of sessions that stays away stops the run, and a rollback brings their member back', async () => {
-  const stranded = await connect([former[2]], 10_000, 10_000);
-  await connect(former, 10_000);
-  const stopped = await run(lab.home, ...(await lab.plan(...replaceOne)), '-o', 'json');
-  expect(stopped.status, stopped.err).toBe(4);
-  expect(reportSchema.parse(JSON.parse(stopped.out)).failure).toMatchObject({
-    code: 'checks',
-    message: '2 of 3 client connections did not come back after stage 1',
-  });
+test(
+  'a majority of sessions that stays away stops the run, and a rollback brings their member back',
+  sweep,
+  async () => {
+    const stranded = await connect([former[2]], 10_000, 10_000);
+    await connect(former, 10_000);
+    const stopped = await run(lab.home, ...(await lab.plan(...replaceOne)), '-o', 'json');
+    expect(stopped.status, stopped.err).toBe(4);
+    expect(reportSchema.parse(JSON.parse(stopped.out)).failure).toMatchObject({
+      code: 'checks',
+      message: '2 of 3 client connections did not come back after stage 1',
+    });
 
-  const undone = await run(lab.home, 'rollback');
-  expect(undone.status, undone.err).toBe(0);
-  await stranded.untilWriting();
-});
+    const undone = await run(lab.home, 'rollback');
+    expect(undone.status, undone.err).toBe(0);
+    await stranded.untilWriting();
+  },
+);
 
 test(
   'a run that has stopped for such sessions explains its failure, and goes on as it offers',
@@ -113,7 +117,7 @@ test('the report has the sessions that kazoo has lost, although all clients are 
   expect(end.out.replaceAll(/\s+/g, ' ')).toContain('1 of 3 client sessions did not survive');
 });
 
-test('before the only known member restarts, a script is warned and runs on', async () => {
+test('before the only known member restarts, a script is warned and runs on', sweep, async () => {
   const client = await connect(former, 10_000);
   const apply = await lab.plan('--replace', `${former[0]}=${fresh[0]}`, ...replaceOne);
   const end = await run(lab.home, ...apply);

@@ -13,7 +13,7 @@ import { finishedReport, losingLab } from '../../support/zookeeper/lost-quorum.j
 
 const members = ['zk1', 'zk2', 'zk3'];
 
-test('a finished run offers the opposite change, the former settings, and its backup', async () => {
+test('a finished run offers the opposite change, the former settings, and its backup', sweep, async () => {
   const lab = await losingLab(members, ['zk4']);
   await lab.write('zk1', '/before', 10);
   const change = finishedReport(await lab.command('apply', '--replace', 'zk1=zk4', '--yes', '-o', 'json'));
@@ -42,7 +42,7 @@ test('a finished run offers the opposite change, the former settings, and its ba
   expect(await lab.namesOn('zk1', '/')).not.toContain('later');
 });
 
-test('a stopped member is started, and the run is watched and approved', async () => {
+test('a stopped member is started, and the run is watched and approved', sweep, async () => {
   const lab = await losingLab(members);
   await lab.order('kill', 'zk1');
   await lab.serving('zk2', 'zk3');

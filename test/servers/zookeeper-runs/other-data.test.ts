@@ -88,7 +88,7 @@ test('a follower is replaced', sweep, async () => {
   await expectRepair('--replace', `${zk1}=${before}`);
 });
 
-test('the leader is rebuilt, and no new member copies its data', async () => {
+test('the leader is rebuilt, and no new member copies its data', sweep, async () => {
   await startWithEmptyFollower(zk3);
   await restartLeader();
   expect(await observe(zk3)).toMatchObject({ mode: 'leader' });

@@ -5,7 +5,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { orderServer } from '../../../src/lab/processes/lab.js';
-import { allCases, cases, long } from '../../support/all-cases.js';
+import { allCases, cases, long, sweep } from '../../support/all-cases.js';
 import { begin, run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 
@@ -96,21 +96,25 @@ test.each(cases(kinds.slice(0, 1), kinds.slice(1, 3)))(
   },
 );
 
-test('with reconfiguration, a dead member copies the data as an observer before it votes', long, async () => {
-  const lab = await testLab(members, [], null, 300, { reconfig: true });
-  try {
-    const dead = '10.0.0.1';
-    await orderServer(lab.lab.directory, 'kill', dead);
-    const end = await run(lab.home, ...(await lab.plan('--down', dead, '--rebuild', dead)), '-o', 'json');
-    expect(end.status, end.err).toBe(0);
-    expect(end.err).toContain('"kind":"seed"');
-    expect(JSON.parse(end.out)).toMatchObject({ status: 'finished', verifiedWrites: { lost: 0 } });
-  } finally {
-    await lab.end();
-  }
-});
+test(
+  'with reconfiguration, a dead member copies the data as an observer before it votes',
+  sweep,
+  async () => {
+    const lab = await testLab(members, [], null, 300, { reconfig: true });
+    try {
+      const dead = '10.0.0.1';
+      await orderServer(lab.lab.directory, 'kill', dead);
+      const end = await run(lab.home, ...(await lab.plan('--down', dead, '--rebuild', dead)), '-o', 'json');
+      expect(end.status, end.err).toBe(0);
+      expect(end.err).toContain('"kind":"seed"');
+      expect(JSON.parse(end.out)).toMatchObject({ status: 'finished', verifiedWrites: { lost: 0 } });
+    } finally {
+      await lab.end();
+    }
+  },
+);
 
-test.each(cases(['abandon'], ['rollback']))('%s removes the second server', long, async (way) => {
+test.each(cases(['abandon'], ['rollback']))('%s removes the second server', sweep, async (way) => {
   const lab = await testLab(members, []);
   try {
     const follower = await followerOf(lab);

@@ -107,14 +107,14 @@ describe('on a running lab', () => {
     expect(reportOf(await run(home, 'resume', '-o', 'json')).to).toHaveLength(5);
   });
 
-  test('from five to three: the leader is one of the removed members', async () => {
+  test('from five to three: the leader is one of the removed members', long, async () => {
     const [leader = '', other = ''] = await members();
     const report = reportOf(await run(home, ...(await apply('--remove', leader, '--remove', other))));
     expect(report.to).toHaveLength(3);
     expect(report.total.elections).toBeGreaterThanOrEqual(1);
   });
 
-  test('the leader is replaced, with kills in its steps, and resume completes it', long, async () => {
+  test('the leader is replaced, with kills in its steps, and resume completes it', sweep, async () => {
     const [leader = ''] = await members();
     const { end, records } = await runKilled(home, await apply('--replace', `${leader}=zk6`), {
       chosen: ['step-acted add', 'step-intent remove', 'step-acted remove'],
@@ -145,7 +145,7 @@ describe('on a running lab', () => {
     },
   );
 
-  test('a dead member is replaced', long, async () => {
+  test('a dead member is replaced', sweep, async () => {
     const [, dead = ''] = await members();
     const fresh = await cleanHost();
     await orderServer(standing(), 'kill', dead);

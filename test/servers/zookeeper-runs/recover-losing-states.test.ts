@@ -20,7 +20,7 @@ async function findingsOf(lab: Lab): Promise<readonly string[]> {
   return (checks?.findings ?? []).map(({ code, host }) => `${code} ${host}`);
 }
 
-test.each(cases([3], [1]))('two empty members, and a survivor with epoch %i', async (epoch) => {
+test.each(cases([3], [1]))('two empty members, and a survivor with epoch %i', sweep, async (epoch) => {
   const lab = await losingLab(three);
   await lab.elect(epoch - 1, ...three);
   await lab.write('zk3', '/before', 100);
@@ -74,7 +74,7 @@ test('empty members serve and the survivor can’t join: no plan runs, and its d
   await lab.expectNodes(three, '/before', 100);
 });
 
-test('empty members serve in the epoch of a stopped survivor, whose zxid is higher', async () => {
+test('empty members serve in the epoch of a stopped survivor, whose zxid is higher', sweep, async () => {
   const lab = await losingLab(three);
   await lab.write('zk3', '/before', 300);
   await lab.order('kill', 'zk3');
@@ -101,20 +101,27 @@ test('empty members serve in the epoch of a stopped survivor, whose zxid is high
   await lab.expectNodes(three, '/new', 5);
 });
 
-test('empty members have reached a higher epoch and have stopped: the operator must choose', async () => {
-  const lab = await losingLab(three);
-  await lab.write('zk3', '/before', 100);
-  await lab.order('kill', 'zk3');
-  await lab.emptyDisks('zk1', 'zk2');
-  await lab.start('zk1', 'zk2');
-  await lab.write('zk1', '/new', 1);
-  await lab.elect(1, 'zk1', 'zk2');
-  await lab.order('kill', 'zk1', 'zk2');
-  const unnamed = await lab.command('recover', '--confirm', 'test');
-  expect([unnamed.status, unnamed.err]).toEqual([5, expect.stringContaining('zk3 has a later transaction')]);
-  finishedReport(await lab.follow(unnamed.err, 'give all servers the data of zk3'));
-  await lab.expectNodes(three, '/before', 100);
-});
+test(
+  'empty members have reached a higher epoch and have stopped: the operator must choose',
+  sweep,
+  async () => {
+    const lab = await losingLab(three);
+    await lab.write('zk3', '/before', 100);
+    await lab.order('kill', 'zk3');
+    await lab.emptyDisks('zk1', 'zk2');
+    await lab.start('zk1', 'zk2');
+    await lab.write('zk1', '/new', 1);
+    await lab.elect(1, 'zk1', 'zk2');
+    await lab.order('kill', 'zk1', 'zk2');
+    const unnamed = await lab.command('recover', '--confirm', 'test');
+    expect([unnamed.status, unnamed.err]).toEqual([
+      5,
+      expect.stringContaining('zk3 has a later transaction'),
+    ]);
+    finishedReport(await lab.follow(unnamed.err, 'give all servers the data of zk3'));
+    await lab.expectNodes(three, '/before', 100);
+  },
+);
 
 test('a member with only a higher acceptedEpoch is no finding', sweep, async () => {
   const lab = await losingLab(three);

@@ -206,7 +206,7 @@ test('logs alone from a later epoch never win against a disk with its snapshot',
   await lab.expectNodes(members, '/before', 300);
 });
 
-test('two small histories, a log disk that is not mounted, and logs behind links', async () => {
+test('two small histories, a log disk that is not mounted, and logs behind links', sweep, async () => {
   const lab = await labWith(['snapCount=150', 'dataLogDir']);
   await lab.write('zk1', '/before', 400);
   await lab.order('kill', ...members);
@@ -300,22 +300,27 @@ function withoutFirstDigest(log: Buffer): Buffer {
   return log;
 }
 
-test('a transaction that is too large is no damage, and no disk is replaced while it would keep the servers down', async () => {
-  const lab = await labWith([]);
-  await lab
-    .on('zk1', async (connection) => {
-      for (let index = 0; index < 25; index += 1)
-        await createNode(connection, `/${index}${'x'.repeat(100_000)}`, Buffer.alloc(0), 'ephemeral');
-    })
-    .catch(() => undefined);
-  await expect.poll(async () => lab.leaderOf(members), { timeout: 60_000 }).toBe('none');
-  await lab.order('kill', ...members);
-  await lab.order('start', ...members);
-  const refusal = async (): Promise<string> => oneLine((await lab.command('recover', '--dry-run')).err);
-  await expect.poll(refusal, { timeout: 60_000 }).toMatch(/-Djute\.maxbuffer=25\d{5}/);
-  expect(await lab.deepStatus()).not.toContain('damaged-data');
-  const [first] = statusSchema.parse(JSON.parse((await lab.command('status', '-o', 'json')).out)).next ?? [];
-  expect(first?.purpose).toMatch(/^first correct the cause: .*-Djute\.maxbuffer/);
-  // Two members can lack that transaction, and serve again. The command is then the rebuild of the third.
-  expect(first?.command).toMatch(/^succession (?:status|apply --rebuild) /);
-});
+test(
+  'a transaction that is too large is no damage, and no disk is replaced while it would keep the servers down',
+  sweep,
+  async () => {
+    const lab = await labWith([]);
+    await lab
+      .on('zk1', async (connection) => {
+        for (let index = 0; index < 25; index += 1)
+          await createNode(connection, `/${index}${'x'.repeat(100_000)}`, Buffer.alloc(0), 'ephemeral');
+      })
+      .catch(() => undefined);
+    await expect.poll(async () => lab.leaderOf(members), { timeout: 60_000 }).toBe('none');
+    await lab.order('kill', ...members);
+    await lab.order('start', ...members);
+    const refusal = async (): Promise<string> => oneLine((await lab.command('recover', '--dry-run')).err);
+    await expect.poll(refusal, { timeout: 60_000 }).toMatch(/-Djute\.maxbuffer=25\d{5}/);
+    expect(await lab.deepStatus()).not.toContain('damaged-data');
+    const [first] =
+      statusSchema.parse(JSON.parse((await lab.command('status', '-o', 'json')).out)).next ?? [];
+    expect(first?.purpose).toMatch(/^first correct the cause: .*-Djute\.maxbuffer/);
+    // Two members can lack that transaction, and serve again. The command is then the rebuild of the third.
+    expect(first?.command).toMatch(/^succession (?:status|apply --rebuild) /);
+  },
+);

@@ -73,7 +73,7 @@ test('a rollback ends a recovery before its first stop, and later names another 
   expect(await statusOf(lab, late)).toBe('abandoned');
 });
 
-test('a recovery that finds a quorum again offers its rollback, which works', async () => {
+test('a recovery that finds a quorum again offers its rollback, which works', sweep, async () => {
   const lab = await withTwoLost();
   const name = await killedAt(lab, 'task-done claim-hosts', 'recover');
   await lab.order('start', 'zk1', 'zk2');
@@ -106,7 +106,7 @@ test('a second operator is refused, and can take over a dead recovery, which the
   await lab.expectNodes(after, '/after', 1);
 });
 
-test('a new host with data is refused, and a failed start leads on with resume', async () => {
+test('a new host with data is refused, and a failed start leads on with resume', sweep, async () => {
   const lab = await withTwoLost();
   const leftover = join(lab.dataOf('zk4'), 'version-2');
   mkdirSync(leftover);

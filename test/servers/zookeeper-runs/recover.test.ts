@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { listRuns } from '../../../src/engine/journal/run-folder.js';
-import { cases, long } from '../../support/all-cases.js';
+import { cases, long, sweep } from '../../support/all-cases.js';
 import { beginKilled, run } from '../../support/commands/command.js';
 import { finishedReport, losingLab } from '../../support/zookeeper/lost-quorum.js';
 import { runKilled } from '../../support/commands/run-killed.js';
@@ -52,7 +52,7 @@ test('the survivor’s data reach two new hosts, after refusals and a kill -9', 
   expect(await lab.namesOn('zk3', '/succession')).not.toContain('lock');
 });
 
-test('it survives kill -9 after the copy, and at its end', long, async () => {
+test('it survives kill -9 after the copy, and at its end', sweep, async () => {
   const lab = await losingLab(members, ['zk4', 'zk5']);
   await lab.write('zk3', '/before', 100);
   await lab.order('kill', 'zk1', 'zk2');
@@ -77,7 +77,7 @@ test.each(cases(['3.4.14'], ['3.9']))('ZooKeeper %s is recovered', long, async (
 
 test.each(cases(['3.9'], [null]))(
   'with reconfigEnabled, a later reconfiguration works (version %s)',
-  long,
+  sweep,
   async (version) => {
     const lab = await losingLab(members, ['zk4', 'zk5', 'zk6'], { version, reconfig: true });
     await lab.write('zk3', '/before', 100);
@@ -121,7 +121,7 @@ test('without replacements the survivor serves alone, and can grow again', long,
   await lab.expectNodes(after, '/before', 100);
 });
 
-test('a rehearsal recovers a lab, from options and from the plan of a dry run', long, async () => {
+test('a rehearsal recovers a lab, from options and from the plan of a dry run', sweep, async () => {
   const lab = await losingLab(members, ['zk4', 'zk5']);
   await lab.write('zk3', '/before', 1);
   await lab.order('kill', 'zk1', 'zk2');

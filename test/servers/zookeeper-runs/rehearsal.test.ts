@@ -1,6 +1,6 @@
 // Complete rehearsals by the command line: on the ZooKeeper of DC/OS 1.9, killed at random moments, and with every kind
 // of stage.
-// @module-tag long
+// @module-tag sweep
 
 import { execFile } from 'node:child_process';
 import { mkdtemp, readdir, rm } from 'node:fs/promises';
@@ -11,7 +11,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { sortedEnsemble } from '../../../src/model/ensemble.js';
 import { begin, run } from '../../support/commands/command.js';
-import { cases, sweepSeed } from '../../support/all-cases.js';
+import { cases } from '../../support/all-cases.js';
 
 const execute = promisify(execFile);
 let home: string;

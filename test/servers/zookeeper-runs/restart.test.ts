@@ -84,7 +84,7 @@ test('five members restart with one election, and a failure is tolerated all the
 });
 
 /** `test/servers/withstand/crash/servers.test.ts` ends a process at each record of another change. */
-test('each member restarts once although processes die in its steps', long, async () => {
+test('each member restarts once although processes die in its steps', sweep, async () => {
   const { end, records } = await runKilled(lab.home, await lab.plan('--restart'), {
     chosen: members.map(() => 'step-acted restart'),
     each: 'step-',
@@ -96,7 +96,7 @@ test('each member restarts once although processes die in its steps', long, asyn
 });
 
 // A restore from the backup of a run brings its lock back.
-test('plan and apply agree that the lock of a finished run is no obstacle', long, async () => {
+test('plan and apply agree that the lock of a finished run is no obstacle', sweep, async () => {
   const { cluster, clusterFile } = lab.lab;
   const lock = zookeeperLock(clientReach(cluster), members);
   const leaveLock = async (id: string, from: string | null): Promise<void> => {
@@ -125,7 +125,7 @@ test('plan and apply agree that the lock of a finished run is no obstacle', long
 
 test(
   'a command that fails on the second member leaves only that one down, and resume continues with the new setting',
-  long,
+  sweep,
   async () => {
     const before = await servers();
     const log = join(lab.home, 'hosts');

@@ -23,11 +23,11 @@ afterEach(() => lab.end());
 
 test.each(
   cases(
+    [{ version: '3.9', lines: 'no client port', client: '' }],
     [
-      { version: '3.9', lines: 'no client port', client: '' },
       { version: '3.8', lines: 'another port without TLS', client: `;${plainPort}` },
+      { version: '3.8', lines: 'no client port', client: '' },
     ],
-    [{ version: '3.8', lines: 'no client port', client: '' }],
   ),
 )('$version, $lines in the list: a member is replaced, and the new one can start again', async (one) => {
   const members = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];

@@ -9,7 +9,7 @@ import { type Connection, withConnection } from '../../../src/clients/zookeeper/
 import { waitServing } from '../../../src/lab/processes/lab.js';
 import { clientReach, hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { localTransport } from '../../../src/remote/local.js';
-import { cases } from '../../support/all-cases.js';
+import { cases, sweep } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { never } from '../../support/zookeeper/temporary-lab.js';
@@ -67,7 +67,7 @@ test.each([
   ['localSessionsEnabled=true', 'add localSessionsUpgradingEnabled=true'],
   ['oraclePath=/nowhere', 'remove oraclePath'],
   ['enforce.auth.enabled=true\nenforce.auth.schemes=digest', 'zookeeper.credentialsFile'],
-])('%s is named by status, plan and apply', async (line, remedy) => {
+])('%s is named by status, plan and apply', sweep, async (line, remedy) => {
   await startWith(line);
   const [status, plan] = [await cli('status', '--details'), await cli('plan', '--restart')];
   expect(status.out).toContain(remedy);
@@ -80,18 +80,22 @@ test.each([
 
 const limit = (nodes: number) => Buffer.from(`count=-1,bytes=-1=;byteHardLimit=-1;countHardLimit=${nodes}`);
 
-test('a quota that the write probe fills stops the run with that cause, and it resumes with a larger one', async () => {
-  await startWith('enforceQuota=true');
-  const quota = '/zookeeper/quota/succession';
-  await asClient(async (connection) => {
-    await makeNode(connection, quota);
-    await createNode(connection, `${quota}/zookeeper_limits`, limit(25), 'persistent');
-    await createNode(connection, `${quota}/zookeeper_stats`, Buffer.from('count=0,bytes=0'), 'persistent');
-  });
-  const end = await cli('apply', '--restart', '--yes', '--no-backup');
-  expect(end.status, end.err).toBe(4);
-  expect(end.err).toContain('Raise the quota');
-  await asClient((connection) => replaceData(connection, `${quota}/zookeeper_limits`, limit(1e6), -1));
-  const resumed = await run(place.home, 'resume');
-  expect(resumed.status, resumed.err).toBe(0);
-});
+test(
+  'a quota that the write probe fills stops the run with that cause, and it resumes with a larger one',
+  sweep,
+  async () => {
+    await startWith('enforceQuota=true');
+    const quota = '/zookeeper/quota/succession';
+    await asClient(async (connection) => {
+      await makeNode(connection, quota);
+      await createNode(connection, `${quota}/zookeeper_limits`, limit(25), 'persistent');
+      await createNode(connection, `${quota}/zookeeper_stats`, Buffer.from('count=0,bytes=0'), 'persistent');
+    });
+    const end = await cli('apply', '--restart', '--yes', '--no-backup');
+    expect(end.status, end.err).toBe(4);
+    expect(end.err).toContain('Raise the quota');
+    await asClient((connection) => replaceData(connection, `${quota}/zookeeper_limits`, limit(1e6), -1));
+    const resumed = await run(place.home, 'resume');
+    expect(resumed.status, resumed.err).toBe(0);
+  },
+);

@@ -1,5 +1,5 @@
 // What a person sees in a terminal, from the start of an ensemble to the end of a change.
-// @module-tag long
+// @module-tag sweep
 
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

@@ -121,7 +121,7 @@ describe('from 3.4', long, () => {
     await goesBack('3.4.14', '3.5.10', 2);
   });
 
-  test('a command that installs nothing stops the run after the first member', async () => {
+  test('a command that installs nothing stops the run after the first member', sweep, async () => {
     const apply = await run(
       lab.home,
       ...(await lab.plan('--upgrade-to', '3.9.x', '--while-stopped', ': {version}')),
@@ -131,32 +131,36 @@ describe('from 3.4', long, () => {
     expect(finished(await run(lab.home, 'rollback', '-o', 'json')).stages[0]?.steps).toHaveLength(1);
   });
 
-  test('a rollback that meets a leader with 3.5 stops, and the offered commands finish the upgrade', async () => {
-    const apply = await upgrade('3.5.10');
-    const first = (await beginKilled(lab.home, { begins: 'step-done' }, apply).end).out.split('\n').at(-1);
-    const survived = [first ?? ''];
-    await beginKilled(lab.home, { begins: 'step-done', survived }, ['resume']).end;
-    await expect
-      .poll(versions, { timeout: 60_000 })
-      .toSatisfy((now: string[]) => now.filter((one) => one === '3.5.10').length === 2);
-    await beginKilled(lab.home, { begins: 'stage-started' }, ['rollback']).end;
-    // Only the leader still has 3.4.
-    const leader = all[(await versions()).indexOf('3.4.14')] ?? '';
-    await orderServer(lab.lab.directory, 'kill', leader);
-    const others = members.filter((member) => member !== leader);
-    expect(await waitServing(lab.lab.cluster, others)).toEqual([]);
-    await orderServer(lab.lab.directory, 'start', leader);
-    expect(await waitServing(lab.lab.cluster, all)).toEqual([]);
+  test(
+    'a rollback that meets a leader with 3.5 stops, and the offered commands finish the upgrade',
+    sweep,
+    async () => {
+      const apply = await upgrade('3.5.10');
+      const first = (await beginKilled(lab.home, { begins: 'step-done' }, apply).end).out.split('\n').at(-1);
+      const survived = [first ?? ''];
+      await beginKilled(lab.home, { begins: 'step-done', survived }, ['resume']).end;
+      await expect
+        .poll(versions, { timeout: 60_000 })
+        .toSatisfy((now: string[]) => now.filter((one) => one === '3.5.10').length === 2);
+      await beginKilled(lab.home, { begins: 'stage-started' }, ['rollback']).end;
+      // Only the leader still has 3.4.
+      const leader = all[(await versions()).indexOf('3.4.14')] ?? '';
+      await orderServer(lab.lab.directory, 'kill', leader);
+      const others = members.filter((member) => member !== leader);
+      expect(await waitServing(lab.lab.cluster, others)).toEqual([]);
+      await orderServer(lab.lab.directory, 'start', leader);
+      expect(await waitServing(lab.lab.cluster, all)).toEqual([]);
 
-    const stopped = await run(lab.home, 'resume');
-    expect([stopped.status, stopped.err]).toEqual([4, expect.stringContaining('no-way-back')]);
-    await typeOffered(lab.home, stopped.err, 'runs --abandon');
-    const words = offeredIn(stopped.err, 'apply --upgrade-to').map((word) =>
-      word === 'COMMAND' ? labInstallCommand : word,
-    );
-    finished(await run(lab.home, ...words, '--yes', '-o', 'json'));
-    await expectAllOn('3.5.10');
-  });
+      const stopped = await run(lab.home, 'resume');
+      expect([stopped.status, stopped.err]).toEqual([4, expect.stringContaining('no-way-back')]);
+      await typeOffered(lab.home, stopped.err, 'runs --abandon');
+      const words = offeredIn(stopped.err, 'apply --upgrade-to').map((word) =>
+        word === 'COMMAND' ? labInstallCommand : word,
+      );
+      finished(await run(lab.home, ...words, '--yes', '-o', 'json'));
+      await expectAllOn('3.5.10');
+    },
+  );
 
   test('no write of the further clients is lost', expectNoLostWrite);
 });

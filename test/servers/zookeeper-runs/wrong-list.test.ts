@@ -96,6 +96,7 @@ test('`resume` stops the standalone server that a killed run has started', async
 
 test.each(cases(['a new member'], ['an observer']))(
   '%s that starts without a list is stopped',
+  sweep,
   async (role) => {
     const further = '10.0.0.4';
     place = await testLab(members, [further], null, 500);

@@ -13,7 +13,7 @@ import { orderServer, waitServing } from '../../../src/lab/processes/lab.js';
 import { clientReach, type HostView, hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../../src/remote/local.js';
-import { cases } from '../../support/all-cases.js';
+import { cases, sweep } from '../../support/all-cases.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { never } from '../../support/zookeeper/temporary-lab.js';
 
@@ -135,7 +135,7 @@ test('without digests, the number of nodes is compared', async () => {
   );
 });
 
-test('a bad release, four voters, data in /tmp and a small heap are advice', async () => {
+test('a bad release, four voters, data in /tmp and a small heap are advice', sweep, async () => {
   const four = [...three, '10.0.0.4'];
   place = await testLab(four, [], '3.9.3', 2000);
   await write(async (connection) => {

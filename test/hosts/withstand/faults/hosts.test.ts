@@ -1,5 +1,5 @@
 // Seeded faults during a run on real hosts. No rule breaks, and `resume` or `rollback` leads to a whole ensemble.
-// @module-tag long
+// @module-tag sweep
 
 import { describe } from 'vitest';
 import { seeds } from '../../../support/withstand/campaign.js';

@@ -1,5 +1,5 @@
 // The observer finds what a careless operator does to real servers.
-// @module-tag long
+// @module-tag sweep
 
 import { expect, onTestFinished, test } from 'vitest';
 import { whyNoHosts } from '../../../../tools/dcos-lab/lab/requirements.js';

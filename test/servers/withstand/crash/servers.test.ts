@@ -1,5 +1,5 @@
 // `kill -9` at any journal record: `resume` reaches the same ensemble with every acknowledged write.
-// @module-tag long
+// @module-tag sweep
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { reportSchema } from '../../../../src/output/report/report.js';
