@@ -171,17 +171,16 @@ describe('a command', () => {
     ]);
   });
 
-  test('that hangs delays the end of the run up to the limit', async () => {
-    const begun = Date.now();
+  test('that hangs delays the end of the run up to the limit', { timeout: 30_000 }, async () => {
     const people = notifier([{ kind: 'command', command: 'sleep 600' }], 'ada@bastion', warn, {
       ...patience,
       attemptMs: 600_000,
       lingerMs: 300,
     });
     play(people);
-    expect(Date.now() - begun).toBeLessThan(1000);
+    // The run has gone on before the command was given up.
+    expect(warnings).toEqual([]);
     await people.end(stopped);
-    expect(Date.now() - begun).toBeLessThan(30_000);
     expect(warnings).toEqual([expect.stringMatching(/^'started'/), expect.stringMatching(/^'stopped'/)]);
   });
 

@@ -22,10 +22,9 @@ const agent = '172.31.20.11';
 const exhibitorCheckMs = allCases ? 30_000 : 6000;
 const askedToStart = 'asked the new Exhibitor to start ZooKeeper at once';
 
-/** Prints after how many seconds the running ZooKeeper has followed the running Exhibitor. */
-const startDelay = `started() { cut -d ' ' -f 22 /proc/$1/stat; }
-exhibitor=$(systemctl show -p MainPID dcos-exhibitor | cut -d = -f 2)
-echo $((($(started $(cat /var/lib/dcos/exhibitor/zk.pid)) - $(started $exhibitor)) / 100))`;
+/** Prints the starts of ZooKeeper by the running Exhibitor, and the states that its checks have found. */
+const startsAndStates = `journalctl -o cat _PID="$(systemctl show -p MainPID dcos-exhibitor | cut -d = -f 2)" |
+grep -o -e 'Attempting to start' -e 'State:'`;
 
 describe.skipIf(lacking !== null)(
   `DC/OS on real hosts${lacking === null ? '' : ` (${lacking.reason})`}`,
@@ -138,9 +137,9 @@ describe.skipIf(lacking !== null)(
         expect(asked.map(({ kind }) => kind)).toEqual(['install', 'update', 'update']);
       });
 
-      test('ZooKeeper has started long before the first check of Exhibitor', long, async () => {
+      test('ZooKeeper is started once, before the first check of Exhibitor', long, async () => {
         for (const master of [one, two, newMember])
-          expect(Number.parseInt(await lab.on(master, startDelay))).toBeLessThan(8);
+          expect(await lab.on(master, startsAndStates)).toMatch(/^Attempting to start\n(?:State:\n)*$/);
       });
 
       test('ZooKeeper, Mesos and its overlay have recovered on all masters', async () => {
